@@ -1,9 +1,8 @@
-//! The one front door: a task, a submission, a scenario and a seed in, a report out. The native
-//! runner and the browser's worker both come through here, so that a task proven by `./dev verify`
-//! behaves the same on screen.
+//! The entry point of the simulator: runs a submission in one scenario of a task with one seed, and returns a
+//! report. The command-line tool and the browser's worker both call it, so a task behaves the same in both.
 //!
-//! Architecture Invariant: a judge does not fail. Whatever a learner or an author writes gives a
-//! report or a diagnostic; a panic is our bug. It draws nothing and times nothing.
+//! Architecture Invariant: judging never fails. Any input from a learner or an author results in a report or
+//! a diagnostic, so a panic is a bug in Netsplit. This crate renders nothing and measures no time.
 
 mod inspector;
 mod list;
@@ -17,5 +16,6 @@ pub use list::list;
 pub use recording::{RecordedRun, record, replay};
 pub use run::run;
 
-/// The check that every scenario has: that what was meant to happen did happen.
+/// The name of the check that every scenario has. It passes if enough happened in the run to test the
+/// program.
 pub const ACTIVITY: &str = "activity";

@@ -1,13 +1,10 @@
-//! What a task demands, before anything runs.
+//! Lists the scenarios of a task and their checks without running them.
 
 use python::{ScenarioDeclaration, Scenarios};
 use trace::Diagnostic;
 use trace::protocol::{ScenarioInfo, TaskSpec};
 
-/// The scenarios of a task, in the order of its file.
-///
-/// # Errors
-/// What keeps the file from being loaded.
+/// Returns the scenarios in source order, or the errors that prevent `scenarios.py` from loading.
 pub fn list(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {
     let scenarios = Scenarios::parse(&spec.scenarios, &spec.library).map_err(|error| vec![error])?;
     let declared = scenarios.declarations().map_err(|error| vec![error])?;

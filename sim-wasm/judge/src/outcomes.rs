@@ -1,10 +1,10 @@
-//! The outcome of every check that a scenario declares, as the learner sees it.
+//! Determines the final outcome of every check that a scenario declares.
 
 use engine::StopReason;
 use python::{ScenarioDeclaration, ScenarioVerdict, ScriptDirector};
 use trace::{CheckReport, Outcome};
 
-/// The outcomes of a scenario's checks in the order of the scenario, with `activity` last.
+/// Returns the outcomes in declaration order, with `activity` last.
 pub fn check_reports(
     declared: Option<&ScenarioDeclaration>,
     director: &ScriptDirector,

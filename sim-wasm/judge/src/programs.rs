@@ -1,4 +1,5 @@
-//! Who plays: the submission its nodes, modules and programs of `lib` whatever a scenario or the learner names.
+//! Selects the program of each process: the submission, a prebuilt module, or a Python program from
+//! `tracks/lib`.
 
 use engine::Process;
 use modules::{ModuleRole, module, modules};
@@ -8,23 +9,23 @@ use std::sync::Arc;
 use trace::protocol::{NodePrograms, TaskSpec};
 use trace::{Diagnostic, Origin, Severity, Value};
 
-/// Names that are read to the end when they are listed.
+/// An error lists the available modules up to this count. Above it, the error suggests the most similar name.
 const LISTED_NAMES_MAX: usize = 10;
 
-/// The submission, the modules, and who stands in for whom.
+/// The programs that the processes of one task can run.
 #[derive(Clone)]
 pub struct TaskPrograms {
-    /// `None` where the submission is no program of a node.
+    /// This is `None` if the learner submits a fault schedule instead of a node's program.
     submission: Option<Arc<ScriptNodes>>,
     node_programs: NodePrograms,
-    /// The files of `lib` that came with the task: (name, text).
+    /// The task's files from `tracks/lib`, as (name, source).
     library: Arc<[(String, String)]>,
-    /// Those that have played a node.
+    /// Library programs are parsed on first use and cached here by name.
     library_programs: BTreeMap<String, Arc<LibraryNodes>>,
 }
 
 impl TaskPrograms {
-    /// The learner's script plays every node that no module plays.
+    /// Creates a provider that runs the submission on every node that has no other program.
     pub fn new(submission: Option<ScriptNodes>, spec: &TaskSpec) -> Self {
         Self {
             submission: submission.map(Arc::new),
@@ -34,7 +35,7 @@ impl TaskPrograms {
         }
     }
 
-    /// A node that runs `lib/<file>.py`.
+    /// Creates a node that runs `lib/<file>.py`.
     fn library_node(&mut self, file: &str, rules: &NodeRules) -> Result<Box<dyn Process>, Diagnostic> {
         if let Some(nodes) = self.library_programs.get(file) {
             return nodes.node(rules);
@@ -47,7 +48,7 @@ impl TaskPrograms {
         nodes.node(rules)
     }
 
-    /// The module that plays a node, if one does: whom the scenario names, else whom the learner chose.
+    /// Returns the module that a node runs, if any. The scenario's choice overrides the learner's.
     fn module_for<'a>(&'a self, name: &str, program: Option<&'a str>) -> Option<&'a str> {
         program.or_else(|| self.node_programs.module_for(name))
     }
@@ -82,7 +83,6 @@ impl ProgramProvider for TaskPrograms {
     }
 }
 
-/// A module by its name and role.
 fn module_process(
     role_name: &str,
     role: ModuleRole,
@@ -106,7 +106,6 @@ fn module_process(
     }
 }
 
-/// A scenario asks for what there is not.
 fn rejection(message: String) -> ProvidedProgram {
     ProvidedProgram::Refused(Box::new(scenario_error(message)))
 }

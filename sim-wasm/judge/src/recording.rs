@@ -1,5 +1,5 @@
-//! A storm that can be handed around: what a run's weather was, apart from the program. It is exported
-//! as text, read back with suspicion, and played on any program of the same scenario.
+//! Records the random choices of a run, stores them as JSON, and replays them with any program for the same
+//! scenario.
 
 use crate::run::{build_engine, build_report};
 use engine::{Choice, Random, RecordedChoices, Recording};
@@ -8,32 +8,29 @@ use std::sync::mpsc;
 use trace::protocol::TaskSpec;
 use trace::{Diagnostic, Digest, ScenarioReport};
 
-/// What a file that holds a storm begins with, so that it is not taken for anything else.
+/// Identifies the file format and its version.
 const FORMAT: &str = "netsplit storm 2";
 
-/// The format of the first release, which held no sources.
+/// The format of the first release, which has no `sources`.
 const FORMAT_V1: &str = "netsplit storm 1";
 
-/// Bytes of a storm as text at the most.
 const TEXT_BYTES_MAX: usize = 64 * 1024 * 1024;
 
-/// A storm and where it comes from.
+/// The random choices of a run, with the task, scenario and program that they were recorded for.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RecordedRun {
     kind: String,
-    /// `<track>/<task>`.
+    /// The task's ID, `<track>/<task>`.
     pub task: String,
-    /// The scenario, by name.
     pub scenario: String,
-    /// The digest of the program that met it, in hexadecimal digits.
+    /// The digest of the recorded program's source, in hexadecimal.
     pub program: String,
-    /// The digest of that run's trace, in hexadecimal digits.
+    /// The digest of the recorded trace, in hexadecimal.
     pub trace: String,
-    /// The choices.
     #[serde(rename = "storm")]
     pub recording: RecordedChoices,
-    /// The scenarios, so that the run can be replayed when the task has changed.
+    /// The scenarios are included so that the run can be replayed after the task has changed.
     #[serde(default)]
     pub sources: Option<ScenarioSources>,
 }
@@ -44,24 +41,18 @@ pub struct RecordedRun {
 pub struct ScenarioSources {
     /// The text of `scenarios.py`.
     pub scenarios: String,
-    /// The modules that it imports: (name, text).
+    /// The modules that `scenarios.py` imports, as (name, source).
     pub library: Vec<(String, String)>,
 }
 
 impl RecordedRun {
-    /// As text, JSON.
-    ///
-    /// # Panics
-    /// Never: it is plain data.
     #[must_use]
     pub fn to_json(&self) -> String {
-        serde_json::to_string(self).expect("plain data can be written")
+        serde_json::to_string(self).expect("a recorded run has only types that JSON supports")
     }
 
-    /// Reads what [`RecordedRun::to_json`] wrote.
-    ///
-    /// # Errors
-    /// In a sentence, when the text is something else.
+    /// Parses and validates the output of [`Self::to_json`]. The text is untrusted, and an error is a message
+    /// for the user.
     pub fn from_json(text: &str) -> Result<Self, String> {
         if text.len() > TEXT_BYTES_MAX {
             return Err(format!("this is not a recorded run: it is larger than {} MB", TEXT_BYTES_MAX >> 20));
@@ -82,10 +73,7 @@ impl RecordedRun {
     }
 }
 
-/// As [`crate::run`], and what the run's choices were.
-///
-/// # Errors
-/// As [`crate::run`].
+/// Runs like [`crate::run`], and also records the random choices.
 pub fn record(
     spec: &TaskSpec,
     program: &str,
@@ -110,11 +98,8 @@ pub fn record(
     Ok((report, recorded))
 }
 
-/// Plays a storm on a program: the one that met it first, or another. The scenarios are those of the recording, or of
-/// `exam` where it holds none.
-///
-/// # Errors
-/// As [`crate::run`].
+/// Runs any program with recorded choices. Uses the scenarios of the recording, or those of `spec` if the
+/// recording has none. Fails like [`crate::run`].
 pub fn replay(
     spec: &TaskSpec,
     program: &str,

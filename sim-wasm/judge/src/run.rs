@@ -1,4 +1,4 @@
-//! One scenario under one seed, run and judged.
+//! Runs one scenario with one seed and builds its report.
 
 use crate::inspector::NodeVariables;
 use crate::outcomes::check_reports;
@@ -8,10 +8,10 @@ use python::{NodeProgram, PythonScript, Scenarios, ScriptDirector, ScriptNodes};
 use trace::protocol::{Submission, TaskSpec};
 use trace::{Diagnostic, Digest, Origin, ScenarioReport, Severity};
 
-/// Runs a program through a scenario and judges what happened.
+/// Runs a program in a scenario and evaluates the checks.
 ///
 /// # Errors
-/// What keeps the program or the scenario from being loaded; anything later is in the report.
+/// Fails if the program or the scenario can't be loaded. Errors during the run are part of the report.
 pub fn run(
     spec: &TaskSpec,
     program: &str,
@@ -23,7 +23,6 @@ pub fn run(
     Ok(build_report(engine, &stop_reason, scenario, seed))
 }
 
-/// The variables of every node of a run, as they are now.
 pub(crate) fn node_variables(mut engine: Engine<ScriptDirector>) -> NodeVariables {
     let nodes = engine.world.directory().nodes.clone();
     let name = |engine: &Engine<ScriptDirector>, node| engine.world.directory().name(node).to_owned();
@@ -82,7 +81,7 @@ pub(crate) fn build_report(
     }
 }
 
-/// Why a run did not come to its own end, and what to do about it, when nothing else has told it.
+/// Returns a message and advice for a run that stopped early, unless another diagnostic already explains it.
 fn early_stop_message(stop_reason: &StopReason, director: &ScriptDirector) -> Option<(String, &'static str)> {
     const FLOOD_ADVICE: &str =
         "Look for messages that cause more and more messages, or for timers that never stop.";

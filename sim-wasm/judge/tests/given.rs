@@ -1,5 +1,5 @@
-//! Given code and the learner's functions form one program: errors name the file that they lie in, and the page can let
-//! the reference solution run a function in the learner's place.
+//! Tests that given code and the learner's functions form one program. Errors name the right file, and the
+//! reference solution can replace a function.
 
 mod common;
 
@@ -49,7 +49,7 @@ fn run(spec: &TaskSpec, program: &str) -> ScenarioReport {
 }
 
 fn error(program: &str) -> Diagnostic {
-    first_error(&run(&spec(), program).diagnostics).expect("a diagnostic").clone()
+    first_error(&run(&spec(), program).diagnostics).expect("the run reports an error").clone()
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn an_error_in_a_function_that_given_code_calls_has_the_learners_line() {
 #[test]
 fn an_error_that_given_code_raises_names_its_file() {
     let diagnostic = error("def add(delta):\n    return {1}\n");
-    let last = diagnostic.frames.last().expect("a place");
+    let last = diagnostic.frames.last().expect("the error has a stack frame");
     assert_eq!((last.file.as_deref(), last.line), (Some("sum.py"), 8), "{diagnostic:?}");
 }
 

@@ -1,6 +1,5 @@
-//! Hostile and broken programs: each gets a report or a diagnostic in words that fit it, none breaks
-//! the playground or keeps it waiting, and a good program passes after it as before. The programs are in
-//! `hostile/*.py`; how they are tried is told in `common/cases.rs`.
+//! Tests that hostile and broken programs get a helpful diagnostic, and never crash or hang the judge. The
+//! programs are in `hostile/*.py`, and `common/cases.rs` describes their format.
 
 mod common;
 
@@ -16,11 +15,11 @@ fn infinite_loops_are_stopped() {
     init_allocator();
     let _exclusive = RESOURCE_LOCK.write().unwrap_or_else(PoisonError::into_inner);
     let cases = parse_cases(include_str!("hostile/loops.py"));
-    // They wait for the same clock, so they may as well wait together.
+    // Each case runs until a wall-time limit, so running them concurrently saves time.
     std::thread::scope(|scope| {
         let running: Vec<_> = cases.iter().map(|case| scope.spawn(|| check_case(case))).collect();
         running.into_iter().for_each(|thread| {
-            thread.join().expect("the case above holds");
+            thread.join().expect("the case passes");
         });
     });
     assert_correct_program_passes();
@@ -63,38 +62,34 @@ fn invalid_sources_are_rejected() {
     check_cases(&cases);
 }
 
-/// Sources that no file should hold.
+/// Returns (name, source, expected message) for sources that are too large or too unusual to keep in a file.
 fn invalid_sources() -> Vec<(&'static str, String, &'static str)> {
     let chain = |start: &str, link: &str| format!("x = {start}{}\n", link.repeat(50_000));
     let blocks: String = (0..600).map(|depth| format!("{}if 1:\n", " ".repeat(depth))).collect();
     vec![
         ("a huge source", "x = 1\n".repeat(50_000), "longer than 256 kB"),
+        ("nested brackets", format!("x = {}1{}\n", "(".repeat(90_000), ")".repeat(90_000)), "too deeply"),
+        ("nested blocks", blocks + &" ".repeat(600) + "pass\n", "too deeply"),
+        ("a chain of nots", chain("", "not "), "too deeply"),
+        ("a chain of sums", chain("1", "+1"), "this expression is too long"),
+        ("a chain of fields", chain("x", ".a"), "this expression is too long"),
+        ("a chain of calls", chain("f", "()"), "this expression is too long"),
+        ("a chain of subscripts", chain("x", "[0]"), "this expression is too long"),
         (
-            "brackets in brackets",
-            format!("x = {}1{}\n", "(".repeat(90_000), ")".repeat(90_000)),
-            "too deeply",
-        ),
-        ("blocks in blocks", blocks + &" ".repeat(600) + "pass\n", "too deeply"),
-        ("a row of nots", chain("", "not "), "too deeply"),
-        ("a row of sums", chain("1", "+1"), "this expression is too long"),
-        ("a row of fields", chain("x", ".a"), "this expression is too long"),
-        ("a row of calls", chain("f", "()"), "this expression is too long"),
-        ("a row of places", chain("x", "[0]"), "this expression is too long"),
-        (
-            "a row of sums that does not parse",
+            "a chain of sums that does not parse",
             chain("1", "+1").replace('\n', ")\n"),
             "this expression is too long",
         ),
-        ("a row of elifs", "if 1:\n  pass\n".to_owned() + &"elif 1:\n  pass\n".repeat(8_000), "too deeply"),
+        ("a chain of elifs", "if 1:\n  pass\n".to_owned() + &"elif 1:\n  pass\n".repeat(8_000), "too deeply"),
         ("a very long number", format!("x = {}\n", "9".repeat(200_000)), "Exceeds the limit"),
         ("too many arguments", format!("f({})\n", "1,".repeat(50_000)), "more than 255 positional arguments"),
         ("a null byte", "x = 1\0\n".to_owned(), "unexpected token"),
         ("an emoji for a name", "x = 😀\n".to_owned(), "unexpected token"),
-        ("a space of no width", "x\u{200b} = 1\n".to_owned(), "unexpected token"),
-        ("text that turns around", "x = '\u{202e}'\nundefined\n".to_owned(), "'undefined' is not defined"),
-        ("a mark of byte order", "\u{feff}x = 1\nundefined\n".to_owned(), "'undefined' is not defined"),
-        ("lines from Windows", "x = 1\r\nundefined\r\n".to_owned(), "'undefined' is not defined"),
-        ("a text without an end", "x = \"\"\"abc\n".to_owned(), "missing closing quote"),
+        ("a zero-width space", "x\u{200b} = 1\n".to_owned(), "unexpected token"),
+        ("a right-to-left override", "x = '\u{202e}'\nundefined\n".to_owned(), "'undefined' is not defined"),
+        ("a byte order mark", "\u{feff}x = 1\nundefined\n".to_owned(), "'undefined' is not defined"),
+        ("Windows line endings", "x = 1\r\nundefined\r\n".to_owned(), "'undefined' is not defined"),
+        ("an unterminated string", "x = \"\"\"abc\n".to_owned(), "missing closing quote"),
         ("a backslash at the end", "x = 1\\".to_owned(), "SyntaxError"),
         ("Python 2", "print \"hello\"\n".to_owned(), "SyntaxError"),
         ("all of sim", "from sim import *\n".to_owned(), "`sim` has no `*`"),
@@ -108,7 +103,7 @@ fn inspected_variables_are_truncated() {
     let program = "v = [1]\nfor i in range(60):\n    v = [v, v]\nw = 'x' * 10000000\nf = lambda: v\n";
     let nodes = judge::RunInspector::new(spec(SCENARIO), program.to_owned(), "visit".to_owned(), 1)
         .and_then(|mut inspector| inspector.variables(5))
-        .expect("it loads");
+        .expect("the program loads");
     let sizes: Vec<usize> = nodes[0].1.iter().map(|variable| variable.value.to_json().len()).collect();
     assert_eq!(
         nodes[0].1.iter().map(|variable| variable.name.as_str()).collect::<Vec<_>>(),

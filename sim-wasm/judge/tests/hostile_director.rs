@@ -1,5 +1,5 @@
-//! Wrong calls in scenarios: each is answered at its line with what was given and what is wanted, none
-//! breaks the playground or keeps it waiting.
+//! Tests that an invalid call in a scenario is reported with its line and a helpful message, and never
+//! crashes or hangs the judge.
 
 #[path = "director_api/support.rs"]
 mod support;
@@ -11,20 +11,20 @@ use support::{NODE, assert_passes, spec};
 use trace::protocol::TaskSpec;
 use trace::{Origin, ScenarioReport, Severity};
 
-/// Limits of memory bind only under the interpreter's own allocator, as in the page's worker.
+/// Memory limits only work with the interpreter's allocator, which the page's worker also uses.
 #[global_allocator]
 static ALLOCATOR: monty_alloc::LimitedAllocator = monty_alloc::LimitedAllocator;
 
-/// Stack of whoever judges: what a worker has in a browser.
+/// This is the stack size of a worker in the browser.
 const STACK_BYTES: usize = 1024 * 1024;
 
-/// How long a scenario may keep the playground waiting, on a machine that is busy.
+/// The timeout per scenario is generous because the machine may be busy.
 const TIMEOUT: Duration = Duration::from_secs(120);
 
-/// What stands before each wrong call.
+/// This code runs before each call.
 const SETUP: &str = "cluster(nodes=3)\nc = client()\nactor('spy', print)\nawait c.rpc('n1', {'type': 'put', 'file': 'wal', 'text': 'abc'})";
 
-/// A wrong call, and words with which it must be answered.
+/// Each call with a substring of its expected error message.
 const INVALID_CALLS: &[(&str, &str)] = &[
     // ---- names
     ("net.isolate('n9')", "nobody is called \"n9\"; there is n1, n2, n3, c1, spy"),
@@ -65,7 +65,7 @@ const INVALID_CALLS: &[(&str, &str)] = &[
     ("check.one_leader_a_term('x', workload.echo(ops_max=1))", "a list of facts"),
     ("watch('n9')", "nobody is called \"n9\""),
     ("await c.call('n1', {'type': 'sing'}); check.linearizable('x', model='register')", "unknown function `"),
-    // ---- chances
+    // ---- probabilities
     (
         "net.loss(5, 3)",
         "a chance is two whole numbers, so many in so many: 1, 4 is one in four; 5, 3 is none",
@@ -169,7 +169,7 @@ const INVALID_CALLS: &[(&str, &str)] = &[
     ("disks.rot('n1', 'log', 0)", "n1 has no file \"log\"; there is wal"),
     ("disks.unreadable('n2', 'wal')", "n2 has no file \"wal\"; its disk is empty"),
     ("disks.misdirect('n1', 0)", "`sectors` is a whole number that is not 0"),
-    // ---- who is there
+    // ---- cluster membership
     ("cluster(0)", "cluster(nodes=...) makes 1 to 100 nodes, and was 0"),
     ("cluster(1000)", "makes 1 to 100 nodes, and was 1000"),
     ("cluster(nodes='three')", "makes 1 to 100 nodes, and was \"three\""),
@@ -197,7 +197,7 @@ const INVALID_CALLS: &[(&str, &str)] = &[
     ("from sim import figure; figure('cost', 'much')", "`value` is a number"),
     ("client('n1')", "\"n1\" is taken"),
     ("for _ in range(10 ** 9): client()", "there are too many processes: a run has 200 at the most"),
-    // ---- moments and time
+    // ---- triggers and time
     ("await moment()", "name one of sent, delivered, disk, synced, started, said"),
     ("await moment(sent=True, disk=True)", "name one of sent, delivered"),
     ("await moment(sent=5)", "`sent` is True or a str, and was 5"),
@@ -237,7 +237,6 @@ const INVALID_CALLS: &[(&str, &str)] = &[
     ("undefined", "undefined"),
 ];
 
-/// Calls that look wrong and do no harm.
 const HARMLESS_CALLS: &[&str] = &[
     "await heal(0); await heal(0)",
     "net.heal(); net.heal(); fault.honest('n1'); net.authenticated(True)",
@@ -256,7 +255,7 @@ const HARMLESS_CALLS: &[&str] = &[
     "workload.echo(clients=1, rate=0, until=50); workload.echo(clients=1, until=0)",
 ];
 
-/// Runs something on its own small stack, and waits for it with patience.
+/// Runs `work` on a thread with a small stack, and panics after `TIMEOUT`.
 fn run_with_timeout<T: Send + 'static>(label: &str, work: impl FnOnce() -> T + Send + 'static) -> T {
     let (sender, receiver) = mpsc::channel();
     let thread = Builder::new().stack_size(STACK_BYTES);
@@ -274,7 +273,7 @@ fn every_invalid_call_is_reported_with_its_line_and_the_expected_form() {
     let mut failures = Vec::new();
     for (call, expected) in INVALID_CALLS {
         let spec = spec(&format!("{SETUP}\n{call}"));
-        // The call is the last line but one: `activity` comes behind it.
+        // The call is on the second-to-last line, before `activity`.
         let line = spec.scenarios.lines().count() - 1;
         let report = run(spec, call);
         let diagnostic = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
@@ -284,7 +283,7 @@ fn every_invalid_call_is_reported_with_its_line_and_the_expected_form() {
                 && diagnostic.line() == u32::try_from(line).ok()
         });
         if !is_reported || report.passed() {
-            failures.push(format!("{call}\n  wanted: {expected}\n  at line {line}: {diagnostic:?}"));
+            failures.push(format!("{call}\n  expected: {expected}\n  at line {line}: {diagnostic:?}"));
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
@@ -299,13 +298,14 @@ fn redundant_and_extreme_calls_are_harmless() {
 
 fn fatal_message(report: &ScenarioReport) -> String {
     let diagnostic = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
-    let diagnostic = diagnostic.unwrap_or_else(|| panic!("nothing is told: {:#?}", report.checks));
+    let diagnostic =
+        diagnostic.unwrap_or_else(|| panic!("no fatal error was reported: {:#?}", report.checks));
     format!("{} | {}", diagnostic.message, diagnostic.advice.as_deref().unwrap_or_default())
 }
 
 #[test]
 fn a_trigger_that_never_fires_is_reported_when_events_run_out() {
-    let report = run(spec("cluster(nodes=1)\nawait moment(sent='never')"), "a moment without end");
+    let report = run(spec("cluster(nodes=1)\nawait moment(sent='never')"), "a trigger that never fires");
     assert!(fatal_message(&report).contains("ran out of events"), "{}", fatal_message(&report));
     assert!(fatal_message(&report).contains("something that may never happen"), "{}", fatal_message(&report));
     assert!(!report.passed());
@@ -333,9 +333,9 @@ fn an_infinite_loop_at_the_top_level_is_stopped() {
     let endless = TaskSpec { scenarios: "while True:\n    pass\n".to_owned(), ..spec("pass") };
     let copy = endless.clone();
     let errors =
-        run_with_timeout("listing", move || judge::list(&endless)).expect_err("it does not come to an end");
+        run_with_timeout("listing", move || judge::list(&endless)).expect_err("the top level loops forever");
     assert!(errors[0].message.contains("does not come to an end"), "{errors:?}");
-    let report = run(copy, "a top level without end");
+    let report = run(copy, "an infinite loop at the top level");
     assert!(fatal_message(&report).contains("does not come to an end"), "{}", fatal_message(&report));
 }
 
@@ -368,7 +368,7 @@ fn invalid_imports_and_syntax_errors_are_reported_at_load_time() {
     ];
     for (scenarios, expected) in cases {
         let spec = TaskSpec { scenarios: scenarios.to_owned(), ..spec("pass") };
-        let errors = judge::list(&spec).expect_err("it cannot be loaded");
+        let errors = judge::list(&spec).expect_err("the source is invalid");
         assert!(errors[0].message.contains(expected), "{scenarios}: {errors:?}");
     }
 }

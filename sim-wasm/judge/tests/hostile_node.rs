@@ -1,5 +1,4 @@
-//! Hostile and broken uses of what `sim` offers a node's program beyond messages and time: its disk, its
-//! connections, signatures, bytes, cryptography. As in `hostile.rs`.
+//! Like `hostile.rs`, for the rest of the node API: disk, connections, signatures, bytes and cryptography.
 
 mod common;
 

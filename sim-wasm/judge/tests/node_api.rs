@@ -1,4 +1,4 @@
-//! What `sim` offers a node's program, through the front door: time, its disk, its end, its names.
+//! Tests the node API through `judge::run`: time, disk, exit, sender names and disabled functions.
 
 mod common;
 
@@ -131,7 +131,7 @@ fn a_view_can_read_the_disk_but_not_write_it() {
     assert_eq!(diagnostic.frames.last().map(|frame| frame.code.as_str()), Some("disk.write(\"log\", \"b\")"));
 }
 
-// ---- the end ------------------------------------------------------------------------------------
+// ---- exit and sender names ----------------------------------------------------------------------
 
 #[test]
 fn no_code_runs_after_a_node_exits() {
@@ -141,13 +141,13 @@ fn no_code_runs_after_a_node_exits() {
 if len(lives) == 0:
     disk.append("lives", "x\n")
     await disk.sync("lives")
-    log("last words")
+    log("before exit")
     try:
         node.exit()
     finally:
-        log("never said")
+        log("after exit")
         disk.append("lives", "y\n")
-    log("never said")
+    log("after exit")
 assert lives == ["x"]
 "#,
     );
@@ -156,7 +156,7 @@ assert lives == ["x"]
         let is_match = |kind: &EventKind| matches!(kind, EventKind::Log { text, .. } if text == expected);
         report.trace.events.iter().filter(|event| is_match(&event.kind)).count()
     };
-    assert_eq!((log_count("last words"), log_count("never said")), (1, 0));
+    assert_eq!((log_count("before exit"), log_count("after exit")), (1, 0));
     assert!(report.trace.events.iter().any(|event| matches!(event.kind, EventKind::Exit { .. })));
 }
 
@@ -167,7 +167,7 @@ fn an_honest_node_cannot_forge_the_sender() {
     assert_passes("@node.on(\"x\")\ndef x(msg):\n    pass\n", "send(\"n2\", {\"type\": \"x\"}, src=\"n1\")");
 }
 
-// ---- withheld -----------------------------------------------------------------------------------
+// ---- disabled functions -------------------------------------------------------------------------
 
 #[test]
 fn a_scenario_can_disable_dotted_names() {
@@ -214,9 +214,13 @@ fn a_scenario_can_disable_dotted_names() {
 
 #[test]
 fn the_example_of_the_reference_page_runs() {
-    let (_, page) = python::reference().into_iter().find(|(file, _)| *file == "node.md").expect("the page");
-    let example =
-        page.split("```").nth(1).and_then(|block| block.strip_prefix("python\n")).expect("an example");
+    let (_, page) =
+        python::reference().into_iter().find(|(file, _)| *file == "node.md").expect("node.md is generated");
+    let example = page
+        .split("```")
+        .nth(1)
+        .and_then(|block| block.strip_prefix("python\n"))
+        .expect("node.md has a Python example");
     let scenario = SCENARIO
         .replace("{\"type\": \"go\"}", "{\"type\": \"add\", \"delta\": 2}")
         .replace("go_ok", "add_ok");
@@ -227,6 +231,6 @@ fn the_example_of_the_reference_page_runs() {
         |kind: &EventKind| matches!(kind, EventKind::Log { text, .. } if text == "total is now 4");
     assert!(
         report.trace.events.iter().any(|event| logs_total(&event.kind)),
-        "what was synced is there again"
+        "synced data survives the crash"
     );
 }

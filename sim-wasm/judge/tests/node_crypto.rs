@@ -1,4 +1,4 @@
-//! What `sim` offers a node's program, through the front door: signatures, bytes, cryptography.
+//! Tests the node API through `judge::run`: signatures, bytes and cryptography.
 
 mod common;
 
@@ -143,7 +143,7 @@ disk.append("seen", "\n".join(mine) + "\n")
 await disk.sync("seen")
 assert len(crypto.random_bytes(65536)) == 65536 and crypto.random_bytes(0) == b""
 "#;
-    // The second go on n1 is in another life; n2 lives on.
+    // n1 handles the second request in a new incarnation, while n2 keeps running.
     assert_passes_in(&program(top_level, go), "twice");
     let random_after = |go: &str| {
         let program = program("import random\n", &format!("{go}\nlog(random.random())"));
@@ -152,7 +152,7 @@ assert len(crypto.random_bytes(65536)) == 65536 and crypto.random_bytes(0) == b"
             EventKind::Log { text, .. } => Some(text.clone()),
             _ => None,
         });
-        log_line.expect("it is logged")
+        log_line.expect("the program logs the number")
     };
     assert_eq!(random_after("pass"), random_after("crypto.random_bytes(100)"));
 }
@@ -177,6 +177,6 @@ try:
 except TypeError:
     pass
 "#;
-    // The second go on n1 is in another life; n2 lives on, and its hash with it.
+    // n1 handles the second request in a new incarnation. n2 keeps running, so its hash stays the same.
     assert_passes_in(&program(top_level, go), "twice");
 }

@@ -1,10 +1,8 @@
-//! What `sim` offers a node's program, through the front door: connections.
+//! Tests the connections of the node API through `judge::run`.
 
 mod common;
 
 use common::handler::{UPPERCASE_SERVER, assert_passes, assert_passes_in, error_and_line, program};
-
-// ---- connections --------------------------------------------------------------------------------
 
 #[test]
 fn a_connection_carries_bytes_both_ways_and_ends() {
@@ -43,7 +41,7 @@ shouted = await read_all(conn, 100_000)
 assert shouted == b"X" * room + b"Z" * 300_001, len(shouted)
 "#,
     );
-    // Exactly full, and nothing was refused: room is told of all the same.
+    // `writable` also returns if the buffer was filled exactly and no write was cut short.
     assert_passes(
         UPPERCASE_SERVER,
         "conn = await connect(\"n2\")\nassert conn.write(b\"x\" * 65536) == 65536\nawait conn.writable()\n",
@@ -61,7 +59,7 @@ for dest in ["n2", "c1", "n1"]:
         assert "refused" in str(error)
 "#;
     assert_passes("", go);
-    // It is an OSError, and none that a disk raises.
+    // The error is an `OSError`, but not one of the subclasses that a disk raises.
     assert_passes(
         "",
         "try:\n    await connect(\"n2\")\nexcept FileNotFoundError:\n    assert False\nexcept OSError:\n    pass\n",
@@ -105,7 +103,7 @@ fn a_connection_breaks_when_the_peer_crashes() {
         "conn = None\n@node.accept\nasync def serve(conn):\n    await conn.read()\n@node.on(\"prepare\")\nasync def prepare(msg):\n    global conn\n    conn = await connect(\"n2\")\n    reply(msg, {\"type\": \"prepare_ok\"})\n",
         "try:\n    await conn.read()\n    assert False\nexcept ConnectionError:\n    pass\n",
     );
-    assert_passes_in(&program, "bereaved");
+    assert_passes_in(&program, "peer_crash");
 }
 
 #[test]

@@ -1,5 +1,5 @@
-//! What `sim` offers a node's program where the world must have a hand in it: disks that fail, links
-//! with somebody in the middle, liars, clocks that are uncertain, several cores, many waiting steps.
+//! Tests the node API under conditions that a director sets up: disk faults, intercepted links, Byzantine
+//! nodes, clock uncertainty, several cores and many waiting handlers.
 
 mod common;
 
@@ -33,7 +33,7 @@ async def go(msg):
 fn a_failed_sync_raises_and_loses_the_unsynced_data() {
     assert_eq!(run_timeline(SYNC_PROGRAM, &[(0, send_go)]).log_lines(), ["durable", "ab"]);
     let fail_sync = |world: &mut World| world.fail_next_sync(N1, "log");
-    // The first sync takes a millisecond; the message takes none before the tenth.
+    // The sleep lets the fault at 40 ms arrive between the two syncs.
     let output = run_timeline(
         &SYNC_PROGRAM.replace(
             "    disk.append(\"log\", \"b\")",
@@ -177,8 +177,8 @@ def tell(msg):
         run_with_rules(&rules, program, &[(0, send_go), (10_000, |_| {})]).log_lines().join(" ")
     };
     assert_eq!(delay_seconds(512), "0");
-    assert_eq!(delay_seconds(10_000), "0", "more than there may be are as many as there may be");
-    // The one that tells stands behind 300 others, in whose place comes another each second.
+    assert_eq!(delay_seconds(10_000), "0", "the worker count is capped at the maximum");
+    // The last message is queued behind 300 others, and each worker handles one per second.
     assert_eq!(delay_seconds(64), (300 / 64).to_string());
     assert_eq!(delay_seconds(100), "3");
     assert_eq!(delay_seconds(1), "", "300 seconds are not over yet");
@@ -281,7 +281,7 @@ def vote(msg):
 
 // ---- counting ------------------------------------------------------------------------------------
 
-/// A node that can be asked things from outside while it plays.
+/// A node that the test can still inspect after the engine takes ownership of it.
 struct SharedNode(Arc<Mutex<ScriptProcess>>);
 
 impl Process for SharedNode {
@@ -308,8 +308,8 @@ fn crypto_calls_are_counted_across_incarnations() {
         world.restart(N1);
     };
     let send_request = |world: &mut World| {
-        let to = world.directory().id("n1").expect("it is there");
-        let from = world.directory().id("c1").expect("it is there");
+        let to = world.directory().id("n1").expect("the process has joined");
+        let from = world.directory().id("c1").expect("the process has joined");
         world.send(from, to, Arc::new(Payload::Body(Value::map([("type", Value::text("go"))]))));
     };
     let nodes: Vec<Option<Box<dyn Process>>> = vec![Some(Box::new(SharedNode(Arc::clone(&node))))];
@@ -355,7 +355,7 @@ fn a_forked_node_keeps_its_accepted_connection() {
     world.join("c1", ProcessKind::Client, None);
     send_go(&mut world);
     let mut engine = Engine::new(world, PassiveDirector);
-    // Somewhere between the two writes, the world is copied.
+    // The fork happens while the connection is open, before the write.
     engine.run_to(12);
     let mut copy = Engine::new(engine.world.fork().expect("scripts can be copied"), PassiveDirector);
     engine.run();

@@ -1,5 +1,4 @@
-//! Programs, good and hostile, through the front door: each gets a report or a diagnostic in the
-//! learner's words, and never breaks the playground.
+//! Tests that correct and broken programs get a report or a helpful diagnostic from `judge::run`.
 
 mod common;
 
@@ -63,7 +62,7 @@ fn run(program: &str) -> ScenarioReport {
     judge::run(&spec(), program, "lossy", 1).expect("the program loads")
 }
 
-/// The program with `step` in place of the body of its `add`.
+/// Returns a program whose `add` handler has this body.
 fn with_handler(body: &str) -> String {
     format!("from sim import *names*\n@node.on(\"add\")\nasync def add(msg):\n{body}\n").replace(
         "*names*",
@@ -72,7 +71,7 @@ fn with_handler(body: &str) -> String {
 }
 
 fn first_error(report: &ScenarioReport) -> &Diagnostic {
-    common::first_error(&report.diagnostics).expect("a diagnostic")
+    common::first_error(&report.diagnostics).expect("the run reports an error")
 }
 
 #[test]
@@ -202,7 +201,6 @@ fn waiting_handlers_do_not_block_the_next_message() {
     assert!(outcome(&report, "answered").is_pass(), "{:?}", report.checks);
 }
 
-/// The variables of every node of one run just after an event.
 fn variables_at(event: u32) -> judge::NodeVariables {
     let inspector = judge::RunInspector::new(spec(), CORRECT_PROGRAM.to_owned(), "lossy".to_owned(), 1);
     inspector.and_then(|mut inspector| inspector.variables(event)).unwrap()

@@ -1,5 +1,5 @@
-//! A run is a program, a scenario and a seed, or a list of choices: both give the same bytes. The list can
-//! be written down, and met by another program.
+//! Tests recording and replay. Recorded choices give the same trace as their seed, can be stored, and work
+//! with other programs.
 
 use judge::RecordedRun;
 use trace::protocol::TaskSpec;
@@ -56,19 +56,19 @@ fn spec() -> TaskSpec {
 }
 
 fn record(seed: u64) -> (trace::ScenarioReport, RecordedRun) {
-    judge::record(&spec(), PROGRAM, "rally", seed).expect("it loads")
+    judge::record(&spec(), PROGRAM, "rally", seed).expect("the program loads")
 }
 
 #[test]
 fn recorded_choices_reproduce_the_run_without_its_seed() {
     for seed in 1..=5 {
         let (report, mut recorded) = record(seed);
-        let direct = judge::run(&spec(), PROGRAM, "rally", seed).expect("it loads");
-        assert_eq!(report.digest, direct.digest, "listening to the choices changes nothing");
+        let direct = judge::run(&spec(), PROGRAM, "rally", seed).expect("the program loads");
+        assert_eq!(report.digest, direct.digest, "recording doesn't affect the run");
         assert!(recorded.recording.choices.len() > 100);
-        // Another seed behind the list would be seen wherever the list said nothing.
+        // The seed only decides choices that weren't recorded, so changing it reveals missing ones.
         recorded.recording.seed += 1_000;
-        let replayed = judge::replay(&spec(), PROGRAM, &recorded).expect("it loads");
+        let replayed = judge::replay(&spec(), PROGRAM, &recorded).expect("the program loads");
         assert_eq!(replayed.digest, direct.digest, "seed {seed}");
     }
 }
@@ -78,7 +78,7 @@ fn removing_choices_changes_the_run() {
     let (report, mut recorded) = record(1);
     recorded.recording.seed += 1_000;
     recorded.recording.choices.drain(10..40);
-    let other = judge::replay(&spec(), PROGRAM, &recorded).expect("it loads");
+    let other = judge::replay(&spec(), PROGRAM, &recorded).expect("the program loads");
     assert_ne!(other.digest, report.digest);
 }
 
@@ -87,17 +87,13 @@ fn another_program_gets_the_same_faults() {
     let (report, recorded) = record(3);
     let with_logging = PROGRAM.replace("hits += 1", "hits += 1\n    log('hit')");
     let other = judge::replay(&spec(), &with_logging.replace("send, every", "send, every, log"), &recorded)
-        .expect("it loads");
-    assert_ne!(other.digest, report.digest, "the program shows");
+        .expect("the program loads");
+    assert_ne!(other.digest, report.digest, "the log lines change the trace");
     let message_counts = |report: &trace::ScenarioReport| {
         let statistics = &report.statistics;
         (statistics.sent, statistics.delivered, statistics.dropped)
     };
-    assert_eq!(
-        message_counts(&other),
-        message_counts(&report),
-        "it sends the same, so the same is lost and doubled"
-    );
+    assert_eq!(message_counts(&other), message_counts(&report), "the same messages are lost and duplicated");
 }
 
 #[test]
@@ -122,7 +118,7 @@ fn an_invalid_recording_is_rejected_with_a_reason() {
         (out_of_range.to_json(), "choice 0 of this recorded run is not one of its options"),
     ];
     for (text, expected) in cases {
-        let message = RecordedRun::from_json(&text).expect_err("it is no storm");
+        let message = RecordedRun::from_json(&text).expect_err("the recording is invalid");
         assert!(message.contains(expected), "{message}");
     }
 }

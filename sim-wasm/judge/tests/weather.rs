@@ -1,5 +1,5 @@
-//! Storms that learners write: they break modules, may do no more than make weather, and are told what is wrong with
-//! them by their own lines. And clusters in which modules play the nodes, all of them or every second one.
+//! Tests the fault schedules that learners submit: they can only inject faults, and errors name their lines.
+//! Also tests clusters whose nodes run modules.
 
 use trace::protocol::{NodePrograms, Submission, TaskSpec};
 use trace::{Origin, Outcome, ScenarioReport};
@@ -15,8 +15,8 @@ async def load(caller, answered):
         await sleep(50)
 
 
-@scenario("Echoes in a storm of the learner's", checks=["breaks", "within-budget", "heals"])
-async def blow():
+@scenario("Echo requests under the learner's fault schedule", checks=["breaks", "within-budget", "heals"])
+async def under_faults():
     cluster(nodes=3, program="echo")
     caller, answered = client(), []
     await gather(load(caller, answered), storm.run(until=1000))
@@ -52,8 +52,8 @@ fn spec(submission: Submission, node_programs: NodePrograms) -> TaskSpec {
 }
 
 fn run_schedule(schedule: &str) -> ScenarioReport {
-    judge::run(&spec(Submission::FaultSchedule, NodePrograms::Learner), schedule, "blow", 1)
-        .expect("the storm loads")
+    judge::run(&spec(Submission::FaultSchedule, NodePrograms::Learner), schedule, "under_faults", 1)
+        .expect("the schedule loads")
 }
 
 fn failed_checks(report: &ScenarioReport) -> Vec<&str> {
@@ -138,7 +138,8 @@ fn an_error_in_a_schedule_is_reported_to_the_learner_with_its_line() {
     let without_function = run_schedule("def rain():\n    pass\n");
     assert_eq!(without_function.diagnostics[0].message, "this program has no storm");
     let spec = spec(Submission::FaultSchedule, NodePrograms::Learner);
-    let errors = judge::run(&spec, "from sim import check\n", "blow", 1).expect_err("no storm may judge");
+    let errors = judge::run(&spec, "from sim import check\n", "under_faults", 1)
+        .expect_err("a schedule can't import checks");
     assert_eq!(errors[0].message, "`sim` has no `check`");
 }
 
@@ -160,7 +161,7 @@ fn a_module_runs_on_all_nodes_or_every_second_one() {
     let silent = "from sim import node\n";
     let run = |node_programs| {
         let spec = TaskSpec { scenarios: ECHO_SCENARIO.into(), ..spec(Submission::Node, node_programs) };
-        judge::run(&spec, silent, "ask", 1).expect("it loads")
+        judge::run(&spec, silent, "ask", 1).expect("the program loads")
     };
     assert!(run(NodePrograms::Module("echo".into())).passed());
     let half = run(NodePrograms::Mixed("echo".into()));

@@ -1,4 +1,4 @@
-//! The modules that take time, in a run: a queue that falls behind, and a driver that does not wait for it.
+//! Tests the services that model load: a queue server with limited capacity, and an open-loop load driver.
 
 use trace::protocol::TaskSpec;
 

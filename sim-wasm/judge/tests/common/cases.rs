@@ -1,12 +1,12 @@
-//! Trying bad programs, one after the other: each must be told what is wrong in words that fit it, must
-//! not break the playground, nor keep it waiting, and must leave it as good as new.
+//! Runs hostile programs. Each must get the expected diagnostic without crashing or hanging the judge, and a
+//! correct program must still pass afterwards.
 //!
-//! The programs are in files, one after the other:
+//! A file holds several cases in this format. The whole node API is imported before each program.
 //!
 //! ```text
-//! #### its name
-//! #> a part of what must be said, at one of its lines     (#- : said without a line)
-//! its text, before which everything of `sim` is imported
+//! #### name of the case
+//! #> substring of the expected message (write #- if the diagnostic needs no line)
+//! source of the program
 //! ```
 
 use super::{format_diagnostics, spec};
@@ -17,20 +17,19 @@ use std::thread::Builder;
 use std::time::Duration;
 use trace::{Diagnostic, Digest, Severity};
 
-/// Limits of memory bind only under the interpreter's own allocator, as in the page's worker.
+/// Memory limits only work with the interpreter's allocator, which the page's worker also uses.
 #[global_allocator]
 static ALLOCATOR: monty_alloc::LimitedAllocator = monty_alloc::LimitedAllocator;
 
-/// Those who use up the memory or the time of the whole process want it for themselves.
+/// Tests that exhaust the memory or CPU time of the whole process hold this lock for writing.
 pub static RESOURCE_LOCK: RwLock<()> = RwLock::new(());
 
-/// Stack of whoever judges: what a worker has in a browser.
+/// This is the stack size of a worker in the browser.
 const STACK_BYTES: usize = 1024 * 1024;
 
-/// How long a program may keep the playground waiting, on a machine that is busy.
+/// The timeout per program is generous because the machine may be busy.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// What all of them go through.
 pub const SCENARIO: &str = r#"
 from sim import scenario, cluster, client, check, activity, sleep, view, constant
 
@@ -46,7 +45,6 @@ async def visit():
     activity(True)
 "#;
 
-/// What passes.
 const CORRECT_PROGRAM: &str = r#"
 from sim import node, reply
 
@@ -63,24 +61,21 @@ def look():
     return {"total": total}
 "#;
 
-/// Everything of `sim`.
 const IMPORTS: &str = "from sim import node, send, reply, rpc, emit, sleep, every, after, now, clock, interval, work, mailbox, disk, connect, sign, verify, pack, unpack, fold, unfold, crypto, log, metric";
 
-/// A program and what must be said about it.
 #[derive(Debug, Clone)]
 pub struct HostileCase {
     pub name: String,
     pub program: String,
-    /// A part of what must be said.
+    /// A substring of the expected message.
     pub expected: String,
-    /// Whether a line must be named.
+    /// Whether the diagnostic must name a line of the program.
     pub needs_line: bool,
 }
 
-/// What came of a program.
 struct CaseResult {
     diagnostics: Vec<Diagnostic>,
-    /// The run's digest, if it ran.
+    /// This is `None` if the program didn't load.
     digest: Option<Digest>,
     passed: bool,
 }
@@ -96,13 +91,12 @@ fn run_program(program: &str) -> CaseResult {
     }
 }
 
-/// The cases of a file.
 pub fn parse_cases(text: &str) -> Vec<HostileCase> {
     let case = |part: &str| {
-        let (name, rest) = part.split_once('\n').expect("a name");
-        let (expected, program) = rest.split_once('\n').expect("what must be said");
-        let (marker, expected) = expected.split_once(' ').expect("a mark and words");
-        assert!(marker == "#>" || marker == "#-", "{name}: what does {marker:?} mean?");
+        let (name, rest) = part.split_once('\n').expect("a case begins with its name");
+        let (expected, program) = rest.split_once('\n').expect("a case has an expected message");
+        let (marker, expected) = expected.split_once(' ').expect("a space follows the marker");
+        assert!(marker == "#>" || marker == "#-", "{name}: unknown marker {marker:?}");
         let program = format!("{IMPORTS}\n{program}");
         HostileCase {
             name: name.to_owned(),
@@ -112,24 +106,24 @@ pub fn parse_cases(text: &str) -> Vec<HostileCase> {
         }
     };
     let cases: Vec<HostileCase> = text.split("\n#### ").skip(1).map(case).collect();
-    assert!(cases.len() > 5, "a file of few cases is read wrongly");
+    assert!(cases.len() > 5, "too few cases were parsed");
     cases
 }
 
-/// Judges a case in a thread of its own; gives its digest.
+/// Runs a case on its own thread. Returns the trace digest unless there was a fatal error.
 pub fn check_case(case: &HostileCase) -> Option<Digest> {
     let (sender, receiver) = mpsc::channel();
     let program = case.program.clone();
     let judge = move || {
         let _ = sender.send(run_program(&program));
     };
-    let thread = Builder::new().stack_size(STACK_BYTES).spawn(judge).expect("a thread");
+    let thread = Builder::new().stack_size(STACK_BYTES).spawn(judge).expect("the thread starts");
     let result = match receiver.recv_timeout(TIMEOUT) {
         Ok(result) => result,
-        Err(RecvTimeoutError::Timeout) => panic!("{}: kept the playground waiting", case.name),
-        Err(RecvTimeoutError::Disconnected) => panic!("{}: broke the playground", case.name),
+        Err(RecvTimeoutError::Timeout) => panic!("{}: the judge timed out", case.name),
+        Err(RecvTimeoutError::Disconnected) => panic!("{}: the judge panicked", case.name),
     };
-    thread.join().expect("it has sent its result");
+    thread.join().expect("the thread has sent its result");
     assert_diagnostic(case, &result);
     result
         .digest
@@ -145,9 +139,13 @@ fn assert_diagnostic(case: &HostileCase, result: &CaseResult) {
     let Some(diagnostic) =
         result.diagnostics.iter().find(|diagnostic| diagnostic.message.contains(&case.expected))
     else {
-        panic!("{name}: nothing says {:?} but\n{}", case.expected, format_diagnostics(&result.diagnostics));
+        panic!(
+            "{name}: no diagnostic contains {:?}:\n{}",
+            case.expected,
+            format_diagnostics(&result.diagnostics)
+        );
     };
-    assert!(diagnostic.message.chars().count() < 1_000, "{name}: says too much");
+    assert!(diagnostic.message.chars().count() < 1_000, "{name}: the message is too long");
     match diagnostic.frames.last() {
         Some(frame) => {
             let line = case.program.lines().nth(frame.line as usize - 1).unwrap_or_default();
@@ -160,29 +158,29 @@ fn assert_diagnostic(case: &HostileCase, result: &CaseResult) {
 
 pub fn assert_correct_program_passes() {
     let result = run_program(CORRECT_PROGRAM);
-    assert!(result.passed, "a good program fails:\n{}", format_diagnostics(&result.diagnostics));
+    assert!(result.passed, "the correct program fails:\n{}", format_diagnostics(&result.diagnostics));
 }
 
-/// Arms the allocator, once, while there is still little to count.
+/// Initialises the allocator once, before the tests have allocated much.
 pub fn init_allocator() {
     static INIT: Once = Once::new();
     INIT.call_once(|| monty_alloc::set_hard_limit(None).expect("the allocator is installed"));
 }
 
-/// One case after the other, to the last; a run that came to its own end is the same when it is repeated.
+/// Checks every case. Runs without a fatal error are repeated to test determinism.
 pub fn check_cases(cases: &[HostileCase]) {
     init_allocator();
     let _shared = RESOURCE_LOCK.read().unwrap_or_else(PoisonError::into_inner);
     let check_twice = |case: &HostileCase| {
         if let Some(digest) = check_case(case) {
-            assert_eq!(Some(digest), check_case(case), "{}: another run", case.name);
+            assert_eq!(Some(digest), check_case(case), "{}: the second run differs", case.name);
         }
     };
     assert_all(cases, check_twice);
     assert_correct_program_passes();
 }
 
-/// The same for programs that use up what the whole process has.
+/// Checks cases that exhaust the resources of the process, while no other test runs.
 pub fn check_cases_exclusively(cases: &[HostileCase]) {
     init_allocator();
     let _exclusive = RESOURCE_LOCK.write().unwrap_or_else(PoisonError::into_inner);
@@ -193,7 +191,7 @@ pub fn check_cases_exclusively(cases: &[HostileCase]) {
     assert_all(cases, check_once);
 }
 
-/// Those that fail have said why by the time this does.
+/// Continues after a failed case, so that all failures are printed.
 fn assert_all(cases: &[HostileCase], check: impl Fn(&HostileCase)) {
     let fails = |case: &&HostileCase| catch_unwind(AssertUnwindSafe(|| check(case))).is_err();
     let failed: Vec<&str> = cases.iter().filter(fails).map(|case| case.name.as_str()).collect();

@@ -1,11 +1,11 @@
-//! Programs that use what `sim` offers a node, and say themselves, by `assert`, what should have come of
-//! it: how they are run.
+//! Runs a snippet of Python as a node's handler. The snippet tests the node API with its own `assert`
+//! statements.
 
 use super::{first_error, format_diagnostics, spec};
 use std::fmt::Write as _;
 use trace::ScenarioReport;
 
-/// The program's `go` on n1 must answer `go_ok`; n2 runs the same program.
+/// In each scenario, n1 must respond to `go` with `go_ok`. n2 runs the same program.
 pub const SCENARIO: &str = r#"
 from sim import scenario, cluster, client, fault, check, activity, sleep, constant
 
@@ -31,7 +31,7 @@ async def twice():
     activity(True)
 
 @scenario("A node is asked to go, and the other one is killed meanwhile", checks=["went"])
-async def bereaved():
+async def peer_crash():
     cluster(nodes=2, latency=constant(1), clients=constant(1))
     c = client()
     op = await c.call("n1", {"type": "prepare"}, timeout=1000)
@@ -43,7 +43,7 @@ async def bereaved():
 
 const IMPORTS: &str = "from sim import node, send, reply, rpc, sleep, every, after, now, clock, interval, work, mailbox, disk, connect, sign, verify, pack, unpack, fold, unfold, crypto, log, metric\n";
 
-/// A program whose `go` does this and then answers; `above` stands at its top level.
+/// Returns a program whose `go` handler runs `body` and then responds.
 pub fn program(top_level: &str, body: &str) -> String {
     let mut text = format!("{IMPORTS}{top_level}\n@node.on(\"go\")\nasync def go(msg):\n");
     for line in body.trim_matches('\n').lines() {
@@ -53,12 +53,11 @@ pub fn program(top_level: &str, body: &str) -> String {
     text + "    reply(msg, {\"type\": \"go_ok\"})\n"
 }
 
-/// Its report.
 pub fn run(program: &str, scenario: &str) -> ScenarioReport {
     judge::run(&spec(SCENARIO), program, scenario, 1).expect("the program loads")
 }
 
-/// Runs it, and wants it to get to its end without a complaint.
+/// Asserts that the program passes without diagnostics and that the run is deterministic.
 pub fn assert_passes_in(program: &str, scenario: &str) -> ScenarioReport {
     let report = run(program, scenario);
     assert!(
@@ -67,25 +66,24 @@ pub fn assert_passes_in(program: &str, scenario: &str) -> ScenarioReport {
         report.checks,
         format_diagnostics(&report.diagnostics)
     );
-    assert_eq!(run(program, scenario).digest, report.digest, "another run");
+    assert_eq!(run(program, scenario).digest, report.digest, "the second run differs");
     report
 }
 
-/// The same for what a `go` does, with this above it.
 pub fn assert_passes(top_level: &str, body: &str) -> ScenarioReport {
     assert_passes_in(&program(top_level, body), "go")
 }
 
-/// What a program is told first, and at which line of its text.
+/// Returns the message of the first error and the source line that it points to.
 pub fn error_and_line(program: &str, scenario: &str) -> (String, String) {
     let report = run(program, scenario);
-    let diagnostic =
-        first_error(&report.diagnostics).unwrap_or_else(|| panic!("nothing is told: {:?}", report.checks));
+    let diagnostic = first_error(&report.diagnostics)
+        .unwrap_or_else(|| panic!("no error was reported: {:?}", report.checks));
     let line = diagnostic.line().and_then(|line| program.lines().nth(line as usize - 1)).unwrap_or_default();
     (diagnostic.message.clone(), line.trim().to_owned())
 }
 
-/// Answers what it has read in capitals, once the caller has ended.
+/// A server that reads until the end of the stream and sends the data back in upper case.
 pub const UPPERCASE_SERVER: &str = r#"
 async def read_all(conn, limit):
     data = b""

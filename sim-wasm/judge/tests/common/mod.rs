@@ -1,6 +1,6 @@
-//! What the tests of the judge share: an exam made of scenarios alone, and reading a report.
+//! Helpers that the judge's tests share.
 
-// Each test crate uses its own part of what is here.
+// Each test binary uses only some of the helpers.
 #![allow(dead_code)]
 
 pub mod cases;
@@ -10,22 +10,20 @@ pub mod timeline;
 use trace::protocol::TaskSpec;
 use trace::{Diagnostic, Outcome, ScenarioReport, Severity};
 
-/// A task that consists of scenarios.
 pub fn spec(scenarios: &str) -> TaskSpec {
     TaskSpec { task: "test/test".into(), scenarios: scenarios.into(), ..TaskSpec::default() }
 }
 
-/// What came of a check.
 pub fn outcome<'a>(report: &'a ScenarioReport, name: &str) -> &'a Outcome {
-    &report.checks.iter().find(|check| check.name == name).expect("the check is claimed").outcome
+    &report.checks.iter().find(|check| check.name == name).expect("the scenario declares the check").outcome
 }
 
-/// The first that is no note.
+/// Returns the first diagnostic that isn't a note.
 pub fn first_error(diagnostics: &[Diagnostic]) -> Option<&Diagnostic> {
     diagnostics.iter().find(|diagnostic| diagnostic.severity != Severity::Note)
 }
 
-/// Diagnostics, a line each, to be read when a test fails.
+/// Formats one diagnostic per line, for assertion messages.
 pub fn format_diagnostics(diagnostics: &[Diagnostic]) -> String {
     let line = |diagnostic: &Diagnostic| {
         format!(

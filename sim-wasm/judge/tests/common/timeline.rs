@@ -1,17 +1,16 @@
-//! Playing a program in a world that a director written in Rust does everything to that an engine can.
+//! Runs a Python program under a Rust director, which gives tests direct access to the `World`.
 
 use engine::{Director, DirectorInput, Engine, Limits, Process, Random, World};
 use python::{NodeProgram, NodeRules, ScriptNodes};
 use std::sync::Arc;
 use trace::{Diagnostic, EventKind, Payload, ProcessId, ProcessKind, Time, Value};
 
-/// Everything that the programs use.
 pub const IMPORTS: &str = "from sim import node, send, reply, rpc, sleep, every, after, now, clock, interval, work, mailbox, disk, connect, sign, verify, crypto, log\n";
 
-/// What is done to the world when its time has come, in milliseconds.
+/// A time in milliseconds, and the function to call at that time.
 pub type TimelineAction = (u64, fn(&mut World));
 
-/// Three nodes play the program; acts are done at their times, and the run ends a second after the last.
+/// Starts the nodes, performs each action at its time, and ends the run one second after the last.
 pub struct TimelineDirector {
     pub nodes: Vec<Option<Box<dyn Process>>>,
     pub actions: Vec<TimelineAction>,
@@ -41,14 +40,13 @@ impl Director for TimelineDirector {
     }
 }
 
-/// What came of a play: what the nodes said, and what went wrong.
 pub struct TimelineOutput {
     pub log_lines: Vec<String>,
     pub diagnostics: Vec<Diagnostic>,
 }
 
 impl TimelineOutput {
-    /// The lines said, when nothing went wrong.
+    /// Panics if the run had any diagnostic.
     pub fn log_lines(&self) -> Vec<&str> {
         assert!(self.diagnostics.is_empty(), "{:#?}", self.diagnostics);
         self.log_lines.iter().map(String::as_str).collect()
@@ -56,8 +54,10 @@ impl TimelineOutput {
 }
 
 pub fn run_with_rules(rules: &NodeRules, program: &str, actions: &[TimelineAction]) -> TimelineOutput {
-    let nodes = ScriptNodes::new(NodeProgram::single(&format!("{IMPORTS}{program}")).expect("it parses"));
-    let node = |_| Some(Box::new(nodes.node(rules).expect("nothing is withheld")) as Box<dyn Process>);
+    let nodes =
+        ScriptNodes::new(NodeProgram::single(&format!("{IMPORTS}{program}")).expect("the program parses"));
+    let node =
+        |_| Some(Box::new(nodes.node(rules).expect("the rules disable no function")) as Box<dyn Process>);
     let director = TimelineDirector { nodes: (0..3).map(node).collect(), actions: actions.to_vec() };
     let world = World::new(Box::new(Random { seed: 1 }), Limits::default());
     let mut engine = Engine::new(world, director);
@@ -79,7 +79,6 @@ pub const N2: ProcessId = ProcessId(1);
 pub const N3: ProcessId = ProcessId(2);
 pub const C1: ProcessId = ProcessId(3);
 
-/// The client tells n1 to go.
 pub fn send_go(world: &mut World) {
     let body = Value::map([("type", Value::text("go"))]);
     world.send(C1, N1, Arc::new(Payload::Body(body)));

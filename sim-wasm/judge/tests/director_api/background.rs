@@ -1,15 +1,14 @@
-//! Work in the background: `load = start(...)`, then faults, then `await load`.
+//! Tests background tasks in scenarios: `load = start(...)`, then faults, then `await load`.
 
 use crate::support::{NODE, assert_passes, spec};
 use trace::{Diagnostic, Severity};
 
-/// What ended a run, and the line of the scenario that it names.
 fn fatal_error_and_line(body: &str) -> (Diagnostic, String) {
     let spec = spec(body);
     let report = judge::run(&spec, NODE, "play", 1).expect("the scenario loads");
     assert!(!report.passed());
     let diagnostic = report.diagnostics.into_iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
-    let diagnostic = diagnostic.expect("the run was ended");
+    let diagnostic = diagnostic.expect("the run has a fatal error");
     let line = diagnostic.line().and_then(|line| spec.scenarios.lines().nth(line as usize - 1));
     let line = line.unwrap_or_default().trim().to_owned();
     (diagnostic, line)
@@ -35,7 +34,7 @@ fault.kill("n1")
 await sleep(15)
 fault.restart("n1")
 works((await w)["times"] == 5 and len(steps) == 5, f"{steps}")
-works(await start(sleep(3)) is None and await start(gather(load(1), load(2))) == [{"times": 1}, {"times": 2}], "all that waits")
+works(await start(sleep(3)) is None and await start(gather(load(1), load(2))) == [{"times": 1}, {"times": 2}], "start accepts any awaitable")
 quick = start(load(0))
 await sleep(1)
 works((await quick)["times"] == 0, "awaited after its end")

@@ -1,10 +1,10 @@
-//! Checks by name: what they are given, what is noted of what they find, and what is given back.
+//! Tests the built-in checks in scenarios: their inputs, their recorded outcomes and their return values.
 
 use crate::support::{assert_passes, scenarios};
 use trace::protocol::TaskSpec;
 use trace::{EventKind, Outcome, ScenarioReport};
 
-/// A node that counts, and shows how far it is and in which role.
+/// A counter whose view shows the count and whether it is even.
 const COUNTER: &str = r#"
 from sim import node, reply
 count = 0
@@ -24,7 +24,7 @@ def shown():
     return {"count": count, "even": count % 2 == 0}
 "#;
 
-/// Plays a scenario that claims the check `safe`, and gives the report.
+/// Runs a scenario that declares the check `safe`.
 fn run_scenario(body: &str) -> ScenarioReport {
     let text = scenarios(body).replace("checks=[\"works\"]", "checks=[\"safe\"]");
     let spec = TaskSpec { task: "test/test".into(), scenarios: text, ..TaskSpec::default() };
@@ -36,7 +36,7 @@ fn safe_outcome(report: &ScenarioReport) -> &Outcome {
     &check.unwrap_or_else(|| panic!("{:?}", report.diagnostics)).outcome
 }
 
-/// A register that says yes to every write and reads 0.
+/// This register acknowledges every write but always reads 0.
 const LOST_WRITE: &str = r#"
 cluster(nodes=1)
 def forget(msg):
@@ -162,7 +162,7 @@ check.always("safe", field="even", is_=True)
     assert_eq!(
         safe_outcome(&old),
         safe_outcome(&report),
-        "the option as it was written before, and fewer fields"
+        "the old option name and a field filter give the same outcome"
     );
     let unwatched = run_scenario(&body(""));
     let diagnostics = format!("{:?}", unwatched.diagnostics);
@@ -189,7 +189,7 @@ check.one_leader_a_term("safe", facts)
     assert_eq!(*safe_outcome(&report), Outcome::Fail { witness: Vec::new(), reason: "no".to_owned() });
 }
 
-/// A node that keeps a list: it appends to it, cuts it off, and changes an item in place.
+/// A node with a log that requests can append to, truncate and modify in place.
 const LOG_NODE: &str = r#"
 from sim import node, reply
 log = []
@@ -244,7 +244,8 @@ fn a_long_list_is_watched_as_it_grows_shrinks_and_changes() {
         matches!(&truncated, Outcome::Fail { reason, .. } if reason.contains("index 2991")),
         "{truncated:?}"
     );
-    // An old item that changes in place is found when the check is asked, a new one at once.
+    // A change to a recent entry is detected immediately. A change to an old entry is detected when the check
+    // runs.
     for index in [5, 2999] {
         let changed = format!("{appends}await ask(\"change\", index={index})");
         let changed = check_log(&changed, append_only);

@@ -1,4 +1,5 @@
-//! What sets a scene: the cluster's options, services, programs, clients, and the reading of the trace.
+//! Tests the setup of a scenario (cluster options, services, programs and clients) and its access to the
+//! trace.
 
 use crate::support::{NODE, assert_passes, spec};
 use python::{
@@ -20,8 +21,8 @@ fn neighbours_come_from_a_topology_or_an_explicit_map() {
             r#"
 cluster(nodes=4, neighbours={shape})
 c = client()
-told = sorted((await c.rpc("n2", {{"type": "who"}}))["neighbours"])
-works(told == sorted({neighbours}), f"{{told}}")
+actual = sorted((await c.rpc("n2", {{"type": "who"}}))["neighbours"])
+works(actual == sorted({neighbours}), f"{{actual}}")
 "#
         ));
     }
@@ -40,7 +41,7 @@ works((await c.rpc("lin-tso", {"type": "ts"}))["ts"] == 0, "a timestamp")
 fault.kill("lin-kv")
 works((await c.call("lin-kv", {"type": "read", "key": "a"}, timeout=20)).body is None, "dead")
 await heal(10)
-works((await c.call("lin-kv", {"type": "read", "key": "a"})).code == 20, "it has lost all")
+works((await c.call("lin-kv", {"type": "read", "key": "a"})).code == 20, "the crash erased the data")
 "#,
     );
     crate::support::assert_faults_ended(&report);
@@ -80,20 +81,20 @@ fn the_trace_exposes_sizes_counts_and_causes() {
 cluster(nodes=2, latency=constant(10))
 c = client()
 op = await c.call("n1", {"type": "relay", "to": "n2"})
-asked = trace.messages(type="relay")[0]
-works(asked["bytes"] == len('{"src": "c1", "dest": "n1", "body": {"type": "relay", "to": "n2", "msg_id": 1}}'), f"{asked}")
+request = trace.messages(type="relay")[0]
+works(request["bytes"] == len('{"src": "c1", "dest": "n1", "body": {"type": "relay", "to": "n2", "msg_id": 1}}'), f"{request}")
 stats = trace.stats()
 works(stats["sent"] == 4 and stats["delivered"] == 4 and stats["dropped"] == 0, f"{stats}")
 works(stats["types"]["echo"]["sent"] == 1 and stats["operations"] == 1, f"{stats}")
 chain = trace.cause(op.events[-1])
 on_way = [m["src"] for m in trace.messages() if m["event"] in chain]
 works(on_way == ["c1", "n1", "n2", "n1"], f"{on_way}")
-works(trace.cause(0) == [0], "nothing led to the first")
+works(trace.cause(0) == [0], "the first event has no cause")
 "#,
     );
 }
 
-/// The submission, and a second release that answers echoes with what it was given, twice.
+/// Provides the submission and a second version, `v2`, which echoes each value twice.
 #[derive(Clone)]
 struct ProgramVersions(std::sync::Arc<[ScriptNodes; 2]>);
 

@@ -1,5 +1,4 @@
-//! A run with a Python scenario and Python nodes is copied in its middle, and the copy goes on as the
-//! run itself does.
+//! Tests forks and snapshots of a run that has a Python scenario and Python nodes.
 
 use crate::support::{NODE, spec};
 use engine::{Engine, Limits, Random, Snapshots, StopReason, World};
@@ -21,9 +20,8 @@ impl ProgramProvider for SingleProgram {
     }
 
     fn service(&mut self, name: &str, _: &[(String, Value)]) -> ProvidedProgram {
-        let service = modules::module(modules::ModuleRole::Service, name)
-            .expect("the scenario asks for services that there are");
-        ProvidedProgram::Plays(service.create_process(&[]).expect("it needs no options"))
+        let service = modules::module(modules::ModuleRole::Service, name).expect("the service exists");
+        ProvidedProgram::Plays(service.create_process(&[]).expect("the service needs no options"))
     }
 
     fn fork(&self) -> Option<Box<dyn ProgramProvider>> {
@@ -31,7 +29,8 @@ impl ProgramProvider for SingleProgram {
     }
 }
 
-/// Load, chance, a planned death, a moment, a workload: whatever a scenario may be waiting for.
+/// This scenario covers the state that a fork must copy: requests, random numbers, a crash point, a trigger
+/// and a workload.
 const SCENARIO: &str = r#"
 nodes = cluster(nodes=3, latency=exponential(10), clients=exponential(3))
 service("lin-kv")
@@ -84,7 +83,7 @@ fn a_fork_continues_exactly_like_the_original() {
             copy.run();
             assert_eq!(digest(&copy), digest(&reference), "seed {seed}, from {eighths}/8 on");
             assert_eq!(copy.director.outcomes(), reference.director.outcomes());
-            // What was copied goes on untouched.
+            // Running the fork must not affect the original.
             original.run();
             assert_eq!(digest(&original), digest(&reference), "seed {seed}, copied at {eighths}/8");
         }

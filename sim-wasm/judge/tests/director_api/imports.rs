@@ -1,10 +1,11 @@
-//! Modules of `lib`: each file has its own names, and an exception names its line in `lib` and the scenario's.
+//! Tests imports from `lib`. Each file has its own namespace, and an exception names both the module's line
+//! and the scenario's.
 
 use crate::support::NODE;
 use trace::protocol::TaskSpec;
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
-/// Two functions, of which the second calls the first, and a few names that scenarios like to use as well.
+/// A module whose functions call each other, with names that scenarios commonly define too.
 const PROBE: &str = r#"from sim import client
 
 LIMIT = 3
@@ -38,7 +39,7 @@ async def later(items):
     return first(items)
 "#;
 
-/// A second module with names of the first.
+/// A second module that reuses names of the first.
 const OTHER: &str = r#"from lib.probe import ask as asked, LIMIT
 
 def who():
@@ -74,11 +75,10 @@ fn assert_passes(top_level: &str, body: &str) {
     assert!(report.passed(), "{text}\n{:#?}\n{:#?}", report.checks, report.diagnostics);
 }
 
-/// What ended a run, and the text of the line that it names.
 fn fatal_error_and_line(top_level: &str, body: &str) -> (Diagnostic, String) {
     let (report, text) = run(top_level, body);
     let diagnostic = report.diagnostics.into_iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
-    let diagnostic = diagnostic.expect("the run was ended");
+    let diagnostic = diagnostic.expect("the run has a fatal error");
     assert_eq!(diagnostic.origin, Origin::Scenario);
     let line = diagnostic.line().and_then(|line| text.lines().nth(line as usize - 1)).unwrap_or_default();
     (diagnostic, line.trim().to_owned())
@@ -164,7 +164,7 @@ fn an_undefined_name_is_reported_with_its_line() {
         ("from lib.probe import *\n", "`import *` doesn't work", Some(1)),
     ];
     for (text, expected, line) in cases {
-        let errors = judge::list(&spec(text)).expect_err("it cannot be loaded");
+        let errors = judge::list(&spec(text)).expect_err("the source is invalid");
         assert!(errors[0].message.contains(expected) && errors[0].line() == line, "{errors:?}");
     }
 }
@@ -190,12 +190,12 @@ fn an_exception_in_a_module_names_the_lines_in_both_files() {
     ] {
         let library = vec![("probe".to_owned(), text.to_owned())];
         let spec = TaskSpec { library, ..spec("import json\nfrom lib.probe import x\n") };
-        let errors = judge::list(&spec).expect_err("it cannot be loaded");
+        let errors = judge::list(&spec).expect_err("the source is invalid");
         assert!(errors[0].message.ends_with(expected) && errors[0].line() == Some(2), "{errors:?}");
     }
 }
 
-/// A program for nodes: it answers with what it was told, twice, and trips over a list.
+/// A node program that echoes a value twice, and raises an `IndexError` on a `trip` message.
 const WORKER: &str = r#"from sim import node, reply, rpc
 
 @node.on("echo")
@@ -223,7 +223,7 @@ async def play():
     check("works", found == [1, [1, 1], [1, 1]], f"{found}")
     fault.replace("n2")
     await sleep(5)
-    check("works", await echo("n2") == [1, 1], "who takes its place runs the same")
+    check("works", await echo("n2") == [1, 1], "the replacement runs the same program")
     c.send("n2", {"type": "trip"})
     await sleep(5)
     activity(True)

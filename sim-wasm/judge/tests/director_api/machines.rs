@@ -1,4 +1,4 @@
-//! The powers over clocks and disks, one at a time, and what scenarios see of them.
+//! Tests how scenarios control and inspect clocks and disks.
 
 use crate::support::{assert_faults_ended, assert_passes};
 
@@ -15,13 +15,13 @@ works(clock.true_time() == noon and clock.read("n1") == noon, f"{clock.true_time
 works(clock.read("n2") == noon - 250.5, f"{clock.read('n2')}")
 clock.jump("n1", 5000)
 await sleep(1000)
-told = await c.rpc("n1", {"type": "time"})
-works(told["clock"] == noon + 6000 and told["now"] == 1000, f"a jump moves the wall clock alone: {told}")
+response = await c.rpc("n1", {"type": "time"})
+works(response["clock"] == noon + 6000 and response["now"] == 1000, f"a jump moves the wall clock alone: {response}")
 clock.jump("n1", -5000)
 clock.drift("n1", 100000)
 await sleep(1000)
-told = await c.rpc("n1", {"type": "time"})
-works(told["clock"] == noon + 2100 and told["now"] == 2100, f"a drift moves both: {told}")
+response = await c.rpc("n1", {"type": "time"})
+works(response["clock"] == noon + 2100 and response["now"] == 2100, f"a drift moves both: {response}")
 start = now()
 await c.rpc("n1", {"type": "nap", "ms": 110})
 works(now() - start == 100, f"and timers: {now() - start}")
@@ -36,7 +36,7 @@ clock.uncertainty("n1", 7)
 await heal(10)
 ahead = clock.read("n1") - clock.true_time()
 await sleep(1000)
-works(clock.read("n1") - clock.true_time() == ahead, "no drift any more, and what was gained stays")
+works(clock.read("n1") - clock.true_time() == ahead, "healing ends the drift but keeps the offset")
 "#,
     );
     assert_faults_ended(&report);
@@ -52,8 +52,8 @@ fault.kill("n1")
 clock.jump("n1", -3600000)
 fault.restart("n1")
 await sleep(10)
-told = await c.rpc("n1", {"type": "time"})
-works(told["clock"] == clock.true_time() - 3600000 and told["now"] == 10, f"{told}")
+response = await c.rpc("n1", {"type": "time"})
+works(response["clock"] == clock.true_time() - 3600000 and response["now"] == 10, f"{response}")
 "#,
     );
 }
@@ -72,7 +72,7 @@ await c.rpc("n1", {"type": "put", "file": "wal", "text": "def", "sync": False})
 works(disks.files("n1") == {"wal": "abcdef"} and disks.durable("n1") == {"wal": "abc"}, "one is durable")
 counted = disks.counters("n1", "wal")
 works(counted["writes"] == 2 and counted["syncs"] == 1 and counted["bytes_written"] == 6, f"{counted}")
-works(disks.counters("n1") == counted and disks.counters("n1", "no")["writes"] == 0, "all and none")
+works(disks.counters("n1") == counted and disks.counters("n1", "no")["writes"] == 0, "counters for all files and for a missing file")
 fault.kill("n1")
 works(disks.files("n1") == {"wal": "abcdef"}, "kept")
 disks.rules(["n1"], crash="lost", write_ms=30, page=4)
@@ -84,7 +84,7 @@ fault.kill("n1")
 works(disks.files("n1") == {"wal": "abcdef"}, "lost")
 disks.rules(["n2"], capacity=4)
 works((await c.call("n2", {"type": "put", "file": "wal", "text": "12345"}, timeout=100)).body is None, "no room")
-works(trace.troubles()[0]["process"] == "n2", "which raises")
+works(trace.troubles()[0]["process"] == "n2", "a full disk raises an error")
 "#,
     );
 }
@@ -105,7 +105,7 @@ for _ in range(10):
     disks.erase("n1")
     fault.restart("n1")
     await sleep(1)
-works(len(seen) > 2, f"so many letters were left: {seen}")
+works(len(seen) > 2, f"the number of surviving bytes should vary: {seen}")
 "#,
     );
 }
@@ -133,7 +133,7 @@ works(disks.files("n1") == {"wal": "`Bcd"}, f"{disks.files('n1')}")
 disks.fail_sync("n1", "wal")
 await put("e")
 works(trace.disk_ops("n1")[-1]["ok"] is False, "the sync fails")
-works(disks.durable("n1") == {"wal": "`Bcd"}, f"and what it covered is lost: {disks.durable('n1')}")
+works(disks.durable("n1") == {"wal": "`Bcd"}, f"the unsynced data is lost: {disks.durable('n1')}")
 disks.rules(["n1"], sector=2)
 disks.misdirect("n1", -1)
 await put("zz")
@@ -147,7 +147,7 @@ await heal(10)
 works((await put("d")).ok and (await c.rpc("n1", {"type": "get", "file": "wal"}))["text"] == "abcd", "healed")
 ops = trace.disk_ops("n1")
 works(ops[0]["op"] == "append" and ops[0]["bytes"] == 3 and ops[2]["op"] == "synced" and ops[2]["ok"], f"{ops[:3]}")
-works(trace.disk_ops() == ops, "of everybody")
+works(trace.disk_ops() == ops, "the default is all processes")
 "#,
     );
     assert_faults_ended(&report);

@@ -1,10 +1,10 @@
-//! Maelstrom's workloads, each judged by its check: a small program that is right, and the same with one mistake.
+//! Tests each Maelstrom workload and its check, with a small correct program and a variant that has one bug.
 
 use crate::support::scenarios;
 use trace::Outcome;
 use trace::protocol::TaskSpec;
 
-/// A workload, its check with its options, a program for one node, and what a mistake changes in it.
+/// A workload, its check, a single-node program, and a text replacement that introduces a bug.
 type MaelstromCase = (&'static str, &'static str, &'static str, (&'static str, &'static str));
 
 const CASES: &[MaelstromCase] = &[
@@ -204,8 +204,11 @@ fn outcome(workload: &str, check: &str, program: &str) -> (Outcome, String) {
     let spec = TaskSpec { task: "test/test".into(), scenarios: text, ..TaskSpec::default() };
     let program = format!("from sim import node, reply\n{program}");
     let report = judge::run(&spec, &program, "play", 1).expect("the scenario loads");
-    let check_report =
-        report.checks.iter().find(|check_report| check_report.name == "safe").expect("it is claimed");
+    let check_report = report
+        .checks
+        .iter()
+        .find(|check_report| check_report.name == "safe")
+        .expect("the scenario declares the check");
     (check_report.outcome.clone(), format!("{:?}", report.diagnostics))
 }
 

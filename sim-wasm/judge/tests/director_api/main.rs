@@ -1,5 +1,4 @@
-//! What scenarios can do, shown one power at a time: it acts, and it ends with `heal`. The node that most of
-//! it is shown on is `node.py`.
+//! Tests the scenario API one function at a time. Most tests run the program in `node.py`.
 
 mod background;
 mod checks;

@@ -1,16 +1,16 @@
-//! The powers over the network, one at a time: each acts, and ends with `heal`.
+//! Tests that each network fault takes effect and ends with `heal`.
 
 use crate::support::{assert_faults_ended, assert_passes};
 
 #[test]
 fn random_network_faults_affect_nodes_until_healed() {
     let cases = [
-        ("net.loss(1, 1)", "len(got) == 0 and all(m['dropped'][0]['why'] == 'loss' for m in told)"),
+        ("net.loss(1, 1)", "len(got) == 0 and all(m['dropped'][0]['why'] == 'loss' for m in sent)"),
         ("net.duplicate(1, 1)", "len(got) == 10"),
-        ("net.corrupt(1, 1)", "len(got) == 0 and all(m['delivered'] == [] for m in told)"),
+        ("net.corrupt(1, 1)", "len(got) == 0 and all(m['delivered'] == [] for m in sent)"),
         (
             "net.corrupt(1, 1, detected=False)",
-            "any(m['delivered'][0]['body'] not in (None, m['body']) for m in told)",
+            "any(m['delivered'][0]['body'] not in (None, m['body']) for m in sent)",
         ),
         ("net.reorder(1, 1, 500)", "got != sorted(got) and len(got) == 5"),
         ("net.loss(1, 1); net.loss(0, 1)", "len(got) == 5"),
@@ -23,8 +23,8 @@ c = client()
 {fault}
 await c.rpc("n1", {{"type": "tell", "to": ["n2"], "n": 5}})
 await sleep(1000)
-got, told = view("n2")["notes"], trace.messages(type="note")
-works({condition}, f"{fault}: {{got}} of {{told}}")
+got, sent = view("n2")["notes"], trace.messages(type="note")
+works({condition}, f"{fault}: {{got}} of {{sent}}")
 await heal(10)
 before = len(view("n2")["notes"])
 await c.rpc("n1", {{"type": "tell", "to": ["n2"], "n": 5}})
@@ -43,11 +43,11 @@ fn the_everywhere_option_includes_client_links() {
 cluster(nodes=1)
 c = client()
 net.loss(1, 1)
-works((await c.call("n1", {"type": "echo"}, timeout=50)).ok, "clients are spared")
+works((await c.call("n1", {"type": "echo"}, timeout=50)).ok, "clients are unaffected")
 net.loss(1, 1, everywhere=True)
-works(not (await c.call("n1", {"type": "echo"}, timeout=50)).ok, "nobody is spared")
+works(not (await c.call("n1", {"type": "echo"}, timeout=50)).ok, "clients are affected")
 await heal(10)
-works((await c.call("n1", {"type": "echo"}, timeout=50)).ok, "it is over")
+works((await c.call("n1", {"type": "echo"}, timeout=50)).ok, "the loss has ended")
 "#,
     );
 }
@@ -82,8 +82,8 @@ net.link("n3", "n2", reliable=True)
 net.loss(1, 1)
 await c.rpc("n3", {"type": "tell", "to": ["n1", "n2"], "n": 5})
 await sleep(50)
-fates = [len([m for m in trace.messages(src="n3", dest=dest) if m["delivered"]]) for dest in ("n1", "n2")]
-works(fates == [0, 5], f"one link loses all, the other is reliable: {fates}")
+delivered = [len([m for m in trace.messages(src="n3", dest=dest) if m["delivered"]]) for dest in ("n1", "n2")]
+works(delivered == [0, 5], f"one link loses all, the other is reliable: {delivered}")
 "#,
     );
 }
@@ -110,14 +110,14 @@ works(last - start == 1, f"free again: {last - start}")
     );
 }
 
-/// Whom each of five nodes reaches is found out by letting everybody tell everybody.
+/// `reach()` sends a message between every pair of five nodes and returns the links that delivered it.
 const REACHABILITY: &str = r#"
 async def reach():
     start = now()
     await gather(*[c.rpc(n, {"type": "tell", "to": nodes}) for n in nodes])
     await sleep(20)
-    told = [m for m in trace.messages(type="note") if m["sent_at"] >= start and m["delivered"]]
-    return [(m["src"], m["dest"]) for m in told if m["src"] != m["dest"]]
+    sent = [m for m in trace.messages(type="note") if m["sent_at"] >= start and m["delivered"]]
+    return [(m["src"], m["dest"]) for m in sent if m["src"] != m["dest"]]
 
 nodes = cluster(nodes=5, latency=constant(1))
 c = client()
@@ -125,8 +125,8 @@ c = client()
 
 #[test]
 fn every_partition_shape_cuts_links_until_healed() {
-    // Of 20 directed links: one against four cuts 8, two against three 12, the ring leaves each node two
-    // neighbours, so 10, the bridge cuts 2 x 2 both ways, one way 2 to 3.
+    // There are 20 directed links. A 1:4 split cuts 8, and a 2:3 split cuts 12, or 6 if it is one-way. The
+    // ring leaves two neighbours per node, so 10 links. The bridge cuts 2 x 2 links in both directions.
     let shapes = [
         ("one", 12),
         ("minority", 8),
@@ -143,7 +143,7 @@ fn every_partition_shape_cuts_links_until_healed() {
 cut = net.partition("{shape}")
 works(len(await reach()) == {links_left}, "{shape} leaves {links_left}")
 net.mend(cut)
-works(len(await reach()) == 20, "mended")
+works(len(await reach()) == 20, "the cut is healed")
 net.partition("{shape}")
 await heal(10)
 works(len(await reach()) == 20, "healed")
@@ -169,7 +169,7 @@ cut = {cut}
 left = await reach()
 works(len(left) == {links_left}, f"{{left}}")
 net.mend(cut)
-works(len(await reach()) == 20, "mended")
+works(len(await reach()) == 20, "the cut is healed")
 {cut}
 net.heal()
 works(len(await reach()) == 20, "the network healed")
@@ -227,12 +227,12 @@ works(heard == [["n1", "n2", "echo"], ["n2", "n1", "echo_ok"]], f"{heard}")
 net.through("n1", "n2", "mallory")
 works((await c.rpc("n1", {"type": "relay", "to": "n2"}))["echo"] == 666, "as changed")
 works(len(held) == 2, f"both ways: {held}")
-whys = [d["why"] for m in trace.messages() for d in m["dropped"]]
-works(whys == ["intercepted", "intercepted"], f"{whys}")
+reasons = [d["why"] for m in trace.messages() for d in m["dropped"]]
+works(reasons == ["intercepted", "intercepted"], f"{reasons}")
 await heal(10)
 count = len(heard)
 works((await c.rpc("n1", {"type": "relay", "to": "n2"}))["echo"] == 5, "after the heal")
-works(len(heard) == count and len(held) == 2, "nobody reads along any more")
+works(len(heard) == count and len(held) == 2, "the tap and the interceptor are removed")
 "#,
     );
     assert_faults_ended(&report);
@@ -255,7 +255,7 @@ works(await relay("n2") and not await relay("n3") and len(heard) == 2, f"{heard}
 net.mend(tap)
 works(await relay("n2") and not await relay("n3") and len(heard) == 2, f"{heard}")
 net.mend(theft)
-works(await relay("n3"), "the link is whole")
+works(await relay("n3"), "the link works again")
 works([f["kind"] for f in trace.faults() if f["ended_at"] is None] == ["loss"], "and the other fault goes on")
 "#,
     );

@@ -1,4 +1,4 @@
-//! The powers over processes, one at a time: each acts, and ends with `heal`.
+//! Tests that each process fault takes effect and ends with `heal`.
 
 use crate::support::{assert_faults_ended, assert_passes};
 use trace::{EventKind, FaultKind};
@@ -17,7 +17,7 @@ works(not (await c.call("n1", {"type": "echo"}, timeout=20)).ok, "dead")
 await heal(10)
 works((await c.rpc("n1", {"type": "get", "file": "wal"}))["text"] == "kept", "kept")
 works((await c.rpc("n2", {"type": "get", "file": "wal"}))["text"] is None, "erased")
-works(len(trace.starts("n1")) == 2 and len(trace.deaths("n1")) == 1, "two lives, one death")
+works(len(trace.starts("n1")) == 2 and len(trace.deaths("n1")) == 1, "two starts and one crash")
 fault.kill("n1")
 fault.restart("n1")
 await sleep(1)
@@ -88,11 +88,11 @@ fn crashes_can_be_scheduled_at_disk_operations_and_messages() {
         ),
         (r#"fault.crash("n1", before="receive", type="put")"#, "", "ops == [] and puts == 0"),
         (r#"fault.crash("n1", after="receive", type="put")"#, "", "ops == ['append', 'sync'] and puts == 1"),
-        (r#"fault.crash("n1", before="send", type="put_ok")"#, "line", "len(ops) == 3 and answers == 0"),
+        (r#"fault.crash("n1", before="send", type="put_ok")"#, "line", "len(ops) == 3 and responses == 0"),
         (
             r#"fault.crash("n1", after="send", to="c1", disk="erase")"#,
             "None",
-            "len(ops) == 3 and answers == 1",
+            "len(ops) == 3 and responses == 1",
         ),
     ];
     for (crash, content, condition) in cases {
@@ -102,11 +102,11 @@ cluster(nodes=1)
 c = client()
 {crash}
 await c.call("n1", {{"type": "put", "file": "wal", "text": "line"}}, timeout=50)
-works(len(trace.deaths("n1")) == 1, "it died")
+works(len(trace.deaths("n1")) == 1, "n1 crashed")
 ops = [op["op"] for op in trace.disk_ops("n1")]
 puts = len([m for m in trace.messages(type="put") if m["delivered"]])
-answers = len(trace.messages(type="put_ok"))
-works({condition}, f"{{ops}} {{puts}} {{answers}}")
+responses = len(trace.messages(type="put_ok"))
+works({condition}, f"{{ops}} {{puts}} {{responses}}")
 await heal(10)
 read = (await c.rpc("n1", {{"type": "get", "file": "wal"}}))["text"]
 works(str(read or "") == "{content}" or str(read) == "{content}", f"it read {{read}}")
@@ -152,7 +152,7 @@ fault.leave("n1")
 works(not (await c.call("m", {"type": "relay", "to": "n3"}, timeout=500)).body is None, "the others go on")
 works(join() == "n4" and join("zed") == "zed", "newcomers")
 await sleep(5)
-works((await c.rpc("n4", {"type": "who"}))["ids"] == ["n3", "m", "n4", "zed"], "who is there")
+works((await c.rpc("n4", {"type": "who"}))["ids"] == ["n3", "m", "n4", "zed"], "the list of nodes is current")
 await heal(10)
 works((await c.call("zed", {"type": "echo"}, timeout=50)).ok, "up")
 "#,
@@ -165,10 +165,10 @@ fn a_byzantine_node_misbehaves_until_it_is_made_honest() {
         ("silent=(1, 1)", "len(got) == 0"),
         (
             "equivocate=(1, 1)",
-            "any(m['body']['i'] != 0 or m['body']['type'] != 'note' or m['body']['pad'] for m in told)",
+            "any(m['body']['i'] != 0 or m['body']['type'] != 'note' or m['body']['pad'] for m in sent)",
         ),
-        ("replay=(1, 1)", "len(told) > 2"),
-        ("forge=(1, 1)", "any(m['src'] != 'n1' for m in told)"),
+        ("replay=(1, 1)", "len(sent) > 2"),
+        ("forge=(1, 1)", "any(m['src'] != 'n1' for m in sent)"),
     ];
     for (behaviour, condition) in cases {
         let report = assert_passes(&format!(
@@ -179,9 +179,9 @@ net.authenticated(False)
 await c.rpc("n1", {{"type": "echo"}})
 fault.lies("n1", {behaviour})
 await c.call("n1", {{"type": "tell", "to": ["n2", "n3"]}}, timeout=20)
-told = [m for m in trace.messages() if m["dest"] in ("n2", "n3")]
+sent = [m for m in trace.messages() if m["dest"] in ("n2", "n3")]
 got = view("n2")["notes"] + view("n3")["notes"]
-works({condition}, f"{{told}}")
+works({condition}, f"{{sent}}")
 await heal(10)
 fault.honest("n1")
 net.authenticated(True)
@@ -205,11 +205,11 @@ fn steal_returns_the_disk_and_the_variables() {
 cluster(nodes=1)
 c = client()
 await c.rpc("n1", {"type": "put", "file": "wal", "text": "gold"})
-loot = fault.steal("n1")
-works(loot["disk"] == {"wal": "gold"}, f"{loot}")
-works(loot["variables"]["secret"] == "open sesame", f"{loot}")
+stolen = fault.steal("n1")
+works(stolen["disk"] == {"wal": "gold"}, f"{stolen}")
+works(stolen["variables"]["secret"] == "open sesame", f"{stolen}")
 fault.kill("n1")
-works(fault.steal("n1") == {"disk": {"wal": "gold"}, "variables": {}}, "the dead have a disk")
+works(fault.steal("n1") == {"disk": {"wal": "gold"}, "variables": {}}, "a crashed node has a disk but no variables")
 "#,
     );
 }

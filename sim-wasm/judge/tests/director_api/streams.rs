@@ -1,4 +1,4 @@
-//! Connections of a scenario's clients, to a process in Rust that gives every byte back.
+//! Tests connections from a scenario's clients to an echo server written in Rust.
 
 use crate::support::spec;
 use engine::{Context, Engine, Input, Limits, Notice, Process, Random, ReadResult, Socket, World};
@@ -6,7 +6,7 @@ use python::{NodeRules, ProgramProvider, ProvidedProgram, ScenarioVerdict, Scena
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Event, EventKind, StreamEvent, Value};
 
-/// Gives every byte back and ends when its peer has.
+/// Echoes every byte, and ends its side of a connection after the peer does.
 #[derive(Debug, Clone, Default)]
 struct ByteEchoServer {
     pending: BTreeMap<Socket, Vec<u8>>,
@@ -29,7 +29,7 @@ impl ByteEchoServer {
         let written = context.streams.write(socket, pending).unwrap_or_default();
         pending.drain(..written);
         if pending.is_empty() && self.ended.contains(&socket) {
-            // It may be over already.
+            // The connection may already be closed.
             let _ = context.streams.shutdown(socket);
         }
     }
@@ -65,9 +65,8 @@ impl ProgramProvider for ByteEchoProvider {
     }
 
     fn service(&mut self, name: &str, _: &[(String, Value)]) -> ProvidedProgram {
-        let service = modules::module(modules::ModuleRole::Service, name)
-            .expect("the scenario asks for services that there are");
-        ProvidedProgram::Plays(service.create_process(&[]).expect("it needs no options"))
+        let service = modules::module(modules::ModuleRole::Service, name).expect("the service exists");
+        ProvidedProgram::Plays(service.create_process(&[]).expect("the service needs no options"))
     }
 
     fn fork(&self) -> Option<Box<dyn ProgramProvider>> {
@@ -102,10 +101,10 @@ conn.end()
 works(await conn.read() == b"" and await conn.read() == b"", "the end")
 await sleep(50)
 works(streams.open("n1") == 0 and streams.open("c1") == 0, "nothing is left open")
-told = trace.connections()
-works(len(told) == 1 and told[0]["src"] == "c1" and told[0]["dest"] == "n1", f"{told}")
-works(told[0]["bytes"] == {"n1": 11, "c1": 11} and told[0]["ended"] == ["n1", "c1"], f"{told}")
-works(told[0]["accepted_at"] == 10 and told[0]["reset_at"] is None, f"{told}")
+connections = trace.connections()
+works(len(connections) == 1 and connections[0]["src"] == "c1" and connections[0]["dest"] == "n1", f"{connections}")
+works(connections[0]["bytes"] == {"n1": 11, "c1": 11} and connections[0]["ended"] == ["n1", "c1"], f"{connections}")
+works(connections[0]["accepted_at"] == 10 and connections[0]["reset_at"] is None, f"{connections}")
 "#,
     );
 }
@@ -118,7 +117,7 @@ cluster(nodes=1, clients=constant(10))
 c = client()
 net.link("c1", "n1", send_buffer=100, receive_buffer=50, chunk=(1, 7))
 conn = await c.connect("n1")
-# What has departed makes room for as much again as the other end takes.
+# The 50 bytes that fit into the receive buffer leave the send buffer immediately.
 taken = [conn.write(b"x" * 300) for _ in range(3)]
 works(taken == [100, 50, 0], f"as much as fits: {taken}")
 start = now()
@@ -183,7 +182,7 @@ try:
     works(False, "written")
 except ConnectionError as wrong:
     works("reset" in str(wrong), str(wrong))
-works(trace.connections()[0]["refused_at"] is not None, "told")
+works(trace.connections()[0]["refused_at"] is not None, "the trace records the refusal")
 "#,
     );
 }

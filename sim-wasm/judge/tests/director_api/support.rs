@@ -1,12 +1,12 @@
-//! Playing a scenario given as text on the node of `node.py`.
+//! Runs a snippet of Python as a scenario, with the nodes running `node.py`.
 
 use trace::protocol::TaskSpec;
 use trace::{EventKind, FaultKind, ScenarioReport, Severity};
 
-/// The node that does what it is told.
+/// A node with one request type for each action that the tests need.
 pub const NODE: &str = include_str!("node.py");
 
-/// A scenario file around a body that calls `works(ok, says)`.
+/// Wraps a body that calls `works(ok, reason)` in a complete scenario file.
 pub fn scenarios(body: &str) -> String {
     let body: String = body.lines().map(|line| format!("    {line}\n")).collect();
     format!(
@@ -14,8 +14,8 @@ pub fn scenarios(body: &str) -> String {
 from sim import fault, clock, disks, streams, moment, check, measure, watch, activity, heal, sleep, now, view, trace, gather, start, random
 from sim import constant, uniform, exponential
 
-def works(ok, says):
-    check("works", ok, f"{{says}}")
+def works(ok, reason):
+    check("works", ok, f"{{reason}}")
 
 @scenario("It works", checks=["works"])
 async def play():
@@ -24,12 +24,10 @@ async def play():
     )
 }
 
-/// What an exam with this scenario is.
 pub fn spec(body: &str) -> TaskSpec {
     TaskSpec { task: "test/test".into(), scenarios: scenarios(body), ..TaskSpec::default() }
 }
 
-/// Plays a scenario that must work.
 pub fn assert_passes(body: &str) -> ScenarioReport {
     let report = judge::run(&spec(body), NODE, "play", 1).expect("the scenario loads");
     let errors: Vec<_> =
@@ -38,7 +36,8 @@ pub fn assert_passes(body: &str) -> ScenarioReport {
     report
 }
 
-/// Every fault but a liar's came to its end.
+/// Asserts that at least one fault started and that all ended. Byzantine faults and disabled authentication
+/// are ignored.
 #[allow(dead_code, reason = "not every test file needs it")]
 pub fn assert_faults_ended(report: &ScenarioReport) {
     let mut active = Vec::new();
@@ -57,5 +56,5 @@ pub fn assert_faults_ended(report: &ScenarioReport) {
         }
     }
     assert!(started > 0, "no fault began");
-    assert!(active.is_empty(), "these go on: {active:?}");
+    assert!(active.is_empty(), "these faults are still active: {active:?}");
 }

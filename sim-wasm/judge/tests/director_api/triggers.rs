@@ -1,4 +1,4 @@
-//! Waiting for a moment of the run: the scenario goes on then, before time does.
+//! Tests triggers. A scenario that waits for an event resumes before simulated time advances.
 
 use crate::support::assert_passes;
 
@@ -52,7 +52,7 @@ c = client()
 async def broadcast():
     await c.rpc("n1", {"type": "tell", "to": nodes[1:], "n": 3})
 async def strike():
-    works(await moment(delivered="note", src="n1", nth=2, receivers=True, timeout=1000), "it came")
+    works(await moment(delivered="note", src="n1", nth=2, receivers=True, timeout=1000), "the trigger fired")
     fault.kill("n1")
     net.isolate("n1")
     reached = [n for n in nodes[1:] if view(n)["notes"]]

@@ -1,4 +1,4 @@
-//! Workloads: begun, run, finished and read by scenarios, beside what the scenario does itself.
+//! Tests how scenarios start, run, finish and inspect workloads.
 
 use crate::support::{assert_faults_ended, assert_passes};
 
@@ -17,10 +17,10 @@ works(first["type"] == "echo" and first["ok"] and first["ended"] - first["invoke
 works(first["answer"]["echo"] == first["request"]["echo"] and first["code"] is None, f"{first}")
 works({op["node"] for op in ops} == {"n1", "n2", "n3"} and {op["client"] for op in ops} == set(w.clients()), "spread")
 works(w.counts()["begun"] == 100 and w.clients() == ["c2", "c3", "c4", "c5"], f"{w.counts()} {w.clients()}")
-works((await c.call("n1", {"type": "echo"})).ok, "a client of the scenario's own is not a load's")
+works((await c.call("n1", {"type": "echo"})).ok, "the scenario's own client still works")
 check("works", True, witness=first)
 chain = trace.cause(first["events"][1])
-works(len(chain) >= 4 and chain[0] > first["events"][0], f"asked, sent, delivered, answered, delivered: {chain}")
+works(len(chain) >= 4 and chain[0] > first["events"][0], f"the causal chain covers the request and the response: {chain}")
 "#,
     );
     assert_eq!(report.statistics.operations, 101);
@@ -95,13 +95,13 @@ async def later(msg):
 actor("slow", later)
 w = workload.echo(clients=2, nodes=["slow"], rate=100, arrivals="every", until=1000, busy="overlap")
 await sleep(150)
-works(len(late) == 15, f"nobody waits for an answer before the next request: {len(late)}")
+works(len(late) == 15, f"requests don't wait for earlier responses: {len(late)}")
 await w.run()
 ops = w.ops()
 works(len(ops) == 100 and all(op["ok"] and op["ended"] - op["invoked"] == 200 for op in ops), f"{ops[:3]}")
 works(len(w.clients()) == 2 and {op["client"] for op in ops} == set(w.clients()), f"{w.clients()}")
 ids = [(m["src"], m["body"]["msg_id"]) for m in trace.messages(type="echo")]
-works(len(set(ids)) == 100, "each request has a number of its own")
+works(len(set(ids)) == 100, "each request has a unique ID")
 works(w.counts()["skipped"] == 0 and w.counts()["stale"] == 0, f"{w.counts()}")
 check.availability("works", w, at_least=1)
 "#,
@@ -132,8 +132,8 @@ two = workload.broadcast(clients=1, rate=50, until=500)
 await gather(one.run(), two.run())
 three = workload.broadcast(clients=1, ops_max=10)
 await three.run()
-told = [op["request"]["message"] for w in [one, two, three] for op in w.ops() if op["type"] == "broadcast"]
-works(told[0] == 0 and len(told) == len(set(told)), f"side by side, too: {told}")
+sent = [op["request"]["message"] for w in [one, two, three] for op in w.ops() if op["type"] == "broadcast"]
+works(sent[0] == 0 and len(sent) == len(set(sent)), f"concurrent workloads use distinct values: {sent}")
 "#,
     );
 }
