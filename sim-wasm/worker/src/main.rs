@@ -1,8 +1,8 @@
-//! The judge inside of a browser's worker: bytes in, bytes out, nothing else. It is entered by the
-//! bootstrap that the page's supervisor puts behind the glue script.
+//! The Web Worker around `judge`: it decodes requests and encodes responses. The bootstrap script of the
+//! page's supervisor calls it.
 //!
-//! Architecture Invariant: no judgement and no limits live here. Whatever this shell does
-//! could be done by a loop of ten lines around `judge`, and natively it is.
+//! Architecture Invariant: this crate contains no checks and no limits, so the browser and the command-line
+//! tool judge alike.
 
 mod session;
 
@@ -13,8 +13,8 @@ use trace::protocol::Response;
 use wasm_bindgen::prelude::*;
 use web_sys::DedicatedWorkerGlobalScope;
 
-/// Counts what is allocated, so that a program that takes memory without end is told so and stopped
-/// while there is still room to say it.
+/// Tracks allocations, so that a program that exceeds its memory limit is stopped while there is still memory
+/// to report the error.
 #[global_allocator]
 static ALLOCATOR: monty_alloc::LimitedAllocator = monty_alloc::LimitedAllocator;
 
@@ -27,14 +27,14 @@ fn scope() -> DedicatedWorkerGlobalScope {
 }
 
 fn post(response: &Response) {
-    // Plain data always encodes; were it not so, silence would be noticed by the page.
+    // Encoding plain data can't fail. If it did, the page would notice the missing response.
     let Ok(bytes) = postcard::to_allocvec(response) else { return };
     let array = Uint8Array::from(bytes.as_slice());
-    // Nobody could be told that telling failed.
+    // There is no other channel on which to report a failure.
     let _ = scope().post_message_with_transfer(&array, &js_sys::Array::of1(&array.buffer()));
 }
 
-/// The id that the build's stamp put before the glue script; empty without one.
+/// Returns the ID that the build prepends to the glue script, or an empty string if there is none.
 fn build_id() -> String {
     let id = Reflect::get(&js_sys::global(), &JsValue::from_str("netsplitBuild"));
     id.ok().and_then(|id| id.as_string()).unwrap_or_default()
@@ -42,12 +42,12 @@ fn build_id() -> String {
 
 fn main() {
     std::panic::set_hook(Box::new(|info| post(&Response::InternalError { message: info.to_string() })));
-    // Arms the count; it cannot fail where the allocator above is installed.
+    // This enables allocation tracking. It can't fail, because the allocator above is installed.
     let _ = monty_alloc::set_hard_limit(None);
     post(&Response::Ready { build: build_id() });
 }
 
-/// Answers one request. The page hears the answers as they come.
+/// Handles one request, and posts each response as soon as it is ready.
 #[wasm_bindgen]
 pub fn answer(request: &[u8]) {
     let post: &mut ResponseSink<'_> = &mut |response| post(&response);

@@ -1,21 +1,19 @@
-//! One request and its answers. Apart from the shell so that it is tested without a browser.
+//! Handles the page's requests. It uses no browser APIs, so it can be tested natively.
 
 use judge::RunInspector;
 use trace::protocol::{Request, Response, ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
-/// Where answers go.
 pub type ResponseSink<'a> = dyn FnMut(Response) + 'a;
 
-/// What is kept from one request to the next.
+/// The state that persists between requests.
 #[derive(Debug, Default)]
 pub struct WorkerSession {
-    /// The run that was looked at last: the next look is mostly into the same.
+    /// The most recently inspected run is cached, because the next inspection usually concerns the same run.
     inspector: Option<RunInspector>,
 }
 
 impl WorkerSession {
-    /// Answers one request.
     pub fn handle(&mut self, request: Request, post: &mut ResponseSink<'_>) {
         if let Err(diagnostics) = self.try_handle(request, post) {
             post(Response::LoadFailed { diagnostics });
@@ -78,8 +76,8 @@ struct JudgeJob {
     seeds: u32,
 }
 
-/// Every scenario under the first seed, so that all of them are soon seen; then every scenario that
-/// still stands under the further seeds.
+/// Runs every scenario with the first seed, so that the learner gets results early. Then runs the passing
+/// scenarios with the remaining seeds.
 fn judge_all(job: &JudgeJob, selected: &[String], post: &mut ResponseSink<'_>) {
     let scenarios = match judge::list(&job.spec) {
         Ok(scenarios) => scenarios,
@@ -115,8 +113,8 @@ fn judge_all(job: &JudgeJob, selected: &[String], post: &mut ResponseSink<'_>) {
     post(Response::Judged { passed });
 }
 
-/// One run. Its report is posted when it is the first of its scenario, or a failure. `None` when the
-/// program cannot be loaded, which ends everything.
+/// Returns whether the run passed, or `None` if the program can't be loaded. The report is posted only for a
+/// failure or if `always_report` is set.
 fn run_scenario(
     job: &JudgeJob,
     scenario: &str,

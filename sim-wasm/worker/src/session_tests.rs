@@ -1,4 +1,4 @@
-//! What a page hears, in order, for each thing it may ask.
+//! Tests the sequence of responses to each kind of request.
 
 use super::*;
 
@@ -45,7 +45,7 @@ fn judge(program: &str, scenarios: &[&str], seeds: u32) -> Vec<Response> {
     responses_to(Request::Judge { spec: spec(), program: program.to_owned(), scenarios, seed: 1, seeds })
 }
 
-/// Answers as short words, for reading.
+/// Formats each response as one short line.
 fn summarize(responses: &[Response]) -> Vec<String> {
     let line = |response: &Response| match response {
         Response::Progress { scenario, seed, done, total } => format!("{scenario} {seed}, {done} of {total}"),
@@ -72,8 +72,8 @@ fn a_failing_seed_stops_only_its_own_scenario() {
     assert_eq!(failures.len(), 1, "the coin fails once");
     assert!(failures[0].starts_with("coin"));
     let last = lines.iter().rposition(|line| line.starts_with("coin"));
-    assert!(last.is_some_and(|last| lines[last].ends_with("fail")), "nothing of the coin after its failure");
-    assert!(lines.iter().any(|line| line.starts_with("calm 40")), "the other scenario goes on");
+    assert!(last.is_some_and(|last| lines[last].ends_with("fail")), "coin stops after its failure");
+    assert!(lines.iter().any(|line| line.starts_with("calm 40")), "the other scenario continues");
     assert_eq!(lines.last().map(String::as_str), Some("passed: false"));
 }
 
@@ -93,14 +93,14 @@ fn a_load_error_aborts_the_job() {
 #[test]
 fn scenarios_are_listed_without_running() {
     let [Response::Listed { scenarios }] = &responses_to(Request::List { spec: spec() })[..] else {
-        panic!("one list")
+        panic!("expected exactly one list of scenarios")
     };
     assert_eq!(scenarios.iter().map(|info| info.name.as_str()).collect::<Vec<_>>(), ["calm", "coin"]);
 }
 
 #[test]
 fn an_unknown_scenario_does_not_pass() {
-    assert_eq!(summarize(&judge(SOLUTION, &["unheard of"], 3)), ["passed: false"]);
+    assert_eq!(summarize(&judge(SOLUTION, &["nonexistent"], 3)), ["passed: false"]);
 }
 
 #[test]
