@@ -1,4 +1,4 @@
-//! The page's root: what all pages share, and which page the address names.
+//! The root component, which provides the shared services and the router.
 
 use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_theme_root};
@@ -8,16 +8,13 @@ use crate::supervisor::Supervisor;
 use yew::prelude::*;
 use yew_router::prelude::{HashRouter, Switch};
 
-/// What all pages share.
+/// The services that all pages get through a Yew context.
 #[derive(Clone, PartialEq)]
 pub struct AppServices {
-    /// The door to the simulation worker.
     pub supervisor: Supervisor,
-    /// The fetched course.
     pub content: CourseLoader,
 }
 
-/// The root.
 #[component]
 pub fn App() -> Html {
     let services =

@@ -1,5 +1,4 @@
-//! The course as the page fetches it: an index for the home page, a pack for each track. Each is
-//! fetched once a visit.
+//! Fetches the course index and one pack per track, and caches them until the page is reloaded.
 
 use crate::fetch;
 use serde::de::DeserializeOwned;
@@ -8,19 +7,17 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use tracks::{Course, Track};
 
-/// Where the packs lie beside the page.
+/// This path is relative to the page.
 const PACKS_PATH: &str = "generated/packs";
 
-/// Why content cannot be had.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ContentError {
-    /// There is none of that name.
     NotFound,
-    /// It did not arrive, or not whole; why.
+    /// The download or the decoding failed, for this reason.
     FetchFailed(String),
 }
 
-/// What has been fetched.
+/// Clones share the same cache.
 #[derive(Clone, Default)]
 pub struct CourseLoader {
     cache: Rc<RefCell<CourseCache>>,
@@ -39,7 +36,7 @@ impl PartialEq for CourseLoader {
 }
 
 impl CourseLoader {
-    /// The index of the course.
+    /// Returns the index of the course.
     pub async fn course(&self) -> Result<Rc<Course>, ContentError> {
         let cached = self.cache.borrow().course.clone();
         if let Some(course) = cached {
@@ -50,8 +47,8 @@ impl CourseLoader {
         Ok(course)
     }
 
-    /// A track, whole. The index is asked first: an address with a typing mistake is not a broken
-    /// connection.
+    /// Returns a track with all its tasks. It checks the index first, so that a mistyped URL isn't reported
+    /// as a network error.
     pub async fn track(&self, slug: &str) -> Result<Rc<Track>, ContentError> {
         let cached = self.cache.borrow().tracks.get(slug).cloned();
         if let Some(track) = cached {

@@ -1,5 +1,5 @@
-//! The editor's surface: CodeMirror from its bundle, or a plain text area when the bundle is missing.
-//! Whoever holds the surface need not know which.
+//! One interface for two editors: CodeMirror, and a plain text area as a fallback if the CodeMirror bundle
+//! fails to load.
 
 use crate::fetch;
 use gloo::events::EventListener;
@@ -11,7 +11,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlScriptElement, HtmlTextAreaElement};
 use yew::Callback;
 
-/// The bundle beside the page.
+/// This path is relative to the page.
 const BUNDLE_PATH: &str = "generated/editor.js";
 
 #[wasm_bindgen]
@@ -19,7 +19,7 @@ extern "C" {
     #[wasm_bindgen(js_namespace = netsplitEditor, js_name = create, catch)]
     fn create(options: &Object) -> Result<View, JsValue>;
 
-    /// The bundle's editor.
+    /// The object that `create` in `www/editor/main.js` returns.
     type View;
     #[wasm_bindgen(method, catch)]
     fn replace(this: &View, text: &str) -> Result<(), JsValue>;
@@ -33,32 +33,26 @@ extern "C" {
     fn destroy(this: &View) -> Result<(), JsValue>;
 }
 
-/// What the editor reports.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum EditorEvent {
-    /// The text changed.
     Edited(String),
     /// The run shortcut was pressed.
     Run,
     /// The learner wants their own copy of a given function.
     EditFunction(String),
-    /// Something on the page leads to a line of this editor.
+    /// The learner followed a link to a line, so the editor must become visible.
     GoTo,
 }
 
-/// What an editor is opened with.
 pub struct EditorConfig<'a> {
-    /// The text.
     pub text: &'a str,
-    /// Whether it is given code, which is read and not changed.
+    /// Given code is read-only.
     pub read_only: bool,
-    /// Whether the page is dark.
     pub dark: bool,
-    /// What a screen reader calls it.
+    /// The accessible name, for screen readers.
     pub label: &'a str,
-    /// What the button beside a given function says.
+    /// The text of the button next to each given function.
     pub edit_label: &'a str,
-    /// Hears of it.
     pub on_event: Callback<EditorEvent>,
 }
 
@@ -80,7 +74,7 @@ struct EditorClosures {
     _edit: Closure<dyn Fn(String)>,
 }
 
-/// A place where an editor is, once it is open.
+/// A shared handle to an editor. Commands have no effect until the editor is open.
 #[derive(Clone, Default)]
 pub struct EditorHandle {
     backend: Rc<RefCell<Option<EditorBackend>>>,
@@ -92,7 +86,7 @@ impl PartialEq for EditorHandle {
     }
 }
 
-/// Fetches the bundle, once a page; `done` hears whether it is there.
+/// Loads the CodeMirror bundle unless it is already loaded. `on_done` receives whether it is available.
 pub fn load_bundle(on_done: Callback<bool>) {
     if is_loaded() {
         return on_done.emit(true);
@@ -122,7 +116,7 @@ fn is_loaded() -> bool {
 }
 
 impl EditorHandle {
-    /// Opens the bundle's editor inside of `host`; whether that worked.
+    /// Opens CodeMirror inside `host`, and returns whether that succeeded.
     pub fn open(&self, host: &Element, config: &EditorConfig<'_>) -> bool {
         let (options, closures) = options(host, config);
         match create(&options) {
@@ -138,23 +132,22 @@ impl EditorHandle {
         }
     }
 
-    /// Makes a text area the editor.
+    /// Uses a text area as the editor.
     pub fn open_plain(&self, area: HtmlTextAreaElement, config: &EditorConfig<'_>) {
         area.set_value(config.text);
         *self.backend.borrow_mut() =
             Some(EditorBackend::TextArea { area, on_event: config.on_event.clone() });
     }
 
-    /// Closes it.
     pub fn close(&self) {
         if let Some(EditorBackend::CodeMirror { view, .. }) = self.backend.borrow_mut().take() {
             ignore_error(view.destroy());
         }
     }
 
-    /// Replaces the whole text: one step of undo.
+    /// Replaces the whole text as a single undo step.
     pub fn replace(&self, text: &str) {
-        // The editor reports the change at once, and the report may come back here.
+        // The change callback runs synchronously and may use this handle again, so the borrow must be shared.
         let backend = self.backend.borrow();
         match backend.as_ref() {
             Some(EditorBackend::CodeMirror { view, .. }) => ignore_error(view.replace(text)),
@@ -166,12 +159,10 @@ impl EditorHandle {
         }
     }
 
-    /// Follows the page's colours.
     pub fn set_dark(&self, dark: bool) {
         self.with_view(|view| ignore_error(view.set_dark(dark)));
     }
 
-    /// Marks lines.
     pub fn set_marks(&self, marks: &[EditorMark]) {
         let list: Array = marks.iter().map(EditorMark::to_js).collect();
         self.with_view(|view| ignore_error(view.set_marks(&list)));
@@ -199,8 +190,7 @@ impl EditorHandle {
     }
 }
 
-/// An editor that throws has not done what it was asked, which the learner sees; nothing else depends
-/// on it.
+/// If an editor command throws, the learner sees that it had no effect. No other state depends on it.
 fn ignore_error(result: Result<(), JsValue>) {
     drop(result);
 }
@@ -237,13 +227,13 @@ fn object(pairs: &[(&str, JsValue)]) -> Object {
     object
 }
 
-/// The offset of a line's first character, in the units of a text area.
+/// Returns the offset of a line's first character in UTF-16 code units, which text areas use.
 fn offset_of_line(text: &str, line: u32) -> u32 {
     let before = text.split_inclusive('\n').take(line.saturating_sub(1) as usize);
     before.map(|line| u32::try_from(line.encode_utf16().count()).unwrap_or(0)).sum()
 }
 
-/// A line that a run found fault with.
+/// A diagnostic that is shown inside the editor.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EditorMark {
     line: u32,
@@ -254,7 +244,7 @@ pub struct EditorMark {
 }
 
 impl EditorMark {
-    /// The mark of a diagnostic, when a line of the learner's is to blame.
+    /// Returns `None` if the diagnostic doesn't point to a line of the learner's program.
     pub fn from_diagnostic(diagnostic: &Diagnostic) -> Option<Self> {
         let frame = diagnostic.own_frame()?;
         let severity = match diagnostic.severity {

@@ -1,27 +1,20 @@
-//! Colours for Python in lessons and solutions: a scanner of a few dozen lines, because the editor's
-//! parser is not needed to read code, and lessons must be readable before the editor has arrived.
+//! A small tokenizer for highlighting Python in lessons and solutions. It is separate from the editor's
+//! parser, because lessons must be readable before the editor has loaded.
 
-/// What a piece of code is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SyntaxKind {
-    /// Nothing special.
     Plain,
-    /// A word of the language.
     Keyword,
-    /// A text.
     String,
     /// A number, `True`, `False` or `None`.
     Number,
-    /// A comment.
     Comment,
-    /// The name that a `def` or `class` gives.
+    /// The name after `def` or `class`.
     Definition,
-    /// A decorator.
     Decorator,
 }
 
 impl SyntaxKind {
-    /// Its class name.
     pub const fn css_class(self) -> Option<&'static str> {
         match self {
             Self::Plain => None,
@@ -41,7 +34,7 @@ const KEYWORDS: [&str; 32] = [
     "or", "pass", "raise", "return", "try", "while", "with", "yield",
 ];
 
-/// Cuts code into pieces, in order; together they are the code.
+/// Splits code into tokens without dropping any characters.
 pub fn tokenize(code: &str) -> Vec<(SyntaxKind, &str)> {
     let mut tokens: Vec<(SyntaxKind, &str)> = Vec::new();
     let mut rest = code;
@@ -60,7 +53,7 @@ pub fn tokenize(code: &str) -> Vec<(SyntaxKind, &str)> {
     tokens
 }
 
-/// The kind and length in bytes of the first piece.
+/// Returns the kind of the first token and its length in bytes.
 fn next_token(code: &str, in_definition: bool) -> (SyntaxKind, usize) {
     let until = |stop: fn(char) -> bool| code.find(stop).unwrap_or(code.len());
     let is_word = |character: char| character.is_alphanumeric() || character == '_';
@@ -87,7 +80,7 @@ fn next_token(code: &str, in_definition: bool) -> (SyntaxKind, usize) {
 
 fn scan_word(code: &str, length: usize, in_definition: bool) -> (SyntaxKind, usize) {
     let (word, remainder) = code.split_at(length);
-    // A prefix of a text belongs to it: f"...", rb'...'.
+    // A prefix such as `f` or `rb` is part of the string literal.
     if word.len() <= 2
         && word.chars().all(|character| "rbfuRBFU".contains(character))
         && let Some(quote @ ('"' | '\'')) = remainder.chars().next()
@@ -103,7 +96,8 @@ fn scan_word(code: &str, length: usize, in_definition: bool) -> (SyntaxKind, usi
     (kind, length)
 }
 
-/// The length of a text with its quotes; one that is never closed ends with its line or the code.
+/// Returns the length of a string literal, including its quotes. An unterminated literal ends with its line,
+/// or with the code if it is triple-quoted.
 fn string_length(code: &str, quote: char) -> usize {
     let triple: String = [quote; 3].iter().collect();
     if let Some(inner) = code.strip_prefix(triple.as_str()) {

@@ -1,7 +1,7 @@
-//! The Netsplit page: lessons, the editor, and pictures of what a cluster did.
+//! The Netsplit web app: lessons, the code editor and diagrams of runs.
 //!
-//! Architecture Invariant: the page never runs a learner's code and knows neither engine nor
-//! interpreter. It asks the supervisor, which asks a worker, and shows what comes back.
+//! Architecture Invariant: the page never runs a learner's code, and depends on neither the engine nor the
+//! interpreter. It sends requests to a worker through the supervisor and shows the responses.
 
 mod app;
 mod components;

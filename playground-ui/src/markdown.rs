@@ -1,11 +1,10 @@
-//! Markdown to nodes. Never to HTML text: raw HTML in a lesson is dropped, and a link goes only where
-//! the list of schemes allows, so whoever writes a lesson cannot write a script.
+//! Renders Markdown as virtual DOM nodes. It drops raw HTML and allows only known URL schemes, so a lesson
+//! can't inject a script.
 
 use crate::components::CodeBlock;
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 use yew::prelude::*;
 
-/// Renders a text.
 pub fn render(text: &str) -> Html {
     let mut renderer = MarkdownRenderer::default();
     for event in Parser::new_ext(text, Options::ENABLE_TABLES | Options::ENABLE_STRIKETHROUGH) {
@@ -14,20 +13,19 @@ pub fn render(text: &str) -> Html {
     renderer.finish()
 }
 
-/// An open element.
 enum OpenElement {
     Node(Tag<'static>),
     Code {
         language: String,
     },
     Image,
-    /// Dropped with all that is in it.
+    /// The element is dropped together with its content.
     Ignored,
 }
 
 #[derive(Default)]
 struct MarkdownRenderer {
-    /// Open elements, each with the children before it.
+    /// The open elements, each with its preceding siblings.
     stack: Vec<(OpenElement, Vec<Html>)>,
     children: Vec<Html>,
     text: String,
@@ -53,7 +51,7 @@ impl MarkdownRenderer {
         }
     }
 
-    /// Text inside of code and of pictures is collected, elsewhere it becomes a node at once.
+    /// Text inside code blocks and images is buffered. Other text becomes a node immediately.
     fn push_text(&mut self, text: &str) {
         match self.stack.last() {
             Some((OpenElement::Code { .. } | OpenElement::Image, _)) => self.text.push_str(text),
@@ -118,7 +116,7 @@ impl MarkdownRenderer {
             Tag::TableHead => html! { <thead><tr>{ content }</tr></thead> },
             Tag::TableRow => html! { <tr>{ content }</tr> },
             Tag::TableCell => self.cell(content),
-            // Not switched on, or handled when opened.
+            // These tags are either disabled in the parser or handled in `open`.
             Tag::FootnoteDefinition(_)
             | Tag::DefinitionList
             | Tag::DefinitionListTitle
@@ -155,7 +153,7 @@ impl MarkdownRenderer {
     }
 }
 
-/// A lesson's own headings come below the page's, which is the first.
+/// Headings start at `h2`, because the page title is the only `h1`.
 fn heading(level: HeadingLevel, content: Html) -> Html {
     match level {
         HeadingLevel::H1 | HeadingLevel::H2 => html! { <h2>{ content }</h2> },
@@ -181,7 +179,6 @@ enum LinkTarget {
     Forbidden,
 }
 
-/// Where a link may go: to a page of ours, or to the web.
 fn classify_link(url: &str) -> LinkTarget {
     let scheme = url.trim().to_ascii_lowercase();
     if url.starts_with("#/") {

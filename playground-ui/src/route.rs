@@ -1,42 +1,29 @@
-//! The site map. Routes live in the address's hash, so that any static server under any path will do.
+//! The routes of the site. They are in the URL fragment, so any static server can host the site under any
+//! path.
 
-#![expect(clippy::disallowed_types, reason = "what Routable derives looks parameters up in a HashMap")]
+#![expect(clippy::disallowed_types, reason = "the code that Routable derives uses a HashMap")]
 
 use yew_router::Routable;
 
-/// A page.
+/// Tracks and tasks are identified by their slugs.
 #[derive(Debug, Clone, PartialEq, Eq, Routable)]
 pub enum Route {
-    /// All tasks.
     #[at("/")]
     Home,
-    /// One track.
     #[at("/:track")]
-    Track {
-        /// The track's slug.
-        track: String,
-    },
-    /// One task.
+    Track { track: String },
     #[at("/:track/:task")]
-    Task {
-        /// The track's slug.
-        track: String,
-        /// The task's slug.
-        task: String,
-    },
-    /// Any other address.
+    Task { track: String, task: String },
     #[not_found]
     #[at("/404")]
     NotFound,
 }
 
 impl Route {
-    /// The page of a track.
     pub fn track(track: &str) -> Self {
         Self::Track { track: track.to_owned() }
     }
 
-    /// The page of a task, by its id (`<track>/<task>`) or by its parts.
     pub fn task(track: &str, task: &str) -> Self {
         Self::Task { track: track.to_owned(), task: task.to_owned() }
     }

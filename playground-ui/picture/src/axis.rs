@@ -1,20 +1,20 @@
-//! The two ways to lay a run along a line: by simulated time, where a slope is a delay, and by order,
-//! where every event has room of its own however much happens at one instant.
+//! The horizontal axis of the diagram. On the time axis, the slope of an arrow shows its delay. On the order
+//! axis, simultaneous events each get their own position.
 
 use trace::{EventId, Time, Trace};
 
-/// What the horizontal axis counts.
+/// The unit of the horizontal axis.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Axis {
     /// Microseconds of simulated time.
     #[default]
     Time,
-    /// Events.
+    /// The index of the event in the trace.
     Order,
 }
 
 impl Axis {
-    /// Where an event lies, in the axis's unit.
+    /// Returns the position of an event, in the unit of the axis.
     #[must_use]
     pub fn position(self, trace: &Trace, event: EventId) -> f64 {
         match self {
@@ -23,7 +23,7 @@ impl Axis {
         }
     }
 
-    /// Where a moment lies that need not be an event's.
+    /// Returns the position of any time, even if no event happened then.
     #[must_use]
     pub fn position_at(self, trace: &Trace, at: Time) -> f64 {
         match self {
@@ -32,14 +32,14 @@ impl Axis {
         }
     }
 
-    /// Where the run ends. Never zero, so that a window over it has a width.
+    /// Returns the position of the last event, but at least 1, so that a viewport always has a width.
     #[must_use]
     pub fn end(self, trace: &Trace) -> f64 {
         let last = EventId(u32::try_from(trace.events.len().saturating_sub(1)).unwrap_or(u32::MAX));
         self.position(trace, last).max(1.0)
     }
 
-    /// The first event at or after a position; one behind the last when there is none.
+    /// Returns the index of the first event at or after `position`, or the number of events if there is none.
     #[must_use]
     pub fn first_at(self, trace: &Trace, position: f64) -> usize {
         match self {
@@ -48,7 +48,7 @@ impl Axis {
         }
     }
 
-    /// The smallest span worth zooming into.
+    /// Returns the width of the viewport at maximum zoom, in the unit of the axis.
     #[must_use]
     pub const fn span_min(self) -> f64 {
         match self {

@@ -1,4 +1,4 @@
-//! The pass over a trace from which a [`TraceIndex`] comes.
+//! Builds a [`TraceIndex`] in one pass over a trace.
 
 use crate::{
     Downtime, DowntimeReason, OperationSpan, PhaseSpan, TraceIndex, Transmission, TransmissionKind,
@@ -7,14 +7,13 @@ use crate::{
 use std::collections::BTreeMap;
 use trace::{ConnectionId, EventId, EventKind, FaultId, OpOutcome, Phase, ProcessId, Trace};
 
-/// A picture in the making.
 pub(crate) struct IndexBuilder<'a> {
     pub trace: &'a Trace,
     pub trace_index: TraceIndex,
-    /// Which flight asks for a connection that is not answered yet.
+    /// The transmission of each connection request that has no response yet.
     pub pending_connects: BTreeMap<ConnectionId, usize>,
     in_flight: BTreeMap<(u32, u32), usize>,
-    /// For each client, the levels that its open operations take.
+    /// The levels that each client's pending operations occupy.
     levels: BTreeMap<u32, Vec<bool>>,
     open_downtimes: BTreeMap<u32, usize>,
     pub active_faults: BTreeMap<FaultId, usize>,
@@ -94,7 +93,7 @@ impl<'a> IndexBuilder<'a> {
         let is_original = |transmission: &Transmission, sent| {
             transmission.kind == TransmissionKind::Message && transmission.sent == sent
         };
-        // A copy's sender and receiver are the message's own, whose flight may have ended already.
+        // A duplicate has the same sender and receiver as the original, which may no longer be in flight.
         let send_event = self.trace_index.sends.get(message as usize).copied();
         let original = send_event.and_then(|sent| {
             self.trace_index.transmissions.iter().rev().find(|transmission| is_original(transmission, sent))
@@ -164,7 +163,7 @@ impl<'a> IndexBuilder<'a> {
     }
 }
 
-/// Takes the lowest free row, growing the list when none is.
+/// Occupies the lowest free level, and adds a level if none is free.
 fn allocate_level(occupied: &mut Vec<bool>) -> usize {
     let level = occupied.iter().position(|occupied| !occupied).unwrap_or(occupied.len());
     occupied.resize(occupied.len().max(level + 1), false);

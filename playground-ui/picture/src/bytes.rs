@@ -1,16 +1,15 @@
-//! Bytes as people read them: as text where they are one, in hexadecimal where not.
+//! Formats bytes as text or in hexadecimal.
 
 use std::fmt::Write as _;
 
-/// The bytes as text, when they are text that can be shown: UTF-8 without control characters other than
-/// tabs and ends of lines.
+/// Returns the bytes as text if they are UTF-8 and contain no control characters except tabs and line breaks.
 #[must_use]
 pub fn printable_text(data: &[u8]) -> Option<&str> {
     let is_printable = |character: char| !character.is_control() || matches!(character, '\t' | '\n' | '\r');
     std::str::from_utf8(data).ok().filter(|text| text.chars().all(is_printable))
 }
 
-/// The bytes in hexadecimal, with a space between two: `16 03 01`.
+/// Formats bytes like `16 03 01`.
 #[must_use]
 pub fn to_hex(data: &[u8]) -> String {
     let mut text = String::with_capacity(data.len() * 3);

@@ -1,29 +1,26 @@
-//! Connections of a run: who asked whom, when each end was open, and the pieces that went between them.
+//! Indexes the connections of a run: their endpoints, when each side was open, and their segments.
 //!
-//! A trace tells of a piece only when it arrives. It is drawn from the event that its sender was handling
-//! when it departed, which is the arrival's cause.
+//! A trace records only the arrival of a segment. Its line starts at the cause of that arrival, which is the
+//! event that the sender was handling.
 
 use crate::builder::IndexBuilder;
 use crate::{Transmission, TransmissionKind, TransmissionOutcome};
 use trace::{ConnectionId, EventId, ProcessId, StreamEvent};
 
-/// A connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ConnectionInfo {
-    /// Which.
     pub id: ConnectionId,
-    /// Who asked for it.
+    /// The process that opened the connection.
     pub from: ProcessId,
-    /// Who was asked.
+    /// The process that received the connection request.
     pub to: ProcessId,
-    /// The asking.
     pub requested: EventId,
-    /// The yes, when it was one.
+    /// This is `None` unless the responder accepted the connection.
     pub accepted: Option<EventId>,
-    /// What ended the asker's end and the other one: a no, a reset, a death, or both directions' ends.
-    /// `None` while it is open, and for an end that never was.
+    /// The events that closed the initiator's and the responder's side: a refusal, a reset, a crash, or the
+    /// second end of stream. An entry is `None` if that side is still open or was never opened.
     pub ended: [Option<EventId>; 2],
-    /// How many of the two directions have come to their end.
+    /// The number of directions that have reached the end of their stream, from 0 to 2.
     closed_directions: u8,
 }
 
@@ -32,13 +29,12 @@ impl ConnectionInfo {
         Self { id, from, to, requested, accepted: None, ended: [None, None], closed_directions: 0 }
     }
 
-    /// Who is at the other end.
     #[must_use]
     pub fn peer_of(&self, process: ProcessId) -> ProcessId {
         if process == self.to { self.from } else { self.to }
     }
 
-    /// The times at which its ends were open: whose, since when, until when.
+    /// Returns (process, start, end) for each side that was opened.
     pub fn open_intervals(&self) -> impl Iterator<Item = (ProcessId, EventId, Option<EventId>)> {
         let initiator = (self.from, self.requested, self.ended[0]);
         let responder = self.accepted.map(|since| (self.to, since, self.ended[1]));
@@ -49,7 +45,6 @@ impl ConnectionInfo {
         self.ended[side].get_or_insert(event);
     }
 
-    /// Ends the ends of a process.
     fn close_sides_of(&mut self, process: ProcessId, event: EventId) {
         if self.from == process {
             self.close_side(0, event);
@@ -61,7 +56,6 @@ impl ConnectionInfo {
 }
 
 impl IndexBuilder<'_> {
-    /// Something happened to a connection.
     pub(crate) fn add_stream_event(
         &mut self,
         id: EventId,
@@ -82,7 +76,7 @@ impl IndexBuilder<'_> {
         }
     }
 
-    /// A process is no more, and with it its ends.
+    /// Closes this process's side of all connections, after it crashed, exited or left.
     pub(crate) fn close_connections_of(&mut self, id: EventId, process: ProcessId) {
         for connection in &mut self.trace_index.connections {
             connection.close_sides_of(process, id);
@@ -113,7 +107,6 @@ impl IndexBuilder<'_> {
         self.finish_connect(id, connection, TransmissionOutcome::Refused);
     }
 
-    /// The asking for a connection came to its end.
     fn finish_connect(&mut self, id: EventId, connection: ConnectionId, outcome: TransmissionOutcome) {
         if let Some(index) = self.pending_connects.remove(&connection) {
             let transmission = &mut self.trace_index.transmissions[index];
@@ -146,8 +139,8 @@ impl IndexBuilder<'_> {
         }
     }
 
-    /// A reset comes from the other side, or from the process's own machine, which has tried in vain; then
-    /// nothing is known of the other side, and nothing flew.
+    /// A reset comes from the peer or from a local timeout. After a timeout, nothing was transmitted and the
+    /// state of the peer is unknown.
     fn reset(&mut self, id: EventId, connection: ConnectionId, to: ProcessId) {
         let origin = self.cause(id).and_then(|origin| self.trace_index.process_of(self.trace, origin));
         let Some(info) = self.connection_mut(connection) else {
@@ -172,7 +165,7 @@ impl IndexBuilder<'_> {
     }
 
     fn cause(&self, id: EventId) -> Option<EventId> {
-        // A cause comes before what it causes; anything else cannot be drawn.
+        // A cause that comes after its effect is invalid and can't be drawn.
         self.trace.events.get(id.index())?.cause.filter(|cause| *cause < id)
     }
 }

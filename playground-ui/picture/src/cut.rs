@@ -1,19 +1,17 @@
-//! What a set of cut links looks like from afar: groups that cannot hear each other, or, when no such
-//! groups exist, the links themselves.
+//! Summarises a set of cut links as isolated groups, if they form a complete partition.
 
 use std::collections::BTreeSet;
 use trace::ProcessId;
 
-/// The shape of a cut.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CutShape {
-    /// A partition: nothing passes between these groups, in either direction.
+    /// No message passes between these groups, in either direction.
     Groups(Vec<Vec<ProcessId>>),
-    /// Anything else: one-way cuts, bridges, rings.
+    /// The cut is not a complete partition, for example a one-way cut, a bridge or a ring.
     Links(Vec<(ProcessId, ProcessId)>),
 }
 
-/// Recognises a partition among directed links.
+/// Detects whether the directed links form a complete partition.
 #[must_use]
 pub fn classify_cut(links: &[(ProcessId, ProcessId)]) -> CutShape {
     let cut: BTreeSet<_> = links.iter().copied().collect();
@@ -65,7 +63,7 @@ mod tests {
 
     #[test]
     fn a_bridge_is_not_a_complete_partition() {
-        // 0 and 1 hear each other, 1 and 2 do, 0 and 2 do not.
+        // Node 1 is connected to nodes 0 and 2, which are cut off from each other.
         let links = both_ways(&[(0, 2), (0, 3), (1, 3)]);
         assert!(matches!(classify_cut(&links), CutShape::Links(_)));
     }

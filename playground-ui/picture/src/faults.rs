@@ -1,48 +1,43 @@
-//! How long each fault acts, and in which row it is drawn: those of the network above the lanes, those of a
-//! process under its own.
+//! Computes the duration of each fault and assigns it a row. Network faults are above the lanes, and process
+//! faults are under their lane.
 
 use crate::builder::IndexBuilder;
 use crate::index::affected_process;
 use std::collections::BTreeMap;
 use trace::{EventId, FaultId, FaultKind, ProcessId, Time};
 
-/// A fault.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FaultSpan {
-    /// Its beginning.
     pub from: EventId,
-    /// Its end, when it had one.
+    /// This is `None` if the fault never ended.
     pub to: Option<EventId>,
-    /// How long it acts.
     pub extent: FaultExtent,
-    /// What it does.
     pub kind: FaultKind,
-    /// The process under whose lane it is drawn; `None` for one of the network.
+    /// The process under whose lane the fault is drawn, or `None` for a network fault.
     pub lane: Option<ProcessId>,
-    /// The row it is drawn in: of the network's, or of its lane's.
+    /// The row among the network's faults, or among the faults of `lane`.
     pub row: usize,
 }
 
-/// How long a fault acts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FaultExtent {
-    /// For as long as the run goes.
+    /// The fault lasts until the end of the run.
     Open,
-    /// Up to its end.
+    /// The fault ends at this event.
     To(EventId),
-    /// Up to a moment that no event tells of: a clock that is moved little by little.
+    /// The fault ends at a time that has no event, as a clock smear does.
     Until(Time),
-    /// It is over as soon as it is there.
+    /// The fault has no duration.
     Instant,
 }
 
-/// A place in the run: what comes later is greater.
+/// Positions are ordered by time, and simultaneous events by their ID.
 type RunPosition = (Time, EventId);
 
 impl IndexBuilder<'_> {
     pub(crate) fn start_fault(&mut self, id: EventId, fault: FaultId, kind: &FaultKind) {
         self.trace_index.fault_starts.insert(fault, id);
-        // A process that is away is drawn on its own lane, from its kill or pause.
+        // Crashes and pauses are drawn on the lane itself, as downtimes.
         if matches!(kind, FaultKind::Down { .. } | FaultKind::Paused { .. }) {
             return;
         }
@@ -73,7 +68,7 @@ impl IndexBuilder<'_> {
                 FaultExtent::Open => None,
                 FaultExtent::To(end) => Some((self.time_of(end), end)),
                 FaultExtent::Until(at) => Some((at, EventId(0))),
-                // What happens at the same instant stands below it.
+                // The row stays occupied for this instant, so that simultaneous faults don't overlap.
                 FaultExtent::Instant => Some((from.0, EventId(u32::MAX))),
             };
             let span = &mut self.trace_index.faults[index];
@@ -105,7 +100,7 @@ impl IndexBuilder<'_> {
     }
 }
 
-/// Takes the lowest row that is free at a place, up to another or for good.
+/// Occupies the lowest row that is free at `from`. If `until` is `None`, the row is never freed.
 fn allocate_row(rows: &mut Vec<Option<RunPosition>>, from: RunPosition, until: Option<RunPosition>) -> usize {
     let free = rows.iter().position(|occupied| occupied.is_some_and(|until| until <= from));
     let row = free.unwrap_or(rows.len());

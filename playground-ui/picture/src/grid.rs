@@ -1,39 +1,36 @@
-//! Where the rows of a drawing are: the axis, the phases and the faults of the network above, one lane
-//! a process below, each with its own faults under it.
+//! The vertical layout of the diagram. The axis, the phases and the network faults are at the top. Below
+//! them, each process has a lane, with its own faults under it.
+//!
+//! All sizes are in pixels, and positions count from the top.
 
 use crate::TraceIndex;
 use trace::ProcessKind;
 
-/// Height of the axis with its times, in pixels.
 const AXIS_HEIGHT: f64 = 22.0;
-/// Height of a row of phases or faults, in pixels.
+/// The height of a row of phases or network faults.
 const STRIP_HEIGHT: f64 = 20.0;
-/// Room a stacked operation takes above its client's lane, in pixels.
+/// Concurrent operations of a client are stacked above its lane, this far apart.
 const LEVEL_HEIGHT: f64 = 5.0;
-/// More open operations than this share the topmost level.
+/// Any further concurrent operations share the top level.
 const LEVELS_MAX: usize = 5;
 
-/// Where the faults of a process begin below its lane, in pixels.
+/// The distance between a lane and its first row of faults.
 const LANE_FAULT_OFFSET: f64 = 8.0;
-/// Height of a row of them, in pixels.
 const LANE_FAULT_HEIGHT: f64 = 14.0;
-/// More faults than this at once share the lowest row.
+/// Any further concurrent faults share the bottom row.
 const LANE_FAULT_ROWS_MAX: usize = 3;
 
-/// The rows, in pixels from the top.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Grid {
-    /// Where the lanes begin.
+    /// The top edge of the area that contains the lanes.
     pub top: f64,
-    /// The line of each lane.
+    /// The y coordinate of each lane.
     pub lanes: Vec<f64>,
-    /// The whole height.
     pub height: f64,
     has_phases: bool,
 }
 
 impl Grid {
-    /// The rows of a picture.
     #[must_use]
     pub fn new(trace_index: &TraceIndex) -> Self {
         let has_phases = !trace_index.phases.is_empty();
@@ -61,19 +58,18 @@ impl Grid {
         Self { top, lanes, height: y + gap * 0.5 + padding, has_phases }
     }
 
-    /// The line of a lane.
     #[must_use]
     pub fn lane_y(&self, row: usize) -> f64 {
         self.lanes.get(row).copied().unwrap_or(self.top)
     }
 
-    /// Top and height of the row of phases.
+    /// Returns (top, height).
     #[must_use]
     pub const fn phase_row(&self) -> (f64, f64) {
         (AXIS_HEIGHT, STRIP_HEIGHT - 3.0)
     }
 
-    /// Top and height of a row of faults.
+    /// Returns (top, height).
     #[must_use]
     pub fn network_fault_row(&self, row: usize) -> (f64, f64) {
         (
@@ -82,21 +78,20 @@ impl Grid {
         )
     }
 
-    /// Top and height of a row of faults below a lane.
+    /// Returns (top, height) of a row of faults under the lane in `row`.
     #[must_use]
     pub fn lane_fault_row(&self, row: usize, level: usize) -> (f64, f64) {
         let level = level.min(LANE_FAULT_ROWS_MAX - 1) as f64;
         (self.lane_y(row) + LANE_FAULT_OFFSET + LANE_FAULT_HEIGHT * level, LANE_FAULT_HEIGHT - 1.0)
     }
 
-    /// The top of an operation's bar above its lane.
     #[must_use]
     pub fn operation_top(&self, row: usize, level: usize) -> f64 {
         self.lane_y(row) - 9.0 - LEVEL_HEIGHT * level.min(LEVELS_MAX - 1) as f64
     }
 }
 
-/// How much farther the next lane is because of the faults below one, which may take half of the gap.
+/// Returns the extra space that a lane's faults need. They can use half of the normal gap for free.
 fn padding_below(fault_rows: usize, gap: f64) -> f64 {
     match fault_rows.min(LANE_FAULT_ROWS_MAX) {
         0 => 0.0,

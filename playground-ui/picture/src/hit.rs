@@ -1,29 +1,26 @@
-//! What lies under the pointer: the nearest event to a point, found from the drawn lines themselves,
-//! so that the page needs no element for each of thousands of messages.
+//! Hit testing: finds the event nearest to the pointer. It uses geometry, so the page doesn't need a DOM
+//! element for each message.
 
 use trace::EventId;
 
-/// A drawn line between two events, or one event when both ends are the same.
+/// A line between two events, in pixels. For a single event, both ends are equal.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct HitTarget {
-    /// Where it begins, in pixels.
     pub from: (f64, f64),
-    /// Where it ends, in pixels.
     pub to: (f64, f64),
-    /// The event at its beginning.
+    /// The event at `from`.
     pub first: EventId,
-    /// The event at its end.
+    /// The event at `to`.
     pub last: EventId,
 }
 
 impl HitTarget {
-    /// One event at one place.
     #[must_use]
     pub const fn at(point: (f64, f64), event: EventId) -> Self {
         Self { from: point, to: point, first: event, last: event }
     }
 
-    /// How far a point is from the line, in pixels, and which of its events is nearer.
+    /// Returns the distance from a point to the line in pixels, and the event at the nearer end.
     fn distance(&self, (x, y): (f64, f64)) -> (f64, EventId) {
         let (dx, dy) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
         let length_squared = dx * dx + dy * dy;
@@ -38,7 +35,7 @@ impl HitTarget {
     }
 }
 
-/// The nearest event within a radius. Of two that are equally near, the later one drawn is on top.
+/// Returns the nearest event within `radius`. In a tie, the target drawn last wins, because it is on top.
 #[must_use]
 pub fn nearest(hits: &[HitTarget], point: (f64, f64), radius: f64) -> Option<EventId> {
     let mut best: Option<(f64, EventId)> = None;

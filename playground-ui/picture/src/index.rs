@@ -1,5 +1,5 @@
-//! One pass over a trace that finds what belongs together: a sending and its arrival, an invocation
-//! and its return, a fault's beginning and its end. Everything drawn later is looked up here.
+//! An index that pairs related events of a trace: send and delivery, invocation and return, start and end of
+//! a fault. All drawing code reads from it.
 
 use crate::builder::IndexBuilder;
 use crate::{ConnectionInfo, FaultSpan};
@@ -9,33 +9,27 @@ use trace::{
     StreamEvent, Trace,
 };
 
-/// A run, ready to be drawn.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct TraceIndex {
     /// The processes from top to bottom: clients, nodes, services.
     pub lanes: Vec<Lane>,
-    /// The way of every copy of every message and of every piece of a connection. Messages are in order
-    /// of sending, pieces in order of arrival.
+    /// Every copy of every message, in the order of sending, and every segment, in the order of arrival.
     pub transmissions: Vec<Transmission>,
-    /// The connections, in order of asking.
+    /// The connections, in the order in which they were requested.
     pub connections: Vec<ConnectionInfo>,
-    /// The operations, by their id.
+    /// The operations, indexed by their ID.
     pub operations: Vec<OperationSpan>,
-    /// The faults of the network and of processes, in order of beginning. Those that take a process away
-    /// are in `absences`.
+    /// The faults, ordered by their start. Crashes and pauses are in `downtimes` instead.
     pub faults: Vec<FaultSpan>,
-    /// The times at which a process was down, paused or gone for good.
     pub downtimes: Vec<Downtime>,
-    /// The phases, in order.
     pub phases: Vec<PhaseSpan>,
-    /// Single events of one process: what it logged, its timers, its troubles, its starts, what it did to
-    /// its disk and what it heard of its connections.
+    /// Events without a duration: log lines, timers, errors, starts, disk operations and notifications from
+    /// connections.
     pub point_events: Vec<EventId>,
-    /// Where checks failed.
+    /// The events at which checks failed.
     pub violations: Vec<EventId>,
-    /// How many rows the faults of the network take.
+    /// The number of rows that the network faults need.
     pub fault_rows: usize,
-    /// Whether anybody has used a disk.
     pub uses_disks: bool,
     pub(crate) rows: Vec<usize>,
     pub(crate) sends: Vec<EventId>,
@@ -43,127 +37,101 @@ pub struct TraceIndex {
     pub(crate) fault_starts: BTreeMap<FaultId, EventId>,
 }
 
-/// One horizontal line: a process.
+/// The horizontal line of one process.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Lane {
-    /// Whose.
     pub process: ProcessId,
-    /// What messages call it.
     pub name: String,
-    /// What it is.
     pub kind: ProcessKind,
-    /// How many of its operations were open at once, at the most.
+    /// The maximum number of concurrent operations.
     pub levels: usize,
-    /// How many of its faults acted at once, at the most.
+    /// The maximum number of concurrent faults.
     pub fault_rows: usize,
 }
 
-/// The way of one copy of a message, or of one piece of a connection.
+/// One copy of a message, or one segment of a connection, from sender to receiver.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Transmission {
-    /// Which copy; 0 is the sender's own.
+    /// This is 0 for the original, and counts up for duplicates.
     pub copy: u32,
-    /// The sender.
     pub from: ProcessId,
-    /// The receiver.
     pub to: ProcessId,
-    /// Its sending, or its making by the network; for a piece, what its sender was handling when it
-    /// departed.
+    /// The send or duplication event. For a segment, it is the event that the sender was handling.
     pub sent: EventId,
-    /// Its arrival or loss; the sending itself when the run ended before.
+    /// The delivery or drop event. It equals `sent` if the run ended first.
     pub ended: EventId,
-    /// What became of it.
     pub outcome: TransmissionOutcome,
-    /// What flies.
     pub kind: TransmissionKind,
 }
 
-/// What goes from one process to another.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TransmissionKind {
-    /// A copy of a message.
     Message,
-    /// The asking for a connection.
+    /// A request to open a connection.
     Connect,
-    /// Bytes of a connection.
+    /// A data segment of a connection.
     Bytes,
-    /// The end of what one side of a connection writes.
+    /// The end of the stream in one direction.
     End,
-    /// A reset of a connection.
     Reset,
 }
 
-/// What became of what flew.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TransmissionOutcome {
-    /// It arrived as it was sent.
     Delivered,
-    /// It arrived, changed by the wire.
+    /// The message was delivered, but the network changed its content.
     Altered,
-    /// It never arrived.
     Dropped(DropReason),
-    /// It arrived, and the answer was no.
+    /// The receiver refused the connection request.
     Refused,
-    /// Nobody answered, until its sender gave up.
+    /// The connection request got no response.
     TimedOut,
-    /// The run ended before it arrived.
+    /// The run ended before the delivery.
     InFlight,
 }
 
-/// An operation of a client.
+/// A client's operation, from invocation to return.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OperationSpan {
-    /// Who asked.
     pub client: ProcessId,
-    /// Its invocation.
     pub invoked: EventId,
-    /// Its return, when it has returned.
+    /// This is `None` if the operation was still pending at the end of the run.
     pub returned: Option<EventId>,
-    /// How it ended, in three words of the checkers: done, refused, nobody knows.
+    /// This is `Some(false)` if the operation was refused, and `None` if its outcome is unknown.
     pub succeeded: Option<bool>,
-    /// Which of the client's open operations it was drawn beside, from 0.
+    /// The position in the stack of the client's concurrent operations, from 0.
     pub level: usize,
 }
 
-/// A time without a process.
+/// An interval in which a process was not running.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Downtime {
-    /// Who.
     pub process: ProcessId,
-    /// Its beginning.
     pub from: EventId,
-    /// Its end, when it had one.
+    /// This is `None` if the process never ran again.
     pub to: Option<EventId>,
-    /// What took it away.
     pub reason: DowntimeReason,
 }
 
-/// What takes a process away.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DowntimeReason {
-    /// It was killed.
     Killed,
-    /// It ended by itself.
+    /// The process terminated itself.
     Exited,
-    /// It left the cluster for good.
+    /// The process left the cluster permanently.
     Left,
-    /// It was made to stand still.
     Paused,
 }
 
-/// A phase of the run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PhaseSpan {
-    /// Its beginning.
     pub from: EventId,
-    /// The beginning of the next.
+    /// The start of the next phase, or `None` for the last phase.
     pub to: Option<EventId>,
-    /// Which.
     pub phase: Phase,
 }
 
 impl TraceIndex {
-    /// Reads a trace.
     #[must_use]
     pub fn new(trace: &Trace) -> Self {
         let mut builder = IndexBuilder::new(trace, Self::with_lanes(trace));
@@ -191,31 +159,26 @@ impl TraceIndex {
         Self { lanes: order.iter().map(lane).collect(), rows, ..Self::default() }
     }
 
-    /// The row of a process's lane.
     #[must_use]
     pub fn row(&self, process: ProcessId) -> usize {
         self.rows.get(process.index()).copied().unwrap_or_default()
     }
 
-    /// The event that put a message on the wire.
     #[must_use]
     pub fn send_event(&self, message: trace::MessageId) -> Option<EventId> {
         self.sends.get(message.index()).copied()
     }
 
-    /// A connection, when it was asked for.
     #[must_use]
     pub fn connection(&self, connection: ConnectionId) -> Option<&ConnectionInfo> {
         self.connection_indices.get(&connection).and_then(|index| self.connections.get(*index))
     }
 
-    /// The beginning of a fault.
     #[must_use]
     pub fn fault_start(&self, fault: FaultId) -> Option<EventId> {
         self.fault_starts.get(&fault).copied()
     }
 
-    /// What a fault does.
     #[must_use]
     pub fn fault<'a>(&self, trace: &'a Trace, fault: FaultId) -> Option<&'a FaultKind> {
         match &trace.events.get(self.fault_start(fault)?.index())?.kind {
@@ -224,8 +187,8 @@ impl TraceIndex {
         }
     }
 
-    /// The process an event happened to: the receiver of a delivery, the sender of a sending, the one with
-    /// whom a fault is.
+    /// Returns the process on whose lane an event belongs, such as the receiver of a delivery or the target
+    /// of a fault.
     #[must_use]
     pub fn process_of(&self, trace: &Trace, event: EventId) -> Option<ProcessId> {
         let endpoints =
@@ -276,7 +239,7 @@ impl TraceIndex {
     }
 }
 
-/// The process that a fault is with; `None` when it is with the network.
+/// Returns the process that a fault targets, or `None` for a network fault.
 #[must_use]
 pub const fn affected_process(kind: &FaultKind) -> Option<ProcessId> {
     match kind {

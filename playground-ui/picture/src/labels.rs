@@ -1,40 +1,33 @@
-//! Labels that do not cover each other: first come, first placed, the rest stay away. Which come
-//! first is the drawer's decision, so that what is selected is always named.
+//! Places labels without overlap. A label that overlaps an earlier one is dropped, so callers place the
+//! important labels first.
 
-/// What a label names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LabelKind {
-    /// A message's type.
     Message,
-    /// The type of a message that never arrived.
     Lost,
-    /// A message of the selection.
+    /// The message is selected or is part of a witness.
     Selected,
 }
 
-/// A text with its place: its middle, on its base line.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Label {
-    /// What it names.
     pub kind: LabelKind,
-    /// Its middle, in pixels.
+    /// The horizontal centre, in pixels.
     pub x: f64,
-    /// Its base line, in pixels.
+    /// The baseline, in pixels.
     pub y: f64,
-    /// What it says.
     pub text: String,
 }
 
-/// The width of a letter of a label, about, in pixels.
+/// The approximate width of a character, in pixels.
 const CHAR_WIDTH: f64 = 6.3;
 /// The height of a label, in pixels.
 const HEIGHT: f64 = 13.0;
-/// A label's longest text, in letters.
 const CHARS_MAX: usize = 18;
-/// The most labels a frame shows.
+/// The maximum number of labels per frame.
 const COUNT_MAX: usize = 120;
 
-/// The labels of a frame, and the room they take.
+/// The labels of a frame, with their bounding boxes.
 #[derive(Debug)]
 pub struct Labels {
     width: f64,
@@ -43,7 +36,6 @@ pub struct Labels {
 }
 
 impl Labels {
-    /// No labels yet, in a frame of this width.
     #[must_use]
     pub const fn new(width: f64) -> Self {
         Self { width, placed: Vec::new(), boxes: Vec::new() }
@@ -65,7 +57,6 @@ impl Labels {
         self.placed.push(Label { kind, x, y, text });
     }
 
-    /// What was placed.
     #[must_use]
     pub fn into_placed(self) -> Vec<Label> {
         self.placed

@@ -1,9 +1,9 @@
-//! A run as geometry: a trace goes in, lines, bars and labels with coordinates come out. The page
-//! turns them into SVG; tests read them as text.
+//! Computes the geometry of a space-time diagram: turns a trace into lines, bars and labels with coordinates.
+//! The page renders them as SVG, and tests read them as text.
 //!
-//! Architecture Invariant: no DOM, no colours, no sentences. What a shape looks like is the style
-//! sheet's business, what it is called is the page's; both hang on the closed enums of this crate.
-//! Only the visible window is ever drawn, so the cost of a frame does not grow with the run.
+//! Architecture Invariant: this crate contains no DOM, colours or user-facing text. The style sheet and the
+//! page choose those from this crate's enums. Only the viewport is drawn, so the size of a frame does not
+//! grow with the run.
 
 mod axis;
 mod builder;

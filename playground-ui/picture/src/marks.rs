@@ -1,5 +1,5 @@
-//! Single events of a frame: what a process did or what befell it, where checks failed, and the rings
-//! around what is looked at. Each kind has a shape of its own; colours come on top of that.
+//! Draws markers for single events, failed checks and the selection. Each kind has its own shape, so the
+//! diagram doesn't depend on colour.
 
 use crate::hit::HitTarget;
 use crate::renderer::Renderer;
@@ -7,7 +7,6 @@ use crate::scene::StrokeKind;
 use crate::transmissions;
 use trace::{EventId, EventKind, StreamEvent};
 
-/// Draws the marks of a frame.
 pub fn draw(renderer: &mut Renderer<'_>) {
     draw_point_events(renderer);
     draw_violations(renderer);
@@ -27,7 +26,7 @@ fn draw_point_events(renderer: &mut Renderer<'_>) {
     }
 }
 
-/// Draws a moment; gives the place where it is hit.
+/// Returns the position of the marker, for hit testing.
 fn draw_marker(renderer: &mut Renderer<'_>, (x, y): (f64, f64), kind: &EventKind) -> (f64, f64) {
     match kind {
         EventKind::Timer { .. } => renderer.path(StrokeKind::Timer).line((x, y - 4.0), (x, y + 4.0)),
@@ -46,7 +45,7 @@ fn draw_marker(renderer: &mut Renderer<'_>, (x, y): (f64, f64), kind: &EventKind
         EventKind::Log { .. } | EventKind::Metric { .. } => {
             renderer.path(StrokeKind::Log).diamond((x, y), 3.5)
         }
-        // What has a width or a way is drawn with that.
+        // These events are drawn as bars or lines elsewhere.
         EventKind::Kill { .. }
         | EventKind::Exit { .. }
         | EventKind::Leave { .. }
@@ -66,7 +65,7 @@ fn draw_marker(renderer: &mut Renderer<'_>, (x, y): (f64, f64), kind: &EventKind
     (x, y)
 }
 
-/// What a disk does hangs below the lane, out of the way of the messages that it comes of.
+/// Disk markers are below the lane, so that they don't cover the message that caused them.
 fn draw_disk_marker(renderer: &mut Renderer<'_>, (x, y): (f64, f64), kind: &EventKind) -> (f64, f64) {
     match kind {
         EventKind::Synced { ok: true, .. } => {
@@ -80,7 +79,7 @@ fn draw_disk_marker(renderer: &mut Renderer<'_>, (x, y): (f64, f64), kind: &Even
     (x, y + 5.5)
 }
 
-/// What happened to a connection and is not the end of a flight.
+/// Draws a connection event that has no arrow.
 fn draw_stream_marker(renderer: &mut Renderer<'_>, (x, y): (f64, f64), stream_event: &StreamEvent) {
     match stream_event {
         StreamEvent::Handle { .. } => {

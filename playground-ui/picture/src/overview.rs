@@ -1,30 +1,27 @@
-//! The whole run in one strip: how much happened when, when the network was at fault, where checks
-//! failed, and which part the diagram shows.
+//! A minimap of the whole run. It shows event density, faults, failed checks and the current viewport.
 
 use crate::path::SvgPath;
 use crate::{Axis, DowntimeReason, FaultExtent, TraceIndex, Viewport};
 use trace::{EventId, Trace};
 
-/// The strip.
+/// The shapes of the minimap. Positions are x coordinates in pixels.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Overview {
-    /// How much happened, as the outline of a filled shape.
+    /// SVG path data for a histogram of the events.
     pub density: String,
-    /// When something was at fault or a process away: (left, right). Both are equal for what was over in an
-    /// instant.
+    /// The (left, right) edges of each fault and downtime. They are equal for an instantaneous fault.
     pub faults: Vec<(f64, f64)>,
-    /// Where checks failed or steps went wrong.
+    /// The positions of failed checks and program errors.
     pub errors: Vec<f64>,
-    /// Where the witness events are.
     pub witness: Vec<f64>,
-    /// The window: (left, right).
+    /// The (left, right) edges of the viewport.
     pub window: (f64, f64),
 }
 
-/// Pixels a column of the outline is wide.
+/// The width of a histogram column, in pixels.
 const COLUMN_WIDTH: f64 = 3.0;
 
-/// Draws the strip, `width` by `height` pixels.
+/// Draws the minimap at a size of `width` by `height` pixels.
 #[must_use]
 pub fn overview(
     trace: &Trace,
@@ -46,7 +43,7 @@ pub fn overview(
         };
         (x(fault.from), right)
     });
-    // Who left for good is no trouble that lasts.
+    // A node that left the cluster is not an ongoing fault.
     let temporary = trace_index.downtimes.iter().filter(|downtime| downtime.reason != DowntimeReason::Left);
     let downtimes = temporary.map(|downtime| span(downtime.from, downtime.to));
     let edge = |position| (full_run.fraction(position) * width).clamp(0.0, width);
@@ -75,7 +72,7 @@ fn density(trace: &Trace, full_run: &Viewport, (width, height): (f64, f64)) -> S
         let column = (full_run.fraction(position) * columns as f64) as usize;
         counts[column.min(columns - 1)] += 1;
     }
-    // The square root keeps quiet stretches visible beside bursts.
+    // The square root keeps quiet periods visible next to bursts.
     let peak = f64::from(counts.iter().copied().max().unwrap_or(1).max(1)).sqrt();
     let level = |count: &u32| height - (height - 2.0) * f64::from(*count).sqrt() / peak;
     let steps = counts.iter().enumerate().flat_map(|(column, count)| {

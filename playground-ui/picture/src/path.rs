@@ -1,13 +1,11 @@
-//! SVG path data, with coordinates rounded to a tenth of a pixel: short enough to keep, exact enough
-//! to look at.
+//! Builds SVG path data. Coordinates are rounded to a tenth of a pixel to keep the text short.
 
 use std::fmt::Write as _;
 
-/// A growing path.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct SvgPath(String);
 
-/// A coordinate with at most one decimal.
+/// Displays a number with at most one decimal.
 struct Coordinate(f64);
 
 impl std::fmt::Display for Coordinate {
@@ -27,13 +25,11 @@ impl SvgPath {
         debug_assert!(result.is_ok(), "writing to a string cannot fail");
     }
 
-    /// A line from here to there.
     pub fn line(&mut self, from: (f64, f64), to: (f64, f64)) {
         self.command('M', from.0, from.1);
         self.command('L', to.0, to.1);
     }
 
-    /// A closed shape.
     pub fn polygon(&mut self, points: &[(f64, f64)]) {
         for (index, (x, y)) in points.iter().enumerate() {
             self.command(if index == 0 { 'M' } else { 'L' }, *x, *y);
@@ -41,18 +37,16 @@ impl SvgPath {
         self.0.push('Z');
     }
 
-    /// A cross of two strokes.
     pub fn cross(&mut self, (x, y): (f64, f64), radius: f64) {
         self.line((x - radius, y - radius), (x + radius, y + radius));
         self.line((x - radius, y + radius), (x + radius, y - radius));
     }
 
-    /// A diamond.
     pub fn diamond(&mut self, (x, y): (f64, f64), radius: f64) {
         self.polygon(&[(x, y - radius), (x + radius, y), (x, y + radius), (x - radius, y)]);
     }
 
-    /// The head of an arrow that ends at `tip`, coming from `tail`.
+    /// Adds only the head of an arrow from `tail` to `tip`.
     pub fn arrowhead(&mut self, tail: (f64, f64), tip: (f64, f64)) {
         const LENGTH: f64 = 7.0;
         const HALF_WIDTH: f64 = 2.8;
@@ -64,13 +58,11 @@ impl SvgPath {
         self.polygon(&[tip, (base.0 - side.0, base.1 + side.1), (base.0 + side.0, base.1 - side.1)]);
     }
 
-    /// Whether nothing was drawn.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The path's data.
     #[must_use]
     pub fn into_data(self) -> String {
         self.0

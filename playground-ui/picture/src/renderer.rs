@@ -1,5 +1,5 @@
-//! What draws a frame: where events are in pixels, and everything that has a width. Messages are
-//! `flights`, single events are `marks`.
+//! Maps events to pixels, and draws the axis, the lanes and all intervals. See `transmissions` for arrows and
+//! `marks` for single events.
 
 use crate::grid::Grid;
 use crate::hit::HitTarget;
@@ -12,7 +12,7 @@ use crate::{DowntimeReason, FaultExtent, TraceIndex};
 use std::collections::BTreeMap;
 use trace::{EventId, Time, Trace};
 
-/// A frame in the making.
+/// Collects the shapes of one frame.
 pub(crate) struct Renderer<'a> {
     pub trace: &'a Trace,
     pub trace_index: &'a TraceIndex,
@@ -24,7 +24,7 @@ pub(crate) struct Renderer<'a> {
     pub hits: Vec<HitTarget>,
 }
 
-/// Pixels between two lines of the axis, at the least.
+/// The minimum distance between two ticks of the axis, in pixels.
 const TICK_GAP_MIN: f64 = 96.0;
 
 impl<'a> Renderer<'a> {
@@ -43,19 +43,17 @@ impl<'a> Renderer<'a> {
         }
     }
 
-    /// Where an event's instant is, in pixels; outside of 0..width when it is not visible.
+    /// Returns the x coordinate in pixels. It is outside `0..width` if the event is not visible.
     pub fn x(&self, event: EventId) -> f64 {
         let viewport = &self.options.viewport;
         viewport.fraction(viewport.axis.position(self.trace, event)) * self.options.width
     }
 
-    /// Where an instant is, in pixels.
     fn x_at(&self, at: Time) -> f64 {
         let viewport = &self.options.viewport;
         viewport.fraction(viewport.axis.position_at(self.trace, at)) * self.options.width
     }
 
-    /// Where an event is.
     pub fn point(&self, event: EventId) -> (f64, f64) {
         let row = self.trace_index.process_of(self.trace, event).map(|process| self.trace_index.row(process));
         (self.x(event), row.map_or(self.grid.top - 2.0, |row| self.grid.lane_y(row)))
@@ -69,7 +67,8 @@ impl<'a> Renderer<'a> {
         x >= -8.0 && x <= self.options.width + 8.0
     }
 
-    /// The pixels of a span of events, cut to the frame; `None` when it is out of sight.
+    /// Returns the (left, right) pixels of an interval, clipped to the viewport, or `None` if it is not
+    /// visible.
     fn visible_range(&self, from: EventId, to: Option<EventId>) -> Option<(f64, f64)> {
         self.clip(self.x(from), to.map_or(f64::INFINITY, |to| self.x(to)))
     }
@@ -130,7 +129,7 @@ impl<'a> Renderer<'a> {
         }
     }
 
-    /// A fault that is over as soon as it is there: a bolt.
+    /// Draws a lightning bolt.
     fn draw_instant_fault(&mut self, (x, y): (f64, f64), event: EventId) {
         if self.is_visible(x) {
             let bolt = [(1.5, -7.0), (-4.0, 1.0), (-0.5, 1.0), (-1.5, 7.0), (4.0, -1.5), (0.5, -1.5)];
@@ -155,7 +154,7 @@ impl<'a> Renderer<'a> {
         self.draw_operations();
     }
 
-    /// A band along a lane for each connection that is open there; many of them are a darker band.
+    /// Draws a band along the lane for each open connection. Overlapping bands look darker.
     fn draw_connections(&mut self) {
         for (process, from, to) in
             self.trace_index.connections.iter().flat_map(crate::ConnectionInfo::open_intervals)
@@ -200,7 +199,7 @@ impl<'a> Renderer<'a> {
         for operation in &self.trace_index.operations {
             if let Some((left, right)) = self.visible_range(operation.invoked, operation.returned) {
                 let top = self.grid.operation_top(self.trace_index.row(operation.client), operation.level);
-                // Of what nobody knows there is less to be seen.
+                // An operation with an unknown outcome gets a thinner bar.
                 let (kind, height) = match (operation.returned, operation.succeeded) {
                     (Some(_), Some(true)) => (BarKind::Succeeded, 3.0),
                     (Some(_), Some(false)) => (BarKind::Refused, 3.0),
@@ -222,7 +221,7 @@ impl<'a> Renderer<'a> {
     }
 }
 
-/// The least of 1, 2, 5, 10, 20, ... that is not below `span`.
+/// Rounds `span` up to the next of 1, 2, 5, 10, 20, and so on.
 fn round_step(span: f64) -> f64 {
     let mut step = 1.0;
     while step < 1e15 {

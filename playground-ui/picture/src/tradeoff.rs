@@ -1,21 +1,21 @@
-//! Runs as points: what one figure costs against what another buys, with the most that is allowed of either.
+//! A scatter plot of two metrics, with one point per run and an optional limit for each metric.
 
-/// A plot, ready to be drawn: x to the right, y down, in the units of the frame.
+/// The shapes of the plot in SVG coordinates: x grows to the right and y downwards.
 #[derive(Debug, Clone, PartialEq)]
 pub struct TradeoffPlot {
-    /// The runs, in order.
+    /// One point per run, oldest first.
     pub points: Vec<(f64, f64)>,
-    /// The lines at what is allowed at most: (x1, y1, x2, y2).
+    /// A line (x1, y1, x2, y2) for each limit.
     pub limits: Vec<(f64, f64, f64, f64)>,
-    /// Where a run has to lie: (x, y, width, height).
+    /// The rectangle (x, y, width, height) within both limits.
     pub allowed: (f64, f64, f64, f64),
 }
 
-/// Room around the points, as a share of the largest value.
+/// Each axis extends to this multiple of its largest value.
 const MARGIN: f64 = 1.15;
 
 impl TradeoffPlot {
-    /// Places points of (across, up) in a frame of (width, height); both axes begin at 0.
+    /// Scales the points to the given size. Both axes start at 0.
     #[must_use]
     pub fn new(
         points: &[(f64, f64)],
@@ -40,7 +40,7 @@ impl TradeoffPlot {
         }
     }
 
-    /// The way from run to run, as the points of a polyline.
+    /// Returns the `points` attribute of a polyline that connects the runs.
     #[must_use]
     pub fn path(&self) -> String {
         let points: Vec<String> = self.points.iter().map(|(x, y)| format!("{x:.1},{y:.1}")).collect();

@@ -1,5 +1,4 @@
-//! The messages of a frame and the pieces of its connections: an arrow from sending to arrival, or a line
-//! that ends in a cross.
+//! Draws messages and segments as arrows from sender to receiver. A lost one ends in a cross.
 
 use crate::hit::HitTarget;
 use crate::labels::LabelKind;
@@ -8,16 +7,15 @@ use crate::scene::StrokeKind;
 use crate::{Transmission, TransmissionKind, TransmissionOutcome, printable_text, to_hex};
 use trace::{DropReason, EventId, EventKind, Payload, ProcessKind, StreamEvent};
 
-/// The most messages a frame shows; above, every n-th.
+/// If more transmissions than this are visible, only every n-th one is drawn.
 const TRANSMISSIONS_MAX: usize = 1_500;
-/// Messages are named while no more than this many are visible.
+/// If more transmissions than this are visible, only highlighted ones get a label.
 const LABELLED_MAX: usize = 90;
-/// Of bytes that are no text, this many name the piece.
+/// The label of a binary segment shows this many bytes.
 const LABEL_BYTES_MAX: usize = 5;
-/// How much of its way a lost message is drawn.
+/// The line of a lost message covers this fraction of the distance to the receiver.
 const LOST_LINE_FRACTION: f64 = 0.55;
 
-/// Draws the messages of a frame.
 pub fn draw(renderer: &mut Renderer<'_>) {
     let visible: Vec<Transmission> = renderer
         .trace_index
@@ -28,7 +26,7 @@ pub fn draw(renderer: &mut Renderer<'_>) {
         .collect();
     let (highlighted, plain): (Vec<_>, Vec<_>) =
         visible.iter().partition(|transmission| is_highlighted(renderer, transmission));
-    // Names of lit messages come first, so that they get the room.
+    // Labels that are placed first win if they overlap, so highlighted messages come first.
     for transmission in &highlighted {
         place_label(renderer, transmission, LabelKind::Selected);
         draw_highlight(renderer, transmission);
@@ -51,7 +49,7 @@ pub fn draw(renderer: &mut Renderer<'_>) {
     }
 }
 
-/// Where the loss of a message or a refusal is drawn, if that is what the event is.
+/// Returns the position of the cross if the event is a dropped message or a refused connection.
 pub fn cross_position(renderer: &Renderer<'_>, event: EventId) -> Option<(f64, f64)> {
     let is_loss = |transmission: &&Transmission| {
         transmission.ended == event
@@ -75,14 +73,14 @@ fn is_highlighted(renderer: &Renderer<'_>, transmission: &Transmission) -> bool 
     renderer.options.selected.iter().any(is_end) || renderer.options.witness.iter().any(is_end)
 }
 
-/// Both ends of a flight, in pixels.
+/// Returns the start and the end of the line, in pixels.
 fn endpoints(renderer: &Renderer<'_>, transmission: &Transmission) -> ((f64, f64), (f64, f64)) {
     let lane = |process| renderer.grid.lane_y(renderer.trace_index.row(process));
     let from = (renderer.x(transmission.sent), lane(transmission.from));
     let mut to = (renderer.x(transmission.ended), lane(transmission.to));
     match transmission.outcome {
         TransmissionOutcome::Delivered | TransmissionOutcome::Altered => {}
-        // Lost somewhere on the link: at no end of it.
+        // These messages are lost on the link, so the line ends between the lanes.
         TransmissionOutcome::Dropped(DropReason::Loss | DropReason::Overflow | DropReason::Intercepted) => {
             to = (to.0.max(from.0 + 12.0), from.1 + (to.1 - from.1) * LOST_LINE_FRACTION);
         }
@@ -94,27 +92,22 @@ fn endpoints(renderer: &Renderer<'_>, transmission: &Transmission) -> ((f64, f64
         }
         TransmissionOutcome::InFlight => to = (renderer.options.width + 20.0, to.1),
     }
-    // A message to oneself is a flat line: lift it so that it can be seen and hit.
+    // A message from a process to itself would be hidden by the lane, so it is drawn slightly higher.
     if transmission.from == transmission.to {
         return ((from.0, from.1 - 3.0), (to.0.max(from.0 + 8.0), to.1 - 3.0));
     }
     (from, to)
 }
 
-/// How a line ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum ArrowTip {
-    /// With a head.
     Head(StrokeKind),
-    /// With a head, and a bar before which nothing more goes.
+    /// An arrowhead followed by a bar, which marks the end of a stream.
     Bar(StrokeKind),
-    /// With a cross.
     Cross(StrokeKind),
-    /// Nowhere.
     None,
 }
 
-/// The line of a flight, and how it ends.
 fn arrow_style(renderer: &Renderer<'_>, transmission: &Transmission) -> (StrokeKind, ArrowTip) {
     match (transmission.kind, transmission.outcome) {
         (_, TransmissionOutcome::InFlight) => (StrokeKind::InFlight, ArrowTip::None),
@@ -145,7 +138,6 @@ fn arrow_style(renderer: &Renderer<'_>, transmission: &Transmission) -> (StrokeK
     }
 }
 
-/// Whether a client is at one of its ends.
 fn involves_client(renderer: &Renderer<'_>, transmission: &Transmission) -> bool {
     [transmission.from, transmission.to].into_iter().any(|process| {
         renderer
@@ -169,7 +161,7 @@ fn draw_arrow(renderer: &mut Renderer<'_>, transmission: &Transmission) {
         ArrowTip::Cross(kind) => renderer.path(kind).cross(to, 4.0),
         ArrowTip::None => {}
     }
-    // A piece has no event of its own where it departs.
+    // A segment has no send event, so both ends of its line select the arrival.
     let first = match transmission.kind {
         TransmissionKind::Message | TransmissionKind::Connect => transmission.sent,
         TransmissionKind::Bytes | TransmissionKind::End | TransmissionKind::Reset => transmission.ended,
@@ -205,7 +197,7 @@ fn place_label(renderer: &mut Renderer<'_>, transmission: &Transmission, kind: L
     }
 }
 
-/// The type a message's body names, which is what people call the message.
+/// Returns the `type` field of the message's body.
 fn message_type(renderer: &Renderer<'_>, transmission: &Transmission) -> Option<String> {
     let sent = renderer.trace.events.get(transmission.sent.index())?;
     let payload = match &sent.kind {
@@ -225,7 +217,7 @@ fn message_type(renderer: &Renderer<'_>, transmission: &Transmission) -> Option<
     }
 }
 
-/// How the bytes of a piece begin: their first line that is not empty, or their first few in hexadecimal.
+/// Returns the first non-empty line of a text segment, or the first bytes of a binary one in hexadecimal.
 fn segment_label(renderer: &Renderer<'_>, transmission: &Transmission) -> Option<String> {
     match &renderer.trace.events.get(transmission.ended.index())?.kind {
         EventKind::Stream { detail: StreamEvent::Arrive { data, .. }, .. } => Some(preview(data)),
@@ -242,7 +234,7 @@ fn preview(data: &[u8]) -> String {
     }
 }
 
-/// The type in an undecoded line, found without trusting the line to be JSON.
+/// Extracts the `type` field from a raw line, which may not be valid JSON.
 fn type_in_line(text: &str) -> Option<String> {
     let rest =
         text.split_once("\"type\"")?.1.trim_start().strip_prefix(':')?.trim_start().strip_prefix('"')?;

@@ -1,46 +1,41 @@
-//! The visible window of a run: from where to where along an axis, and how keys, wheel and buttons
-//! move it. It never leaves the run and never closes.
+//! The visible range of a run, with zooming and panning. It always stays inside the run and keeps a minimum
+//! width.
 
 use crate::Axis;
 use trace::{EventId, Trace};
 
-/// A window, in the units of its axis.
+/// All positions are in the unit of `axis`.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Viewport {
-    /// What the window is along.
     pub axis: Axis,
-    /// Its left edge.
     pub from: f64,
-    /// Its right edge.
     pub to: f64,
-    /// Where the run ends.
+    /// The end of the run, including the margin.
     end: f64,
 }
 
-/// How many events an opened run shows at first: about as many as can be told apart.
+/// A new viewport shows this many events, which is about as many as stay readable.
 const INITIAL_EVENTS: usize = 48;
-/// How many events may lie between two that are to be seen together.
+/// Events that are further apart than this are not fitted into one viewport.
 const FITTED_EVENTS_MAX: usize = 260;
-/// How much room, in shares of what is seen, there is before the first event and behind the last.
+/// The space before the first event and after the last, as a fraction of the viewport.
 const MARGIN: f64 = 0.02;
 
 impl Viewport {
-    /// The whole run.
     #[must_use]
     pub fn full_run(trace: &Trace, axis: Axis) -> Self {
         let end = axis.end(trace) * (1.0 + MARGIN);
         Self { axis, from: -end * MARGIN, to: end, end }
     }
 
-    /// A readable part of the run around an event.
+    /// Returns a viewport around an event, at the initial zoom level.
     #[must_use]
     pub fn around(trace: &Trace, axis: Axis, event: EventId) -> Self {
         let first = event.index().saturating_sub(INITIAL_EVENTS / 4);
         Self::from_event_range(trace, axis, first, first + INITIAL_EVENTS)
     }
 
-    /// A part of the run that shows all of these events, or, when they are too far apart to be read
-    /// together, the first of them.
+    /// Returns a viewport that contains all the events, or only the first if they are too far apart.
     #[must_use]
     pub fn fit_events(trace: &Trace, axis: Axis, events: &[EventId]) -> Self {
         let (first, last) = (events.iter().min(), events.iter().max());
@@ -61,25 +56,24 @@ impl Viewport {
         Self { from: from - padding, to: to + padding, ..Self::full_run(trace, axis) }.clamped()
     }
 
-    /// The window's width.
     #[must_use]
     pub fn span(&self) -> f64 {
         self.to - self.from
     }
 
-    /// Where a position falls in the window: 0 at its left edge, 1 at its right.
+    /// Maps a position to 0 at the left edge and 1 at the right edge.
     #[must_use]
     pub fn fraction(&self, position: f64) -> f64 {
         (position - self.from) / self.span()
     }
 
-    /// The position at a share of the window.
+    /// This is the inverse of [`Self::fraction`].
     #[must_use]
     pub fn position(&self, fraction: f64) -> f64 {
         self.from + fraction * self.span()
     }
 
-    /// Nearer (`factor` below 1) or farther, keeping what lies at `share` in its place.
+    /// Zooms in if `factor` is below 1, and out otherwise. The position at `fraction` stays in place.
     #[must_use]
     pub fn zoomed(&self, factor: f64, fraction: f64) -> Self {
         let anchor = self.position(fraction);
@@ -87,27 +81,27 @@ impl Viewport {
         Self { from: anchor - fraction * span, to: anchor + (1.0 - fraction) * span, ..*self }.clamped()
     }
 
-    /// Moved by shares of its own width: positive is later.
+    /// Pans by a multiple of the viewport's width. Positive values move to later events.
     #[must_use]
     pub fn panned(&self, widths: f64) -> Self {
         let offset = widths * self.span();
         Self { from: self.from + offset, to: self.to + offset, ..*self }.clamped()
     }
 
-    /// Moved, if it must be, so that an event lies well inside.
+    /// Pans to an event if it is outside the viewport or close to an edge.
     #[must_use]
     pub fn scrolled_to(&self, trace: &Trace, event: EventId) -> Self {
         let fraction = self.fraction(self.axis.position(trace, event));
         if (0.05..=0.95).contains(&fraction) { *self } else { self.panned(fraction - 0.4) }
     }
 
-    /// At the beginning or the end of the run, as wide as it is.
+    /// Pans to the start or the end of the run.
     #[must_use]
     pub fn at_edge(&self, at_end: bool) -> Self {
         self.panned(if at_end { f64::from(u16::MAX) } else { -f64::from(u16::MAX) })
     }
 
-    /// The same part of the run along another axis.
+    /// Returns a viewport that shows the same events on another axis.
     #[must_use]
     pub fn with_axis(&self, trace: &Trace, axis: Axis) -> Self {
         let id = |index: usize| EventId(u32::try_from(index).unwrap_or(u32::MAX));

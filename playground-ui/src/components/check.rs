@@ -1,5 +1,5 @@
-//! One check of one scenario: its verdict, what it demands, and, when it failed, why. A failed one is
-//! a button to the events that show it.
+//! Shows one check of a scenario with its verdict. A failed check also shows its description, and a reason
+//! that links to the witness events.
 
 use super::icon::{Icon, IconKind};
 use crate::hooks::TaskController;
@@ -13,22 +13,15 @@ use yew::prelude::*;
 /// The check that every scenario has.
 const ACTIVITY: &str = "activity";
 
-/// What a row needs.
 #[derive(Properties, PartialEq)]
 pub struct CheckRowProps {
-    /// The task, for what the check demands.
     pub task: Rc<Task>,
-    /// The check with its verdict.
     pub check: CheckReport,
-    /// The run.
     pub report: SharedReport,
-    /// The task's state.
     pub controller: TaskController,
-    /// Brings the run into view.
     pub on_show: Callback<()>,
 }
 
-/// A check.
 #[component]
 pub fn CheckRow(props: &CheckRowProps) -> Html {
     let CheckReport { name, outcome } = &props.check;
@@ -53,7 +46,8 @@ pub fn CheckRow(props: &CheckRowProps) -> Html {
     }
 }
 
-/// What a check demands, in the task's words; the one check that no task lists is every scenario's own.
+/// Returns the task's description of a check. Tasks don't list the activity check, so it has a built-in
+/// description.
 fn check_description(task: &Task, name: &str) -> String {
     let listed =
         task.checks.iter().find(|(check, _)| check == name).map(|(_, description)| description.clone());

@@ -1,19 +1,17 @@
-//! Code to read: coloured when it is Python, plain otherwise.
+//! A read-only code block with optional syntax highlighting.
 
 use crate::highlight;
 use yew::prelude::*;
 
-/// What to show.
 #[derive(Properties, PartialEq)]
 pub struct CodeBlockProps {
-    /// The code.
     pub text: AttrValue,
-    /// Whether it is Python (or JSON, whose words are a part of Python's).
+    /// Enables Python highlighting, which also works for JSON.
     #[prop_or_default]
     pub python: bool,
 }
 
-/// A block of code. It scrolls sideways, so it can be focused: no mouse needed.
+/// The block is focusable, so that keyboard users can scroll it horizontally.
 #[component]
 pub fn CodeBlock(props: &CodeBlockProps) -> Html {
     let text = props.text.trim_end_matches('\n');

@@ -1,4 +1,4 @@
-//! A button that copies a text, and says that it did.
+//! A button that copies text to the clipboard and briefly confirms it.
 
 use super::icon::{Icon, IconKind};
 use crate::strings::task::lesson;
@@ -6,19 +6,15 @@ use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
-/// How long the button says that it copied, in milliseconds.
 const CONFIRMATION_MS: u32 = 1_600;
 
-/// What to copy.
 #[derive(Properties, PartialEq)]
 pub struct CopyButtonProps {
-    /// The text.
     pub text: AttrValue,
-    /// What the button is called for those who cannot see what stands beside it.
+    /// The accessible name, which should say what is copied.
     pub label: AttrValue,
 }
 
-/// The button.
 #[component]
 pub fn CopyButton(props: &CopyButtonProps) -> Html {
     let copied = use_state(|| false);
@@ -28,7 +24,7 @@ pub fn CopyButton(props: &CopyButtonProps) -> Html {
             let (copied, text) = (copied.clone(), text.clone());
             wasm_bindgen_futures::spawn_local(async move {
                 let Some(window) = web_sys::window() else { return };
-                // Where copying is not allowed the text can still be selected.
+                // If the browser denies clipboard access, the user can still select the text.
                 if JsFuture::from(window.navigator().clipboard().write_text(&text)).await.is_ok() {
                     copied.set(true);
                     Timeout::new(CONFIRMATION_MS, move || copied.set(false)).forget();

@@ -1,4 +1,4 @@
-//! One event, whole: what it carried, why it happened and what came of it, what the node knew.
+//! Shows the selected event: its payload, its cause and consequences, and the variables of the nodes.
 
 use super::code::CodeBlock;
 use crate::describe::{format_bytes, pretty};
@@ -8,21 +8,16 @@ use crate::strings::task::view as say;
 use trace::{EventId, EventKind, Payload, StreamEvent, Value, Variable};
 use yew::prelude::*;
 
-/// The longest body shown, in lines.
+/// Longer payloads and values are truncated.
 const LINES_MAX: usize = 400;
-/// The most events named as consequences.
 const CONSEQUENCES_MAX: usize = 6;
 
-/// What the details need.
 #[derive(Properties, PartialEq, Clone)]
 pub struct EventDetailsProps {
-    /// The task's state.
     pub controller: TaskController,
-    /// The run.
     pub run: IndexedRun,
 }
 
-/// The details of the selected event.
 #[component]
 pub fn EventDetails(props: &EventDetailsProps) -> Html {
     let run_view = &props.controller.state.run_view;
@@ -51,7 +46,6 @@ pub fn EventDetails(props: &EventDetailsProps) -> Html {
     }
 }
 
-/// The way to another event.
 fn event_link(props: &EventDetailsProps, name: &'static str, to: EventId) -> Html {
     let describer = props.run.describer();
     let summary = describer.summary(to);
@@ -70,7 +64,6 @@ fn event_link(props: &EventDetailsProps, name: &'static str, to: EventId) -> Htm
     }
 }
 
-/// What there is to say besides the sentence.
 fn properties(props: &EventDetailsProps, id: EventId) -> Html {
     let properties = props.run.describer().properties(id);
     if properties.is_empty() {
@@ -111,7 +104,7 @@ fn body(props: &EventDetailsProps, id: EventId) -> Html {
     html! { <div class="details-body" data-test="event-body"><CodeBlock {text} {python} /></div> }
 }
 
-/// What the nodes knew just after the event.
+/// Shows the variables of all nodes immediately after the event.
 #[component]
 fn Variables(props: &EventDetailsProps) -> Html {
     let run_view = &props.controller.state.run_view;

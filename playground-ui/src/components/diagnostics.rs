@@ -1,20 +1,16 @@
-//! What went wrong in a program, each with the way to its line.
+//! Lists a program's diagnostics, each with a link to its line.
 
 use crate::editor::EditorHandle;
 use crate::strings::task::results as say;
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 use yew::prelude::*;
 
-/// What to show.
 #[derive(Properties, PartialEq)]
 pub struct DiagnosticsProps {
-    /// What went wrong.
     pub list: Vec<Diagnostic>,
-    /// The way to the editor.
     pub editor: EditorHandle,
 }
 
-/// A list of them; nothing when there are none.
 #[component]
 pub fn Diagnostics(props: &DiagnosticsProps) -> Html {
     let row = |(index, diagnostic): (usize, &Diagnostic)| {
@@ -55,7 +51,7 @@ fn DiagnosticRow(props: &DiagnosticRowProps) -> Html {
     }
 }
 
-/// The line to blame, as a link into the editor; a line of given code is named.
+/// A line of the learner's program is a link into the editor. A line of given code is plain text.
 fn location(props: &DiagnosticRowProps, line: Option<u32>) -> Html {
     let given = props.diagnostic.frames.last().filter(|frame| frame.file.is_some());
     html! { <>{ for given.map(given_location) }{ program_location(props, line) }</> }

@@ -1,5 +1,5 @@
-//! The space-time diagram. What is where comes from `picture`; this turns shapes into SVG, and keys,
-//! wheel, pointer and buttons into moves.
+//! The space-time diagram. It renders the shapes from `picture`, and translates keyboard, wheel and pointer
+//! input into actions.
 
 use super::diagram_tools::{Legend, Toolbar};
 use super::scene::SceneView;
@@ -14,24 +14,21 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
-/// The width of the lanes' names, in pixels.
+/// The width of the column of process names, in pixels.
 pub const GUTTER_WIDTH: f64 = 64.0;
-/// How near to a line one must be to hit it, in pixels: half of a finger.
+/// A click selects a line within this many pixels, which is about half a fingertip.
 const HIT_RADIUS: f64 = 12.0;
-/// A pointer that moves less than this between down and up has clicked, in pixels.
+/// A press that moves fewer pixels than this is a click.
 const DRAG_THRESHOLD: f64 = 4.0;
-/// What one turn of the wheel and one press of a key do.
+/// One wheel step or key press scales the viewport by this factor.
 const ZOOM_STEP: f64 = 0.8;
 const PAN_STEP: f64 = 0.2;
 
-/// What the diagram needs.
 #[derive(Properties, PartialEq)]
 pub struct DiagramProps {
-    /// The task's state.
     pub controller: TaskController,
 }
 
-/// Where a drag began and what it has moved so far.
 #[derive(Debug, Clone, Copy, Default)]
 struct DragState {
     is_pressed: bool,
@@ -40,7 +37,6 @@ struct DragState {
     has_moved: bool,
 }
 
-/// The diagram.
 #[component]
 pub fn Diagram(props: &DiagramProps) -> Html {
     let node = use_node_ref();
@@ -83,7 +79,7 @@ fn describe_event(run: &IndexedRun, event: EventId) -> String {
     format!("{at}: {}", run.describer().summary(event).description)
 }
 
-/// The visible part of the run as shapes, drawn again only when something of it has changed.
+/// Returns the shapes in the viewport, and recomputes them only if an input has changed.
 #[hook]
 fn use_scene(run_view: &RunViewState, width: f64) -> Rc<Scene> {
     let witness = run_view.witness.as_ref().map(|witness| Rc::clone(&witness.events));
@@ -96,8 +92,8 @@ fn use_scene(run_view: &RunViewState, width: f64) -> Rc<Scene> {
     })
 }
 
-/// Wheel with Ctrl (a pinch, on a touchpad) zooms, sideways or with Shift it moves; a plain wheel is
-/// the page's, so that nobody gets stuck here while scrolling.
+/// Ctrl+wheel or a pinch zooms, and Shift+wheel or horizontal scrolling pans. The plain wheel still scrolls
+/// the page, so the diagram doesn't trap it.
 #[hook]
 fn use_wheel(node: &NodeRef, width: f64, on_action: &Callback<RunViewAction>) {
     let (node, on_action) = (node.clone(), on_action.clone());
@@ -154,7 +150,7 @@ fn keys_callback(run_view: &RunViewState, on_action: &Callback<RunViewAction>) -
     })
 }
 
-/// What the pointer does: a press selects what is nearest, a drag moves, hovering tells.
+/// A click selects the nearest event, dragging pans, and hovering describes an event.
 struct PointerCallbacks {
     on_down: Callback<PointerEvent>,
     on_move: Callback<PointerEvent>,
@@ -162,7 +158,7 @@ struct PointerCallbacks {
     on_leave: Callback<PointerEvent>,
 }
 
-/// Where a pointer is on the lanes, in pixels.
+/// Returns the position relative to the lanes, in pixels.
 fn pointer_position(event: &PointerEvent) -> (f64, f64) {
     let Some(frame) = event.current_target().and_then(|target| target.dyn_into::<Element>().ok()) else {
         return (0.0, 0.0);

@@ -1,5 +1,5 @@
-//! What stands around the diagram: its buttons, since every drag and every turn of the wheel can be had
-//! by pressing one, and what its signs mean.
+//! The toolbar and the legend of the diagram. Every drag and wheel gesture also has a button, for
+//! accessibility.
 
 use super::icon::{Icon, IconKind};
 use crate::pages::task::{IndexedRun, RunViewAction, ViewportChange};
@@ -7,16 +7,12 @@ use crate::strings::task::view as say;
 use picture::{Axis, DowntimeReason, FaultExtent, TraceIndex};
 use yew::prelude::*;
 
-/// What the buttons need.
 #[derive(Properties, PartialEq)]
 pub struct ToolbarProps {
-    /// What the axis counts.
     pub axis: Axis,
-    /// Does things to the view.
     pub on_action: Callback<RunViewAction>,
 }
 
-/// The buttons.
 #[component]
 pub fn Toolbar(props: &ToolbarProps) -> Html {
     let tool = |name: &'static str, icon: IconKind, change: ViewportChange| {
@@ -50,14 +46,12 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     }
 }
 
-/// What the legend needs.
 #[derive(Properties, PartialEq)]
 pub struct LegendProps {
-    /// The run, if one is shown: what does not occur in any part of it is not explained.
+    /// The legend omits optional symbols that don't occur in this run.
     pub run: Option<IndexedRun>,
 }
 
-/// What the signs mean: each drawn as it is in the diagram.
 #[component]
 pub fn Legend(props: &LegendProps) -> Html {
     let trace_index = props.run.as_ref().map(|run| &*run.trace_index);
@@ -80,7 +74,6 @@ pub fn Legend(props: &LegendProps) -> Html {
     }
 }
 
-/// A sign and its word.
 fn legend_entry(label: &'static str, content: Html) -> Html {
     html! { <li key={label}><svg viewBox="0 0 26 12" aria-hidden="true" focusable="false">{ content }</svg>{ label }</li> }
 }
@@ -89,7 +82,6 @@ fn stroke(class: &'static str, d: &'static str) -> Html {
     html! { <path {class} {d} /> }
 }
 
-/// The signs that every run has.
 fn common_entries() -> Html {
     html! {
         <>

@@ -1,27 +1,21 @@
-//! A dialog above the page: the browser's own, which keeps the focus inside and gives it back.
+//! A modal dialog. It uses the native `<dialog>` element, which traps and restores the focus.
 
 use super::icon::{Icon, IconKind};
 use crate::strings::common;
 use web_sys::{HtmlDialogElement, MouseEvent};
 use yew::prelude::*;
 
-/// What the dialog holds.
 #[derive(Properties, PartialEq)]
 pub struct DialogProps {
-    /// Its heading.
     pub title: AttrValue,
-    /// Whether it is open.
     pub open: bool,
-    /// It was closed.
     pub on_close: Callback<()>,
-    /// Its content.
     pub children: Html,
-    /// Its name for tests.
+    /// The `data-test` attribute, by which browser tests find the element.
     #[prop_or_default]
     pub test_id: AttrValue,
 }
 
-/// A dialog.
 #[component]
 pub fn Dialog(props: &DialogProps) -> Html {
     let node = use_node_ref();
@@ -30,7 +24,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
         use_effect_with(props.open, move |open| {
             if let Some(dialog) = node.cast::<HtmlDialogElement>() {
                 if *open && !dialog.open() {
-                    // It fails only when the dialog is open already.
+                    // This call fails only if the dialog is already open.
                     let _ = dialog.show_modal();
                 } else if !*open && dialog.open() {
                     dialog.close();

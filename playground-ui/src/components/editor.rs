@@ -1,5 +1,5 @@
-//! The editor's place on the page. The host is one element that is never re-created while the task is
-//! open: what CodeMirror holds inside of it must survive every render around it.
+//! The component that hosts the editor. Its host element is never recreated while the task is open, because
+//! CodeMirror keeps its state there.
 
 use crate::editor::{EditorConfig, EditorEvent, EditorHandle, EditorMark, load_bundle};
 use crate::strings::task::editor as say;
@@ -8,27 +8,21 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// What the editor shows and whom it tells.
 #[derive(Properties, PartialEq, Clone)]
 pub struct EditorProps {
-    /// What it opens with; later texts come from the editor itself.
+    /// The initial text. After opening, the editor owns the text.
     pub text: AttrValue,
-    /// Whether it is given code, which is read and not changed.
+    /// Given code is read-only.
     #[prop_or_default]
     pub read_only: bool,
-    /// What a screen reader calls it.
+    /// The accessible name, for screen readers.
     pub label: AttrValue,
-    /// Whether the page is dark.
     pub dark: bool,
-    /// The lines that the last run found fault with.
     pub marks: Vec<EditorMark>,
-    /// The way to the editor.
     pub editor: EditorHandle,
-    /// Hears what happens in it.
     pub on_event: Callback<EditorEvent>,
 }
 
-/// Whether the bundle has come.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum BundleStatus {
     Loading,
@@ -36,7 +30,6 @@ enum BundleStatus {
     Failed,
 }
 
-/// The editor.
 #[component]
 pub fn Editor(props: &EditorProps) -> Html {
     let (frame, host, area) = (use_node_ref(), use_node_ref(), use_node_ref());
@@ -84,7 +77,7 @@ pub fn Editor(props: &EditorProps) -> Html {
     }
 }
 
-/// A callback that never changes and always calls the latest one.
+/// Returns a stable callback that forwards to the most recent `callback`.
 #[hook]
 fn use_latest(callback: Callback<EditorEvent>) -> Callback<EditorEvent> {
     let latest = use_mut_ref(|| callback.clone());
@@ -98,7 +91,7 @@ fn use_latest(callback: Callback<EditorEvent>) -> Callback<EditorEvent> {
     .clone()
 }
 
-/// Opens the editor when it is known which one, and closes it with the page.
+/// Opens CodeMirror or the fallback once loading has finished, and closes it on unmount.
 #[hook]
 fn use_open_editor(
     props: &EditorProps,
@@ -138,7 +131,7 @@ fn use_test_hook(frame: &NodeRef, editor: &EditorHandle) {
     use_effect_with((), move |()| {
         let set_text = Closure::<dyn Fn(String)>::new(move |text: String| editor.replace(&text));
         if let Some(element) = frame.cast::<Element>() {
-            // Without the hook only tests are poorer.
+            // A failure here affects only the browser tests.
             let _ = Reflect::set(&element, &JsValue::from_str("netsplitSetText"), set_text.as_ref());
         }
         move || drop(set_text)

@@ -1,4 +1,4 @@
-//! The learner's program with its bar, and beside it, behind tabs, the code that the task gives.
+//! The editor pane, with a tab for the learner's program and one for each given file.
 
 use super::editor::Editor;
 use super::functions::FunctionList;
@@ -11,18 +11,13 @@ use std::rc::Rc;
 use tracks::{Task, source};
 use yew::prelude::*;
 
-/// What the pane needs.
 #[derive(Properties, PartialEq, Clone)]
 pub struct EditorPaneProps {
-    /// The task.
     pub task: Rc<Task>,
-    /// Its state.
     pub controller: TaskController,
-    /// The way to the editor.
     pub editor: EditorHandle,
 }
 
-/// The program and the given code.
 #[component]
 pub fn EditorPane(props: &EditorPaneProps) -> Html {
     let TaskController { state, run, .. } = &props.controller;
@@ -59,8 +54,8 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
     }
 }
 
-/// "Edit this function" copies it to the end of the program, where it takes the place of the given one. A function that
-/// the program has already is shown there.
+/// "Edit this function" appends a copy to the program, where it overrides the given function. If the program
+/// already defines the function, the cursor moves there.
 fn on_given_event(props: &EditorPaneProps, given: &str) -> Callback<EditorEvent> {
     let (props, given) = (props.clone(), given.to_owned());
     Callback::from(move |event| match event {
@@ -111,7 +106,6 @@ fn EditorBar(props: &EditorPaneProps) -> Html {
     }
 }
 
-/// One tab for the program, one for each given file.
 #[component]
 fn FileTabs(props: &EditorPaneProps) -> Html {
     let state = &props.controller.state;
@@ -132,7 +126,6 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
     }
 }
 
-/// What the editor has to say, below it.
 #[component]
 fn EditorStatus(props: &EditorStatusProps) -> Html {
     let state = &props.controller.state;

@@ -1,4 +1,4 @@
-//! Which events the table shows: of whom, of which kind, with which words.
+//! The controls that filter the event table by process, category and text.
 
 use super::icon::{Icon, IconKind};
 use crate::describe::EventCategory;
@@ -9,16 +9,12 @@ use trace::ProcessId;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// What the filter needs.
 #[derive(Properties, PartialEq)]
 pub struct FilterBarProps {
-    /// The task's state.
     pub controller: TaskController,
-    /// The run.
     pub run: IndexedRun,
 }
 
-/// The filter.
 #[component]
 pub fn FilterBar(props: &FilterBarProps) -> Html {
     let filter = &props.controller.state.run_view.filter;

@@ -1,5 +1,5 @@
-//! The event table, the diagram's equal: everything that happened, in words. Only the rows in sight
-//! exist, so ten thousand events scroll like forty.
+//! Lists the events of a run as a text alternative to the diagram. The table is virtualised: only visible
+//! rows are rendered, so long runs scroll quickly.
 
 use super::event_filter::FilterBar;
 use crate::hooks::TaskController;
@@ -12,28 +12,23 @@ use yew::prelude::*;
 
 /// The height of a row, in pixels; the style sheet's `--row` must agree.
 const ROW_HEIGHT: f64 = 28.0;
-/// Rows kept above and below what is in sight.
+/// This many extra rows are rendered above and below the visible ones.
 const OVERSCAN_ROWS: usize = 12;
-/// Rows of a page, for the keys that move by one.
+/// Page Up and Page Down move the selection by this many rows.
 const PAGE_ROWS: i64 = 10;
 
-/// What the table needs.
 #[derive(Properties, PartialEq)]
 pub struct EventTableProps {
-    /// The task's state.
     pub controller: TaskController,
-    /// The run.
     pub run: IndexedRun,
 }
 
-/// What of the table is in sight: its first row, and how many.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct VisibleRows {
     first: usize,
     count: usize,
 }
 
-/// The table.
 #[component]
 pub fn EventTable(props: &EventTableProps) -> Html {
     let run_view = &props.controller.state.run_view;
@@ -111,12 +106,12 @@ fn row(props: &EventTableProps, rows: &[EventId], index: usize) -> Html {
     }
 }
 
-/// Milliseconds without their unit, which stands above the column.
+/// Omits the unit, because the column header shows it.
 fn format_ms(at: Time) -> String {
     at.to_string().trim_end_matches(" ms").to_owned()
 }
 
-/// How a row is coloured: what went wrong stands out, what is only there steps back.
+/// Returns the CSS class that highlights failures and dims routine events.
 const fn kind_class(kind: &EventKind) -> &'static str {
     match kind {
         EventKind::Drop { .. }
@@ -155,15 +150,15 @@ fn visible_rows(frame: &NodeRef) -> Option<VisibleRows> {
     Some(VisibleRows { first, count })
 }
 
-/// Gives the canvas the height of all rows, and moves the few that exist to their place. Through the
-/// style object, which the policy allows, rather than a style attribute, which it does not.
+/// Sizes the canvas for all rows and positions the rendered ones. It uses the style object, because the
+/// content security policy forbids style attributes.
 #[hook]
 fn use_layout(canvas: &NodeRef, window: &NodeRef, count: usize, first: usize) {
     let (canvas, window) = (canvas.clone(), window.clone());
     use_effect_with((count, first), move |(count, first)| {
         let set = |node: &NodeRef, property, value: f64| {
             if let Some(element) = node.cast::<HtmlElement>() {
-                // A property that cannot be set leaves rows in the wrong place, which is seen.
+                // A failure only misplaces the rows.
                 let _ = element.style().set_property(property, &format!("{value}px"));
             }
         };
@@ -172,7 +167,6 @@ fn use_layout(canvas: &NodeRef, window: &NodeRef, count: usize, first: usize) {
     });
 }
 
-/// Scrolls to the selected event when it is not in sight.
 #[hook]
 fn use_scroll_to_selection(frame: &NodeRef, selected: Option<EventId>, rows: &Rc<Vec<EventId>>) {
     let frame = frame.clone();

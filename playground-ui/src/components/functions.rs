@@ -1,4 +1,4 @@
-//! The functions that the learner writes, each with a switch: it lets the reference solution run one of them, so that a
+//! Lists the functions that the learner writes. Each can be switched to the reference solution, so that the
 //! learner can work on the others first.
 
 use crate::editor::EditorHandle;
@@ -10,18 +10,14 @@ use trace::protocol::Submission;
 use tracks::{Task, source};
 use yew::prelude::*;
 
-/// What the list needs.
 #[derive(Properties, PartialEq)]
 pub struct FunctionListProps {
-    /// The task.
     pub task: Rc<Task>,
-    /// Its state.
     pub controller: TaskController,
-    /// The way to the editor.
     pub editor: EditorHandle,
 }
 
-/// The list; nothing where the learner writes no program of a node.
+/// The switches appear only for node programs with more than one function.
 #[component]
 pub fn FunctionList(props: &FunctionListProps) -> Html {
     let can_use_reference = props.task.submission == Submission::Node && props.task.functions.len() > 1;

@@ -1,4 +1,4 @@
-//! The bar at the top of every page: where one is, the colours, help.
+//! The header of every page, with navigation, the theme switch and help.
 
 use super::help::Help;
 use super::icon::{Icon, IconKind};
@@ -11,15 +11,13 @@ use web_sys::Element;
 use yew::prelude::*;
 use yew_router::prelude::Link;
 
-/// What the bar holds besides the constant parts.
 #[derive(Properties, PartialEq)]
 pub struct HeaderProps {
-    /// The page's own part, in the middle.
+    /// Page-specific content for the middle of the header.
     #[prop_or_default]
     pub children: Html,
 }
 
-/// The bar.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
     let help = use_state(|| false);
@@ -49,8 +47,8 @@ pub fn Header(props: &HeaderProps) -> Html {
     }
 }
 
-/// A question mark opens the help, but only while the focus is where shortcuts are (in the run's view):
-/// a single key must never act on somebody who is typing or talking to the computer elsewhere.
+/// Opens the help on `?`, but only while the run view has the focus. A global single-key shortcut would
+/// disturb typing and speech input.
 #[hook]
 fn use_help_shortcut(help: &UseStateHandle<bool>) {
     let help = help.clone();
@@ -74,7 +72,7 @@ fn accepts_shortcuts(target: &Element) -> bool {
     is_inside("[data-shortcuts]") && !is_inside("input, select, textarea")
 }
 
-/// The playground's mark: two sides of a cluster, and the cut between them.
+/// The logo shows a partitioned cluster.
 #[component]
 fn Logo() -> Html {
     html! {

@@ -1,19 +1,15 @@
-//! Help: how the playground works, in four sentences, and its shortcuts.
+//! The help dialog, with a short introduction and the keyboard shortcuts.
 
 use super::dialog::Dialog;
 use crate::strings::help;
 use yew::prelude::*;
 
-/// Whether it is open.
 #[derive(Properties, PartialEq)]
 pub struct HelpProps {
-    /// Whether it is open.
     pub open: bool,
-    /// It was closed.
     pub on_close: Callback<()>,
 }
 
-/// The help dialog.
 #[component]
 pub fn Help(props: &HelpProps) -> Html {
     let shortcut = |(keys, description): &(&'static str, &'static str)| {

@@ -1,9 +1,8 @@
-//! The page's few signs, drawn on a grid of 16 with strokes, so that they sit well beside text. Each
-//! stands beside a word or has a label on its button: alone it says nothing to a screen reader.
+//! Line icons on a 16 by 16 grid. Screen readers skip them, so each icon needs adjacent text or a label on
+//! its button.
 
 use yew::prelude::*;
 
-/// Which sign.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum IconKind {
     Play,
@@ -75,14 +74,11 @@ impl IconKind {
     }
 }
 
-/// Which sign to show.
 #[derive(Properties, PartialEq)]
 pub struct IconProps {
-    /// The sign.
     pub icon: IconKind,
 }
 
-/// A sign.
 #[component]
 pub fn Icon(props: &IconProps) -> Html {
     let class = if props.icon.is_filled() { "icon is-filled" } else { "icon" };

@@ -1,4 +1,4 @@
-//! The lesson's column: the story, the hints, the solution for those who mean it, the sources.
+//! The lesson column: the lesson text, hints, the solution and the sources.
 
 use super::SourceList;
 use super::code::CodeBlock;
@@ -15,18 +15,13 @@ use std::rc::Rc;
 use tracks::Task;
 use yew::prelude::*;
 
-/// What the lesson needs.
 #[derive(Properties, PartialEq, Clone)]
 pub struct LessonProps {
-    /// The task.
     pub task: Rc<Task>,
-    /// Its state.
     pub controller: TaskController,
-    /// The way to the editor.
     pub editor: EditorHandle,
 }
 
-/// The lesson.
 #[component]
 pub fn Lesson(props: &LessonProps) -> Html {
     let task = &props.task;
@@ -56,7 +51,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
     }
 }
 
-/// The page shows the title itself.
+/// Removes the first heading, because the page renders the title separately.
 fn without_title(lesson: &str) -> &str {
     match lesson.trim_start().strip_prefix("# ") {
         Some(rest) => rest.split_once('\n').map_or("", |(_, rest)| rest),
@@ -130,7 +125,7 @@ fn SolutionSection(props: &LessonProps) -> Html {
     }
 }
 
-/// Closing the question without an answer means no; after an answer it means nothing.
+/// Dismissing the dialog cancels. The close event also fires after a confirmation, and is then ignored.
 fn close_callback(controller: &TaskController) -> Callback<()> {
     let (dispatch, solution) = (controller.state.dispatcher(), controller.state.solution);
     Callback::from(move |()| {

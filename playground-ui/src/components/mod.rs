@@ -1,5 +1,5 @@
-//! What pages are put together from. Each is a function of its properties and of the state it is
-//! handed; none fetches, runs or keeps anything by itself.
+//! The components that pages are built from. They render their properties and report input through callbacks.
+//! They never fetch content or start runs.
 
 mod check;
 mod code;

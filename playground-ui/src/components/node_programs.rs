@@ -1,5 +1,5 @@
-//! Who plays the nodes: the learner's program, a module, or each of them half. Only tasks with modules that speak their
-//! messages have the choice.
+//! Selects the program that the nodes run: the learner's, a prebuilt module, or half of each. It appears only
+//! if the task has compatible modules.
 
 use crate::hooks::TaskController;
 use crate::pages::task::TaskAction;
@@ -8,16 +8,13 @@ use trace::protocol::NodePrograms;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// What the choice needs.
 #[derive(Properties, PartialEq)]
 pub struct NodeProgramsSelectProps {
     /// The modules that the task offers.
     pub modules: Vec<String>,
-    /// The task's state.
     pub controller: TaskController,
 }
 
-/// The choice.
 #[component]
 pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
     if props.modules.is_empty() {

@@ -1,34 +1,26 @@
-//! A message across the page or a part of it: what happened and what to do.
+//! A banner that says what happened and what the user can do.
 
 use yew::prelude::*;
 
-/// How grave it is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NoticeLevel {
-    /// Worth knowing.
     Info,
-    /// Something needs attention.
     Warning,
-    /// Something went wrong.
     Error,
 }
 
-/// What it says.
 #[derive(Properties, PartialEq)]
 pub struct NoticeProps {
-    /// How grave it is.
     pub level: NoticeLevel,
-    /// What happened.
     pub title: AttrValue,
-    /// What to do, and buttons to do it.
+    /// Advice and buttons, shown below the title.
     #[prop_or_default]
     pub children: Html,
-    /// Its name for tests.
+    /// The `data-test` attribute, by which browser tests find the element.
     #[prop_or_default]
     pub test_id: AttrValue,
 }
 
-/// A message.
 #[component]
 pub fn Notice(props: &NoticeProps) -> Html {
     let (class, role) = match props.level {

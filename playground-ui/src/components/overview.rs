@@ -1,4 +1,4 @@
-//! The whole run in one strip above the diagram, with the window that the diagram shows.
+//! The minimap above the diagram, which shows the whole run and the current viewport.
 
 use super::diagram::GUTTER_WIDTH;
 use crate::hooks::{TaskController, use_width};
@@ -12,14 +12,12 @@ use yew::prelude::*;
 /// The strip's height, in pixels.
 const HEIGHT: f64 = 34.0;
 
-/// What the strip needs.
 #[derive(Properties, PartialEq)]
 pub struct OverviewProps {
-    /// The task's state.
     pub controller: TaskController,
 }
 
-/// The strip. The diagram's keys and buttons do all it does; it is for the pointer.
+/// The minimap handles only pointer input. Keyboard users can pan with the diagram's keys and buttons.
 #[component]
 pub fn OverviewStrip(props: &OverviewProps) -> Html {
     let node = use_node_ref();

@@ -1,4 +1,5 @@
-//! What came out: every scenario with its checks, and before the first run what will be demanded.
+//! The results pane, which lists every scenario with its checks. Before the first run, it lists the task's
+//! requirements.
 
 use super::diagnostics::Diagnostics;
 use super::icon::{Icon, IconKind};
@@ -19,22 +20,16 @@ use tracks::Task;
 use yew::prelude::*;
 use yew_router::prelude::Link;
 
-/// What the results need.
 #[derive(Properties, PartialEq, Clone)]
 pub struct ResultsProps {
-    /// The task.
     pub task: Rc<Task>,
-    /// Its state.
     pub controller: TaskController,
-    /// The way to the editor.
     pub editor: EditorHandle,
-    /// Brings the run into view.
     pub on_show: Callback<()>,
-    /// The task after this one.
+    /// The route and title of the next task.
     pub next: Option<(Route, AttrValue)>,
 }
 
-/// The results.
 #[component]
 pub fn Results(props: &ResultsProps) -> Html {
     let runs = &props.controller.state.runs;
@@ -76,7 +71,6 @@ struct StatusCountsProps {
     runs: RunResults,
 }
 
-/// How many scenarios pass and fail, in figures.
 #[component]
 fn StatusCounts(props: &StatusCountsProps) -> Html {
     let badge = |(status, icon, class, label): (ScenarioStatus, IconKind, &'static str, &'static str)| {
@@ -93,7 +87,6 @@ fn StatusCounts(props: &StatusCountsProps) -> Html {
     html! { <p class="tallies" aria-hidden="true">{ for badges.into_iter().filter_map(badge) }</p> }
 }
 
-/// What is demanded, before anything has run.
 #[component]
 fn Requirements(props: &RequirementsProps) -> Html {
     let check = |(name, description): &(String, String)| {
@@ -140,7 +133,7 @@ fn ScenarioList(props: &ResultsProps) -> Html {
     html! { <ol class="scenarios">{ for props.controller.state.runs.scenarios.iter().map(row) }</ol> }
 }
 
-/// Whatever concerns the run as a whole.
+/// Shows the notices that apply to the whole run.
 #[component]
 fn Notices(props: &ResultsProps) -> Html {
     let state = &props.controller.state;
@@ -190,7 +183,7 @@ fn Notices(props: &ResultsProps) -> Html {
     }
 }
 
-/// What to say of a run that passed without solving the task.
+/// Explains why a run that passed did not solve the task.
 fn assisted_pass_message(config: Option<&RunConfig>) -> &'static str {
     let uses_reference = config.is_some_and(|config| !config.reference.is_empty());
     if uses_reference { node_programs::PASSED_WITH_REFERENCE } else { node_programs::PASSED_WITH_MODULES }
@@ -210,7 +203,7 @@ struct OutcomeNoticeProps {
     seed: u64,
 }
 
-/// How a run ended, unless it simply was done.
+/// Explains why a run ended early. Renders nothing for a normal completion.
 #[component]
 fn OutcomeNotice(props: &OutcomeNoticeProps) -> Html {
     let owned = |(title, advice): (&str, &str)| (title.to_owned(), advice.to_owned());
@@ -226,7 +219,7 @@ fn OutcomeNotice(props: &OutcomeNoticeProps) -> Html {
     };
     let reload = Callback::from(|_: MouseEvent| {
         if let Some(window) = web_sys::window() {
-            // A page that cannot reload itself can be reloaded by hand.
+            // If this fails, the user can still reload manually.
             let _ = window.location().reload();
         }
     });

@@ -1,4 +1,4 @@
-//! Run, stop, seed: one place, always in sight.
+//! The toolbar with Run, Stop and the seed, which is always visible.
 
 use super::icon::{Icon, IconKind};
 use super::node_programs::NodeProgramsSelect;
@@ -9,12 +9,10 @@ use crate::supervisor::JobOutcome;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// What the bar needs.
 #[derive(Properties, PartialEq)]
 pub struct RunBarProps {
-    /// The task's state.
     pub controller: TaskController,
-    /// The modules that can play nodes.
+    /// The prebuilt modules that nodes can run.
     pub modules: Vec<String>,
 }
 
@@ -23,8 +21,7 @@ struct PartProps {
     controller: TaskController,
 }
 
-/// The bar. Neither button ever goes away or is switched off in the browser's sense: whoever presses Run
-/// by keyboard keeps the focus there.
+/// The buttons use `aria-disabled` instead of `disabled`, so that they keep the keyboard focus.
 #[component]
 pub fn RunBar(props: &RunBarProps) -> Html {
     let TaskController { state, run, stop, .. } = &props.controller;
@@ -94,7 +91,7 @@ fn SeedField(props: &PartProps) -> Html {
     }
 }
 
-/// Small enough to be read aloud, many enough not to repeat.
+/// Returns at most six digits, so that seeds are easy to share but rarely repeat.
 fn random_seed() -> u64 {
     let mut bytes = [0_u8; 4];
     let crypto = web_sys::window().and_then(|window| window.crypto().ok());
@@ -106,7 +103,6 @@ fn random_seed() -> u64 {
     }
 }
 
-/// How far the run is, or how it ended.
 #[component]
 fn RunProgress(props: &PartProps) -> Html {
     let runs = &props.controller.state.runs;

@@ -1,4 +1,4 @@
-//! A run, looked at: the diagram, the table of events beside it, the details of one, the numbers.
+//! Shows one run: the diagram, the event table, the selected event and the statistics.
 
 use super::details::EventDetails;
 use super::diagram::Diagram;
@@ -11,14 +11,11 @@ use crate::pages::task::{IndexedRun, RunViewAction, RunViewState, TaskAction, Wi
 use crate::strings::task::view as say;
 use yew::prelude::*;
 
-/// What the view needs.
 #[derive(Properties, PartialEq)]
 pub struct RunViewProps {
-    /// The task's state.
     pub controller: TaskController,
 }
 
-/// A run, looked at.
 #[component]
 pub fn RunView(props: &RunViewProps) -> Html {
     let run_view = &props.controller.state.run_view;
@@ -52,7 +49,7 @@ pub fn RunView(props: &RunViewProps) -> Html {
     }
 }
 
-/// The events that show why a check failed, one by one.
+/// Steps through the events that show why a check failed.
 #[component]
 fn WitnessBar(props: &RunViewProps) -> Html {
     let RunViewState {
@@ -91,7 +88,7 @@ fn WitnessBar(props: &RunViewProps) -> Html {
     }
 }
 
-/// What a run will look like, for who has not run anything yet.
+/// Shows a sample diagram before the first run.
 #[component]
 fn Placeholder() -> Html {
     html! {

@@ -1,4 +1,4 @@
-//! One scenario: its title, what came out, and its checks.
+//! Shows one scenario with its status and its checks.
 
 use super::check::CheckRow;
 use super::diagnostics::Diagnostics;
@@ -14,24 +14,17 @@ use trace::{CheckReport, Outcome};
 use tracks::Task;
 use yew::prelude::*;
 
-/// What a row needs.
 #[derive(Properties, PartialEq)]
 pub struct ScenarioRowProps {
-    /// The task.
     pub task: Rc<Task>,
-    /// The scenario with what came out of it.
     pub result: ScenarioResult,
-    /// Whether its run is the one that is shown.
+    /// Whether the run view shows this scenario.
     pub selected: bool,
-    /// The task's state.
     pub controller: TaskController,
-    /// The way to the editor.
     pub editor: EditorHandle,
-    /// Brings the run into view.
     pub on_show: Callback<()>,
 }
 
-/// A scenario after (or during) a run.
 #[component]
 pub fn ScenarioRow(props: &ScenarioRowProps) -> Html {
     let result = &props.result;
@@ -60,7 +53,7 @@ pub fn ScenarioRow(props: &ScenarioRowProps) -> Html {
                 <span class="scenario-seeds">{ seeds_label(result) }</span>
             </button>
             if let Some(report) = report {
-                // What went wrong in the program explains most of what the checks say.
+                // Diagnostics come first, because they usually explain the failed checks.
                 <Diagnostics key="diagnostics" list={report.diagnostics.clone()} editor={props.editor.clone()} />
                 <ul key="checks" class="checks" aria-label={checks_label(result)}>
                     { for checks_by_severity(report).into_iter().map(|check| html! {
@@ -74,13 +67,12 @@ pub fn ScenarioRow(props: &ScenarioRowProps) -> Html {
     }
 }
 
-/// The figures of this scenario's runs.
 fn scenario_metrics(props: &ScenarioRowProps) -> Vec<RunMetrics> {
     let all = props.controller.state.runs.metrics.iter();
     all.filter(|metrics| metrics.scenario == props.result.info.name).cloned().collect()
 }
 
-/// Checks that fail before those that could not be asked, and those before the ones that hold.
+/// Returns failed checks first, then unknown ones, then passed ones.
 fn checks_by_severity(report: &SharedReport) -> Vec<&CheckReport> {
     let mut checks: Vec<_> = report.checks.iter().collect();
     checks.sort_by_key(|check| match check.outcome {
@@ -91,7 +83,6 @@ fn checks_by_severity(report: &SharedReport) -> Vec<&CheckReport> {
     checks
 }
 
-/// What a screen reader calls the list of checks.
 fn checks_label(result: &ScenarioResult) -> String {
     say::checks_of(&result.info.title)
 }
@@ -106,7 +97,6 @@ fn seeds_label(result: &ScenarioResult) -> String {
     }
 }
 
-/// How a status looks and sounds.
 struct StatusStyle {
     icon: IconKind,
     label: &'static str,
@@ -126,14 +116,12 @@ const fn status_style(status: ScenarioStatus) -> StatusStyle {
     StatusStyle { icon, label, class, outcome }
 }
 
-/// A scenario before anything has run.
 #[derive(Properties, PartialEq)]
 pub struct ScenarioPreviewProps {
-    /// The scenario.
     pub info: ScenarioInfo,
 }
 
-/// A scenario before anything has run.
+/// Shows a scenario before the first run.
 #[component]
 pub fn ScenarioPreview(props: &ScenarioPreviewProps) -> Html {
     let check = |name: &String| html! { <li key={name.clone()}><code>{ name.clone() }</code></li> };

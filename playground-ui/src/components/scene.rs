@@ -1,4 +1,4 @@
-//! A frame of the diagram as SVG: every shape of `picture` becomes one element, and nothing else does.
+//! Renders a scene as SVG, with one element for each shape from `picture`.
 
 use super::diagram::GUTTER_WIDTH;
 use crate::pages::task::IndexedRun;
@@ -10,18 +10,14 @@ use std::rc::Rc;
 use trace::{FaultKind, Phase, ProcessKind, Time};
 use yew::prelude::*;
 
-/// What to draw.
 #[derive(Properties, PartialEq)]
 pub struct SceneProps {
-    /// The shapes.
     pub scene: Rc<Scene>,
-    /// The run, for names.
     pub run: IndexedRun,
     /// The width of the lanes, in pixels.
     pub width: f64,
 }
 
-/// A frame of the diagram.
 #[component]
 pub fn SceneView(props: &SceneProps) -> Html {
     let SceneProps { scene, width, .. } = props;
@@ -44,7 +40,7 @@ pub fn SceneView(props: &SceneProps) -> Html {
     }
 }
 
-/// A coordinate with at most one decimal.
+/// Formats a coordinate with at most one decimal.
 fn px(value: f64) -> String {
     let rounded = (value * 10.0).round() / 10.0;
     rounded.to_string()
@@ -67,7 +63,7 @@ fn lane_line(lane: &LaneShape, width: f64) -> Html {
 
 fn axis_tick(tick: &AxisTick, scene: &Scene, width: f64) -> Html {
     let x = px(tick.x);
-    // A time that would be cut off at the right edge is left away, its line stays.
+    // Omit the label if the right edge would clip it.
     let has_label = tick.x < width - 48.0;
     html! {
         <g>
@@ -77,8 +73,7 @@ fn axis_tick(tick: &AxisTick, scene: &Scene, width: f64) -> Html {
     }
 }
 
-/// A time as an axis shows it: to a tenth of a millisecond, which is what its lines can be told apart
-/// by, unless the whole window is shorter than that.
+/// Rounds a time down to a tenth of a millisecond. Times below one millisecond stay exact.
 fn short_time(at: Time) -> String {
     if at.0 < 1_000 { at.to_string() } else { Time(at.0 / 100 * 100).to_string() }
 }
@@ -102,9 +97,9 @@ fn fault(props: &SceneProps, shape: &FaultShape) -> Html {
     labelled_bar(class, shape.area, props.run.describer().fault_label(&span.kind))
 }
 
-/// A bar with its name, which is cut off where the bar ends.
+/// The nested `<svg>` clips the label at the end of the bar.
 fn labelled_bar(class: &'static str, [left, right, top, height]: [f64; 4], name: String) -> Html {
-    // The letters' line is a quarter above the lower edge, however high the bar is.
+    // The baseline is a quarter of the bar's height above its bottom edge.
     let (x, width, baseline, height) = (px(left), px((right - left).max(0.0)), px(height * 0.74), px(height));
     html! {
         <svg {class} {x} y={px(top)} width={width.clone()} height={height.clone()}>
@@ -123,7 +118,7 @@ fn is_cut(props: &SceneProps, shape: &FaultShape) -> bool {
         .is_some_and(|span| matches!(span.kind, FaultKind::Cut { .. }))
 }
 
-/// While a link is cut the lanes are shaded.
+/// Shades all lanes for the duration of a partition.
 fn shade(shape: &FaultShape, scene: &Scene) -> Html {
     let [left, right, ..] = shape.area;
     html! {

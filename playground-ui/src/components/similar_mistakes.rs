@@ -1,5 +1,5 @@
-//! Sentences for whoever fails as known mistakes fail. They are offered and not thrust upon anybody: finding out alone is
-//! worth more, as long as it is not hopeless.
+//! Offers the explanations of known mistakes that fail like the learner's program. They are collapsed, so
+//! learners can try to find the cause first.
 
 use crate::pages::task::{RunResults, RunStatus, SharedReport};
 use crate::strings::task::similar_mistakes as say;
@@ -7,16 +7,13 @@ use std::rc::Rc;
 use tracks::{FailureSignature, Task, likely_mistakes};
 use yew::prelude::*;
 
-/// What the offer needs.
 #[derive(Properties, PartialEq)]
 pub struct SimilarMistakesProps {
-    /// The task.
     pub task: Rc<Task>,
-    /// What was run.
     pub runs: RunResults,
 }
 
-/// The offer; nothing when the run has not failed, or as no known mistake does.
+/// Renders nothing unless the run failed like a known mistake.
 #[component]
 pub fn SimilarMistakes(props: &SimilarMistakesProps) -> Html {
     let explanations = use_memo((Rc::clone(&props.task), failed_reports(&props.runs)), |(task, failed)| {
@@ -39,7 +36,7 @@ pub fn SimilarMistakes(props: &SimilarMistakesProps) -> Html {
     }
 }
 
-/// The runs that failed, once all of them are over: while some are under way another mistake may look likelier.
+/// Returns nothing until all scenarios have finished, because partial results can match the wrong mistake.
 fn failed_reports(runs: &RunResults) -> Vec<SharedReport> {
     let has_failed = matches!(runs.status, RunStatus::Finished { passed: false, .. });
     let is_unassisted = runs.config.as_ref().is_some_and(|config| config.is_unassisted());

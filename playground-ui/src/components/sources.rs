@@ -1,16 +1,13 @@
-//! A list of sources: those with a lasting address are links.
+//! Lists literature references, as links if they have a URL.
 
 use tracks::Citation;
 use yew::prelude::*;
 
-/// Which sources.
 #[derive(Properties, PartialEq)]
 pub struct SourceListProps {
-    /// In their order.
     pub list: Vec<Citation>,
 }
 
-/// The list.
 #[component]
 pub fn SourceList(props: &SourceListProps) -> Html {
     let source = |reading: &Citation| {

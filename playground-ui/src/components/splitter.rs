@@ -1,4 +1,4 @@
-//! The line between the lesson and the work: drag it, or focus it and press the arrow keys.
+//! The divider that resizes the lesson column, by dragging or with the arrow keys.
 
 use crate::store;
 use crate::strings::task::lesson as say;
@@ -6,18 +6,16 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 const STORAGE_KEY: &str = "lesson-width";
-/// The lesson's width, in pixels: the least, the usual, the most.
+/// The (minimum, default, maximum) width of the lesson, in pixels.
 const WIDTH: (i32, i32, i32) = (280, 420, 720);
 const STEP: i32 = 24;
 
-/// What the line needs.
 #[derive(Properties, PartialEq)]
 pub struct SplitterProps {
     /// The element whose `--lesson-width` is set.
     pub frame: NodeRef,
 }
 
-/// The line.
 #[component]
 pub fn Splitter(props: &SplitterProps) -> Html {
     let (min, default, max) = WIDTH;
@@ -28,7 +26,7 @@ pub fn Splitter(props: &SplitterProps) -> Html {
         let frame = props.frame.clone();
         use_effect_with(*preferred, move |preferred| {
             if let (Some(width), Some(frame)) = (preferred, frame.cast::<HtmlElement>()) {
-                // Until somebody chooses, and where it cannot be set, the style sheet's own width holds.
+                // If this fails, the style sheet's default width applies.
                 let _ =
                     frame.style().set_property("--lesson-width", &format!("{}px", width.clamp(&min, &max)));
             }
@@ -38,7 +36,7 @@ pub fn Splitter(props: &SplitterProps) -> Html {
         let preferred = preferred.clone();
         move |to: i32| {
             let to = to.clamp(min, max);
-            // Where nothing can be kept, the width holds for this visit.
+            // If storage is unavailable, the width applies until the page is left.
             store::write_text(STORAGE_KEY, &to.to_string());
             preferred.set(Some(to));
         }
@@ -61,7 +59,7 @@ pub fn Splitter(props: &SplitterProps) -> Html {
         Callback::from(move |event: PointerEvent| {
             *dragging.borrow_mut() = true;
             let handle = event.target_unchecked_into::<HtmlElement>();
-            // Without the capture a fast pointer leaves the line behind, nothing worse.
+            // If the capture fails, a fast pointer can escape the divider, which is harmless.
             let _ = handle.set_pointer_capture(event.pointer_id());
             event.prevent_default();
         })

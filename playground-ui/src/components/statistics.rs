@@ -1,18 +1,15 @@
-//! The numbers of a run, in a line.
+//! The footer of the run view, with the statistics and the digest of the run.
 
 use super::copy::CopyButton;
 use crate::pages::task::IndexedRun;
 use crate::strings::task::{statistics as name, view as say};
 use yew::prelude::*;
 
-/// Whose numbers.
 #[derive(Properties, PartialEq)]
 pub struct StatisticsProps {
-    /// The run.
     pub run: IndexedRun,
 }
 
-/// The numbers of a run.
 #[component]
 pub fn StatisticsLine(props: &StatisticsProps) -> Html {
     let report = &props.run.report;
@@ -37,7 +34,7 @@ pub fn StatisticsLine(props: &StatisticsProps) -> Html {
     }
 }
 
-/// A number with thin spaces between its thousands.
+/// Separates thousands with narrow spaces.
 fn group_digits(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();

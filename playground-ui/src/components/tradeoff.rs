@@ -1,5 +1,5 @@
-//! What runs cost, and what that bought: the first two figures of a scenario as a point for each run of this visit, so
-//! that a turn of a dial is seen as the trade that it is. The table beside it says the same in numbers.
+//! Plots the first two metrics of a scenario, with one point per run since the page was opened. This shows
+//! the trade-off when the learner tunes a parameter.
 
 use crate::pages::task::RunMetrics;
 use crate::strings::task::tradeoff as say;
@@ -7,14 +7,13 @@ use picture::TradeoffPlot;
 use trace::Figure;
 use yew::prelude::*;
 
-/// What the plot needs.
 #[derive(Properties, PartialEq)]
 pub struct TradeoffChartProps {
-    /// The runs of one scenario, in order.
+    /// The runs of one scenario, oldest first.
     pub runs: Vec<RunMetrics>,
 }
 
-/// Figures of the latest run, and the plot when there are two.
+/// Lists the metrics of the latest run, and adds the plot if there are at least two metrics.
 #[component]
 pub fn TradeoffChart(props: &TradeoffChartProps) -> Html {
     let Some(latest) = props.runs.last() else { return Html::default() };

@@ -1,11 +1,9 @@
-//! Bytes for the details: a text as a text, anything else as a dump like those of `hexdump -C`.
+//! Formats segment data as text if it is printable, and otherwise like `hexdump -C`.
 
-/// The most bytes shown.
 const BYTES_MAX: usize = 4_096;
-/// Bytes of a line of a dump.
 const BYTES_PER_LINE: usize = 16;
 
-/// What arrived, to be read; the number of bytes left out, if any, stands at the end.
+/// Formats at most [`BYTES_MAX`] bytes, followed by the number of omitted bytes.
 pub fn format_bytes(data: &[u8]) -> String {
     let text = match picture::printable_text(data) {
         Some(text) => truncate(text).to_owned(),
@@ -17,7 +15,7 @@ pub fn format_bytes(data: &[u8]) -> String {
     }
 }
 
-/// As much of a text as is shown, cut between two letters.
+/// Truncates at a character boundary.
 fn truncate(text: &str) -> &str {
     let end = (0..=BYTES_MAX.min(text.len())).rev().find(|at| text.is_char_boundary(*at));
     &text[..end.unwrap_or(0)]

@@ -1,31 +1,26 @@
-//! The families of events, which the filter of the table tells apart.
+//! The categories by which the event table can be filtered.
 
 use crate::strings::events as say;
 use trace::EventKind;
 
-/// What the filter of the table tells apart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EventCategory {
-    /// Sent, copied, arrived, lost.
     Message,
-    /// What happens to connections.
     Connection,
-    /// Begun and ended by clients.
+    /// Invocations and returns of client operations.
     Operation,
-    /// Of the network and of processes, with the lives of processes and the phases.
+    /// Faults, phases, and process lifecycle events such as starts and crashes.
     Fault,
-    /// What processes do to their disks.
     Disk,
-    /// Logged and measured.
+    /// Log lines and metrics.
     Log,
-    /// Of steps and of checks.
+    /// Program errors and failed checks.
     Error,
-    /// Timers.
     Timer,
 }
 
 impl EventCategory {
-    /// All of them, as the filter lists them.
+    /// The filter shows the categories in this order.
     pub const ALL: [Self; 8] = [
         Self::Message,
         Self::Connection,
@@ -37,7 +32,6 @@ impl EventCategory {
         Self::Timer,
     ];
 
-    /// The family of an event.
     pub const fn of(kind: &EventKind) -> Self {
         match kind {
             EventKind::Send { .. }
@@ -62,7 +56,6 @@ impl EventCategory {
         }
     }
 
-    /// Its name in the filter.
     pub const fn title(self) -> &'static str {
         match self {
             Self::Message => say::MESSAGES,
@@ -76,7 +69,7 @@ impl EventCategory {
         }
     }
 
-    /// Its name in class names and values.
+    /// Returns the identifier for HTML attributes.
     pub const fn slug(self) -> &'static str {
         match self {
             Self::Message => "message",

@@ -1,12 +1,11 @@
-//! What belongs to an event: a sending and its arrival, an operation's beginning and end, a fault's, a
-//! sync's.
+//! Finds the counterpart of an event: send and delivery, or the start and end of an operation, fault or sync.
 
 use super::EventDescriber;
 use picture::TransmissionKind;
 use trace::{DiskOp, EventId, EventKind, FaultId, ProcessId};
 
 impl EventDescriber<'_> {
-    /// The other end of what an event begins or ends. The piece of a connection has none but its cause.
+    /// Returns `None` for a segment, which has no send event.
     pub fn counterpart(&self, id: EventId) -> Option<EventId> {
         let other = match &self.event(id)?.kind {
             EventKind::FaultStart { fault, .. } => self.fault_end(*fault),
@@ -20,7 +19,6 @@ impl EventDescriber<'_> {
         other.filter(|other| *other != id)
     }
 
-    /// Where a fault ended, when it has.
     pub(super) fn fault_end(&self, fault: FaultId) -> Option<EventId> {
         self.find(|kind| matches!(kind, EventKind::FaultEnd { fault: ended } if *ended == fault))
     }
@@ -41,7 +39,8 @@ impl EventDescriber<'_> {
         if operation.invoked == id { operation.returned } else { Some(operation.invoked) }
     }
 
-    /// The end of a sync, or its beginning: what one step asks for has one cause.
+    /// A sync and its completion are matched by their common cause, which is the event that the handler was
+    /// processing.
     fn sync_counterpart(
         &self,
         id: EventId,

@@ -1,5 +1,5 @@
-//! Faults in the few words that fit into a bar of the diagram, and their standard names, so that a learner can
-//! look them up.
+//! Short labels for the fault bars of the diagram, and the standard names by which learners can look faults
+//! up.
 
 use super::EventDescriber;
 use crate::strings::events as say;
@@ -7,7 +7,7 @@ use picture::CutShape;
 use trace::{DiskFault, FaultKind, ProcessId};
 
 impl EventDescriber<'_> {
-    /// A fault in a few words. One of a process stands under that process's lane, so it is not named.
+    /// Most labels omit the process, because the bar is drawn under its lane.
     pub fn fault_label(&self, kind: &FaultKind) -> String {
         match kind {
             FaultKind::Loss { numerator, denominator } => say::loss(*numerator, *denominator),
@@ -34,7 +34,6 @@ impl EventDescriber<'_> {
         }
     }
 
-    /// A directed link.
     pub(super) fn link_label(&self, from: ProcessId, to: ProcessId) -> String {
         format!("{}→{}", self.name(from), self.name(to))
     }
@@ -66,7 +65,6 @@ fn disk_fault_label(fault: &DiskFault) -> String {
     }
 }
 
-/// The standard name of a fault.
 pub(super) const fn standard_name(kind: &FaultKind) -> &'static str {
     match kind {
         FaultKind::Loss { .. } => "message loss",

@@ -1,5 +1,5 @@
-//! What the table, the details and a screen reader need of an event besides its sentence, which is
-//! `trace::tell`'s, the same here as in a terminal.
+//! Describes events for the table, the details pane and screen readers. The main sentence comes from
+//! `trace::describe`, which the command-line tool also uses.
 
 mod bytes;
 mod category;
@@ -17,36 +17,30 @@ use crate::strings::events as say;
 use picture::TraceIndex;
 use trace::{Event, EventId, EventKind, MessageId, OpOutcome, Payload, ProcessId, StreamEvent, Trace};
 
-/// An event as a row.
+/// The text of one row of the event table.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EventSummary {
-    /// Who.
     pub process: String,
-    /// What.
     pub description: String,
 }
 
-/// A run with its index: what words are made from.
 #[derive(Debug, Clone, Copy)]
 pub struct EventDescriber<'a> {
-    /// The run.
     pub trace: &'a Trace,
-    /// Its index.
     pub trace_index: &'a TraceIndex,
 }
 
 impl<'a> EventDescriber<'a> {
-    /// An event, by its number.
     pub fn event(&self, id: EventId) -> Option<&'a Event> {
         self.trace.events.get(id.index())
     }
 
-    /// A process's name.
+    /// Returns "?" for an unknown process.
     pub fn name(&self, process: ProcessId) -> &'a str {
         self.trace.processes.get(process.index()).map_or("?", |info| info.name.as_str())
     }
 
-    /// The sending of a message: from, to, what.
+    /// Returns the (sender, receiver, payload) of a message.
     pub fn sent_message(&self, message: MessageId) -> Option<(ProcessId, ProcessId, &'a Payload)> {
         match &self.event(self.trace_index.send_event(message)?)?.kind {
             EventKind::Send { from, to, payload, .. } => Some((*from, *to, payload)),
@@ -54,7 +48,6 @@ impl<'a> EventDescriber<'a> {
         }
     }
 
-    /// What an event carried, when it carried something.
     pub fn payload(&self, id: EventId) -> Option<&'a Payload> {
         match &self.event(id)?.kind {
             EventKind::Send { payload, .. } | EventKind::Invoke { body: payload, .. } => Some(payload),
@@ -69,7 +62,7 @@ impl<'a> EventDescriber<'a> {
         }
     }
 
-    /// What arrived over a connection, when it can be read.
+    /// Returns the data of a segment if it is printable text.
     pub fn segment_text(&self, id: EventId) -> Option<&'a str> {
         match &self.event(id)?.kind {
             EventKind::Stream { detail: StreamEvent::Arrive { data, .. }, .. } => {
@@ -79,7 +72,6 @@ impl<'a> EventDescriber<'a> {
         }
     }
 
-    /// An event in words.
     pub fn summary(&self, id: EventId) -> EventSummary {
         let process = self.trace_index.process_of(self.trace, id).map(|process| self.name(process));
         let process = process.unwrap_or(match self.event(id).map(|event| &event.kind) {

@@ -1,10 +1,10 @@
-//! Whom an event has to do with: what the filter by process looks at.
+//! Finds the processes that an event involves, for the process filter.
 
 use super::EventDescriber;
 use trace::{ConnectionId, EventId, EventKind, FaultKind, ProcessId, StreamEvent};
 
 impl EventDescriber<'_> {
-    /// The processes an event has to do with: of a message both its ends, of a cut all that it cuts off.
+    /// Returns all involved processes, such as both ends of a message or of each cut link.
     pub fn participants(&self, id: EventId) -> Vec<ProcessId> {
         match self.event(id).map(|event| &event.kind) {
             Some(EventKind::Send { from, to, .. }) => vec![*from, *to],

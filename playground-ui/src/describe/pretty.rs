@@ -1,8 +1,8 @@
-//! Values as people lay them out.
+//! Pretty-prints values as JSON.
 
 use trace::Value;
 
-/// A value as indented JSON, at most `lines_max` lines of it.
+/// Returns indented JSON, truncated after `lines_max` lines.
 pub fn pretty(value: &Value, lines_max: usize) -> String {
     let mut text = String::new();
     write_pretty(value, 0, &mut text);
@@ -12,7 +12,7 @@ pub fn pretty(value: &Value, lines_max: usize) -> String {
     text.lines().take(lines_max).chain(["…"]).collect::<Vec<_>>().join("\n")
 }
 
-/// What fits on a line stays on it.
+/// A list or map up to this length stays on one line.
 const INLINE_CHARS_MAX: usize = 60;
 
 fn write_pretty(value: &Value, depth: usize, out: &mut String) {

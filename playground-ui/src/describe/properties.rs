@@ -1,15 +1,14 @@
-//! What the details say of an event besides its sentence: file and bytes of a disk's, the two ends of a
-//! connection, of a fault how long it acted and the name under which the field knows it.
+//! Lists the properties of disk, connection and fault events for the details pane.
 
 use super::{EventDescriber, faults};
 use crate::strings::events as say;
 use trace::{ConnectionId, DiskOp, EventId, EventKind, FaultId, FaultKind, StreamEvent, Time};
 
-/// A fact: what it is about, and what it is.
+/// A (label, value) pair.
 pub type EventProperty = (&'static str, String);
 
 impl EventDescriber<'_> {
-    /// The facts of an event; none for what its sentence and its body say whole.
+    /// Returns an empty list if the description and the payload already cover the event.
     pub fn properties(&self, id: EventId) -> Vec<EventProperty> {
         match self.event(id).map(|event| &event.kind) {
             Some(EventKind::Disk { op, file, bytes, .. }) => disk_properties(*op, file, *bytes),
@@ -78,7 +77,6 @@ impl EventDescriber<'_> {
         }
     }
 
-    /// How long a fault acts.
     fn duration(&self, fault: FaultId, kind: &FaultKind) -> String {
         let time_of = |event: Option<EventId>| self.event(event?).map(|event| event.at);
         let start = time_of(self.trace_index.fault_start(fault)).unwrap_or_default();

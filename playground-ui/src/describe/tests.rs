@@ -1,4 +1,4 @@
-//! What an event is called, whom it concerns, and how values are laid out.
+//! Tests the descriptions, participants and properties of events, and the formatting of values.
 
 use super::*;
 use std::sync::Arc;
@@ -71,7 +71,7 @@ fn only_long_values_are_split_into_lines() {
     assert!(pretty(&long, 2).ends_with('…'));
 }
 
-/// What the details say of an event, as lines.
+/// Returns the properties of an event as "label: value" lines.
 fn properties(trace: &Trace, event: u32) -> Vec<String> {
     let trace_index = TraceIndex::new(trace);
     let properties = EventDescriber { trace, trace_index: &trace_index }.properties(EventId(event));
@@ -82,7 +82,7 @@ fn stream(detail: StreamEvent) -> EventKind {
     EventKind::Stream { connection: ConnectionId(3), detail }
 }
 
-/// A connection over which 5 bytes arrive, and which is refused once.
+/// Returns a trace with one connection that delivers 5 bytes, and one that is refused.
 fn connection_trace() -> Trace {
     let mut trace = trace_of(vec![
         stream(StreamEvent::Connect { from: C1, to: N1 }),
@@ -112,7 +112,7 @@ fn the_filter_lists_the_category_of_every_event_kind() {
     }
     let slugs: std::collections::BTreeSet<_> =
         EventCategory::ALL.iter().map(|category| category.slug()).collect();
-    assert_eq!(slugs.len(), EventCategory::ALL.len(), "a slug names one family");
+    assert_eq!(slugs.len(), EventCategory::ALL.len(), "slugs are unique");
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn connection_events_involve_both_endpoints() {
     for event in [0, 1, 2] {
         assert_eq!(describer.participants(EventId(event)), [C1, N1]);
     }
-    assert_eq!(describer.participants(EventId(3)), [N1], "who turns to it does so alone");
+    assert_eq!(describer.participants(EventId(3)), [N1], "a notification involves one process");
     assert_eq!(describer.participants(EventId(5)), [C1, N2]);
     assert_eq!([1, 2, 5].map(|event| describer.summary(EventId(event)).process), ["n1", "n1", "n2"]);
 }
@@ -138,7 +138,7 @@ fn a_segment_shows_its_connection_and_data() {
     assert_eq!(describer.segment_text(EventId(2)), Some("GET /"));
     assert_eq!(describer.counterpart(EventId(0)), Some(EventId(1)));
     assert_eq!(describer.counterpart(EventId(5)), Some(EventId(4)));
-    assert_eq!(describer.counterpart(EventId(2)), None, "a piece has its cause and no other end");
+    assert_eq!(describer.counterpart(EventId(2)), None, "a segment has no send event");
 }
 
 #[test]
@@ -178,7 +178,7 @@ fn a_sync_is_matched_with_its_completion_by_file_and_cause() {
     assert_eq!([5, 6, 7].map(other), [Some(1), Some(2), Some(4)]);
 }
 
-/// A fault from its beginning to its end 40 ms later.
+/// Returns a trace with a fault that lasts 40 ms.
 fn with_fault(kind: FaultKind) -> Trace {
     let fault = FaultId(0);
     let mut trace = trace_of(vec![EventKind::FaultStart { fault, kind }, EventKind::FaultEnd { fault }]);

@@ -1,4 +1,4 @@
-//! A task's state tied to the supervisor and the storage: what the page's buttons do.
+//! The controller of the task page. It connects the page's state to the supervisor and to local storage.
 
 use crate::app::AppServices;
 use crate::pages::task::{Inspection, RunViewAction, SEEDS_PER_RUN, TaskAction, TaskState};
@@ -11,30 +11,27 @@ use trace::protocol::{Request, TaskSpec};
 use tracks::Task;
 use yew::prelude::*;
 
-/// The state and what can be done to it beyond dispatching.
+/// The state of the page, and the commands that have side effects.
 #[derive(Clone, PartialEq)]
 pub struct TaskController {
-    /// The state.
     pub state: UseReducerHandle<TaskState>,
     /// Runs every scenario.
     pub run: Callback<()>,
-    /// Stops whatever is running.
+    /// Cancels the current run.
     pub stop: Callback<()>,
-    /// Asks for the variables after an event.
+    /// Requests the variables of the nodes after an event.
     pub inspect: Callback<EventId>,
 }
 
-/// The jobs a page has asked for and not heard the end of.
+/// The jobs to cancel when the learner leaves the page.
 #[derive(Default)]
 struct SubmittedJobs {
     run: Option<JobId>,
     others: Vec<JobId>,
 }
 
-/// A seed for the first run: small, so that it can be said aloud.
 const INITIAL_SEED: u64 = 1;
 
-/// The bench of a task.
 #[hook]
 pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
     let supervisor = use_context::<AppServices>().map(|services| services.supervisor);
@@ -65,7 +62,7 @@ fn initial_state(task: &Task) -> TaskState {
     TaskState::new(draft, INITIAL_SEED, TaskProgress::load(&task.id).unwrap_or_default())
 }
 
-/// Asks for the list of scenarios once, and takes every job back when the page is left.
+/// Requests the list of scenarios on mount, and cancels all jobs on unmount.
 #[hook]
 fn use_scenario_list(
     task: &Rc<Task>,
@@ -99,13 +96,13 @@ fn request_scenario_list(
     supervisor.submit(&Request::List { spec }, update)
 }
 
-/// Keeps draft and progress whenever they change.
+/// Saves the draft and the progress whenever they change.
 #[hook]
 fn use_autosave(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
     let (id, dispatch) = (task.id.clone(), state.dispatcher());
     let is_first_render = use_mut_ref(|| true);
     use_effect_with(state.draft.clone(), move |draft| {
-        // What was just read needs no writing.
+        // The initial draft was just loaded, so it doesn't need saving.
         if !is_first_render.replace(false) {
             dispatch.dispatch(TaskAction::Saved(draft.save(&id)));
         }
@@ -131,7 +128,7 @@ fn run_callback(
             return;
         }
         if state.runs.scenarios.is_empty() {
-            // The simulator may have been out of reach when the page was opened.
+            // The simulator may have failed to load when the page was opened.
             let job = request_scenario_list(supervisor, task.spec(), state.dispatcher());
             jobs.borrow_mut().others.push(job);
         }

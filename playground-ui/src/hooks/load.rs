@@ -1,4 +1,4 @@
-//! Fetched content: on its way, there, or not to be had, with a way to try again.
+//! Hooks that load course content. Each returns the loading state and a callback that retries.
 
 use crate::app::AppServices;
 use crate::content::ContentError;
@@ -7,16 +7,11 @@ use std::rc::Rc;
 use tracks::{Course, Track};
 use yew::prelude::*;
 
-/// Something fetched.
 #[derive(Debug, PartialEq)]
 pub enum FetchState<T> {
-    /// On its way.
     Loading,
-    /// There.
     Ready(Rc<T>),
-    /// There is none of that name.
     NotFound,
-    /// Not to be had; why.
     Failed(String),
 }
 
@@ -45,7 +40,7 @@ where
         use_effect_with((key, *attempt), move |(key, _)| {
             state.set(FetchState::Loading);
             let future = fetch(key.clone());
-            // An answer for a page that has been left must not overwrite the next one's.
+            // A late response for a previous page must not overwrite the current one.
             let is_current = Rc::new(std::cell::Cell::new(true));
             let is_still_current = Rc::clone(&is_current);
             wasm_bindgen_futures::spawn_local(async move {
@@ -68,7 +63,6 @@ where
     ((*state).clone(), retry)
 }
 
-/// The index of the course.
 #[hook]
 pub fn use_course() -> (FetchState<Course>, Callback<()>) {
     let content = use_context::<AppServices>().map(|services| services.content).unwrap_or_default();
@@ -78,7 +72,6 @@ pub fn use_course() -> (FetchState<Course>, Callback<()>) {
     })
 }
 
-/// A track, whole.
 #[hook]
 pub fn use_track(slug: &str) -> (FetchState<Track>, Callback<()>) {
     let content = use_context::<AppServices>().map(|services| services.content).unwrap_or_default();

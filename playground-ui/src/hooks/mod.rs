@@ -1,4 +1,4 @@
-//! What components share besides looks: colours, fetched content, sizes, the bench of a task.
+//! Hooks that pages and components share: the theme, content loading, the page title and element sizes.
 
 mod controller;
 mod load;

@@ -1,15 +1,14 @@
-//! What a change of page means without a reload: the window's title, and the focus on the heading, from
-//! which a screen reader reads on and Tab goes on.
+//! Updates the document title and the focus after client-side navigation, so that screen readers and the Tab
+//! key start at the new heading.
 
 use crate::strings;
 use wasm_bindgen::JsCast as _;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// The id of every page's heading.
 pub const HEADING_ID: &str = "page-title";
 
-/// Names the window and moves the focus to the heading, once a page.
+/// Sets the document title and focuses the heading whenever `title` changes.
 #[hook]
 pub fn use_page(title: &str) {
     use_effect_with(title.to_owned(), |title| {
@@ -18,7 +17,7 @@ pub fn use_page(title: &str) {
         let heading =
             document.get_element_by_id(HEADING_ID).and_then(|heading| heading.dyn_into::<HtmlElement>().ok());
         if let Some(heading) = heading {
-            // Without the focus the page is as good as after a reload.
+            // If this fails, the page still works as it does after a reload.
             let _ = heading.focus();
         }
     });

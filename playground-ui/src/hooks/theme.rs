@@ -1,4 +1,5 @@
-//! Light, dark, or as the system says. The choice is kept; the style sheets know only the result.
+//! The colour theme. The user's choice is saved, and the style sheets see only the resolved light or dark
+//! theme.
 
 use crate::store;
 use gloo::events::EventListener;
@@ -6,23 +7,20 @@ use yew::prelude::*;
 
 const STORAGE_KEY: &str = "theme";
 
-/// What the learner chose.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum ThemeChoice {
-    /// As the system says.
+    /// Follows the setting of the operating system.
     #[default]
     Auto,
-    /// Always light.
     Light,
-    /// Always dark.
     Dark,
 }
 
 impl ThemeChoice {
-    /// All of them, as the switch lists them.
+    /// The theme switch shows the choices in this order.
     pub const ALL: [Self; 3] = [Self::Auto, Self::Light, Self::Dark];
 
-    /// Its name in storage and values.
+    /// Returns the identifier for local storage and HTML attributes.
     pub const fn slug(self) -> &'static str {
         match self {
             Self::Auto => "auto",
@@ -36,14 +34,11 @@ impl ThemeChoice {
     }
 }
 
-/// The colours of the page.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Theme {
-    /// What was chosen.
     pub choice: ThemeChoice,
-    /// What came of it.
+    /// The effective theme, with `Auto` resolved.
     pub dark: bool,
-    /// Chooses.
     pub set_choice: Callback<ThemeChoice>,
 }
 
@@ -51,7 +46,7 @@ fn system_query() -> Option<web_sys::MediaQueryList> {
     web_sys::window()?.match_media("(prefers-color-scheme: dark)").ok().flatten()
 }
 
-/// Keeps the page's colours; for the root of the page.
+/// Owns the theme state. Only the root component calls this hook.
 #[hook]
 pub fn use_theme_root() -> Theme {
     let choice = use_state(|| ThemeChoice::from_slug(&store::read_text(STORAGE_KEY).unwrap_or_default()));
@@ -74,14 +69,14 @@ pub fn use_theme_root() -> Theme {
     use_effect_with(dark, |dark| {
         let root = || web_sys::window()?.document()?.document_element();
         if let Some(root) = root() {
-            // An attribute that cannot be set leaves the light colours, which are readable.
+            // If this fails, the page keeps the light theme.
             let _ = root.set_attribute("data-theme", if *dark { "dark" } else { "light" });
         }
     });
     let set_choice = {
         let choice = choice.clone();
         Callback::from(move |new_choice: ThemeChoice| {
-            // Where nothing can be kept, the choice holds for this visit.
+            // If storage is unavailable, the choice applies until the page is reloaded.
             store::write_text(STORAGE_KEY, new_choice.slug());
             choice.set(new_choice);
         })

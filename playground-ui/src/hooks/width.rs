@@ -1,10 +1,10 @@
-//! The width of an element, as it changes.
+//! Tracks the width of an element with a `ResizeObserver`.
 
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
-/// The width of the element behind `node`, in pixels; `fallback` until it is known.
+/// Returns the width of `node` in pixels, or `fallback` until it has been measured.
 #[hook]
 pub fn use_width(node: &NodeRef, fallback: f64) -> f64 {
     let width = use_state(|| fallback);

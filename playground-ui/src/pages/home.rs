@@ -1,4 +1,4 @@
-//! The home page: where to go on, and all tasks with what has been reached in them.
+//! The home page, which lists all tasks with the learner's progress.
 
 use crate::components::{Header, Icon, IconKind, Notice, NoticeLevel};
 use crate::hooks::{FetchState, HEADING_ID, use_course, use_page};
@@ -10,7 +10,6 @@ use tracks::{Category, Course, TaskCard, TrackCard};
 use yew::prelude::*;
 use yew_router::prelude::Link;
 
-/// The page.
 #[component]
 pub fn Home() -> Html {
     let (course, retry) = use_course();
@@ -64,7 +63,7 @@ fn progress_of(track: &TrackCard, task: &TaskCard) -> TaskProgress {
     TaskProgress::load(&format!("{}/{}", track.slug, task.slug)).unwrap_or_default()
 }
 
-/// The one thing to do next: begin, go on, or pick something to break.
+/// Links to the first unsolved task.
 #[component]
 fn NextStep(props: &CourseProps) -> Html {
     let tasks =
@@ -84,7 +83,7 @@ fn NextStep(props: &CourseProps) -> Html {
     }
 }
 
-/// The tracks under their categories, in the order of the course.
+/// Groups the tracks by category, in the order of the course.
 #[component]
 fn Categories(props: &CourseProps) -> Html {
     let mut groups: Vec<(Category, Vec<&TrackCard>)> = Vec::new();
@@ -132,20 +131,16 @@ fn TrackRow(props: &TrackRowProps) -> Html {
     }
 }
 
-/// What a row needs.
 #[derive(Properties, PartialEq)]
 pub struct TaskRowProps {
-    /// Its place in the track, from 1.
+    /// The position in the track, from 1.
     pub number: usize,
-    /// Its track's slug.
+    /// The slug of the track.
     pub track: String,
-    /// The task.
     pub task: TaskCard,
-    /// What has been reached in it.
     pub progress: TaskProgress,
 }
 
-/// A task in a list.
 #[component]
 pub fn TaskRow(props: &TaskRowProps) -> Html {
     let TaskRowProps { number, track, task, progress } = props;
@@ -174,7 +169,7 @@ struct LevelProps {
     level: u8,
 }
 
-/// How hard, as one to three filled marks, and in words for those who cannot see them.
+/// Shows the difficulty as one to three bars, with a label for screen readers.
 #[component]
 fn Level(props: &LevelProps) -> Html {
     let mark = |step: u8| {

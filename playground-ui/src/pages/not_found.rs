@@ -1,4 +1,4 @@
-//! The page of addresses that name nothing.
+//! The page for unknown URLs.
 
 use crate::components::Header;
 use crate::hooks::{HEADING_ID, use_page};
@@ -7,15 +7,12 @@ use crate::strings::not_found as say;
 use yew::prelude::*;
 use yew_router::prelude::Link;
 
-/// What was looked for, where that is known.
 #[derive(Properties, PartialEq)]
 pub struct NotFoundProps {
-    /// A sentence about what is missing.
     #[prop_or(AttrValue::Static(say::MESSAGE))]
     pub message: AttrValue,
 }
 
-/// The page.
 #[component]
 pub fn NotFound(props: &NotFoundProps) -> Html {
     use_page(say::TITLE);

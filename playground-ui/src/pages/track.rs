@@ -1,5 +1,5 @@
-//! The page of a track: what one can build after it, its tasks in order, and what to take along: common mistakes,
-//! comparisons, interview questions with answers, and where to read on.
+//! The page of a track: its summary, tasks, common mistakes, comparisons, interview questions and further
+//! reading.
 
 use super::NotFound;
 use super::home::TaskRow;
@@ -13,14 +13,12 @@ use tracks::{Citation, InterviewQuestion, TaskCard, Track};
 use yew::prelude::*;
 use yew_router::prelude::Link;
 
-/// Which track.
 #[derive(Properties, PartialEq)]
 pub struct TrackPageProps {
-    /// Its slug.
+    /// The slug of the track.
     pub track: String,
 }
 
-/// The page, as far as its content has come.
 #[component]
 pub fn TrackPage(props: &TrackPageProps) -> Html {
     let (track, retry) = use_track(&props.track);

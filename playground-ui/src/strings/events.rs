@@ -1,5 +1,5 @@
 //! Short texts about the events of a run: labels, filters and the bars of the diagram. The full sentences come from
-//! `trace::tell`.
+//! `trace::describe`.
 
 use trace::{Phase, Time};
 

@@ -4,9 +4,7 @@
 pub mod events;
 pub mod task;
 
-/// The playground's name.
 pub const NAME: &str = "Netsplit";
-/// The playground in one line.
 pub const TAGLINE: &str = "Learn distributed systems by building them";
 
 /// The header, and texts that several pages share.
@@ -24,7 +22,6 @@ pub mod common {
         your progress are lost when you close the page, so copy the code that you want to keep.";
 }
 
-/// The home page.
 pub mod home {
     pub const TITLE: &str = "Build it, break it, watch it";
     pub const LEAD: &str = "Learn distributed systems by building them. You write a few functions in Python, \
@@ -81,7 +78,6 @@ pub mod home {
     }
 }
 
-/// Pages that do not exist.
 pub mod not_found {
     pub const TITLE: &str = "Page not found";
     pub const MESSAGE: &str =
@@ -97,7 +93,6 @@ pub mod not_found {
     }
 }
 
-/// The page of a track.
 pub mod track {
     pub const FAILED: &str = "Couldn't load this track. Check your connection and try again.";
     pub const MISTAKES: &str = "Common mistakes";
@@ -118,7 +113,6 @@ pub mod track {
     }
 }
 
-/// The help dialog.
 pub mod help {
     pub const TITLE: &str = "Help";
     pub const HOW_IT_WORKS: &str = "How it works";
@@ -133,7 +127,7 @@ pub mod help {
          always give the same run, so you can look at a failure again or share it with others.",
     ];
     pub const SHORTCUTS: &str = "Keyboard shortcuts";
-    /// (keys, what they do); keys of one chord are joined by a plus.
+    /// Each entry is (keys, description). A plus joins keys that are pressed together.
     pub const KEYS: [(&str, &str); 9] = [
         ("Ctrl+Enter", "Run your program (on a Mac also Cmd+Enter)"),
         ("Esc", "Stop the run"),

@@ -7,11 +7,10 @@ pub const NEXT: &str = "Next";
 pub const UP_NEXT: &str = "Next task";
 pub const NEXT_SHORT: &str = "Next";
 
-/// The panels, as the tabs of a narrow screen name them.
+/// The tab labels on a narrow screen, in the order of `Panel::ALL`.
 pub const TABS: [&str; 4] = ["Lesson", "Code", "Results", "Timeline"];
 pub const TABS_LABEL: &str = "Parts of the task";
 
-/// The lesson.
 pub mod lesson {
     pub const HIDE: &str = "Hide the lesson";
     pub const SHOW: &str = "Show the lesson";
@@ -37,7 +36,6 @@ pub mod lesson {
     }
 }
 
-/// The editor.
 pub mod editor {
     pub const TITLE: &str = "Your program";
     pub const LABEL: &str = "Your program, in Python. Press Escape and then Tab to leave the editor.";
@@ -69,7 +67,6 @@ pub mod editor {
     }
 }
 
-/// Running.
 pub mod run {
     pub const RUN: &str = "Run";
     pub const STOP: &str = "Stop";
@@ -139,7 +136,6 @@ pub mod outcomes {
     }
 }
 
-/// Results.
 pub mod results {
     pub const TITLE: &str = "Results";
     pub const LIST: &str = "Scenarios and checks";
@@ -267,7 +263,7 @@ pub mod tradeoff {
         if metric.unit.is_empty() { String::new() } else { format!(", {}", metric.unit) }
     }
 
-    /// One digit behind the point, unless it is nothing.
+    /// Formats a number with one decimal, and omits a trailing ".0".
     fn number(value: f64) -> String {
         let text = format!("{value:.1}");
         text.strip_suffix(".0").map_or(text.clone(), str::to_owned)
@@ -371,7 +367,6 @@ pub mod view {
     }
 }
 
-/// The numbers of a run.
 pub mod statistics {
     pub const DURATION: &str = "Simulated time";
     pub const MESSAGES: &str = "Messages";

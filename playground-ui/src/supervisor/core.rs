@@ -1,91 +1,74 @@
-//! The supervisor's decisions, without a browser: what happened goes in, what to do comes out.
+//! The supervisor's state machine. It turns inputs into effects and uses no browser APIs.
 //!
-//! One worker works, one spare waits so that a replacement is instant. A worker that is replaced is
-//! killed first, and whatever it still says is ignored by its generation number.
+//! One worker is active, and a spare is ready to replace it immediately. Late messages from a killed worker
+//! are recognised by their generation and ignored.
 
 use std::collections::VecDeque;
 use trace::protocol::Response;
 
-/// Nothing heard for so long: the learner is asked whether to wait.
+/// If the worker is silent for this long, the page offers to stop the run.
 pub const SLOW_AFTER_MS: f64 = 3_000.0;
-/// Nothing heard for so long: the run is ended.
+/// If the worker is silent for this long, the job times out.
 pub const SILENCE_MS_MAX: f64 = 60_000.0;
-/// A worker that has grown beyond this is replaced after its run: its memory never shrinks.
+/// A worker that uses more is replaced after its job, because WebAssembly memory never shrinks.
 const MEMORY_BYTES_MAX: f64 = 256e6;
-/// So many workers that die before their first word mean that none will ever work here.
+/// After this many consecutive crashes during startup, the supervisor stops spawning workers.
 const STARTUP_FAILURES_MAX: u32 = 3;
 
-/// A job's number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct JobId(pub u32);
 
-/// A worker's number.
+/// Identifies a worker. Numbers are never reused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Generation(pub u32);
 
-/// What happened.
 #[derive(Debug, Clone, PartialEq)]
 pub enum SupervisorInput {
-    /// Somebody wants a job done.
     Submit(JobId),
-    /// Somebody does not want a job any more.
     Cancel(JobId),
-    /// The worker's code is there and compiled.
+    /// The worker's code was downloaded and compiled.
     Loaded,
-    /// The worker's code cannot be had.
     LoadFailed(String),
-    /// A worker said something.
     Response(Generation, Box<Response>),
-    /// A worker has answered its request whole; its memory has so many bytes.
+    /// A worker has sent all responses to its request. The number is its memory size in bytes.
     Finished(Generation, f64),
-    /// A worker died.
     Crashed(Generation, String),
-    /// Time went by.
+    /// Triggers the timeout checks.
     Tick,
 }
 
-/// What to do.
 #[derive(Debug, Clone, PartialEq)]
 pub enum SupervisorEffect {
-    /// Start a worker.
     Spawn(Generation),
-    /// Terminate a worker.
     Kill(Generation),
-    /// Give a job to a worker.
+    /// Sends the job's request to a worker.
     Post(Generation, JobId),
-    /// Tell whoever asked.
+    /// Calls the job's callback.
     Notify(JobId, JobUpdate),
 }
 
-/// What whoever asked is told.
 #[derive(Debug, Clone, PartialEq)]
 pub enum JobUpdate {
-    /// The worker's answer, or a part of it.
+    /// One request can have several responses.
     Response(Box<Response>),
-    /// It takes long; the learner may stop it or wait.
+    /// The worker has been silent for [`SLOW_AFTER_MS`].
     Slow,
-    /// That was all.
+    /// This is always the last update of a job.
     Finished(JobOutcome),
 }
 
-/// How a job ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum JobOutcome {
-    /// As it should.
     Completed,
-    /// The learner stopped it.
     Cancelled,
-    /// Nothing was heard of it for too long.
+    /// The worker was silent for [`SILENCE_MS_MAX`].
     TimedOut,
-    /// It ran out of memory that a worker may have.
     OutOfMemory,
-    /// Its calls or its values were nested too deep.
+    /// Calls or values were nested too deeply.
     StackOverflow,
-    /// The simulator cannot be loaded.
     LoadFailed(String),
-    /// The simulator is of another release than the page.
+    /// The worker and the page are from different builds.
     Outdated,
-    /// A bug of the playground.
     InternalError(String),
 }
 
@@ -110,7 +93,6 @@ enum CodeStatus {
     Unusable(JobOutcome),
 }
 
-/// The supervisor.
 #[derive(Debug, Default)]
 pub struct SupervisorCore {
     build: String,
@@ -125,27 +107,26 @@ pub struct SupervisorCore {
 }
 
 impl SupervisorCore {
-    /// A supervisor of workers that must be of this build.
+    /// Workers with a different build ID are rejected.
     pub fn new(build: String) -> Self {
         Self { build, ..Self::default() }
     }
 
-    /// Whether time must be told: something is being worked on.
+    /// Timeouts need checking only while a job is running.
     pub const fn needs_ticks(&self) -> bool {
         self.running.is_some()
     }
 
-    /// Whether the worker's code could not be had; asking again is worth a new attempt.
+    /// Returns whether loading failed in a way that a retry could fix.
     pub const fn has_load_failed(&self) -> bool {
         matches!(self.code, CodeStatus::Unusable(JobOutcome::LoadFailed(_)))
     }
 
-    /// Forgets that the worker's code could not be had.
     pub fn retry_load(&mut self) {
         self.code = CodeStatus::Loading;
     }
 
-    /// Decides what to do about what happened at `now_ms`.
+    /// Returns the effects that the caller must apply, in order.
     pub fn handle(&mut self, now_ms: f64, input: SupervisorInput) -> Vec<SupervisorEffect> {
         match input {
             SupervisorInput::Submit(job) => self.queue.push_back(job),
@@ -161,7 +142,7 @@ impl SupervisorCore {
         std::mem::take(&mut self.effects)
     }
 
-    /// Whatever can be begun is begun.
+    /// Spawns missing workers, and starts the next job if the active worker is idle.
     fn schedule(&mut self, now_ms: f64) {
         if let CodeStatus::Unusable(outcome) = self.code.clone() {
             while let Some(job) = self.queue.pop_front() {
@@ -305,7 +286,7 @@ impl SupervisorCore {
     }
 }
 
-/// Why a worker died. A panic says so before it traps; a trap without a word is memory or depth.
+/// A panic is reported before its trap. So a trap that gets here means that memory or stack space ran out.
 fn classify_crash(message: &str) -> JobOutcome {
     let lower = message.to_ascii_lowercase();
     let has = |word| lower.contains(word);

@@ -1,4 +1,4 @@
-//! The supervisor's promises, as stories.
+//! Tests the supervisor's state machine.
 
 use super::*;
 
@@ -19,7 +19,7 @@ fn ready(core: &mut SupervisorCore, generation: u32) -> Vec<SupervisorEffect> {
     )
 }
 
-/// A supervisor whose first worker is at work on job one, with a spare.
+/// Returns a supervisor whose first worker is running job one, and whose spare is ready.
 fn busy_core() -> SupervisorCore {
     let mut core = core();
     core.handle(0.0, SupervisorInput::Submit(ONE));

@@ -1,7 +1,7 @@
-//! The one door to the simulation worker. The page never runs a learner's code itself: it asks here,
-//! and whatever that code does, stopping it takes effect at once and the next job works.
+//! Manages the simulation workers, which run all of the learner's code. Cancelling a job takes effect
+//! immediately, and no job can break the next one.
 //!
-//! `core` decides, `desk` does: only the second knows a browser.
+//! `core` is a pure state machine. This module applies its effects, and `worker` wraps the browser's API.
 
 mod core;
 mod worker;
@@ -19,10 +19,10 @@ use trace::protocol::Request;
 use worker::{WorkerCode, WorkerHandle};
 use yew::Callback;
 
-/// How often time is told while something is worked on.
+/// The interval between timeout checks while a job is running.
 const TICK_MS: u32 = 250;
 
-/// The supervisor, shared by all who ask.
+/// Clones share the same workers and job queue.
 #[derive(Clone)]
 pub struct Supervisor {
     state: Rc<RefCell<SupervisorState>>,
@@ -50,7 +50,6 @@ impl PartialEq for Supervisor {
 }
 
 impl Supervisor {
-    /// A supervisor that has not loaded anything yet.
     pub fn new() -> Self {
         let state = SupervisorState {
             core: SupervisorCore::new(fetch::build_id()),
@@ -64,7 +63,7 @@ impl Supervisor {
         Self { state: Rc::new(RefCell::new(state)) }
     }
 
-    /// Begins to load the worker's code, so that it is there when it is needed.
+    /// Starts loading the worker's code in the background, or retries after a failure.
     pub fn preload(&self) {
         let mut state = self.state.borrow_mut();
         if state.core.has_load_failed() {
@@ -88,12 +87,12 @@ impl Supervisor {
         });
     }
 
-    /// Asks for something; `news` hears of it until it is over.
+    /// Queues a job. `on_update` receives its updates, and the last one is [`JobUpdate::Finished`].
     pub fn submit(&self, request: &Request, on_update: Callback<JobUpdate>) -> JobId {
         let mut state = self.state.borrow_mut();
         state.last_job_id += 1;
         let job = JobId(state.last_job_id);
-        // Plain data with owned strings always encodes; an empty request would be answered as a bug.
+        // Encoding plain data can't fail. If it did, the worker would report the empty request as a bug.
         let request = postcard::to_allocvec(request).unwrap_or_default();
         state.jobs.insert(job.0, PendingJob { request, on_update });
         drop(state);
@@ -102,7 +101,7 @@ impl Supervisor {
         job
     }
 
-    /// Ends a job at once, whatever it is doing.
+    /// Stops a queued or running job immediately.
     pub fn cancel(&self, job: JobId) {
         self.handle(SupervisorInput::Cancel(job));
     }
@@ -122,7 +121,7 @@ impl Supervisor {
                 let worker = self.state.borrow_mut().workers.remove(&generation.0);
                 if let Some(worker) = worker {
                     worker.terminate();
-                    // It may be this very desk's callback that is running: it is let go of afterwards.
+                    // This worker's own callback may be running, so drop the handle later.
                     wasm_bindgen_futures::spawn_local(async move { drop(worker) });
                 }
             }
@@ -137,7 +136,7 @@ impl Supervisor {
         }
     }
 
-    /// The callback may ask again, so nothing may be borrowed while it runs.
+    /// The callback may submit another job, so the state must not be borrowed while it runs.
     fn notify(&self, job: JobId, update: JobUpdate) {
         let callback = if matches!(update, JobUpdate::Finished(_)) {
             self.state.borrow_mut().jobs.remove(&job.0).map(|job| job.on_update)
@@ -162,7 +161,7 @@ impl Supervisor {
         }
     }
 
-    /// For what is found out while effects are carried out.
+    /// Defers an input that arises while effects are being applied.
     fn handle_later(&self, input: SupervisorInput) {
         let this = self.clone();
         wasm_bindgen_futures::spawn_local(async move { this.handle(input) });

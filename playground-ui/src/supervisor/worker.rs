@@ -1,5 +1,5 @@
-//! A worker in the browser. One recipe works over http and in sandboxed frames alike: the page compiles
-//! the module once, starts a classic worker from a blob of the glue script, and posts it the module.
+//! Starts Web Workers. The page compiles the WebAssembly module once, starts a classic worker from a blob
+//! URL, and posts the module to it. This works both over HTTP and in sandboxed frames.
 
 use super::core::{Generation, SupervisorInput};
 use crate::fetch;
@@ -10,13 +10,13 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, ErrorEvent, MessageEvent, Url, Worker};
 use yew::Callback;
 
-/// The worker's glue script and its module, beside the page.
+/// The wasm-bindgen glue script. Both paths are relative to the page.
 const GLUE_PATH: &str = "netsplit-worker.js";
 const MODULE_PATH: &str = "netsplit-worker_bg.wasm";
 
-/// What the blob runs behind the glue. The first message is the module; every later one is a request,
-/// and each is answered, when all is said, with the size of the memory. A trap is told with its words:
-/// the instance is never entered again.
+/// This script is appended to the glue script. The first message is the module, and all later ones are
+/// requests. After each request, it posts the memory size. After a trap, it posts the error text, and the
+/// instance is never used again.
 const BOOTSTRAP: &str = r#"
 self.onmessage = async ({ data: module }) => {
   const died = (error) => self.postMessage(String(error));
@@ -36,7 +36,7 @@ self.onmessage = async ({ data: module }) => {
 };
 "#;
 
-/// What every worker is made of.
+/// The script and the compiled module that all workers share.
 pub struct WorkerCode {
     script_url: String,
     module: js_sys::WebAssembly::Module,
@@ -60,7 +60,6 @@ impl WorkerCode {
     }
 }
 
-/// A running worker.
 pub struct WorkerHandle {
     worker: Worker,
     _on_message: Closure<dyn Fn(MessageEvent)>,
@@ -68,7 +67,7 @@ pub struct WorkerHandle {
 }
 
 impl WorkerHandle {
-    /// Starts a worker; `report` hears of it until it is terminated.
+    /// Starts a worker. `on_input` receives its messages until it is terminated.
     pub fn spawn(
         code: &WorkerCode,
         generation: Generation,
@@ -91,15 +90,15 @@ impl WorkerHandle {
         Ok(Self { worker, _on_message: on_message, _on_error: on_error })
     }
 
-    /// Posts a request, without keeping a copy of it.
+    /// Transfers the request's buffer to the worker.
     pub fn post(&self, request: &[u8]) {
         let bytes = Uint8Array::from(request);
         let result = self.worker.post_message_with_transfer(&bytes, &Array::of1(&bytes.buffer()));
-        // A fresh array of our own can always be transferred; a worker that hears nothing is ended by time.
+        // A new buffer can always be transferred. If posting failed anyway, the job would time out.
         debug_assert!(result.is_ok());
     }
 
-    /// Ends it, which takes effect at once even inside of a loop. Nothing is heard of it afterwards.
+    /// Stops the worker immediately, even inside an endless loop. No callback runs afterwards.
     pub fn terminate(&self) {
         self.worker.set_onmessage(None);
         self.worker.set_onerror(None);
@@ -107,7 +106,7 @@ impl WorkerHandle {
     }
 }
 
-/// A worker says bytes (a response), a number (done; its memory), or a text (its last words).
+/// A worker posts bytes (a response), a number (its memory size after a request) or a string (a crash).
 fn decode_message(generation: Generation, data: &JsValue) -> SupervisorInput {
     if let Some(memory) = data.as_f64() {
         return SupervisorInput::Finished(generation, memory);
@@ -121,7 +120,6 @@ fn decode_message(generation: Generation, data: &JsValue) -> SupervisorInput {
     SupervisorInput::Response(generation, Box::new(response))
 }
 
-/// A thrown value as text.
 pub fn error_message(error: &JsValue) -> String {
     let message =
         Reflect::get(error, &JsValue::from_str("message")).ok().and_then(|message| message.as_string());

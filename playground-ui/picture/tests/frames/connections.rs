@@ -1,10 +1,10 @@
-//! Connections: their pieces as flights, their ends as bands.
+//! Tests the drawing of connections: segments are arrows, and open sides are bands.
 
 use super::*;
 use picture::{BarKind, TransmissionKind};
 use trace::{ConnectionId, StreamEvent};
 
-/// Something that happens to connection 0.
+/// Returns an event of connection 0.
 fn stream_event(kind: StreamEvent) -> EventKind {
     EventKind::Stream { connection: ConnectionId(0), detail: kind }
 }
@@ -21,7 +21,7 @@ fn timer(process: ProcessId) -> EventKind {
     EventKind::Timer { process }
 }
 
-/// A request and its answer over a connection that both sides end.
+/// Returns a trace with one request and its response, after which both sides close the connection.
 fn request_and_response() -> Trace {
     trace_with_causes(vec![
         (0, None, connect()),
@@ -79,7 +79,11 @@ fn segments_connect_the_lanes_and_are_labelled_with_their_data() {
     let mut names: Vec<_> = scene.labels.iter().map(|label| label.text.as_str()).collect();
     names.sort_unstable();
     assert_eq!(names, ["GET /", "hello"]);
-    assert_eq!(path_data(&scene, StrokeKind::EndOfStream).matches('M').count(), 2, "two ends");
+    assert_eq!(
+        path_data(&scene, StrokeKind::EndOfStream).matches('M').count(),
+        2,
+        "both directions are closed"
+    );
     assert_eq!(path_data(&scene, StrokeKind::Notification).matches('M').count(), 2);
 }
 
@@ -120,7 +124,7 @@ fn a_refusal_is_a_cross_at_the_responder() {
     let trace_index = TraceIndex::new(&trace);
     assert_eq!(transmissions(&trace), [(TransmissionKind::Connect, 0, 1, TransmissionOutcome::Refused)]);
     assert_eq!(trace_index.connections[0].ended, [Some(EventId(1)), None]);
-    assert_eq!(trace_index.process_of(&trace, EventId(1)), Some(N2), "the one who was asked says no");
+    assert_eq!(trace_index.process_of(&trace, EventId(1)), Some(N2), "the responder refuses");
     let scene = render(&trace, Some(1), &[]);
     assert!(
         !path_data(&scene, StrokeKind::ConnectionFailure).is_empty()
@@ -140,7 +144,7 @@ fn a_connection_request_that_times_out_is_drawn_as_lost() {
     );
     let y = scene.lanes[1].y;
     let cross = points(path_data(&scene, StrokeKind::ConnectionFailure));
-    assert!(cross.iter().all(|point| (point.1 - y).abs() < 5.0), "it breaks for the asker: {cross:?}");
+    assert!(cross.iter().all(|point| (point.1 - y).abs() < 5.0), "the cross is at the initiator: {cross:?}");
 }
 
 #[test]
@@ -150,7 +154,7 @@ fn a_pending_connection_request_stays_in_flight() {
     assert!(!path_data(&render(&trace, None, &[]), StrokeKind::InFlight).is_empty());
 }
 
-/// An accepted connection that breaks for `n1`, where the reset's cause is a timer of somebody.
+/// Returns a trace in which a timer of `process` causes a reset at `n1`.
 fn reset_by(process: ProcessId) -> Trace {
     trace_with_causes(vec![
         (0, None, connect()),

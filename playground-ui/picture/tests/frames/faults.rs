@@ -1,4 +1,4 @@
-//! Faults of processes under their lanes, and faults that are over as soon as they are there.
+//! Tests the drawing of process faults, network faults and instantaneous faults.
 
 use super::*;
 use picture::{FaultExtent, FaultShape};
@@ -48,7 +48,7 @@ fn network_faults() -> Vec<FaultKind> {
     ]
 }
 
-/// Whether a strip is between two lanes, by their positions.
+/// Returns whether the shape is between this lane and the next.
 fn is_below(scene: &Scene, shape: &FaultShape, lane: usize) -> bool {
     let [_, _, top, height] = shape.area;
     let next = scene.lanes.get(lane + 1).map_or(scene.height, |next| next.y);
@@ -67,7 +67,7 @@ fn a_fault_of_a_process_is_a_span_under_its_lane() {
         assert_eq!(
             trace_index.process_of(&trace, EventId(1)),
             Some(N1),
-            "the end of {kind:?} is the process's too"
+            "the end of {kind:?} belongs to the process"
         );
         let middle = shape.area[2] + shape.area[3] / 2.0;
         assert_eq!(scene.nearest(shape.area[0] + 5.0, middle, 5.0), Some(EventId(0)));
@@ -134,7 +134,7 @@ fn a_clock_smear_spans_its_duration() {
     assert_eq!(trace_index.faults.iter().map(|fault| fault.row).collect::<Vec<_>>(), [0, 1]);
     let scene = render(&trace, None, &[]);
     let [left, right, ..] = scene.faults[0].area;
-    // 40 ms of a run of 100 ms, with a margin of a 50th at both of its ends, on 1,000 pixels.
+    // The fault covers 40 ms of a 100 ms run, which is drawn on 1,000 pixels with a 2% margin on each side.
     assert!((right - left - 1_000.0 * 40.0 / 104.04).abs() < 1.0, "{left} to {right}");
 }
 

@@ -1,10 +1,10 @@
-//! Processes that go of themselves, and what disks do.
+//! Tests the drawing of processes that exit or leave, and of disk operations.
 
 use super::*;
 use picture::{BarKind, DowntimeReason};
 use trace::DiskOp;
 
-/// Left and right edges of the bars of one kind.
+/// Returns the (left, right) edges of all bars of one kind.
 fn bars(scene: &Scene, kind: BarKind) -> Vec<(f64, f64)> {
     let matching = scene.bars.iter().filter(|bar| bar.kind == kind);
     matching.map(|bar| (bar.area[0], bar.area[1])).collect()
@@ -44,7 +44,7 @@ fn a_node_that_left_is_down_until_the_end_of_the_run() {
     assert_eq!(path_data(&scene, StrokeKind::Leave).matches('M').count(), 1);
     let viewport = Viewport::full_run(&trace, Axis::Time);
     let minimap = overview(&trace, &trace_index, &viewport, &[], (300.0, 30.0));
-    assert_eq!(minimap.faults.len(), 1, "leaving is no trouble that lasts");
+    assert_eq!(minimap.faults.len(), 1, "leaving is not an ongoing fault");
 }
 
 #[test]

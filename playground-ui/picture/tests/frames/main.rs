@@ -1,4 +1,4 @@
-//! Small runs, drawn and read back as text: what a frame shows is a value, so a test can look at it.
+//! Draws small traces and checks the resulting shapes.
 
 mod connections;
 mod faults;
@@ -17,7 +17,7 @@ const N1: ProcessId = ProcessId(0);
 const N2: ProcessId = ProcessId(1);
 const C1: ProcessId = ProcessId(2);
 
-/// Two nodes and a client, and whatever happens to them, told as (milliseconds, what).
+/// Builds a trace with two nodes and a client from (milliseconds, event) pairs.
 fn trace_of(events: Vec<(u64, EventKind)>) -> Trace {
     let process = |name: &str, kind| ProcessInfo { name: name.to_owned(), kind };
     let kinds = [("n1", ProcessKind::Node), ("n2", ProcessKind::Node), ("c1", ProcessKind::Client)];
@@ -60,7 +60,7 @@ fn path_data(scene: &Scene, kind: StrokeKind) -> &str {
     scene.strokes.iter().find(|stroke| stroke.kind == kind).map_or("", |stroke| stroke.data.as_str())
 }
 
-/// The points of a path, in pixels.
+/// Parses the points of SVG path data.
 fn points(data: &str) -> Vec<(f64, f64)> {
     let parse_point = |point: &str| {
         let (x, y) = point.trim_end_matches('Z').split_once(' ').unwrap();
@@ -69,7 +69,7 @@ fn points(data: &str) -> Vec<(f64, f64)> {
     data.split(['M', 'L']).filter(|point| !point.is_empty()).map(parse_point).collect()
 }
 
-/// The same as [`trace_of`], with the event that caused each one: (milliseconds, cause, what).
+/// Works like [`trace_of`], but takes (milliseconds, cause, event).
 fn trace_with_causes(events: Vec<(u64, Option<u32>, EventKind)>) -> Trace {
     let causes: Vec<_> = events.iter().map(|(_, cause, _)| cause.map(EventId)).collect();
     let mut trace = trace_of(events.into_iter().map(|(ms, _, kind)| (ms, kind)).collect());
@@ -89,7 +89,7 @@ fn clients_are_drawn_above_nodes() {
 fn an_arrow_goes_from_send_to_delivery() {
     let scene = render(&trace_of(vec![(0, send(0, N1, N2)), (100, deliver(0, 0))]), None, &[]);
     let (n1, n2) = (scene.lanes[1].y, scene.lanes[2].y);
-    // There is a little room before the beginning and behind the end.
+    // The viewport has a margin on both sides.
     assert_eq!(
         path_data(&scene, StrokeKind::Message),
         format!("M19.6 {n1:.1}L980.8 {n2:.1}").replace(".0", "")
@@ -180,7 +180,7 @@ fn a_crashed_node_is_down_until_it_restarts() {
         .map(|downtimes| (downtimes.from.0, downtimes.to.map(|to| to.0)))
         .collect();
     assert_eq!(downtimes, [(1, Some(3))]);
-    assert_eq!(trace_index.fault_rows, 0, "what is drawn on a lane takes no row above");
+    assert_eq!(trace_index.fault_rows, 0, "a crash needs no row among the network faults");
 }
 
 #[test]

@@ -1,5 +1,5 @@
-//! The layout of a task page: the lesson on the left, the work beside it; on a narrow screen one panel
-//! at a time, behind tabs.
+//! The layout of the task page. Wide screens show the lesson next to the workspace, and narrow screens show
+//! one panel at a time.
 
 use super::{Panel, TaskAction};
 use crate::components::{EditorPane, Header, Icon, IconKind, Lesson, Results, RunBar, RunView, Splitter};
@@ -17,19 +17,15 @@ use yew::prelude::*;
 use yew_router::prelude::Link;
 
 const LESSON_HIDDEN_KEY: &str = "lesson-hidden";
-/// So much of the results must be in sight when a run begins, in pixels.
+/// Starting a run scrolls to the results if fewer pixels of them are visible.
 const RESULTS_VISIBLE_MIN: f64 = 160.0;
 
-/// Which task.
 #[derive(Properties, PartialEq)]
 pub struct TaskLayoutProps {
-    /// Its track, for its neighbours.
     pub track: TrackCard,
-    /// The task.
     pub task: Rc<Task>,
 }
 
-/// The page.
 #[component]
 pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     let TaskLayoutProps { track, task } = props;
@@ -43,7 +39,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     let toggle = {
         let hidden = hidden.clone();
         Callback::from(move |_: MouseEvent| {
-            // Where nothing can be kept, the choice holds for this visit.
+            // If storage is unavailable, the choice applies until the page is left.
             store::write_text(LESSON_HIDDEN_KEY, if *hidden { "false" } else { "true" });
             hidden.set(!*hidden);
         })
@@ -68,7 +64,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
                 </div>
                 <Splitter key="splitter" frame={frame} />
                 <div key="work" class="bench-work">
-                    // The lesson's heading is out of reach while another panel of a narrow screen is shown.
+                    // On a narrow screen, the lesson's heading is hidden while another panel is shown.
                     <h1 key="title" class="narrow-title">{ task.card.title.clone() }</h1>
                     <div key="top" class="bench-top">
                         <button type="button" class="button is-quiet lesson-toggle" hidden={!*hidden} onclick={toggle}>
@@ -90,7 +86,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     }
 }
 
-/// The panels of a narrow screen. On a wide one all of them are in sight and the tabs are not.
+/// The tabs are visible only on narrow screens.
 #[component]
 fn Tabs(props: &TabsProps) -> Html {
     let state = &props.controller.state;
@@ -114,7 +110,7 @@ struct TabsProps {
     controller: TaskController,
 }
 
-/// The tasks before and after this one.
+/// Links to the track and to the previous and next task.
 #[component]
 fn Breadcrumbs(props: &TaskLayoutProps) -> Html {
     let TaskLayoutProps { track, task } = props;
@@ -140,7 +136,6 @@ fn Breadcrumbs(props: &TaskLayoutProps) -> Html {
     }
 }
 
-/// The task after this one.
 fn next_task(track: &TrackCard, task: &Task) -> Option<(Route, AttrValue)> {
     let position = track.tasks.iter().position(|card| card.slug == task.card.slug)?;
     let card = track.tasks.get(position + 1)?;
@@ -172,7 +167,7 @@ fn use_escape_to_stop(controller: &TaskController) {
     });
 }
 
-/// Brings the results up when a run begins and they lie below what is seen, as they do on a narrow page.
+/// Scrolls to the results when a run starts, if they are below the visible area.
 #[hook]
 fn use_scroll_to_results(controller: &TaskController, results: &NodeRef) {
     let results = results.clone();

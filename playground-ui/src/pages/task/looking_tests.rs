@@ -1,4 +1,4 @@
-//! Selecting, stepping and filtering, without a browser.
+//! Tests selection, stepping and filtering without a browser.
 
 use super::*;
 use trace::{Digest, Event, EventKind, ProcessInfo, ProcessKind, ScenarioReport, Statistics, Time, Trace};
@@ -72,7 +72,7 @@ fn stepping_through_a_witness_keeps_the_selection_visible() {
 fn a_check_without_witnesses_selects_nothing() {
     let mut run_view = run_view(Vec::new());
     run_view.show_witness("echoed");
-    run_view.show_witness("unheard of");
+    run_view.show_witness("nonexistent");
     assert_eq!(run_view.selected, None);
 }
 

@@ -1,4 +1,5 @@
-//! The page of one task: read, write, run, look.
+//! The page of a task, where the learner reads the lesson, writes a program, runs it and inspects the
+//! results.
 
 mod layout;
 mod report;
@@ -22,22 +23,19 @@ use layout::TaskLayout;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Which task.
+/// The slugs from the URL.
 #[derive(Properties, PartialEq)]
 pub struct TaskPageProps {
-    /// Its track's slug.
     pub track: String,
-    /// Its slug.
     pub task: String,
 }
 
-/// The page, as far as its content has come.
 #[component]
 pub fn TaskPage(props: &TaskPageProps) -> Html {
     let (track, retry) = use_track(&props.track);
     let services = use_context::<AppServices>();
     use_effect_with((), move |()| {
-        // The simulator comes while the learner reads.
+        // Load the simulator while the learner reads the lesson.
         if let Some(services) = services {
             services.supervisor.preload();
         }

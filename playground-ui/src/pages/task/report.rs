@@ -1,11 +1,10 @@
-//! A report that many parts of the page hold at once. Two of them are the same when they are one: a
-//! trace has tens of thousands of events, and no render may compare them.
+//! A reference-counted report that is compared by pointer. A trace can have tens of thousands of events,
+//! which is too many to compare on every render.
 
 use std::ops::Deref;
 use std::rc::Rc;
 use trace::ScenarioReport;
 
-/// A shared report.
 #[derive(Debug, Clone)]
 pub struct SharedReport(Rc<ScenarioReport>);
 

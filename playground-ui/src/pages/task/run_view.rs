@@ -1,5 +1,5 @@
-//! What of a run is looked at: which scenario, which event, which part of the diagram, which rows of
-//! the table. Diagram and table show the same selection because there is only this one.
+//! The state of the run view: the displayed run, the selected event, the viewport and the filter. The diagram
+//! and the table share this state, so their selections always agree.
 
 use super::report::SharedReport;
 use crate::describe::{EventCategory, EventDescriber};
@@ -7,31 +7,21 @@ use picture::{Axis, TraceIndex, Viewport};
 use std::rc::Rc;
 use trace::{CheckReport, EventId, Outcome, ProcessId, Variable};
 
-/// What is looked at.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct RunViewState {
-    /// The run.
     pub run: Option<IndexedRun>,
-    /// The event.
     pub selected: Option<EventId>,
-    /// The failed check whose events are gone through.
+    /// The failed check whose witness the learner is stepping through.
     pub witness: Option<WitnessCursor>,
-    /// The diagram's window.
     pub viewport: Option<Viewport>,
-    /// What its axis counts.
     pub axis: Axis,
-    /// The rows of the table.
     pub filter: EventFilter,
-    /// The variables of the nodes.
     pub inspection: Inspection,
 }
 
-/// A run with its index.
 #[derive(Debug, Clone)]
 pub struct IndexedRun {
-    /// The run.
     pub report: SharedReport,
-    /// Its index.
     pub trace_index: Rc<TraceIndex>,
 }
 
@@ -42,92 +32,74 @@ impl PartialEq for IndexedRun {
 }
 
 impl IndexedRun {
-    /// A run, with its index made.
     pub fn new(report: SharedReport) -> Self {
         let trace_index = Rc::new(TraceIndex::new(&report.trace));
         Self { report, trace_index }
     }
 
-    /// What tells it.
     pub fn describer(&self) -> EventDescriber<'_> {
         EventDescriber { trace: &self.report.trace, trace_index: &self.trace_index }
     }
 }
 
-/// A failed check, and which of its events is looked at.
+/// A position in a witness, which is the list of events that show why a check failed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WitnessCursor {
-    /// The check.
     pub check: String,
-    /// Its events.
     pub events: Rc<[EventId]>,
-    /// Which.
+    /// An index into `events`.
     pub position: usize,
 }
 
-/// Which rows the table shows.
+/// An event must match all criteria that are set.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct EventFilter {
-    /// Of one process only.
     pub process: Option<ProcessId>,
-    /// Of one family only.
     pub category: Option<EventCategory>,
-    /// With this text only.
+    /// A case-insensitive search in the description, the process name and the payload.
     pub text: String,
 }
 
-/// The variables just after an event.
+/// The state of a request for the nodes' variables immediately after an event.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub enum Inspection {
-    /// Nobody asked.
     #[default]
     NotRequested,
-    /// Asked for.
     Pending(EventId),
-    /// There they are: (node's name, its variables).
+    /// Holds the name and the variables of each node.
     Loaded(EventId, Rc<[(String, Vec<Variable>)]>),
-    /// They cannot be had.
     Failed(EventId),
 }
 
-/// How the diagram's window moves.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum ViewportChange {
-    /// By a factor, around a share of the window.
+    /// Zooms by a factor (first value) around a fraction of the viewport (second value).
     Zoom(f64, f64),
-    /// By shares of its width.
+    /// Pans by a multiple of the viewport's width.
     Pan(f64),
-    /// To the beginning, or to the end.
+    /// Jumps to the end of the run if true, otherwise to its start.
     Edge(bool),
-    /// To show everything.
     FitAll,
-    /// So that this share of the run is in its middle.
+    /// Centres the viewport on this fraction of the run.
     Centre(f64),
 }
 
-/// What can be done with what is looked at.
 #[derive(Debug, Clone, PartialEq)]
 pub enum RunViewAction {
-    /// The next (or previous) event that shows why the check failed.
+    /// Selects the next witness event if true, otherwise the previous one.
     StepWitness(bool),
-    /// No more of them.
     CloseWitness,
-    /// An event is selected.
     Select(EventId),
-    /// Another event is selected, so many rows of the table away.
+    /// Moves the selection by an offset within these rows.
     Step(Rc<Vec<EventId>>, i64),
-    /// The variables after an event are asked for.
+    /// Records that the variables after this event were requested.
     Inspect(EventId),
-    /// The diagram's window moves.
     Move(ViewportChange),
-    /// The diagram's axis changes.
     Axis(Axis),
-    /// The table's rows change.
     Filter(EventFilter),
 }
 
 impl RunViewState {
-    /// Does one of these things.
     pub fn apply(&mut self, action: RunViewAction) {
         match action {
             RunViewAction::StepWitness(forward) => self.step_witness(forward),
@@ -141,8 +113,8 @@ impl RunViewState {
         }
     }
 
-    /// Looks at a run: selects the first event that shows why it failed, or begins at its beginning. The same
-    /// scenario run again keeps what was filtered.
+    /// Opens a run at its first witness event, or at its start if there is none. The filter is kept if the
+    /// scenario is the same.
     pub fn show(&mut self, report: &SharedReport) {
         if self.run.as_ref().is_some_and(|run| run.report == *report) {
             return;
@@ -163,7 +135,7 @@ impl RunViewState {
         };
     }
 
-    /// Selects an event, and moves the diagram if the event is out of sight.
+    /// Selects an event and scrolls the diagram to it.
     fn select(&mut self, event: EventId) {
         let Some(run) = &self.run else { return };
         if event.index() >= run.report.trace.events.len() {
@@ -189,7 +161,6 @@ impl RunViewState {
         }
     }
 
-    /// The next (or previous) event that shows why the check failed.
     fn step_witness(&mut self, forward: bool) {
         let Some(witness) = &mut self.witness else { return };
         let last = witness.events.len().saturating_sub(1);
@@ -200,12 +171,12 @@ impl RunViewState {
         }
     }
 
-    /// Selects the event so many rows away among those that the table shows.
+    /// Moves the selection by `delta` rows of the filtered table.
     fn step(&mut self, rows: &[EventId], delta: i64) {
         let current = self.selected.map_or(Err(0), |event| rows.binary_search(&event));
         let target = match current {
             Ok(index) => i64::try_from(index).unwrap_or(0) + delta,
-            // What is selected is filtered away: go on from where it would be.
+            // The filter hides the selected event, so count from where its row would be.
             Err(index) => i64::try_from(index).unwrap_or(0) + delta - i64::from(delta > 0),
         };
         let last = i64::try_from(rows.len()).unwrap_or(i64::MAX) - 1;
@@ -215,7 +186,6 @@ impl RunViewState {
         }
     }
 
-    /// Moves the diagram's window.
     fn move_viewport(&mut self, change: ViewportChange) {
         let (Some(viewport), Some(run)) = (self.viewport, &self.run) else { return };
         let trace = &run.report.trace;
@@ -231,7 +201,6 @@ impl RunViewState {
         });
     }
 
-    /// Lays the run along another axis.
     fn set_axis(&mut self, axis: Axis) {
         self.axis = axis;
         if let (Some(viewport), Some(run)) = (self.viewport, &self.run) {
@@ -240,7 +209,6 @@ impl RunViewState {
     }
 }
 
-/// The events that show why a check failed.
 fn witness_of(checks: &[CheckReport], name: &str) -> Option<Rc<[EventId]>> {
     checks.iter().filter(|check| check.name == name).find_map(|check| match &check.outcome {
         Outcome::Fail { witness, .. } => Some(Rc::from(witness.as_slice())),
@@ -248,7 +216,7 @@ fn witness_of(checks: &[CheckReport], name: &str) -> Option<Rc<[EventId]>> {
     })
 }
 
-/// The events that show why the first failed check failed; none when no check did.
+/// Returns the first non-empty witness of a failed check, or an empty slice.
 fn first_witness(report: &SharedReport) -> &[EventId] {
     let witness = report.checks.iter().find_map(|check| match &check.outcome {
         Outcome::Fail { witness, .. } if !witness.is_empty() => Some(witness.as_slice()),
@@ -258,12 +226,11 @@ fn first_witness(report: &SharedReport) -> &[EventId] {
 }
 
 impl EventFilter {
-    /// Whether it lets everything through.
     pub const fn is_empty(&self) -> bool {
         self.process.is_none() && self.category.is_none() && self.text.is_empty()
     }
 
-    /// The events it lets through, in order.
+    /// Returns the matching events in trace order.
     pub fn rows(&self, run: &IndexedRun) -> Vec<EventId> {
         let describer = run.describer();
         let needle = self.text.trim().to_lowercase();

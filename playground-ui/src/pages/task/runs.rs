@@ -1,4 +1,5 @@
-//! What has been run and what came out: the pure part that hears the supervisor's news.
+//! The results of the latest run, computed from the supervisor's job updates. This module has no side
+//! effects.
 
 use super::report::SharedReport;
 use crate::supervisor::{JobOutcome, JobUpdate};
@@ -7,87 +8,72 @@ use trace::protocol::{NodePrograms, Response, ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Figure, Origin, Outcome, ScenarioReport, Severity};
 use tracks::Task;
 
-/// How many seeds a press of Run tries in every scenario.
+/// The Run button tests every scenario with this many seeds.
 pub const SEEDS_PER_RUN: u32 = 3;
 
-/// Everything that was run in this visit of the task; the latest run only.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct RunResults {
-    /// Where the run is.
     pub status: RunStatus,
-    /// Nothing was heard for a while, and the learner has not said that waiting is fine.
+    /// The worker has been silent for a while, and the learner hasn't dismissed the warning.
     pub is_slow: bool,
-    /// The scenarios, with what came out of them.
     pub scenarios: Vec<ScenarioResult>,
-    /// Why the program, or the scenarios, could not even be loaded.
+    /// Errors that prevented loading the program or the scenarios.
     pub load_errors: Vec<Diagnostic>,
-    /// What the latest run was.
     pub config: Option<RunConfig>,
-    /// The figures of all runs of this visit, in order.
+    /// The metrics of the runs since the page was opened, oldest first.
     pub metrics: Vec<RunMetrics>,
     current: Option<CurrentScenario>,
 }
 
-/// Where a run is.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub enum RunStatus {
-    /// Nothing was run yet.
     #[default]
     Idle,
-    /// Asked for; the simulator has not begun.
+    /// The job was submitted, but the worker hasn't started it.
     Requested,
-    /// Running.
     Running {
-        /// Runs finished.
+        /// The number of finished (scenario, seed) pairs.
         done: u32,
-        /// Runs at the most.
+        /// An upper bound, because a failed scenario skips its remaining seeds.
         total: u32,
     },
-    /// Over; whether every check held.
     Finished {
-        /// How.
         outcome: JobOutcome,
-        /// Whether every check held in every scenario.
+        /// Whether every check passed in every scenario.
         passed: bool,
     },
 }
 
-/// What was ordered.
+/// The inputs of a run, captured when the learner presses Run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RunConfig {
-    /// The program.
     pub program: Rc<str>,
-    /// The first seed.
+    /// The first of [`SEEDS_PER_RUN`] consecutive seeds.
     pub seed: u64,
-    /// Who plays nodes in its stead.
     pub node_programs: NodePrograms,
-    /// Functions that the reference solution runs in the program's place.
+    /// The functions that are taken from the reference solution.
     pub reference: Vec<String>,
 }
 
 impl RunConfig {
-    /// Whether all nodes run the program and nothing else: only then is a task solved.
+    /// Returns whether all nodes run only the learner's code, which is required to solve a task.
     pub fn is_unassisted(&self) -> bool {
         self.node_programs == NodePrograms::Learner && self.reference.is_empty()
     }
 
-    /// What the judge needs to run it.
     pub fn spec(&self, task: &Task) -> TaskSpec {
         TaskSpec { node_programs: self.node_programs.clone(), ..task.spec_with_reference(&self.reference) }
     }
 }
 
-/// The figures of a run.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RunMetrics {
-    /// The scenario.
     pub scenario: String,
-    /// What it measured.
     pub figures: Rc<[Figure]>,
 }
 
 impl RunMetrics {
-    /// Its first two figures, as a point.
+    /// Returns the first two metrics as (x, y).
     pub fn point(&self) -> Option<(f64, f64)> {
         match &*self.figures {
             [x, y, ..] => Some((x.value, y.value)),
@@ -96,37 +82,29 @@ impl RunMetrics {
     }
 }
 
-/// Runs of a visit whose figures are kept.
+/// Older metrics are discarded beyond this many runs.
 const METRICS_HISTORY_MAX: usize = 100;
 
-/// A scenario and what came out of it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ScenarioResult {
-    /// The scenario.
     pub info: ScenarioInfo,
-    /// What came out.
     pub status: ScenarioStatus,
-    /// How many seeds it has passed in this run.
     pub seeds_passed: u32,
-    /// The report to look at: of the failing seed if there is one.
+    /// The report of the failing seed, or of the first seed if none failed.
     pub report: Option<SharedReport>,
 }
 
-/// What came out of a scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum ScenarioStatus {
-    /// Not run, and not about to be.
     #[default]
     NotRun,
-    /// About to be run.
+    /// The scenario is queued in the current run.
     Waiting,
-    /// Running.
     Running,
-    /// Every check held.
     Passed,
-    /// A check did not hold, or the run broke off.
+    /// A check failed, or a fatal error ended the run.
     Failed,
-    /// No check failed, but not every one could be asked.
+    /// No check failed, but at least one has no verdict.
     Unknown,
 }
 
@@ -137,7 +115,6 @@ struct CurrentScenario {
 }
 
 impl ScenarioStatus {
-    /// The verdict of a report.
     pub fn of(report: &ScenarioReport) -> Self {
         let is_failure = |outcome: &Outcome| matches!(outcome, Outcome::Fail { .. });
         let has_fatal_error =
@@ -153,17 +130,15 @@ impl ScenarioStatus {
 }
 
 impl RunResults {
-    /// Whether something is running or about to.
     pub const fn is_busy(&self) -> bool {
         matches!(self.status, RunStatus::Requested | RunStatus::Running { .. })
     }
 
-    /// Scenarios of a status.
     pub fn count(&self, status: ScenarioStatus) -> usize {
         self.scenarios.iter().filter(|result| result.status == status).count()
     }
 
-    /// The first scenario worth looking at: one that does not pass, else the first.
+    /// Returns the first scenario that did not pass, or else the first one with a report.
     pub fn most_relevant(&self) -> Option<&ScenarioResult> {
         let has_not_passed = |result: &&ScenarioResult| {
             matches!(result.status, ScenarioStatus::Failed | ScenarioStatus::Unknown)
@@ -175,7 +150,7 @@ impl RunResults {
             .or_else(|| self.scenarios.iter().find(|result| result.report.is_some()))
     }
 
-    /// Every diagnostic about the learner's program, once each.
+    /// Returns the diagnostics of the learner's program, without duplicates.
     pub fn program_diagnostics(&self) -> Vec<&Diagnostic> {
         let reports = self.scenarios.iter().filter_map(|result| result.report.as_ref());
         let all = self.load_errors.iter().chain(reports.flat_map(|report| &report.diagnostics));
@@ -191,7 +166,6 @@ impl RunResults {
         unique
     }
 
-    /// A run was asked for.
     pub fn start(&mut self, config: RunConfig) {
         self.status = RunStatus::Requested;
         self.is_slow = false;
@@ -203,7 +177,6 @@ impl RunResults {
         }
     }
 
-    /// The supervisor has news of the listing.
     pub fn handle_list_update(&mut self, update: JobUpdate) {
         match update {
             JobUpdate::Response(response) => match *response {
@@ -223,7 +196,6 @@ impl RunResults {
         }
     }
 
-    /// The supervisor has news of the run.
     pub fn handle_run_update(&mut self, update: JobUpdate) {
         match update {
             JobUpdate::Slow => self.is_slow = true,
@@ -260,7 +232,7 @@ impl RunResults {
         }
     }
 
-    /// A run of which no report came has passed: only first seeds and failures are reported.
+    /// A seed without a report has passed, because the worker reports only first seeds and failures.
     fn finish_current(&mut self) {
         if let Some(CurrentScenario { scenario, has_report: false }) = self.current.take() {
             self.scenario_mut(&scenario).seeds_passed += 1;
@@ -274,7 +246,7 @@ impl RunResults {
         self.record_metrics(&report);
         let result = self.scenario_mut(&report.scenario);
         result.status = ScenarioStatus::of(&report);
-        // A row that was made for a scenario nobody had listed learns its title here.
+        // A scenario that was missing from the list has only a placeholder title so far.
         result.info.title.clone_from(&report.title);
         result.seeds_passed += u32::from(result.status == ScenarioStatus::Passed);
         result.report = Some(report);
@@ -291,7 +263,7 @@ impl RunResults {
         self.metrics.push(RunMetrics { scenario: report.scenario.clone(), figures });
     }
 
-    /// The row of a scenario. One that was never listed gets a row of its own rather than being lost.
+    /// Adds an entry if the scenario was never listed, so that its result isn't lost.
     fn scenario_mut(&mut self, name: &str) -> &mut ScenarioResult {
         let index = self.scenarios.iter().position(|result| result.info.name == name).unwrap_or_else(|| {
             let info = ScenarioInfo { name: name.to_owned(), title: name.to_owned(), checks: Vec::new() };

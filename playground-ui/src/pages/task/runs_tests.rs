@@ -1,4 +1,4 @@
-//! A run as the page hears of it.
+//! Tests how job updates change the results.
 
 use super::*;
 use trace::{CheckReport, Digest, Statistics, Trace};

@@ -1,5 +1,4 @@
-//! The task page's state: one value, one enum of what can happen to it, one function that says how.
-//! Nothing here touches a browser.
+//! The state of the task page and its reducer. This module uses no browser APIs.
 
 use super::report::SharedReport;
 use super::run_view::{Inspection, RunViewAction, RunViewState};
@@ -11,56 +10,42 @@ use trace::EventId;
 use trace::protocol::{NodePrograms, Response};
 use yew::Reducible;
 
-/// Everything a task page knows.
 #[derive(Debug, Clone, PartialEq)]
 pub struct TaskState {
-    /// The learner's program.
     pub draft: Draft,
-    /// Whether the browser keeps it.
+    /// Whether the last attempt to save the draft succeeded.
     pub saved: bool,
-    /// What the seed's field holds.
+    /// The content of the seed field, which may not be a valid number.
     pub seed_text: String,
-    /// Who is to play nodes in the program's stead.
     pub node_programs: NodePrograms,
-    /// Functions that the reference solution is to run in the program's place.
+    /// The functions that the next run takes from the reference solution.
     pub reference: Vec<String>,
-    /// The given file that is shown, as a position in the task's list; `None` for the program.
+    /// The index of the given file in the editor, or `None` for the learner's program.
     pub file: Option<usize>,
-    /// What was run.
     pub runs: RunResults,
-    /// What is looked at.
     pub run_view: RunViewState,
-    /// The panel a narrow screen shows.
     pub panel: Panel,
-    /// How many hints are shown.
     pub hints_revealed: usize,
-    /// Whether the solution is shown.
     pub solution: SolutionVisibility,
-    /// What the editor has to say.
     pub notice: Option<EditorNotice>,
-    /// What has been reached.
     pub progress: TaskProgress,
 }
 
-/// A panel of a narrow screen.
+/// A narrow screen shows only one panel at a time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Panel {
-    /// The lesson.
     #[default]
     Lesson,
-    /// The editor.
     Code,
-    /// The results.
     Results,
-    /// The run.
     Run,
 }
 
 impl Panel {
-    /// All of them, as the tabs list them.
+    /// The tabs show the panels in this order.
     pub const ALL: [Self; 4] = [Self::Lesson, Self::Code, Self::Results, Self::Run];
 
-    /// Its name in ids and values.
+    /// Returns the identifier for HTML attributes.
     pub const fn slug(self) -> &'static str {
         match self {
             Self::Lesson => "lesson",
@@ -71,70 +56,50 @@ impl Panel {
     }
 }
 
-/// Whether the solution is shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum SolutionVisibility {
-    /// No.
     #[default]
     Hidden,
-    /// The learner is asked whether they mean it.
+    /// The confirmation dialog is open.
     Confirming,
-    /// Yes.
     Shown,
 }
 
-/// What the editor has to say.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum EditorNotice {
-    /// The starter is back.
+    /// The program was replaced with the starter code.
     Reset,
 }
 
-/// What can happen.
 #[derive(Debug, Clone, PartialEq)]
 pub enum TaskAction {
-    /// The learner typed.
     Edited(String),
-    /// Whether the browser kept the draft.
+    /// Reports whether saving the draft succeeded.
     Saved(bool),
-    /// Another file is shown.
     ShowFile(Option<usize>),
     /// The learner switched a function between their own version and the reference.
     ToggleReference(String),
-    /// The starter was put back.
+    /// The program was replaced with the starter code.
     Reset,
-    /// The editor's remark was read.
     DismissNotice,
-    /// The seed's field was typed into, or a seed was drawn.
     SetSeed(String),
-    /// Others are to play nodes.
     SetNodePrograms(NodePrograms),
-    /// A run was asked for.
     RunRequested(RunConfig),
-    /// Waiting is fine.
+    /// The learner dismissed the warning about a slow run.
     KeepWaiting,
-    /// News of the listing.
     ListUpdate(JobUpdate),
-    /// News of the run.
     RunUpdate(JobUpdate),
-    /// News of the variables after an event.
     InspectUpdate(EventId, JobUpdate),
-    /// A run is to be shown.
     ShowRun(SharedReport),
-    /// A failed check's events are to be shown.
+    /// Shows the witness of the failed check with this name.
     ShowWitness(SharedReport, String),
-    /// Something else is looked at.
     RunView(RunViewAction),
-    /// Another panel.
     ShowPanel(Panel),
-    /// Another hint.
     RevealHint,
-    /// The solution's state changes.
     SetSolution(SolutionVisibility),
 }
 
 impl TaskState {
-    /// A page as it opens.
     pub fn new(draft: Draft, seed: u64, progress: TaskProgress) -> Self {
         Self {
             draft,
@@ -153,12 +118,12 @@ impl TaskState {
         }
     }
 
-    /// The seed, when the field holds one.
+    /// Returns `None` if the seed field is invalid.
     pub fn seed(&self) -> Option<u64> {
         self.seed_text.trim().parse().ok()
     }
 
-    /// Whether the program has changed since it was last run.
+    /// Returns whether any input except the seed has changed since the last run.
     pub fn is_changed(&self) -> bool {
         let next = self.run_config();
         self.runs.config.as_ref().is_some_and(|config| {
@@ -166,7 +131,7 @@ impl TaskState {
         })
     }
 
-    /// What a press of Run asks for; `None` when the field holds no seed.
+    /// Returns the inputs for the next run, or `None` if the seed field is invalid.
     pub fn run_config(&self) -> Option<RunConfig> {
         let program = self.draft.text.as_str().into();
         Some(RunConfig {
@@ -226,7 +191,7 @@ impl TaskState {
         }
         match self.runs.most_relevant().and_then(|result| result.report.as_ref()) {
             Some(report) => self.run_view.show(report),
-            // What an earlier program did would only mislead.
+            // The trace of an earlier program would be misleading.
             None => self.run_view = RunViewState::default(),
         }
         let is_unassisted = self.runs.config.as_ref().is_some_and(RunConfig::is_unassisted);

@@ -1,4 +1,4 @@
-//! The page's state, one action at a time.
+//! Tests the reducer of the task page.
 
 use super::*;
 use crate::pages::task::ScenarioStatus;
@@ -15,7 +15,7 @@ fn state() -> TaskState {
 }
 
 fn config(state: &TaskState) -> RunConfig {
-    state.run_config().expect("the field holds a seed")
+    state.run_config().expect("the seed is valid")
 }
 
 #[test]
@@ -70,7 +70,7 @@ fn passing_with_prebuilt_modules_does_not_solve_the_task() {
     assert!(!state.progress.is_solved());
     assert!(!state.is_changed());
     state.apply(TaskAction::SetNodePrograms(NodePrograms::Learner));
-    assert!(state.is_changed(), "the same program in other company is another run");
+    assert!(state.is_changed(), "choosing other node programs is a change");
 }
 
 #[test]
