@@ -1,17 +1,17 @@
-//! What a course is made of: plain data, the same on disk, in a pack and on screen.
+//! The data model of a course, shared by the folder reader, the packs and the page.
 
 use crate::signature::FailureSignature;
 use crate::source;
 use serde::{Deserialize, Serialize};
 use trace::protocol::{GivenFile, NodePrograms, Submission, TaskSpec};
 
-/// What error messages call the reference solution.
+/// The file name of the reference solution in error messages.
 const SOLUTION_FILE: &str = "solution.py";
 
 /// All tracks, as the home page lists them.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Course {
-    /// In the order of the curriculum.
+    /// The tracks in course order.
     pub tracks: Vec<TrackCard>,
 }
 
@@ -20,13 +20,10 @@ pub struct Course {
 pub struct TrackCard {
     /// The folder's name: `01-messages`.
     pub slug: String,
-    /// Its title.
     pub title: String,
-    /// One or two sentences on what one can build after it.
+    /// One or two sentences about the things that a learner can build after the track.
     pub summary: String,
-    /// Where it belongs.
     pub category: Category,
-    /// Its tasks in order.
     pub tasks: Vec<TaskCard>,
 }
 
@@ -35,11 +32,10 @@ pub struct TrackCard {
 pub struct TaskCard {
     /// The folder's name: `echo`.
     pub slug: String,
-    /// Its title.
     pub title: String,
-    /// 1 to 3: how hard, within the course.
+    /// The difficulty relative to the rest of the course, from 1 to 3.
     pub level: u8,
-    /// About how long it takes.
+    /// The estimated time to solve the task.
     pub minutes: u16,
 }
 
@@ -47,7 +43,7 @@ pub struct TaskCard {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Category {
-    /// Messages, identifiers, gossip, the wire.
+    /// Messages, identifiers, gossip, wire protocols.
     Foundations,
     /// Counters, elections, consensus, a replicated store.
     Consensus,
@@ -59,107 +55,100 @@ pub enum Category {
     Operations,
     /// Coordination, events, batch and streams, search.
     RealSystems,
-    /// Time, and what is newest.
+    /// Clocks and recent research.
     Frontier,
     /// Observability and security.
     Trust,
 }
 
-/// A track, whole.
+/// A track with the full content of its tasks.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Track {
-    /// What the home page shows of it.
     pub card: TrackCard,
-    /// What one will be able to answer after it.
+    /// Questions that a learner can answer after the track.
     pub questions: Vec<InterviewQuestion>,
-    /// What goes wrong in real systems.
+    /// Mistakes that occur in real systems.
     pub common_mistakes: Vec<String>,
-    /// What is weighed against what.
+    /// Trade-offs between the techniques of the track.
     pub comparisons: Vec<String>,
-    /// Where to read on.
+    /// Suggestions for further reading.
     pub reading: Vec<Citation>,
-    /// Its tasks in order, whole.
     pub tasks: Vec<Task>,
 }
 
-/// An interview question.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct InterviewQuestion {
-    /// The question.
     #[serde(rename = "asks")]
     pub question: String,
-    /// A good answer; empty until somebody has written one.
+    /// A model answer, which may be empty.
     #[serde(default)]
     pub answer: String,
 }
 
-/// A source worth reading.
+/// A reference to a paper, book or article.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Citation {
-    /// Author, title, year.
+    /// The author, title and year.
     pub title: String,
-    /// Where it can be read, when it has a lasting address.
+    /// A stable URL, or empty if there is none.
     #[serde(default)]
     pub url: String,
 }
 
-/// A task, whole.
+/// A task with all its texts and programs.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Task {
-    /// `<track>/<task>`: folder, address on the page, test name and progress key in one.
+    /// `<track>/<task>` is also the folder, the page address, the test name and the key of saved progress.
     pub id: String,
-    /// What lists show of it.
     pub card: TaskCard,
-    /// The ideas it teaches, in a few words each.
+    /// The concepts that the task teaches, in a few words each.
     pub concepts: Vec<String>,
-    /// From a nudge to nearly the answer.
+    /// Hints are ordered from the most general to nearly the solution.
     pub hints: Vec<String>,
-    /// The sources its lesson rests on.
+    /// The sources of the lesson.
     pub citations: Vec<Citation>,
-    /// Its checks in order: (name, the sentence that tells a learner what is demanded).
+    /// The checks in display order, as (name, description for the learner).
     pub checks: Vec<(String, String)>,
     /// The functions that the learner writes.
     pub functions: Vec<String>,
-    /// Code that the learner reads and does not write, without the functions of `steps`. It is loaded first and shares
+    /// Code that the learner reads but doesn't write, with `functions` removed. It is loaded first and shares
     /// one namespace with the learner's program.
     pub given: Vec<GivenFile>,
-    /// What the learner hands in.
     pub submission: Submission,
-    /// The modules that speak its messages: each can play the nodes, all of them or every second one.
+    /// The modules that implement the task's protocol. Each can run on all nodes or on every second one.
     pub modules: Vec<String>,
-    /// The lesson, Markdown.
+    /// The lesson in Markdown.
     pub lesson: String,
-    /// What the editor holds at first.
+    /// The initial content of the editor.
     pub starter: String,
-    /// What to write in place of the starter to pass every check.
+    /// The reference solution, which replaces the starter and passes every check.
     pub solution: String,
-    /// The scenarios, Python.
+    /// The source of `scenarios.py`.
     pub scenarios: String,
-    /// Modules of `tracks/lib` that the scenarios import: (name, text).
+    /// The modules of `tracks/lib` that the scenarios import, as (name, source).
     pub library: Vec<(String, String)>,
-    /// Programs that fail, as real people fail.
     pub mistakes: Vec<Mistake>,
 }
 
-/// A wrong solution that a real learner writes.
+/// A wrong solution that is typical of learners.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mistake {
     /// The file's name without `.py`.
     pub slug: String,
-    /// The check it must fail.
+    /// The name of the check that this program must fail.
     pub failing_check: String,
-    /// A sentence that would help the one who made it.
+    /// The page shows this text to a learner whose program fails in the same way.
     pub explanation: String,
-    /// What differs from the solution: its functions take the place of the solution's.
+    /// Only the functions that differ from the solution. They replace the functions of the same name.
     pub program: String,
-    /// How it was seen to fail.
+    /// The failures that `verify --bless` recorded in `seen.toml`.
     pub signatures: Vec<FailureSignature>,
 }
 
 impl Task {
-    /// What a judge needs of the task.
+    /// Returns the parts of the task that the judge needs.
     #[must_use]
     pub fn spec(&self) -> TaskSpec {
         TaskSpec {
@@ -174,7 +163,8 @@ impl Task {
         }
     }
 
-    /// The same for one of the task's mistakes, which holds only what differs from the solution.
+    /// Returns a spec that also loads the solution, because a mistake contains only the functions that
+    /// differ.
     #[must_use]
     pub fn spec_for_mistakes(&self) -> TaskSpec {
         let mut spec = self.spec();
@@ -182,7 +172,7 @@ impl Task {
         spec
     }
 
-    /// The same with the reference solution running these functions in the learner's place.
+    /// Returns a spec in which the reference solution's `functions` replace the learner's.
     #[must_use]
     pub fn spec_with_reference(&self, functions: &[String]) -> TaskSpec {
         let learner_functions: Vec<&str> = self

@@ -1,24 +1,21 @@
-//! What is told to an author whose files are not as they should be: where, what, and the fix.
+//! Errors in the files of a course. Each one has a location, a message and a suggested fix.
 
 use std::fmt;
 
-/// A complaint about the content, for the one who writes it.
+/// A violation of a lint rule, worded for the author of the task.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct AuthorError {
     /// The file or folder, beginning with the course's own folder: `tracks/01-messages/echo/task.toml`.
     pub path: String,
-    /// The line, from 1, where one is to blame.
+    /// The 1-based line, or `None` if the error concerns a whole file or folder.
     pub line: Option<u32>,
-    /// The rule that is broken.
     pub rule: LintRule,
-    /// What is wrong.
     pub message: String,
-    /// What to do about it.
+    /// An instruction that tells the author how to correct the error.
     pub fix: String,
 }
 
 impl AuthorError {
-    /// A complaint about a whole file or folder.
     pub fn new(
         rule: LintRule,
         path: impl Into<String>,
@@ -28,7 +25,6 @@ impl AuthorError {
         Self { path: path.into(), line: None, rule, message: message.into(), fix: fix.into() }
     }
 
-    /// The same complaint about one line.
     #[must_use]
     pub const fn at_line(mut self, line: u32) -> Self {
         self.line = Some(line);
@@ -37,7 +33,7 @@ impl AuthorError {
 }
 
 impl fmt::Display for AuthorError {
-    /// One line: `path:line: what is wrong; the fix`.
+    /// Formats the error as `path:line: message; fix`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.path)?;
         if let Some(line) = self.line {
@@ -47,39 +43,39 @@ impl fmt::Display for AuthorError {
     }
 }
 
-/// What the files of a course must keep to.
+/// The requirements for the files of a course.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LintRule {
-    /// Every file is text that can be read.
+    /// Every file is readable UTF-8 text.
     UnreadableFile,
-    /// Every file that a task is made of is there.
+    /// Every required file exists.
     MissingFile,
-    /// No file is empty or longer than a file may be.
+    /// No file is empty or exceeds the size limit.
     FileSize,
-    /// Every file and folder belongs to something.
+    /// Every file and folder is used by the course.
     UnexpectedFile,
-    /// `track.toml` and `task.toml` have the fields they must have, and no others.
+    /// `track.toml` and `task.toml` have all required fields and no unknown ones.
     Fields,
-    /// Names are kebab-case; a track's begins with its number.
+    /// Names are kebab-case, and a track's name begins with its number.
     Naming,
     /// `track.toml` and the folders beside it name the same tasks.
     TaskList,
-    /// 3 to 5 hints.
+    /// A task has 3 to 5 hints.
     Hints,
-    /// Steps are top-level functions of starter and solution.
+    /// The starter and the solution define every function that the learner writes, at the top level.
     Functions,
     /// Checks are named and described.
     Checks,
-    /// A lesson has a heading and fits a screen.
+    /// A lesson has a heading and stays within the word limit.
     Lesson,
-    /// At least 3 mistakes.
+    /// A task has at least 3 mistakes.
     Mistakes,
     /// A mistake says which check it fails, and why.
     MistakeHeader,
     /// No program is a copy of another.
     DuplicateProgram,
-    /// What scenarios import from `lib` is there.
+    /// Every module that a scenario imports from `lib` exists.
     Imports,
-    /// No placeholder of `new` is left.
+    /// No placeholder from `./dev new` is left.
     Placeholder,
 }

@@ -1,7 +1,6 @@
-//! Reading the course from its folders. Every complaint is for the author and tells the fix.
+//! Reads the course from its folders and collects errors for the author.
 //!
-//! What can be read is given even when something else cannot, so that an author may work on one task
-//! while another is half written.
+//! Reading continues after an error, so an author can work on one task while another is incomplete.
 
 use crate::course::{Mistake, Task, TaskCard, Track, TrackCard};
 use crate::error::{AuthorError, LintRule};
@@ -14,27 +13,24 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use trace::protocol::GivenFile;
 
-/// The longest file of a course, in bytes.
 const FILE_BYTES_MAX: usize = 64 * 1024;
 
-/// What lies beside the tracks in the course's folder without being one.
 const NON_TRACK_ENTRIES: [&str; 4] = ["Cargo.toml", "README.md", "lib", "src"];
 
 /// The files that every task has.
 const TASK_FILES: [&str; 4] = ["task.toml", "lesson.md", "starter.py", "scenarios.py"];
 
-/// The file with what the track's given code does not hold of the solution.
+/// This file holds the parts of the solution that aren't in the given code.
 const SOLUTION_FILE: &str = "solution.py";
 
 /// The folder of a track or a task with the code that learners read and do not write.
 const GIVEN_FOLDER: &str = "given";
 
-/// A course as it was found: all that could be read of it, and all complaints, in order of place.
+/// The readable parts of a course and all its errors, sorted by location.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct CourseScan {
-    /// The tracks that could be read, with those of their tasks that could.
+    /// Tracks and tasks that couldn't be read are omitted.
     pub tracks: Vec<Track>,
-    /// What is not as it should be.
     pub errors: Vec<AuthorError>,
 }
 
@@ -48,19 +44,13 @@ pub fn scan_course(root: &Path) -> CourseScan {
     CourseScan { tracks, errors }
 }
 
-/// Reads a course that is as it should be.
-///
-/// # Errors
-/// With every complaint about it, when it is not.
+/// Reads a valid course, or returns all its errors.
 pub fn read_course(root: &Path) -> Result<Vec<Track>, Vec<AuthorError>> {
     let scan = scan_course(root);
     if scan.errors.is_empty() { Ok(scan.tracks) } else { Err(scan.errors) }
 }
 
-/// Reads one track that is as it should be, by its folder's name.
-///
-/// # Errors
-/// With every complaint about it, when it is not.
+/// Reads one valid track by its folder name, or returns all its errors.
 pub fn read_track(root: &Path, slug: &str) -> Result<Track, Vec<AuthorError>> {
     let mut reader = CourseReader::new(root);
     let track = reader.read_track(slug);
@@ -71,7 +61,7 @@ pub fn read_track(root: &Path, slug: &str) -> Result<Track, Vec<AuthorError>> {
 }
 
 struct CourseReader {
-    /// The folder that holds the course's folder: complaints name paths from there.
+    /// The parent of the course's folder. Paths in errors are relative to it.
     base: PathBuf,
     course_name: String,
     errors: Vec<AuthorError>,
@@ -182,7 +172,7 @@ impl CourseReader {
         }
         self.check_task_files(&path);
         let file = self.read_toml::<TaskFile>(&format!("{path}/task.toml"));
-        // Every file is looked at before any lack ends it: an author hears of all lacks at once.
+        // All files are read before the first early return, so that all missing files are reported together.
         let texts =
             TASK_FILES.map(|name| (name != "task.toml").then(|| self.read_text(&format!("{path}/{name}"))));
         let [_, lesson, starter, scenarios] = texts.map(Option::flatten);
@@ -235,8 +225,8 @@ impl CourseReader {
         }
     }
 
-    /// The code that a task gives, without the functions that the learner writes, and the solution: those functions, and
-    /// what stands in `solution.py`.
+    /// Moves the functions that the learner writes out of the given code. Together with `solution.py`, they
+    /// form the solution.
     fn read_given_and_solution(
         &mut self,
         track: &str,
@@ -266,7 +256,7 @@ impl CourseReader {
         given.iter_mut().for_each(|file| file.text = source::without_functions(&file.text, &functions));
         let solution_path = format!("{path}/{SOLUTION_FILE}");
         if solution.len() < functions.len() || self.base.join(&solution_path).is_file() {
-            // What stands at its top (imports, state) comes first.
+            // `solution.py` comes first because it holds imports and state.
             solution.splice(0..0, self.read_text(&solution_path));
         }
         (given, solution.join("\n\n"))
@@ -307,7 +297,7 @@ impl CourseReader {
         mistakes
     }
 
-    /// How each mistake was seen to fail; nothing when nobody has looked yet.
+    /// Returns the recorded signatures by mistake. The map is empty before the first `verify --bless`.
     fn read_signatures(&mut self, folder: &str) -> IndexMap<String, Vec<FailureSignature>> {
         let path = format!("{folder}/{SIGNATURES_FILE}");
         if !self.base.join(&path).is_file() {
@@ -343,8 +333,8 @@ impl CourseReader {
 
     // ---- the library ---------------------------------------------------------------------------
 
-    /// The modules that a source imports from `lib`, those that they import included: whoever is
-    /// imported stands before whoever imports it.
+    /// Returns the modules that a source imports from `lib`, directly or indirectly. Each module follows its
+    /// dependencies.
     fn read_library(&mut self, path: &str, text: &str) -> Vec<(String, String)> {
         let mut loaded = Vec::new();
         self.read_imports(path, text, &mut loaded, &mut Vec::new());
@@ -420,7 +410,7 @@ impl CourseReader {
         format::parse(path, &text).map_err(|error| self.report(error)).ok()
     }
 
-    /// The text of a file; complains when it is missing, empty, too long or no text.
+    /// Reports an error and returns `None` if the file is missing, empty, too large or not UTF-8.
     fn read_text(&mut self, path: &str) -> Option<String> {
         let error = match std::fs::read(self.base.join(path)) {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => {
@@ -453,7 +443,6 @@ impl CourseReader {
         None
     }
 
-    /// What a folder holds, by name.
     fn read_folder(&mut self, path: &str) -> Vec<FolderEntry> {
         let mut entries: Vec<FolderEntry> = match std::fs::read_dir(self.base.join(path)) {
             Ok(listing) => listing
@@ -479,7 +468,6 @@ impl CourseReader {
     }
 }
 
-/// The last part of a path.
 fn file_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
 }

@@ -1,5 +1,5 @@
-//! Courses written to a folder of their own, damaged one way each: the reader must name the rule and
-//! the place.
+//! Each test writes a temporary course with one defect, and expects an error with the right rule and
+//! location.
 
 use super::*;
 use std::fs;
@@ -40,7 +40,7 @@ impl TempCourse {
         fs::write(path, text).unwrap();
     }
 
-    /// The complaints as (rule, path, line).
+    /// Returns the errors as (rule, path, line).
     fn errors(&self) -> Vec<(LintRule, String, Option<u32>)> {
         scan_course(&self.0).errors.into_iter().map(|error| (error.rule, error.path, error.line)).collect()
     }
@@ -64,7 +64,7 @@ fn a_valid_course_is_read_completely() {
     assert_eq!((task.id.as_str(), tracks[0].card.tasks[0].title.as_str()), ("01-messages/echo", "Echo"));
     assert_eq!((task.mistakes.len(), task.mistakes[1].explanation.as_str()), (3, "It is b."));
     let library: Vec<&str> = task.library.iter().map(|(name, _)| name.as_str()).collect();
-    assert_eq!(library, ["base", "load"], "whoever is imported comes first");
+    assert_eq!(library, ["base", "load"], "dependencies come first");
     assert_eq!(read_track(&course.0, "01-messages").unwrap(), tracks[0]);
 }
 

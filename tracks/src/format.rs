@@ -1,4 +1,4 @@
-//! `track.toml` and `task.toml` as they stand in the files. Unknown fields are refused.
+//! The schemas of `track.toml` and `task.toml`. Unknown fields are rejected.
 
 use crate::course::{Category, Citation, InterviewQuestion};
 use crate::error::{AuthorError, LintRule};
@@ -6,65 +6,50 @@ use indexmap::IndexMap;
 use serde::{Deserialize, de::DeserializeOwned};
 use trace::protocol::Submission;
 
-/// `track.toml`.
+/// The content of `track.toml`. [`crate::Track`] and [`crate::TrackCard`] document the fields.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TrackFile {
-    /// Its title.
     pub title: String,
-    /// One or two sentences on what one can build after it.
     pub blurb: String,
-    /// Where it belongs.
     pub category: Category,
-    /// Its tasks' folders in order.
+    /// The folder names of the tasks, in course order.
     pub tasks: Vec<String>,
-    /// What one will be able to answer after it.
     #[serde(default)]
     pub questions: Vec<InterviewQuestion>,
-    /// What goes wrong in real systems.
     #[serde(default)]
     pub common_mistakes: Vec<String>,
-    /// What is weighed against what.
     #[serde(default)]
     pub comparisons: Vec<String>,
-    /// Where to read on.
     #[serde(default)]
     pub reading: Vec<Citation>,
 }
 
-/// `task.toml`.
+/// The content of `task.toml`. [`crate::Task`] and [`crate::TaskCard`] document the fields.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TaskFile {
-    /// Its title.
     pub title: String,
-    /// 1 to 3.
     pub level: u8,
-    /// About how long it takes.
     pub minutes: u16,
-    /// The ideas it teaches.
     pub concepts: Vec<String>,
     /// The functions that the learner writes.
     pub steps: Vec<String>,
     /// Files of the track's `given/` that this task uses, in the order in which they are loaded.
     #[serde(default)]
     pub given: Vec<String>,
-    /// What the learner hands in.
     #[serde(default)]
     pub submission: Submission,
-    /// The modules that speak its messages.
     #[serde(default)]
     pub modules: Vec<String>,
-    /// From a nudge to nearly the answer.
     pub hints: Vec<String>,
-    /// The checks, in the order shown.
+    /// The description of each check by name, in display order.
     pub checks: IndexMap<String, String>,
-    /// The sources its lesson rests on.
     #[serde(default)]
     pub cites: Vec<Citation>,
 }
 
-/// Reads one of them; the complaint names `path` and the line.
+/// Parses TOML text. `path` is only used in the error.
 pub fn parse<T: DeserializeOwned>(path: &str, text: &str) -> Result<T, AuthorError> {
     toml::from_str(text).map_err(|error| {
         let offset = error.span().map_or(0, |span| span.start);

@@ -1,10 +1,10 @@
-//! The curriculum: the format of tracks and tasks, how they are read from their folders, packed for
-//! the page, and linted. The content lies beside this crate's `src`, one folder a track, one a task.
+//! The course: the format of tracks and tasks, and the code that reads, lints and packs them. The content is
+//! next to this crate's `src`, with one folder per track and per task.
 //!
-//! Folders are read on authors' machines only; the page knows the types and the packs.
+//! Only native builds read folders. The page uses the types and the packs.
 //!
-//! Architecture Invariant: nothing here runs a program or a scenario. What a task demands is proven
-//! by `judge`; this crate only says whether its files are all there and well formed.
+//! Architecture Invariant: this crate never runs a program or a scenario; `judge` does. It only checks that a
+//! task's files are complete and well formed.
 
 mod course;
 mod pack;

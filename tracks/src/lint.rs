@@ -1,5 +1,4 @@
-//! What must be true of a task's texts before anything runs. Each rule is a function that says what
-//! is wrong and what to do; the limits are named here, and told in the course's README.
+//! Static checks of a task's files. The limits defined here are documented in `tracks/README.md`.
 
 use crate::course::{Citation, Task};
 use crate::error::{AuthorError, LintRule};
@@ -7,18 +6,16 @@ use crate::format::TrackFile;
 use crate::source;
 use std::ops::RangeInclusive;
 
-/// How many hints a task has.
 pub const HINT_COUNT: RangeInclusive<usize> = 3..=5;
-/// The fewest mistakes of a task.
 pub const MISTAKES_MIN: usize = 3;
-/// The longest lesson, in words: what fits one screen before the first run.
+/// A lesson of this length fits on one screen.
 pub const LESSON_WORDS_MAX: usize = 600;
-/// What `new` writes where an author must write.
+/// `./dev new` writes this text wherever the author has to fill something in.
 pub const PLACEHOLDER: &str = "WRITE ME";
-/// The check that every scenario has without listing it: that enough happened to judge.
+/// The name of the implicit check of every scenario. It passes if enough happened to test the program.
 pub const ACTIVITY: &str = "activity";
 
-/// Whether a name is lower-case letters and digits in words joined by hyphens.
+/// Returns whether a name is kebab-case: lower-case letters and digits in words joined by hyphens.
 #[must_use]
 pub fn is_slug(name: &str) -> bool {
     let is_word = |word: &str| {
@@ -27,13 +24,13 @@ pub fn is_slug(name: &str) -> bool {
     name.split('-').all(is_word)
 }
 
-/// Whether a name is that of a track: `01-messages`.
+/// Returns whether a name is a slug that begins with two digits, such as `01-messages`.
 pub fn is_track_slug(name: &str) -> bool {
     let number = name.split('-').next().unwrap_or_default();
     is_slug(name) && number.len() == 2 && number.bytes().all(|byte| byte.is_ascii_digit()) && name.len() > 3
 }
 
-/// The complaints about a track, its tasks apart.
+/// Checks `track.toml`, but not the track's tasks.
 pub fn check_track(path: &str, file: &TrackFile) -> Vec<AuthorError> {
     let mut linter = FileLinter::new(path);
     linter.require(!file.title.trim().is_empty(), LintRule::Fields, "`title` is empty", "write it");
@@ -55,7 +52,6 @@ pub fn check_track(path: &str, file: &TrackFile) -> Vec<AuthorError> {
     linter.errors
 }
 
-/// The complaints about a task in its folder.
 pub fn task(folder: &str, task: &Task) -> Vec<AuthorError> {
     let mut linter = FileLinter::new(format!("{folder}/task.toml"));
     check_fields(&mut linter, task);
@@ -72,7 +68,7 @@ pub fn task(folder: &str, task: &Task) -> Vec<AuthorError> {
     errors
 }
 
-/// Complaints about one file.
+/// Collects the errors of one file.
 struct FileLinter {
     path: String,
     errors: Vec<AuthorError>,

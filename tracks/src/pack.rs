@@ -1,5 +1,5 @@
-//! Packs: what the page fetches instead of folders. One for the course, one a track, postcard bytes
-//! behind a format number.
+//! The binary files that the page fetches: one pack for the course index and one per track. A pack is a
+//! version byte followed by postcard data.
 
 use serde::{Serialize, de::DeserializeOwned};
 use std::fmt;
@@ -7,21 +7,18 @@ use std::fmt;
 /// The file name of the pack that holds the [`crate::Course`].
 pub const INDEX_NAME: &str = "course.pack";
 
-/// Grows when the shape of what is packed changes.
+/// Increase this number whenever the layout of a packed type changes.
 const FORMAT_VERSION: u8 = 3;
 
-/// The file name of a track's pack.
 #[must_use]
 pub fn pack_name(track: &str) -> String {
     format!("{track}.pack")
 }
 
-/// Why bytes are not a pack.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PackError {
-    /// Made by another version of the playground.
     WrongVersion,
-    /// Cut short or damaged.
+    /// The data is truncated or invalid.
     Corrupt,
 }
 
@@ -37,19 +34,12 @@ impl fmt::Display for PackError {
 impl std::error::Error for PackError {}
 
 /// Packs a course or a track.
-///
-/// # Panics
-/// Never: what is packed is plain data, which postcard always encodes.
 pub fn encode<T: Serialize>(content: &T) -> Vec<u8> {
     let mut bytes = vec![FORMAT_VERSION];
-    bytes.extend(postcard::to_allocvec(content).expect("plain data"));
+    bytes.extend(postcard::to_allocvec(content).expect("course data has only types that postcard supports"));
     bytes
 }
 
-/// Opens a pack.
-///
-/// # Errors
-/// When the bytes are of another format, or not whole.
 pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, PackError> {
     match bytes.split_first() {
         Some((&FORMAT_VERSION, content)) => postcard::from_bytes(content).map_err(|_| PackError::Corrupt),

@@ -1,7 +1,7 @@
-//! Advice on how a task's texts read, as far as a program can see it: the length of a lesson and of its sentences,
-//! concepts that it never mentions, checks that it repeats. `./dev verify` prints the advice below a task's problems.
+//! Readability advice for a task's texts: long lessons, long sentences, unmentioned concepts and repeated
+//! check descriptions. `./dev verify` prints the advice below a task's problems.
 //!
-//! Architecture Invariant: advice never fails a task. Some long sentences are right as they are.
+//! Architecture Invariant: advice never fails a task, because some long sentences are fine.
 
 use crate::course::Task;
 use std::fmt;
@@ -15,32 +15,28 @@ pub const SENTENCE_WORDS_ADVISED: usize = 30;
 /// A check's description counts as repeated when the lesson has this many of its words in a row, or all of them.
 const REPEATED_WORDS: usize = 8;
 
-/// Fewer words than these are in a lesson by chance.
+/// A shorter description can appear in a lesson by coincidence, so it never counts as repeated.
 const REPEATED_WORDS_MIN: usize = 4;
 
-/// How much of a long sentence is quoted.
+/// The advice quotes this many words of a long sentence.
 const QUOTED_WORDS: usize = 6;
 
 /// Something that an author may want to rewrite.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Advice {
-    /// The lesson is long.
     LongLesson {
-        /// How many words it has outside of fold-outs.
+        /// Words in fold-outs aren't counted.
         words: usize,
     },
-    /// A sentence is long.
     LongSentence {
         /// The file and the line, or the hint, check or mistake.
         location: String,
-        /// How many words it has.
         words: usize,
-        /// Its first words.
         first_words: String,
     },
     /// The lesson never mentions a concept of `task.toml`.
     ConceptNotMentioned(String),
-    /// The lesson repeats what the page lists anyway.
+    /// The lesson repeats the description of a check, which the page already shows.
     CheckRepeated(String),
 }
 
@@ -72,7 +68,6 @@ impl fmt::Display for Advice {
     }
 }
 
-/// Everything that can be advised on a task's texts.
 #[must_use]
 pub fn advice(task: &Task) -> Vec<Advice> {
     let mut all_advice = Vec::new();
@@ -120,12 +115,12 @@ fn long_sentences(text: &str, location: impl Fn(u32) -> String) -> Vec<Advice> {
 
 #[derive(Debug, Default)]
 struct Sentence {
-    /// The line on which it begins, from 1.
+    /// The 1-based line on which the sentence begins.
     line: u32,
     words: Vec<String>,
 }
 
-/// The sentences of a Markdown text. Headings, tables and blocks of code have none.
+/// Splits Markdown into sentences, skipping headings, tables and code blocks.
 fn sentences(markdown: &str) -> Vec<Sentence> {
     let mut sentences = vec![Sentence::default()];
     for (line, text) in (1..).zip(prose_lines(markdown)) {
@@ -154,7 +149,7 @@ fn is_list_item(line: &str) -> bool {
         || (after_number.len() < line.len() && after_number.starts_with(". "))
 }
 
-/// The lines of a Markdown text, blank where there is no running text. A piece of code counts as one word.
+/// Returns one string per Markdown line, empty if the line has no prose. Inline code becomes one word.
 fn prose_lines(markdown: &str) -> Vec<String> {
     let (mut in_block, mut in_code) = (false, false);
     let mut lines = Vec::new();
@@ -176,7 +171,7 @@ fn prose_lines(markdown: &str) -> Vec<String> {
     lines
 }
 
-/// A line without its HTML tags. A `<` that opens no tag stays.
+/// Removes HTML tags. A `<` that opens no tag stays.
 fn without_tags(line: &str) -> String {
     let mut parts = line.split('<');
     let mut text = parts.next().unwrap_or_default().to_owned();
@@ -194,7 +189,7 @@ fn without_tags(line: &str) -> String {
 
 // ---- repetitions -------------------------------------------------------------------------------
 
-/// The words of a text without markup, case, hyphens and the plural's `s`.
+/// Splits a text into lower-case words without markup, hyphens or a plural `s`.
 fn normalized_words(text: &str) -> Vec<String> {
     let words = text.split(|character: char| !character.is_alphanumeric()).filter(|word| !word.is_empty());
     let singular = |word: String| {
@@ -221,7 +216,6 @@ mod tests {
         advice(&Task { lesson: lesson.to_owned(), ..Task::default() })
     }
 
-    /// A sentence of so many words.
     fn sentence(words: usize) -> String {
         format!("One {}end.", "more ".repeat(words - 2))
     }

@@ -1,47 +1,42 @@
-//! How known mistakes fail, kept beside them: in which scenario and under which seed, on which check, and in what
-//! words. By it `verify` sees a mistake fail in one run instead of a search, and the page finds the sentence that would
-//! help a learner whose run fails as a known mistake failed.
+//! Failure signatures record how a known mistake fails: the scenario, seed, check and message. `verify` uses
+//! them to reproduce the failure in one run. The page uses them to find the mistakes that resemble a
+//! learner's failure.
 //!
-//! Words are kept as digests: of the sentence as it was, and of its shape, in which numbers do not count, so that two
-//! runs that went wrong in the same way look alike.
+//! A message is stored as two digests: one of the exact text, and one of its template, which ignores numbers.
+//! So two runs that fail in the same way match.
 
 use crate::course::{Mistake, Task};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use trace::{Digest, Outcome, ScenarioReport};
 
-/// The file beside a task's mistakes that holds them.
+/// The file in a task's `mistakes/` folder that holds the signatures.
 pub const SIGNATURES_FILE: &str = "seen.toml";
 
 /// The file of a task that explains why mutants of its solution may survive.
 pub const MUTANTS_FILE: &str = "mutants.toml";
 
-/// Hexadecimal digits of a digest that are kept: enough to tell a task's sentences apart.
+/// This many hexadecimal digits are enough to distinguish the messages of one task.
 const DIGEST_DIGITS: usize = 8;
 
-/// Sentences that are offered at once at the most.
 const SUGGESTIONS_MAX: usize = 3;
 
-/// A check that failed, and how.
+/// Identifies one failure of a check.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
 pub struct FailureSignature {
-    /// The scenario.
     pub scenario: String,
-    /// The seed.
     pub seed: u64,
-    /// The check.
     pub check: String,
-    /// The digest of its sentence's shape.
+    /// The digest of the failure message without its numbers.
     #[serde(rename = "shape")]
     pub template_digest: String,
-    /// The digest of its sentence.
     #[serde(rename = "words")]
     pub message_digest: String,
 }
 
 impl FailureSignature {
-    /// Everything that failed in a run; what nobody could tell is left out.
+    /// Returns a signature for every failed check. Unknown outcomes have none.
     #[must_use]
     pub fn from_report(report: &ScenarioReport) -> Vec<Self> {
         let signature = |check: &trace::CheckReport| match &check.outcome {
@@ -75,7 +70,7 @@ impl FailureSignature {
     }
 }
 
-/// One line of the file: `lossy 2 answered 1f0c33aa 90ab12cd`.
+/// Formats one entry of `seen.toml`, such as `lossy 2 answered 1f0c33aa 90ab12cd`.
 impl From<FailureSignature> for String {
     fn from(signature: FailureSignature) -> Self {
         format!(
@@ -98,8 +93,8 @@ impl TryFrom<String> for FailureSignature {
     }
 }
 
-/// The mistakes whose failures look like these, most alike first: each fails its own check, in the same scenario and
-/// in a sentence of the same shape.
+/// Returns the mistakes that resemble these failures, most similar first. A mistake qualifies if its own
+/// check failed in the same scenario with the same message template.
 #[must_use]
 pub fn likely_mistakes<'a>(task: &'a Task, failures: &[FailureSignature]) -> Vec<&'a Mistake> {
     let mut ranked: Vec<_> =
@@ -108,8 +103,8 @@ pub fn likely_mistakes<'a>(task: &'a Task, failures: &[FailureSignature]) -> Vec
     ranked.into_iter().take(SUGGESTIONS_MAX).map(|(_, mistake)| mistake).collect()
 }
 
-/// How much a mistake's failures are like these: first how many are the same to the word, then the share, in
-/// thousandths, of those alike among all that either has. `None` when its own check did not fail alike.
+/// Returns the number of exact matches and the Jaccard index of the similarity keys, in thousandths. Returns
+/// `None` if no failure matches the mistake's own check.
 fn similarity(mistake: &Mistake, failures: &[FailureSignature]) -> Option<(usize, usize)> {
     let recorded: BTreeSet<_> = mistake.signatures.iter().map(FailureSignature::similarity_key).collect();
     let observed: BTreeSet<_> = failures.iter().map(FailureSignature::similarity_key).collect();
@@ -125,7 +120,8 @@ fn digest(text: &str) -> String {
     Digest::of_text(text).to_string().chars().take(DIGEST_DIGITS).collect()
 }
 
-/// A sentence without what differs from run to run: numbers become `#`, and a list of like things one of them.
+/// Removes the details that vary between runs: numbers become `#`, and consecutive equal list items collapse
+/// into one.
 fn message_template(message: &str) -> String {
     let mut template = String::with_capacity(message.len());
     for character in message.chars() {

@@ -1,19 +1,18 @@
-//! What can be told of a Python source without an interpreter: its top-level functions, what it
-//! imports from `lib`, the header of a mistake, and the code apart from its leading comments. It
-//! reads lines, not a grammar: a `def` at the left margin inside a long string would count too.
+//! Line-based analysis of Python source: top-level functions, imports from `lib`, and the header of a
+//! mistake. There is no parser here, so an unindented `def` inside a multi-line string also counts as a
+//! function.
 
 use std::ops::Range;
 
-/// An import from the course's library.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LibraryImport {
-    /// The line, from 1.
+    /// Line numbers start at 1.
     pub line: u32,
-    /// The module, `None` when the line is of a form that cannot be resolved.
+    /// This is `None` if the import has an unsupported form.
     pub module: Option<String>,
 }
 
-/// The names of the top-level functions, in order.
+/// Returns the names of the top-level functions in source order.
 #[must_use]
 pub fn functions(source: &str) -> Vec<&str> {
     source.lines().filter_map(function_name).collect()
@@ -25,7 +24,8 @@ fn function_name(line: &str) -> Option<&str> {
     name.split('(').next().map(str::trim)
 }
 
-/// The lines of a top-level function, decorators included; empty when there is none of this name.
+/// Returns the 0-based lines of a top-level function, including decorators. The range is empty if there is no
+/// such function.
 #[must_use]
 pub fn function_lines(source: &str, name: &str) -> Range<usize> {
     let lines: Vec<&str> = source.lines().collect();
@@ -34,13 +34,13 @@ pub fn function_lines(source: &str, name: &str) -> Range<usize> {
     let may_be_in_body = |line: &&&str| line.is_empty() || line.starts_with([' ', '\t', ')', ']', '}', '#']);
     let body = lines[def + 1..].iter().take_while(may_be_in_body).count();
     let body = &lines[def + 1..def + 1 + body];
-    // Blank lines and comments at the margin are not part of it when nothing of its body follows.
+    // Trailing blank lines and unindented comments aren't part of the function.
     let last =
         body.iter().rposition(|line| line.starts_with([' ', '\t', ')', ']', '}'])).map_or(0, |last| last + 1);
     def - decorators..def + 1 + last
 }
 
-/// The text of a top-level function, decorators included.
+/// Returns the source of a top-level function, including decorators.
 #[must_use]
 pub fn function_text(source: &str, name: &str) -> Option<String> {
     let range = function_lines(source, name);
@@ -48,7 +48,7 @@ pub fn function_text(source: &str, name: &str) -> Option<String> {
     (!lines.is_empty()).then(|| lines.join("\n") + "\n")
 }
 
-/// The source without these top-level functions and the blank lines behind them.
+/// Removes the named top-level functions and the blank lines after them.
 #[must_use]
 pub fn without_functions(source: &str, names: &[&str]) -> String {
     let mut lines: Vec<&str> = source.lines().collect();
@@ -64,8 +64,8 @@ pub fn without_functions(source: &str, names: &[&str]) -> String {
     if text.is_empty() { String::new() } else { format!("{text}\n") }
 }
 
-/// What a source uses of the course's library, in order: modules that it imports, and programs that it gives to nodes by
-/// their files, `cluster(programs={"n2": "lib/worker.py"})`.
+/// Returns every use of `tracks/lib` in source order: imported modules, and node programs such as
+/// `cluster(programs={"n2": "lib/worker.py"})`.
 #[must_use]
 pub fn imports(source: &str) -> Vec<LibraryImport> {
     let numbered = (1..).zip(source.lines().map(str::trim));
@@ -76,12 +76,13 @@ pub fn imports(source: &str) -> Vec<LibraryImport> {
     numbered.flat_map(line_imports).collect()
 }
 
-/// The names in texts such as `"lib/worker.py"`.
+/// Returns the module names in string literals such as `"lib/worker.py"`.
 fn program_names(line: &str) -> impl Iterator<Item = &str> {
     line.split(['"', '\'']).filter_map(|text| text.strip_prefix("lib/")?.strip_suffix(".py"))
 }
 
-/// `None`: no import from `lib`. `Some(None)`: one that cannot be resolved.
+/// Returns `None` if the line imports nothing from `lib`, and `Some(None)` if the import has an unsupported
+/// form.
 fn parse_import(line: &str) -> Option<Option<String>> {
     let mut words = line.split_whitespace();
     match (words.next()?, words.next()?) {
@@ -94,15 +95,14 @@ fn parse_import(line: &str) -> Option<Option<String>> {
     }
 }
 
-/// The code without its leading comments, trailing blanks and blank lines: what is compared to find
-/// copies.
+/// Removes leading comments, trailing whitespace and blank lines, so that duplicate programs compare equal.
 #[must_use]
 pub fn normalized_code(source: &str) -> String {
     let lines = source.lines().map(str::trim_end).filter(|line| !line.is_empty());
     lines.skip_while(|line| line.starts_with('#')).collect::<Vec<_>>().join("\n")
 }
 
-/// The text behind `# <field>:` on one line, from 1.
+/// Returns the text after `# <field>:` on the given 1-based line.
 #[must_use]
 pub fn header_field<'a>(source: &'a str, line: usize, field: &str) -> Option<&'a str> {
     let comment = source.lines().nth(line.checked_sub(1)?)?.strip_prefix('#')?.trim_start();
@@ -110,7 +110,7 @@ pub fn header_field<'a>(source: &'a str, line: usize, field: &str) -> Option<&'a
     (!text.is_empty()).then_some(text)
 }
 
-/// The message types that a program registers steps for with `node.on("...")`, in order.
+/// Returns the message types that a program registers handlers for with `node.on("...")`, in source order.
 #[must_use]
 pub fn handled_types(source: &str) -> Vec<&str> {
     let mut types: Vec<&str> = Vec::new();
