@@ -1,4 +1,4 @@
-//! The command line: its options, and the messages about wrong ones.
+//! Parses the command line.
 
 use crate::mutate::MutateOptions;
 use crate::run::RunOptions;
@@ -41,53 +41,22 @@ bench [--json FILE]
 
 Commands that read the course take --root DIR (default: tracks).";
 
-/// A command with its options.
+/// A command with its options, as described in [`USAGE`]. `root` is the course's folder, except for `Tidy`,
+/// where it is the repository.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DevCommand {
-    /// Print the help text.
     Help,
-    /// Prove tasks.
     Verify(VerifyOptions),
-    /// Run a program.
     Run(RunOptions),
-    /// Look for changes of solutions that no scenario notices.
     Mutate(MutateOptions),
-    /// Write packs.
-    Pack {
-        /// The folder of the course.
-        root: PathBuf,
-        /// The folder to write to.
-        output_folder: PathBuf,
-    },
-    /// Print digests.
-    Digests {
-        /// The folder of the course.
-        root: PathBuf,
-        /// How many.
-        count: usize,
-        /// Whether to print JSON.
-        json: bool,
-    },
-    /// Create a task.
-    New {
-        /// The folder of the course.
-        root: PathBuf,
-        /// `<track>/<task>`.
-        id: String,
-    },
-    /// Check the rules of the house.
-    Tidy {
-        /// The repository.
-        root: PathBuf,
-    },
-    /// Measure.
-    Bench {
-        /// Where to write the results as JSON.
-        json: Option<PathBuf>,
-    },
+    Pack { root: PathBuf, output_folder: PathBuf },
+    Digests { root: PathBuf, count: usize, json: bool },
+    New { root: PathBuf, id: String },
+    Tidy { root: PathBuf },
+    Bench { json: Option<PathBuf> },
 }
 
-/// The options and words of any command. [`COMMANDS`] says which command takes which.
+/// The union of all commands' arguments. [`COMMANDS`] lists the ones that each command accepts.
 #[derive(Default)]
 struct ParsedOptions {
     positional: Vec<String>,
@@ -109,7 +78,7 @@ struct ParsedOptions {
     json: bool,
 }
 
-/// The options of each command, and how many words it takes besides.
+/// Each command with its options and its number of positional arguments.
 const COMMANDS: [(&str, &[&str], std::ops::RangeInclusive<usize>); 8] = [
     (
         "verify",
@@ -125,10 +94,7 @@ const COMMANDS: [(&str, &[&str], std::ops::RangeInclusive<usize>); 8] = [
     ("bench", &["json"], 0..=0),
 ];
 
-/// Reads a command line without the program's name.
-///
-/// # Errors
-/// With a message about what is wrong with it.
+/// Parses the arguments that follow the program name. An error is a message for the user.
 pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<DevCommand, String> {
     let mut arguments = arguments.into_iter();
     let Some(name) = arguments.next() else { return Ok(DevCommand::Help) };
@@ -150,7 +116,7 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<DevCommand
     Ok(build_command(&name, parsed))
 }
 
-/// How many words a command takes: `1 argument`, `0 to 1 arguments`.
+/// Returns a text such as `1 argument` or `0 to 1 arguments`.
 fn describe_arity(arity: &std::ops::RangeInclusive<usize>) -> String {
     match (arity.start(), arity.end()) {
         (1, 1) => "1 argument".to_owned(),
@@ -159,7 +125,7 @@ fn describe_arity(arity: &std::ops::RangeInclusive<usize>) -> String {
     }
 }
 
-/// `None` with `--help`.
+/// Returns `None` if the user asks for help.
 fn parse_options(
     name: &str,
     options: &[&str],

@@ -1,4 +1,4 @@
-//! The digests of the solutions' traces: the same table must come out on every machine and in every
+//! Prints the trace digests of the solutions. The table must be identical on every machine and in every
 //! browser.
 
 use crate::judging::{in_parallel, list, run};
@@ -8,23 +8,17 @@ use std::path::Path;
 use trace::protocol::TaskSpec;
 use tracks::Task;
 
-/// One run by its digest.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct DigestRow {
-    /// `<track>/<task>`.
+    /// The task's ID, `<track>/<task>`.
     pub task: String,
-    /// The scenario.
     pub scenario: String,
-    /// The seed.
     pub seed: u64,
     /// The digest of the trace, in hexadecimal.
     pub digest: String,
 }
 
-/// Prints the table.
-///
-/// # Errors
-/// When there is no course, or a solution cannot be run.
+/// Prints the table. Fails if there is no course or a solution can't be loaded.
 pub fn command(root: &Path, count: usize, json: bool) -> Result<bool, String> {
     let scan = files::scan_course(root)?;
     let tasks: Vec<&Task> = scan.tracks.iter().flat_map(|track| &track.tasks).collect();
@@ -41,10 +35,8 @@ fn cells(row: &DigestRow) -> Vec<String> {
     vec![row.task.clone(), row.scenario.clone(), row.seed.to_string(), row.digest.clone()]
 }
 
-/// At least `count` rows: every scenario of every task on seed 1, then on seed 2, and so on, each seed whole.
-///
-/// # Errors
-/// When a solution cannot be run.
+/// Returns at least `count` rows. All scenarios run on seed 1, then all on seed 2, and so on. Fails if a
+/// solution can't be loaded.
 pub fn rows(tasks: &[&Task], count: usize) -> Result<Vec<DigestRow>, String> {
     let mut scenarios: Vec<(&Task, TaskSpec, String)> = Vec::new();
     for task in tasks {

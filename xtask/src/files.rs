@@ -1,30 +1,20 @@
-//! Reading and writing files with complaints that name them.
+//! File access with error messages that include the path.
 
 use std::path::Path;
 use tracks::{CourseScan, Task};
 
-/// The text of a file.
-///
-/// # Errors
-/// With the file's name and why it cannot be read.
 pub fn read(path: &Path) -> Result<String, String> {
     std::fs::read_to_string(path).map_err(|error| format!("{}: cannot be read: {error}", path.display()))
 }
 
-/// Writes a file and the folders above it.
-///
-/// # Errors
-/// With the file's name and why it cannot be written.
+/// Writes a file and creates its parent folders.
 pub fn write(path: &Path, bytes: impl AsRef<[u8]>) -> Result<(), String> {
     let result =
         path.parent().map_or(Ok(()), std::fs::create_dir_all).and_then(|()| std::fs::write(path, bytes));
     result.map_err(|error| format!("{}: cannot be written: {error}", path.display()))
 }
 
-/// The course as it was found.
-///
-/// # Errors
-/// When there is no such folder.
+/// Reads the course. Only a missing folder is an error; problems with files are part of the scan.
 pub fn scan_course(root: &Path) -> Result<CourseScan, String> {
     if root.is_dir() {
         Ok(tracks::scan_course(root))
@@ -33,10 +23,7 @@ pub fn scan_course(root: &Path) -> Result<CourseScan, String> {
     }
 }
 
-/// One task of a course by its id.
-///
-/// # Errors
-/// With the tasks there are, and what is wrong with the files of the one that was asked for.
+/// Finds a task by its ID. An error lists the task's file errors or, if there are none, the available tasks.
 pub fn find_task(scan: &CourseScan, id: &str) -> Result<Task, String> {
     let tasks = || scan.tracks.iter().flat_map(|track| &track.tasks);
     let found = tasks().find(|task| task.id == id).cloned();

@@ -1,5 +1,8 @@
-//! Judging on a machine that does other things too: many runs at once over its cores, each within limits that count only
-//! what the run itself uses, and each on a thread with a stack of known size. A panic becomes a report of our bug.
+//! Calls the judge in parallel on all cores, on threads with a fixed stack size. A panic becomes a
+//! diagnostic.
+//!
+//! The interpreter's time and memory limits are affected by other work on the machine. So a run is retried if
+//! contention may have stopped it.
 
 use crate::stopwatch::{CpuClock, Stopwatch};
 use judge::RecordedRun;
@@ -11,28 +14,23 @@ use std::time::Duration;
 use trace::protocol::{ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
-/// Stack of a thread that judges: reserved, not used, so that deep programs meet the interpreter's
-/// limit and never the thread's.
+/// The stack is large so that deep recursion reaches the interpreter's limit first. Unused pages are only
+/// reserved.
 const STACK_BYTES: usize = 256 * 1024 * 1024;
 
-/// The longest that a run may take, in units of what it may compute.
+/// The largest factor by which a retry extends the time limit.
 const TIME_FACTOR_MAX: u32 = 50;
 
-/// Held together by runs that are judged side by side, and alone by one that needs the memory for itself.
+/// Concurrent runs hold this lock for reading. A run that needs the memory limit to itself holds it for
+/// writing.
 static MEMORY_LOCK: RwLock<()> = RwLock::new(());
 
-/// The scenarios of a task.
-///
-/// # Errors
-/// When they cannot be loaded.
+/// Calls [`judge::list`] with retries and panic handling.
 pub fn list(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {
     run_guarded(|| judge::list(spec))
 }
 
-/// Judges a program under one scenario and seed.
-///
-/// # Errors
-/// When the program or the scenarios cannot be loaded.
+/// Calls [`judge::run`] with retries and panic handling.
 pub fn run(
     spec: &TaskSpec,
     program: &str,
@@ -42,10 +40,7 @@ pub fn run(
     run_guarded(|| judge::run(spec, program, scenario, seed))
 }
 
-/// As [`run`], and the storm that the program met.
-///
-/// # Errors
-/// As [`run`].
+/// Calls [`judge::record`] with retries and panic handling.
 pub fn record(
     spec: &TaskSpec,
     program: &str,
@@ -55,10 +50,7 @@ pub fn record(
     run_guarded(|| judge::record(spec, program, scenario, seed))
 }
 
-/// Judges a program in a storm that was kept.
-///
-/// # Errors
-/// As [`run`].
+/// Calls [`judge::replay`] with retries and panic handling.
 pub fn replay(
     spec: &TaskSpec,
     program: &str,
@@ -73,8 +65,8 @@ fn run_guarded<T>(judge: impl Fn() -> Result<T, Vec<Diagnostic>>) -> Result<T, V
     retry_on_contention(|time_factor| python::with_time_factor(time_factor, judge))
 }
 
-/// Judges again where a limit stopped a run that might not have reached it by itself: with more time if the run had to wait
-/// for a core, and alone if others used memory beside it.
+/// Retries a run that reached a limit: with more time if it waited for a core, or exclusively if other runs
+/// shared its memory.
 fn retry_on_contention<T>(judge: impl Fn(u32) -> (T, Option<ExceededLimit>)) -> T {
     let mut time_factor = 1;
     loop {
@@ -96,16 +88,17 @@ fn retry_on_contention<T>(judge: impl Fn(u32) -> (T, Option<ExceededLimit>)) -> 
     }
 }
 
-/// How much more patience a run needs that was stopped by its time limit; `None` if it computed for long enough.
+/// Returns the time factor for the next attempt, or `None` if the run already had enough CPU time.
 fn next_time_factor(time_factor: u32, cpu_time: Duration, wall_time: Duration) -> Option<u32> {
     let slowdown = wall_time.as_secs_f64() / cpu_time.as_secs_f64().max(0.001);
-    // On a free core, too, a run waits a little.
+    // Even on an idle core, wall time slightly exceeds CPU time.
     let had_enough_time = slowdown <= 1.1 * f64::from(time_factor);
     (!had_enough_time && time_factor < TIME_FACTOR_MAX)
         .then(|| (slowdown.ceil() as u32 + 1).min(TIME_FACTOR_MAX))
 }
 
-/// Judges while no other run does, with the memory that a run has on the page. `None` if there are no others.
+/// Runs `judge` while all other runs wait, with the page's memory limit. Returns `None` if runs weren't
+/// concurrent anyway.
 fn run_exclusively<T>(judge: impl FnOnce() -> T) -> Option<T> {
     let _exclusive = MEMORY_LOCK.write();
     let runs = python::set_parallel_runs(1);
@@ -129,7 +122,7 @@ fn panic_diagnostic(panic: &Box<dyn std::any::Any + Send>) -> Diagnostic {
     }
 }
 
-/// Does every job, several at a time, and gives the results in the order of the jobs.
+/// Runs the jobs on all cores and returns the results in job order.
 pub fn in_parallel<J: Sync, R: Send>(jobs: &[J], work: impl Fn(&J) -> R + Sync) -> Vec<R> {
     let next = AtomicUsize::new(0);
     let results: Mutex<Vec<(usize, R)>> = Mutex::new(Vec::with_capacity(jobs.len()));
@@ -146,7 +139,7 @@ pub fn in_parallel<J: Sync, R: Send>(jobs: &[J], work: impl Fn(&J) -> R + Sync) 
     std::thread::scope(|scope| {
         for _ in 0..threads {
             let thread = std::thread::Builder::new().stack_size(STACK_BYTES);
-            thread.spawn_scoped(scope, worker).expect("the machine can start a thread a core");
+            thread.spawn_scoped(scope, worker).expect("the machine can start one thread per core");
         }
     });
     let mut results = results.into_inner().expect("no worker panics with the lock");
@@ -165,13 +158,9 @@ mod tests {
     #[test]
     fn a_run_that_waited_for_a_core_is_retried_with_more_time() {
         let ms = |ms| Duration::from_millis(ms);
-        assert_eq!(next_time_factor(1, ms(2_900), ms(3_000)), None, "it computed all the time");
+        assert_eq!(next_time_factor(1, ms(2_900), ms(3_000)), None, "the run hardly waited");
         assert_eq!(next_time_factor(1, ms(1_000), ms(3_000)), Some(4));
-        assert_eq!(
-            next_time_factor(4, ms(4_000), ms(12_000)),
-            None,
-            "it had three times as long, and one more"
-        );
+        assert_eq!(next_time_factor(4, ms(4_000), ms(12_000)), None, "a factor of 4 covers a slowdown of 3");
         assert_eq!(next_time_factor(1, ms(1), ms(3_000)), Some(TIME_FACTOR_MAX));
         assert_eq!(next_time_factor(TIME_FACTOR_MAX, ms(1), ms(3_000)), None);
         let result = retry_on_contention(|time_factor| {

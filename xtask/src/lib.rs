@@ -1,11 +1,11 @@
-//! The native runner behind `./dev`: proves the course, judges a program from the command line,
-//! packs the course for the page, measures.
+//! The command-line tool behind `./dev`: it verifies tasks, runs programs, packs the course for the page, and
+//! runs benchmarks.
 //!
-//! Read [`verify`] for what makes a task sound, [`report`] for how a verdict is told, [`tidy`] for the
-//! house rules.
+//! [`verify`] defines when a task is valid, [`report`] formats the result of a run, and [`tidy`] checks the
+//! style rules.
 //!
-//! Architecture Invariant: programs are judged by `judge` and by nothing else, so that a task proven
-//! here behaves the same on the page. Wall time is shown here and decides nothing.
+//! Architecture Invariant: only `judge` runs programs, so a task behaves the same here and on the page. Wall
+//! time is reported but never decides a result.
 
 pub mod arguments;
 pub mod bench;

@@ -1,11 +1,11 @@
-//! `netsplit-xtask <command>`: 0 when all is well, 1 when something failed, 2 when it was not asked
-//! rightly.
+//! The `netsplit-xtask` executable. It exits with 0 on success, 1 if a check failed, and 2 if the command
+//! couldn't run.
 
 use std::process::ExitCode;
 use xtask::arguments::{DevCommand, USAGE, parse};
 use xtask::{bench, digests, mutate, new, pack, run, tidy, verify};
 
-/// Counts what is allocated, so that a program that takes memory without end is stopped and told.
+/// This allocator enforces the interpreter's memory limit.
 #[global_allocator]
 static ALLOCATOR: monty_alloc::LimitedAllocator = monty_alloc::LimitedAllocator;
 
@@ -30,7 +30,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// Whether all was well; `Err` when the command could not even begin.
+/// Returns whether the command's checks passed, or an error if it couldn't run.
 fn execute(command: &DevCommand) -> Result<bool, String> {
     match command {
         DevCommand::Help => {

@@ -1,4 +1,4 @@
-//! `./dev mutate`: looks for holes in a task's scenarios. It makes mutants of the solution, each with one small change to a
+//! `./dev mutate`: mutation testing of a task's scenarios. It makes mutants of the solution, each with one small change to a
 //! function that the learner writes, and judges each as the page judges a program.
 //!
 //! A mutant whose traces equal the solution's doesn't count. The scenarios must catch nine in ten of the others. Survivors
@@ -15,42 +15,38 @@ use trace::Digest;
 use trace::protocol::TaskSpec;
 use tracks::{MUTANTS_FILE, Task};
 
-/// The seeds of each scenario: as many as one press of Run tries.
+/// Each scenario runs on as many seeds as one press of Run tries.
 const SEEDS: u64 = 3;
 
-/// How the explanation begins for a mutant that does what the solution does.
+/// The prefix of an explanation for a mutant that behaves like the solution.
 const EQUIVALENT: &str = "equivalent: ";
 
-/// How it begins for a mutant that does worse but solves the task.
+/// The prefix of an explanation for a mutant that performs worse but solves the task.
 const ALLOWED: &str = "allowed: ";
 
-/// How many percent of the mutants that behave differently must be caught.
+/// The scenarios must catch this share of the mutants that behave differently.
 const CAUGHT_PERCENT_MIN: usize = 90;
 
-/// Which tasks to look at.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MutateOptions {
     /// The folder of the course.
     pub root: PathBuf,
-    /// A track or a task.
+    /// The ID of a track or a task.
     pub filter: String,
 }
 
-/// What a mutant did in the scenarios.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum MutantOutcome {
-    /// It failed.
+    /// The mutant failed a scenario.
     Caught,
-    /// It did the same as the solution.
+    /// All traces equal the solution's.
     SameTraces,
-    /// It did something else, and passed.
+    /// A trace differs from the solution's, but every check passed.
     Survived,
 }
 
-/// Judges the mutants of each task and prints the survivors. Tells whether every task catches enough of them.
-///
-/// # Errors
-/// If there is no such task, or its scenarios can't be loaded.
+/// Runs the mutants of each task and prints the survivors. Returns whether every task catches enough of them.
+/// Fails if the task doesn't exist or its scenarios can't be loaded.
 pub fn command(options: &MutateOptions) -> Result<bool, String> {
     let scan = files::scan_course(&options.root)?;
     let prefix = format!("{}/", options.filter);
@@ -119,7 +115,7 @@ fn test_task(root: &Path, task: &Task) -> Result<(Vec<String>, bool), String> {
     Ok((row.to_vec(), unexplained.is_empty() && percent >= CAUGHT_PERCENT_MIN))
 }
 
-/// The explanations of the task's `mutants.toml`, by place.
+/// Reads the task's `mutants.toml`, which maps mutant keys to explanations.
 fn read_explanations(root: &Path, task: &Task) -> Result<IndexMap<String, String>, String> {
     let path = root.join(&task.id).join(MUTANTS_FILE);
     if !path.is_file() {
@@ -139,7 +135,7 @@ fn read_explanations(root: &Path, task: &Task) -> Result<IndexMap<String, String
     }
 }
 
-/// The places that are explained although no mutant survives there.
+/// Returns the keys that have an explanation but no surviving mutant.
 fn stale_keys<'a>(
     explanations: &IndexMap<String, String>,
     survivors: impl Iterator<Item = &'a Mutant>,
@@ -148,13 +144,13 @@ fn stale_keys<'a>(
     explanations.keys().filter(|key| !surviving_keys.contains(key)).cloned().collect()
 }
 
-/// The name of a mutant: its function and its change.
+/// Returns the mutant's key in `mutants.toml`: its function and its change.
 fn mutant_key(mutant: &Mutant) -> String {
     let words: Vec<&str> = mutant.description.split_whitespace().collect();
     format!("{}: {}", mutant.function, words.join(" "))
 }
 
-/// The mutants of what the learner writes: the steps, and functions that only the solution has.
+/// Mutates the functions that the learner writes, including helpers that only the solution has.
 fn mutants_of(task: &Task) -> Vec<Mutant> {
     let starter_functions = function_names(&task.starter).unwrap_or_default();
     let solution_functions = function_names(&task.solution).unwrap_or_default();
@@ -174,7 +170,7 @@ fn scenario_seeds(spec: &TaskSpec) -> Result<Vec<(String, u64)>, String> {
     Ok((1..=SEEDS).flat_map(with_seed).collect())
 }
 
-/// The digest of a run that passed.
+/// Returns the trace digest if the run passes.
 fn passing_digest(spec: &TaskSpec, program: &str, scenario: &str, seed: u64) -> Result<Digest, ()> {
     let report = run(spec, program, scenario, seed).map_err(|_| ())?;
     if report.passed() { Ok(report.digest) } else { Err(()) }

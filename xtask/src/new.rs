@@ -1,5 +1,5 @@
-//! `./dev new`: creates a task with every file that it needs, and adds it to its track. What the author must write is
-//! marked, and `verify` asks for it as long as a mark is left.
+//! `./dev new`: creates a task with all required files and adds it to its track. Placeholders mark the texts
+//! that the author must write, and `verify` fails until they are replaced.
 
 use crate::files;
 use std::path::Path;
@@ -84,10 +84,8 @@ const MISTAKES: [(&str, &str); 4] = [
     ("no-response", "msg = None"),
 ];
 
-/// Creates the files, adds the task to its track, and prints what to do next.
-///
-/// # Errors
-/// If the id isn't one of a task, the track has no `track.toml`, or there is such a task already.
+/// Creates the files, adds the task to its track, and prints the next steps. Fails if the ID is invalid or
+/// taken, or if the track has no `track.toml`.
 pub fn command(root: &Path, id: &str) -> Result<bool, String> {
     let (track, task) =
         id.split_once('/').filter(|(track, task)| is_slug(track) && is_slug(task)).ok_or_else(|| {
@@ -131,7 +129,7 @@ fn mistake(line: &str) -> String {
     )
 }
 
-/// The text of `track.toml` with the task at the end of its list.
+/// Returns the text of `track.toml` with the task appended to `tasks`.
 fn append_task(text: &str, task: &str) -> Option<String> {
     let start = text.lines().position(|line| line.starts_with("tasks") && line.contains('['))?;
     let from: usize = text.split_inclusive('\n').take(start).map(str::len).sum();

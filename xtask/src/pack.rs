@@ -1,16 +1,14 @@
-//! Writes what the page fetches: a pack for the course and one for each track.
+//! Writes the files that the page fetches: one pack for the course index and one per track.
 //!
-//! What can be read is packed even when other files are not as they should be, so that an author sees
-//! a half-written course on the page; `verify` is who refuses.
+//! Errors in the course don't stop packing, so an author can preview incomplete work. Only `verify` rejects
+//! it.
 
 use crate::files;
 use std::path::Path;
 use tracks::{Course, INDEX_NAME, Track, encode, pack_name};
 
-/// Packs the course, tells what was left out and how large the packs are.
-///
-/// # Errors
-/// When there is no course, or the folder cannot be written.
+/// Packs the course and prints its errors and the total size. Fails if there is no course or a pack can't be
+/// written.
 pub fn command(root: &Path, output_folder: &Path) -> Result<bool, String> {
     let scan = files::scan_course(root)?;
     for error in &scan.errors {
@@ -26,7 +24,7 @@ pub fn command(root: &Path, output_folder: &Path) -> Result<bool, String> {
     Ok(true)
 }
 
-/// A track without what the page has no use for: of wrong programs it shows the sentence, and never the program.
+/// The page shows a mistake's explanation but never its program, so packs omit the program.
 fn without_mistake_programs(mut track: Track) -> Track {
     for mistake in track.tasks.iter_mut().flat_map(|task| &mut task.mistakes) {
         mistake.program.clear();

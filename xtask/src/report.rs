@@ -1,4 +1,4 @@
-//! A report as plain text: the run's numbers, every check with its message and the events that show it, and every error
+//! Formats a report as plain text: the statistics, every check with its reason and witness, and every error
 //! with its line.
 
 use std::fmt::Write as _;
@@ -7,10 +7,9 @@ use trace::{
     TracebackFrame, describe,
 };
 
-/// The most events that are printed for one check.
+/// At most this many events are printed per check.
 const WITNESS_EVENTS_MAX: usize = 12;
 
-/// A whole report.
 #[must_use]
 pub fn format_report(report: &ScenarioReport) -> String {
     let mut out = String::new();
@@ -55,7 +54,7 @@ fn write_check(out: &mut String, trace: &Trace, check: &CheckReport) {
     }
 }
 
-/// A diagnostic with its frames; names of processes come from the trace.
+/// Appends a diagnostic with its stack frames. Process names come from the trace.
 pub fn write_diagnostic(out: &mut String, diagnostic: &Diagnostic, trace: Option<&Trace>) {
     let severity = match diagnostic.severity {
         Severity::Note => "note",
@@ -85,21 +84,21 @@ fn frame_line(origin: Origin, frame: &TracebackFrame) -> String {
     format!("{file} line {}{function}: {}", frame.line, frame.code)
 }
 
-/// One event on a line: its time, its number and what happened.
+/// Formats an event as its time, ID and description.
 #[must_use]
 pub fn event_line(trace: &Trace, event: EventId) -> String {
     let at = trace.events.get(event.index()).map_or(Time::ZERO, |event| event.at);
     format!("{:>12}  #{:<5} {}", at.to_string(), event.0, describe(trace, event))
 }
 
-/// Everything that happened, one event per line.
+/// Formats the whole trace, one event per line.
 #[must_use]
 pub fn transcript(trace: &Trace) -> String {
     let events = (0..).take(trace.events.len()).map(EventId);
     events.map(|event| event_line(trace, event) + "\n").collect()
 }
 
-/// Why a run failed, on one line.
+/// Returns the most relevant reason for a failed run, on one line.
 #[must_use]
 pub fn failure_reason(report: &ScenarioReport) -> String {
     let describe_check = |check: &CheckReport| match &check.outcome {
@@ -109,7 +108,7 @@ pub fn failure_reason(report: &ScenarioReport) -> String {
     };
     let fatal = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
     let fatal = fatal.map(diagnostic_line);
-    // A fatal error is also why some checks are undecided, so it comes first.
+    // A fatal error can leave checks undecided, so it takes priority over them.
     let has_failed = |check: &&CheckReport| matches!(check.outcome, Outcome::Fail { .. });
     let first_failed = report.checks.iter().find(has_failed).and_then(describe_check);
     first_failed
@@ -118,7 +117,6 @@ pub fn failure_reason(report: &ScenarioReport) -> String {
         .unwrap_or_else(|| "The scenario has no checks".to_owned())
 }
 
-/// A diagnostic on one line.
 #[must_use]
 pub fn diagnostic_line(diagnostic: &Diagnostic) -> String {
     let line = diagnostic.line().map(|line| format!("line {line}: ")).unwrap_or_default();

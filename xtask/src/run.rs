@@ -5,31 +5,26 @@ use std::path::{Path, PathBuf};
 use trace::protocol::{ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, ScenarioReport};
 
-/// What to run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RunOptions {
     /// The folder of the course.
     pub root: PathBuf,
-    /// `<track>/<task>`.
+    /// The task's ID, `<track>/<task>`.
     pub task: String,
-    /// The program's file.
     pub program: PathBuf,
-    /// The seed.
     pub seed: u64,
-    /// The scenario; all of them when `None`.
+    /// All scenarios run if this is `None`.
     pub scenario: Option<String>,
-    /// Whether to print everything that happened.
+    /// Whether to print every event.
     pub trace: bool,
-    /// Where to keep the random choices of the run.
+    /// The file in which to record the random choices of the run.
     pub record: Option<PathBuf>,
-    /// A file with choices that were kept, to use instead of the seed's.
+    /// A file with recorded choices, which replace those of the seed.
     pub replay: Option<PathBuf>,
 }
 
-/// Runs the program and prints a report for each scenario. Tells whether it passed all of them.
-///
-/// # Errors
-/// If there is no such task, program or scenario.
+/// Prints a report for each scenario and returns whether all passed. Fails if the task, program or scenario
+/// doesn't exist.
 pub fn command(options: &RunOptions) -> Result<bool, String> {
     let scan = files::scan_course(&options.root)?;
     let task = files::find_task(&scan, &options.task)?;
@@ -103,13 +98,14 @@ fn format_run(report: &ScenarioReport, trace: bool) -> String {
     transcript + &report::format_report(report)
 }
 
-/// Does one job on a thread with the stack that programs need.
+/// Runs `work` on a thread whose stack is large enough for the interpreter.
 fn on_judge_thread<T: Send>(work: impl Fn() -> T + Sync) -> T {
     let results = judging::in_parallel(&[()], |()| work());
     results.into_iter().next().expect("one job gives one result")
 }
 
-/// The scenarios to run with the task that they belong to: that of the first release for one that has gone since.
+/// Returns the scenarios to run and their spec. A scenario that no longer exists is looked up in the first
+/// release.
 fn select_scenarios(spec: TaskSpec, name: Option<&str>) -> Result<(TaskSpec, Vec<ScenarioInfo>), String> {
     let scenarios = list_scenarios(&spec)?;
     let Some(name) = name else { return Ok((spec, scenarios)) };
@@ -134,7 +130,7 @@ fn list_scenarios(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, String> {
         .map_err(|errors| format!("scenarios.py can't be loaded:\n{}", format_diagnostics(&errors)))
 }
 
-/// Runs the program in each scenario, and tells how many it passed.
+/// Returns the number of scenarios that the program passed.
 fn run_scenarios(spec: &TaskSpec, program: &str, scenarios: &[ScenarioInfo], options: &RunOptions) -> usize {
     let mut passed = 0;
     for scenario in scenarios {

@@ -1,39 +1,36 @@
-//! What work costs: CPU time, which says the same on a busy machine, and waiting time. Neither decides about a task.
+//! Measures wall time and CPU time. CPU time is comparable even on a busy machine. Neither decides whether a
+//! task is valid.
 
-#![allow(clippy::disallowed_types, reason = "a runner's own wall time; no trace can see it")]
+#![allow(clippy::disallowed_types, reason = "this wall time never reaches a trace")]
 
 use std::time::{Duration, Instant};
 
-/// Time since something began.
+/// Measures wall time.
 #[derive(Debug, Clone, Copy)]
 pub struct Stopwatch(Instant);
 
 impl Stopwatch {
-    /// Begins now.
     #[must_use]
     pub fn start() -> Self {
         Self(Instant::now())
     }
 
-    /// How long it has been.
     #[must_use]
     pub fn elapsed(self) -> Duration {
         self.0.elapsed()
     }
 }
 
-/// CPU time that the current thread has used since something began.
+/// Measures the CPU time of the current thread.
 #[derive(Debug, Clone, Copy)]
 pub struct CpuClock(Duration);
 
 impl CpuClock {
-    /// Begins now.
     #[must_use]
     pub fn start() -> Self {
         Self(thread_time())
     }
 
-    /// How much it has been.
     #[must_use]
     pub fn elapsed(self) -> Duration {
         thread_time().saturating_sub(self.0)
@@ -46,14 +43,14 @@ fn thread_time() -> Duration {
     Duration::new(time.tv_sec.unsigned_abs(), u32::try_from(time.tv_nsec).unwrap_or_default())
 }
 
-/// Where there is no such clock, waiting time is the nearest to it.
+/// Falls back to wall time on platforms without a per-thread CPU clock.
 #[cfg(not(unix))]
 fn thread_time() -> Duration {
     static BEGAN: std::sync::OnceLock<Instant> = std::sync::OnceLock::new();
     BEGAN.get_or_init(Instant::now).elapsed()
 }
 
-/// A duration as a person reads it: `1.2 s`, `340 ms`.
+/// Returns a text such as `1.2 s` or `340 ms`.
 #[must_use]
 pub fn format_duration(duration: Duration) -> String {
     if duration.as_millis() < 1_000 {

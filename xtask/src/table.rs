@@ -1,6 +1,6 @@
-//! Columns for a terminal: the first to the left, the others to the right.
+//! Formats tables for a terminal.
 
-/// Rows as lines of equal columns, the heading first.
+/// Aligns the first column to the left and the others to the right.
 #[must_use]
 pub fn table(rows: &[Vec<String>]) -> String {
     let columns = rows.iter().map(Vec::len).max().unwrap_or(0);

@@ -1,4 +1,4 @@
-//! The command line: its usage, and an error message for everything else.
+//! Parses the command line.
 
 use checkers::formats::Format;
 use lexopt::Arg::{Long, Short, Value as Word};
@@ -7,7 +7,6 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 use trace::{Value, nearest};
 
-/// The help text.
 pub const USAGE: &str = "\
 ./dev check <check or model> FILE... [options]
     Checks histories in files. Prints one line per history: the verdict, the time that the check took, the number of
@@ -24,47 +23,41 @@ pub const USAGE: &str = "\
 
     Exit code: 0 if all histories pass, 1 if one fails, 2 if one is unknown or can't be checked.";
 
-/// What was said.
 #[derive(Debug, Clone, PartialEq)]
 pub enum HistoriesCommand {
-    /// What may be said, and by what may be judged?
+    /// Prints the usage and the list of checks.
     Help,
-    /// By what may be judged?
+    /// Prints the available checks, models and formats.
     List,
-    /// Judge files.
     Check(CheckArguments),
-    /// Measure, with the published files in this folder.
+    /// Runs the benchmark on the published histories in this folder.
     Bench(PathBuf),
 }
 
-/// What is to be judged, and by what.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct CheckArguments {
-    /// A check or a model.
+    /// The name of a check or of a model.
     pub check: String,
-    /// The files.
     pub files: Vec<PathBuf>,
-    /// How they are written, when that was said.
+    /// With `None`, the format of each file is detected.
     pub format: Option<Format>,
-    /// What is set about the check.
     pub options: Vec<(String, Value)>,
-    /// Whether reasons are told in full.
+    /// Whether to print the full reasons instead of their first sentences.
     pub long: bool,
-    /// Whether it is done in wasm.
+    /// Whether to run the check as WebAssembly in Node.
     pub wasm: bool,
-    /// Where the lines go too.
+    /// A file to which the reports are also written as JSON.
     pub json: Option<PathBuf>,
 }
 
 const OPTIONS: [&str; 8] = ["format", "set", "budget", "long", "wasm", "json", "list", "help"];
 
-/// What else is said about `bench`.
 const BENCH_USAGE: &str = "bench needs one folder: that of the published histories";
 
-/// Reads a command line, the program's name apart.
+/// Parses the arguments that follow the program's name.
 ///
 /// # Errors
-/// With a sentence on what cannot be understood.
+/// Returns a message that names the invalid argument.
 pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<HistoriesCommand, String> {
     let mut parser = Parser::from_args(arguments);
     let to_message = |error: lexopt::Error| error.to_string();
@@ -116,7 +109,7 @@ fn parse_check(parser: &mut Parser) -> Result<HistoriesCommand, lexopt::Error> {
     Ok(HistoriesCommand::Check(arguments))
 }
 
-/// `name=json`; what is no JSON is a text.
+/// Parses `name=json`. A value that is not valid JSON becomes a string.
 fn parse_option(text: &str) -> Result<(String, Value), String> {
     let (name, json) = text
         .split_once('=')

@@ -1,4 +1,5 @@
-//! What judging costs, natively and in wasm: the published histories, and some that are made ([`crate::samples`]).
+//! Benchmarks the checks natively and in WebAssembly, on published histories and on generated ones
+//! ([`crate::samples`]).
 
 use crate::request::{CheckRequest, RequestMode, respond};
 use crate::{CheckFamilies, SelectedCheck, WallClock, node};
@@ -6,10 +7,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use trace::Value;
 
-/// The fastest of so many counts.
+/// The fastest of this many rounds is reported.
 const ROUNDS: u32 = 5;
 
-/// What is made: by what it is judged, the kind, the operations.
+/// The check, the kind of sample and the number of operations for each generated history.
 const GENERATED: [(&str, &str, u32); 4] = [
     ("stack", "stack", 510),
     ("queue", "queue", 10_000),
@@ -17,20 +18,19 @@ const GENERATED: [(&str, &str, u32); 4] = [
     ("list_append", "list-append", 50_000),
 ];
 
-/// Something to measure.
 struct HistoryBenchmark {
     name: String,
-    /// What is published of it.
+    /// The verdict that the history is known to have.
     expected: &'static str,
     path: Option<PathBuf>,
     request: CheckRequest,
 }
 
-/// A row for each: `name`, `check`, `operations`, `verdict`, `expected`, `native_ms`, `wasm_ms`; instead of what could not be
-/// measured, `says` why.
+/// Returns one row per history, with `name`, `check`, `operations`, `verdict`, `expected`, `native_ms` and
+/// `wasm_ms`. If a measurement fails, `says` holds the reason.
 ///
 /// # Errors
-/// When the list of published histories cannot be read, or Node cannot be asked.
+/// Fails if the list of published histories can't be read or Node can't be run.
 pub fn rows(folder: &Path, checks: CheckFamilies<'_>, clock: WallClock<'_>) -> Result<Value, String> {
     let mut benchmarks = published(&folder.join("linearizability"))?;
     benchmarks.extend(GENERATED.map(generated));
@@ -81,7 +81,8 @@ fn request(check: &str, name: &str, sample: Option<(String, u32)>) -> CheckReque
     CheckRequest { check: check.to_owned(), options: Vec::new(), format: None, name: name.to_owned(), mode }
 }
 
-/// The files of `expected.tsv`: file, model, initial value, whether it is linearizable.
+/// Reads `expected.tsv`, whose columns are the file, the model, the initial value, and whether the history is
+/// linearizable.
 fn published(folder: &Path) -> Result<Vec<HistoryBenchmark>, String> {
     let list = folder.join("expected.tsv");
     let text = fs::read_to_string(&list).map_err(|error| format!("{}: {error}", list.display()))?;

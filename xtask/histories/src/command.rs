@@ -1,4 +1,4 @@
-//! What is printed for what was asked, and the exit code.
+//! Runs a command line and produces its output and exit code.
 
 use crate::arguments::{CheckArguments, HistoriesCommand, USAGE, parse};
 use crate::judging::judge_by_name;
@@ -10,25 +10,18 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use trace::Value;
 
-/// All pass.
 const ALL_PASS: u8 = 0;
-/// Some fail.
 const SOME_FAIL: u8 = 1;
-/// Some cannot be judged, or what was asked was not understood.
+/// The exit code for an unknown verdict, an unreadable history or an invalid command line.
 const NOT_JUDGED: u8 = 2;
 
-/// What is printed, and the exit code.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CommandOutput {
-    /// For standard output.
     pub stdout: String,
-    /// For standard error.
     pub stderr: String,
-    /// The exit code.
     pub code: u8,
 }
 
-/// Carries a command line out.
 #[must_use]
 pub fn run(
     arguments: impl IntoIterator<Item = OsString>,
@@ -52,7 +45,6 @@ pub fn run(
     }
 }
 
-/// A file as it is named in a line.
 fn display_name(path: &Path) -> String {
     path.to_string_lossy().into_owned()
 }
@@ -62,7 +54,7 @@ fn check_files(
     checks: CheckFamilies<'_>,
     clock: WallClock<'_>,
 ) -> Result<Vec<CaseReport>, String> {
-    // What is wrong with the question is said once, not for each file.
+    // An unknown check is reported once, not for each file.
     SelectedCheck::resolve(checks, &arguments.check, &arguments.options)?;
     if arguments.wasm { check_in_wasm(arguments) } else { Ok(check_natively(arguments, checks, clock)) }
 }
@@ -101,7 +93,7 @@ fn check_in_wasm(arguments: &CheckArguments) -> Result<Vec<CaseReport>, String> 
         };
         (Some(path.clone()), request)
     };
-    // Node is asked of those that can be read; of the others the line is made here.
+    // Only readable files go to Node. The others get their error report here.
     let open_error = |path: &PathBuf| fs::File::open(path).err().map(|error| unreadable(path, &error));
     let files: Vec<(&PathBuf, Option<CaseReport>)> =
         arguments.files.iter().map(|path| (path, open_error(path))).collect();
@@ -118,10 +110,10 @@ fn check_in_wasm(arguments: &CheckArguments) -> Result<Vec<CaseReport>, String> 
     Ok(reports)
 }
 
-/// Lines as an answer has them.
+/// Converts a response from Node.
 ///
 /// # Errors
-/// When it is no such answer.
+/// Fails if the response is not a list of reports.
 pub fn parse_reports(response: &Value) -> Result<Vec<CaseReport>, String> {
     let reports = match response {
         Value::List(reports) => reports.iter().map(CaseReport::from_value).collect(),
@@ -161,7 +153,7 @@ fn print(out: &mut String, report: &CaseReport, long: bool) {
     let CaseReport { file, case, verdict, operations, reason, ms, .. } = report;
     let case = if case.is_empty() { String::new() } else { format!(":{case}") };
     let written = write!(out, "{:<8}{ms:>10.2} ms{operations:>8} ops  {file}{case}", verdict.name());
-    written.expect("a text takes whatever is written to it");
+    written.expect("writing to a string can't fail");
     let mut sentences = reason.lines();
     if long {
         out.extend(sentences.map(|sentence| format!("\n    {sentence}")));
@@ -171,7 +163,6 @@ fn print(out: &mut String, report: &CaseReport, long: bool) {
     out.push('\n');
 }
 
-/// Up to the first full stop that ends a sentence.
 fn first_sentence(line: &str) -> &str {
     line.find(". ").map_or(line, |at| &line[..=at])
 }

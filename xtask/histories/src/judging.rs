@@ -1,27 +1,23 @@
-//! A file in, a line for each case in it out.
+//! Checks a file and returns one report for each case in it.
 
 use crate::{CheckFamilies, SelectedCheck, WallClock};
 use checkers::formats::{Format, HistoryCase, decode_utf8};
 use checkers::{Check, CheckError, FAMILIES, Verdict};
 use trace::Value;
 
-/// What came of a case.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum CaseVerdict {
-    /// It held.
     Pass,
-    /// It did not.
     Fail,
-    /// Nobody can say.
+    /// The check could not decide, for example because it reached its limit.
     Unknown,
-    /// It could not be judged: it cannot be read, or is no evidence for this check.
+    /// The case can't be read, or is not valid evidence for this check.
     Error,
 }
 
 impl CaseVerdict {
     const ALL: [Self; 4] = [Self::Pass, Self::Fail, Self::Unknown, Self::Error];
 
-    /// Its name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -33,29 +29,26 @@ impl CaseVerdict {
     }
 }
 
-/// What is said of one case of a file.
 #[derive(Debug, Clone, PartialEq)]
 pub struct CaseReport {
-    /// The file, as it was named.
+    /// The path as the user gave it.
     pub file: String,
-    /// The case in it: its line and its name; empty when the file is the case.
+    /// The line and name of the case. It is empty if the whole file is one case.
     pub case: String,
-    /// What came of it.
     pub verdict: CaseVerdict,
-    /// How many operations it has.
     pub operations: u64,
-    /// Why it did not hold, cannot be said or cannot be judged; empty when it held.
+    /// The reason for the verdict. It is empty for a pass.
     pub reason: String,
-    /// What the check gave besides, `valid` first; null when it could not be judged.
+    /// The results of the check, starting with `valid`. This is null after an error.
     pub results: Value,
-    /// What shows the verdict: witness, anomalies and picture; null when it could not be judged.
+    /// The witness, anomalies and picture. This is null after an error.
     pub explanation: Value,
-    /// How long judging took, in milliseconds, reading apart.
+    /// The duration of the check in milliseconds, without reading the file.
     pub ms: f64,
 }
 
-/// Judges every case of a file by a check (`linearizable`) or a model of `linearizable` (`queue`). Without a format it
-/// is guessed. What cannot be judged is one line that says so.
+/// Checks every case of a file. `check` names a check (`linearizable`) or one of its models (`queue`).
+/// Without a format, the format is detected. An unreadable file gives one error report.
 #[must_use]
 pub fn judge(
     check: &str,
@@ -67,7 +60,7 @@ pub fn judge(
     judge_by_name(FAMILIES, check, options, (format, name, bytes), &|| 0.0)
 }
 
-/// The same, of whatever checks there are, and timed.
+/// Works like [`judge`], but with the given checks and clock.
 pub(crate) fn judge_by_name(
     checks: CheckFamilies<'_>,
     check: &str,
@@ -81,7 +74,7 @@ pub(crate) fn judge_by_name(
     }
 }
 
-/// Judges every case of a file by a check that is at hand.
+/// Checks every case of a file with a check that is already resolved.
 #[must_use]
 pub fn judge_with(
     check: &Check,
@@ -97,10 +90,10 @@ pub fn judge_with(
     cases.iter().map(|case| judge_case(check, options, (name, line_count), case, clock)).collect()
 }
 
-/// The cases of a file.
+/// Parses a file.
 ///
 /// # Errors
-/// Why it cannot be read, and as what.
+/// Returns the parse error together with the format that was used.
 pub(crate) fn read_cases(
     format: Option<Format>,
     name: &str,
@@ -112,8 +105,8 @@ pub(crate) fn read_cases(
     chosen.read(text).map_err(|error| format!("{error} ({label}: {})", chosen.name()))
 }
 
-/// What is set for a case: what it brings itself, then what was asked. What it brings is meant for the checks that take
-/// it; another takes none of it.
+/// Combines the options in a case with the user's, which take precedence. If the check accepts none of the
+/// case's options, they are meant for another check and ignored.
 pub(crate) fn merge_settings(
     check: &Check,
     case: &HistoryCase,
@@ -160,7 +153,7 @@ fn judge_case(
 }
 
 impl CaseReport {
-    /// A file that could not be judged at all.
+    /// Returns the report for a file that could not be checked at all.
     pub(crate) fn error(file: &str, reason: impl Into<String>) -> Self {
         Self {
             file: file.to_owned(),
@@ -174,7 +167,6 @@ impl CaseReport {
         }
     }
 
-    /// As a map.
     #[must_use]
     pub fn as_value(&self) -> Value {
         Value::map([
@@ -189,7 +181,7 @@ impl CaseReport {
         ])
     }
 
-    /// From such a map; nothing when it is none.
+    /// Reverses [`Self::as_value`]. Returns `None` for any other value.
     #[must_use]
     pub fn from_value(value: &Value) -> Option<Self> {
         let text = |name: &str| value.get(name).and_then(Value::as_text).map(str::to_owned);

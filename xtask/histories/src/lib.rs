@@ -1,10 +1,11 @@
-//! Judges histories that were recorded elsewhere: `./dev check`. A file in, a [`CaseReport`] for each case in it out; the same
-//! natively and as bare wasm, which `node.mjs` runs in Node.
+//! Implements `./dev check`, which checks histories that were recorded elsewhere. It returns a [`CaseReport`]
+//! for each case in a file, natively or as WebAssembly that `node.mjs` runs in Node.
 //!
-//! Read [`judge`] for what is done, [`request`] for how both machines are asked, [`command`] for what is printed.
+//! [`judge`] checks a file, [`request`] is the protocol that both targets share, and [`command`] prints the
+//! results.
 //!
-//! Architecture Invariant: nothing here knows an engine or an interpreter, so that it builds in seconds. No clock is
-//! here: whoever calls brings one, and only what is printed as milliseconds sees it.
+//! Architecture Invariant: this crate depends on neither the engine nor the interpreter, so it builds in
+//! seconds. The caller supplies the clock, which affects only the reported durations.
 
 pub mod arguments;
 pub mod bench;
@@ -18,17 +19,17 @@ mod selection;
 pub use judging::{CaseReport, CaseVerdict, judge, judge_with};
 pub use selection::{SelectedCheck, list_checks};
 
-/// The checks that may be asked for, family by family.
+/// The checks that users can select.
 pub type CheckFamilies<'a> = &'a [checkers::Family];
 
-/// Milliseconds since some moment.
+/// Returns the milliseconds since an arbitrary instant.
 pub type WallClock<'a> = &'a dyn Fn() -> f64;
 
-/// The same for whoever loads this as wasm: a buffer for what is asked, in which the answer is then left.
+/// The WebAssembly interface. One shared buffer holds the request and then the response.
 #[cfg(target_arch = "wasm32")]
 #[allow(
     unsafe_code,
-    reason = "names that JavaScript can find, and its clock; only that is called without proof"
+    reason = "exports safe functions to JavaScript; the only unsafe call is to the imported clock"
 )]
 mod exports {
     use std::cell::RefCell;
@@ -42,7 +43,7 @@ mod exports {
         fn now() -> f64;
     }
 
-    /// Makes the buffer so long, and tells where it is.
+    /// Resizes the buffer and returns its address.
     #[unsafe(no_mangle)]
     pub extern "C" fn reserve(bytes: u32) -> *mut u8 {
         BUFFER.with_borrow_mut(|buffer| {
@@ -51,20 +52,20 @@ mod exports {
         })
     }
 
-    /// Answers the request in the first bytes of the buffer, about the file in the rest of it. The answer stands in
-    /// the buffer then; gives how long it is.
+    /// Handles the request in the first `request` bytes of the buffer. The remaining bytes are the file.
+    /// Leaves the response in the buffer and returns its length.
     #[unsafe(no_mangle)]
     pub extern "C" fn answer(request: u32) -> u32 {
         BUFFER.with_borrow_mut(|buffer| {
-            // SAFETY: the module is loaded with a clock that takes nothing and gives a number.
+            // SAFETY: `node.mjs` supplies `now` as a function without arguments that returns a number.
             let clock = || unsafe { now() };
             let (request, file) = buffer.split_at(buffer.len().min(request as usize));
             *buffer = super::request::respond(request, file, checkers::FAMILIES, &clock).into_bytes();
-            u32::try_from(buffer.len()).expect("an answer is shorter than the memory")
+            u32::try_from(buffer.len()).expect("a response fits into 32-bit memory")
         })
     }
 
-    /// Where the buffer is.
+    /// Returns the address of the buffer.
     #[unsafe(no_mangle)]
     pub extern "C" fn buffer() -> *const u8 {
         BUFFER.with_borrow(|buffer| buffer.as_ptr())

@@ -1,7 +1,7 @@
-//! `netsplit-histories check <check or model> FILE...`: `./dev check`. `netsplit-histories bench <folder>`: a part of
-//! `./dev bench`.
+//! The binary behind `./dev check` (`netsplit-histories check <check or model> FILE...`) and a part of `./dev
+//! bench` (`netsplit-histories bench <folder>`).
 
-#![allow(clippy::disallowed_types, reason = "a runner's own wall time; no verdict can see it")]
+#![allow(clippy::disallowed_types, reason = "the wall clock only times checks and can't affect a verdict")]
 
 use std::process::ExitCode;
 use std::time::Instant;

@@ -1,4 +1,4 @@
-//! The same in wasm: builds it, and hands requests to Node.
+//! Builds this crate as WebAssembly and sends requests to it through Node.
 
 use crate::request::CheckRequest;
 use std::io::Write;
@@ -8,25 +8,25 @@ use trace::Value;
 
 const CRATE_DIR: &str = env!("CARGO_MANIFEST_DIR");
 
-/// Builds the wasm with the profile of the page's worker.
+/// Builds the WebAssembly with the profile of the page's worker.
 ///
 /// # Errors
-/// What the compiler says.
+/// Returns the compiler's output if the build fails.
 pub fn build() -> Result<PathBuf, String> {
     let target = std::env::var_os("CARGO_TARGET_DIR");
     let target = target.map_or_else(|| Path::new(CRATE_DIR).join("../../target"), PathBuf::from);
     build_in(&target, "worker")
 }
 
-/// Builds the wasm into a folder, with one of Cargo's profiles.
+/// Builds the WebAssembly in a target folder with a Cargo profile.
 ///
 /// # Errors
-/// What the compiler says.
+/// Returns the compiler's output if the build fails.
 pub fn build_in(target: &Path, profile: &str) -> Result<PathBuf, String> {
     let mut build = Command::new("cargo");
     build.args(["rustc", "--quiet", "-p", "netsplit-histories", "--lib", "--crate-type", "cdylib"]);
     build.args(["--target", "wasm32-unknown-unknown", "--profile", profile]);
-    // Flags of the native build are not for wasm, and would hide those of `.cargo/config.toml`.
+    // The native flags don't apply to WebAssembly, and would override those in `.cargo/config.toml`.
     build.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
     build.env("CARGO_TARGET_DIR", target).current_dir(CRATE_DIR);
     run_command(&mut build, "")?;
@@ -34,10 +34,10 @@ pub fn build_in(target: &Path, profile: &str) -> Result<PathBuf, String> {
     Ok(target.join("wasm32-unknown-unknown").join(folder).join("histories.wasm"))
 }
 
-/// Asks all of it in one Node: each request with the file that it is about, if it is about one.
+/// Sends all requests to one Node process, each with the path of its file if it has one.
 ///
 /// # Errors
-/// When Node cannot be run, or an answer cannot be read.
+/// Fails if Node can't be run or a response can't be parsed.
 pub fn send_requests(
     wasm: &Path,
     requests: &[(Option<PathBuf>, CheckRequest)],
@@ -66,7 +66,7 @@ fn run_command(command: &mut Command, input: &str) -> Result<String, String> {
     let run_error = |error: std::io::Error| format!("can't run {name}: {error}");
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().map_err(run_error)?;
-    // All of it is read before anything is answered, so neither waits for the other.
+    // The child reads all its input before it writes, so the pipes can't deadlock.
     let written = child.stdin.take().map_or(Ok(()), |mut pipe| pipe.write_all(input.as_bytes()));
     let output = child.wait_with_output().map_err(run_error)?;
     if output.status.success() {

@@ -1,5 +1,5 @@
-//! How both machines are asked: one request as JSON, the bytes of a file, one answer as JSON. The bin answers natively,
-//! `node.mjs` hands the same over to the wasm.
+//! The protocol that the native and WebAssembly builds share. A JSON request and the bytes of a file result
+//! in one JSON response.
 
 use crate::judging::{judge_by_name, merge_settings, read_cases};
 use crate::{CheckFamilies, SelectedCheck, WallClock, samples};
@@ -7,37 +7,32 @@ use checkers::formats::{Format, HistoryCase};
 use checkers::{Evidence, Verdict};
 use trace::Value;
 
-/// Something that is asked of a file, or of a sample that is made.
+/// A request to check a file or a generated history.
 #[derive(Debug, Clone, PartialEq)]
 pub struct CheckRequest {
-    /// By what it is judged.
+    /// The name of a check or of a model.
     pub check: String,
-    /// What is set about it.
     pub options: Vec<(String, Value)>,
-    /// How the file is written, when that was said.
+    /// With `None`, the format is detected.
     pub format: Option<Format>,
-    /// The file, as it was named.
+    /// The path of the file as the user gave it.
     pub name: String,
-    /// What is wanted.
     pub mode: RequestMode,
 }
 
-/// What is wanted.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RequestMode {
-    /// [`crate::CaseReport`]s, as a list.
+    /// The response is a list of [`crate::CaseReport`]s.
     Reports,
-    /// The shortest time of so many rounds, of a file of one case: `operations`, `verdict`, `ms`.
+    /// The file has one case. The response has `operations`, `verdict`, and the `ms` of the fastest round.
     Benchmark {
-        /// How many.
         rounds: u32,
-        /// The kind of sample and its operations, when it is made and no file.
+        /// The kind and length of a generated history to use instead of a file.
         sample: Option<(String, u32)>,
     },
 }
 
 impl CheckRequest {
-    /// As JSON.
     #[must_use]
     pub fn to_json(&self) -> String {
         let text = |text: &str| Value::text(text);
@@ -56,7 +51,6 @@ impl CheckRequest {
         Value::map(fields).to_json()
     }
 
-    /// From such JSON.
     fn from_json(json: &str) -> Result<Self, String> {
         let fields = Value::from_json(json).map_err(|error| error.to_string())?;
         let text = |name: &str| fields.get(name).and_then(Value::as_text).map(str::to_owned);
@@ -78,7 +72,7 @@ impl CheckRequest {
     }
 }
 
-/// Answers a request about a file; what is no request is answered by `{"error": ...}`.
+/// Handles a request about a file. The response to an invalid request is `{"error": ...}`.
 #[must_use]
 pub fn respond(request: &[u8], file: &[u8], checks: CheckFamilies<'_>, clock: WallClock<'_>) -> String {
     let request =

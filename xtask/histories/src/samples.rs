@@ -1,23 +1,22 @@
-//! Histories that are made, to measure by: as many operations as wanted, of clients that overlap, and each explained
-//! by an order that the making knows.
+//! Generates histories of any length for benchmarks. Operations overlap, and each history is valid by
+//! construction.
 
 use checkers::{Completion, History, Location, Operation};
 use std::collections::{BTreeMap, VecDeque};
 use trace::{Time, Value};
 
-/// Clients at a time.
+/// The number of concurrent clients.
 const CLIENTS: u32 = 10;
-/// Keys that transactions use at a time; one that has been appended to often enough makes room for a new one.
+/// The number of active keys in transactions.
 const KEYS: u64 = 8;
-/// Appends to a key.
+/// After this many appends, a key is replaced with a new one.
 const APPENDS_MAX: usize = 16;
-/// Parts of a transaction.
 const TXN_LENGTH_MAX: u64 = 4;
 
-/// A history of so many operations on a `queue`, a `stack`, or lists in transactions (`list-append`).
+/// Generates a history for a `queue`, a `stack`, or `list-append` transactions.
 ///
 /// # Errors
-/// When there is no such sample.
+/// Fails for any other kind.
 pub fn by_name(kind: &str, operations: u32) -> Result<History, String> {
     match kind {
         "queue" => Ok(generate(&mut QueueOrStack::new(true), operations)),
@@ -40,25 +39,23 @@ impl Dice {
     }
 }
 
-/// Something that clients use.
+/// A shared object that defines the correct result of each operation.
 trait SequentialObject {
-    /// What to ask next.
     fn next_request(&mut self, rng: &mut Dice) -> (&'static str, Vec<(String, Value)>);
-    /// Carries it out, all at once.
+    /// Applies an operation atomically and returns its output.
     fn apply(&mut self, operation: &Operation) -> Value;
 }
 
-/// Where a client is.
 #[derive(Clone, Copy)]
 enum SampleClient {
     Idle,
-    /// It called this operation.
+    /// The operation with this index has not taken effect yet.
     Invoked(usize),
-    /// Its operation happened.
+    /// The operation with this index has taken effect but has not returned.
     Applied(usize),
 }
 
-/// Lets clients take turns by chance: each calls, later it happens, later it returns.
+/// In each tick, a random client invokes, applies or completes an operation.
 fn generate(object: &mut impl SequentialObject, operations: u32) -> History {
     let mut rng = Dice(1);
     let mut clients = [SampleClient::Idle; CLIENTS as usize];
@@ -112,12 +109,12 @@ fn invocation((f, fields): (&str, Vec<(String, Value)>), process: u32, tick: u32
     }
 }
 
-/// A queue or a stack of numbers, each of which is put on it once. It is never empty when something is taken.
+/// A queue or a stack of unique numbers. It is never empty when a removal takes effect.
 struct QueueOrStack {
     is_queue: bool,
     items: VecDeque<i64>,
     last_value: i64,
-    /// What lies on it when all that was asked has happened.
+    /// The number of items minus the removals in flight.
     unclaimed: i64,
 }
 
@@ -149,13 +146,13 @@ impl SequentialObject for QueueOrStack {
     }
 }
 
-/// Lists by key, read and appended to by transactions.
+/// One list per key, which transactions read and append to.
 #[derive(Default)]
 struct AppendLists {
     lists: BTreeMap<i64, Vec<Value>>,
-    /// Appends to each key that were asked for.
+    /// The number of appends requested for each key.
     append_counts: BTreeMap<i64, usize>,
-    /// The first key in use.
+    /// The lowest active key.
     first_key: i64,
     last_value: i64,
 }
@@ -230,7 +227,7 @@ mod tests {
             .map(|operation| operation.output().unwrap().get("value").unwrap().as_int().unwrap())
             .collect();
         let count = dequeued.len();
-        assert!(count > 1_000, "{count} were taken");
+        assert!(count > 1_000, "{count} were dequeued");
         dequeued.sort_unstable();
         dequeued.dedup();
         assert_eq!(dequeued.len(), count);
@@ -243,10 +240,10 @@ mod tests {
         let mut reads = 0;
         for operation in &history.operations {
             let Some(Value::List(micro_operations)) = operation.output().unwrap().get("txn") else {
-                panic!("a transaction")
+                panic!("expected a transaction")
             };
             for micro_operation in micro_operations {
-                let Value::List(micro_operation) = micro_operation else { panic!("a part") };
+                let Value::List(micro_operation) = micro_operation else { panic!("expected a list") };
                 let Value::List(read) = &micro_operation[2] else { continue };
                 let known = longest.entry(micro_operation[1].to_json()).or_default();
                 let shared = known.len().min(read.len());

@@ -1,33 +1,31 @@
-//! What a file is judged by: a check by its name, a model of `linearizable`, or the name that another tool has for it.
+//! Resolves a name from the command line: a check, a model of `linearizable`, or another tool's spelling of
+//! either.
 
 use crate::CheckFamilies;
 use checkers::Check;
 use checkers::formats::Format;
 use trace::{SettingType, Value, nearest};
 
-/// A check, and what is set about it.
 #[derive(Debug, Clone)]
 pub struct SelectedCheck<'a> {
-    /// The check.
     pub check: &'a Check,
-    /// What is set.
     pub options: Vec<(String, Value)>,
 }
 
-/// The check that has the models.
+/// The models of this check can be named in place of a check.
 const LINEARIZABLE: &str = "linearizable";
 
 impl<'a> SelectedCheck<'a> {
-    /// Reads what was asked.
+    /// Finds the check or model called `word`.
     ///
     /// # Errors
-    /// When there is nothing of this name: a sentence that names what was probably meant.
+    /// Returns a message with a suggestion if the name is unknown.
     pub fn resolve(
         checks: CheckFamilies<'a>,
         word: &str,
         options: &[(String, Value)],
     ) -> Result<Self, String> {
-        // Maelstrom's names have dashes, Python's cannot.
+        // Maelstrom's names contain dashes, which Python names can't.
         let spellings = [word.to_owned(), word.replace('-', "_")];
         if let Some(check) = spellings.iter().find_map(|name| find(checks, name)) {
             return Ok(Self { check, options: options.to_vec() });
@@ -60,7 +58,7 @@ fn models(checks: CheckFamilies<'_>) -> Vec<&'static str> {
     }
 }
 
-/// All checks, models, names of other tools and formats, for people.
+/// Returns the help text that lists all checks, models and formats.
 #[must_use]
 pub fn list_checks(checks: CheckFamilies<'_>) -> String {
     let mut lines = vec!["Checks:".to_owned()];

@@ -1,5 +1,5 @@
-//! What `./dev check` prints, and its exit codes: every format with a small file, judged by two checks that are made up
-//! for this, so that the words of real ones may change.
+//! Tests the output and exit codes of `./dev check` with a small file in every format. The two checks are
+//! fakes, so that the messages of real checks can change.
 
 use checkers::{Check, Evidence, EvidenceKind, Family, Finding, MalformedEvidence, Verdict};
 use histories::command::{CommandOutput, run};
@@ -32,7 +32,7 @@ const fn fake_check(
     }
 }
 
-/// A read gives null only while nothing has been written. A single operation is too little to say.
+/// Fails if a read returns null after a write. The verdict for a single operation is unknown.
 fn registers(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let history = &evidence.history;
     let mut written = None;
@@ -58,7 +58,7 @@ fn registers(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfor
     Ok(finding.with("model", Value::text(settings.choice("model"))))
 }
 
-/// No element is read that nobody appended; which models were set is a result.
+/// Fails if nothing was appended, and returns the `models` setting as a result.
 fn lists(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let appends = evidence.history.operations.iter().filter(|operation| !operation.is_failed());
     let appends = appends.filter(|operation| operation.input.to_json().contains("append")).count();
@@ -83,7 +83,7 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories/formats")
 }
 
-/// Runs `check` on words; those with a dot are files of the folder.
+/// Runs `check` with these arguments. Those that contain a dot are files in [`folder`].
 fn check(words: &str) -> CommandOutput {
     let word = |word: &str| {
         if word.contains('.') { folder().join(word).into_os_string() } else { OsString::from(word) }
@@ -91,7 +91,7 @@ fn check(words: &str) -> CommandOutput {
     run(["check".into()].into_iter().chain(words.split_whitespace().map(word)), CHECKS, &|| 0.0)
 }
 
-/// What is printed, the folder apart.
+/// Returns the standard output with the folder removed from paths.
 fn printed(output: &CommandOutput) -> String {
     output.stdout.replace(&format!("{}/", folder().display()), "")
 }
@@ -167,7 +167,7 @@ fn options_of_a_case_apply_unless_the_user_overrides_them() {
         assert_eq!(output.stderr, "");
         let lines = Value::from_json(&fs::read_to_string(&path).unwrap()).unwrap();
         fs::remove_file(path).unwrap();
-        let Value::List(lines) = lines else { panic!("a list of lines") };
+        let Value::List(lines) = lines else { panic!("expected a list of reports") };
         let models = |line: &Value| line.get("results").unwrap().get("models").unwrap().to_json();
         lines.iter().map(models).collect::<Vec<String>>().join(" ")
     };

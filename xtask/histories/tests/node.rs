@@ -1,5 +1,5 @@
-//! The same lines come out natively and as wasm in Node, for every check on every small file. The wasm is built here, of the
-//! same sources; where Node is missing the test fails, for nothing was shown.
+//! Tests that every check gives the same reports natively and as WebAssembly in Node. The test builds the
+//! WebAssembly from the same sources, and fails if Node is missing.
 
 use checkers::formats::Format;
 use histories::command::parse_reports;
@@ -16,7 +16,7 @@ fn files() -> Vec<PathBuf> {
     files
 }
 
-/// What is asked: each check of each file, and what no check is called.
+/// Returns a request for each pair of check and file, including a check that does not exist.
 fn requests() -> Vec<(Option<PathBuf>, CheckRequest)> {
     let names = checkers::all_checks().map(|check| check.name);
     let names: Vec<&str> = names.chain(["cas-register", "no-such-check"]).collect();
@@ -35,7 +35,7 @@ fn requests() -> Vec<(Option<PathBuf>, CheckRequest)> {
 
 #[test]
 fn reports_are_the_same_natively_and_in_node() {
-    // A folder of its own: the one of this test run may be locked.
+    // The target folder is separate, because Cargo may hold a lock on the usual one.
     let wasm = node::build_in(&Path::new(env!("CARGO_TARGET_TMPDIR")).join("histories-wasm"), "dev").unwrap();
     let requests = requests();
     let responses = node::send_requests(&wasm, &requests).unwrap();

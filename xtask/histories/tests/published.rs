@@ -1,6 +1,6 @@
-//! Histories that no one here wrote, with the verdicts that were published with them. They are no part of this
-//! repository: `PEER_DATA` names their folder, by default `../shared/data` beside it. Where it is not there, nothing can be
-//! shown, and the tests say so.
+//! Compares our verdicts with those published for third-party histories. The files are not in this
+//! repository. `PEER_DATA` names their folder, which defaults to `../shared/data`. Without it, the tests
+//! print a note and are skipped.
 
 use checkers::formats::{Format, HistoryCase};
 use histories::{CaseReport, CaseVerdict, judge};
@@ -12,7 +12,7 @@ fn data(folder: &str) -> Option<PathBuf> {
     let default_folder = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data");
     let data = std::env::var_os("PEER_DATA").map_or_else(default_folder, PathBuf::from).join(folder);
     if !data.is_dir() {
-        eprintln!("not shown: there is no folder {}", data.display());
+        eprintln!("skipped: there is no folder {}", data.display());
         return None;
     }
     Some(data)
@@ -23,7 +23,7 @@ fn read(path: &Path) -> (String, Vec<u8>) {
     (path.file_name().unwrap().to_string_lossy().into_owned(), bytes)
 }
 
-/// The rows of a table, its head apart.
+/// Returns the rows of a TSV file without its header.
 fn rows(path: &Path) -> Vec<Vec<String>> {
     let text = fs::read_to_string(path).unwrap();
     text.lines().skip(1).map(|line| line.split('\t').map(str::to_owned).collect()).collect()
@@ -88,7 +88,7 @@ fn the_isolation_files_have_the_published_verdicts() {
     }
 }
 
-/// The published names of anomalies that a verdict gives, `anomaly-types` and `not` in Elle's words.
+/// Returns the sorted names in the first of `fields` that exists, such as Elle's `anomaly-types` or `not`.
 fn names(results: Option<&Value>, fields: [&str; 2]) -> Vec<String> {
     let list = results.and_then(|results| fields.iter().find_map(|field| results.get(field)));
     let Some(Value::List(names)) = list else { return Vec::new() };
@@ -100,7 +100,8 @@ fn names(results: Option<&Value>, fields: [&str; 2]) -> Vec<String> {
 #[test]
 fn the_transaction_cases_have_the_published_verdicts() {
     let Some(folder) = data("isolation") else { return };
-    // Elle takes a value that nobody wrote for one that was there before: two of the published lines read such values.
+    // Elle assumes that a value without a write existed before the history. Two published cases read such
+    // values.
     let outside = [("outside_writes".to_owned(), Value::Bool(true))];
     let kinds =
         [("list_append", "list_append.jsonl", &[][..]), ("rw_register", "rw_register.jsonl", &outside[..])];

@@ -1,7 +1,8 @@
-//! What the engine's bench repeats: nodes that only pass messages on, and the bare heap that any
-//! simulator needs, at the same pattern of times. No clock is here: whoever calls takes the time
-//! (`main.rs` natively, `time.mjs` in Node), so that the same code is measured, built alike, and the
-//! wasm needs no import.
+//! The inner loops of the engine benchmark: nodes that only forward messages, and as a baseline a plain heap
+//! with the same event times.
+//!
+//! The caller measures the time (`main.rs` natively, `time.mjs` in Node). So both measure the same code, and
+//! the WebAssembly needs no imports.
 
 use dary_heap::QuaternaryHeap;
 use engine::{
@@ -12,12 +13,10 @@ use std::hint::black_box;
 use std::sync::Arc;
 use trace::{Payload, ProcessId, ProcessKind, Time, Value};
 
-/// Nodes that share the messages among them.
 const NODES: u32 = 16;
-/// How long a message travels.
 const HOP_LATENCY: Time = Time::from_ms(1);
 
-/// Passes every message on to the next node.
+/// Forwards every message to the next node.
 #[derive(Clone)]
 struct RingNode {
     next: ProcessId,
@@ -42,7 +41,6 @@ impl Process for RingNode {
     }
 }
 
-/// Makes a ring of relays and lets it run.
 struct RingBenchmark {
     pending: u32,
 }
@@ -62,21 +60,21 @@ impl Director for RingBenchmark {
     }
 }
 
-/// Runs the engine with `pending` messages under way (a multiple of 16) until `deliveries` messages
-/// have arrived or a few more, each sent on by a step that does nothing else. Gives how many arrived.
+/// Runs the engine with `pending` messages in flight (a multiple of 16) for about `deliveries` deliveries.
+/// Returns the actual number.
 #[must_use]
 pub fn engine(pending: u32, deliveries: u32) -> u64 {
     let limits = Limits { events_max: u64::MAX, time_max: Time(u64::MAX), ..Limits::default() };
     let mut world = World::new(Box::new(Random { seed: 1 }), limits);
     world.keep_events(false);
     let mut engine = Engine::new(world, RingBenchmark { pending });
-    // A delivery and its sending are an event each in the count of a run.
+    // Each message causes two events: its send and its delivery.
     engine.run_to(u64::from(deliveries) * 2);
     engine.world.recorder().statistics.delivered
 }
 
-/// Takes the first of `pending` entries and puts it back behind the last, `deliveries` times. Gives
-/// how often.
+/// Pops the earliest of `pending` entries and pushes it back as the latest, `deliveries` times. Returns the
+/// number of iterations.
 #[must_use]
 pub fn bare_heap(pending: u32, deliveries: u32) -> u64 {
     let mut heap: QuaternaryHeap<Reverse<(Time, u32, u32)>> =
@@ -92,17 +90,15 @@ pub fn bare_heap(pending: u32, deliveries: u32) -> u64 {
     done
 }
 
-/// The same for whoever loads this as wasm: plain names and numbers.
+/// The WebAssembly interface, which uses only plain numbers.
 #[cfg(target_arch = "wasm32")]
-#[allow(unsafe_code, reason = "a name that JavaScript can find; nothing behind it is unsafe")]
+#[allow(unsafe_code, reason = "`no_mangle` exports safe functions to JavaScript")]
 mod exports {
-    /// [`super::engine`].
     #[unsafe(no_mangle)]
     pub extern "C" fn engine(pending: u32, deliveries: u32) -> f64 {
         super::engine(pending, deliveries) as f64
     }
 
-    /// [`super::bare_heap`].
     #[unsafe(no_mangle)]
     pub extern "C" fn bare_heap(pending: u32, deliveries: u32) -> f64 {
         super::bare_heap(pending, deliveries) as f64

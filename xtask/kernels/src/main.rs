@@ -1,8 +1,12 @@
-//! Times the kernels natively, as `time.mjs` does in Node: `netsplit-kernels <deliveries> <rounds>
-//! <pending> ...` prints one line of JSON, nanoseconds a delivery for each number pending, the fastest
-//! of the rounds. The two kernels take turns, so that whatever slows the machine slows both.
+//! Times the kernels natively, as `time.mjs` does in Node. `netsplit-kernels <deliveries> <rounds> <pending>
+//! ...` prints one line of JSON, with the nanoseconds per delivery of the fastest round for each `pending`.
+//!
+//! The two kernels alternate, so that other load on the machine slows both equally.
 
-#![allow(clippy::disallowed_types, reason = "a bench's own wall time; no trace can see it")]
+#![allow(
+    clippy::disallowed_types,
+    reason = "the wall clock only times the benchmark and never reaches a trace"
+)]
 
 use std::time::Instant;
 

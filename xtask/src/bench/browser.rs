@@ -1,20 +1,17 @@
-//! What only a browser can tell, asked of the script that drives one:
-//! `node tests/browser/bench.mjs <rows> <rally>`. It writes its rows, JSON, to the first file. The second
-//! holds a request for a worker, postcard: two nodes in Python that throw a message to and fro, for
-//! Python steps a second.
+//! Runs the browser benchmarks with `node tests/browser/bench.mjs <rows> <request>`. The script writes its
+//! rows as JSON to the first file. The second file holds the ping-pong benchmark as a postcard-encoded worker
+//! request.
 
 use crate::bench::{BenchRow, python};
 use crate::files;
 use std::path::Path;
 use std::process::Command;
 
-/// The site as it was built.
 const SITE: &str = "dist/index.html";
 
-/// The script.
 const SCRIPT: &str = "tests/browser/bench.mjs";
 
-/// Its rows; none when there is no such script here.
+/// Returns no rows if the script doesn't exist.
 pub fn rows() -> Result<Vec<BenchRow>, String> {
     if !Path::new(SCRIPT).is_file() {
         eprintln!("{SCRIPT} is not here: nothing is measured in a browser");

@@ -1,25 +1,25 @@
-//! The engine against its floor, natively and as wasm: nodes that only pass messages on, beside the
-//! bare heap that any simulator needs, with as many events pending. Both are built with the profile of
-//! the page's worker, so that they differ in the machine only.
+//! Benchmarks the engine natively and as WebAssembly, with nodes that only forward messages. The baseline is
+//! a bare heap with the same number of pending events. Both platforms use the worker's build profile, so they
+//! are comparable.
 
 use crate::bench::{Baseline, BenchRow};
 use serde::Deserialize;
 use std::path::PathBuf;
 use std::process::Command;
 
-/// How many events are pending at once.
+/// The sizes of the event queue that are measured.
 const PENDING: [u32; 3] = [16, 256, 4_096];
-/// Deliveries a measurement.
+/// The number of deliveries per measurement.
 const DELIVERIES: u32 = 200_000;
-/// Measurements of each kind, in turn; the fastest of each counts. Many short ones: on a busy machine
-/// some run undisturbed.
+/// The fastest round counts. With many short, alternating rounds, some run undisturbed even on a busy
+/// machine.
 const ROUNDS: u32 = 25;
-/// How often the floor the engine may take.
+/// The engine may be this many times slower than the bare heap.
 const SLOWDOWN_MAX: f64 = 2.0;
 
 const PACKAGE: [&str; 5] = ["--quiet", "-p", "netsplit-kernels", "--profile", "worker"];
 
-/// Nanoseconds a delivery.
+/// Times are in nanoseconds per delivery.
 #[derive(Debug, Clone, Copy, Deserialize)]
 struct EngineTiming {
     pending: u32,
@@ -27,7 +27,7 @@ struct EngineTiming {
     bare_heap: f64,
 }
 
-/// A row for each number of pending events, natively and in wasm.
+/// Returns one row per queue size and platform.
 pub fn rows() -> Result<Vec<BenchRow>, String> {
     let mut rows: Vec<BenchRow> = measure_native()?.into_iter().map(|timing| row("native", timing)).collect();
     rows.extend(measure_wasm()?.into_iter().map(|timing| row("wasm", timing)));
@@ -68,7 +68,6 @@ fn measure_wasm() -> Result<Vec<EngineTiming>, String> {
     run_timer(&mut timer)
 }
 
-/// What both timers are told: deliveries, rounds, and how many are pending.
 fn timer_arguments() -> impl Iterator<Item = String> {
     [DELIVERIES, ROUNDS].into_iter().chain(PENDING).map(|number| number.to_string())
 }
@@ -78,7 +77,6 @@ fn run_timer(timer: &mut Command) -> Result<Vec<EngineTiming>, String> {
     serde_json::from_str(&text).map_err(|error| format!("the kernels' times cannot be read: {error}: {text}"))
 }
 
-/// What a command printed.
 pub fn capture_stdout(command: &mut Command) -> Result<String, String> {
     let name = command.get_program().to_string_lossy().into_owned();
     let output = command.output().map_err(|error| format!("{name} cannot be run: {error}"))?;
@@ -89,7 +87,6 @@ pub fn capture_stdout(command: &mut Command) -> Result<String, String> {
     }
 }
 
-/// Where everything is built.
 pub fn target_folder() -> PathBuf {
     std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| PathBuf::from("target"), PathBuf::from)
 }

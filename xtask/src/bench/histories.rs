@@ -1,14 +1,15 @@
-//! The checkers: published histories and made ones, as `./dev check` judges them: natively built for speed, as wasm with
-//! the profile of the page's worker, for size. The targets come from what Porcupine and Elle were measured to take on
-//! one shared core (843 ms for 102 etcd histories, half of which are ours; 2.0 ms for c10-ok; 100 to 160 thousand
-//! transactions a second).
+//! Benchmarks the checkers on published and generated histories. The native build is optimised for speed. The
+//! WebAssembly build uses the worker's profile, which is optimised for size.
+//!
+//! The budgets derive from measurements of Porcupine and Elle on one shared core. They took 843 ms for 102
+//! etcd histories (we use half of them) and 2.0 ms for c10-ok, and checked 100,000 to 160,000 transactions
+//! per second.
 
 use crate::bench::{Baseline, BenchRow};
 use serde::Deserialize;
 use std::path::PathBuf;
 use std::process::Command;
 
-/// What one history took.
 #[derive(Debug, Clone, Deserialize)]
 struct CheckerTiming {
     name: String,
@@ -19,19 +20,17 @@ struct CheckerTiming {
     wasm_ms: Option<f64>,
 }
 
-/// Milliseconds that all published histories may take, natively and in wasm.
+/// The budgets for all published histories together, as [native, WebAssembly].
 const PUBLISHED_MS_MAX: [f64; 2] = [80.0, 200.0];
 
-/// Milliseconds that single histories may take, natively.
+/// The native budgets for individual histories.
 const SINGLE_MS_MAX: [(&str, f64); 3] = [("c10-ok.txt", 1.0), ("stack", 5.0), ("queue", 10.0)];
 
-/// Transactions a second, natively.
+/// This budget applies to the native build.
 const TRANSACTIONS_PER_SECOND_MIN: f64 = 500_000.0;
 
-/// Rows for the sum of the published histories, for each of them and for made ones, for transactions.
-///
-/// # Errors
-/// When they cannot be measured, or a verdict is wrong.
+/// Returns rows for the published total, for individual histories and for transaction throughput. Fails if
+/// the benchmark can't run or a verdict is wrong.
 pub fn rows() -> Result<Vec<BenchRow>, String> {
     let timings = measure()?;
     let is_wrong = |timing: &&CheckerTiming| timing.expected != timing.verdict;
@@ -50,7 +49,7 @@ pub fn rows() -> Result<Vec<BenchRow>, String> {
     Ok(rows)
 }
 
-/// What one history took, natively or in wasm.
+/// Selects the native or the WebAssembly time.
 type PlatformTime = fn(&CheckerTiming) -> Option<f64>;
 
 fn published_rows(timings: &[CheckerTiming]) -> Vec<BenchRow> {
@@ -87,7 +86,7 @@ fn history_row(timing: &CheckerTiming, budget_ms: Option<f64>) -> BenchRow {
     }
 }
 
-/// Whether it is a file of the published ones.
+/// Published histories come from files, so only their names have an extension.
 fn is_published(timing: &CheckerTiming) -> bool {
     timing.name.contains('.')
 }

@@ -1,8 +1,8 @@
-//! Measures against the budgets of the design, each number beside its floor or peer of the same run.
+//! `./dev bench`: compares measurements with their performance budgets, and with baselines from the same run.
 //!
-//! The engine, alone and beside its peers, the native interpreter and the checkers are measured here; what only a
-//! browser can tell (Python in a worker, sizes, the page) is measured by `tests/browser/bench.mjs`, which
-//! writes rows of the same shape.
+//! This module measures the engine, other simulators, the native interpreter and the checkers.
+//! `tests/browser/bench.mjs` measures Python in a worker, download sizes and the page, and writes rows in the
+//! same format.
 
 mod browser;
 mod engine;
@@ -15,48 +15,39 @@ use crate::table::table;
 use serde::{Deserialize, Serialize};
 use std::path::Path;
 
-/// One measured number.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct BenchRow {
-    /// What was measured.
     pub name: String,
-    /// How much.
     pub value: f64,
-    /// Of what: `ns`, `steps/s`, `KB`.
+    /// A unit such as `ns`, `steps/s` or `KB`.
     pub unit: String,
-    /// What it is weighed against, measured in the same run and in the same unit.
+    /// The baseline is measured in the same run and has the same unit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[serde(rename = "beside")]
     pub baseline: Option<Baseline>,
-    /// What it may be at the most (or at the least), in words.
+    /// The upper or lower bound, as text for the table.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub budget: Option<String>,
-    /// Whether it keeps to the budget.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[serde(rename = "met")]
     pub within_budget: Option<bool>,
 }
 
-/// A floor or a peer.
+/// A value for comparison: a lower bound or the result of another simulator.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Baseline {
-    /// What it is.
     pub name: String,
-    /// Its value.
     pub value: f64,
 }
 
-/// Measures, prints a table, and tells whether every budget was kept.
-///
-/// # Errors
-/// When something could not be measured.
+/// Prints a table and returns whether every budget was met. Fails if a benchmark can't run.
 pub fn command(json: Option<&Path>) -> Result<bool, String> {
     let mut rows = engine::rows()?;
     rows.push(python::row()?);
     rows.extend(histories::rows()?);
-    // What was measured is told even when a peer fails or there is no browser to ask.
+    // The table is printed even if one of the next two benchmarks fails.
     let peers = peers::rows();
     rows.extend(peers.iter().flatten().cloned());
     let browser = browser::rows();
@@ -94,7 +85,7 @@ fn cells(row: &BenchRow) -> Vec<String> {
     ]
 }
 
-/// Three digits that matter.
+/// Formats a value with about three significant digits.
 fn format_number(value: f64) -> String {
     if value >= 100.0 {
         format!("{value:.0}")

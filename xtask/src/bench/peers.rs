@@ -1,8 +1,8 @@
-//! The engine beside its peers: the same broadcast in ours, in turmoil and in madsim, taken in turn; and
-//! what keeping a trace costs ours. The programs are `tests/peers`, a workspace of its own. Each is built
-//! into a folder of its own, as madsim needs a flag that would have all the others built anew.
+//! Compares the engine with turmoil and madsim on the same broadcast, and measures the cost of recording a
+//! trace. The programs are in the separate workspace `tests/peers`. Each has its own target folder, because
+//! madsim's compiler flag would rebuild the others.
 //!
-//! A peer that cannot be built (without a network, say) is left out with a note; the rest is measured.
+//! A simulator that can't be built, for example without network access, is skipped with a warning.
 
 use crate::bench::engine::target_folder;
 use crate::bench::{Baseline, BenchRow};
@@ -12,23 +12,23 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 const MANIFEST: &str = "tests/peers/Cargo.toml";
-/// Our own program there.
+/// The name of the program that uses Netsplit's engine.
 const OURS: &str = "ours";
-/// The others, and the compiler's flags that each needs.
+/// The other simulators with their `RUSTFLAGS`.
 const PEERS: [(&str, &str); 2] = [("turmoil", ""), ("madsim", "--cfg madsim")];
-/// Rounds, each program once in each; the fastest run of each kind counts.
+/// Each program runs once per round, and the fastest round counts.
 const ROUNDS: usize = 5;
 
-/// A run of the broadcast, as the programs tell it.
+/// One result in the JSON output of the programs.
 #[derive(Debug, Clone, PartialEq, Deserialize)]
 struct BroadcastThroughput {
     name: String,
-    /// Messages between nodes for a second of wall time.
+    /// Messages between nodes per second of wall time.
     #[serde(rename = "messages_a_second")]
     messages_per_second: f64,
 }
 
-/// Each of our runs beside each of theirs, then what only ours tells.
+/// Returns the comparisons, followed by the benchmarks that only Netsplit has.
 pub fn rows() -> Result<Vec<BenchRow>, String> {
     let Some(ours) = build_program(OURS, "") else { return Ok(Vec::new()) };
     let peers = PEERS.iter().filter_map(|(name, flags)| build_program(name, flags));
@@ -46,7 +46,7 @@ pub fn rows() -> Result<Vec<BenchRow>, String> {
     Ok(rows)
 }
 
-/// The program's file; `None`, with a note, when it cannot be built.
+/// Returns the path of the executable. Prints a warning and returns `None` if the build fails.
 fn build_program(name: &str, flags: &str) -> Option<PathBuf> {
     let folder = target_folder().join(format!("peers-{name}"));
     let package = format!("netsplit-peer-{name}");
@@ -62,7 +62,7 @@ fn build_program(name: &str, flags: &str) -> Option<PathBuf> {
     }
 }
 
-/// A program tells the same runs in the same order each time.
+/// Matches runs by position, because a program always reports them in the same order.
 fn keep_fastest(fastest: &mut Vec<BroadcastThroughput>, runs: Vec<BroadcastThroughput>) {
     if fastest.is_empty() {
         *fastest = runs;
@@ -75,7 +75,7 @@ fn keep_fastest(fastest: &mut Vec<BroadcastThroughput>, runs: Vec<BroadcastThrou
     }
 }
 
-/// A row for each pair; without peers a row for each of ours.
+/// Returns one row per pair, or one row per run if there are no peers.
 fn comparison_rows(ours: &[BroadcastThroughput], peers: &[BroadcastThroughput]) -> Vec<BenchRow> {
     let mut rows = Vec::new();
     for run in ours {
@@ -100,8 +100,8 @@ fn row(run: &BroadcastThroughput, peer: Option<&BroadcastThroughput>) -> BenchRo
 
 fn run_benchmark<T: DeserializeOwned>(program: &Path, benchmark: &str) -> Result<T, String> {
     let mut command = Command::new(program);
-    // Memory once taken is kept, as in a browser's worker: glibc would give it back after each round, and the
-    // next would pay the system for every page anew.
+    // A browser's worker never releases memory. By default glibc would release it after each round, which
+    // causes page faults in the next.
     command.arg(benchmark).env("MALLOC_TRIM_THRESHOLD_", "4294967296");
     let text = capture_stdout(&mut command)?;
     serde_json::from_str(&text)

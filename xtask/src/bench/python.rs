@@ -1,13 +1,13 @@
-//! Python steps a second: two nodes in Python that throw a message to and fro.
+//! Measures Python handler calls per second, with two nodes that send one message back and forth.
 
 use crate::bench::BenchRow;
 use crate::judging;
 use crate::stopwatch::Stopwatch;
 use trace::protocol::{Request, TaskSpec};
 
-/// What the page must reach in one worker.
+/// This budget applies to one worker in the browser.
 const HANDLERS_PER_SECOND_MIN: f64 = 30_000.0;
-/// Runs; the fastest counts.
+/// The fastest round counts.
 const ROUNDS: usize = 3;
 
 const PROGRAM: &str = r#"from sim import node, send
@@ -35,7 +35,6 @@ async def rally():
     activity(True, "")
 "#;
 
-/// The rally's steps a second.
 pub fn row() -> Result<BenchRow, String> {
     let best = judging::in_parallel(&[()], |()| {
         let rounds = (0..ROUNDS).map(|_| handlers_per_second());
@@ -56,7 +55,7 @@ fn spec() -> TaskSpec {
     TaskSpec { task: "bench/rally".to_owned(), scenarios: SCENARIO.to_owned(), ..TaskSpec::default() }
 }
 
-/// The same rally as the page would ask a worker for it.
+/// Returns the same benchmark as a request for the page's worker.
 pub fn request() -> Request {
     Request::Judge { spec: spec(), program: PROGRAM.to_owned(), scenarios: Vec::new(), seed: 1, seeds: 1 }
 }

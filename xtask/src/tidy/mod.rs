@@ -1,6 +1,6 @@
-//! The house rules as a command: file, line, what, and the fix. What is no rule here is taste.
+//! `./dev tidy`: checks the style rules of CONTRIBUTING.md that a program can check.
 //!
-//! Files are those that git knows or would add; what a build made is none of them.
+//! It reads all files that git tracks or would add, which excludes build output.
 
 mod rules;
 mod rust;
@@ -10,16 +10,14 @@ use std::fmt;
 use std::path::Path;
 use std::process::Command;
 
-/// A broken rule.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StyleViolation {
-    /// The file, from the repository's root.
+    /// The path is relative to the repository's root.
     pub path: String,
-    /// The line, from 1.
+    /// Line numbers start at 1.
     pub line: usize,
-    /// The rule.
     pub rule: StyleRule,
-    /// What is wrong, and the fix.
+    /// The message includes the fix.
     pub message: String,
 }
 
@@ -29,33 +27,27 @@ impl fmt::Display for StyleViolation {
     }
 }
 
-/// The house rules.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StyleRule {
-    /// A file says in its first lines what it is.
+    /// A file begins with a comment that describes it.
     Header,
-    /// No function is longer than fits a screen.
     FunctionLength,
-    /// No file is longer than one idea.
     FileLength,
-    /// Our own code does not panic on what it was given.
+    /// Only tests may call `unwrap`.
     Unwrap,
-    /// No file names a folder of somebody's machine.
+    /// No file contains a path that is specific to one machine.
     MachinePath,
-    /// What is to be done stands in the tracker.
+    /// Open work belongs in the issue tracker, not in comments.
     WorkMarker,
 }
 
-/// Checks every file, prints what is untidy, and tells whether nothing is.
-///
-/// # Errors
-/// When git cannot list the files.
+/// Prints all violations and returns whether there are none. Fails if git can't list the files.
 pub fn command(root: &Path) -> Result<bool, String> {
     let files = list_files(root)?;
     let mut failed = 0;
     let mut checked = 0;
     for path in &files {
-        // A file that was deleted but not yet committed, or one that is no text.
+        // This skips binary files, and files whose deletion isn't committed yet.
         let Ok(text) = std::fs::read_to_string(root.join(path)) else { continue };
         let violations = check(path, &text);
         violations.iter().for_each(|violation| println!("{violation}"));
@@ -66,7 +58,6 @@ pub fn command(root: &Path) -> Result<bool, String> {
     Ok(failed == 0)
 }
 
-/// What is untidy in one file.
 #[must_use]
 pub fn check(path: &str, text: &str) -> Vec<StyleViolation> {
     let source = RepositoryFile { path, text };

@@ -1,54 +1,48 @@
-//! Rules about files of any language.
+//! Style rules for files in any language.
 
 use crate::tidy::{StyleRule, StyleViolation};
 
-/// A file's name and text.
 pub struct RepositoryFile<'a> {
-    /// From the repository's root.
+    /// The path is relative to the repository's root.
     pub path: &'a str,
-    /// All of it.
     pub text: &'a str,
 }
 
-/// The longest source, in lines.
 const LINES_MAX: usize = 800;
 
-/// Endings of files that are written by hand and read as code.
+/// All rules apply to these files.
 const CODE_EXTENSIONS: [&str; 6] = ["rs", "mjs", "js", "ts", "css", "py"];
 
-/// Endings of files that are looked through for what should stand in no file.
+/// These files are only checked for machine paths and work markers.
 const TEXT_EXTENSIONS: [&str; 7] = ["md", "toml", "html", "json", "yml", "yaml", "sh"];
 
-/// Files that a tool writes.
 const GENERATED_FILES: [&str; 2] = ["Cargo.lock", "package-lock.json"];
 
-/// Where somebody's folders lie. Spelled in two parts, so that this file does not find itself.
+/// Each path is split in two, so that this file doesn't match itself.
 const MACHINE_FOLDERS: [(&str, &str); 5] =
     [("/ho", "me/"), ("/Use", "rs/"), ("/ro", "ot/"), ("/wo", "rk/"), ("C:", "\\Users\\")];
 
-/// Words of what is left to do, in two parts likewise.
+/// Each marker is split in two for the same reason.
 const WORK_MARKERS: [(&str, &str); 2] = [("TO", "DO"), ("FIX", "ME")];
 
 impl RepositoryFile<'_> {
     fn extension(&self) -> &str {
         let name = self.path.rsplit('/').next().unwrap_or(self.path);
-        // A script without an ending begins with how it is run.
+        // A file with a shebang and no extension counts as a shell script.
         let fallback = if self.text.starts_with("#!") { "sh" } else { "" };
         name.rsplit_once('.').map_or(fallback, |(_, extension)| extension)
     }
 
-    /// The lines with their numbers, from 1.
+    /// Returns the lines with their 1-based numbers.
     pub fn lines(&self) -> impl Iterator<Item = (usize, &str)> {
         (1..).zip(self.text.lines())
     }
 
-    /// A complaint about a line.
     pub fn violation(&self, line: usize, rule: StyleRule, message: impl Into<String>) -> StyleViolation {
         StyleViolation { path: self.path.to_owned(), line, rule, message: message.into() }
     }
 }
 
-/// All of them.
 pub fn check(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
     let is_code = CODE_EXTENSIONS.contains(&source.extension());
     if GENERATED_FILES.contains(&source.path) || !(is_code || TEXT_EXTENSIONS.contains(&source.extension())) {
@@ -66,7 +60,7 @@ pub fn check(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
     violations
 }
 
-/// What a learner or a mistaken learner writes begins as learners begin.
+/// Starters, solutions and mistakes imitate a learner's code, so they need no header.
 fn is_learner_code(path: &str) -> bool {
     ["/starter.py", "/solution.py"].iter().any(|name| path.ends_with(name)) || path.contains("/mistakes/")
 }
@@ -97,7 +91,7 @@ fn check_machine_path(source: &RepositoryFile<'_>, number: usize, line: &str) ->
     Some(source.violation(number, StyleRule::MachinePath, message))
 }
 
-/// Whether the line names it from the root on: not as the middle of a longer path or an address.
+/// Ignores matches in the middle of a longer path or URL.
 fn has_absolute_path(line: &str, folder: &str) -> bool {
     let before = |at: usize| line[..at].chars().next_back();
     let is_path_character = |character: char| character.is_alphanumeric() || "._-~}/".contains(character);

@@ -1,13 +1,11 @@
-//! Rules about Rust. Functions are found by their indentation, as rustfmt leaves it: a function ends
-//! where a closing brace stands as far in as its first line.
+//! Style rules for Rust. They rely on rustfmt's layout: a function ends at the first closing brace with the
+//! same indentation.
 
 use crate::tidy::rules::RepositoryFile;
 use crate::tidy::{StyleRule, StyleViolation};
 
-/// The longest function, in lines.
 const FUNCTION_LINES_MAX: usize = 70;
 
-/// All of them.
 pub fn check(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
     let mut violations = check_function_lengths(source);
     if !is_test_file(source.path) {
@@ -58,7 +56,7 @@ fn check_function_lengths(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
 }
 
 fn check_unwraps(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
-    // Spelled in two parts, so that this file does not find itself.
+    // The text is split in two, so that this file doesn't match itself.
     let unwrap = [".unwrap", "()"].concat();
     let mut test_indentation: Option<usize> = None;
     let mut after_cfg_test = false;

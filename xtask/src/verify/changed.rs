@@ -1,17 +1,15 @@
-//! Which tasks a change touches, according to git.
+//! Uses git to find the tasks that a change affects. The queries fail if git can't run or `root` isn't in a
+//! repository.
 
 use std::path::Path;
 use std::process::Command;
 use tracks::Task;
 
-/// The page that keeps the last proof of the whole course. `:/` begins at the top of the repository.
+/// The page with the last verification of the whole course. In a git pathspec, `:/` is the repository's root.
 const VERIFIED_PAGE: &str = ":/docs/verified.md";
 
-/// The files that differ from the last commit, new ones included, relative to `root`. In a checkout without differences,
-/// as a server has it, those that the last commit changed.
-///
-/// # Errors
-/// If git can't be run, or `root` isn't in a repository.
+/// Returns the modified and untracked files, relative to `root`. In a clean checkout, as in CI, returns the
+/// files of the last commit.
 pub fn changed_files(root: &Path) -> Result<Vec<String>, String> {
     if git(root, &["rev-parse", "--verify", "HEAD"]).is_err() {
         return git(root, &["ls-files", "--cached", "--others", "--exclude-standard"]);
@@ -23,30 +21,21 @@ pub fn changed_files(root: &Path) -> Result<Vec<String>, String> {
     changed_since(root, "HEAD")
 }
 
-/// The last release: the last tag or, before there is one, the commit that last recorded a proof of the whole course.
-///
-/// # Errors
-/// If there is neither, or git can't tell.
+/// Returns the latest tag or, without tags, the last commit that updated `docs/verified.md`. Fails if there
+/// is neither.
 pub fn last_release(root: &Path) -> Result<String, String> {
     let tag = git(root, &["describe", "--tags", "--abbrev=0"]);
     let lines = tag.or_else(|_| git(root, &["log", "-1", "--format=%h", "--", VERIFIED_PAGE]))?;
     lines.into_iter().next().ok_or_else(|| "there is no release yet".to_owned())
 }
 
-/// The files that differ from a commit, new ones included, relative to `root`.
-///
-/// # Errors
-/// As [`changed_files`].
+/// Returns the files that differ from a commit, including untracked ones, relative to `root`.
 pub fn changed_since(root: &Path, commit: &str) -> Result<Vec<String>, String> {
     let mut files = git(root, &["diff", "--name-only", "--relative", commit])?;
     files.extend(git(root, &["ls-files", "--others", "--exclude-standard"])?);
     Ok(files)
 }
 
-/// The commit that is checked out.
-///
-/// # Errors
-/// As [`changed_files`].
 pub fn head_commit(root: &Path) -> Result<String, String> {
     Ok(git(root, &["rev-parse", "HEAD"])?.concat())
 }
@@ -61,7 +50,7 @@ fn git(root: &Path, arguments: &[&str]) -> Result<Vec<String>, String> {
     Ok(String::from_utf8_lossy(&output.stdout).lines().map(str::to_owned).collect())
 }
 
-/// Whether a change of these files touches a task: its own folder, or a module of `lib` that it imports.
+/// Returns whether one of the files is in the task's folder, or is a `lib` module that the task imports.
 #[must_use]
 pub fn affects(files: &[String], task: &Task) -> bool {
     let folder = format!("{}/", task.id);

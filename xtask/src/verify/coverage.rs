@@ -1,4 +1,4 @@
-//! What a trace tells about a scenario: whether it tests a distributed system, under faults, and up to its recovery.
+//! Derives from a trace whether a scenario covers several processes, faults and recovery.
 
 use std::collections::BTreeMap;
 use trace::{
@@ -6,12 +6,12 @@ use trace::{
     StreamEvent, Time, Trace,
 };
 
-/// What happened in the solution's run of a scenario.
+/// The conditions that occurred in the solution's run of a scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct ScenarioCoverage {
     /// At least two processes besides clients ran, or one crashed.
     pub is_distributed: bool,
-    /// Something went wrong in the network, on a machine or with a clock.
+    /// A fault affected the network, a machine or a clock.
     pub has_faults: bool,
     /// There were faults that end with `heal` and that nodes recover from.
     pub needs_recovery: bool,
@@ -22,7 +22,6 @@ pub struct ScenarioCoverage {
 }
 
 impl ScenarioCoverage {
-    /// Reads them from a report.
     #[must_use]
     pub fn from_report(report: &ScenarioReport) -> Self {
         let trace = &report.trace;
@@ -30,7 +29,7 @@ impl ScenarioCoverage {
         let servers = trace.processes.iter().filter(|process| process.kind != ProcessKind::Client).count();
         Self {
             is_distributed: servers > 1 || has(|kind| matches!(kind, EventKind::Kill { .. })),
-            // A link with `loss` begins no fault: it only drops copies.
+            // A link with `loss` drops messages without a `FaultStart` event.
             has_faults: has(|kind| {
                 matches!(
                     kind,
@@ -43,15 +42,15 @@ impl ScenarioCoverage {
         }
     }
 
-    /// Whether the scenario tests a distributed system under difficult conditions.
+    /// Returns whether the scenario tests a distributed system under faults or varying latency.
     #[must_use]
     pub const fn is_difficult(self) -> bool {
         self.is_distributed && (self.has_faults || self.latency_varies)
     }
 }
 
-/// Whether nodes can't do their work while this fault lasts, so that a scenario has to show that they recover. A clock
-/// that is wrong and a party that lies are conditions under which a right program works all the time.
+/// Returns whether the fault can prevent progress, so that a scenario must check recovery. A correct program
+/// keeps working under clock faults and Byzantine faults.
 const fn is_outage(fault: &FaultKind) -> bool {
     match fault {
         FaultKind::Loss { .. }
@@ -74,8 +73,8 @@ const fn is_outage(fault: &FaultKind) -> bool {
     }
 }
 
-/// Whether first copies of messages, or requests for a connection, took different times to arrive. Links to clients have
-/// a latency of their own, so they are compared with each other only.
+/// Compares the latencies of connection requests and of the first copy of each message. Client links have
+/// their own latency, so they form a separate group.
 fn latency_varies(trace: &Trace) -> bool {
     let kind = |process: ProcessId| trace.processes.get(process.index()).map(|info| info.kind);
     let with_client =
@@ -105,7 +104,7 @@ fn latency_varies(trace: &Trace) -> bool {
     false
 }
 
-/// Something on its way to a process.
+/// Identifies a message or a connection request in flight.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum TransferId {
     Message(MessageId),

@@ -1,11 +1,10 @@
-//! What an author reads about a problem: what is wrong, where, and what to do.
+//! The message for each problem that `verify` finds, including its location and how to fix it.
 
 use crate::verify::problem::{CheckProblem, MistakeProblem, NoExplanationCause, Problem};
 use crate::verify::signatures::SEEDS_PER_RUN;
 use trace::protocol::NodePrograms;
 use tracks::SIGNATURES_FILE;
 
-/// The most seeds that a message lists.
 const LISTED_SEEDS_MAX: usize = 5;
 
 const TOO_EASY: &str = "No scenario tests a distributed system under difficult conditions. At least one must run several \
@@ -22,7 +21,6 @@ const STARTER_UNEXPLAINED: &str = "starter.py fails, but the learner can't see w
     message that says what is missing.";
 
 impl Problem {
-    /// The message for the author of `task`.
     #[must_use]
     pub fn message(&self, task: &str) -> String {
         match self {
@@ -169,14 +167,14 @@ fn run_command(task: &str, scenario: &str, seeds: &[u64]) -> String {
     format!("./dev run {task} tracks/{task}/solution.py --scenario {scenario} --seed {seed} --trace")
 }
 
-/// A message as a sentence that another one can follow.
+/// Adds a final period if needed, so that another sentence can follow.
 fn sentence(message: &str) -> String {
     let message = message.trim();
     let end = if message.is_empty() || message.ends_with(['.', '!', '?', ':']) { "" } else { "." };
     format!("{message}{end}")
 }
 
-/// `a`, `a and b`, `a, b and c`.
+/// Returns `a`, `a and b` or `a, b and c`.
 fn join_with_and(names: &[String]) -> String {
     match names {
         [] => String::new(),
@@ -185,7 +183,7 @@ fn join_with_and(names: &[String]) -> String {
     }
 }
 
-/// `seed 3`, `seeds 3, 4, 7, 8, 9 and 12 more`.
+/// Returns a text such as `seed 3` or `seeds 3, 4, 7, 8, 9 and 12 more`.
 fn format_seeds(seeds: &[u64]) -> String {
     let mut shown: Vec<String> = seeds.iter().take(LISTED_SEEDS_MAX).map(u64::to_string).collect();
     if seeds.len() > LISTED_SEEDS_MAX {

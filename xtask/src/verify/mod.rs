@@ -1,8 +1,8 @@
-//! Proves that tasks are sound: programs that should fail do so, the solution passes, and every mistake fails its check.
-//! The rules are in the course's README.
+//! `./dev verify`: tests that tasks are valid. Trivial programs must fail, the solution must pass, and every
+//! mistake must fail its check. `tracks/README.md` lists the rules.
 //!
-//! [`selection`] says which tasks. All cores share the questions about them ([`probe`]), [`results`] turns the answers into
-//! the problems of each task, and [`summary`] prints them.
+//! [`selection`] chooses the tasks, [`probe`] runs them on all cores, [`results`] collects each task's
+//! problems, and [`summary`] prints them.
 
 pub mod changed;
 pub mod coverage;
@@ -29,29 +29,26 @@ use tracks::{AuthorError, CourseScan, Task};
 
 pub use selection::Shard;
 
-/// The seeds on which the solution runs in each scenario, if no option says otherwise.
+/// The default number of seeds on which the solution runs in each scenario.
 pub const SEEDS: u32 = 3;
-/// The same with `--changed`, for the tasks that a change touches.
+/// With `--changed`, changed tasks run on this many seeds.
 pub const SEEDS_CHANGED: u32 = 20;
-/// A module runs on one seed for every three of the solution, alone and beside the solution.
+/// A module runs on one seed for every three seeds of the solution.
 const MODULE_SEEDS_DIVISOR: u64 = 3;
-/// The most seeds on which a module runs.
 const MODULE_SEEDS_MAX: u64 = 20;
-/// The fewest seeds on which `verify` looks for a mistake's failure.
+/// `verify` tries at least this many seeds to find a mistake's failure.
 const MISTAKE_SEEDS_MIN: u64 = 10;
 
-/// What to prove.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct VerifyOptions {
     /// The folder of the course.
     pub root: PathBuf,
-    /// A track or a task; the whole course when `None`.
+    /// The ID of a track or a task, or `None` for the whole course.
     pub filter: Option<String>,
-    /// How many unchanged tasks to draw; all of them when `None`.
+    /// The number of unchanged tasks to sample, or `None` for all.
     pub sample: Option<usize>,
-    /// Which machine's share of the tasks.
     pub shard: Shard,
-    /// The seeds on which the solution runs in each scenario.
+    /// Overrides [`SEEDS`].
     pub seeds: Option<u32>,
     /// Whether tasks that a change touches get more seeds.
     pub changed: bool,
@@ -59,16 +56,14 @@ pub struct VerifyOptions {
     pub solutions: bool,
     /// Whether to record first how each mistake fails.
     pub bless: bool,
-    /// Where to write the verdict as JSON.
+    /// The output file for the report as JSON.
     pub json: Option<PathBuf>,
-    /// Where to write the table as a page.
+    /// The output file for the table as Markdown.
     pub table: Option<PathBuf>,
 }
 
-/// Proves tasks and prints the verdict. Tells whether every task is sound.
-///
-/// # Errors
-/// If it can't begin, or can't write a file that an option names.
+/// Prints the report and returns whether every task is valid. Fails like [`verify`], or if an output file
+/// can't be written.
 pub fn command(options: &VerifyOptions) -> Result<bool, String> {
     if options.bless {
         bless(options)?;
@@ -84,10 +79,7 @@ pub fn command(options: &VerifyOptions) -> Result<bool, String> {
     Ok(report.failed() == 0)
 }
 
-/// Proves the tasks that the options select.
-///
-/// # Errors
-/// If there is no such course or task, or git can't tell what changed.
+/// Verifies the selected tasks. Fails if the course or task doesn't exist, or if git can't list the changes.
 pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
     let scan = files::scan_course(&options.root)?;
     let prepared = prepare(&scan, options)?;
@@ -96,7 +88,7 @@ pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
     Ok(CourseReport { course_errors, tasks: reports })
 }
 
-/// The selected tasks with their scenarios, or with the problem that keeps these from being loaded.
+/// Loads the scenarios of the selected tasks. A task comes with a problem if loading fails.
 fn prepare<'a>(
     scan: &'a CourseScan,
     options: &VerifyOptions,
@@ -123,7 +115,7 @@ fn prepare<'a>(
     Ok(prepared)
 }
 
-/// Runs every mistake and records beside them how each fails.
+/// Runs every mistake and records its failure signatures.
 fn bless(options: &VerifyOptions) -> Result<(), String> {
     let scan = files::scan_course(&options.root)?;
     let prepared = prepare(&scan, options)?;
@@ -167,7 +159,8 @@ fn probes<'a>(context: &'a TaskContext<'a>) -> Vec<TaskProbe<'a>> {
     if context.is_solution_only {
         return solution.collect();
     }
-    // The first two find scenarios that never end, and no other question is worth asking then.
+    // These two come first because they detect scenarios that never finish, in which case the other probes
+    // are skipped.
     let mut probes = vec![TaskProbe::Empty, TaskProbe::Starter];
     probes.extend(solution);
     probes.extend(stub::STUBS.map(TaskProbe::Stub));
@@ -206,7 +199,7 @@ fn run_probes(prepared: &[(TaskContext<'_>, Option<Problem>)]) -> Vec<TaskReport
     parts.map(|((context, problem), results)| task_report(context, problem.clone(), results)).collect()
 }
 
-/// How many questions are answered, shown while somebody watches a terminal.
+/// Shows the number of finished probes if stderr is a terminal.
 struct ProgressLine {
     done: AtomicUsize,
     total: usize,
@@ -227,7 +220,7 @@ impl ProgressLine {
     }
 }
 
-/// Adds each complaint about a file to the task that it belongs to. The others belong to the course.
+/// Adds each file error to the report of its task, and returns the errors that belong to no task.
 fn assign_file_errors(
     scan: &CourseScan,
     options: &VerifyOptions,
@@ -246,7 +239,8 @@ fn assign_file_errors(
     course_errors
 }
 
-/// Whether a complaint is about a task that another machine proves.
+/// Returns whether an error belongs to a readable task. If that task isn't selected, another shard reports
+/// the error.
 fn is_in_loaded_task(scan: &CourseScan, error: &AuthorError) -> bool {
     scan.tracks.iter().flat_map(|track| &track.tasks).any(|task| belongs_to(error, &task.id))
 }

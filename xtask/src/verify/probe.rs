@@ -1,5 +1,5 @@
-//! The questions that `verify` asks about a task: does a program that should fail do so, does the solution pass, does a
-//! mistake fail its check? Each is answered by runs of its own, so that all cores can share them.
+//! A probe is one test of a task, such as running the starter or one mistake. Probes are independent, so they
+//! can run in parallel.
 
 use crate::judging;
 use crate::report;
@@ -15,83 +15,60 @@ use trace::protocol::{NodePrograms, ScenarioInfo, Submission, TaskSpec};
 use trace::{Diagnostic, Origin, Outcome, ScenarioReport, Severity};
 use tracks::{ACTIVITY, FailureSignature, Mistake, Task};
 
-/// A task with what all its questions share.
+/// The data that all probes of a task share.
 #[derive(Debug)]
 pub struct TaskContext<'a> {
-    /// The task.
     pub task: &'a Task,
-    /// What the judge needs of it.
     pub spec: TaskSpec,
-    /// The same for its mistakes.
     pub mistake_spec: TaskSpec,
-    /// Its scenarios.
     pub scenarios: Vec<ScenarioInfo>,
-    /// How many seeds the solution must pass on.
+    /// The solution must pass on seeds 1 to this number.
     pub seeds: u64,
-    /// Whether nothing else is asked.
+    /// Whether to skip all probes except those of the solution.
     pub is_solution_only: bool,
-    /// Whether a scenario stopped with a program that does nothing. No other answer means anything until it is corrected.
+    /// Set when a scenario can't finish with an idle program. The results of other probes are meaningless in
+    /// that case.
     pub is_aborted: AtomicBool,
 }
 
-/// One question.
 #[derive(Debug, Clone)]
 pub enum TaskProbe<'a> {
-    /// Does the empty program fail, and does every scenario finish with it?
+    /// The empty program must fail, and every scenario must finish with it.
     Empty,
-    /// Does a program fail that knows nothing about the task?
+    /// A generic program that ignores the task must fail.
     Stub(StubProgram),
-    /// Does the starter load and fail with a message, and does every scenario finish with it?
+    /// The starter must load and fail with a message, and every scenario must finish with it.
     Starter,
-    /// Does the solution pass this scenario on this seed?
-    Solution {
-        /// The scenario.
-        scenario: &'a str,
-        /// The seed.
-        seed: u64,
-    },
-    /// Does a mistake fail its check?
+    /// The solution must pass this scenario on this seed.
+    Solution { scenario: &'a str, seed: u64 },
+    /// The mistake must fail its check.
     Mistake(&'a Mistake),
-    /// Does a module pass this scenario, alone or beside the solution?
-    Module {
-        /// Which nodes run it.
-        node_programs: NodePrograms,
-        /// The scenario.
-        scenario: &'a str,
-        /// Seeds 1 to this.
-        seeds: u64,
-    },
+    /// A module must pass this scenario on seeds 1 to `seeds`, alone or together with the solution.
+    Module { node_programs: NodePrograms, scenario: &'a str, seeds: u64 },
 }
 
-/// The answer to a question.
 #[derive(Debug, Default)]
 pub struct ProbeResult {
-    /// What has to be corrected.
     pub problems: Vec<Problem>,
-    /// What happened in the solution's run.
+    /// Only probes of the solution measure coverage.
     pub coverage: Option<ScenarioCoverage>,
     /// The check that a mistake failed, if it is the one that the mistake names.
     pub caught_by: Option<String>,
-    /// How many runs it took.
     pub runs: u32,
-    /// The most expensive of them.
     pub slowest: Option<TimedRun>,
-    /// CPU time of all of them.
+    /// The total over all runs of the probe.
     pub cpu_time: Duration,
 }
 
-/// A run by what it cost.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct TimedRun {
-    /// CPU time.
     pub cpu_time: Duration,
-    /// The program and the scenario.
+    /// Names the program and the scenario.
     pub label: String,
-    /// The seed.
     pub seed: u64,
 }
 
-/// Answers a question. Once a scenario has stopped with a program that does nothing, most questions are skipped.
+/// Runs a probe. After an abort, only the empty program and the starter still run.
 #[must_use]
 pub fn run_probe(context: &TaskContext<'_>, probe: &TaskProbe<'_>) -> ProbeResult {
     let mut runner = ProbeRunner { context, result: ProbeResult::default() };
@@ -148,7 +125,7 @@ impl ProbeRunner<'_> {
         self.add_problem(load_failure(self.context.task, file, errors));
     }
 
-    /// Reports a scenario that didn't finish. Tells whether it did so.
+    /// Adds a problem and returns `true` if the scenario didn't finish.
     fn report_if_stopped(&mut self, program: &str, report: &ScenarioReport, is_idle: bool) -> bool {
         let Some(error) = scenario_error(report, is_idle) else { return false };
         self.add_problem(Problem::ScenarioStops {
@@ -161,7 +138,7 @@ impl ProbeRunner<'_> {
         true
     }
 
-    /// As [`report_if_stopped`](Self::stops), for programs that do nothing. It ends the proof of the task.
+    /// Like [`Self::report_if_stopped`] for an idle program, but also aborts the verification of the task.
     fn abort_if_stopped(&mut self, program: &str, report: &ScenarioReport) -> bool {
         // Without a fault schedule there is nothing to run, so such a task's scenarios can't finish.
         let is_idle = self.context.task.submission == Submission::Node;
@@ -292,7 +269,8 @@ impl ProbeRunner<'_> {
                 let failed = report.checks.iter().filter(|check| failure_reason(&check.outcome).is_some());
                 instead.extend(failed.map(|check| check.name.clone()));
                 match fatal_error(&report) {
-                    // It would stop on every other seed too, each time after all that a run may cost.
+                    // The scenario isn't retried: other seeds would stop too, each after using up a run's
+                    // limits.
                     Some(error) => _ = stopped.get_or_insert(report::diagnostic_line(error)),
                     None => scenarios.push(scenario),
                 }
@@ -305,7 +283,7 @@ impl ProbeRunner<'_> {
         );
     }
 
-    /// Whether a mistake fails as `seen.toml` says: one run instead of a search.
+    /// Tries to reproduce the failure in `seen.toml`, which takes one run instead of a search.
     fn fails_as_recorded(&mut self, file: &str, mistake: &Mistake) -> bool {
         let Some(signature) =
             mistake.signatures.iter().find(|signature| signature.check == mistake.failing_check)
@@ -338,7 +316,7 @@ impl ProbeRunner<'_> {
     }
 }
 
-/// Why a scenario stopped before its end, unless the program caused it. A program that is idle can't cause anything.
+/// Returns the fatal error of a run, unless the program caused it. An idle program can't be the cause.
 fn scenario_error(report: &ScenarioReport, is_idle: bool) -> Option<&Diagnostic> {
     fatal_error(report).filter(|error| {
         let is_exception = error.message.split(':').next().is_some_and(|kind| !kind.contains(' '));
@@ -350,12 +328,10 @@ fn fatal_error(report: &ScenarioReport) -> Option<&Diagnostic> {
     report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal)
 }
 
-/// The message with which a check failed.
 fn check_failure<'a>(report: &'a ScenarioReport, name: &str) -> Option<&'a str> {
     report.checks.iter().find(|check| check.name == name).and_then(|check| failure_reason(&check.outcome))
 }
 
-/// Why a check failed; `None` when it did not fail.
 fn failure_reason(outcome: &Outcome) -> Option<&str> {
     match outcome {
         Outcome::Fail { reason, .. } => Some(reason),
@@ -363,7 +339,8 @@ fn failure_reason(outcome: &Outcome) -> Option<&str> {
     }
 }
 
-/// A source that cannot be loaded: whose it is stands in the diagnostic, `file` is the program's.
+/// Converts load errors into a problem. `file` is the program's file, which is used if the error originates
+/// there.
 pub fn load_failure(task: &Task, file: &str, errors: &[Diagnostic]) -> Problem {
     let Some(first) = errors.first() else {
         return Problem::LoadFailure { location: task.id.clone(), message: "No reason is known.".to_owned() };

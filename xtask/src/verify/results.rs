@@ -1,4 +1,4 @@
-//! From the answers about a task to its verdict: which problems the author gets to read.
+//! Combines the results of all probes into one report per task.
 
 use crate::verify::coverage::ScenarioCoverage;
 use crate::verify::probe::{ProbeResult, TaskContext, TimedRun};
@@ -10,23 +10,21 @@ use std::time::Duration;
 use tracks::prose::{Advice, advice};
 use tracks::{ACTIVITY, AuthorError};
 
-/// What was found in a course, or in the part of it that was asked for.
+/// The results for the selected tasks of a course.
 #[derive(Debug)]
 pub struct CourseReport {
-    /// What is wrong with files that belong to no task that could be read.
+    /// File errors that belong to no readable task.
     pub course_errors: Vec<AuthorError>,
-    /// The tasks, in order.
     pub tasks: Vec<TaskReport>,
 }
 
 impl CourseReport {
-    /// How many tasks are sound; the course's own files count as one more.
+    /// Returns the number of valid tasks. The course's own files count as one more task.
     #[must_use]
     pub fn passed(&self) -> usize {
         self.tasks.len() + 1 - self.failed()
     }
 
-    /// How many are not.
     #[must_use]
     pub fn failed(&self) -> usize {
         let tasks = self.tasks.iter().filter(|task| !task.problems.is_empty()).count();
@@ -34,32 +32,25 @@ impl CourseReport {
     }
 }
 
-/// What was found about a task.
 #[derive(Debug)]
 pub struct TaskReport {
-    /// `<track>/<task>`.
+    /// The task's ID, `<track>/<task>`.
     pub id: String,
-    /// How many scenarios it has.
     pub scenarios: usize,
-    /// On how many seeds its solution ran.
     pub seeds: u64,
-    /// How many mistakes were tried.
     pub mistakes: usize,
-    /// How many of them fail the check that they name.
+    /// The number of mistakes that fail the check that they name.
     pub caught: usize,
-    /// How many runs it took to know.
     pub runs: u32,
-    /// The most expensive of them.
     pub slowest: Option<TimedRun>,
-    /// CPU time of all of them.
+    /// The total over all runs of the task.
     pub cpu_time: Duration,
-    /// What the author has to correct. Without any, the task is sound.
+    /// The task is valid if this list is empty.
     pub problems: Vec<Problem>,
-    /// What the author may want to rewrite.
+    /// Advice never makes a task invalid.
     pub advice: Vec<Advice>,
 }
 
-/// Puts together what was found about a task.
 pub fn task_report(
     context: &TaskContext<'_>,
     load_failure: Option<Problem>,
@@ -93,7 +84,7 @@ fn collect_problems(context: &TaskContext<'_>, results: Vec<ProbeResult>) -> Vec
         merge_problem(&mut problems, problem);
     }
     if context.is_aborted.load(Ordering::Relaxed) {
-        // Most questions were skipped, so any other problem may be a consequence of this one.
+        // Most probes were skipped, so any other problem may be a consequence of this one.
         problems.retain(|problem| matches!(problem, Problem::ScenarioStops { .. }));
     }
     problems
@@ -168,7 +159,7 @@ fn coverage_problems(context: &TaskContext<'_>, results: &[ProbeResult]) -> Vec<
     problems
 }
 
-/// A clock that is wrong from the beginning leaves no event in the trace.
+/// Searches the source, because an initial clock skew leaves no event in the trace.
 fn skews_clocks(context: &TaskContext<'_>) -> bool {
     let library = context.task.library.iter().map(|(_, text)| text);
     library.chain([&context.task.scenarios]).any(|text| text.contains("clock.skew("))

@@ -1,16 +1,15 @@
-//! Which tasks a run proves: all of them, those of one track, a sample, or one machine's share of any of these.
+//! Selects the tasks to verify: by ID, then by sampling, then by shard.
 
 use crate::verify::{VerifyOptions, changed};
 use std::path::Path;
 use trace::Digest;
 use tracks::{AuthorError, CourseScan, Task};
 
-/// One part of the work when several machines share it: every `of`-th task, beginning with the `index`-th.
+/// One machine's part of the work: every `count`-th task, beginning with the `index`-th.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Shard {
-    /// Which part, from 1.
+    /// The index starts at 1.
     pub index: usize,
-    /// The number of parts.
     pub count: usize,
 }
 
@@ -21,10 +20,7 @@ impl Default for Shard {
 }
 
 impl Shard {
-    /// Reads `i/n`.
-    ///
-    /// # Errors
-    /// If the text is something else.
+    /// Parses `i/n`, where `i` is between 1 and `n`.
     pub fn parse(text: &str) -> Result<Self, String> {
         let numbers = text.split_once('/').and_then(|(i, n)| Some((i.parse().ok()?, n.parse().ok()?)));
         match numbers {
@@ -38,10 +34,7 @@ impl Shard {
     }
 }
 
-/// The tasks to prove, in the order of the course.
-///
-/// # Errors
-/// If no track or task has the name that was given.
+/// Returns the selected tasks in course order. Fails if the filter matches no track or task.
 pub fn select_tasks<'a>(scan: &'a CourseScan, options: &VerifyOptions) -> Result<Vec<&'a Task>, String> {
     let mut tasks: Vec<&Task> = scan.tracks.iter().flat_map(|track| &track.tasks).collect();
     if let Some(filter) = &options.filter {
@@ -64,7 +57,7 @@ pub fn select_tasks<'a>(scan: &'a CourseScan, options: &VerifyOptions) -> Result
     Ok(in_shard.map(|(_, task)| task).collect())
 }
 
-/// Whether a complaint is about a track or a task, or about something in it.
+/// Returns whether the error's path is inside the track or task with this ID.
 #[must_use]
 pub fn belongs_to(error: &AuthorError, id: &str) -> bool {
     error.path.split_once('/').is_some_and(|(_, path)| {
@@ -72,8 +65,8 @@ pub fn belongs_to(error: &AuthorError, id: &str) -> bool {
     })
 }
 
-/// Which tasks are in every sample: those that changed since the last release, and those whose files have problems. When
-/// git can't tell what changed, every task may have.
+/// Returns a predicate for the tasks that every sample includes: those with file errors or with changes since
+/// the last release. If git fails, every task counts as changed.
 fn required_tasks<'a>(scan: &'a CourseScan, root: &Path) -> impl Fn(&Task) -> bool + use<'a> {
     let files = changed::last_release(root).and_then(|release| changed::changed_since(root, &release));
     move |task| {
@@ -82,8 +75,7 @@ fn required_tasks<'a>(scan: &'a CourseScan, root: &Path) -> impl Fn(&Task) -> bo
     }
 }
 
-/// The tasks that must be proven, and `size` of the others. Each commit draws others, each with the same chance, and the
-/// same commit always draws the same ones.
+/// Returns the required tasks and a uniform sample of `size` others. The commit hash seeds the sample.
 fn sample<'a>(
     tasks: Vec<&'a Task>,
     size: usize,

@@ -1,7 +1,7 @@
-//! How mistakes fail, recorded beside them in `seen.toml`. `verify` reads there which run shows a mistake, and the page
-//! finds there which explanation fits a learner's failures.
+//! Records the failure signatures of mistakes in `seen.toml`, and checks that the page would explain each
+//! mistake.
 //!
-//! A mistake is run as the page runs a program: each scenario on one seed after the other, until it fails.
+//! A mistake runs like a program on the page: each scenario on consecutive seeds, until one fails.
 
 use crate::files;
 use crate::judging;
@@ -13,7 +13,7 @@ use std::path::Path;
 use trace::protocol::ScenarioInfo;
 use tracks::{FailureSignature, Mistake, SIGNATURES_FILE, Task, likely_mistakes};
 
-/// How many seeds a press of Run on the page tries in every scenario.
+/// One press of Run on the page tries this many seeds in every scenario.
 pub const SEEDS_PER_RUN: u64 = 3;
 
 const FILE_HEADER: &str = "\
@@ -21,7 +21,8 @@ const FILE_HEADER: &str = "\
 # Written by `./dev verify <task> --bless`; verify says when it no longer holds.
 ";
 
-/// What one press of Run shows of a mistake. When its own check isn't among that, also the first run that fails it.
+/// Returns the failures that one press of Run shows. If the mistake's own check isn't among them, adds the
+/// first run that fails it.
 #[must_use]
 pub fn collect(context: &TaskContext<'_>, mistake: &Mistake) -> Vec<FailureSignature> {
     let failures_in = |scenario: &ScenarioInfo, seed| {
@@ -42,10 +43,10 @@ pub fn collect(context: &TaskContext<'_>, mistake: &Mistake) -> Vec<FailureSigna
     signatures
 }
 
-/// Why a learner who makes this mistake and presses Run once wouldn't see its explanation, if that is so.
+/// Returns a problem if a learner who makes this mistake and presses Run once wouldn't see its explanation.
 #[must_use]
 pub fn check_explanation(task: &Task, mistake: &Mistake) -> Option<Problem> {
-    // Without a record there is another problem to solve first.
+    // The mistake's probe already reports a missing signature.
     let expected = mistake
         .signatures
         .iter()
@@ -69,7 +70,7 @@ pub fn check_explanation(task: &Task, mistake: &Mistake) -> Option<Problem> {
     Some(Problem::Mistake(mistake.slug.clone(), MistakeProblem::NotExplained(cause)))
 }
 
-/// What one press of Run shows: a scenario ends at the first seed that fails.
+/// Returns the failures that one press of Run shows: a scenario ends at its first failing seed.
 fn first_failures(signatures: &[FailureSignature]) -> Vec<FailureSignature> {
     let is_first = |signature: &&FailureSignature| {
         signature.seed <= SEEDS_PER_RUN
@@ -80,10 +81,7 @@ fn first_failures(signatures: &[FailureSignature]) -> Vec<FailureSignature> {
     signatures.iter().filter(is_first).cloned().collect()
 }
 
-/// Writes how a task's mistakes fail beside them.
-///
-/// # Errors
-/// When the file cannot be written.
+/// Writes the task's `mistakes/seen.toml`.
 pub fn write(root: &Path, task: &Task, by_mistake: &[(String, Vec<FailureSignature>)]) -> Result<(), String> {
     let mut text = FILE_HEADER.to_owned();
     for (slug, signatures) in by_mistake {

@@ -1,8 +1,7 @@
-//! Programs that know nothing about a task. Each of them must fail every task, or its checks demand too little.
+//! Generic programs that ignore the task. If one of them passes, the task's checks are too weak.
 
 use tracks::{Task, source};
 
-/// A program that knows nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum StubProgram {
     /// Responds to `init`, in a handler.
@@ -15,7 +14,6 @@ pub enum StubProgram {
     EchoRaw,
 }
 
-/// All of them.
 pub const STUBS: [StubProgram; 4] =
     [StubProgram::InitHandler, StubProgram::InitRaw, StubProgram::EchoHandlers, StubProgram::EchoRaw];
 
@@ -43,7 +41,7 @@ def receive(text):
         pass
 "#;
 
-/// It lets an answer to an answer be, or two of it would never end.
+/// This program ignores a response to a response. Otherwise two nodes would respond to each other forever.
 const ECHO_RAW: &str = r#"
 import json
 from sim import node, emit
@@ -81,7 +79,7 @@ def answer(msg):
 "#;
 
 impl StubProgram {
-    /// What the program does, as the subject of a sentence.
+    /// Returns a description that can be the subject of a sentence.
     #[must_use]
     pub const fn description(self) -> &'static str {
         match self {
@@ -92,7 +90,7 @@ impl StubProgram {
         }
     }
 
-    /// The program for a task; `None` when the solution handles no type of message.
+    /// Returns the source. `EchoHandlers` has none if the solution handles no message type.
     #[must_use]
     pub fn program(self, task: &Task) -> Option<String> {
         match self {

@@ -1,4 +1,4 @@
-//! A verdict as text, as a page and as JSON: the problems and advice of each task, then a table of what was done.
+//! Formats the results of `verify` as text, Markdown or JSON.
 
 use crate::stopwatch;
 use crate::table::table;
@@ -7,7 +7,7 @@ use serde::Serialize;
 use std::fmt::Write as _;
 use std::time::Duration;
 
-/// For a terminal. The last line is for scripts: `N passed, M failed`.
+/// Formats the report for a terminal. Scripts read the last line, `N passed, M failed`.
 #[must_use]
 pub fn text(report: &CourseReport) -> String {
     let mut out = String::new();
@@ -104,7 +104,7 @@ struct JsonRun {
     seconds: f64,
 }
 
-/// A page that keeps the results of the last proof.
+/// Returns the content of `docs/verified.md`.
 #[must_use]
 pub fn markdown(report: &CourseReport) -> String {
     let seeds: Vec<u64> = report.tasks.iter().map(|task| task.seeds).collect();
@@ -116,7 +116,7 @@ pub fn markdown(report: &CourseReport) -> String {
     )
 }
 
-/// For a script. `seconds` are of CPU time.
+/// Formats the report for scripts. The `seconds` fields are CPU time.
 #[must_use]
 pub fn json(report: &CourseReport) -> String {
     let report = JsonCourseReport {
