@@ -1,10 +1,10 @@
-//! The arrows between our crates, as `cargo metadata` tells them, against those that the design
-//! allows. Only what a crate names itself counts: what its dependencies bring along is theirs.
+//! Compares the dependencies from `cargo metadata` with the rules in ARCHITECTURE.md. Only direct
+//! dependencies count.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
 
-/// Each crate of ours with those of ours that it may use: what is not here is forbidden.
+/// Each workspace crate with the workspace crates that it may use.
 const ALLOWED_DEPENDENCIES: [(&str, &[&str]); 17] = [
     ("trace", &[]),
     ("crypto", &[]),
@@ -25,29 +25,29 @@ const ALLOWED_DEPENDENCIES: [(&str, &[&str]); 17] = [
     ("tests", &["engine", "judge", "picture", "python", "trace", "tracks", "xtask"]),
 ];
 
-/// Crates of the browser, by how their names begin: whoever runs natively too names none of them.
+/// Name prefixes of browser bindings. Crates that also run natively must not use them.
 const BROWSER_PREFIXES: [&str; 7] =
     ["getrandom", "gloo", "js-sys", "serde-wasm-bindgen", "wasm-bindgen", "web-sys", "yew"];
-/// Who may.
+/// Only these crates may use browser bindings.
 const BROWSER_CRATES: [&str; 2] = ["playground-ui", "worker"];
 
-/// The interpreter, and the one crate that names it.
+/// Name prefixes of the interpreter and its parser. Only `INTERPRETER_CRATE` may use them.
 const INTERPRETER_PREFIXES: [&str; 2] = ["monty", "ruff"];
 const INTERPRETER_CRATE: &str = "python";
-/// Its allocator can be installed by whoever is an executable, and by nobody else.
+/// Executables may also use the interpreter's allocator, because they have to install it.
 const ALLOCATOR: &str = "monty-alloc";
 const EXECUTABLES: [&str; 2] = ["worker", "xtask"];
 
-/// Crates of ours and what each names, development apart.
+/// The direct dependencies of each workspace crate, without dev-dependencies.
 type CrateGraph = BTreeMap<String, BTreeSet<String>>;
 
-/// Every arrow that the design forbids, in words.
+/// Returns a message for every forbidden dependency.
 fn violations(graph: &CrateGraph) -> Vec<String> {
     let allowed: BTreeMap<&str, &[&str]> = ALLOWED_DEPENDENCIES.into_iter().collect();
     let mut messages = Vec::new();
     for (name, dependencies) in graph {
         let Some(allowed) = allowed.get(name.as_str()) else {
-            messages.push(format!("{name} has no place in the design"));
+            messages.push(format!("{name} is missing from ALLOWED_DEPENDENCIES"));
             continue;
         };
         for dependency in dependencies {
@@ -57,11 +57,11 @@ fn violations(graph: &CrateGraph) -> Vec<String> {
             }
             let has_prefix = |names: &[&str]| names.iter().any(|name| dependency.starts_with(name));
             if has_prefix(&BROWSER_PREFIXES) && !BROWSER_CRATES.contains(&name.as_str()) {
-                messages.push(format!("{name} may not know the browser ({dependency})"));
+                messages.push(format!("{name} may not use browser bindings ({dependency})"));
             }
             let installs_allocator = dependency == ALLOCATOR && EXECUTABLES.contains(&name.as_str());
             if has_prefix(&INTERPRETER_PREFIXES) && name != INTERPRETER_CRATE && !installs_allocator {
-                messages.push(format!("{name} may not know the interpreter ({dependency})"));
+                messages.push(format!("{name} may not use the interpreter ({dependency})"));
             }
         }
     }
@@ -93,7 +93,7 @@ fn short_name(name: &str) -> String {
 #[test]
 fn crates_have_only_allowed_dependencies() {
     let graph = workspace_graph();
-    assert!(graph.len() > 5, "cargo metadata tells of {} crates only", graph.len());
+    assert!(graph.len() > 5, "cargo metadata lists only {} crates", graph.len());
     assert_eq!(violations(&graph), Vec::<String>::new());
 }
 
@@ -102,12 +102,12 @@ fn a_forbidden_dependency_is_reported() {
     let cases = [
         ("trace", "engine", "trace may not use engine"),
         ("playground-ui", "judge", "playground-ui may not use judge"),
-        ("engine", "getrandom", "engine may not know the browser (getrandom)"),
-        ("python", "web-sys", "python may not know the browser (web-sys)"),
-        ("judge", "monty", "judge may not know the interpreter (monty)"),
-        ("judge", "monty-alloc", "judge may not know the interpreter (monty-alloc)"),
-        ("worker", "monty", "worker may not know the interpreter (monty)"),
-        ("judge", "ruff_python_parser", "judge may not know the interpreter (ruff_python_parser)"),
+        ("engine", "getrandom", "engine may not use browser bindings (getrandom)"),
+        ("python", "web-sys", "python may not use browser bindings (web-sys)"),
+        ("judge", "monty", "judge may not use the interpreter (monty)"),
+        ("judge", "monty-alloc", "judge may not use the interpreter (monty-alloc)"),
+        ("worker", "monty", "worker may not use the interpreter (monty)"),
+        ("judge", "ruff_python_parser", "judge may not use the interpreter (ruff_python_parser)"),
     ];
     for (from, to, message) in cases {
         let mut graph: CrateGraph =
@@ -119,6 +119,6 @@ fn a_forbidden_dependency_is_reported() {
 
 #[test]
 fn an_unlisted_crate_is_reported() {
-    let graph = CrateGraph::from([("stowaway".to_owned(), BTreeSet::new())]);
-    assert_eq!(violations(&graph), ["stowaway has no place in the design"]);
+    let graph = CrateGraph::from([("unlisted".to_owned(), BTreeSet::new())]);
+    assert_eq!(violations(&graph), ["unlisted is missing from ALLOWED_DEPENDENCIES"]);
 }

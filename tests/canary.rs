@@ -1,5 +1,5 @@
-//! Proves that `verify` can refuse a task. A small sound course is copied and damaged in one way at a time: each damage
-//! must be named for what it is, and the sound course must pass.
+//! Tests that `verify` rejects broken tasks. Each test copies a small valid course, adds one defect, and
+//! expects the matching problem.
 
 #[path = "canary/course.rs"]
 mod course;
@@ -55,7 +55,7 @@ fn only_faults_that_nodes_recover_from_must_be_healed() {
     }
 }
 
-/// The scenarios that stopped: their lines, and the program that each ran.
+/// Returns the line and the program of each scenario that stopped early.
 fn stopped_scenarios(problems: &[Problem]) -> Vec<(Option<u32>, &str)> {
     let stop = |problem| match problem {
         &Problem::ScenarioStops { line, ref program, .. } => Some((line, program.as_str())),
@@ -110,7 +110,7 @@ fn a_scenario_that_waits_forever_aborts_verification() {
 #[test]
 fn a_solution_that_fails_on_one_seed_is_rejected() {
     let course = CanaryCourse::valid("seed");
-    // Wrong for one number in a hundred: right on most seeds.
+    // The result is wrong for one number in a hundred, so most seeds pass.
     course.edit("solution.py", |text| {
         text.replace(
             "2 * msg[\"body\"][\"value\"]",
@@ -122,7 +122,7 @@ fn a_solution_that_fails_on_one_seed_is_rejected() {
         panic!("{problems:?}");
     };
     assert_eq!((scenario.as_str(), reason.as_str()), ("killed", "doubled: asked for twice 42, got 86"));
-    assert!((1..=5).contains(&seeds.len()), "some seeds, not all: {seeds:?}");
+    assert!((1..=5).contains(&seeds.len()), "only some seeds should fail: {seeds:?}");
 }
 
 #[test]
@@ -164,7 +164,7 @@ fn a_module_that_fails_the_task_is_rejected() {
 #[test]
 fn a_check_that_no_mistake_fails_is_rejected() {
     let course = CanaryCourse::valid("check");
-    // Still three mistakes, all of another check.
+    // The task still has three mistakes, but none of them fails `recovers`.
     course.write_mistake("four-answers", "doubled", "2 * msg[\"body\"][\"value\"] + 1");
     course.bless();
     let never_fails = Problem::Check("recovers".to_owned(), CheckProblem::NeverFails);
@@ -201,7 +201,8 @@ fn a_surviving_mistake_is_reported_with_the_checks_that_it_fails_instead() {
 #[test]
 fn a_mistake_that_fails_another_check_on_an_earlier_seed_is_reported() {
     let course = CanaryCourse::valid("other-first");
-    // Which check a wrong answer fails depends on the seed. So it is the other one for one of these mistakes.
+    // The seed decides which check a wrong response fails. So on seed 1, one of the mistakes fails a check
+    // other than its own.
     course.write_scenario(
         "cluster(nodes=2)",
         "await ask_all(check_name=random.choice([\"doubled\", \"recovers\"]))",

@@ -1,5 +1,5 @@
-//! Programs that people wrote before tasks had given code hold all of it themselves. They must pass as they did then: one
-//! for each task of commit 516774d, as its editor kept it.
+//! Tests compatibility with the first release (commit 516774d). Its tasks had no given code, so its drafts
+//! are complete programs. There is one draft per task, as the editor saved it, and each must still pass.
 
 use std::fs;
 use std::path::Path;

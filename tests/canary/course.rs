@@ -1,4 +1,4 @@
-//! A copy of the canary course, for a test to damage.
+//! A temporary copy of the canary course, in which a test can introduce defects.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,11 +10,11 @@ use xtask::verify::{VerifyOptions, verify};
 /// The only task of the course.
 pub const TASK: &str = "01-canary/double";
 
-/// A copy that is deleted when the test is over.
+/// The copy is deleted when this value is dropped.
 pub struct CanaryCourse(PathBuf);
 
 impl CanaryCourse {
-    /// The course as it is, without problems.
+    /// Copies the unchanged course. `test` makes the folder name unique.
     pub fn valid(test: &str) -> Self {
         let destination = std::env::temp_dir().join(format!("netsplit-canary-{}-{test}", std::process::id()));
         copy_folder(
@@ -24,7 +24,7 @@ impl CanaryCourse {
         Self(destination)
     }
 
-    /// Gives the course the library of the real one.
+    /// Copies `tracks/lib` from the real course.
     pub fn copy_library(&self) {
         copy_folder(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks/lib"), &self.0.join("lib"));
     }
@@ -34,7 +34,7 @@ impl CanaryCourse {
         let path = self.0.join(TASK).join(file);
         let before = fs::read_to_string(&path).unwrap_or_default();
         let after = change(&before);
-        assert_ne!(before, after, "the damage to {file} must make a difference");
+        assert_ne!(before, after, "the edit must change {file}");
         fs::write(path, after).unwrap();
     }
 
@@ -83,7 +83,6 @@ async def only():
         xtask::new::command(&self.0, id)
     }
 
-    /// Writes something wherever a new task asks for it.
     pub fn replace_placeholders(&self, id: &str) {
         let folder = self.0.join(id);
         let mistakes = fs::read_dir(folder.join("mistakes")).unwrap();
@@ -100,18 +99,17 @@ async def only():
         xtask::verify::command(&VerifyOptions { bless: true, ..self.options(1) }).unwrap();
     }
 
-    /// What `verify` finds.
     pub fn verify(&self, seeds: u32) -> CourseReport {
         verify(&self.options(seeds)).unwrap()
     }
 
-    /// The task's problems. There must be some, and none in the course's own files.
+    /// Returns the task's problems. Panics if it has none, or if the course's own files have any.
     pub fn problems(&self, seeds: u32) -> Vec<Problem> {
         let report = self.verify(seeds);
         assert_eq!(
             (report.passed(), report.failed()),
             (1, 1),
-            "the task fails, the course's own files are sound"
+            "the task should fail and the course's own files should pass"
         );
         report.tasks.into_iter().flat_map(|task| task.problems).collect()
     }

@@ -1,4 +1,4 @@
-//! What a chatterer does of its own accord.
+//! The random actions of a [`RandomProcess`].
 
 use crate::FILES;
 use crate::random_process::{RandomProcess, diagnostic, report_violation};
@@ -6,13 +6,13 @@ use engine::{Context, Effect, Notice, Socket, StreamRules};
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Time, Value};
 
-/// The grid on which timers fall; the same as that of the director's acts, so that they often meet.
+/// Timers use the same grid as the director's actions, so that they often coincide.
 const GRID: Time = Time(500);
 
-/// Tokens below this are timers' own; those of work come behind.
+/// Tokens below this belong to timers, and higher ones to CPU work.
 pub const TIMERS: u64 = 3;
 
-/// Small buffers, so that few bytes fill them.
+/// The buffers are small, so that a few bytes fill them.
 const RULES: StreamRules = StreamRules { send_buffer: 16, receive_buffer: 12, chunk_min: 1, chunk_max: 8 };
 
 impl RandomProcess {
@@ -66,13 +66,13 @@ impl RandomProcess {
         context.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(body)) });
     }
 
-    /// Anybody, itself included; sometimes it leaves the choice to the run.
+    /// Returns any process, including this one. Some choices go through the run's chooser, to test that too.
     fn random_process(&mut self, context: &mut Context<'_>) -> ProcessId {
         let count = context.directory.names().len() as u64;
         ProcessId(if self.rng.once_in(4) { context.choose(count) } else { self.rng.below(count) } as u32)
     }
 
-    /// Sends in another's name, whether it may or not.
+    /// Sends with a forged sender, whether or not that is allowed.
     fn send_forged(&mut self, context: &mut Context<'_>) {
         let (from, to) = (self.random_process(context), self.random_process(context));
         let body = Value::map([("type", Value::text("chat")), ("text", Value::text("it was not me"))]);
@@ -105,14 +105,14 @@ impl RandomProcess {
         }
     }
 
-    /// Mostly the first.
+    /// Prefers the first file, so that operations often hit the same one.
     fn random_file(&mut self) -> &'static str {
         if self.rng.once_in(2) { FILES[0] } else { self.rng.pick(&FILES) }
     }
 
     // ---- connections ---------------------------------------------------------------------------
 
-    /// Uses a connection, or asks for one.
+    /// Uses an existing connection or opens a new one.
     fn use_random_connection(&mut self, context: &mut Context<'_>) {
         let open = self.connections.sockets();
         if open.is_empty() || self.rng.once_in(4) {

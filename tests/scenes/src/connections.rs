@@ -1,53 +1,48 @@
-//! Connections in use. What is written follows from the connection, its side and the place, and ends in
-//! a byte of its own: so whoever reads can tell whether it gets what was written, all of it, in order.
+//! Connections that check their own data. Each byte is a function of the connection, the side and the offset,
+//! and a marker ends the data. So a reader can verify that it receives all bytes in order.
 
 use engine::{ReadResult, Side, Socket, Streams};
 use std::collections::BTreeMap;
 
-/// The last byte of a direction; no other is like it.
+/// The last byte in each direction. No other byte has this value.
 const END_MARKER: u8 = 255;
 
-/// One end of a connection.
 #[derive(Debug, Clone, Copy, Default)]
 struct CheckedEndpoint {
     written: u64,
     read: u64,
-    /// Whether it wrote, or read, the last byte.
+    /// An endpoint is closed after writing the end marker, and complete after reading it.
     is_closed: bool,
     is_complete: bool,
 }
 
-/// All that a process uses.
+/// All connections of one process.
 #[derive(Debug, Clone, Default)]
 pub struct CheckedConnections {
     endpoints: BTreeMap<Socket, CheckedEndpoint>,
 }
 
-/// What is wrong, in words; a connection that is no more is not.
+/// An error describes a bug in the engine. A connection that was reset is not an error.
 type StreamCheck = Result<(), &'static str>;
 
 impl CheckedConnections {
-    /// None.
     pub const fn new() -> Self {
         Self { endpoints: BTreeMap::new() }
     }
 
-    /// Those in use.
     pub fn sockets(&self) -> Vec<Socket> {
         self.endpoints.keys().copied().collect()
     }
 
-    /// Takes up a connection.
     pub fn insert(&mut self, socket: Socket) {
         self.endpoints.insert(socket, CheckedEndpoint::default());
     }
 
-    /// Puts a connection aside.
     pub fn remove(&mut self, socket: Socket) {
         self.endpoints.remove(&socket);
     }
 
-    /// Writes up to so many bytes.
+    /// Writes up to `amount` bytes.
     pub fn write(&mut self, socket: Socket, amount: usize, streams: &mut Streams) -> StreamCheck {
         let Some(endpoint) = self.endpoints.get_mut(&socket).filter(|endpoint| !endpoint.is_closed) else {
             return Ok(());
@@ -69,7 +64,7 @@ impl CheckedConnections {
         }
     }
 
-    /// Writes the last byte, if there is room, and ends.
+    /// Writes the end marker and closes this direction, if the buffer has room.
     pub fn end(&mut self, socket: Socket, streams: &mut Streams) -> StreamCheck {
         let Some(endpoint) = self.endpoints.get_mut(&socket).filter(|endpoint| !endpoint.is_closed) else {
             return Ok(());
@@ -81,14 +76,13 @@ impl CheckedConnections {
         Ok(())
     }
 
-    /// Breaks it off.
     pub fn reset(&mut self, socket: Socket, streams: &mut Streams) -> StreamCheck {
         self.remove(socket);
         let _ = streams.reset(socket);
         Ok(())
     }
 
-    /// Reads up to so many bytes and tests each.
+    /// Reads up to `amount` bytes and checks each of them.
     pub fn read(&mut self, socket: Socket, amount: usize, streams: &mut Streams) -> StreamCheck {
         let Some(endpoint) = self.endpoints.get_mut(&socket) else { return Ok(()) };
         match streams.read(socket, amount) {
@@ -127,7 +121,7 @@ impl CheckedEndpoint {
     }
 }
 
-/// What stands at a place of what a side writes.
+/// Returns the byte that `side` writes at `offset`.
 fn expected_byte(connection: u32, side: Side, offset: u64) -> u8 {
     ((u64::from(connection) * 31 + side.index() as u64 * 17 + offset * 7) % u64::from(END_MARKER)) as u8
 }

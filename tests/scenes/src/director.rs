@@ -1,4 +1,4 @@
-//! A director that does each act of a plan at its time.
+//! A director that performs the actions of a plan at their scheduled times.
 
 use crate::connections::CheckedConnections;
 use crate::plan::{NetworkSetting, PlannedFault, ScenarioPlan, TimedFault};
@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{FaultId, OpId, OpOutcome, Payload, Phase, ProcessId, ProcessKind, Time, Value};
 
-/// What a director does at a moment; numbers are places in the plan's lists.
+/// The numbers are indices into the plan's lists.
 #[derive(Debug, Clone, Copy)]
 enum PlanAction {
     Join(usize),
@@ -20,13 +20,12 @@ enum PlanAction {
     Stop,
 }
 
-/// Every third question comes with a connection.
+/// Every third request also opens a connection.
 const CONNECTION_INTERVAL: usize = 3;
 
-/// The token of a moment that was waited for.
+/// The token with which a trigger wakes the director.
 const TRIGGER_TOKEN: u64 = u64::MAX;
 
-/// The director.
 #[derive(Debug, Clone)]
 pub struct PlanDirector {
     plan: Arc<ScenarioPlan>,
@@ -38,7 +37,6 @@ pub struct PlanDirector {
 }
 
 impl PlanDirector {
-    /// A director who has not begun.
     #[must_use]
     pub fn new(plan: &ScenarioPlan) -> Self {
         let mut actions: Vec<(Time, PlanAction)> = Vec::new();
@@ -66,7 +64,7 @@ impl PlanDirector {
         }
     }
 
-    /// Does what is due at the start, and asks to be called for the rest.
+    /// Applies the initial joins and network settings, and sets timers for all other actions.
     fn start(&mut self, world: &mut World) {
         for token in 0..self.actions.len() {
             let (at, action) = self.actions[token];
@@ -107,7 +105,7 @@ impl PlanDirector {
         let name = process.replaces.map_or(index, ProcessId::index);
         world.set_disk_rules(process.disk);
         let id = world.join(&format!("p{name}"), process.kind, program);
-        let id = id.expect("names are new, or free again, and processes few");
+        let id = id.expect("the name is free, and plans stay below the process limit");
         world.set_cores(id, process.cores);
         world.skew_clock(id, process.clock_skew_us);
     }
@@ -116,7 +114,7 @@ impl PlanDirector {
         self.fault_starts.insert(index, world.recorder().log.len());
         let plan = Arc::clone(&self.plan);
         let TimedFault { fault, .. } = &plan.faults[index];
-        // Some of those concerned may not have joined yet.
+        // Some of the affected processes may not have joined yet.
         if !required_processes(fault).iter().all(|process| world.state(*process).is_some()) {
             return;
         }
@@ -228,7 +226,7 @@ impl PlanDirector {
         }
     }
 
-    /// Takes whatever reaches a client for the answer to its oldest question.
+    /// Treats any message to a client as the response to its oldest pending request.
     fn on_response(&mut self, client: ProcessId, payload: &Arc<Payload>, world: &mut World) {
         let pending = self.pending_operations.entry(client).or_default();
         if !pending.is_empty() {
@@ -267,7 +265,7 @@ impl Director for PlanDirector {
                 self.perform(action, world);
                 return !matches!(action, PlanAction::Stop);
             }
-            // What a client only reads along, or takes in the middle, answers nothing.
+            // A message that a client only eavesdrops on or intercepts is not a response.
             DirectorInput::Message { client, to, payload, .. } if to == client => {
                 self.on_response(client, payload, world)
             }
@@ -282,7 +280,6 @@ impl Director for PlanDirector {
     }
 }
 
-/// What a law changes of a link's rules.
 type LinkUpdate = Box<dyn FnOnce(&mut LinkRules)>;
 
 fn configure(setting: NetworkSetting, world: &mut World) {
@@ -308,7 +305,7 @@ fn configure(setting: NetworkSetting, world: &mut World) {
     world.set_link(from, to, change);
 }
 
-/// Those who must be there.
+/// Returns the processes that must have joined before the fault can start.
 fn required_processes(fault: &PlannedFault) -> Vec<ProcessId> {
     match *fault {
         PlannedFault::Tap(from, to, by) | PlannedFault::Interception(from, to, by) => vec![from, to, by],
@@ -334,7 +331,6 @@ fn required_processes(fault: &PlannedFault) -> Vec<ProcessId> {
     }
 }
 
-/// What is done to a process's machine.
 fn inject_hardware_fault(fault: &PlannedFault, world: &mut World) {
     match *fault {
         PlannedFault::ClockJump(process, by) => world.jump_clock(process, by),

@@ -1,5 +1,5 @@
-//! Scenarios made by chance and processes that fill them, for whoever tests the engine: a whole run is
-//! a function of one seed, the same natively and as wasm.
+//! Random scenarios and random processes for testing the engine. A whole run is a function of one seed, and
+//! is the same natively and in WebAssembly.
 
 mod actions;
 mod connections;
@@ -17,7 +17,7 @@ pub use random_process::{RandomProcess, VIOLATION_PREFIX};
 /// The files that processes use.
 pub const FILES: [&str; 3] = ["log", "a", "b"];
 
-/// The digest of the run that belongs to a seed, as two words.
+/// Returns the digest of a seed's run as two big-endian words.
 #[must_use]
 pub fn digest(seed: u64) -> [u64; 2] {
     let bytes = run::run_plan(&plan::ScenarioPlan::random(seed)).digest.0;
@@ -25,9 +25,9 @@ pub fn digest(seed: u64) -> [u64; 2] {
     [high, low].map(|half| half.iter().fold(0, |word, byte| (word << 8) | u64::from(*byte)))
 }
 
-#[allow(unsafe_code, reason = "a name that JavaScript can find; nothing behind it is unsafe")]
+#[allow(unsafe_code, reason = "`no_mangle` exports a safe function to JavaScript")]
 mod exports {
-    /// A half of [`super::digest`], from 0.
+    /// Returns word 0 or 1 of [`super::digest`].
     #[unsafe(no_mangle)]
     pub extern "C" fn digest_half(seed: u32, half: u32) -> u64 {
         super::digest(u64::from(seed))[(half & 1) as usize]

@@ -1,5 +1,5 @@
-//! A scenario as plain data. Faults are spans with a beginning and an end, so that a test can take one
-//! out and leave the rest.
+//! A scenario as plain data. Each fault is a span with a start and an end, so that a test can remove one
+//! without changing the others.
 
 use engine::{
     Bandwidth, ByzantineRules, CrashMode, CrashPolicy, DiskRules, Latency, LinkScope, Links, PartitionShape,
@@ -7,184 +7,155 @@ use engine::{
 };
 use trace::{DiskOp, ProcessId, ProcessKind, Time};
 
-/// A whole scenario.
 #[derive(Debug, Clone, Default)]
 pub struct ScenarioPlan {
-    /// Of the run's choices.
+    /// The seed of the run's random choices.
     pub seed: u64,
-    /// Who takes part, and when they join: in this order, so a place here is a [`ProcessId`].
+    /// The join time of each process, in the order of joining. So an index is a [`ProcessId`].
     pub processes: Vec<(Time, ProcessPlan)>,
-    /// What links are like, from when on; in order of time.
+    /// Changes to the network, sorted by time.
     pub network_settings: Vec<(Time, NetworkSetting)>,
-    /// What goes wrong.
     pub faults: Vec<TimedFault>,
-    /// A client asks a node.
+    /// The time, client and node of each request.
     pub requests: Vec<(Time, ProcessId, ProcessId)>,
-    /// When every fault is ended.
+    /// The time at which all faults end.
     pub heals_at: Option<Time>,
-    /// When the director is done; without it the run goes on until nothing is left to happen.
+    /// The time at which the director stops the run. Otherwise it continues until no events are left.
     pub ends_at: Option<Time>,
-    /// Whether programs lose something when they are copied: to show that a test notices.
+    /// Whether forks of processes deliberately lose state, to prove that a test detects it.
     pub has_fork_bug: bool,
 }
 
-/// One process of a scenario.
 #[derive(Debug, Clone, Copy)]
 pub struct ProcessPlan {
-    /// What it is.
     pub kind: ProcessKind,
-    /// What its program can do.
     pub capabilities: Capabilities,
-    /// Who leaves the moment that it joins, and whose name it takes.
+    /// The process that leaves when this one joins and takes its name.
     pub replaces: Option<ProcessId>,
-    /// Its disk.
     pub disk: DiskRules,
-    /// How many cores it has.
     pub cores: usize,
-    /// How far its wall clock is ahead at first, in microseconds.
+    /// The initial offset of the wall clock.
     pub clock_skew_us: i64,
 }
 
-/// What a program can do, besides the common.
+/// The optional behaviours of a [`crate::RandomProcess`].
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Capabilities {
-    /// It reads undecoded text.
+    /// Whether the process receives undecoded text.
     pub reads_text: bool,
-    /// It takes connections.
     pub accepts_connections: bool,
-    /// It uses its disk.
     pub uses_disk: bool,
-    /// It asks for connections and sends in other names: what the plain one does not.
     pub forges_senders: bool,
 }
 
 impl ProcessPlan {
-    /// A member with one core, a true clock and a disk that takes no time.
+    /// Returns a process with one core, an accurate clock and an instant disk.
     #[must_use]
     pub fn plain(kind: ProcessKind) -> Self {
         let disk = DiskRules { capacity: 4_096, sector: 16, page: 64, ..DiskRules::default() };
         Self { kind, capabilities: Capabilities::default(), replaces: None, disk, cores: 1, clock_skew_us: 0 }
     }
 
-    /// Whether its disk makes it wait.
+    /// Returns whether reads or writes block the process.
     #[must_use]
     pub fn has_blocking_disk(&self) -> bool {
         self.disk.read_time.max(self.disk.write_time) > Time::ZERO
     }
 }
 
-/// A law of travel. Each replaces the one of its kind for the same link or process.
+/// Each setting replaces the previous one of its kind for the same link or process. Links are given as sender
+/// and receiver.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NetworkSetting {
-    /// How long copies travel between members of the cluster, and to and from services.
+    /// The latency among nodes and services.
     NodeLatency(Latency),
-    /// The same to and from clients.
+    /// The latency to and from clients.
     ClientLatency(Latency),
-    /// The same on one directed link, whatever the others say.
+    /// The latency of one directed link, which overrides the other two.
     LinkLatency(ProcessId, ProcessId, Latency),
-    /// How many copies a link loses by itself.
+    /// The loss rate of a link, independent of faults.
     Loss(ProcessId, ProcessId, Option<Probability>),
-    /// How much a link carries, and how many bytes may wait for it.
+    /// The bandwidth of a link, and the size of its queue in bytes.
     Bandwidth(ProcessId, ProcessId, Option<Bandwidth>, Option<u64>),
-    /// Whether a link keeps the order.
+    /// Whether a link delivers in order.
     Ordered(ProcessId, ProcessId, bool),
-    /// Whether a link is spared by faults.
+    /// Whether a link is exempt from faults.
     Reliable(ProcessId, ProcessId, bool),
-    /// How much a process sends to everybody together.
+    /// The total outgoing bandwidth of a process.
     Uplink(ProcessId, Option<Bandwidth>),
-    /// The buffers and segments of connections over a link.
+    /// The buffer and segment sizes of connections over a link.
     Streams(ProcessId, ProcessId, StreamRules),
 }
 
-/// A fault and how long it acts; without an end, until the scenario heals or ends.
+/// A fault and its duration. Without an end, it lasts until the scenario heals or ends.
 #[derive(Debug, Clone)]
 pub struct TimedFault {
-    /// When it begins.
     pub from: Time,
-    /// When it ends; what happens at once has no end, and what kills has one when the dead rise.
+    /// Instant faults ignore this time. For a crash, it is the time of the restart.
     pub until: Option<Time>,
-    /// What it does.
     pub fault: PlannedFault,
 }
 
-/// What a fault does.
 #[derive(Debug, Clone)]
 pub enum PlannedFault {
-    /// Copies are lost.
     Loss(Probability, LinkScope),
-    /// Messages are sent twice.
     Duplication(Probability, LinkScope),
-    /// Copies are damaged.
     Corruption(Probability, LinkScope),
-    /// Copies are changed.
     Falsification(Probability, LinkScope),
-    /// Copies are held back.
+    /// The time is the maximum extra delay.
     Reordering(Probability, LinkScope, Time),
-    /// Links are cut.
     Cut(Links),
-    /// The cluster comes apart in a shape.
     Partition(PartitionShape),
-    /// Links are cut now and then: for so long, then not for so long.
+    /// The links are alternately cut for the first duration and healed for the second.
     Flapping(Links, Time, Time),
-    /// A link is read along: by whom.
+    /// The sender, the receiver and the eavesdropper.
     Tap(ProcessId, ProcessId, ProcessId),
-    /// Somebody stands in the middle of a link: who.
+    /// The sender, the receiver and the man in the middle.
     Interception(ProcessId, ProcessId, ProcessId),
-    /// Receivers do not know who sent what.
     Unauthenticated,
-    /// A process lies.
     Byzantine(ProcessId, ByzantineRules),
-    /// A process is dead.
     Down(ProcessId, CrashMode),
-    /// A process stands still; from its beginning if it has not begun.
+    /// A process that has not started yet is paused from its start.
     Paused(ProcessId),
-    /// A process dies at its n-th operation of a kind, just after it or before.
+    /// A process crashes at its n-th disk operation of a kind: after it if the flag is set, otherwise before.
     CrashAtDisk(ProcessId, Option<DiskOp>, u32, bool, CrashMode),
-    /// A process dies at the n-th moment of a kind; different receivers only, before it or after.
+    /// A process crashes at the n-th occurrence of a trigger.
     CrashAtTrigger(ProcessId, Trigger, u32, TriggerOptions),
-    /// The director is called at such a moment.
+    /// The director is woken at the n-th occurrence of a trigger.
     WaitFor(Trigger, u32, TriggerOptions),
-    /// A process gets another program for its next life.
+    /// A process gets another program for its next incarnation.
     Install(ProcessId, Capabilities),
-    /// A process leaves.
     Leave(ProcessId),
-    /// A wall clock jumps.
+    /// The offset is in microseconds.
     ClockJump(ProcessId, i64),
-    /// A wall clock is moved a little at a time.
+    /// The offset in microseconds, and the duration of the change.
     ClockSmear(ProcessId, i64, Time),
-    /// Clocks drift.
+    /// The drift is in parts per million.
     ClockDrift(ProcessId, i32),
-    /// A process computes at so many percent.
+    /// The speed is in percent.
     Slow(ProcessId, u32),
-    /// A disk's contents in a crash from now on.
+    /// Changes what happens to unsynced data in later crashes.
     DiskCrashPolicy(ProcessId, CrashPolicy),
-    /// A disk is full.
     DiskFull(ProcessId),
-    /// A file cannot be read.
     Unreadable(ProcessId, &'static str),
-    /// A bit turns over: of which file, which byte.
+    /// The file, and the offset of the byte in which a bit flips.
     BitRot(ProcessId, &'static str, usize),
-    /// The next sync of a file fails.
     SyncFails(ProcessId, &'static str),
-    /// The next write lands so many sectors away.
+    /// The next write is displaced by this many sectors.
     Misdirected(ProcessId, i64),
-    /// A disk is emptied.
     Erased(ProcessId),
 }
 
-/// How a moment is waited for.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct TriggerOptions {
-    /// Whether a receiver counts once.
+    /// Whether each receiver counts only once.
     pub distinct_receivers: bool,
-    /// Whether what comes of it comes before it.
+    /// Whether the action happens before the event instead of after it.
     pub before: bool,
-    /// How a process dies of it.
     pub crash_mode: CrashMode,
 }
 
 impl ScenarioPlan {
-    /// The same scenario without one of its faults.
     #[must_use]
     pub fn without(&self, index: usize) -> Self {
         let mut plan = self.clone();

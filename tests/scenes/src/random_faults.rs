@@ -1,4 +1,4 @@
-//! Faults made by chance.
+//! Generates random faults of every kind.
 
 use crate::dice::Dice;
 use crate::plan::{PlannedFault, TriggerOptions};
@@ -8,7 +8,6 @@ use engine::{
 };
 use trace::{DiskOp, ProcessId, Time};
 
-/// A fault of any kind.
 pub fn random_fault(rng: &mut Dice, groups: &ProcessGroups) -> PlannedFault {
     match rng.below(18) {
         0..=4 => message_fault(rng),
@@ -20,7 +19,7 @@ pub fn random_fault(rng: &mut Dice, groups: &ProcessGroups) -> PlannedFault {
     }
 }
 
-/// So many in so many, up to always.
+/// Returns a probability above 0 and up to 1.
 pub fn random_probability(rng: &mut Dice) -> Probability {
     let denominator = 1 + rng.below(4) as u32;
     Probability { numerator: 1 + rng.below(u64::from(denominator)) as u32, denominator }
@@ -153,12 +152,12 @@ fn disk_fault(rng: &mut Dice, groups: &ProcessGroups) -> PlannedFault {
     }
 }
 
-/// One to four directed links.
+/// Returns one to four directed links.
 fn one_way_links(rng: &mut Dice, all: &[ProcessId]) -> Links {
     (0..=rng.below(4)).map(|_| (*rng.pick(all), *rng.pick(all))).collect()
 }
 
-/// All links, both ways, between two parts of everybody.
+/// Splits the processes into two groups and returns all links between them, in both directions.
 fn partition_links(rng: &mut Dice, all: &[ProcessId]) -> Links {
     let side: Vec<bool> = all.iter().map(|_| rng.once_in(2)).collect();
     let crosses = |from: &ProcessId, to: &ProcessId| side[from.index()] != side[to.index()];

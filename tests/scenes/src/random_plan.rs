@@ -1,4 +1,4 @@
-//! Scenarios made by chance: who takes part, what links are like, what goes wrong and when.
+//! Generates a random scenario: its processes, network settings, requests and fault schedule.
 
 use crate::dice::Dice;
 use crate::plan::{Capabilities, NetworkSetting, PlannedFault, ProcessPlan, ScenarioPlan, TimedFault};
@@ -6,21 +6,18 @@ use crate::random_faults::{random_fault, random_probability};
 use engine::{Bandwidth, CrashPolicy, Latency, StreamRules};
 use trace::{ProcessId, ProcessKind, Time};
 
-/// Acts of a director fall on a coarse grid, so that many fall on the same instant: that is where
-/// orders go wrong.
+/// Actions happen at multiples of this many microseconds. So many of them coincide, which exposes ordering
+/// bugs.
 pub const GRID: u64 = 500;
 
-/// When the last act of a scenario may come, on the grid.
+/// The number of grid points at which an action can start.
 const GRID_POINTS: u64 = 40;
 
-/// Who takes part, by number and kind.
+/// The IDs of a scenario's processes, grouped by kind.
 #[derive(Debug)]
 pub struct ProcessGroups {
-    /// Everybody.
     pub all: Vec<ProcessId>,
-    /// Members of the cluster.
     pub nodes: Vec<ProcessId>,
-    /// Clients.
     pub clients: Vec<ProcessId>,
 }
 
@@ -36,7 +33,6 @@ impl ProcessGroups {
 }
 
 impl ScenarioPlan {
-    /// The scenario that belongs to a seed.
     #[must_use]
     pub fn random(seed: u64) -> Self {
         let mut rng = Dice::new(seed);
@@ -57,8 +53,8 @@ impl ScenarioPlan {
     }
 }
 
-/// Two to five nodes, one or two clients, sometimes a service; sometimes one comes late, and sometimes
-/// it takes the name of one who leaves.
+/// Generates two to five nodes, one or two clients, and sometimes a service. Sometimes another node joins
+/// late, and it may replace one that leaves.
 fn random_processes(rng: &mut Dice) -> Vec<(Time, ProcessPlan)> {
     let mut kinds = vec![ProcessKind::Node; 2 + rng.below(4) as usize];
     kinds.extend(vec![ProcessKind::Client; 1 + rng.below(2) as usize]);
@@ -93,7 +89,6 @@ fn random_process(rng: &mut Dice, kind: ProcessKind) -> ProcessPlan {
     }
 }
 
-/// What a program can do, by chance.
 pub fn random_capabilities(rng: &mut Dice) -> Capabilities {
     Capabilities {
         reads_text: rng.once_in(4),
@@ -162,21 +157,21 @@ fn random_latency(rng: &mut Dice) -> Latency {
     }
 }
 
-/// A time on the grid.
+/// Returns a time on the grid.
 pub fn random_time(rng: &mut Dice) -> Time {
     Time(GRID * rng.below(GRID_POINTS))
 }
 
 fn random_fault_span(rng: &mut Dice, groups: &ProcessGroups) -> TimedFault {
     let fault = random_fault(rng, groups);
-    // Programs use their disks in the beginning: what waits for a write or a sync has to be there by then.
+    // Processes use their disks early in a run, so a fault that waits for a write or a sync must start early.
     let needs_disk_operation = matches!(
         fault,
         PlannedFault::SyncFails(..) | PlannedFault::Misdirected(..) | PlannedFault::CrashAtDisk(..)
     );
     let from = if needs_disk_operation { Time(GRID * rng.below(3)) } else { random_time(rng) };
     let duration = Time(GRID * rng.below(12));
-    // A flapping cut without an end would keep a run from falling quiet.
+    // A flapping cut without an end would keep the event queue from ever becoming empty.
     let has_end = matches!(fault, PlannedFault::Flapping(..)) || !rng.once_in(5);
     TimedFault { from, until: has_end.then_some(from + duration), fault }
 }

@@ -1,6 +1,5 @@
-//! A process that does, by chance, everything a process may do. Each life does a limited number of
-//! things, so that runs stay small. It tells when the world breaks its word: a timer that comes early, a
-//! clock that goes back, a byte that nobody wrote, a mark that nobody made.
+//! A process that performs random actions of every kind. It also checks the engine's guarantees, and reports
+//! early timers, clocks that go back, wrong bytes and forged signatures.
 
 use crate::connections::CheckedConnections;
 use crate::dice::Dice;
@@ -10,19 +9,18 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Diagnostic, Origin, Payload, ProcessId, Severity, Time, Value};
 
-/// How a complaint about the world itself begins.
+/// Diagnostics that report a bug in the engine start with this text.
 pub const VIOLATION_PREFIX: &str = "broken: ";
 
-/// Things that one life does.
+/// The limit per incarnation, which keeps runs small.
 const ACTIONS_MAX: u32 = 20;
 
-/// The program.
 #[derive(Debug, Clone)]
 pub struct RandomProcess {
     pub(crate) rng: Dice,
     pub(crate) actions_left: u32,
     pub(crate) capabilities: Capabilities,
-    /// When each timer is due, by its own clock.
+    /// The due time of each timer on the local clock.
     pub(crate) timers: BTreeMap<u64, Time>,
     pub(crate) connections: CheckedConnections,
     last_time: Time,
@@ -30,7 +28,7 @@ pub struct RandomProcess {
 }
 
 impl RandomProcess {
-    /// A program that has not begun. A `forgetful` one loses something when it is copied.
+    /// With `has_fork_bug`, a fork deliberately loses state, so that tests can prove that they detect it.
     #[must_use]
     pub const fn new(capabilities: Capabilities, has_fork_bug: bool) -> Self {
         Self {
@@ -73,7 +71,7 @@ impl RandomProcess {
         let (Some(signer), Some(signature)) = (number("who"), number("mark")) else { return };
         let text = body.get("text").and_then(Value::as_text).unwrap_or_default();
         let owner = ProcessId(u32::try_from(signer).unwrap_or(u32::MAX));
-        // Whoever could make another's mark would sign a text that the other never signs.
+        // A process signs only texts that start with its own number, so any other valid signature is forged.
         if context.signer.verify(owner, text, signature as u64)
             && !text.starts_with(&format!("{signer} says "))
         {
@@ -128,7 +126,7 @@ impl Process for RandomProcess {
     }
 }
 
-/// Tells that the world broke its word.
+/// Reports that the engine broke one of its guarantees.
 pub(crate) fn report_violation(context: &mut Context<'_>, message: &str) {
     context.effects.push(Effect::ProgramError(diagnostic(&format!("{VIOLATION_PREFIX}{message}"))));
 }

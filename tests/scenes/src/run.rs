@@ -1,4 +1,4 @@
-//! Plays a plan; and what is left of the run.
+//! Runs a plan and collects the results.
 
 use crate::director::PlanDirector;
 use crate::plan::ScenarioPlan;
@@ -7,34 +7,30 @@ use std::collections::BTreeMap;
 use std::sync::mpsc;
 use trace::{ConnectionId, Digest, Statistics, Time, Trace};
 
-/// A run that is over.
+/// The results of a finished run.
 #[derive(Debug)]
 pub struct PlanRun {
-    /// What happened.
     pub trace: Trace,
-    /// The run's numbers.
     pub statistics: Statistics,
-    /// Why it ended.
     pub stop_reason: StopReason,
-    /// The instant at which it ended.
+    /// The simulated time at the end of the run.
     pub now: Time,
-    /// The trace's digest.
     pub digest: Digest,
     /// Every choice that was made, in order.
     pub choices: Vec<Choice>,
-    /// For each fault, how many events had been noted when it began.
+    /// For each index of a fault, the number of events before it started.
     pub fault_starts: BTreeMap<usize, usize>,
-    /// For each direction of each connection, how many bytes were written, departed, arrived, were read.
+    /// The bytes written, departed, delivered and read, for each direction of each connection.
     pub flows: Vec<[u64; 4]>,
 }
 
-/// Plays a plan under its own seed.
+/// Runs a plan with its own seed.
 #[must_use]
 pub fn run_plan(plan: &ScenarioPlan) -> PlanRun {
     run_plan_with(plan, Random { seed: plan.seed })
 }
 
-/// Plays a plan with somebody else's choices.
+/// Runs a plan with another source of random choices.
 pub fn run_plan_with(plan: &ScenarioPlan, chooser: impl Chooser + Clone + 'static) -> PlanRun {
     let (sender, choices) = mpsc::channel();
     let chooser = Box::new(Recording { chooser, choices: sender });
@@ -43,14 +39,14 @@ pub fn run_plan_with(plan: &ScenarioPlan, chooser: impl Chooser + Clone + 'stati
     finish(engine, stop_reason, choices.try_iter().collect())
 }
 
-/// A run of a plan that has not begun.
+/// Returns an engine for a plan that has not started yet.
 #[must_use]
 pub fn engine(plan: &ScenarioPlan) -> Engine<PlanDirector> {
     let chooser = Box::new(Random { seed: plan.seed });
     Engine::new(World::new(chooser, Limits::default()), PlanDirector::new(plan))
 }
 
-/// What is left of a run that came to its end.
+/// Collects the results from an engine that has stopped.
 #[must_use]
 pub fn finish(engine: Engine<PlanDirector>, stop_reason: StopReason, choices: Vec<Choice>) -> PlanRun {
     let Engine { world, director, .. } = engine;

@@ -1,5 +1,5 @@
-//! A thousand random runs are the same natively and as wasm in Node, byte for byte. The wasm is built here,
-//! of the same sources; where Node is missing the test fails, for nothing was shown.
+//! Tests that random runs are byte-identical natively and as WebAssembly in Node. The test builds the
+//! WebAssembly from the same sources, and fails if Node is missing.
 
 use scenes::plan::ScenarioPlan;
 use scenes::run::run_plan;
@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// Seeds compared.
 const SEEDS: u64 = 1_000;
 
 const CRATE_DIR: &str = env!("CARGO_MANIFEST_DIR");
@@ -16,17 +15,17 @@ fn output(command: &mut Command) -> String {
     let name = command.get_program().to_string_lossy().into_owned();
     let output =
         command.output().unwrap_or_else(|error| panic!("this needs {name}, which cannot be run: {error}"));
-    assert!(output.status.success(), "{name} says:\n{}", String::from_utf8_lossy(&output.stderr));
+    assert!(output.status.success(), "{name} failed:\n{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8_lossy(&output.stdout).into_owned()
 }
 
-/// Builds the wasm in a folder of its own: the one of this test run may be locked.
+/// Uses a separate target folder, because Cargo may hold a lock on the usual one.
 fn build_wasm() -> PathBuf {
     let target = Path::new(env!("CARGO_TARGET_TMPDIR")).join("scenes-wasm");
     let mut build = Command::new(env!("CARGO"));
     build.args(["rustc", "--quiet", "-p", "netsplit-scenes", "--lib", "--crate-type", "cdylib"]);
     build.args(["--target", "wasm32-unknown-unknown"]);
-    // Flags of the native build are not for wasm, and would hide those of `.cargo/config.toml`.
+    // The native flags don't apply to WebAssembly, and would override those in `.cargo/config.toml`.
     build.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
     build.env("CARGO_TARGET_DIR", &target).current_dir(CRATE_DIR);
     output(&mut build);
@@ -42,9 +41,9 @@ fn a_thousand_random_runs_are_the_same_natively_and_in_node() {
     let in_node: Vec<&str> = in_node.lines().collect();
     let natively: Vec<String> =
         (0..SEEDS).map(|seed| run_plan(&ScenarioPlan::random(seed)).digest.to_string()).collect();
-    assert_eq!(in_node.len(), natively.len(), "one digest a seed");
+    assert_eq!(in_node.len(), natively.len(), "expected one digest per seed");
     let distinct: BTreeSet<&String> = natively.iter().collect();
-    assert!(distinct.len() > natively.len() * 9 / 10, "only {} of the runs differ at all", distinct.len());
+    assert!(distinct.len() > natively.len() * 9 / 10, "only {} runs are distinct", distinct.len());
     let mismatches: Vec<usize> =
         (0..natively.len()).filter(|seed| natively[*seed] != in_node[*seed]).collect();
     assert!(

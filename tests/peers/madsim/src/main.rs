@@ -1,11 +1,11 @@
-//! The broadcast in madsim: prints runs as one line of JSON. It is built with `--cfg madsim`; without,
-//! madsim would use the real network and the real clock.
+//! Runs the broadcast benchmark in madsim and prints the result as one line of JSON. It must be built with
+//! `--cfg madsim`, or madsim would use the real network and clock.
 //!
-//! What differs from ours: an endpoint waits a millisecond before it sends and another after it received
-//! (a random few microseconds, but madsim's shortest sleep is a millisecond), and each step of a task
-//! takes 50 to 100 simulated nanoseconds at random. So the network is given two milliseconds less than a
-//! hop takes, and what arrives together is heard one message a millisecond: the slowest value is late by
-//! some milliseconds. A latency is drawn from a range, here of one nanosecond.
+//! Unlike in Netsplit, an endpoint waits 1 ms before sending and 1 ms after receiving. It asks for a few
+//! random microseconds, but madsim's shortest sleep is 1 ms. Each poll of a task also takes 50 to 100
+//! simulated nanoseconds. So the network latency here is 2 ms less than a hop, drawn from a range of one
+//! nanosecond. Simultaneous messages are received one per millisecond, which delays the slowest value by a
+//! few milliseconds.
 
 #[cfg(not(madsim))]
 compile_error!("build this with RUSTFLAGS=\"--cfg madsim\"");
@@ -22,9 +22,9 @@ use std::time::Duration;
 
 /// The tag of every message.
 const TAG: u64 = 1;
-/// More than the digits of any value.
+/// This is enough for the digits of any value.
 const MESSAGE_BYTES_MAX: usize = 16;
-/// What the endpoints add to a hop.
+/// The delay that the two endpoints add to a hop.
 const ENDPOINTS_MS: u64 = 2;
 
 fn main() {
@@ -46,7 +46,7 @@ fn simulate(nodes: &[Shared]) {
     runtime.block_on(client).expect("the client does not panic").expect("the network is up");
 }
 
-/// Hears and tells for a node, without end.
+/// Receives and forwards the messages of one node for ever.
 async fn relay(own: usize, node: Shared, start: Instant) -> Result<()> {
     let endpoint = Endpoint::bind(address(own)).await?;
     let mut buffer = [0; MESSAGE_BYTES_MAX];
@@ -58,7 +58,7 @@ async fn relay(own: usize, node: Shared, start: Instant) -> Result<()> {
         node.lock().expect("one thread runs everything").hear(message, place(from), now_ms, |to| {
             sending.push(endpoint.send_to(address(to), TAG, message));
         });
-        // All at once, as an endpoint waits before each.
+        // The sends run concurrently, because an endpoint waits before each one.
         join_all(sending).await.into_iter().collect::<Result<()>>()?;
     }
 }

@@ -1,11 +1,11 @@
-//! The broadcast in our engine, once without and once with a trace.
+//! Runs the broadcast benchmark in Netsplit's engine, once without and once with a trace.
 
 use engine::{Context, Cue, Director, Effect, Ended, Engine, Input, Latency, Limits, Process, Random, World};
 use scenario::{EVERY_MS, FLOOD_MS, HOP_MS, NODES, REST_MS, Run, Shared, VALUES};
 use std::sync::Arc;
 use trace::{Payload, ProcessId, ProcessKind, Time, Value};
 
-/// Hears and tells for a node.
+/// Receives and forwards the messages of one node.
 struct Relay {
     node: Shared,
 }
@@ -27,7 +27,7 @@ impl Process for Relay {
     }
 }
 
-/// Makes the grid and sends values into it.
+/// A director that creates the grid and sends the values.
 struct Clients<'a> {
     nodes: &'a [Shared],
 }
@@ -66,7 +66,7 @@ fn send(value: u64, world: &mut World) {
 }
 
 fn at(place: usize) -> ProcessId {
-    ProcessId(u32::try_from(place).expect("places are few"))
+    ProcessId(u32::try_from(place).expect("the grid is small"))
 }
 
 fn run(name: &str, keeps_events: bool) -> Run {
@@ -76,11 +76,10 @@ fn run(name: &str, keeps_events: bool) -> Run {
         let ended = Engine::new(world, Clients { nodes }).run();
         assert_eq!(ended, Ended::Done);
     });
-    assert_eq!(run.slowest_ms(), FLOOD_MS, "a hop takes what it should");
+    assert_eq!(run.slowest_ms(), FLOOD_MS, "every hop takes HOP_MS");
     run
 }
 
-/// Runs and prints both.
 pub fn print() {
     Run::print(&[run("ours, trace off", false), run("ours, trace on", true)]);
 }

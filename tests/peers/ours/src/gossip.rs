@@ -1,8 +1,7 @@
-//! Five nodes that gossip, without and with a trace: what keeping everything that happens costs. Rounds
-//! take the memory that earlier ones gave back, as runs in a worker do; in fresh memory, what the system
-//! takes for a page comes on top.
+//! Measures the cost of recording a trace, with five nodes that gossip. Each round reuses the memory of
+//! earlier rounds, as runs in a worker do. Fresh memory would add the cost of page faults.
 
-#![allow(clippy::disallowed_types, reason = "a bench's own wall time; no trace can see it")]
+#![allow(clippy::disallowed_types, reason = "the wall clock only times the benchmark and never reaches a trace")]
 
 use crate::rows::Row;
 use engine::{Context, Cue, Director, Effect, Ended, Engine, Input, Latency, Limits, Process, Random, World};
@@ -10,20 +9,19 @@ use std::sync::Arc;
 use std::time::Instant;
 use trace::{Payload, ProcessId, ProcessKind, Time, Value};
 
-/// Nodes.
 const NODES: u32 = 5;
-/// How often a node tells another.
+/// The time between two messages of a node.
 const EVERY: Time = Time::from_ms(10);
-/// How long a message travels, on average.
+/// The mean latency of a message.
 const LATENCY: Time = Time::from_ms(5);
-/// Simulated time of a run.
+/// The simulated duration of a run.
 const LENGTH: Time = Time::from_ms(120_000);
-/// Runs of each kind, in turn; the fastest of each counts.
+/// Runs with and without a trace alternate this often. The fastest of each kind is reported.
 const ROUNDS: u32 = 25;
-/// How much longer a run with a trace may take.
+/// The budget for the slowdown that a trace causes.
 const COST_PERCENT_MAX: f64 = 30.0;
 
-/// Tells a random other node the newest value that it knows.
+/// Periodically sends its newest value to a random other node.
 struct Gossiper {
     newest: i64,
 }
@@ -65,7 +63,7 @@ const fn again() -> Effect {
     Effect::SetTimer { token: 0, after: EVERY }
 }
 
-/// Makes the nodes, and ends the run after a while.
+/// A director that creates the nodes and stops the run after `length`.
 pub struct Circle {
     length: Time,
 }
@@ -85,7 +83,7 @@ impl Director for Circle {
     }
 }
 
-/// A run of `length` that has not begun.
+/// Returns an engine that has not started yet.
 pub fn circle(length: Time, keeps_events: bool) -> Engine<Circle> {
     let limits = Limits { events_max: u64::MAX, time_max: Time(u64::MAX), ..Limits::default() };
     let mut world = World::new(Box::new(Random { seed: 1 }), limits);
@@ -93,7 +91,7 @@ pub fn circle(length: Time, keeps_events: bool) -> Engine<Circle> {
     Engine::new(world, Circle { length })
 }
 
-/// Wall seconds of a run, and how many messages arrived in it.
+/// Returns the wall time of a run in seconds, and the number of delivered messages.
 fn timed(keeps_events: bool) -> (f64, u64) {
     let mut engine = circle(LENGTH, keeps_events);
     let start = Instant::now();
@@ -103,7 +101,6 @@ fn timed(keeps_events: bool) -> (f64, u64) {
     (seconds, engine.world.recorder().statistics.delivered)
 }
 
-/// Measures and prints rows.
 pub fn print() {
     let (mut off, mut on) = (f64::INFINITY, f64::INFINITY);
     let mut arrived = 0;

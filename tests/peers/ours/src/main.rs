@@ -1,5 +1,5 @@
-//! Netsplit's engine in the bench: `netsplit-peer-ours broadcast` prints runs as the peers do, `gossip`
-//! and `memory` print rows of `./dev bench`, each one line of JSON.
+//! Benchmarks of Netsplit's engine, each of which prints one line of JSON. `broadcast` uses the same format
+//! as the other simulators. `gossip` and `memory` print rows for `./dev bench`.
 
 mod broadcast;
 mod gossip;

@@ -1,15 +1,14 @@
-//! What a million kept events take of memory. Alone in its process, so that nothing freed earlier is used
-//! again unseen.
+//! Measures the memory of a million recorded events. It runs in its own process, because reusing freed memory
+//! would hide part of the cost.
 
 use crate::gossip::circle;
 use crate::rows::Row;
 use engine::Ended;
 use trace::Time;
 
-/// Events of the run.
 const EVENTS: u64 = 1_000_000;
 
-/// Measures and prints the row; no row where the system does not tell a process its memory.
+/// Prints no row if the system does not report the memory of a process.
 pub fn print() {
     let mut engine = circle(Time(u64::MAX), true);
     let before = resident_kb();
@@ -21,7 +20,7 @@ pub fn print() {
     Row::print(rows.as_slice());
 }
 
-/// Resident memory of this process, in units of 1,024 bytes.
+/// Returns the resident memory of this process, in units of 1,024 bytes.
 fn resident_kb() -> Option<f64> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;

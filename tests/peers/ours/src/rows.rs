@@ -1,4 +1,4 @@
-//! Rows as `./dev bench` reads them.
+//! Prints measurements in the format that `./dev bench` reads.
 
 /// One measured number.
 pub struct Row {
@@ -9,12 +9,11 @@ pub struct Row {
 }
 
 impl Row {
-    /// A number without a budget.
     pub fn new(name: &str, value: f64, unit: &'static str) -> Self {
         Self { name: name.to_owned(), value, unit, at_most: None }
     }
 
-    /// The same with a budget.
+    /// Adds a budget that the value must not exceed.
     pub const fn at_most(mut self, budget: f64) -> Self {
         self.at_most = Some(budget);
         self

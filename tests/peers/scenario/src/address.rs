@@ -1,28 +1,28 @@
-//! Where a place is, for simulators that speak of internet addresses.
+//! Maps node indices to socket addresses, for simulators that use IP.
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 
-/// The port that everybody listens on.
+/// The port on which all hosts listen.
 pub const PORT: u16 = 9_000;
 
-/// The address of a place: `10.0.0.1` for place 0, and so on.
+/// Returns `10.0.0.1` for index 0, and so on.
 ///
 /// # Panics
-/// When there is no such place.
+/// Panics if the index is above 254.
 #[must_use]
 pub fn address(place: usize) -> SocketAddr {
-    let host = u8::try_from(place + 1).expect("places are few");
+    let host = u8::try_from(place + 1).expect("the grid is small");
     (Ipv4Addr::new(10, 0, 0, host), PORT).into()
 }
 
-/// Whose an address is.
+/// Reverses [`address`].
 ///
 /// # Panics
-/// When it is nobody's.
+/// Panics for an IPv6 address.
 #[must_use]
 pub fn place(address: SocketAddr) -> usize {
     match address.ip() {
         IpAddr::V4(ip) => usize::from(ip.octets()[3]) - 1,
-        IpAddr::V6(ip) => panic!("{ip} is nobody's address"),
+        IpAddr::V6(ip) => panic!("no host has the address {ip}"),
     }
 }

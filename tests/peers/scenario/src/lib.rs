@@ -1,7 +1,7 @@
-//! The broadcast that every simulator runs: 25 nodes in a grid flood what clients tell them. The numbers,
-//! the nodes and the report are here, so that the simulators differ in nothing but themselves.
+//! The benchmark that every simulator runs: 25 nodes in a grid flood the values that a client sends. The
+//! parameters, node logic and report are shared, so that only the simulators differ.
 //!
-//! A message is a value's decimal digits as text, the same bytes everywhere.
+//! A message is the decimal digits of a value, so it has the same bytes in every simulator.
 
 mod address;
 mod node;
@@ -11,37 +11,37 @@ pub use address::{PORT, address, place};
 pub use node::{Node, Shared};
 pub use run::Run;
 
-/// Nodes along a side of the grid.
+/// The number of nodes along one side of the grid.
 pub const SIDE: usize = 5;
 
-/// Nodes; their places are `0..NODES`, row by row. The client's place is `NODES`.
+/// Nodes have the indices `0..NODES`, row by row. The client has the index `NODES`.
 pub const NODES: usize = SIDE * SIDE;
 
-/// Links of the grid, each counted once.
+/// The number of undirected links in the grid.
 pub const LINKS: usize = 2 * SIDE * (SIDE - 1);
 
-/// How long every message travels, the client's too, in simulated milliseconds.
+/// The simulated latency of every message, including the client's.
 pub const HOP_MS: u64 = 100;
 
-/// Simulated milliseconds between two values. Value `i` is sent at `i` times this, to node `i % NODES`.
+/// The simulated time between two values. Value `i` is sent at `i` times this, to node `i % NODES`.
 pub const EVERY_MS: u64 = 10;
 
-/// Values: 20 simulated seconds of 100 a second.
+/// The client sends 100 values per second for 20 simulated seconds.
 pub const VALUES: u32 = 2_000;
 
-/// How long the run goes on after the last value was sent, in simulated milliseconds.
+/// The run continues for this long after the last value was sent.
 pub const REST_MS: u64 = 10_000;
 
-/// The whole run, in simulated milliseconds.
+/// The duration of the whole run.
 pub const SIMULATED_MS: u64 = (VALUES as u64 - 1) * EVERY_MS + REST_MS;
 
-/// Messages from node to node that the run takes, in whatever order they arrive.
+/// The number of messages between nodes, which does not depend on the order of delivery.
 ///
-/// A node speaks once of each value, when it first hears it: to all its neighbours but the one who told
-/// it. So every link would be crossed from both ends, were it not for the `NODES - 1` nodes that heard of
-/// the value from a neighbour and do not answer: `2 * 40 - 24 = 56` messages a value.
+/// A node forwards each value once, to all neighbours except the sender. So every link is used in both
+/// directions, minus one message for each of the `NODES - 1` nodes that got the value from a neighbour. That
+/// is `2 * 40 - 24 = 56` messages per value.
 pub const MESSAGES: u64 = VALUES as u64 * (2 * LINKS as u64 - (NODES as u64 - 1));
 
-/// How long the farthest node waits for a value, in simulated milliseconds, where every hop takes
-/// [`HOP_MS`] exactly: one hop from the client to a corner, and eight to the opposite corner.
+/// The time until a value reaches the farthest node, if every hop takes exactly [`HOP_MS`]. It needs one hop
+/// from the client to a corner, and eight to the opposite corner.
 pub const FLOOD_MS: u64 = HOP_MS * (1 + 2 * (SIDE as u64 - 1));

@@ -1,26 +1,24 @@
-//! A node of the broadcast, apart from what carries its messages.
+//! The logic of a broadcast node, independent of the transport.
 
 use crate::{EVERY_MS, NODES, SIDE};
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 
-/// A node that its simulator runs and the report reads.
+/// The simulator updates a node, and the report reads it afterwards.
 pub type Shared = Arc<Mutex<Node>>;
 
-/// What a node knows and has done.
 #[derive(Debug, Default)]
 pub struct Node {
     neighbours: Vec<usize>,
-    /// The values that it heard of.
     pub seen: BTreeSet<u32>,
-    /// Messages that it sent.
+    /// The number of messages sent.
     pub sent: u64,
-    /// The longest that it waited for a value, in simulated milliseconds.
+    /// The longest simulated time that any value needed to reach this node.
     pub slowest_ms: u64,
 }
 
 impl Node {
-    /// All of the grid, in order of their places.
+    /// Returns all nodes in the order of their indices.
     #[must_use]
     pub fn grid() -> Vec<Shared> {
         (0..NODES).map(|place| Arc::new(Mutex::new(Self::at(place)))).collect()
@@ -32,11 +30,11 @@ impl Node {
         Self { neighbours: (0..NODES).filter(is_next).collect(), ..Self::default() }
     }
 
-    /// Hears a message from the one at place `from`, `now_ms` after the run began; calls `tell` with
-    /// each place to which the message is to be sent on.
+    /// Handles a message that arrives `now_ms` after the start. Calls `forward` with the index of each
+    /// neighbour that should get it.
     ///
     /// # Panics
-    /// When the message is not a value.
+    /// Panics if the message is not a decimal number.
     pub fn hear(&mut self, message: &[u8], from: usize, now_ms: u64, mut tell: impl FnMut(usize)) {
         let text = std::str::from_utf8(message).expect("only digits are sent");
         let value: u32 = text.parse().expect("only values are sent");

@@ -1,11 +1,11 @@
-//! One run of the broadcast: timed, checked, and told as JSON.
+//! Times one run of the broadcast, checks its result and prints it as JSON.
 
-#![allow(clippy::disallowed_types, reason = "a bench's own wall time; no trace can see it")]
+#![allow(clippy::disallowed_types, reason = "the wall clock only times the benchmark and never reaches a trace")]
 
 use crate::{MESSAGES, Node, SIMULATED_MS, Shared, VALUES};
 use std::time::Instant;
 
-/// What a run took.
+/// The measurements of one run.
 #[derive(Debug)]
 pub struct Run {
     name: String,
@@ -15,10 +15,10 @@ pub struct Run {
 }
 
 impl Run {
-    /// Times `simulate`, which is to make a simulation of the nodes and run it to its end.
+    /// Times `simulate`, which must set up a simulation of the nodes and run it to its end.
     ///
     /// # Panics
-    /// When afterwards some node lacks a value, or the messages are not as many as flooding takes.
+    /// Panics if a node misses a value, or if the number of messages is not [`MESSAGES`].
     pub fn of(name: &str, simulate: impl FnOnce(&[Shared])) -> Self {
         let nodes = Node::grid();
         let start = Instant::now();
@@ -26,16 +26,16 @@ impl Run {
         let wall_ms = start.elapsed().as_secs_f64() * 1_000.0;
         let (mut messages, mut slowest_ms) = (0, 0);
         for (place, node) in nodes.iter().enumerate() {
-            let node = node.lock().expect("nobody else runs any more");
+            let node = node.lock().expect("the simulation has ended without a panic");
             assert!(node.seen.iter().copied().eq(0..VALUES), "{name}: node {place} lacks a value");
             messages += node.sent;
             slowest_ms = slowest_ms.max(node.slowest_ms);
         }
-        assert_eq!(messages, MESSAGES, "{name}: another number of messages than flooding takes");
+        assert_eq!(messages, MESSAGES, "{name}: wrong number of messages");
         Self { name: name.to_owned(), wall_ms, messages, slowest_ms }
     }
 
-    /// The longest that any node waited for any value, in simulated milliseconds.
+    /// Returns the longest simulated time that any value needed to reach any node.
     #[must_use]
     pub const fn slowest_ms(&self) -> u64 {
         self.slowest_ms

@@ -1,8 +1,8 @@
-//! The broadcast in turmoil: prints runs as one line of JSON.
+//! Runs the broadcast benchmark in turmoil and prints the results as one line of JSON.
 //!
-//! What differs from ours: time moves in ticks, and every tick runs every host. So it is run twice, with
-//! the tick of one millisecond that turmoil has by default, and with the longest one at which this
-//! broadcast comes out the same. Latency is constant (its least and its most are equal).
+//! Unlike in Netsplit, time advances in ticks, and every tick runs every host. So the benchmark runs twice:
+//! with the default tick of 1 ms, and with the longest tick that gives the same result. The latency is
+//! constant.
 
 use scenario::{
     EVERY_MS, FLOOD_MS, HOP_MS, NODES, PORT, REST_MS, Run, SIMULATED_MS, Shared, VALUES, address, place,
@@ -14,9 +14,9 @@ use tokio::time::{Instant, sleep, sleep_until};
 use turmoil::net::UdpSocket;
 use turmoil::{Builder, Result};
 
-/// Datagrams that wait at a host; more are lost, and none may be.
+/// The receive queue of a host must be large enough that no datagram is dropped.
 const WAITING_MAX: usize = 4_096;
-/// More than the digits of any value.
+/// This is enough for the digits of any value.
 const MESSAGE_BYTES_MAX: usize = 16;
 
 fn main() {
@@ -25,7 +25,7 @@ fn main() {
 
 fn run(name: &str, tick_ms: u64) -> Run {
     let run = Run::of(name, |nodes| simulate(nodes, tick_ms).expect("no host fails"));
-    assert_eq!(run.slowest_ms(), FLOOD_MS, "a hop takes what it should");
+    assert_eq!(run.slowest_ms(), FLOOD_MS, "every hop takes HOP_MS");
     run
 }
 
@@ -47,7 +47,7 @@ fn simulate(nodes: &[Shared], tick_ms: u64) -> Result {
     simulation.run()
 }
 
-/// Hears and tells for a node, without end.
+/// Receives and forwards the messages of one node for ever.
 async fn relay(node: Shared) -> Result {
     let socket = UdpSocket::bind((Ipv4Addr::UNSPECIFIED, PORT)).await?;
     let mut buffer = [0; MESSAGE_BYTES_MAX];
