@@ -31,6 +31,7 @@ mod process;
 mod queue;
 mod record;
 mod recorded_choices;
+mod rng;
 mod scheduled;
 mod segments;
 mod signer;
@@ -54,6 +55,7 @@ pub use partition::{Links, PartitionShape, links_between, links_except};
 pub use process::{Context, Delivery, Directory, Effect, Input, Process};
 pub use record::{Recorder, RunRecord};
 pub use recorded_choices::RecordedChoices;
+pub use rng::ChooserRng;
 pub use signer::Signer;
 pub use snapshots::Snapshots;
 pub use stream::{
