@@ -3,6 +3,7 @@
 
 use crate::chooser::{Chooser, Draw, DrawKind};
 use crate::drive::Drive;
+use crate::limits::Limits;
 use crate::signer::Signer;
 use crate::stream::{Notice, Socket, Streams};
 use crate::triggers::CrashMode;
@@ -162,6 +163,7 @@ pub struct Context<'a> {
     /// The seed for this incarnation's own random numbers. It is set only for [`Input::Start`].
     pub seed: u64,
     pub directory: &'a Directory,
+    pub limits: &'a Limits,
     pub disk: &'a mut Drive,
     /// All connections of the run. A process refers to its own endpoints by socket.
     pub streams: &'a mut Streams,

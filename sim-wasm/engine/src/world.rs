@@ -300,6 +300,7 @@ impl World {
             uncertainty: entry.clock.uncertainty,
             seed,
             directory: &self.directory,
+            limits: &self.limits,
             disk: &mut entry.drive,
             streams: &mut self.streams,
             signer: self.signer,

@@ -68,6 +68,7 @@ impl NodeRecording<'_> {
             disk: &mut disk,
             streams: &mut streams,
             signer: context.signer,
+            limits: context.limits,
             effects: &mut effects,
             // The chooser is unused, because a script draws random numbers from its own seed.
             chooser: &mut chooser,
