@@ -21,11 +21,11 @@ verify [track[/task]] [--sample N] [--shard i/n] [--seeds N] [--changed] [--solu
     --bless       record first how each mistake fails, in mistakes/seen.toml
     --json FILE   write the results as JSON
     --table FILE  write the results as a page
-run <track/task> <program.py> [--seed N] [--scenario NAME] [--trace] [--record FILE | --storm FILE]
+run <track/task> <program.py> [--seed N] [--scenario NAME] [--trace] [--record FILE | --replay FILE]
     Run a program as the page does.
     --trace       print everything that happened
-    --record FILE keep the random choices of a run, such as losses and latencies
-    --storm FILE  run the program with choices that were kept
+    --record FILE record the random choices of a run, such as losses and latencies
+    --replay FILE run the program with recorded choices
 new <track/task>
     Create the files of a new task.
 mutate <track[/task]>
@@ -85,7 +85,7 @@ const COMMANDS: [(&str, &[&str], std::ops::RangeInclusive<usize>); 8] = [
         &["root", "sample", "shard", "seeds", "changed", "solutions", "bless", "json", "table"],
         0..=1,
     ),
-    ("run", &["root", "seed", "scenario", "trace", "record", "storm"], 2..=2),
+    ("run", &["root", "seed", "scenario", "trace", "record", "replay", "storm"], 2..=2),
     ("new", &["root"], 1..=1),
     ("mutate", &["root"], 1..=1),
     ("pack", &["root"], 1..=1),
@@ -164,7 +164,8 @@ impl ParsedOptions {
             "sample" => self.sample = Some(parser.value()?.parse()?),
             "shard" => self.shard = Some(parser.value()?.parse_with(Shard::parse)?),
             "record" => self.record = Some(parser.value()?.into()),
-            "storm" => self.replay = Some(parser.value()?.into()),
+            // `--storm` is the name in the first release.
+            "replay" | "storm" => self.replay = Some(parser.value()?.into()),
             "scenario" => self.scenario = Some(parser.value()?.string()?),
             other => return Err(lexopt::Error::UnexpectedOption(other.to_owned())),
         }
@@ -253,7 +254,7 @@ mod tests {
             "verify --solutions",
             "run a/b p.py",
             "run a/b p.py --record s.json --scenario calm",
-            "run a/b p.py --storm s.json",
+            "run a/b p.py --replay s.json",
             "new a/b",
             "mutate a/b",
             "pack d",
