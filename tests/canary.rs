@@ -146,7 +146,7 @@ fn errors_of_a_solution_are_grouped_by_line() {
 #[test]
 fn a_module_that_fails_the_task_is_rejected() {
     let course = CanaryCourse::valid("module");
-    course.edit("task.toml", |text| text.replacen("steps =", "modules = [\"echo\"]\nsteps =", 1));
+    course.edit("task.toml", |text| text.replacen("functions =", "modules = [\"echo\"]\nfunctions =", 1));
     let problems = course.problems(1);
     let fails = |expected: &NodePrograms| {
         problems

@@ -193,7 +193,7 @@ impl CourseReader {
             hints: file.hints,
             citations: file.cites,
             checks: file.checks.into_iter().collect(),
-            functions: file.steps,
+            functions: file.functions,
             given,
             submission: file.submission,
             modules: file.modules,
@@ -249,10 +249,10 @@ impl CourseReader {
             given.extend(text.map(|text| GivenFile { name: file_name(&path).to_owned(), text }));
         }
         let mut solution = Vec::new();
-        for function in &file.steps {
+        for function in &file.functions {
             solution.extend(given.iter().find_map(|file| source::function_text(&file.text, function)));
         }
-        let functions: Vec<&str> = file.steps.iter().map(String::as_str).collect();
+        let functions: Vec<&str> = file.functions.iter().map(String::as_str).collect();
         given.iter_mut().for_each(|file| file.text = source::without_functions(&file.text, &functions));
         let solution_path = format!("{path}/{SOLUTION_FILE}");
         if solution.len() < functions.len() || self.base.join(&solution_path).is_file() {

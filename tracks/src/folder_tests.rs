@@ -5,7 +5,7 @@ use super::*;
 use std::fs;
 
 const TRACK: &str = "title = \"Messages\"\nblurb = \"B\"\ncategory = \"foundations\"\ntasks = [\"echo\"]\n";
-const TASK: &str = "title = \"Echo\"\nlevel = 1\nminutes = 5\nconcepts = [\"c\"]\nsteps = [\"receive\"]\n\
+const TASK: &str = "title = \"Echo\"\nlevel = 1\nminutes = 5\nconcepts = [\"c\"]\nfunctions = [\"receive\"]\n\
     hints = [\"a\", \"b\", \"c\"]\n[checks]\nechoed = \"Comes back.\"\n[[cites]]\ntitle = \"Nobody, On Echoes\"\n";
 
 struct TempCourse(PathBuf);

@@ -34,7 +34,9 @@ pub struct TaskFile {
     pub minutes: u16,
     pub concepts: Vec<String>,
     /// The functions that the learner writes.
-    pub steps: Vec<String>,
+    /// The alias is for task files of the first release.
+    #[serde(alias = "steps")]
+    pub functions: Vec<String>,
     /// Files of the track's `given/` that this task uses, in the order in which they are loaded.
     #[serde(default)]
     pub given: Vec<String>,
@@ -81,7 +83,7 @@ mod tests {
 
     #[test]
     fn checks_keep_the_order_in_which_they_are_written() {
-        let task = "title=\"\"\nlevel=1\nminutes=1\nconcepts=[]\nsteps=[]\nhints=[]\n[checks]\nb=\"\"\na=\"\"\nc=\"\"\n";
+        let task = "title=\"\"\nlevel=1\nminutes=1\nconcepts=[]\nfunctions=[]\nhints=[]\n[checks]\nb=\"\"\na=\"\"\nc=\"\"\n";
         let file: TaskFile = parse("t", task).unwrap();
         assert_eq!(file.checks.keys().collect::<Vec<_>>(), ["b", "a", "c"]);
     }

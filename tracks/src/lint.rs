@@ -189,7 +189,7 @@ fn check_functions(folder: &str, task: &Task) -> Vec<AuthorError> {
         errors.push(AuthorError::new(
             LintRule::Functions,
             toml,
-            "`steps` is empty",
+            "`functions` is empty",
             "name the functions that a learner writes",
         ));
     }
@@ -197,7 +197,7 @@ fn check_functions(folder: &str, task: &Task) -> Vec<AuthorError> {
         let functions = source::functions(text);
         for function in task.functions.iter().filter(|function| !functions.contains(&function.as_str())) {
             let message = format!("the step {function} is no top-level function here");
-            let fix = "define it, or mend `steps` of task.toml";
+            let fix = "define it, or mend `functions` of task.toml";
             errors.push(AuthorError::new(LintRule::Functions, format!("{folder}/{file}"), message, fix));
         }
     }

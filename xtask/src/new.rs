@@ -9,7 +9,7 @@ const TASK: &str = r#"title = "WRITE ME: what the learner builds"
 level = 1
 minutes = 15
 concepts = ["WRITE ME: the field's term"]
-steps = ["double"]
+functions = ["double"]
 hints = [
     "WRITE ME: where to look first",
     "WRITE ME: the idea",

@@ -40,8 +40,8 @@ pub enum Submission {
     /// The program of the nodes.
     #[default]
     Node,
-    /// A fault schedule that runs against prebuilt modules.
-    #[serde(rename = "storm")]
+    /// A fault schedule that runs against prebuilt modules. The alias is for task files of the first release.
+    #[serde(alias = "storm")]
     FaultSchedule,
 }
 
