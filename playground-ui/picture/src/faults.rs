@@ -2,7 +2,6 @@
 //! faults are under their lane.
 
 use crate::builder::IndexBuilder;
-use crate::index::affected_process;
 use std::collections::BTreeMap;
 use trace::{EventId, FaultId, FaultKind, ProcessId, Time};
 
@@ -42,7 +41,7 @@ impl IndexBuilder<'_> {
             return;
         }
         self.active_faults.insert(fault, self.trace_index.faults.len());
-        let (kind, lane) = (kind.clone(), affected_process(kind));
+        let (kind, lane) = (kind.clone(), kind.target());
         self.trace_index.faults.push(FaultSpan {
             from: id,
             to: None,

@@ -219,8 +219,8 @@ impl TraceIndex {
             }
             EventKind::Invoke { client, .. } => Some(*client),
             EventKind::Return { op, .. } => self.operations.get(op.index()).map(|operation| operation.client),
-            EventKind::FaultStart { kind, .. } => affected_process(kind),
-            EventKind::FaultEnd { fault } => self.fault(trace, *fault).and_then(affected_process),
+            EventKind::FaultStart { kind, .. } => kind.target(),
+            EventKind::FaultEnd { fault } => self.fault(trace, *fault).and_then(FaultKind::target),
             EventKind::Phase(_) | EventKind::Violation { .. } => None,
         }
     }
@@ -236,30 +236,6 @@ impl TraceIndex {
             StreamEvent::Arrive { to, .. } | StreamEvent::End { to } | StreamEvent::Reset { to } => Some(*to),
             StreamEvent::Handle { by } => Some(*by),
         }
-    }
-}
-
-/// Returns the process that a fault targets, or `None` for a network fault.
-#[must_use]
-pub const fn affected_process(kind: &FaultKind) -> Option<ProcessId> {
-    match kind {
-        FaultKind::Down { process }
-        | FaultKind::Paused { process }
-        | FaultKind::Slow { process, .. }
-        | FaultKind::ClockJump { process, .. }
-        | FaultKind::ClockDrift { process, .. }
-        | FaultKind::ClockSmear { process, .. }
-        | FaultKind::Disk { process, .. }
-        | FaultKind::Byzantine { process } => Some(*process),
-        FaultKind::Loss { .. }
-        | FaultKind::Duplication { .. }
-        | FaultKind::Corruption { .. }
-        | FaultKind::Falsification { .. }
-        | FaultKind::Reordering { .. }
-        | FaultKind::Cut { .. }
-        | FaultKind::Unauthenticated
-        | FaultKind::Tap { .. }
-        | FaultKind::Interception { .. } => None,
     }
 }
 

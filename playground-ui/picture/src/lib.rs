@@ -31,7 +31,7 @@ pub use cut::{CutShape, classify_cut};
 pub use faults::{FaultExtent, FaultSpan};
 pub use index::{
     Downtime, DowntimeReason, Lane, OperationSpan, PhaseSpan, TraceIndex, Transmission, TransmissionKind,
-    TransmissionOutcome, affected_process,
+    TransmissionOutcome,
 };
 pub use labels::{Label, LabelKind};
 pub use overview::{Overview, overview};

@@ -15,9 +15,9 @@ impl EventDescriber<'_> {
             ) => self.sent_message(*message).map_or_else(Vec::new, |(from, to, _)| vec![from, to]),
             Some(EventKind::Invoke { client, node, .. }) => vec![*client, *node],
             Some(EventKind::Stream { connection, detail }) => self.stream_participants(*connection, detail),
-            Some(EventKind::FaultStart { kind, .. }) => fault_participants(kind),
+            Some(EventKind::FaultStart { kind, .. }) => kind.processes(),
             Some(EventKind::FaultEnd { fault }) => {
-                self.trace_index.fault(self.trace, *fault).map_or_else(Vec::new, fault_participants)
+                self.trace_index.fault(self.trace, *fault).map_or_else(Vec::new, FaultKind::processes)
             }
             _ => self.trace_index.process_of(self.trace, id).into_iter().collect(),
         }
@@ -33,26 +33,5 @@ impl EventDescriber<'_> {
             }
             StreamEvent::Handle { by } => vec![*by],
         }
-    }
-}
-
-fn fault_participants(kind: &FaultKind) -> Vec<ProcessId> {
-    match kind {
-        FaultKind::Cut { links } => links.iter().flat_map(|(from, to)| [*from, *to]).collect(),
-        FaultKind::Tap { from, to, by } | FaultKind::Interception { from, to, by } => vec![*from, *to, *by],
-        FaultKind::Loss { .. }
-        | FaultKind::Duplication { .. }
-        | FaultKind::Corruption { .. }
-        | FaultKind::Falsification { .. }
-        | FaultKind::Reordering { .. }
-        | FaultKind::Down { .. }
-        | FaultKind::Paused { .. }
-        | FaultKind::Slow { .. }
-        | FaultKind::ClockJump { .. }
-        | FaultKind::ClockDrift { .. }
-        | FaultKind::ClockSmear { .. }
-        | FaultKind::Disk { .. }
-        | FaultKind::Byzantine { .. }
-        | FaultKind::Unauthenticated => picture::affected_process(kind).into_iter().collect(),
     }
 }

@@ -8,6 +8,7 @@ mod describe;
 mod digest;
 mod disk;
 mod event;
+mod fault;
 mod id;
 mod line;
 mod nearest;

@@ -3,8 +3,8 @@
 use super::host::{DirectorHost, HostResult, event_to_python, time_to_python};
 use super::queries::{dict, list_response};
 use monty_types::MontyObject;
-use std::collections::{BTreeMap, BTreeSet};
-use trace::{Event, EventId, EventKind, FaultKind, ProcessId};
+use std::collections::BTreeMap;
+use trace::{Event, EventId, EventKind, FaultKind};
 
 impl DirectorHost<'_> {
     pub(super) fn faults(&self) -> HostResult {
@@ -17,7 +17,7 @@ impl DirectorHost<'_> {
         let to_dict = |(event_id, event): (EventId, &Event)| match &event.kind {
             EventKind::FaultStart { fault, kind } => Some(dict([
                 ("kind", MontyObject::string(kind_name(kind))),
-                ("nodes", MontyObject::list(touched(kind).into_iter().map(|node| self.name_of(node)))),
+                ("nodes", MontyObject::list(kind.processes().into_iter().map(|node| self.name_of(node)))),
                 (
                     "chance",
                     probability_of(kind).map_or_else(MontyObject::none, |(chance, of)| {
@@ -50,31 +50,6 @@ const fn kind_name(kind: &FaultKind) -> &'static str {
         FaultKind::Unauthenticated => "names",
         FaultKind::Tap { .. } => "tap",
         FaultKind::Interception { .. } => "interception",
-    }
-}
-
-/// The processes that a fault is about; none when it is about all.
-fn touched(kind: &FaultKind) -> Vec<ProcessId> {
-    match kind {
-        FaultKind::Loss { .. }
-        | FaultKind::Duplication { .. }
-        | FaultKind::Corruption { .. }
-        | FaultKind::Falsification { .. }
-        | FaultKind::Reordering { .. }
-        | FaultKind::Unauthenticated => Vec::new(),
-        FaultKind::Cut { links } => {
-            let ends: BTreeSet<ProcessId> = links.iter().flat_map(|(from, to)| [*from, *to]).collect();
-            ends.into_iter().collect()
-        }
-        FaultKind::Down { process }
-        | FaultKind::Paused { process }
-        | FaultKind::Slow { process, .. }
-        | FaultKind::ClockJump { process, .. }
-        | FaultKind::ClockDrift { process, .. }
-        | FaultKind::ClockSmear { process, .. }
-        | FaultKind::Disk { process, .. }
-        | FaultKind::Byzantine { process } => vec![*process],
-        FaultKind::Tap { from, to, by } | FaultKind::Interception { from, to, by } => vec![*from, *to, *by],
     }
 }
 
