@@ -56,6 +56,8 @@ fn mutate_text(text: &str, choose: &mut dyn FnMut(u64) -> u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use rand::rngs::SmallRng;
+    use rand::{Rng, SeedableRng};
 
     #[test]
     fn a_value_changes_but_the_envelope_does_not() {
@@ -64,11 +66,8 @@ mod tests {
         let body = body.unwrap();
         let mut seen = std::collections::BTreeSet::new();
         for seed in 0..200_u64 {
-            let mut state = seed;
-            let other = falsify(&body, &mut |options| {
-                state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(99);
-                (state >> 33) % options
-            });
+            let mut rng = SmallRng::seed_from_u64(seed);
+            let other = falsify(&body, &mut |options| rng.gen_range(0..options));
             let other = other.expect("the body has fields outside the envelope");
             assert_ne!(other, body);
             assert_eq!((other.get("type"), other.get("msg_id")), (body.get("type"), body.get("msg_id")));

@@ -101,6 +101,8 @@ impl<T> EventQueue<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use rand::rngs::SmallRng;
+    use rand::{Rng, SeedableRng};
 
     #[test]
     fn events_are_ordered_by_time_then_by_insertion() {
@@ -114,12 +116,12 @@ mod tests {
 
     #[test]
     fn random_insertions_come_out_in_time_order() {
-        let mut state = 7_u64;
+        let mut rng = SmallRng::seed_from_u64(7);
         let mut queue = EventQueue::default();
         let mut scheduled = std::collections::BTreeSet::new();
         for number in 0..20_000_u64 {
-            state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-            let at = Time((state >> 40) % if number % 3 == 0 { 5 } else { 1_000 } + number / 4);
+            let spread = if number % 3 == 0 { 5 } else { 1_000 };
+            let at = Time(number / 4 + rng.gen_range(0..spread));
             queue.push(at, number);
             scheduled.insert((at, number));
             // Pops are interleaved with pushes, as in a run.

@@ -4,7 +4,9 @@
 mod support;
 
 use engine::{CrashMode, LinkScope, Probability};
-use support::dice::Dice;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use support::observer::observe;
 use support::plan::{PlannedFault, ScenarioPlan, TimedFault};
 use support::run::run_plan;
@@ -23,10 +25,10 @@ fn plan(seed: u64, fault: PlannedFault, until: Time) -> ScenarioPlan {
 }
 
 /// Returns the total numbers of bytes written, bytes read, FINs and resets.
-fn totals(make_fault: impl Fn(&mut Dice, &ScenarioPlan) -> (PlannedFault, Time)) -> [u64; 4] {
+fn totals(make_fault: impl Fn(&mut SmallRng, &ScenarioPlan) -> (PlannedFault, Time)) -> [u64; 4] {
     let mut totals = [0; 4];
     for seed in 0..RUNS {
-        let (fault, until) = make_fault(&mut Dice::new(seed), &ScenarioPlan::random(seed));
+        let (fault, until) = make_fault(&mut SmallRng::seed_from_u64(seed), &ScenarioPlan::random(seed));
         let plan = plan(seed, fault, until);
         let result = run_plan(&plan);
         let violations = observe(&plan, &result);
@@ -52,8 +54,8 @@ fn assert_coverage([written, read, ended, reset]: [u64; 4], label: &str) {
 
 #[test]
 fn read_bytes_are_a_prefix_of_written_bytes_under_loss() {
-    let loss = |rng: &mut Dice, _: &ScenarioPlan| {
-        let probability = Probability { numerator: 1 + rng.below(2) as u32, denominator: 3 };
+    let loss = |rng: &mut SmallRng, _: &ScenarioPlan| {
+        let probability = Probability { numerator: rng.gen_range(1..=2), denominator: 3 };
         (PlannedFault::Loss(probability, LinkScope::All), Time::from_ms(1_000))
     };
     assert_coverage(totals(loss), "loss");
@@ -61,10 +63,11 @@ fn read_bytes_are_a_prefix_of_written_bytes_under_loss() {
 
 #[test]
 fn read_bytes_are_a_prefix_of_written_bytes_under_cuts() {
-    let cut = |rng: &mut Dice, plan: &ScenarioPlan| {
+    let cut = |rng: &mut SmallRng, plan: &ScenarioPlan| {
         let processes: Vec<ProcessId> = (0..).map(ProcessId).take(plan.processes.len()).collect();
-        let links = (0..4).map(|_| (*rng.pick(&processes), *rng.pick(&processes))).collect();
-        let (on, off) = (Time(1 + rng.below(2_000)), Time(1 + rng.below(2_000)));
+        let links =
+            (0..4).map(|_| (*processes.choose(rng).unwrap(), *processes.choose(rng).unwrap())).collect();
+        let (on, off) = (Time(rng.gen_range(1..=2_000)), Time(rng.gen_range(1..=2_000)));
         (PlannedFault::Flapping(links, on, off), Time::from_ms(1_000))
     };
     assert_coverage(totals(cut), "cuts");
@@ -72,12 +75,15 @@ fn read_bytes_are_a_prefix_of_written_bytes_under_cuts() {
 
 #[test]
 fn read_bytes_are_a_prefix_of_written_bytes_under_crashes() {
-    let kill = |rng: &mut Dice, _: &ScenarioPlan| {
+    let kill = |rng: &mut SmallRng, _: &ScenarioPlan| {
         let trigger = engine::Trigger::Delivered { from: None, to: Some(ProcessId(0)), kind: None };
-        let mode = CrashMode { erases_disk: false, silent: rng.once_in(2) };
+        let mode = CrashMode { erases_disk: false, silent: rng.gen_ratio(1, 2) };
         let options = support::plan::TriggerOptions { crash_mode: mode, ..Default::default() };
-        let nth = 1 + rng.below(4) as u32;
-        (PlannedFault::CrashAtTrigger(ProcessId(0), trigger, nth, options), Time::from_ms(2 + rng.below(10)))
+        let nth = rng.gen_range(1..=4);
+        (
+            PlannedFault::CrashAtTrigger(ProcessId(0), trigger, nth, options),
+            Time::from_ms(rng.gen_range(2..12)),
+        )
     };
     assert_coverage(totals(kill), "crashes");
 }

@@ -4,8 +4,10 @@
 mod support;
 
 use engine::{Choice, Draw, DrawKind, Latency, LinkScope, Random, Replay};
+use rand::SeedableRng;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
 use std::collections::BTreeMap;
-use support::dice::Dice;
 use support::plan::{NetworkSetting, PlannedFault, ProcessPlan, ScenarioPlan, TimedFault};
 use support::run::{PlanRun, run_plan, run_plan_with};
 use trace::{ProcessId, ProcessKind, Time};
@@ -180,10 +182,12 @@ fn replaying_the_choices_reproduces_the_run() {
 
 /// Clients send at fixed times and never respond, so the traffic doesn't depend on the fault.
 fn fixed_traffic_plan(seed: u64, fault: PlannedFault) -> ScenarioPlan {
-    let mut rng = Dice::new(seed);
+    let mut rng = SmallRng::seed_from_u64(seed);
     let clients = [ProcessId(0), ProcessId(1), ProcessId(2)];
     let spec = ProcessPlan::plain(ProcessKind::Client);
-    let request = |rng: &mut Dice, at| (Time::from_ms(at), *rng.pick(&clients), *rng.pick(&clients));
+    let request = |rng: &mut SmallRng, at| {
+        (Time::from_ms(at), *clients.choose(rng).unwrap(), *clients.choose(rng).unwrap())
+    };
     ScenarioPlan {
         seed,
         processes: vec![(Time::ZERO, spec); clients.len()],

@@ -7,9 +7,10 @@ use engine::{
     Context, Director, DirectorInput, Effect, Engine, Input, Latency, Limits, Process, Random, Snapshots,
     StopReason, World,
 };
+use rand::rngs::SmallRng;
+use rand::{Rng, SeedableRng};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use support::dice::Dice;
 use support::plan::ScenarioPlan;
 use support::run::{PlanRun, engine, finish, run_plan};
 use trace::{Digest, Payload, ProcessId, ProcessKind, Statistics, Time, Value};
@@ -31,9 +32,9 @@ fn is_same(one: &PlanRun, other: &PlanRun) -> bool {
 fn pause_at_random(
     plan: &ScenarioPlan,
     baseline: &PlanRun,
-    rng: &mut Dice,
+    rng: &mut SmallRng,
 ) -> Option<(Engine<scenes::PlanDirector>, u64)> {
-    let at = rng.below(baseline.statistics.events.max(1));
+    let at = rng.gen_range(0..baseline.statistics.events.max(1));
     let mut run = engine(plan);
     (run.run_to(at) == StopReason::Paused).then_some((run, at))
 }
@@ -44,7 +45,7 @@ fn a_fork_at_a_random_event_ends_like_the_original() {
     for seed in 0..RUNS {
         let plan = ScenarioPlan::random(seed);
         let baseline = run_plan(&plan);
-        let mut rng = Dice::new(!seed);
+        let mut rng = SmallRng::seed_from_u64(!seed);
         let Some((run, at)) = pause_at_random(&plan, &baseline, &mut rng) else { continue };
         let fork = run.fork().expect("test programs can be forked");
         assert!(is_same(&run_to_end(fork), &baseline), "seed {seed}: the fork at {at}");
@@ -59,7 +60,7 @@ fn forks_are_independent() {
     for seed in 0..RUNS {
         let plan = ScenarioPlan::random(seed);
         let baseline = run_plan(&plan);
-        let mut rng = Dice::new(seed ^ 0x5555);
+        let mut rng = SmallRng::seed_from_u64(seed ^ 0x5555);
         let Some((mut run, at)) = pause_at_random(&plan, &baseline, &mut rng) else { continue };
         let (mut one, two) = (
             run.fork().expect("test programs can be forked"),
@@ -111,11 +112,11 @@ fn snapshots_restore_any_point_of_a_run() {
     for seed in 0..RUNS / 2 {
         let plan = ScenarioPlan::random(seed);
         let baseline = run_plan(&plan);
-        let mut rng = Dice::new(seed);
-        let mut snapshots = Snapshots::new(engine(&plan), 1 + rng.below(40));
+        let mut rng = SmallRng::seed_from_u64(seed);
+        let mut snapshots = Snapshots::new(engine(&plan), rng.gen_range(1..=40));
         for _ in 0..4 {
             // Seeking past the end gives the final state.
-            let at = rng.below(baseline.statistics.events + 5);
+            let at = rng.gen_range(0..baseline.statistics.events + 5);
             let mut run = engine(&plan);
             let reached = run.run_to(at);
             let restored = snapshots.at(at).expect("test programs can be forked");
@@ -186,10 +187,10 @@ fn seeking_replays_only_the_events_since_the_previous_snapshot() {
     assert!(events > 25_000 && snapshots.count() <= 32, "{events} events, {} snapshots", snapshots.count());
     // Snapshots are thinned evenly, so no gap exceeds twice the average.
     let gap_max = events.div_ceil(snapshots.count() as u64) * 2;
-    let mut rng = Dice::new(3);
+    let mut rng = SmallRng::seed_from_u64(3);
     for _ in 0..200 {
         let before = handled.load(Ordering::Relaxed);
-        let at = rng.below(events);
+        let at = rng.gen_range(0..events);
         let run = snapshots.at(at).expect("test programs can be forked");
         let cost = handled.load(Ordering::Relaxed) - before;
         assert!(run.world.recorder().statistics.events.abs_diff(at) <= 4, "the seek missed its target");

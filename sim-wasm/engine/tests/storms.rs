@@ -3,7 +3,9 @@
 mod support;
 
 use engine::{Choice, Chooser, Random, RecordedChoices, Replay};
-use support::dice::Dice;
+use rand::SeedableRng;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
 use support::plan::ScenarioPlan;
 use support::run::{PlanRun, run_plan, run_plan_with};
 
@@ -64,7 +66,7 @@ fn count_detected(mutate: impl Fn(&mut Vec<Choice>, usize, Random) -> bool) -> (
         if candidates.is_empty() {
             continue;
         }
-        let at = *Dice::new(seed).pick(&candidates);
+        let at = *candidates.choose(&mut SmallRng::seed_from_u64(seed)).unwrap();
         let fallback = Random { seed: fallback_seed(seed) };
         if !mutate(&mut choices, at, fallback) {
             continue;

@@ -14,4 +14,4 @@ pub mod programs;
 pub mod script;
 pub mod trace_edit;
 
-pub use scenes::{dice, plan, run};
+pub use scenes::{plan, run};

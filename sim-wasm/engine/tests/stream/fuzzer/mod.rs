@@ -4,10 +4,9 @@
 mod recovery;
 
 use super::log::StreamLogEntry;
-use engine::{
-    Chooser, Draw, DrawKind, Notice, Random, ReadResult, ReceiverState, Segment, SegmentKind, Socket,
-    StreamRules, Streams,
-};
+use engine::{Notice, ReadResult, ReceiverState, Segment, SegmentKind, Socket, StreamRules, Streams};
+use rand::rngs::SmallRng;
+use rand::{Rng, SeedableRng};
 use trace::{ConnectionId, ProcessId};
 
 /// The number of losses after which a segment times out.
@@ -52,8 +51,7 @@ struct EnabledFaults {
 }
 
 struct StreamFuzzer {
-    random: Random,
-    drawn: u64,
+    rng: SmallRng,
     faults: EnabledFaults,
     recovering: bool,
     streams: Streams,
@@ -66,10 +64,10 @@ struct StreamFuzzer {
 
 pub fn random_log(seed: u64) -> Vec<StreamLogEntry> {
     let mut fuzzer = StreamFuzzer::new(seed);
-    for _ in 0..40 + fuzzer.below(120) {
+    for _ in 0..fuzzer.rng.gen_range(40..160) {
         fuzzer.step();
         // Sometimes several calls happen before any segment is sent.
-        if !fuzzer.once_in(8) {
+        if !fuzzer.rng.gen_ratio(1, 8) {
             fuzzer.flush();
         }
     }
@@ -79,44 +77,32 @@ pub fn random_log(seed: u64) -> Vec<StreamLogEntry> {
 
 impl StreamFuzzer {
     fn new(seed: u64) -> Self {
-        let faults = EnabledFaults { timeouts: false, resets: false, crashes: false, refusals: false };
+        let mut rng = SmallRng::seed_from_u64(seed);
+        let has_faults = rng.gen_ratio(2, 3);
+        let faults = EnabledFaults {
+            timeouts: has_faults && rng.gen_ratio(1, 2),
+            resets: has_faults && rng.gen_ratio(1, 2),
+            crashes: has_faults && rng.gen_ratio(1, 2),
+            refusals: has_faults && rng.gen_ratio(1, 3),
+        };
+        let hosts = vec![HostState::Running; rng.gen_range(2..=3)];
         let mut fuzzer = Self {
-            random: Random { seed },
-            drawn: 0,
+            rng,
             faults,
             recovering: false,
             streams: Streams::default(),
-            hosts: Vec::new(),
+            hosts,
             in_flight: Vec::new(),
             programs: Vec::new(),
             connections: 0,
             log: Vec::new(),
         };
-        // A third of the runs have no faults.
-        let has_faults = !fuzzer.once_in(3);
-        fuzzer.faults = EnabledFaults {
-            timeouts: has_faults && fuzzer.once_in(2),
-            resets: has_faults && fuzzer.once_in(2),
-            crashes: has_faults && fuzzer.once_in(2),
-            refusals: has_faults && fuzzer.once_in(3),
-        };
-        fuzzer.hosts = vec![HostState::Running; 2 + fuzzer.below(2)];
         fuzzer.connect();
         fuzzer
     }
 
-    fn below(&mut self, options: usize) -> usize {
-        self.drawn += 1;
-        let draw = Draw { kind: DrawKind::Director, subject: 0, sequence: self.drawn };
-        self.random.choose(draw, options as u64) as usize
-    }
-
-    fn once_in(&mut self, of: usize) -> bool {
-        self.below(of) == 0
-    }
-
     fn step(&mut self) {
-        match self.below(20) {
+        match self.rng.gen_range(0..20) {
             0 if self.connections < CONNECTIONS_MAX => self.connect(),
             0 | 1 => self.crash_or_restart(),
             2 => self.change_rules(),
@@ -128,7 +114,7 @@ impl StreamFuzzer {
     // ---- processes ---------------------------------------------------------------------------------
 
     fn connect(&mut self) {
-        let (from, to) = (self.below(self.hosts.len()), self.below(self.hosts.len()));
+        let (from, to) = (self.rng.gen_range(0..self.hosts.len()), self.rng.gen_range(0..self.hosts.len()));
         if self.hosts[from] != HostState::Running {
             return;
         }
@@ -141,18 +127,18 @@ impl StreamFuzzer {
     }
 
     fn random_rules(&mut self) -> StreamRules {
-        let chunk_min = 1 + self.below(6);
+        let chunk_min = self.rng.gen_range(1..=6);
         StreamRules {
-            send_buffer: 1 + self.below(40),
-            receive_buffer: 1 + self.below(40),
+            send_buffer: self.rng.gen_range(1..=40),
+            receive_buffer: self.rng.gen_range(1..=40),
             chunk_min,
-            chunk_max: chunk_min + self.below(10),
+            chunk_max: chunk_min + self.rng.gen_range(0..10),
         }
     }
 
     fn add_program(&mut self, socket: Socket, owner: ProcessId) {
-        let length = if self.once_in(5) { 0 } else { self.below(200) };
-        let unwritten = (0..length).map(|_| self.below(256) as u8).collect();
+        let length = if self.rng.gen_ratio(1, 5) { 0 } else { self.rng.gen_range(0..200) };
+        let unwritten = (0..length).map(|_| self.rng.gen_range(0..=u8::MAX)).collect();
         self.programs.push(SocketProgram {
             socket,
             owner,
@@ -165,7 +151,7 @@ impl StreamFuzzer {
     }
 
     fn change_rules(&mut self) {
-        let connection = ConnectionId(self.below(self.connections) as u32);
+        let connection = ConnectionId(self.rng.gen_range(0..self.connections) as u32);
         let rules = self.random_rules();
         self.streams.set_rules(connection, rules);
         self.log.push(StreamLogEntry::SetRules { connection, rules });
@@ -175,18 +161,18 @@ impl StreamFuzzer {
     /// Makes a random call without waiting for a notice, even on a closed socket or one of an earlier
     /// incarnation.
     fn step_program(&mut self) {
-        let index = self.below(self.programs.len());
-        match self.below(10) {
+        let index = self.rng.gen_range(0..self.programs.len());
+        match self.rng.gen_range(0..10) {
             0..4 => self.read(index),
             4..8 => self.write(index),
-            8 if self.once_in(3) => self.shutdown(index),
-            9 if self.faults.resets && self.once_in(6) => self.reset(index),
+            8 if self.rng.gen_ratio(1, 3) => self.shutdown(index),
+            9 if self.faults.resets && self.rng.gen_ratio(1, 6) => self.reset(index),
             _ => self.read(index),
         }
     }
 
     fn read(&mut self, index: usize) {
-        let limit = if self.recovering { 64 } else { self.below(40) };
+        let limit = if self.recovering { 64 } else { self.rng.gen_range(0..40) };
         let program = &mut self.programs[index];
         let result = self.streams.read(program.socket, limit);
         program.waits_to_read = result == Ok(ReadResult::WouldBlock);
@@ -195,7 +181,7 @@ impl StreamFuzzer {
     }
 
     fn write(&mut self, index: usize) {
-        let limit = if self.recovering { 200 } else { 1 + self.below(60) };
+        let limit = if self.recovering { 200 } else { self.rng.gen_range(1..=60) };
         let program = &mut self.programs[index];
         let offered = program.unwritten[..limit.min(program.unwritten.len())].to_vec();
         let accepted = self.streams.write(program.socket, &offered);
@@ -224,11 +210,11 @@ impl StreamFuzzer {
     }
 
     fn crash_or_restart(&mut self) {
-        let index = self.below(self.hosts.len());
+        let index = self.rng.gen_range(0..self.hosts.len());
         let host = self.hosts[index];
         match host {
-            HostState::Running if self.faults.crashes && self.once_in(3) => {
-                let silent = self.once_in(2);
+            HostState::Running if self.faults.crashes && self.rng.gen_ratio(1, 3) => {
+                let silent = self.rng.gen_ratio(1, 2);
                 self.hosts[index] = if silent { HostState::PoweredOff } else { HostState::Crashed };
                 let process = ProcessId(index as u32);
                 self.streams.on_crash(process, silent);
@@ -246,10 +232,10 @@ impl StreamFuzzer {
         if self.in_flight.is_empty() {
             return;
         }
-        let index = self.below(self.in_flight.len());
+        let index = self.rng.gen_range(0..self.in_flight.len());
         let (_, to) = self.streams.route(&self.in_flight[index].segment);
         let powered_off = self.hosts[to.index()] == HostState::PoweredOff;
-        match self.below(8) {
+        match self.rng.gen_range(0..8) {
             _ if powered_off => self.lose(index),
             0 | 1 if !self.recovering => self.lose(index),
             2 => self.deliver(index),
@@ -286,14 +272,14 @@ impl StreamFuzzer {
         let Segment { connection, from, sequence, .. } = fuzzed.segment;
         self.streams.time_out(&fuzzed.segment);
         self.log.push(StreamLogEntry::Timeout { connection, from, sequence });
-        if !self.once_in(4) {
+        if !self.rng.gen_ratio(1, 4) {
             self.in_flight.remove(index);
         }
     }
 
     fn deliver(&mut self, index: usize) {
         let (_, to) = self.streams.route(&self.in_flight[index].segment);
-        let accepts = !(self.faults.refusals && self.once_in(2));
+        let accepts = !(self.faults.refusals && self.rng.gen_ratio(1, 2));
         let receiver = match self.hosts[to.index()] {
             HostState::Running => ReceiverState::Up { accepts },
             HostState::Crashed | HostState::PoweredOff => ReceiverState::Down,
@@ -309,11 +295,8 @@ impl StreamFuzzer {
 
     /// Sends all pending segments and delivers all pending notices.
     fn flush(&mut self) {
-        let Self { random, drawn, streams, .. } = self;
-        let mut choose = |_, _, _, options| {
-            *drawn += 1;
-            random.choose(Draw { kind: DrawKind::Director, subject: 1, sequence: *drawn }, options)
-        };
+        let Self { rng, streams, .. } = self;
+        let mut choose = |_, _, _, options| rng.gen_range(0..options);
         let segments: Vec<Segment> = std::iter::from_fn(|| streams.next_segment(&mut choose)).collect();
         for segment in segments {
             self.log.push(StreamLogEntry::Send(segment.clone()));

@@ -4,6 +4,8 @@
 use super::{HostState, StreamFuzzer};
 use crate::stream::log::StreamLogEntry;
 use engine::{FlowCounters, Side};
+use rand::Rng;
+use rand::seq::SliceRandom;
 use trace::ConnectionId;
 
 /// More steps indicate a livelock: a segment carries at least one byte, and the programs write at most 8
@@ -22,8 +24,8 @@ impl StreamFuzzer {
                 self.log_final_counters();
                 return;
             }
-            if self.in_flight.is_empty() || (!ready.is_empty() && self.once_in(2)) {
-                let index = ready[self.below(ready.len())];
+            if self.in_flight.is_empty() || (!ready.is_empty() && self.rng.gen_ratio(1, 2)) {
+                let index = *ready.choose(&mut self.rng).unwrap();
                 self.make_progress(index);
                 self.flush();
             } else {

@@ -4,39 +4,41 @@ use super::bugs::DiskModelBug;
 use super::model::DiskModel;
 use super::torn_writes::{TearOutcome, explain};
 use super::{DiskCommand, DiskResponse, DiskState, NAMES, TestFileName};
-use crate::support::dice::Dice;
 use engine::{CrashPolicy, Disk, DiskRules, SyncTicket};
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Time;
 
 pub type TearCounts = BTreeMap<TearOutcome, u64>;
 
 /// All sizes are small, so that short sequences reach the edge cases.
-fn random_rules(rng: &mut Dice, crash: CrashPolicy) -> DiskRules {
+fn random_rules(rng: &mut SmallRng, crash: CrashPolicy) -> DiskRules {
     DiskRules {
-        capacity: 10 + rng.below(20) as usize,
-        sector: *rng.pick(&[1, 2, 3, 4, 8]),
-        page: *rng.pick(&[1, 3, 4]),
-        read_time: Time(rng.below(3)),
-        write_time: Time(rng.below(3) * 10),
+        capacity: rng.gen_range(10..30),
+        sector: *[1, 2, 3, 4, 8].choose(rng).unwrap(),
+        page: *[1, 3, 4].choose(rng).unwrap(),
+        read_time: Time(rng.gen_range(0..3)),
+        write_time: Time(rng.gen_range(0..3) * 10),
         crash,
         ..DiskRules::default()
     }
 }
 
-fn random_letters(rng: &mut Dice) -> Vec<u8> {
-    (0..rng.below(8)).map(|_| b'A' + rng.below(26) as u8).collect()
+fn random_letters(rng: &mut SmallRng) -> Vec<u8> {
+    (0..rng.gen_range(0..8)).map(|_| rng.gen_range(b'A'..=b'Z')).collect()
 }
 
 /// Prefers one file, so that operations often interact.
-fn random_name(rng: &mut Dice) -> TestFileName {
-    if rng.once_in(2) { NAMES[0] } else { rng.pick(&NAMES) }
+fn random_name(rng: &mut SmallRng) -> TestFileName {
+    if rng.gen_ratio(1, 2) { NAMES[0] } else { NAMES.choose(rng).unwrap() }
 }
 
-fn random_operation(rng: &mut Dice) -> DiskCommand {
+fn random_operation(rng: &mut SmallRng) -> DiskCommand {
     let (name, other) = (random_name(rng), random_name(rng));
-    let position = rng.below(12) as usize;
-    match rng.below(64) {
+    let position = rng.gen_range(0..12);
+    match rng.gen_range(0..64) {
         0..10 => DiskCommand::Append(name, random_letters(rng)),
         10..16 => DiskCommand::Write(name, random_letters(rng)),
         16..24 => DiskCommand::WriteAt(name, random_letters(rng), position),
@@ -44,23 +46,23 @@ fn random_operation(rng: &mut Dice) -> DiskCommand {
         28..32 => DiskCommand::Rename(name, other),
         32..34 => DiskCommand::Delete(name),
         34 => DiskCommand::Read(name),
-        35 => DiskCommand::ReadAt(name, position, rng.below(8) as usize),
+        35 => DiskCommand::ReadAt(name, position, rng.gen_range(0..8)),
         36..44 => DiskCommand::BeginSync(name),
         44..52 => DiskCommand::EndSync(position),
-        52..54 => DiskCommand::FlipBit(name, position, rng.below(8) as u8),
+        52..54 => DiskCommand::FlipBit(name, position, rng.gen_range(0..8)),
         54..56 => DiskCommand::FailNextSync(name),
-        56..58 => DiskCommand::Misdirect(rng.below(7) as i64 - 3),
-        58 => DiskCommand::Unreadable(name, rng.once_in(2)),
+        56..58 => DiskCommand::Misdirect(rng.gen_range(-3..=3)),
+        58 => DiskCommand::Unreadable(name, rng.gen_ratio(1, 2)),
         59 => DiskCommand::Capacity(position * 3),
         60 => DiskCommand::Freeze,
-        61 if rng.once_in(3) => DiskCommand::Erase,
+        61 if rng.gen_ratio(1, 3) => DiskCommand::Erase,
         _ => DiskCommand::Crash,
     }
 }
 
 /// Every sequence ends with a crash.
-fn random_operations(rng: &mut Dice) -> Vec<DiskCommand> {
-    let length = 5 + rng.below(20);
+fn random_operations(rng: &mut SmallRng) -> Vec<DiskCommand> {
+    let length = rng.gen_range(5..25);
     (0..length).map(|_| random_operation(rng)).chain([DiskCommand::Crash]).collect()
 }
 
@@ -88,7 +90,7 @@ impl DiskUnderTest {
         }
     }
 
-    fn apply(&mut self, operation: &DiskCommand, rng: &mut Dice) -> DiskResponse {
+    fn apply(&mut self, operation: &DiskCommand, rng: &mut SmallRng) -> DiskResponse {
         let disk = &mut self.disk;
         match operation {
             DiskCommand::Append(name, data) => DiskResponse::Done(disk.append(name, data)),
@@ -119,7 +121,7 @@ impl DiskUnderTest {
                     DiskCommand::Capacity(bytes) => disk.set_capacity(*bytes),
                     DiskCommand::Erase => disk.erase(),
                     DiskCommand::Freeze => disk.freeze(),
-                    _ => disk.crash(&mut |options| rng.below(options)),
+                    _ => disk.crash(&mut |options| rng.gen_range(0..options)),
                 }
                 DiskResponse::Nothing
             }
@@ -156,7 +158,7 @@ fn check_crash(
 /// Runs the sequence for `seed`. Returns the outcomes of its torn writes, or the first mismatch with the
 /// operations that led to it.
 pub fn compare_with_model(seed: u64, crash: CrashPolicy, bug: DiskModelBug) -> Result<TearCounts, String> {
-    let mut rng = Dice::new(seed);
+    let mut rng = SmallRng::seed_from_u64(seed);
     let rules = random_rules(&mut rng, crash);
     let operations = random_operations(&mut rng);
     let mut subject = DiskUnderTest { disk: Disk::new(rules), tickets: Vec::new() };
