@@ -56,10 +56,10 @@ impl World {
             }
             ScheduledEvent::Start { process, incarnation } => self.on_start(process, incarnation),
             ScheduledEvent::Effects(deferred) => self.apply_deferred_effects(*deferred),
-            ScheduledEvent::Synced(sync) => self.finished_sync(*sync),
+            ScheduledEvent::Synced(sync) => self.on_synced(*sync),
             // This variant only occurs in inboxes.
             ScheduledEvent::SyncResult { .. } => {}
-            ScheduledEvent::Segment(piece) => self.on_segment_arrival(*piece),
+            ScheduledEvent::Segment(in_flight) => self.on_segment_arrival(*in_flight),
             ScheduledEvent::Flap { fault } => self.toggle_cut(fault),
         }
         None
@@ -122,36 +122,36 @@ impl World {
         self.handle(process, Input::Timer { token }, event);
     }
 
-    fn finished_sync(&mut self, finished_sync: PendingSync) {
-        let process = finished_sync.process;
+    fn on_synced(&mut self, sync: PendingSync) {
+        let process = sync.process;
         let entry = &mut self.processes[process.index()];
-        if entry.incarnation != finished_sync.incarnation || !entry.is_alive() {
+        if entry.incarnation != sync.incarnation || !entry.is_alive() {
             return;
         }
         // A sync finishes even while its process is paused. The process is notified when it resumes.
-        let ok = entry.drive.disk_mut().end_sync(finished_sync.ticket);
-        let file = finished_sync.file.clone();
-        self.recorder.cause = Some(finished_sync.requested_by);
+        let ok = entry.drive.disk_mut().end_sync(sync.ticket);
+        let file = sync.file.clone();
+        self.recorder.cause = Some(sync.requested_by);
         let event = self.recorder.record(self.now, || EventKind::Synced { process, file, ok });
-        self.fire_triggers(Occurrence::Synced { process, file: &finished_sync.file }, false);
-        let PendingSync { incarnation, token, .. } = finished_sync;
+        self.fire_triggers(Occurrence::Synced { process, file: &sync.file }, false);
+        let PendingSync { incarnation, token, .. } = sync;
         if self.reaches(process, incarnation, || ScheduledEvent::SyncResult { token, ok, event }) {
             self.handle(process, Input::Synced { token, ok }, event);
         }
     }
 
-    fn apply_deferred_effects(&mut self, apply_deferred_effects: DeferredEffects) {
-        let entry = &mut self.processes[apply_deferred_effects.process.index()];
-        if entry.incarnation != apply_deferred_effects.incarnation || !entry.is_alive() {
+    fn apply_deferred_effects(&mut self, deferred: DeferredEffects) {
+        let entry = &mut self.processes[deferred.process.index()];
+        if entry.incarnation != deferred.incarnation || !entry.is_alive() {
             return;
         }
         entry.blocked_until = Time::ZERO;
         if entry.state == ProcessState::Paused {
             // The rest of the interrupted handler must come before any other event in the inbox.
-            entry.inbox.push_front(ScheduledEvent::Effects(Box::new(apply_deferred_effects)));
+            entry.inbox.push_front(ScheduledEvent::Effects(Box::new(deferred)));
             return;
         }
-        let DeferredEffects { process, event, mut effects, .. } = apply_deferred_effects;
+        let DeferredEffects { process, event, mut effects, .. } = deferred;
         self.recorder.cause = Some(event);
         self.apply_effects(process, event, &mut effects);
         self.flush_streams();

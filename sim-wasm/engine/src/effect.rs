@@ -15,7 +15,7 @@ impl World {
             effects.truncate(limit);
             let message =
                 format!("one step asked for more than {limit} things at once; the rest was not done");
-            let advice = "Look for a loop that sends or logs without end.".to_owned();
+            let advice = "Look for an endless loop that sends or logs.".to_owned();
             let error =
                 Effect::ProgramError(Box::new(program_diagnostic(Severity::Error, message, Some(advice))));
             effects.push(error);
@@ -29,8 +29,8 @@ impl World {
         }
     }
 
-    fn apply_effect(&mut self, process: ProcessId, event: EventId, apply_effect: Effect) {
-        match apply_effect {
+    fn apply_effect(&mut self, process: ProcessId, event: EventId, effect: Effect) {
+        match effect {
             Effect::Send { to, payload } => self.send_checked(process, event, (process, to), payload),
             Effect::SendAs { from, to, payload } => self.send_checked(process, event, (from, to), payload),
             Effect::SetTimer { token, after } => {
@@ -106,7 +106,8 @@ impl World {
         self.count_retained_bytes(payload.footprint());
         if from != process && !self.may_send_as(process, from, to) {
             let message = format!("a message in the name of {} was not sent", self.directory.name(from));
-            let advice = "Only a liar may borrow a name, and only where senders are not checked.".to_owned();
+            let advice = "Only a Byzantine node can forge the sender, and only while authentication is off."
+                .to_owned();
             return self.report_error(
                 process,
                 event,

@@ -10,18 +10,18 @@ use trace::{DiskFault, DiskOp, FaultKind, ProcessId, Time};
 impl World {
     // ---- the clock -----------------------------------------------------------------------------
 
-    /// Shifts the wall clock of a process by `by` microseconds.
+    /// Shifts the wall clock instantly. The monotonic clock is unaffected.
     pub fn jump_clock(&mut self, process: ProcessId, offset_us: i64) {
         self.processes[process.index()].clock.jump(offset_us);
         self.record_instant_fault(FaultKind::ClockJump { process, offset_us });
     }
 
-    /// Gives the wall clock an initial offset in microseconds. The trace doesn't record this as a fault.
-    pub fn skew_clock(&mut self, process: ProcessId, by: i64) {
-        self.processes[process.index()].clock.jump(by);
+    /// Gives the wall clock an initial offset. The trace doesn't record this as a fault.
+    pub fn skew_clock(&mut self, process: ProcessId, offset_us: i64) {
+        self.processes[process.index()].clock.jump(offset_us);
     }
 
-    /// Shifts the wall clock by `by` microseconds, linearly over the duration `over`.
+    /// Shifts the wall clock linearly over `duration`.
     pub fn smear_clock(&mut self, process: ProcessId, offset_us: i64, duration: Time) {
         let now = self.now;
         self.processes[process.index()].clock.smear(now, offset_us, duration);

@@ -121,15 +121,15 @@ impl World {
         self.chooser.choose(draw, u64::from(probability.denominator)) < u64::from(probability.numerator)
     }
 
-    pub(crate) fn on_segment_arrival(&mut self, on_segment_arrival: InFlightSegment) {
-        let (from, to) = self.streams.route(&on_segment_arrival.segment);
-        self.recorder.cause = on_segment_arrival.sent;
+    pub(crate) fn on_segment_arrival(&mut self, in_flight: InFlightSegment) {
+        let (from, to) = self.streams.route(&in_flight.segment);
+        self.recorder.cause = in_flight.sent;
         let entry = &self.processes[to.index()];
         let unreachable = entry.state == ProcessState::Starting
             || (entry.state == ProcessState::Dead && entry.crashed_silently)
             || self.network.is_cut(from, to);
-        if unreachable || self.is_segment_lost(&on_segment_arrival, from, to) {
-            return self.retransmit(on_segment_arrival);
+        if unreachable || self.is_segment_lost(&in_flight, from, to) {
+            return self.retransmit(in_flight);
         }
         let entry = &self.processes[to.index()];
         let receiver = if entry.is_alive() {
@@ -139,8 +139,8 @@ impl World {
         } else {
             ReceiverState::Down
         };
-        self.record_segment(&on_segment_arrival.segment, to, receiver);
-        self.streams.receive(on_segment_arrival.segment, receiver);
+        self.record_segment(&in_flight.segment, to, receiver);
+        self.streams.receive(in_flight.segment, receiver);
         self.flush_streams();
     }
 

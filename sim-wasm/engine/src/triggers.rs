@@ -164,14 +164,14 @@ impl World {
             .any(|armed| matches!(armed.action, TriggerAction::Kill(target, _) if target == process))
     }
 
-    pub(crate) fn fire_triggers(&mut self, fire_triggers: Occurrence<'_>, before: bool) {
+    pub(crate) fn fire_triggers(&mut self, occurrence: Occurrence<'_>, before: bool) {
         if self.triggers.is_empty() {
             return;
         }
         let mut triggers = std::mem::take(&mut self.triggers);
         let mut due = Vec::new();
         triggers.retain_mut(|armed| {
-            let fires = armed.before == before && armed.observe(fire_triggers);
+            let fires = armed.before == before && armed.observe(occurrence);
             due.extend(fires.then_some(armed.action));
             !fires
         });

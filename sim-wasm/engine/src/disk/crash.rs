@@ -95,7 +95,7 @@ fn appended_tail(new: &[u8], old_length: usize, sector: usize, choose: Choose<'_
     let mut bytes = new[old_length..persisted].to_vec();
     let mut boundary = (persisted > old_length).then_some(SectorVersion::New);
     if persisted < new.len() {
-        let filler = Filler::choose(choose);
+        let filler = Filler::random(choose);
         if filler != Filler::None {
             let lengths = PossibleLengths { from: persisted, ..lengths };
             let end = lengths.get(1 + choose(lengths.count() - 1));
@@ -140,7 +140,7 @@ enum Filler {
 }
 
 impl Filler {
-    fn choose(choose: Choose<'_>) -> Self {
+    fn random(choose: Choose<'_>) -> Self {
         match choose(3) {
             0 => Self::None,
             1 => Self::Zeros,

@@ -126,7 +126,7 @@ fn find_stream_event(
     predicate: impl Fn(&StreamEvent) -> bool,
 ) -> Option<(usize, ConnectionId)> {
     trace.events.iter().enumerate().find_map(|(at, event)| match &event.kind {
-        EventKind::Stream { connection, detail: what } if predicate(what) => Some((at, *connection)),
+        EventKind::Stream { connection, detail } if predicate(detail) => Some((at, *connection)),
         _ => None,
     })
 }
@@ -191,8 +191,8 @@ pub fn more_bytes(trace: &Trace) -> Option<Trace> {
 
 pub fn bytes_unconnected(trace: &Trace) -> Option<Trace> {
     let (at, _) = first_data(trace)?;
-    let EventKind::Stream { detail: what, .. } = trace.events[at].kind.clone() else { return None };
-    Some(replaced(trace, at, EventKind::Stream { connection: ConnectionId(999), detail: what }))
+    let EventKind::Stream { detail, .. } = trace.events[at].kind.clone() else { return None };
+    Some(replaced(trace, at, EventKind::Stream { connection: ConnectionId(999), detail }))
 }
 
 // ---- programs and lifecycles ---------------------------------------------------------------

@@ -105,23 +105,20 @@ impl<'a> TraceObserver<'a> {
         }
     }
 
-    fn on_event(&mut self, on_event: &Event) {
+    fn on_event(&mut self, event: &Event) {
         let before = if self.index == 0 { Time::ZERO } else { self.trace.events[self.index - 1].at };
-        self.require(on_event.at >= before, TraceInvariant::TimeGoesBack);
-        self.require(
-            on_event.cause.is_none_or(|cause| cause.index() < self.index),
-            TraceInvariant::CauseAhead,
-        );
-        match &on_event.kind {
+        self.require(event.at >= before, TraceInvariant::TimeGoesBack);
+        self.require(event.cause.is_none_or(|cause| cause.index() < self.index), TraceInvariant::CauseAhead);
+        match &event.kind {
             EventKind::Send { .. }
             | EventKind::Copy { .. }
             | EventKind::Deliver { .. }
             | EventKind::Drop { .. } => {
-                self.on_message_event(on_event);
+                self.on_message_event(event);
             }
             EventKind::Invoke { op, .. } => self.on_invoke(*op),
             EventKind::Return { op, .. } => self.on_return(*op),
-            EventKind::FaultStart { fault, kind } => self.on_fault_start(on_event, *fault, kind),
+            EventKind::FaultStart { fault, kind } => self.on_fault_start(event, *fault, kind),
             EventKind::FaultEnd { fault } => self.on_fault_end(*fault),
             EventKind::Phase(Phase::Heal) => {
                 self.require(!self.faults.has_healable(), TraceInvariant::Unhealed)
@@ -134,25 +131,25 @@ impl<'a> TraceObserver<'a> {
             | EventKind::Resume { .. }
             | EventKind::Exit { .. }
             | EventKind::Leave { .. } => {
-                self.on_lifecycle_event(on_event);
+                self.on_lifecycle_event(event);
             }
-            EventKind::Timer { process } => self.on_timer(*process, on_event),
-            EventKind::Synced { process, file, .. } => self.on_synced(*process, file, on_event),
-            EventKind::Stream { connection, detail } => self.on_stream(on_event, *connection, detail),
+            EventKind::Timer { process } => self.on_timer(*process, event),
+            EventKind::Synced { process, file, .. } => self.on_synced(*process, file, event),
+            EventKind::Stream { connection, detail } => self.on_stream(event, *connection, detail),
             EventKind::Disk { process, op, file, .. } => {
-                self.check_effect(*process, on_event);
+                self.check_effect(*process, event);
                 if *op == DiskOp::Sync {
-                    self.on_sync_start(*process, file, on_event);
+                    self.on_sync_start(*process, file, event);
                 }
             }
             EventKind::ProgramError { process, message, .. } => {
-                self.check_effect(*process, on_event);
+                self.check_effect(*process, event);
                 let is_valid = !message.starts_with(VIOLATION_PREFIX)
-                    || self.is_explained_by_drift(*process, message, on_event);
+                    || self.is_explained_by_drift(*process, message, event);
                 self.require(is_valid, TraceInvariant::BrokenGuarantee);
             }
             EventKind::Log { process, .. } | EventKind::Metric { process, .. } => {
-                self.check_effect(*process, on_event)
+                self.check_effect(*process, event)
             }
         }
     }
