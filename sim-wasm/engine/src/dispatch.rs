@@ -1,4 +1,4 @@
-//! Dispatches due events and runs handlers. Events for a paused or blocked process wait in its inbox.
+//! Dispatches due events and runs handlers.
 
 use crate::director_input::OwnedDirectorInput;
 use crate::process::Input;
@@ -83,40 +83,19 @@ impl World {
         }
     }
 
-    /// Whether an event of a process can be handled now. If not, it waits until it can, unless that life is
-    /// over.
-    fn reaches(
-        &mut self,
-        process: ProcessId,
-        incarnation: u32,
-        scheduled: impl FnOnce() -> ScheduledEvent,
-    ) -> bool {
-        let entry = &self.processes[process.index()];
-        if entry.incarnation != incarnation || !entry.is_alive() {
-            return false;
-        }
-        if entry.is_suspended() || !entry.inbox.is_empty() {
-            self.enqueue(process, scheduled());
-            return false;
-        }
-        true
-    }
-
     fn on_timer(&mut self, process: ProcessId, incarnation: u32, token: u64, set_by: EventId) {
-        if self.processes[process.index()].incarnation == incarnation {
-            self.processes[process.index()].timers.remove(&token);
+        let entry = &mut self.processes[process.index()];
+        if !entry.is_current(incarnation) {
+            return;
         }
-        if self.reaches(process, incarnation, || ScheduledEvent::Timer {
-            process,
-            incarnation,
-            token,
-            set_by,
-        }) {
+        entry.timers.remove(&token);
+        let into_event = |token| ScheduledEvent::Timer { process, incarnation, token, set_by };
+        if let Some(token) = self.admit(process, token, into_event) {
             self.fire_timer(process, token, set_by);
         }
     }
 
-    fn fire_timer(&mut self, process: ProcessId, token: u64, set_by: EventId) {
+    pub(crate) fn fire_timer(&mut self, process: ProcessId, token: u64, set_by: EventId) {
         self.recorder.cause = Some(set_by);
         let event = self.recorder.record(self.now, || EventKind::Timer { process });
         self.handle(process, Input::Timer { token }, event);
@@ -125,7 +104,7 @@ impl World {
     fn on_synced(&mut self, sync: PendingSync) {
         let process = sync.process;
         let entry = &mut self.processes[process.index()];
-        if entry.incarnation != sync.incarnation || !entry.is_alive() {
+        if !entry.is_current(sync.incarnation) {
             return;
         }
         // A sync finishes even while its process is paused. The process is notified when it resumes.
@@ -135,14 +114,17 @@ impl World {
         let event = self.recorder.record(self.now, || EventKind::Synced { process, file, ok });
         self.fire_triggers(Occurrence::Synced { process, file: &sync.file }, false);
         let PendingSync { incarnation, token, .. } = sync;
-        if self.reaches(process, incarnation, || ScheduledEvent::SyncResult { token, ok, event }) {
+        // A trigger may just have crashed the process.
+        if self.processes[process.index()].is_current(incarnation)
+            && let Some(ok) = self.admit(process, ok, |ok| ScheduledEvent::SyncResult { token, ok, event })
+        {
             self.handle(process, Input::Synced { token, ok }, event);
         }
     }
 
-    fn apply_deferred_effects(&mut self, deferred: DeferredEffects) {
+    pub(crate) fn apply_deferred_effects(&mut self, deferred: DeferredEffects) {
         let entry = &mut self.processes[deferred.process.index()];
-        if entry.incarnation != deferred.incarnation || !entry.is_alive() {
+        if !entry.is_current(deferred.incarnation) {
             return;
         }
         entry.blocked_until = Time::ZERO;
@@ -156,59 +138,6 @@ impl World {
         self.apply_effects(process, event, &mut effects);
         self.flush_streams();
         self.record_view(process, event);
-    }
-
-    // ---- the inbox -----------------------------------------------------------------------------
-
-    pub(crate) fn enqueue(&mut self, process: ProcessId, scheduled: ScheduledEvent) {
-        self.processes[process.index()].inbox.push_back(scheduled);
-        self.schedule_inbox_poll(process);
-    }
-
-    /// Ensures that a running process polls its inbox as soon as it is unblocked.
-    pub(crate) fn schedule_inbox_poll(&mut self, process: ProcessId) {
-        let entry = &mut self.processes[process.index()];
-        if entry.poll_scheduled || entry.state != ProcessState::Running || entry.inbox.is_empty() {
-            return;
-        }
-        entry.poll_scheduled = true;
-        let (at, incarnation) = (entry.blocked_until.max(self.now), entry.incarnation);
-        self.queue.push(at, ScheduledEvent::PollInbox { process, incarnation });
-    }
-
-    /// Handles the oldest event in the inbox.
-    fn poll_inbox(&mut self, process: ProcessId, incarnation: u32) -> Option<OwnedDirectorInput> {
-        let entry = &mut self.processes[process.index()];
-        if entry.incarnation != incarnation {
-            return None;
-        }
-        entry.poll_scheduled = false;
-        let is_ready = entry.is_alive() && !entry.is_suspended();
-        let first = if is_ready { entry.inbox.pop_front() } else { None };
-        let input = match first {
-            Some(ScheduledEvent::Arrive(arrival)) if self.is_unreadable(&arrival) => {
-                self.drop_copy(&arrival, trace::DropReason::Corrupted);
-                None
-            }
-            Some(ScheduledEvent::Arrive(arrival)) => self.deliver(arrival),
-            Some(ScheduledEvent::Timer { token, set_by, .. }) => {
-                self.fire_timer(process, token, set_by);
-                None
-            }
-            Some(ScheduledEvent::SyncResult { token, ok, event }) => {
-                self.handle(process, Input::Synced { token, ok }, event);
-                None
-            }
-            Some(ScheduledEvent::Notice(pending)) => self.deliver_notice(*pending),
-            Some(ScheduledEvent::Eavesdropped(eavesdropped)) => self.deliver_to_eavesdropper(*eavesdropped),
-            Some(ScheduledEvent::Effects(deferred)) => {
-                self.apply_deferred_effects(*deferred);
-                None
-            }
-            _ => None,
-        };
-        self.schedule_inbox_poll(process);
-        input
     }
 
     /// Runs a handler and applies its effects. If its disk operations take time, the effects are deferred

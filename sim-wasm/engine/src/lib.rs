@@ -21,6 +21,7 @@ mod engine;
 mod falsify;
 mod faults;
 mod hardware;
+mod inbox;
 mod latency;
 mod limits;
 mod log;

@@ -125,18 +125,16 @@ impl World {
             _ if self.network.is_cut(arrival.from, arrival.to) => DropReason::Cut,
             DeliveryOutcome::Normal if self.is_intercepted(&arrival) => return self.intercept(&arrival),
             _ if !entry.is_alive() => DropReason::ReceiverDown,
-            _ if entry.is_suspended() || !entry.inbox.is_empty() => {
-                self.enqueue(arrival.to, ScheduledEvent::Arrive(arrival));
-                return None;
+            _ => {
+                let arrival = self.admit(arrival.to, arrival, ScheduledEvent::Arrive)?;
+                return self.deliver(arrival);
             }
-            _ if self.is_unreadable(&arrival) => DropReason::Corrupted,
-            _ => return self.deliver(arrival),
         };
         self.drop_copy(&arrival, reason);
         None
     }
 
-    pub(crate) fn is_unreadable(&self, arrival: &InFlightMessage) -> bool {
+    fn is_unreadable(&self, arrival: &InFlightMessage) -> bool {
         let is_text = matches!(*arrival.payload, Payload::Text(_));
         is_text
             && self.processes[arrival.to.index()]
@@ -145,15 +143,19 @@ impl World {
                 .is_some_and(|program| !program.reads_text())
     }
 
-    pub(crate) fn drop_copy(&mut self, arrival: &InFlightMessage, reason: DropReason) -> EventId {
+    fn drop_copy(&mut self, arrival: &InFlightMessage, reason: DropReason) -> EventId {
         self.recorder.statistics.dropped += 1;
         let (message, copy) = (arrival.message, u32::from(arrival.copy));
         self.recorder.cause = Some(arrival.sent);
         self.recorder.record(self.now, || EventKind::Drop { message, copy, reason })
     }
 
-    /// Delivers a copy. The receiver must be ready to handle it.
+    /// Delivers a copy to a receiver that is ready, unless the receiver can't decode it.
     pub(crate) fn deliver(&mut self, arrival: InFlightMessage) -> Option<OwnedDirectorInput> {
+        if self.is_unreadable(&arrival) {
+            self.drop_copy(&arrival, DropReason::Corrupted);
+            return None;
+        }
         let (from, to) = (arrival.from, arrival.to);
         if !self.triggers.is_empty() {
             self.fire_triggers(Occurrence::Delivered { from, to, payload: &arrival.payload }, true);
@@ -224,14 +226,11 @@ impl World {
         &mut self,
         eavesdropped: EavesdroppedMessage,
     ) -> Option<OwnedDirectorInput> {
-        let entry = &self.processes[eavesdropped.by.index()];
-        if !entry.is_alive() {
+        if !self.processes[eavesdropped.by.index()].is_alive() {
             return None;
         }
-        if entry.is_suspended() || !entry.inbox.is_empty() {
-            self.enqueue(eavesdropped.by, ScheduledEvent::Eavesdropped(Box::new(eavesdropped)));
-            return None;
-        }
+        let into_event = |message| ScheduledEvent::Eavesdropped(Box::new(message));
+        let eavesdropped = self.admit(eavesdropped.by, eavesdropped, into_event)?;
         self.deliver_to_eavesdropper(eavesdropped)
     }
 

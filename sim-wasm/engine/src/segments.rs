@@ -185,14 +185,11 @@ impl World {
     // ---- notices -------------------------------------------------------------------------------
 
     pub(crate) fn on_notice(&mut self, pending: PendingNotice) -> Option<OwnedDirectorInput> {
-        let entry = &self.processes[pending.process.index()];
-        if entry.incarnation != pending.incarnation || !entry.is_alive() {
+        if !self.processes[pending.process.index()].is_current(pending.incarnation) {
             return None;
         }
-        if entry.is_suspended() || !entry.inbox.is_empty() {
-            self.enqueue(pending.process, ScheduledEvent::Notice(Box::new(pending)));
-            return None;
-        }
+        let into_event = |notice| ScheduledEvent::Notice(Box::new(notice));
+        let pending = self.admit(pending.process, pending, into_event)?;
         self.deliver_notice(pending)
     }
 

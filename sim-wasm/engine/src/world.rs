@@ -81,6 +81,11 @@ impl ProcessEntry {
         matches!(self.state, ProcessState::Running | ProcessState::Paused)
     }
 
+    /// Returns whether this incarnation is still alive. Events for any other one are stale.
+    pub const fn is_current(&self, incarnation: u32) -> bool {
+        self.incarnation == incarnation && self.is_alive()
+    }
+
     /// Returns whether the process is paused or blocked on its disk.
     pub fn is_suspended(&self) -> bool {
         self.state == ProcessState::Paused || self.blocked_until > Time::ZERO
