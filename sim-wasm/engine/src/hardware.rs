@@ -7,6 +7,16 @@ use crate::triggers::CrashMode;
 use crate::world::World;
 use trace::{DiskFault, DiskOp, FaultKind, ProcessId, Time};
 
+/// A hardware fault that stays active until it is ended. Healing ends faults in the order of these variants,
+/// so reordering them changes traces.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum HardwareFault {
+    ClockDrift,
+    DiskFull,
+    SlowCpu,
+    UnreadableFile(String),
+}
+
 impl World {
     // ---- the clock -----------------------------------------------------------------------------
 
@@ -32,10 +42,11 @@ impl World {
     /// fault. Pending timers keep their deadlines.
     pub fn set_drift(&mut self, process: ProcessId, ppm: i32) {
         let (now, ppm) = (self.now, ppm.max(Clock::PPM_MIN));
-        self.end_hardware_fault(process, "drift");
+        self.end_hardware_fault(process, &HardwareFault::ClockDrift);
         self.processes[process.index()].clock.set_drift(now, ppm);
         if ppm != 0 {
-            self.start_hardware_fault(process, "drift", FaultKind::ClockDrift { process, ppm });
+            let kind = FaultKind::ClockDrift { process, ppm };
+            self.start_hardware_fault(process, HardwareFault::ClockDrift, kind);
         }
     }
 
@@ -53,10 +64,10 @@ impl World {
 
     /// Sets the CPU speed as a percentage of full speed. 100 ends the fault.
     pub fn set_speed(&mut self, process: ProcessId, percent: u32) {
-        self.end_hardware_fault(process, "speed");
+        self.end_hardware_fault(process, &HardwareFault::SlowCpu);
         self.processes[process.index()].cores.set_percent(percent);
         if percent != 100 {
-            self.start_hardware_fault(process, "speed", FaultKind::Slow { process, percent });
+            self.start_hardware_fault(process, HardwareFault::SlowCpu, FaultKind::Slow { process, percent });
         }
     }
 
@@ -83,7 +94,7 @@ impl World {
 
     /// Sets the capacity of a disk to zero, or restores it.
     pub fn set_disk_full(&mut self, process: ProcessId, full: bool) {
-        self.end_hardware_fault(process, "full");
+        self.end_hardware_fault(process, &HardwareFault::DiskFull);
         let entry = &mut self.processes[process.index()];
         if let Some(capacity) = entry.saved_capacity.take() {
             entry.drive.disk_mut().set_capacity(capacity);
@@ -91,19 +102,20 @@ impl World {
         if full {
             entry.saved_capacity = Some(entry.drive.disk().rules().capacity);
             entry.drive.disk_mut().set_capacity(0);
-            self.start_hardware_fault(process, "full", FaultKind::Disk { process, detail: DiskFault::Full });
+            let kind = FaultKind::Disk { process, detail: DiskFault::Full };
+            self.start_hardware_fault(process, HardwareFault::DiskFull, kind);
         }
     }
 
     /// Makes a file unreadable, or readable again. Returns whether the file exists.
     pub fn set_unreadable(&mut self, process: ProcessId, file: &str, unreadable: bool) -> bool {
-        let name = format!("unreadable {file}");
-        self.end_hardware_fault(process, &name);
+        let key = HardwareFault::UnreadableFile(file.to_owned());
+        self.end_hardware_fault(process, &key);
         let exists =
             self.processes[process.index()].drive.disk_mut().set_unreadable(file, unreadable).is_ok();
         if exists && unreadable {
             let detail = DiskFault::Unreadable { file: file.to_owned() };
-            self.start_hardware_fault(process, &name, FaultKind::Disk { process, detail });
+            self.start_hardware_fault(process, key, FaultKind::Disk { process, detail });
         }
         exists
     }
@@ -151,29 +163,25 @@ impl World {
 
     // ---- active faults -------------------------------------------------------------------------
 
-    fn start_hardware_fault(&mut self, process: ProcessId, name: &str, kind: FaultKind) {
+    fn start_hardware_fault(&mut self, process: ProcessId, key: HardwareFault, kind: FaultKind) {
         let fault = self.start_fault(kind);
-        self.processes[process.index()].hardware_faults.insert(name.to_owned(), fault);
+        self.processes[process.index()].hardware_faults.insert(key, fault);
     }
 
-    fn end_hardware_fault(&mut self, process: ProcessId, name: &str) {
-        if let Some(fault) = self.processes[process.index()].hardware_faults.remove(name) {
+    fn end_hardware_fault(&mut self, process: ProcessId, key: &HardwareFault) {
+        if let Some(fault) = self.processes[process.index()].hardware_faults.remove(key) {
             self.end_fault(fault);
         }
     }
 
     pub(crate) fn heal_hardware(&mut self, process: ProcessId) {
-        let names: Vec<String> = self.processes[process.index()].hardware_faults.keys().cloned().collect();
-        for name in names {
-            match name.as_str() {
-                "drift" => self.set_drift(process, 0),
-                "speed" => self.set_speed(process, 100),
-                "full" => self.set_disk_full(process, false),
-                other => {
-                    if let Some(file) = other.strip_prefix("unreadable ") {
-                        self.set_unreadable(process, file, false);
-                    }
-                }
+        let active: Vec<_> = self.processes[process.index()].hardware_faults.keys().cloned().collect();
+        for fault in active {
+            match fault {
+                HardwareFault::ClockDrift => self.set_drift(process, 0),
+                HardwareFault::DiskFull => self.set_disk_full(process, false),
+                HardwareFault::SlowCpu => self.set_speed(process, 100),
+                HardwareFault::UnreadableFile(file) => _ = self.set_unreadable(process, &file, false),
             }
         }
     }

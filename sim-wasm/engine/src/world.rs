@@ -7,6 +7,7 @@ use crate::clock::Clock;
 use crate::cores::Cores;
 use crate::disk::{Disk, DiskRules};
 use crate::drive::Drive;
+use crate::hardware::HardwareFault;
 use crate::limits::Limits;
 use crate::network::Network;
 use crate::process::{Context, Directory, Effect, Input, Process};
@@ -68,7 +69,7 @@ pub(crate) struct ProcessEntry {
     pub disk_free_at: Time,
     /// The active crash or pause fault.
     pub fault: Option<FaultId>,
-    pub hardware_faults: BTreeMap<String, FaultId>,
+    pub hardware_faults: BTreeMap<HardwareFault, FaultId>,
     pub byzantine: Option<ByzantineState>,
     /// This counts across all Byzantine faults of the process, so that draw keys never repeat.
     pub byzantine_sends: u64,
