@@ -3,7 +3,7 @@
 
 use crate::chooser::{Draw, DrawKind};
 use crate::falsify::falsify;
-use crate::network::Probability;
+use crate::network::{Probability, link_key};
 use crate::world::World;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -43,6 +43,39 @@ impl ByzantineState {
         }
         self.received.push_back((from, Arc::clone(payload)));
     }
+
+    /// Applies the rules to one message. `forgeable` lists the nodes that the process can impersonate.
+    fn tamper(
+        &self,
+        from: ProcessId,
+        payload: Arc<Payload>,
+        forgeable: &[ProcessId],
+        choose: &mut dyn FnMut(u64) -> u64,
+    ) -> Vec<ByzantineMessage> {
+        if occurs(self.rules.silent, choose) {
+            return Vec::new();
+        }
+        let can_forge = !forgeable.is_empty();
+        let sender = if can_forge && occurs(self.rules.forge, choose) {
+            forgeable[choose(forgeable.len() as u64) as usize]
+        } else {
+            from
+        };
+        let falsified = match &*payload {
+            Payload::Body(body) if occurs(self.rules.equivocate, choose) => falsify(body, choose),
+            _ => None,
+        };
+        let mut messages = vec![(sender, falsified.map_or(payload, |body| Arc::new(Payload::Body(body))))];
+        if !self.received.is_empty() && occurs(self.rules.replay, choose) {
+            let (original_sender, replayed) = &self.received[choose(self.received.len() as u64) as usize];
+            messages.push((if can_forge { *original_sender } else { from }, Arc::clone(replayed)));
+        }
+        messages
+    }
+}
+
+fn occurs(probability: Option<Probability>, choose: &mut dyn FnMut(u64) -> u64) -> bool {
+    probability.is_some_and(|ratio| choose(u64::from(ratio.denominator)) < u64::from(ratio.numerator))
 }
 
 /// The claimed sender and the payload.
@@ -56,49 +89,17 @@ impl World {
         to: ProcessId,
         payload: Arc<Payload>,
     ) -> Vec<ByzantineMessage> {
-        let others: Vec<ProcessId> =
-            self.directory.nodes.iter().copied().filter(|node| *node != from && *node != to).collect();
-        let can_forge = self.network.unauthenticated.is_some() && !others.is_empty();
+        let can_forge = self.network.unauthenticated.is_some();
+        let nodes = self.directory.nodes.iter().copied();
+        let forgeable: Vec<_> = nodes.filter(|node| can_forge && *node != from && *node != to).collect();
         let entry = &mut self.processes[from.index()];
         let Some(byzantine) = &entry.byzantine else { return vec![(from, payload)] };
         entry.byzantine_sends += 1;
-        let (rules, count) = (byzantine.rules, entry.byzantine_sends);
-        let received = &byzantine.received;
-        let mut draw_count = 0;
-        let chooser = &mut self.chooser;
-        let mut choose = |options: u64| {
+        let (subject, mut draw_count) = (link_key(from, to), 0);
+        byzantine.tamper(from, payload, &forgeable, &mut |options| {
             draw_count += 1;
-            let draw = Draw {
-                kind: DrawKind::Byzantine,
-                subject: Self::lie_key(from, to),
-                sequence: (count << 8) | draw_count,
-            };
-            chooser.choose(draw, options.max(1))
-        };
-        let occurs = |probability: Option<Probability>, choose: &mut dyn FnMut(u64) -> u64| {
-            probability.is_some_and(|probability| {
-                choose(u64::from(probability.denominator)) < u64::from(probability.numerator)
-            })
-        };
-        if occurs(rules.silent, &mut choose) {
-            return Vec::new();
-        }
-        let mut messages = Vec::new();
-        let sender = if can_forge && occurs(rules.forge, &mut choose) {
-            others[choose(others.len() as u64) as usize]
-        } else {
-            from
-        };
-        messages.push(match &*payload {
-            Payload::Body(body) if occurs(rules.equivocate, &mut choose) => {
-                (sender, falsify(body, &mut choose).map_or(payload, |body| Arc::new(Payload::Body(body))))
-            }
-            _ => (sender, payload),
-        });
-        if !received.is_empty() && occurs(rules.replay, &mut choose) {
-            let (original_sender, replayed) = &received[choose(received.len() as u64) as usize];
-            messages.push((if can_forge { *original_sender } else { from }, Arc::clone(replayed)));
-        }
-        messages
+            let sequence = (entry.byzantine_sends << 8) | draw_count;
+            self.chooser.choose(Draw { kind: DrawKind::Byzantine, subject, sequence }, options.max(1))
+        })
     }
 }

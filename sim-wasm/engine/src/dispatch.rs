@@ -2,9 +2,10 @@
 
 use crate::director_input::OwnedDirectorInput;
 use crate::process::Input;
+use crate::process_table::ProcessState;
 use crate::scheduled::{DeferredEffects, PendingSync, ScheduledEvent};
 use crate::triggers::Occurrence;
-use crate::world::{ProcessState, World};
+use crate::world::World;
 use trace::{EventId, EventKind, ProcessId, Time};
 
 /// The message about the memory limit uses this text if views take more space than messages.

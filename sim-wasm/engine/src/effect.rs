@@ -15,9 +15,8 @@ impl World {
             effects.truncate(limit);
             let message =
                 format!("one step asked for more than {limit} things at once; the rest was not done");
-            let advice = "Look for an endless loop that sends or logs.".to_owned();
-            let error =
-                Effect::ProgramError(Box::new(program_diagnostic(Severity::Error, message, Some(advice))));
+            let advice = "Look for an endless loop that sends or logs.";
+            let error = Effect::ProgramError(Box::new(program_error(message, advice)));
             effects.push(error);
         }
         for effect in effects.drain(..) {
@@ -81,8 +80,10 @@ impl World {
             self.queue.cancel(handle);
         } else if !entry.inbox.is_empty() {
             // The timer may have fired while the process was paused or blocked, and still wait in the inbox.
-            let is_cancelled = |scheduled: &ScheduledEvent| matches!(scheduled, ScheduledEvent::Timer { token: other, .. } if *other == token);
-            entry.inbox.retain(|scheduled| !is_cancelled(scheduled));
+            entry.inbox.retain(|event| match event {
+                ScheduledEvent::Timer { token: other, .. } => *other != token,
+                _ => true,
+            });
         }
     }
 
@@ -96,23 +97,14 @@ impl World {
         payload: Arc<Payload>,
     ) {
         if let Some(message) = self.size_error(&payload) {
-            let advice = "Send less at once: only what the receiver does not have yet.".to_owned();
-            return self.report_error(
-                process,
-                event,
-                program_diagnostic(Severity::Error, message, Some(advice)),
-            );
+            let advice = "Send less at once: only what the receiver does not have yet.";
+            return self.report_error(process, event, program_error(message, advice));
         }
         self.count_retained_bytes(payload.footprint());
         if from != process && !self.may_send_as(process, from, to) {
             let message = format!("a message in the name of {} was not sent", self.directory.name(from));
-            let advice = "Only a Byzantine node can forge the sender, and only while authentication is off."
-                .to_owned();
-            return self.report_error(
-                process,
-                event,
-                program_diagnostic(Severity::Error, message, Some(advice)),
-            );
+            let advice = "Only a Byzantine node can forge the sender, and only while authentication is off.";
+            return self.report_error(process, event, program_error(message, advice));
         }
         if !self.triggers.is_empty() {
             self.fire_triggers(Occurrence::Sent { from, to, payload: &payload }, true);
@@ -147,11 +139,9 @@ impl World {
     /// Schedules the completion of a sync. A disk performs one sync at a time.
     fn start_sync(&mut self, process: ProcessId, token: u64, file: String, requested_by: EventId) {
         self.record_disk_operation(process, DiskOp::Sync, file.clone(), 0);
-        if !self.processes[process.index()].is_alive() {
-            return;
-        }
         let now = self.now;
         let entry = &mut self.processes[process.index()];
+        // Recording the sync can fire a trigger that crashes the process.
         if !entry.is_alive() {
             return;
         }
@@ -204,6 +194,10 @@ impl World {
         diagnostic.event = Some(event);
         self.diagnose(diagnostic);
     }
+}
+
+fn program_error(message: String, advice: &str) -> Diagnostic {
+    program_diagnostic(Severity::Error, message, Some(advice.to_owned()))
 }
 
 const fn program_diagnostic(severity: Severity, message: String, advice: Option<String>) -> Diagnostic {

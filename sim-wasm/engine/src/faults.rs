@@ -5,9 +5,10 @@ use crate::chooser::{Draw, DrawKind};
 use crate::latency::Latency;
 use crate::network::{Bandwidth, CutState, Eavesdropper, LinkRules, LinkScope, Probability, RandomFault};
 use crate::partition::{Links, PartitionShape};
+use crate::process_table::ProcessState;
 use crate::scheduled::ScheduledEvent;
 use crate::triggers::CrashMode;
-use crate::world::{ProcessState, World};
+use crate::world::World;
 use trace::{EventKind, FaultId, FaultKind, ProcessId, Time};
 
 impl World {

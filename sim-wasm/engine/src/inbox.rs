@@ -3,8 +3,9 @@
 
 use crate::director_input::OwnedDirectorInput;
 use crate::process::Input;
+use crate::process_table::ProcessState;
 use crate::scheduled::ScheduledEvent;
-use crate::world::{ProcessState, World};
+use crate::world::World;
 use trace::ProcessId;
 
 impl World {

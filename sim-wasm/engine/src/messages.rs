@@ -1,7 +1,7 @@
 //! Sends and delivers messages, including duplicates, taps and interceptions.
 
 use crate::director_input::OwnedDirectorInput;
-use crate::network::{MessageKey, Transit, link_key};
+use crate::network::{MessageKey, Transit};
 use crate::process::{Delivery, Input};
 use crate::scheduled::{DeliveryOutcome, InFlightMessage, ScheduledEvent};
 use crate::triggers::Occurrence;
@@ -40,25 +40,17 @@ impl World {
         if !self.network.taps.is_empty() && !forwarded {
             self.copy_to_tap(message, from, to, &payload, sent);
         }
-        let watched = (!self.triggers.is_empty()).then(|| Arc::clone(&payload));
-        let default_outcome = if forwarded { DeliveryOutcome::Forwarded } else { DeliveryOutcome::Normal };
+        let for_triggers = (!self.triggers.is_empty()).then(|| Arc::clone(&payload));
+        let outcome = if forwarded { DeliveryOutcome::Forwarded } else { DeliveryOutcome::Normal };
         let key = self.next_message_key(from, to);
         if let Some(at) = self.network.fast_path_arrival(key, self.now, &mut *self.chooser) {
-            let arrival = InFlightMessage {
-                message,
-                from,
-                to,
-                payload,
-                sent,
-                copy: 0,
-                altered: false,
-                outcome: default_outcome,
-            };
+            let arrival =
+                InFlightMessage { message, from, to, payload, sent, copy: 0, altered: false, outcome };
             self.queue.push(at, ScheduledEvent::Arrive(arrival));
         } else {
-            self.schedule_copies(key, payload, (message, sent, default_outcome));
+            self.schedule_copies(key, payload, (message, sent, outcome));
         }
-        if let Some(payload) = watched {
+        if let Some(payload) = for_triggers {
             self.fire_triggers(Occurrence::Sent { from, to, payload: &payload }, false);
         }
         message
@@ -257,10 +249,6 @@ impl World {
         let can_forge =
             self.processes[process.index()].byzantine.is_some() && self.network.unauthenticated.is_some();
         process == from || is_intercepted || can_forge
-    }
-
-    pub(crate) const fn lie_key(from: ProcessId, to: ProcessId) -> u64 {
-        link_key(from, to)
     }
 }
 

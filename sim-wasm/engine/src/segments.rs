@@ -5,9 +5,10 @@ use crate::chooser::{Draw, DrawKind};
 use crate::director_input::OwnedDirectorInput;
 use crate::network::{LinkScope, Probability, link_key};
 use crate::process::Input;
+use crate::process_table::ProcessState;
 use crate::scheduled::{InFlightSegment, PendingNotice, ScheduledEvent};
 use crate::stream::{ReceiverState, Segment, SegmentKind, Side, Socket, Streams};
-use crate::world::{ProcessState, World};
+use crate::world::World;
 use trace::{ConnectionId, EventKind, ProcessId, ProcessKind, StreamEvent, Time};
 
 /// The minimum time between segments in one direction. A full segment takes this long on a gigabit link.

@@ -164,35 +164,39 @@ fn every_claim_is_broken_by_some_fault() {
     assert_eq!(used, CLAIM_PATTERNS.iter().copied().collect());
 }
 
-/// The inner matches are exhaustive, so a new kind of fault needs a name here and then a scenario.
+/// The match is exhaustive, so a new kind of fault needs a name here and then a scenario.
+const fn fault_kind_name(kind: &FaultKind) -> &'static str {
+    match kind {
+        FaultKind::Loss { .. } => "loss",
+        FaultKind::Duplication { .. } => "duplication",
+        FaultKind::Corruption { .. } => "corruption",
+        FaultKind::Falsification { .. } => "falsification",
+        FaultKind::Reordering { .. } => "reordering",
+        FaultKind::Cut { .. } => "cut",
+        FaultKind::Down { .. } => "down",
+        FaultKind::Paused { .. } => "paused",
+        FaultKind::Slow { .. } => "slow",
+        FaultKind::ClockJump { .. } => "jump",
+        FaultKind::ClockDrift { .. } => "drift",
+        FaultKind::ClockSmear { .. } => "smear",
+        FaultKind::Byzantine { .. } => "byzantine",
+        FaultKind::Unauthenticated => "unauthenticated",
+        FaultKind::Tap { .. } => "tap",
+        FaultKind::Interception { .. } => "interception",
+        FaultKind::Disk { detail, .. } => match detail {
+            DiskFault::Full => "full",
+            DiskFault::Unreadable { .. } => "unreadable",
+            DiskFault::BitRot { .. } => "rot",
+            DiskFault::SyncFails { .. } => "sync fails",
+            DiskFault::Misdirected => "misdirected",
+            DiskFault::Erased => "erased",
+        },
+    }
+}
+
 const fn fault_name(kind: &EventKind) -> Option<&'static str> {
     Some(match kind {
-        EventKind::FaultStart { kind, .. } => match kind {
-            FaultKind::Loss { .. } => "loss",
-            FaultKind::Duplication { .. } => "duplication",
-            FaultKind::Corruption { .. } => "corruption",
-            FaultKind::Falsification { .. } => "falsification",
-            FaultKind::Reordering { .. } => "reordering",
-            FaultKind::Cut { .. } => "cut",
-            FaultKind::Down { .. } => "down",
-            FaultKind::Paused { .. } => "paused",
-            FaultKind::Slow { .. } => "slow",
-            FaultKind::ClockJump { .. } => "jump",
-            FaultKind::ClockDrift { .. } => "drift",
-            FaultKind::ClockSmear { .. } => "smear",
-            FaultKind::Byzantine { .. } => "byzantine",
-            FaultKind::Unauthenticated => "unauthenticated",
-            FaultKind::Tap { .. } => "tap",
-            FaultKind::Interception { .. } => "interception",
-            FaultKind::Disk { detail, .. } => match detail {
-                DiskFault::Full => "full",
-                DiskFault::Unreadable { .. } => "unreadable",
-                DiskFault::BitRot { .. } => "rot",
-                DiskFault::SyncFails { .. } => "sync fails",
-                DiskFault::Misdirected => "misdirected",
-                DiskFault::Erased => "erased",
-            },
-        },
+        EventKind::FaultStart { kind, .. } => fault_kind_name(kind),
         EventKind::Drop { reason, .. } => match reason {
             DropReason::Loss => "dropped: loss",
             DropReason::Cut => "dropped: cut",

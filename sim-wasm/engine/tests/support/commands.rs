@@ -242,7 +242,8 @@ fn process_command(words: &[&str], world: &mut World) -> bool {
 fn crash_command(words: &[&str], world: &mut World) -> bool {
     let ["crash", name, rest @ ..] = words else { return false };
     let process = process_id(name, world);
-    let action = TriggerAction::Kill(process, CrashMode::default());
+    let mode = CrashMode::default();
+    let action = TriggerAction::Kill(process, mode);
     match rest {
         [when @ ("before" | "after"), "sending", kind, nth] => {
             let trigger = Trigger::Sent { from: Some(process), to: None, kind: Some((*kind).to_owned()) };
@@ -251,13 +252,7 @@ fn crash_command(words: &[&str], world: &mut World) -> bool {
         [when @ ("before" | "after"), op, nth] => {
             let op = DiskOp::ALL.into_iter().find(|known| known.name() == *op);
             let op = op.unwrap_or_else(|| panic!("unknown disk operation {rest:?}"));
-            world.kill_at_disk(
-                process,
-                (Some(op), None),
-                number(nth),
-                *when == "after",
-                CrashMode::default(),
-            );
+            world.kill_at_disk(process, (Some(op), None), number(nth), *when == "after", mode);
         }
         ["when", kind, "reaches", nth] => {
             let trigger = Trigger::Delivered { from: None, to: None, kind: Some((*kind).to_owned()) };

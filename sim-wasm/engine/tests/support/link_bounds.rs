@@ -35,18 +35,7 @@ pub fn link_bounds(
 ) -> LinkBounds {
     let link = (from, to);
     let (latency_min, latency_max) = latency_range(rules, link, has_client, sent);
-    let bandwidths = possible_values(rules, sent, None, |rule| match rule {
-        NetworkSetting::Bandwidth(a, b, bandwidth, _) if (a, b) == link => Some(bandwidth),
-        _ => None,
-    });
-    let uplinks = possible_values(rules, sent, None, |rule| match rule {
-        NetworkSetting::Uplink(process, bandwidth) if process == from => Some(bandwidth),
-        _ => None,
-    });
-    let queue_sizes = possible_values(rules, sent, None, |rule| match rule {
-        NetworkSetting::Bandwidth(a, b, _, bytes) if (a, b) == link => Some(bytes),
-        _ => None,
-    });
+    let (may_queue, may_overflow) = queueing(rules, link, sent);
     let losses = possible_values(rules, sent, None, |rule| match rule {
         NetworkSetting::Loss(a, b, loss) if (a, b) == link => Some(loss),
         _ => None,
@@ -62,13 +51,32 @@ pub fn link_bounds(
     LinkBounds {
         latency_min,
         latency_max,
-        may_queue: bandwidths.iter().chain(&uplinks).any(Option::is_some),
-        may_overflow: bandwidths.iter().any(Option::is_some) && queue_sizes.iter().any(Option::is_some),
+        may_queue,
+        may_overflow,
         may_lose: losses.iter().any(Option::is_some),
         may_be_unreliable: !reliabilities.iter().all(|reliable| *reliable),
         ordered: orders.iter().all(|ordered| *ordered),
         may_be_ordered: orders.contains(&true),
     }
+}
+
+/// Returns whether a message may have to queue, and whether that queue may overflow.
+fn queueing(rules: &RuleSchedule, link: (ProcessId, ProcessId), sent: Time) -> (bool, bool) {
+    let bandwidths = possible_values(rules, sent, None, |rule| match rule {
+        NetworkSetting::Bandwidth(a, b, bandwidth, _) if (a, b) == link => Some(bandwidth),
+        _ => None,
+    });
+    let uplinks = possible_values(rules, sent, None, |rule| match rule {
+        NetworkSetting::Uplink(process, bandwidth) if process == link.0 => Some(bandwidth),
+        _ => None,
+    });
+    let queue_sizes = possible_values(rules, sent, None, |rule| match rule {
+        NetworkSetting::Bandwidth(a, b, _, bytes) if (a, b) == link => Some(bytes),
+        _ => None,
+    });
+    let may_queue = bandwidths.iter().chain(&uplinks).any(Option::is_some);
+    let may_overflow = bandwidths.iter().any(Option::is_some) && queue_sizes.iter().any(Option::is_some);
+    (may_queue, may_overflow)
 }
 
 fn latency_range(

@@ -115,30 +115,31 @@ impl DiskModel {
             DiskCommand::Unreadable(name, unreadable) => {
                 DiskResponse::Done(self.require(name).map(|file| self.files[file].unreadable = *unreadable))
             }
-            DiskCommand::FailNextSync(name) => {
-                self.failing.push(name);
-                DiskResponse::Nothing
-            }
-            DiskCommand::Misdirect(shift) => {
-                self.misdirected = Some(*shift);
-                DiskResponse::Nothing
-            }
-            DiskCommand::Capacity(bytes) => {
-                self.rules.capacity = *bytes;
-                DiskResponse::Nothing
-            }
-            DiskCommand::Erase => {
-                self.files.iter_mut().for_each(|file| file.name = None);
-                self.failing.clear();
-                self.misdirected = None;
-                DiskResponse::Nothing
-            }
-            DiskCommand::Freeze => {
-                self.frozen = true;
+            DiskCommand::FailNextSync(_)
+            | DiskCommand::Misdirect(_)
+            | DiskCommand::Capacity(_)
+            | DiskCommand::Erase
+            | DiskCommand::Freeze => {
+                self.inject(operation);
                 DiskResponse::Nothing
             }
             DiskCommand::Crash => unreachable!("the model adopts the disk's state after a crash"),
             change => DiskResponse::Done(if self.frozen { Ok(()) } else { self.change(change) }),
+        }
+    }
+
+    fn inject(&mut self, fault: &DiskCommand) {
+        match fault {
+            DiskCommand::FailNextSync(name) => self.failing.push(name),
+            DiskCommand::Misdirect(shift) => self.misdirected = Some(*shift),
+            DiskCommand::Capacity(bytes) => self.rules.capacity = *bytes,
+            DiskCommand::Erase => {
+                self.files.iter_mut().for_each(|file| file.name = None);
+                self.failing.clear();
+                self.misdirected = None;
+            }
+            DiskCommand::Freeze => self.frozen = true,
+            other => unreachable!("{other:?} is handled by `apply`"),
         }
     }
 

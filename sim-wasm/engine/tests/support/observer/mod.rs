@@ -106,16 +106,12 @@ impl<'a> TraceObserver<'a> {
     }
 
     fn on_event(&mut self, event: &Event) {
-        let before = if self.index == 0 { Time::ZERO } else { self.trace.events[self.index - 1].at };
-        self.require(event.at >= before, TraceInvariant::TimeGoesBack);
-        self.require(event.cause.is_none_or(|cause| cause.index() < self.index), TraceInvariant::CauseAhead);
+        self.check_order(event);
         match &event.kind {
             EventKind::Send { .. }
             | EventKind::Copy { .. }
             | EventKind::Deliver { .. }
-            | EventKind::Drop { .. } => {
-                self.on_message_event(event);
-            }
+            | EventKind::Drop { .. } => self.on_message_event(event),
             EventKind::Invoke { op, .. } => self.on_invoke(*op),
             EventKind::Return { op, .. } => self.on_return(*op),
             EventKind::FaultStart { fault, kind } => self.on_fault_start(event, *fault, kind),
@@ -130,28 +126,31 @@ impl<'a> TraceObserver<'a> {
             | EventKind::Pause { .. }
             | EventKind::Resume { .. }
             | EventKind::Exit { .. }
-            | EventKind::Leave { .. } => {
-                self.on_lifecycle_event(event);
-            }
+            | EventKind::Leave { .. } => self.on_lifecycle_event(event),
             EventKind::Timer { process } => self.on_timer(*process, event),
             EventKind::Synced { process, file, .. } => self.on_synced(*process, file, event),
             EventKind::Stream { connection, detail } => self.on_stream(event, *connection, detail),
-            EventKind::Disk { process, op, file, .. } => {
-                self.check_effect(*process, event);
-                if *op == DiskOp::Sync {
-                    self.on_sync_start(*process, file, event);
-                }
+            EventKind::Disk { process, op: DiskOp::Sync, file, .. } => {
+                self.on_sync_start(*process, file, event)
             }
-            EventKind::ProgramError { process, message, .. } => {
-                self.check_effect(*process, event);
-                let is_valid = !message.starts_with(VIOLATION_PREFIX)
-                    || self.is_explained_by_drift(*process, message, event);
-                self.require(is_valid, TraceInvariant::BrokenGuarantee);
-            }
-            EventKind::Log { process, .. } | EventKind::Metric { process, .. } => {
-                self.check_effect(*process, event)
-            }
+            EventKind::ProgramError { process, message, .. } => self.on_error(*process, message, event),
+            EventKind::Disk { process, .. }
+            | EventKind::Log { process, .. }
+            | EventKind::Metric { process, .. } => self.check_effect(*process, event),
         }
+    }
+
+    fn check_order(&mut self, event: &Event) {
+        let before = if self.index == 0 { Time::ZERO } else { self.trace.events[self.index - 1].at };
+        self.require(event.at >= before, TraceInvariant::TimeGoesBack);
+        self.require(event.cause.is_none_or(|cause| cause.index() < self.index), TraceInvariant::CauseAhead);
+    }
+
+    fn on_error(&mut self, process: ProcessId, message: &str, event: &Event) {
+        self.check_effect(process, event);
+        let is_valid =
+            !message.starts_with(VIOLATION_PREFIX) || self.is_explained_by_drift(process, message, event);
+        self.require(is_valid, TraceInvariant::BrokenGuarantee);
     }
 
     /// A timer keeps its deadline when the drift changes, so it can fire early by the process's clock.

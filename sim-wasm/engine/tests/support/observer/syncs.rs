@@ -19,6 +19,7 @@ impl SyncTracker {
 
 impl TraceObserver<'_> {
     pub(super) fn on_sync_start(&mut self, process: ProcessId, file: &str, event: &Event) {
+        self.check_effect(process, event);
         self.syncs.pending.entry(process).or_default().push_back((event.cause, file.to_owned()));
     }
 
