@@ -98,7 +98,7 @@ impl CourseReader {
             } else {
                 self.report_unexpected_file(
                     &format!("{course}/{name}"),
-                    "a course's folder holds tracks, lib and README.md",
+                    "a course's folder may contain only tracks, lib and README.md",
                 );
             }
         }
@@ -113,7 +113,7 @@ impl CourseReader {
         let file = self.read_toml::<TrackFile>(&format!("{path}/track.toml"))?;
         if !lint::is_track_slug(slug) {
             let fix = "name it like 01-messages: two digits, then lower-case words joined by hyphens";
-            self.report(AuthorError::new(LintRule::Naming, &path, "this is no name for a track", fix));
+            self.report(AuthorError::new(LintRule::Naming, &path, "invalid track name", fix));
         }
         self.check_task_list(&path, &file.tasks);
         let tasks: Vec<Task> = file.tasks.iter().filter_map(|task| self.read_task(slug, task)).collect();
@@ -137,7 +137,7 @@ impl CourseReader {
             if !is_folder && name != "track.toml" {
                 self.report_unexpected_file(
                     &entry_path,
-                    "a track's folder holds track.toml, given/ and tasks",
+                    "a track's folder may contain only track.toml, given/ and tasks",
                 );
             } else if *is_folder && name != GIVEN_FOLDER && !listed.contains(name) {
                 let fix = "add it to `tasks` of track.toml, or delete it";
@@ -156,8 +156,10 @@ impl CourseReader {
                 self.report(AuthorError::new(LintRule::TaskList, &file, message, "list it once"));
             } else if !entries.iter().any(|entry| entry.is_folder && entry.name == *task) {
                 let message = format!("the task {task} has no folder");
-                let fix =
-                    format!("make it with `./dev new {}/{task}`, or take it off the list", file_name(path));
+                let fix = format!(
+                    "create it with `./dev new {}/{task}`, or remove it from the list",
+                    file_name(path)
+                );
                 self.report(AuthorError::new(LintRule::TaskList, &file, message, fix));
             }
         }
@@ -217,7 +219,7 @@ impl CourseReader {
             };
             if !is_expected {
                 let message = format!(
-                    "a task's folder holds {}, {SOLUTION_FILE}, {GIVEN_FOLDER}/ and mistakes/",
+                    "a task's folder may contain only {}, {SOLUTION_FILE}, {GIVEN_FOLDER}/ and mistakes/",
                     TASK_FILES.join(", ")
                 );
                 self.report_unexpected_file(&format!("{path}/{name}"), &message);
@@ -265,7 +267,7 @@ impl CourseReader {
     fn read_mistakes(&mut self, path: &str) -> Vec<Mistake> {
         let folder = format!("{path}/mistakes");
         if !self.base.join(&folder).is_dir() {
-            let fix = "make it, with at least 3 wrong solutions that a real learner writes";
+            let fix = "create it, with at least 3 typical wrong solutions";
             self.report(AuthorError::new(LintRule::MissingFile, folder, "this folder is missing", fix));
             return Vec::new();
         }
@@ -281,12 +283,12 @@ impl CourseReader {
                     let signatures = signatures.shift_remove(slug).unwrap_or_default();
                     mistakes.extend(self.read_mistake(&file, slug, signatures));
                 }
-                None => self.report_unexpected_file(&file, "mistakes/ holds Python programs"),
+                None => self.report_unexpected_file(&file, "mistakes/ may contain only Python programs"),
             }
         }
         if let Some(slug) = signatures.keys().next() {
-            let message = format!("it tells of {slug}, and there is no such mistake");
-            let fix = "./dev verify <task> --bless writes it anew";
+            let message = format!("this file lists the mistake {slug}, which doesn't exist");
+            let fix = "regenerate it with `./dev verify <task> --bless`";
             self.report(AuthorError::new(
                 LintRule::UnexpectedFile,
                 format!("{folder}/{SIGNATURES_FILE}"),
@@ -311,7 +313,7 @@ impl CourseReader {
         let mut field = |line: usize, name: &str, example: &str| {
             let value = source::header_field(&program, line, name).map(str::to_owned);
             if value.is_none() {
-                let message = format!("line {line} does not say `# {name}: ...`");
+                let message = format!("line {line} must be `# {name}: ...`");
                 let fix = format!("write `# {name}: {example}` there");
                 let line_number = u32::try_from(line).unwrap_or(u32::MAX);
                 self.report(
@@ -321,7 +323,7 @@ impl CourseReader {
             value
         };
         let failing_check = field(1, "fails", "<the check that it fails>");
-        let explanation = field(2, "why", "<a sentence that would help whoever made it>");
+        let explanation = field(2, "why", "<an explanation for the learner>");
         Some(Mistake {
             slug: slug.to_owned(),
             failing_check: failing_check?,
@@ -351,7 +353,7 @@ impl CourseReader {
         for LibraryImport { line, module } in source::imports(text) {
             let Some(name) = module else {
                 let fix = "write `from lib.<name> import <names>`";
-                let message = "this import of the library cannot be followed";
+                let message = "this form of import from lib isn't supported";
                 self.report(AuthorError::new(LintRule::Imports, path, message, fix).at_line(line));
                 continue;
             };
@@ -362,7 +364,7 @@ impl CourseReader {
             if !self.base.join(&file).is_file() {
                 let message = format!("there is no {file}");
                 self.report(
-                    AuthorError::new(LintRule::Imports, path, message, "write it, or mend the name")
+                    AuthorError::new(LintRule::Imports, path, message, "create it, or correct the name")
                         .at_line(line),
                 );
                 continue;
@@ -384,7 +386,7 @@ impl CourseReader {
         for FolderEntry { name, is_folder } in self.read_folder(&folder) {
             let file = format!("{folder}/{name}");
             match name.strip_suffix(".py").filter(|_| !is_folder) {
-                None => self.report_unexpected_file(&file, "lib/ holds Python modules"),
+                None => self.report_unexpected_file(&file, "lib/ may contain only Python modules"),
                 Some(module) if !self.modules_used.contains(module) => {
                     self.report_unexpected_file(&file, "no scenario imports this module");
                 }
@@ -396,13 +398,8 @@ impl CourseReader {
     // ---- files ---------------------------------------------------------------------------------
 
     fn report_unexpected_file(&mut self, path: &str, message: &str) {
-        let message = format!("nothing claims this: {message}");
-        self.report(AuthorError::new(
-            LintRule::UnexpectedFile,
-            path,
-            message,
-            "delete it, or give it its right name",
-        ));
+        let message = format!("unexpected file: {message}");
+        self.report(AuthorError::new(LintRule::UnexpectedFile, path, message, "delete or rename it"));
     }
 
     fn read_toml<T: serde::de::DeserializeOwned>(&mut self, path: &str) -> Option<T> {
@@ -421,12 +418,12 @@ impl CourseReader {
                 LintRule::UnreadableFile,
                 path,
                 format!("cannot be read ({error})"),
-                "mend its rights",
+                "check its permissions",
             ),
             Ok(bytes) if bytes.len() > FILE_BYTES_MAX => {
                 let message =
-                    format!("{} bytes are more than the {FILE_BYTES_MAX} a file may have", bytes.len());
-                AuthorError::new(LintRule::FileSize, path, message, "say it in fewer words")
+                    format!("this file has {} bytes, but the limit is {FILE_BYTES_MAX}", bytes.len());
+                AuthorError::new(LintRule::FileSize, path, message, "shorten it")
             }
             Ok(bytes) => match String::from_utf8(bytes) {
                 Ok(text) if !text.trim().is_empty() => return Some(text.replace("\r\n", "\n")),
@@ -454,12 +451,7 @@ impl CourseReader {
                 .collect(),
             Err(error) => {
                 let message = format!("this folder cannot be read ({error})");
-                self.report(AuthorError::new(
-                    LintRule::UnreadableFile,
-                    path,
-                    message,
-                    "make it, or name another",
-                ));
+                self.report(AuthorError::new(LintRule::UnreadableFile, path, message, "check its path"));
                 Vec::new()
             }
         };

@@ -38,7 +38,7 @@ pub fn check_track(path: &str, file: &TrackFile) -> Vec<AuthorError> {
         !file.blurb.trim().is_empty(),
         LintRule::Fields,
         "`blurb` is empty",
-        "say what one can build after it",
+        "say what learners can build after the track",
     );
     linter.require(!file.tasks.is_empty(), LintRule::TaskList, "`tasks` is empty", "list its tasks in order");
     let has_placeholder = [&file.title, &file.blurb].iter().any(|text| text.contains(PLACEHOLDER));
@@ -46,7 +46,7 @@ pub fn check_track(path: &str, file: &TrackFile) -> Vec<AuthorError> {
         !has_placeholder,
         LintRule::Placeholder,
         &placeholder_message(),
-        "write what belongs there",
+        "replace it with your text",
     );
     check_citations(&mut linter, &file.reading);
     linter.errors
@@ -95,29 +95,33 @@ fn check_fields(linter: &mut FileLinter, task: &Task) {
         "`level` is not 1, 2 or 3",
         "choose one of them",
     );
-    linter.require(card.minutes > 0, LintRule::Fields, "`minutes` is 0", "say about how long it takes");
+    linter.require(card.minutes > 0, LintRule::Fields, "`minutes` is 0", "estimate how long the task takes");
     linter.require(
         !task.citations.is_empty(),
         LintRule::Fields,
-        "there is no source",
-        "name under [[cites]] what it rests on",
+        "the task cites no source",
+        "add one under [[cites]]",
     );
     linter.require(
         !task.concepts.is_empty(),
         LintRule::Fields,
         "`concepts` is empty",
-        "name the ideas it teaches",
+        "list the concepts that the task teaches",
     );
 }
 
 fn check_hints(linter: &mut FileLinter, task: &Task) {
-    let message =
-        format!("{} hints are not {} to {}", task.hints.len(), HINT_COUNT.start(), HINT_COUNT.end());
+    let message = format!(
+        "the task has {} hints, but needs {} to {}",
+        task.hints.len(),
+        HINT_COUNT.start(),
+        HINT_COUNT.end()
+    );
     linter.require(
         HINT_COUNT.contains(&task.hints.len()),
         LintRule::Hints,
         &message,
-        "go from a nudge to nearly the answer",
+        "begin with a general hint and end with nearly the solution",
     );
     let has_empty_hint = task.hints.iter().any(|hint| hint.trim().is_empty());
     linter.require(!has_empty_hint, LintRule::Hints, "a hint is empty", "write it");
@@ -133,21 +137,16 @@ fn check_descriptions(linter: &mut FileLinter, task: &Task) {
     );
     for (name, description) in &task.checks {
         let naming_fix = "use lower-case words joined by hyphens, as in scenarios.py";
-        linter.require(
-            is_slug(name),
-            LintRule::Naming,
-            &format!("{name:?} is no name for a check"),
-            naming_fix,
-        );
-        let fix = "say in a sentence what it demands";
+        linter.require(is_slug(name), LintRule::Naming, &format!("invalid check name {name:?}"), naming_fix);
+        let fix = "describe its requirement in one sentence";
         linter.require(
             !description.trim().is_empty(),
             LintRule::Checks,
             &format!("{name} is not described"),
             fix,
         );
-        let reserved = format!("{ACTIVITY} is listed by itself");
-        linter.require(name != ACTIVITY, LintRule::Checks, &reserved, "take it out of [checks]");
+        let reserved = format!("the check {ACTIVITY} is added automatically");
+        linter.require(name != ACTIVITY, LintRule::Checks, &reserved, "remove it from [checks]");
     }
 }
 
@@ -163,8 +162,8 @@ fn check_citations(linter: &mut FileLinter, citations: &[Citation]) {
         linter.require(
             is_valid_url,
             LintRule::Fields,
-            &format!("{url:?} is no address"),
-            "write a lasting one, or leave it out",
+            &format!("{url:?} is not an HTTP or HTTPS URL"),
+            "use a stable URL, or omit it",
         );
     }
 }
@@ -173,11 +172,11 @@ fn check_slugs(folder: &str, task: &Task) -> Vec<AuthorError> {
     let naming_fix = "use lower-case words joined by hyphens";
     let mut errors = Vec::new();
     if !is_slug(&task.card.slug) {
-        errors.push(AuthorError::new(LintRule::Naming, folder, "this is no name for a task", naming_fix));
+        errors.push(AuthorError::new(LintRule::Naming, folder, "invalid task name", naming_fix));
     }
     for mistake in task.mistakes.iter().filter(|mistake| !is_slug(&mistake.slug)) {
         let path = mistake_path(folder, &mistake.slug);
-        errors.push(AuthorError::new(LintRule::Naming, path, "this is no name for a mistake", naming_fix));
+        errors.push(AuthorError::new(LintRule::Naming, path, "invalid mistake name", naming_fix));
     }
     errors
 }
@@ -196,8 +195,8 @@ fn check_functions(folder: &str, task: &Task) -> Vec<AuthorError> {
     for (file, text) in [("starter.py", &task.starter), ("solution.py", &task.solution)] {
         let functions = source::functions(text);
         for function in task.functions.iter().filter(|function| !functions.contains(&function.as_str())) {
-            let message = format!("the step {function} is no top-level function here");
-            let fix = "define it, or mend `functions` of task.toml";
+            let message = format!("this file has no top-level function {function}");
+            let fix = "define it, or correct `functions` in task.toml";
             errors.push(AuthorError::new(LintRule::Functions, format!("{folder}/{file}"), message, fix));
         }
     }
@@ -210,25 +209,21 @@ fn lesson(path: &str, lesson: &str) -> Vec<AuthorError> {
     linter.require(
         has_heading,
         LintRule::Lesson,
-        "the first line is no heading",
+        "the first line is not a heading",
         "begin with `# ` and a title",
     );
     let words = lesson.split_whitespace().count();
-    let message = format!("{words} words are more than the {LESSON_WORDS_MAX} that fit a screen");
-    linter.require(
-        words <= LESSON_WORDS_MAX,
-        LintRule::Lesson,
-        &message,
-        "keep the why and the contract, cut the rest",
-    );
+    let message = format!("the lesson has {words} words, but the limit is {LESSON_WORDS_MAX}");
+    linter.require(words <= LESSON_WORDS_MAX, LintRule::Lesson, &message, "shorten it, or split the task");
     linter.errors
 }
 
 fn check_mistakes(folder: &str, task: &Task) -> Vec<AuthorError> {
     let mut errors = Vec::new();
     if task.mistakes.len() < MISTAKES_MIN {
-        let message = format!("{} mistakes are fewer than {MISTAKES_MIN}", task.mistakes.len());
-        let fix = "write down more of what real learners get wrong";
+        let message =
+            format!("the task has {} mistakes, but needs at least {MISTAKES_MIN}", task.mistakes.len());
+        let fix = "add more typical wrong solutions";
         errors.push(AuthorError::new(LintRule::Mistakes, format!("{folder}/mistakes"), message, fix));
     }
     let names: Vec<&str> = task.checks.iter().map(|(name, _)| name.as_str()).chain([ACTIVITY]).collect();
@@ -254,7 +249,7 @@ fn check_duplicates(folder: &str, task: &Task) -> Vec<AuthorError> {
     let mut errors = Vec::new();
     for (index, (path, code)) in programs.iter().enumerate() {
         if let Some((original, _)) = programs[..index].iter().find(|(_, other_code)| other_code == code) {
-            let message = format!("the same program as {original}");
+            let message = format!("this program is a duplicate of {original}");
             errors.push(AuthorError::new(
                 LintRule::DuplicateProgram,
                 path,
@@ -289,14 +284,14 @@ fn check_placeholders(folder: &str, task: &Task) -> Vec<AuthorError> {
             LintRule::Placeholder,
             format!("{folder}/{name}"),
             placeholder_message(),
-            "write what belongs there",
+            "replace it with your text",
         )
     };
     file_names.into_iter().map(error).collect()
 }
 
 fn placeholder_message() -> String {
-    format!("{PLACEHOLDER:?} still stands here")
+    format!("this file still contains the placeholder {PLACEHOLDER:?}")
 }
 
 fn mistake_path(folder: &str, slug: &str) -> String {

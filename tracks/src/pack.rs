@@ -25,8 +25,8 @@ pub enum PackError {
 impl fmt::Display for PackError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::WrongVersion => "this pack was made by another version of the playground: reload the page",
-            Self::Corrupt => "this pack did not arrive whole: reload the page",
+            Self::WrongVersion => "the course data is for another version of Netsplit: reload the page",
+            Self::Corrupt => "the course data is incomplete: reload the page",
         })
     }
 }

@@ -12,15 +12,15 @@ use std::path::PathBuf;
 pub const USAGE: &str = "\
 verify [track[/task]] [--sample N] [--shard i/n] [--seeds N] [--changed] [--solutions] [--bless]
        [--json FILE] [--table FILE]
-    Prove tasks: programs that do nothing fail, the solution passes, every mistake fails its check.
-    --sample N    prove the tasks that changed since the last release, and N others; each commit draws others
-    --shard i/n   prove one part of n, for several machines
+    Verify tasks: programs that do nothing fail, the solution passes, every mistake fails its check.
+    --sample N    verify the tasks that changed since the last release, and N others; the sample differs per commit
+    --shard i/n   verify one part of n, for several machines
     --seeds N     run the solution on seeds 1 to N (default: 3)
     --changed     run it on 20 seeds for tasks that differ from the last commit
     --solutions   run solutions only
     --bless       record first how each mistake fails, in mistakes/seen.toml
     --json FILE   write the results as JSON
-    --table FILE  write the results as a page
+    --table FILE  write the results as Markdown
 run <track/task> <program.py> [--seed N] [--scenario NAME] [--trace] [--record FILE | --replay FILE]
     Run a program as the page does.
     --trace       print everything that happened
@@ -35,9 +35,9 @@ pack <folder>
 digests [--count N] [--json]
     Print the digests of the solutions' traces, to compare them with another machine's.
 tidy [folder]
-    Check the rules of STYLE.md that a program can check.
+    Check the rules of CONTRIBUTING.md that a program can check.
 bench [--json FILE]
-    Measure against the budgets.
+    Run the benchmarks and compare them with their budgets.
 
 Commands that read the course take --root DIR (default: tracks).";
 
@@ -174,7 +174,7 @@ impl ParsedOptions {
 }
 
 fn parse_positive(text: &str) -> Result<u32, String> {
-    text.parse().ok().filter(|number| *number > 0).ok_or_else(|| "write a number from 1 on".to_owned())
+    text.parse().ok().filter(|number| *number > 0).ok_or_else(|| "expected a positive number".to_owned())
 }
 
 fn build_command(name: &str, parsed: ParsedOptions) -> DevCommand {
@@ -277,7 +277,7 @@ mod tests {
             ("verify a b", "verify takes 0 to 1 arguments, not 2."),
             ("verify --seed 3", "verify: invalid option '--seed'"),
             ("verify --shard 3/2", "verify: cannot parse argument \"3/2\": write i/n, with i from 1 to n"),
-            ("verify --seeds 0", "verify: cannot parse argument \"0\": write a number from 1 on"),
+            ("verify --seeds 0", "verify: cannot parse argument \"0\": expected a positive number"),
         ];
         for (line, message) in cases {
             assert_eq!(parse_line(line), Err(message.to_owned()), "{line}");

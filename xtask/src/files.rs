@@ -19,7 +19,7 @@ pub fn scan_course(root: &Path) -> Result<CourseScan, String> {
     if root.is_dir() {
         Ok(tracks::scan_course(root))
     } else {
-        Err(format!("{}: there is no such folder; name the course's with --root", root.display()))
+        Err(format!("{}: there is no such folder; pass the course's folder with --root", root.display()))
     }
 }
 
@@ -35,7 +35,7 @@ fn no_such_task(scan: &CourseScan, id: &str, task_ids: &[&str]) -> String {
     let errors: Vec<String> =
         scan.errors.iter().filter(|error| error.path.contains(&folder)).map(ToString::to_string).collect();
     if errors.is_empty() {
-        format!("there is no task {id:?}; there are {}", task_ids.join(", "))
+        format!("there is no task {id:?}. Available: {}", task_ids.join(", "))
     } else {
         format!("the task {id} cannot be read:\n{}", errors.join("\n"))
     }

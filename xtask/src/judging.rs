@@ -115,7 +115,7 @@ fn panic_diagnostic(panic: &Box<dyn std::any::Any + Send>) -> Diagnostic {
         origin: Origin::Playground,
         process: None,
         event: None,
-        message: format!("a bug of the playground: {text}"),
+        message: format!("a bug in Netsplit: {text}"),
         advice: Some("Report it with the task, the program and the seed.".to_owned()),
         frames: Vec::new(),
         count: 1,
@@ -202,7 +202,7 @@ mod tests {
         let diagnostics = run_guarded::<()>(|| panic!("the queue is empty")).unwrap_err();
         assert_eq!(
             (diagnostics[0].origin, diagnostics[0].message.as_str()),
-            (Origin::Playground, "a bug of the playground: the queue is empty")
+            (Origin::Playground, "a bug in Netsplit: the queue is empty")
         );
     }
 }

@@ -39,7 +39,7 @@ pub fn command(options: &RunOptions) -> Result<bool, String> {
     if let Some(file) = &options.record {
         return match scenarios.as_slice() {
             [scenario] => record_run(&spec, &program, &scenario.name, options, file),
-            _ => Err("--record keeps the choices of one run. Name its scenario with --scenario.".to_owned()),
+            _ => Err("--record saves the choices of one run. Name its scenario with --scenario.".to_owned()),
         };
     }
     let passed = on_judge_thread(|| run_scenarios(&spec, &program, &scenarios, options));

@@ -14,7 +14,7 @@ const SCRIPT: &str = "tests/browser/bench.mjs";
 /// Returns no rows if the script doesn't exist.
 pub fn rows() -> Result<Vec<BenchRow>, String> {
     if !Path::new(SCRIPT).is_file() {
-        eprintln!("{SCRIPT} is not here: nothing is measured in a browser");
+        eprintln!("{SCRIPT} is missing, so the browser benchmarks are skipped");
         return Ok(Vec::new());
     }
     if !Path::new(SITE).is_file() {

@@ -83,7 +83,7 @@ pub fn capture_stdout(command: &mut Command) -> Result<String, String> {
     if output.status.success() {
         Ok(String::from_utf8_lossy(&output.stdout).into_owned())
     } else {
-        Err(format!("{name} says:\n{}", String::from_utf8_lossy(&output.stderr)))
+        Err(format!("{name} failed:\n{}", String::from_utf8_lossy(&output.stderr)))
     }
 }
 

@@ -58,14 +58,14 @@ pub fn command(json: Option<&Path>) -> Result<bool, String> {
     print!("{}", format_table(&rows));
     let missed = rows.iter().filter(|row| row.within_budget == Some(false)).count();
     println!(
-        "{} budgets kept, {missed} missed",
+        "{} budgets met, {missed} missed",
         rows.iter().filter(|row| row.within_budget == Some(true)).count()
     );
     peers.and(browser).map(|_| missed == 0)
 }
 
 fn format_table(rows: &[BenchRow]) -> String {
-    let heading = ["measured", "value", "unit", "beside", "budget", "kept"];
+    let heading = ["measured", "value", "unit", "baseline", "budget", "met"];
     let mut lines = vec![heading.map(str::to_owned).to_vec()];
     lines.extend(rows.iter().map(cells));
     table(&lines)

@@ -27,7 +27,7 @@ def serve(msg):
 
 const SCENARIO: &str = r#"from sim import activity, client, cluster, constant, scenario, sleep
 
-@scenario("Two nodes throw a message to and fro", checks=[])
+@scenario("Two nodes send a message back and forth", checks=[])
 async def rally():
     cluster(nodes=2, latency=constant(1))
     client().send("n1", {"type": "serve"})
@@ -65,12 +65,12 @@ fn handlers_per_second() -> Result<f64, String> {
     let stopwatch = Stopwatch::start();
     let report = judging::run(&spec, PROGRAM, "rally", 1).map_err(|errors| {
         let message = errors.first().map(|first| first.message.clone()).unwrap_or_default();
-        format!("the rally cannot be loaded: {message}")
+        format!("the Python benchmark cannot be loaded: {message}")
     })?;
     let seconds = stopwatch.elapsed().as_secs_f64();
     if report.passed() {
         Ok(report.statistics.delivered as f64 / seconds)
     } else {
-        Err(format!("the rally failed: {}", crate::report::failure_reason(&report)))
+        Err(format!("the Python benchmark failed: {}", crate::report::failure_reason(&report)))
     }
 }

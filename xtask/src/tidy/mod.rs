@@ -72,9 +72,9 @@ pub fn check(path: &str, text: &str) -> Vec<StyleViolation> {
 fn list_files(root: &Path) -> Result<Vec<String>, String> {
     let arguments = ["ls-files", "--cached", "--others", "--exclude-standard", "-z"];
     let output = Command::new("git").arg("-C").arg(root).args(arguments).output();
-    let output = output.map_err(|error| format!("tidy asks git, which cannot be run: {error}"))?;
+    let output = output.map_err(|error| format!("tidy needs git, which can't be run: {error}"))?;
     if !output.status.success() {
-        return Err(format!("tidy asks git, which says: {}", String::from_utf8_lossy(&output.stderr).trim()));
+        return Err(format!("git can't list the files: {}", String::from_utf8_lossy(&output.stderr).trim()));
     }
     let names = String::from_utf8_lossy(&output.stdout);
     let mut names: Vec<String> =

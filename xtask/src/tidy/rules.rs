@@ -73,8 +73,7 @@ fn check_header(source: &RepositoryFile<'_>) -> Option<StyleViolation> {
     let first = lines.next().unwrap_or_default().trim_start();
     let starts: &[&str] = if source.path.ends_with(".py") { &["#", "\"\"\"", "'''"] } else { &["//", "/*"] };
     let is_comment = starts.iter().any(|start| first.starts_with(start));
-    let message =
-        "no word on what this file is; begin it with a comment that says what it is and why it exists";
+    let message = "the file has no header; begin it with a comment that describes its purpose";
     (!is_comment).then(|| source.violation(1, StyleRule::Header, message))
 }
 
@@ -87,7 +86,7 @@ fn check_length(source: &RepositoryFile<'_>) -> Option<StyleViolation> {
 fn check_machine_path(source: &RepositoryFile<'_>, number: usize, line: &str) -> Option<StyleViolation> {
     let folders = MACHINE_FOLDERS.map(|(a, b)| [a, b].concat());
     let folder = folders.iter().find(|folder| has_absolute_path(line, folder))?;
-    let message = format!("{folder} is a folder of one machine; name it relative to the repository");
+    let message = format!("{folder} is specific to one machine; use a path relative to the repository");
     Some(source.violation(number, StyleRule::MachinePath, message))
 }
 
@@ -105,6 +104,6 @@ fn check_work_marker(source: &RepositoryFile<'_>, number: usize, line: &str) -> 
             .any(|part| part == word)
     };
     let word = words.iter().find(|word| is_word(word))?;
-    let message = format!("{word} is left over; do it, or open an issue and take the note out");
+    let message = format!("{word} marks open work; finish the work, or move the note to an issue");
     Some(source.violation(number, StyleRule::WorkMarker, message))
 }

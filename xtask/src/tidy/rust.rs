@@ -73,7 +73,7 @@ fn check_unwraps(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
             test_indentation = line.trim_end().ends_with('{').then(|| indentation(line));
         } else if line.contains(&unwrap) && !line.trim_start().starts_with("//") {
             let message =
-                "unwrap tells nobody what was wrong; give an error, or `expect` with why it cannot happen";
+                "unwrap is only for tests; return an error, or use `expect` and say why it can't fail";
             violations.push(source.violation(number, StyleRule::Unwrap, message));
         }
     }

@@ -215,7 +215,7 @@ impl ProgressLine {
         let done = self.done.fetch_add(1, Ordering::Relaxed) + 1;
         if self.is_shown {
             let end = if done == self.total { "\n" } else { "" };
-            eprint!("\r{done} of {} steps done{end}", self.total);
+            eprint!("\r{done} of {} probes done{end}", self.total);
         }
     }
 }

@@ -17,7 +17,7 @@ pub fn text(report: &CourseReport) -> String {
         write_list(&mut out, &format!("{} has problems:", task.id), &problems(task));
     }
     for task in &report.tasks {
-        let heading = format!("{} could read more easily (this is advice, and no failure):", task.id);
+        let heading = format!("{} could read more easily (this is advice, not a failure):", task.id);
         write_list(&mut out, &heading, &advice(task));
     }
     out + &results_table(report)
