@@ -79,6 +79,7 @@ pub struct Track {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct InterviewQuestion {
+    /// `track.toml` calls this field `asks`.
     #[serde(rename = "asks")]
     pub question: String,
     /// A model answer, which may be empty.

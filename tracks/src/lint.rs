@@ -52,7 +52,7 @@ pub fn check_track(path: &str, file: &TrackFile) -> Vec<AuthorError> {
     linter.errors
 }
 
-pub fn task(folder: &str, task: &Task) -> Vec<AuthorError> {
+pub fn check_task(folder: &str, task: &Task) -> Vec<AuthorError> {
     let mut linter = FileLinter::new(format!("{folder}/task.toml"));
     check_fields(&mut linter, task);
     check_hints(&mut linter, task);
@@ -61,7 +61,7 @@ pub fn task(folder: &str, task: &Task) -> Vec<AuthorError> {
     let mut errors = linter.errors;
     errors.extend(check_slugs(folder, task));
     errors.extend(check_functions(folder, task));
-    errors.extend(lesson(&format!("{folder}/lesson.md"), &task.lesson));
+    errors.extend(check_lesson(&format!("{folder}/lesson.md"), &task.lesson));
     errors.extend(check_mistakes(folder, task));
     errors.extend(check_duplicates(folder, task));
     errors.extend(check_placeholders(folder, task));
@@ -203,7 +203,7 @@ fn check_functions(folder: &str, task: &Task) -> Vec<AuthorError> {
     errors
 }
 
-fn lesson(path: &str, lesson: &str) -> Vec<AuthorError> {
+fn check_lesson(path: &str, lesson: &str) -> Vec<AuthorError> {
     let mut linter = FileLinter::new(path);
     let has_heading = lesson.lines().next().is_some_and(|line| line.starts_with("# "));
     linter.require(
@@ -270,11 +270,11 @@ fn check_placeholders(folder: &str, task: &Task) -> Vec<AuthorError> {
     let files = [("lesson.md", &task.lesson), ("starter.py", &task.starter), ("solution.py", &task.solution)];
     let files = files.into_iter().chain([("scenarios.py", &task.scenarios)]);
     let files = files.map(|(name, text)| (name.to_owned(), text));
-    let mistake =
+    let mistakes =
         task.mistakes.iter().map(|mistake| (format!("mistakes/{}.py", mistake.slug), &mistake.program));
     let mut file_names: Vec<String> = toml
         .chain(files)
-        .chain(mistake)
+        .chain(mistakes)
         .filter(|(_, text)| text.contains(PLACEHOLDER))
         .map(|(name, _)| name)
         .collect();
@@ -311,13 +311,15 @@ mod tests {
 
     #[test]
     fn a_lesson_needs_a_heading_and_has_a_word_limit() {
-        let rules = |lesson: &str| lesson_rules(lesson);
-        assert_eq!(rules("# Echo\nWhy."), []);
-        assert_eq!(rules("Echo"), [LintRule::Lesson]);
-        assert_eq!(rules(&format!("# Echo\n{}", "word ".repeat(LESSON_WORDS_MAX))), [LintRule::Lesson]);
+        assert_eq!(lesson_rules("# Echo\nWhy."), []);
+        assert_eq!(lesson_rules("Echo"), [LintRule::Lesson]);
+        assert_eq!(
+            lesson_rules(&format!("# Echo\n{}", "word ".repeat(LESSON_WORDS_MAX))),
+            [LintRule::Lesson]
+        );
     }
 
     fn lesson_rules(text: &str) -> Vec<LintRule> {
-        lesson("lesson.md", text).into_iter().map(|error| error.rule).collect()
+        check_lesson("lesson.md", text).into_iter().map(|error| error.rule).collect()
     }
 }

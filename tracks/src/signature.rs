@@ -29,9 +29,7 @@ pub struct FailureSignature {
     pub seed: u64,
     pub check: String,
     /// The digest of the failure message without its numbers.
-    #[serde(rename = "shape")]
     pub template_digest: String,
-    #[serde(rename = "words")]
     pub message_digest: String,
 }
 

@@ -1,0 +1,179 @@
+//! Reads the folder of one task: its texts, given code, solution and mistakes.
+
+use super::{CourseReader, FolderEntry, GIVEN_FOLDER, file_name};
+use crate::course::{Mistake, Task, TaskCard};
+use crate::error::{AuthorError, LintRule};
+use crate::format::TaskFile;
+use crate::signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE};
+use crate::{lint, source};
+use indexmap::IndexMap;
+use trace::protocol::GivenFile;
+
+/// The files that every task has.
+const TASK_FILES: [&str; 4] = ["task.toml", "lesson.md", "starter.py", "scenarios.py"];
+
+/// This file holds the parts of the solution that aren't in the given code.
+const SOLUTION_FILE: &str = "solution.py";
+
+impl CourseReader {
+    pub(super) fn read_task(&mut self, track: &str, slug: &str) -> Option<Task> {
+        let path = format!("{}/{track}/{slug}", self.course_name);
+        if !self.base.join(&path).is_dir() {
+            return None;
+        }
+        self.check_task_files(&path);
+        let file = self.read_toml::<TaskFile>(&format!("{path}/task.toml"));
+        // All files are read before the first early return, so that all missing files are reported together.
+        let [lesson, starter, scenarios] =
+            ["lesson.md", "starter.py", "scenarios.py"].map(|name| self.read_text(&format!("{path}/{name}")));
+        let library =
+            self.read_library(&format!("{path}/scenarios.py"), scenarios.as_deref().unwrap_or_default());
+        let mistakes = self.read_mistakes(&path);
+        let file = file?;
+        let (given, solution) = self.read_given_and_solution(track, &path, &file);
+        let TaskFile { title, level, minutes, .. } = file;
+        let task = Task {
+            id: format!("{track}/{slug}"),
+            card: TaskCard { slug: slug.to_owned(), title, level, minutes },
+            concepts: file.concepts,
+            hints: file.hints,
+            citations: file.cites,
+            checks: file.checks.into_iter().collect(),
+            functions: file.functions,
+            given,
+            submission: file.submission,
+            modules: file.modules,
+            lesson: lesson?,
+            starter: starter?,
+            solution,
+            scenarios: scenarios?,
+            library,
+            mistakes,
+        };
+        self.errors.extend(lint::check_task(&path, &task));
+        Some(task)
+    }
+
+    fn check_task_files(&mut self, path: &str) {
+        for FolderEntry { name, is_folder } in self.read_folder(path) {
+            let is_expected = if is_folder {
+                name == "mistakes" || name == GIVEN_FOLDER
+            } else {
+                TASK_FILES.contains(&name.as_str()) || name == SOLUTION_FILE || name == MUTANTS_FILE
+            };
+            if !is_expected {
+                let message = format!(
+                    "a task's folder may contain only {}, {SOLUTION_FILE}, {GIVEN_FOLDER}/ and mistakes/",
+                    TASK_FILES.join(", ")
+                );
+                self.report_unexpected_file(&format!("{path}/{name}"), &message);
+            }
+        }
+    }
+
+    /// Moves the functions that the learner writes out of the given code. Together with `solution.py`, they
+    /// form the solution.
+    fn read_given_and_solution(
+        &mut self,
+        track: &str,
+        path: &str,
+        file: &TaskFile,
+    ) -> (Vec<GivenFile>, String) {
+        let shared =
+            file.given.iter().map(|name| format!("{}/{track}/{GIVEN_FOLDER}/{name}", self.course_name));
+        let mut paths: Vec<String> = shared.collect();
+        let task_given_folder = format!("{path}/{GIVEN_FOLDER}");
+        if self.base.join(&task_given_folder).is_dir() {
+            let entries = self.read_folder(&task_given_folder);
+            paths.extend(
+                entries.into_iter().map(|FolderEntry { name, .. }| format!("{task_given_folder}/{name}")),
+            );
+        }
+        let mut given: Vec<GivenFile> = Vec::new();
+        for path in paths {
+            let text = self.read_text(&path);
+            given.extend(text.map(|text| GivenFile { name: file_name(&path).to_owned(), text }));
+        }
+        let mut solution = Vec::new();
+        for function in &file.functions {
+            solution.extend(given.iter().find_map(|file| source::function_text(&file.text, function)));
+        }
+        let functions: Vec<&str> = file.functions.iter().map(String::as_str).collect();
+        given.iter_mut().for_each(|file| file.text = source::without_functions(&file.text, &functions));
+        let solution_path = format!("{path}/{SOLUTION_FILE}");
+        if solution.len() < functions.len() || self.base.join(&solution_path).is_file() {
+            // `solution.py` comes first because it holds imports and state.
+            solution.splice(0..0, self.read_text(&solution_path));
+        }
+        (given, solution.join("\n\n"))
+    }
+
+    fn read_mistakes(&mut self, path: &str) -> Vec<Mistake> {
+        let folder = format!("{path}/mistakes");
+        if !self.base.join(&folder).is_dir() {
+            let fix = "create it, with at least 3 typical wrong solutions";
+            self.report(AuthorError::new(LintRule::MissingFile, folder, "this folder is missing", fix));
+            return Vec::new();
+        }
+        let mut mistakes = Vec::new();
+        let mut signatures = self.read_signatures(&folder);
+        for FolderEntry { name, is_folder } in self.read_folder(&folder) {
+            let file = format!("{folder}/{name}");
+            if name == SIGNATURES_FILE {
+                continue;
+            }
+            match name.strip_suffix(".py").filter(|_| !is_folder) {
+                Some(slug) => {
+                    let signatures = signatures.shift_remove(slug).unwrap_or_default();
+                    mistakes.extend(self.read_mistake(&file, slug, signatures));
+                }
+                None => self.report_unexpected_file(&file, "mistakes/ may contain only Python programs"),
+            }
+        }
+        if let Some(slug) = signatures.keys().next() {
+            let message = format!("this file lists the mistake {slug}, which doesn't exist");
+            let fix = "regenerate it with `./dev verify <task> --bless`";
+            self.report(AuthorError::new(
+                LintRule::UnexpectedFile,
+                format!("{folder}/{SIGNATURES_FILE}"),
+                message,
+                fix,
+            ));
+        }
+        mistakes
+    }
+
+    /// Returns the recorded signatures by mistake. The map is empty before the first `verify --bless`.
+    fn read_signatures(&mut self, folder: &str) -> IndexMap<String, Vec<FailureSignature>> {
+        let path = format!("{folder}/{SIGNATURES_FILE}");
+        if !self.base.join(&path).is_file() {
+            return IndexMap::new();
+        }
+        self.read_toml(&path).unwrap_or_default()
+    }
+
+    fn read_mistake(&mut self, file: &str, slug: &str, signatures: Vec<FailureSignature>) -> Option<Mistake> {
+        let program = self.read_text(file)?;
+        let mut field = |line: usize, name: &str, example: &str| {
+            let value = source::header_field(&program, line, name).map(str::to_owned);
+            if value.is_none() {
+                let message = format!("line {line} must be `# {name}: ...`");
+                let fix = format!("write `# {name}: {example}` there");
+                let line_number = u32::try_from(line).unwrap_or(u32::MAX);
+                self.report(
+                    AuthorError::new(LintRule::MistakeHeader, file, message, fix).at_line(line_number),
+                );
+            }
+            value
+        };
+        let failing_check = field(1, "fails", "<the check that it fails>");
+        let explanation = field(2, "why", "<an explanation for the learner>");
+        Some(Mistake {
+            slug: slug.to_owned(),
+            failing_check: failing_check?,
+            explanation: explanation?,
+            program,
+            signatures,
+        })
+    }
+}
