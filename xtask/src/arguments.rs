@@ -180,13 +180,13 @@ fn parse_positive(text: &str) -> Result<u32, String> {
 fn build_command(name: &str, parsed: ParsedOptions) -> DevCommand {
     let root = parsed.root.unwrap_or_else(|| PathBuf::from("tracks"));
     let mut positional = parsed.positional.into_iter();
-    let mut next_positional = || positional.next().unwrap_or_default();
+    let (first, second) = (positional.next().unwrap_or_default(), positional.next().unwrap_or_default());
+    // Shell completion adds a slash to the name of a track or a task.
+    let filter = first.trim_end_matches('/').to_owned();
     match name {
         "verify" => DevCommand::Verify(VerifyOptions {
             root,
-            filter: Some(next_positional())
-                .filter(|id| !id.is_empty())
-                .map(|id| id.trim_end_matches('/').to_owned()),
+            filter: (!first.is_empty()).then_some(filter),
             sample: parsed.sample,
             shard: parsed.shard.unwrap_or_default(),
             seeds: parsed.seeds,
@@ -198,25 +198,19 @@ fn build_command(name: &str, parsed: ParsedOptions) -> DevCommand {
         }),
         "run" => DevCommand::Run(RunOptions {
             root,
-            task: next_positional(),
-            program: next_positional().into(),
+            task: first,
+            program: second.into(),
             seed: parsed.seed.unwrap_or(1),
             scenario: parsed.scenario,
             trace: parsed.trace,
             record: parsed.record,
             replay: parsed.replay,
         }),
-        "mutate" => DevCommand::Mutate(MutateOptions {
-            root,
-            filter: next_positional().trim_end_matches('/').to_owned(),
-        }),
-        "new" => DevCommand::New { root, id: next_positional() },
-        "pack" => DevCommand::Pack { root, output_folder: next_positional().into() },
+        "mutate" => DevCommand::Mutate(MutateOptions { root, filter }),
+        "new" => DevCommand::New { root, id: first },
+        "pack" => DevCommand::Pack { root, output_folder: first.into() },
         "digests" => DevCommand::Digests { root, count: parsed.count.unwrap_or(100), json: parsed.json },
-        "tidy" => {
-            let folder = next_positional();
-            DevCommand::Tidy { root: if folder.is_empty() { ".".into() } else { folder.into() } }
-        }
+        "tidy" => DevCommand::Tidy { root: if first.is_empty() { ".".into() } else { first.into() } },
         _ => DevCommand::Bench { json: parsed.json_file },
     }
 }

@@ -68,6 +68,7 @@ pub fn command(options: &MutateOptions) -> Result<bool, String> {
     Ok(all_passed)
 }
 
+/// Returns the task's row of the table, and whether its scenarios catch enough mutants.
 fn test_task(root: &Path, task: &Task) -> Result<(Vec<String>, bool), String> {
     let explanations = read_explanations(root, task)?;
     let spec = task.spec();
@@ -77,27 +78,13 @@ fn test_task(root: &Path, task: &Task) -> Result<(Vec<String>, bool), String> {
     let task_mutants = mutants_of(task);
     let outcomes = in_parallel(&task_mutants, |mutant| run_mutant(&spec, mutant, &runs, &solution_digests));
     let count = |outcome| outcomes.iter().filter(|other| **other == outcome).count();
-    let survivors =
-        || task_mutants.iter().zip(&outcomes).filter(|(_, outcome)| **outcome == MutantOutcome::Survived);
-    let unexplained: Vec<_> = survivors()
-        .map(|(mutant, _)| mutant)
-        .filter(|mutant| !explanations.contains_key(&mutant_key(mutant)))
+    let survivors: Vec<&Mutant> = task_mutants
+        .iter()
+        .zip(&outcomes)
+        .filter_map(|(mutant, outcome)| (*outcome == MutantOutcome::Survived).then_some(mutant))
         .collect();
-    for mutant in &unexplained {
-        println!(
-            "{}: no scenario notices this change of line {}: \"{}\"",
-            task.id,
-            mutant.line,
-            mutant_key(mutant)
-        );
-    }
-    for key in stale_keys(&explanations, survivors().map(|(mutant, _)| mutant)) {
-        println!(
-            "{}: {MUTANTS_FILE} explains a mutant that doesn't survive. Remove the line of \"{key}\".",
-            task.id
-        );
-    }
-    let equivalent = survivors().filter(|(mutant, _)| {
+    let unexplained = print_survivors(&task.id, &survivors, &explanations);
+    let equivalent = survivors.iter().filter(|mutant| {
         explanations.get(&mutant_key(mutant)).is_some_and(|explanation| explanation.starts_with(EQUIVALENT))
     });
     let (caught, equivalent) = (count(MutantOutcome::Caught), equivalent.count());
@@ -108,11 +95,29 @@ fn test_task(root: &Path, task: &Task) -> Result<(Vec<String>, bool), String> {
         task_mutants.len().to_string(),
         (count(MutantOutcome::SameTraces) + equivalent).to_string(),
         caught.to_string(),
-        (survived - unexplained.len()).to_string(),
-        unexplained.len().to_string(),
+        (survived - unexplained).to_string(),
+        unexplained.to_string(),
         percent.to_string(),
     ];
-    Ok((row.to_vec(), unexplained.is_empty() && percent >= CAUGHT_PERCENT_MIN))
+    Ok((row.to_vec(), unexplained == 0 && percent >= CAUGHT_PERCENT_MIN))
+}
+
+/// Prints unexplained survivors and stale explanations. Returns the number of unexplained survivors.
+fn print_survivors(task: &str, survivors: &[&Mutant], explanations: &IndexMap<String, String>) -> usize {
+    let mut unexplained = 0;
+    for mutant in survivors {
+        let key = mutant_key(mutant);
+        if !explanations.contains_key(&key) {
+            println!("{task}: no scenario notices this change of line {}: \"{key}\"", mutant.line);
+            unexplained += 1;
+        }
+    }
+    for key in stale_keys(explanations, survivors.iter().copied()) {
+        println!(
+            "{task}: {MUTANTS_FILE} explains a mutant that doesn't survive. Remove the line of \"{key}\"."
+        );
+    }
+    unexplained
 }
 
 /// Reads the task's `mutants.toml`, which maps mutant keys to explanations.
@@ -165,7 +170,7 @@ fn mutants_of(task: &Task) -> Vec<Mutant> {
 
 fn scenario_seeds(spec: &TaskSpec) -> Result<Vec<(String, u64)>, String> {
     let scenarios =
-        list(spec).map_err(|error| error.first().map(|error| error.message.clone()).unwrap_or_default())?;
+        list(spec).map_err(|errors| errors.first().map(|error| error.message.clone()).unwrap_or_default())?;
     let with_seed = |seed| scenarios.iter().map(move |scenario| (scenario.name.clone(), seed));
     Ok((1..=SEEDS).flat_map(with_seed).collect())
 }

@@ -15,6 +15,7 @@ use crate::table::table;
 use serde::{Deserialize, Serialize};
 use std::path::Path;
 
+/// One measurement. The JSON keys are shared with the other benchmark programs and with saved results.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct BenchRow {

@@ -4,7 +4,7 @@
 //!
 //! A simulator that can't be built, for example without network access, is skipped with a warning.
 
-use crate::bench::engine::target_folder;
+use crate::bench::engine::{capture_stdout, target_folder};
 use crate::bench::{Baseline, BenchRow};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -106,16 +106,6 @@ fn run_benchmark<T: DeserializeOwned>(program: &Path, benchmark: &str) -> Result
     let text = capture_stdout(&mut command)?;
     serde_json::from_str(&text)
         .map_err(|error| format!("{} {benchmark}: cannot be read: {error}: {text}", program.display()))
-}
-
-fn capture_stdout(command: &mut Command) -> Result<String, String> {
-    let name = command.get_program().to_string_lossy().into_owned();
-    let output = command.output().map_err(|error| format!("{name} cannot be run: {error}"))?;
-    if output.status.success() {
-        Ok(String::from_utf8_lossy(&output.stdout).into_owned())
-    } else {
-        Err(format!("{name} says:\n{}", String::from_utf8_lossy(&output.stderr)))
-    }
 }
 
 #[cfg(test)]

@@ -7,6 +7,11 @@ use tracks::SIGNATURES_FILE;
 
 const LISTED_SEEDS_MAX: usize = 5;
 
+const NO_SCENARIO: &str = "scenarios.py has no scenario. Write a function under @scenario(\"...\").";
+
+const EMPTY_PASSES: &str =
+    "An empty program passes every scenario. Add a check that fails when nodes do nothing.";
+
 const TOO_EASY: &str = "No scenario tests a distributed system under difficult conditions. At least one must run several \
     processes or crash one, with faults or varying latency. For example: cluster(nodes=3, \
     latency=exponential(20)).";
@@ -28,23 +33,13 @@ impl Problem {
             Self::LoadFailure { location, message } => {
                 format!("{location} can't be loaded. {}", sentence(message))
             }
-            Self::NoScenario => {
-                "scenarios.py has no scenario. Write a function under @scenario(\"...\").".to_owned()
-            }
+            Self::NoScenario => NO_SCENARIO.to_owned(),
             Self::ScenarioStops { scenario, line, program, seed, message } => {
-                let line = line.map(|line| format!("scenarios.py, line {line}: ")).unwrap_or_default();
-                let message = sentence(message);
-                format!(
-                    "The scenario {scenario} stops before its end when it runs {program} on seed {seed}. {line}{message} \
-                     A scenario must finish with any program, even if no node ever responds."
-                )
+                scenario_stops_message(scenario, *line, program, *seed, message)
             }
             Self::TooEasy => TOO_EASY.to_owned(),
             Self::NeverRecovers => NEVER_RECOVERS.to_owned(),
-            Self::EmptyPasses => {
-                "An empty program passes every scenario. Add a check that fails when nodes do nothing."
-                    .to_owned()
-            }
+            Self::EmptyPasses => EMPTY_PASSES.to_owned(),
             Self::StubPasses(stub) => format!(
                 "{} passes every scenario. Add a check that fails unless the program does what the task asks for.",
                 stub.description()
@@ -52,35 +47,60 @@ impl Problem {
             Self::StarterPasses => STARTER_PASSES.to_owned(),
             Self::StarterUnexplained => STARTER_UNEXPLAINED.to_owned(),
             Self::SolutionFails { scenario, seeds, reason } => {
-                let (on_seeds, reason) = (format_seeds(seeds), sentence(reason));
-                let run = run_command(task, scenario, seeds);
-                format!(
-                    "solution.py fails the scenario {scenario} on {on_seeds}. {reason} To see the run: {run}"
-                )
+                solution_fails_message(task, scenario, seeds, reason)
             }
             Self::SolutionRaises { scenario, line, seeds, message } => {
-                let location = line.map(|line| format!(", line {line},")).unwrap_or_default();
-                let (on_seeds, message) = (format_seeds(seeds), sentence(message));
-                format!(
-                    "solution.py{location} raises an error in the scenario {scenario} on {on_seeds}, although every check \
-                     passes. {message} Correct the program, or catch the error."
-                )
+                solution_raises_message(scenario, *line, seeds, message)
             }
             Self::Nondeterministic { scenario, seed } => format!(
                 "solution.py ran twice in the scenario {scenario} on seed {seed}, and the two traces differ. This is a \
                  bug in Netsplit. Please report it with the task's name."
             ),
             Self::ModuleFails { node_programs, scenario, seed, reason } => {
-                let (programs, reason) = (describe_programs(node_programs), sentence(reason));
-                format!(
-                    "The scenario {scenario} fails on seed {seed} when {programs}. {reason} Correct the module, or remove it \
-                     from `modules` in task.toml."
-                )
+                module_fails_message(node_programs, scenario, *seed, reason)
             }
             Self::Check(check, problem) => problem.message(check),
             Self::Mistake(slug, problem) => problem.message(task, &format!("mistakes/{slug}.py")),
         }
     }
+}
+
+fn scenario_stops_message(
+    scenario: &str,
+    line: Option<u32>,
+    program: &str,
+    seed: u64,
+    message: &str,
+) -> String {
+    let line = line.map(|line| format!("scenarios.py, line {line}: ")).unwrap_or_default();
+    let message = sentence(message);
+    format!(
+        "The scenario {scenario} stops before its end when it runs {program} on seed {seed}. {line}{message} \
+         A scenario must finish with any program, even if no node ever responds."
+    )
+}
+
+fn solution_fails_message(task: &str, scenario: &str, seeds: &[u64], reason: &str) -> String {
+    let (on_seeds, reason) = (format_seeds(seeds), sentence(reason));
+    let run = run_command(task, scenario, seeds);
+    format!("solution.py fails the scenario {scenario} on {on_seeds}. {reason} To see the run: {run}")
+}
+
+fn solution_raises_message(scenario: &str, line: Option<u32>, seeds: &[u64], message: &str) -> String {
+    let location = line.map(|line| format!(", line {line},")).unwrap_or_default();
+    let (on_seeds, message) = (format_seeds(seeds), sentence(message));
+    format!(
+        "solution.py{location} raises an error in the scenario {scenario} on {on_seeds}, although every check \
+         passes. {message} Correct the program, or catch the error."
+    )
+}
+
+fn module_fails_message(node_programs: &NodePrograms, scenario: &str, seed: u64, reason: &str) -> String {
+    let (programs, reason) = (describe_programs(node_programs), sentence(reason));
+    format!(
+        "The scenario {scenario} fails on seed {seed} when {programs}. {reason} Correct the module, or remove it \
+         from `modules` in task.toml."
+    )
 }
 
 impl CheckProblem {

@@ -76,9 +76,9 @@ pub fn run_probe(context: &TaskContext<'_>, probe: &TaskProbe<'_>) -> ProbeResul
         TaskProbe::Empty => runner.check_empty_program(),
         TaskProbe::Starter => runner.check_starter(),
         _ if context.is_aborted.load(Ordering::Relaxed) => {}
-        TaskProbe::Stub(stub) => runner.stub(*stub),
+        TaskProbe::Stub(stub) => runner.check_stub(*stub),
         TaskProbe::Solution { scenario, seed } => runner.check_solution(scenario, *seed),
-        TaskProbe::Mistake(mistake) => runner.mistake(mistake),
+        TaskProbe::Mistake(mistake) => runner.check_mistake(mistake),
         TaskProbe::Module { node_programs, scenario, seeds } => {
             runner.check_module(node_programs, scenario, *seeds)
         }
@@ -161,7 +161,7 @@ impl ProbeRunner<'_> {
         }
     }
 
-    fn stub(&mut self, stub: StubProgram) {
+    fn check_stub(&mut self, stub: StubProgram) {
         let Some(program) = stub.program(self.context.task) else { return };
         let passes = |result: JudgeResult| result.is_ok_and(|report| report.passed());
         let passes_all = self
@@ -245,7 +245,7 @@ impl ProbeRunner<'_> {
 
     // ---- mistakes ------------------------------------------------------------------------------
 
-    fn mistake(&mut self, mistake: &Mistake) {
+    fn check_mistake(&mut self, mistake: &Mistake) {
         let file = format!("mistakes/{}.py", mistake.slug);
         if self.fails_as_recorded(&file, mistake) {
             return;
@@ -253,7 +253,7 @@ impl ProbeRunner<'_> {
         let seeds = self.context.seeds.max(MISTAKE_SEEDS_MIN);
         let mut scenarios: Vec<&ScenarioInfo> = self.context.scenarios.iter().collect();
         scenarios.retain(|scenario| scenario.checks.contains(&mistake.failing_check));
-        let (mut instead, mut stopped) = (BTreeSet::new(), None);
+        let (mut instead, mut fatal_error) = (BTreeSet::new(), None);
         for seed in 1..=seeds {
             for scenario in std::mem::take(&mut scenarios) {
                 let report = match self.run_mistake(&file, mistake, &scenario.name, seed) {
@@ -268,10 +268,10 @@ impl ProbeRunner<'_> {
                 }
                 let failed = report.checks.iter().filter(|check| failure_reason(&check.outcome).is_some());
                 instead.extend(failed.map(|check| check.name.clone()));
-                match fatal_error(&report) {
+                match find_fatal(&report) {
                     // The scenario isn't retried: other seeds would stop too, each after using up a run's
                     // limits.
-                    Some(error) => _ = stopped.get_or_insert(report::diagnostic_line(error)),
+                    Some(error) => _ = fatal_error.get_or_insert(report::diagnostic_line(error)),
                     None => scenarios.push(scenario),
                 }
             }
@@ -279,7 +279,7 @@ impl ProbeRunner<'_> {
         let (check, failed_instead) = (mistake.failing_check.clone(), instead.into_iter().collect());
         self.add_mistake_problem(
             mistake,
-            MistakeProblem::Survives { check, seeds, failed_instead, fatal_error: stopped },
+            MistakeProblem::Survives { check, seeds, failed_instead, fatal_error },
         );
     }
 
@@ -318,13 +318,13 @@ impl ProbeRunner<'_> {
 
 /// Returns the fatal error of a run, unless the program caused it. An idle program can't be the cause.
 fn scenario_error(report: &ScenarioReport, is_idle: bool) -> Option<&Diagnostic> {
-    fatal_error(report).filter(|error| {
+    find_fatal(report).filter(|error| {
         let is_exception = error.message.split(':').next().is_some_and(|kind| !kind.contains(' '));
         (error.origin == Origin::Scenario && is_exception) || (is_idle && error.process.is_none())
     })
 }
 
-fn fatal_error(report: &ScenarioReport) -> Option<&Diagnostic> {
+fn find_fatal(report: &ScenarioReport) -> Option<&Diagnostic> {
     report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal)
 }
 

@@ -35,8 +35,8 @@ def receive(text):
         message = json.loads(text)
         body = message["body"]
         if body["type"] == "init":
-            answer = {"type": "init_ok", "in_reply_to": body["msg_id"]}
-            emit(json.dumps({"src": node.id, "dest": message["src"], "body": answer}))
+            response = {"type": "init_ok", "in_reply_to": body["msg_id"]}
+            emit(json.dumps({"src": node.id, "dest": message["src"], "body": response}))
     except Exception:
         pass
 "#;
@@ -54,14 +54,14 @@ def receive(text):
         kind = body["type"]
         if kind.endswith("_ok_ok"):
             return
-        answer = {}
+        response = {}
         for key in body:
             if key != "msg_id":
-                answer[key] = body[key]
-        answer["type"] = kind + "_ok"
+                response[key] = body[key]
+        response["type"] = kind + "_ok"
         if "msg_id" in body:
-            answer["in_reply_to"] = body["msg_id"]
-        emit(json.dumps({"src": node.id, "dest": message["src"], "body": answer}))
+            response["in_reply_to"] = body["msg_id"]
+        emit(json.dumps({"src": node.id, "dest": message["src"], "body": response}))
     except Exception:
         pass
 "#;
@@ -69,7 +69,7 @@ def receive(text):
 const ECHO_HANDLERS: &str = r#"
 from sim import node, reply
 
-def answer(msg):
+def respond(msg):
     body = {}
     for key in msg["body"]:
         if key != "msg_id" and key != "in_reply_to":
@@ -110,7 +110,7 @@ impl StubProgram {
 fn echo_handlers(types: &[&str]) -> String {
     let mut program = ECHO_HANDLERS.to_owned();
     for (index, kind) in types.iter().enumerate() {
-        program.push_str(&format!("\n@node.on({kind:?})\ndef step_{index}(msg):\n    answer(msg)\n"));
+        program.push_str(&format!("\n@node.on({kind:?})\ndef handler_{index}(msg):\n    respond(msg)\n"));
     }
     program
 }
@@ -122,6 +122,9 @@ mod tests {
     #[test]
     fn an_echo_stub_has_a_handler_for_every_type() {
         let program = echo_handlers(&["add", "read"]);
-        assert!(program.ends_with("@node.on(\"read\")\ndef step_1(msg):\n    answer(msg)\n"), "{program}");
+        assert!(
+            program.ends_with("@node.on(\"read\")\ndef handler_1(msg):\n    respond(msg)\n"),
+            "{program}"
+        );
     }
 }
