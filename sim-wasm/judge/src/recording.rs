@@ -28,6 +28,7 @@ pub struct RecordedRun {
     pub program: String,
     /// The digest of the recorded trace, in hexadecimal.
     pub trace: String,
+    /// The JSON key is that of the first release, so that its files still load.
     #[serde(rename = "storm")]
     pub recording: RecordedChoices,
     /// The scenarios are included so that the run can be replayed after the task has changed.

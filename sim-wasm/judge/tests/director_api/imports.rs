@@ -207,9 +207,7 @@ def trip(msg):
     return [][0]
 "#;
 
-#[test]
-fn a_node_can_run_a_program_of_the_course() {
-    let text = r#"
+const WORKER_SCENARIOS: &str = r#"
 from sim import scenario, check, activity, cluster, client, fault, join, sleep
 
 @scenario("It works", checks=["works"])
@@ -232,7 +230,10 @@ async def play():
 async def missing():
     cluster(nodes=1, program="lib/none.py")
 "#;
-    let mut spec = spec(text);
+
+#[test]
+fn a_node_can_run_a_program_of_the_course() {
+    let mut spec = spec(WORKER_SCENARIOS);
     spec.library.push(("worker".to_owned(), WORKER.to_owned()));
     let program = "from sim import node, reply\n@node.on(\"echo\")\ndef echo(msg):\n    reply(msg, {\"type\": \"echo_ok\", \"echo\": 1})\n";
     let report = judge::run(&spec, program, "play", 1).expect("the scenario loads");

@@ -110,10 +110,8 @@ works(len(seen) > 2, f"the number of surviving bytes should vary: {seen}")
     );
 }
 
-#[test]
-fn disk_faults_take_effect_and_can_be_healed() {
-    let report = assert_passes(
-        r#"
+/// Injects each disk fault in turn. Later steps depend on the file content that earlier ones leave.
+const DISK_FAULTS: &str = r#"
 cluster(nodes=1)
 c = client()
 async def put(text):
@@ -148,7 +146,9 @@ works((await put("d")).ok and (await c.rpc("n1", {"type": "get", "file": "wal"})
 ops = trace.disk_ops("n1")
 works(ops[0]["op"] == "append" and ops[0]["bytes"] == 3 and ops[2]["op"] == "synced" and ops[2]["ok"], f"{ops[:3]}")
 works(trace.disk_ops() == ops, "the default is all processes")
-"#,
-    );
-    assert_faults_ended(&report);
+"#;
+
+#[test]
+fn disk_faults_take_effect_and_can_be_healed() {
+    assert_faults_ended(&assert_passes(DISK_FAULTS));
 }
