@@ -2,8 +2,9 @@
 //!
 //! It reads all files that git tracks or would add, which excludes build output.
 
+mod functions;
 mod rules;
-mod rust;
+mod unwraps;
 
 use rules::RepositoryFile;
 use std::fmt;
@@ -62,9 +63,8 @@ pub fn command(root: &Path) -> Result<bool, String> {
 pub fn check(path: &str, text: &str) -> Vec<StyleViolation> {
     let source = RepositoryFile { path, text };
     let mut violations = rules::check(&source);
-    if path.ends_with(".rs") {
-        violations.extend(rust::check(&source));
-    }
+    violations.extend(functions::check(&source));
+    violations.extend(unwraps::check(&source));
     violations.sort_by_key(|violation| violation.line);
     violations
 }
@@ -105,12 +105,31 @@ mod tests {
     }
 
     #[test]
-    fn long_functions_and_files_are_reported() {
-        let body = "    a();\n".repeat(70);
-        assert_eq!(rules("a.rs", &format!("// A\nfn f() {{\n{body}}}\n")), [(StyleRule::FunctionLength, 2)]);
-        let body = "    a();\n".repeat(60);
-        assert_eq!(rules("a.rs", &format!("// A\nfn f() {{\n{body}}}\n")), []);
-        assert_eq!(rules("a.rs", &format!("// A\n{}", "// b\n".repeat(800))), [(StyleRule::FileLength, 801)]);
+    fn a_function_must_have_fewer_than_40_lines() {
+        let cases = [
+            ("a.rs", "pub(crate) const fn f() {", "}"),
+            ("a.js", "export async function f() {", "}"),
+            ("a.mjs", "test(\"f\", async () => {", "});"),
+        ];
+        for (path, first, last) in cases {
+            let text = |lines: usize| format!("// A\n{first}\n{}{last}\n", "    a();\n".repeat(lines - 2));
+            assert_eq!(rules(path, &text(39)), [], "{first}");
+            assert_eq!(rules(path, &text(40)), [(StyleRule::FunctionLength, 2)], "{first}");
+        }
+    }
+
+    #[test]
+    fn a_function_without_a_body_does_not_extend_to_a_later_brace() {
+        for function in ["fn f() {}", "fn f();", "fn f(\n    a: u8,\n);"] {
+            let text = format!("// A\n{function}\nimpl A {{\n{}}}\n", "\n".repeat(50));
+            assert_eq!(rules("a.rs", &text), [], "{function}");
+        }
+    }
+
+    #[test]
+    fn a_file_must_have_fewer_than_400_lines() {
+        assert_eq!(rules("a.rs", &"// A\n".repeat(399)), []);
+        assert_eq!(rules("a.rs", &"// A\n".repeat(400)), [(StyleRule::FileLength, 400)]);
     }
 
     #[test]

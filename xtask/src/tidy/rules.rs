@@ -8,7 +8,7 @@ pub struct RepositoryFile<'a> {
     pub text: &'a str,
 }
 
-const LINES_MAX: usize = 800;
+const LINES_MAX: usize = 399;
 
 /// All rules apply to these files.
 const CODE_EXTENSIONS: [&str; 6] = ["rs", "mjs", "js", "ts", "css", "py"];
@@ -26,7 +26,7 @@ const MACHINE_FOLDERS: [(&str, &str); 5] =
 const WORK_MARKERS: [(&str, &str); 2] = [("TO", "DO"), ("FIX", "ME")];
 
 impl RepositoryFile<'_> {
-    fn extension(&self) -> &str {
+    pub fn extension(&self) -> &str {
         let name = self.path.rsplit('/').next().unwrap_or(self.path);
         // A file with a shebang and no extension counts as a shell script.
         let fallback = if self.text.starts_with("#!") { "sh" } else { "" };
@@ -41,6 +41,10 @@ impl RepositoryFile<'_> {
     pub fn violation(&self, line: usize, rule: StyleRule, message: impl Into<String>) -> StyleViolation {
         StyleViolation { path: self.path.to_owned(), line, rule, message: message.into() }
     }
+}
+
+pub fn indentation(line: &str) -> usize {
+    line.len() - line.trim_start().len()
 }
 
 pub fn check(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
@@ -79,7 +83,7 @@ fn check_header(source: &RepositoryFile<'_>) -> Option<StyleViolation> {
 
 fn check_length(source: &RepositoryFile<'_>) -> Option<StyleViolation> {
     let lines = source.text.lines().count();
-    let message = format!("{lines} lines are more than {LINES_MAX}; find the seam and split the file");
+    let message = format!("the file has {lines} lines, but the limit is {LINES_MAX}; split it by topic");
     (lines > LINES_MAX).then(|| source.violation(lines, StyleRule::FileLength, message))
 }
 
