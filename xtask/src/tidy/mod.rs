@@ -4,12 +4,14 @@
 
 mod functions;
 mod rules;
+mod type_names;
 mod unwraps;
 
 use rules::RepositoryFile;
 use std::fmt;
 use std::path::Path;
 use std::process::Command;
+use type_names::TypeNames;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StyleViolation {
@@ -34,6 +36,8 @@ pub enum StyleRule {
     Header,
     FunctionLength,
     FileLength,
+    /// A type name is defined only once in the workspace.
+    DuplicateTypeName,
     /// Only tests may call `unwrap`.
     Unwrap,
     /// No file contains a path that is specific to one machine.
@@ -47,10 +51,12 @@ pub fn command(root: &Path) -> Result<bool, String> {
     let files = list_files(root)?;
     let mut failed = 0;
     let mut checked = 0;
+    let mut type_names = TypeNames::default();
     for path in &files {
         // This skips binary files, and files whose deletion isn't committed yet.
         let Ok(text) = std::fs::read_to_string(root.join(path)) else { continue };
-        let violations = check(path, &text);
+        let mut violations = check(path, &text);
+        violations.extend(type_names.check(&RepositoryFile { path, text: &text }));
         violations.iter().for_each(|violation| println!("{violation}"));
         checked += 1;
         failed += usize::from(!violations.is_empty());
@@ -59,6 +65,7 @@ pub fn command(root: &Path) -> Result<bool, String> {
     Ok(failed == 0)
 }
 
+/// Applies the rules that need only one file.
 #[must_use]
 pub fn check(path: &str, text: &str) -> Vec<StyleViolation> {
     let source = RepositoryFile { path, text };
