@@ -82,6 +82,15 @@ mod tests {
     }
 
     #[test]
+    fn the_names_of_the_first_release_are_aliases() {
+        let common = "title=''\nlevel=1\nminutes=1\nconcepts=[]\nhints=[]\nchecks={}\n";
+        for fields in ["functions=['f']\nsubmission='fault-schedule'", "steps=['f']\nsubmission='storm'"] {
+            let file: TaskFile = parse("t", &format!("{common}{fields}")).unwrap();
+            assert_eq!((file.functions, file.submission), (vec!["f".to_owned()], Submission::FaultSchedule));
+        }
+    }
+
+    #[test]
     fn checks_keep_the_order_in_which_they_are_written() {
         let task = "title=\"\"\nlevel=1\nminutes=1\nconcepts=[]\nfunctions=[]\nhints=[]\n[checks]\nb=\"\"\na=\"\"\nc=\"\"\n";
         let file: TaskFile = parse("t", task).unwrap();

@@ -1,0 +1,127 @@
+//! Tests that everything from the first release (commit 516774d) still works. Never update these samples:
+//!
+//! - `drafts/` has one program per task. Tasks had no given code then, so each program is complete.
+//! - `xtask::release1` has the scenarios of every task.
+//! - `recorded/` has runs that were recorded by that commit's `./dev run --record`.
+//! - `first_release_course/` is a copy of that commit's canary course.
+
+use judge::RecordedRun;
+use std::fs;
+use std::path::{Path, PathBuf};
+use trace::protocol::TaskSpec;
+use tracks::Task;
+use xtask::arguments::DevCommand;
+use xtask::judging::{in_parallel, list, replay, run};
+use xtask::report::failure_reason;
+use xtask::verify::{VerifyOptions, summary, verify};
+
+const TASK_COUNT: usize = 31;
+
+/// Every command and option in the usage text of the first release.
+const COMMAND_LINES: [&str; 9] = [
+    "verify a/b --seeds 2 --shard 1/2 --changed --solutions --bless --json a.json --table a.md --root c",
+    "run a/b a.py --seed 2 --scenario calm --trace --record a.json --root c",
+    "run a/b a.py --storm a.json",
+    "new a/b --root c",
+    "mutate a/b --root c",
+    "pack folder --root c",
+    "digests --count 2 --json --root c",
+    "tidy folder",
+    "bench --json a.json",
+];
+
+fn path(relative: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(relative)
+}
+
+fn read(relative: &str) -> String {
+    fs::read_to_string(path(relative)).unwrap()
+}
+
+/// Returns the current version of each task of the first release, with its draft.
+fn drafts() -> Vec<(Task, String)> {
+    let tasks = tracks::scan_course(&path("../tracks")).tracks.into_iter().flat_map(|track| track.tasks);
+    let with_draft = |task: Task| {
+        let draft = fs::read_to_string(path(&format!("drafts/{}.py", task.id))).ok()?;
+        Some((task, draft))
+    };
+    let drafts: Vec<_> = tasks.filter_map(with_draft).collect();
+    assert_eq!(drafts.len(), TASK_COUNT);
+    drafts
+}
+
+fn archived_spec(task: &Task) -> TaskSpec {
+    xtask::release1::spec(&task.spec()).unwrap()
+}
+
+fn assert_drafts_pass(spec_of: fn(&Task) -> TaskSpec) {
+    let mut jobs = Vec::new();
+    for (task, draft) in drafts() {
+        let spec = spec_of(&task);
+        let scenarios = list(&spec).unwrap();
+        assert!(!scenarios.is_empty(), "{} has no scenarios", task.id);
+        jobs.extend(scenarios.into_iter().map(|scenario| (spec.clone(), draft.clone(), scenario.name)));
+    }
+    let failures = in_parallel(&jobs, |(spec, draft, scenario)| {
+        let reason = match run(spec, draft, scenario, 1) {
+            Ok(report) if report.passed() => return None,
+            Ok(report) => failure_reason(&report),
+            Err(errors) => format!("{errors:?}"),
+        };
+        Some(format!("{}, {scenario}: {reason}", spec.task))
+    });
+    let failures: Vec<String> = failures.into_iter().flatten().collect();
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+/// Returns whether `recorded/<name>.json` replays to its recorded digest.
+fn replays_exactly(spec: &TaskSpec, program: &str, name: &str) -> bool {
+    let mut recorded = RecordedRun::from_json(&read(&format!("recorded/{name}.json"))).unwrap();
+    // A replay falls back to the seed. With the original seed, that could hide a choice that isn't found.
+    recorded.recording.seed += 1;
+    let report = replay(spec, program, &recorded).unwrap();
+    assert!(report.passed(), "{name}: {}", failure_reason(&report));
+    report.digest.to_string() == recorded.trace
+}
+
+#[test]
+fn old_programs_pass_the_current_scenarios() {
+    assert_drafts_pass(Task::spec);
+}
+
+#[test]
+fn old_programs_pass_the_old_scenarios() {
+    assert_drafts_pass(archived_spec);
+}
+
+#[test]
+fn an_old_recording_of_a_task_replays_exactly() {
+    let (task, draft) = drafts().into_iter().find(|(task, _)| task.id == "01-messages/call").unwrap();
+    assert!(replays_exactly(&archived_spec(&task), &draft, "call"));
+}
+
+#[test]
+fn old_recordings_of_every_kind_of_random_choice_replay_exactly() {
+    let spec = TaskSpec { scenarios: read("recorded/scenarios.py"), ..TaskSpec::default() };
+    let program = read("recorded/node.py");
+    let names: Vec<String> = list(&spec).unwrap().into_iter().map(|scenario| scenario.name).collect();
+    assert!(!names.is_empty());
+    let different: Vec<_> = names.iter().filter(|name| !replays_exactly(&spec, &program, name)).collect();
+    assert!(different.is_empty(), "these replays differ from their recordings: {different:?}");
+}
+
+#[test]
+fn an_old_task_folder_passes_verification() {
+    let options = VerifyOptions { root: path("first_release_course"), ..VerifyOptions::default() };
+    let report = verify(&options).unwrap();
+    assert_eq!((report.tasks.len(), report.failed()), (1, 0), "{}", summary::text(&report));
+}
+
+#[test]
+fn old_command_lines_are_accepted() {
+    let parse = |line: &str| xtask::arguments::parse(line.split(' ').map(Into::into)).unwrap();
+    for line in COMMAND_LINES {
+        assert_ne!(parse(line), DevCommand::Help, "{line}");
+    }
+    assert_eq!(parse("run a/b a.py --storm a.json"), parse("run a/b a.py --replay a.json"));
+}
