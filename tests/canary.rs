@@ -11,7 +11,7 @@ use xtask::verify::problem::{CheckProblem, MistakeProblem, NoExplanationCause, P
 
 #[test]
 fn the_valid_course_passes_without_problems_or_advice() {
-    let report = CanaryCourse::valid("sound").verify(3);
+    let report = CanaryCourse::valid("valid").verify(3);
     assert_eq!((report.tasks[0].problems.as_slice(), report.tasks[0].advice.as_slice()), (&[][..], &[][..]));
     assert_eq!((report.passed(), report.failed()), (2, 0));
     assert_eq!((report.tasks[0].caught, report.tasks[0].mistakes), (3, 3));

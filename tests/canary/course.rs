@@ -50,9 +50,9 @@ async def ask_all(check_name=\"doubled\"):
     caller = client()
     for turn in range(10):
         for name in [\"n1\", \"n2\"][:nodes_max]:
-            answer = await caller.call(name, {{\"type\": \"double\", \"value\": turn + 3}}, timeout=50)
-            got = answer.body.get(\"value\") if answer.ok else None
-            check(check_name, got == 2 * (turn + 3), f\"asked for twice {{turn + 3}}, got {{got}}\", witness=answer)
+            op = await caller.call(name, {{\"type\": \"double\", \"value\": turn + 3}}, timeout=50)
+            got = op.body.get(\"value\") if op.ok else None
+            check(check_name, got == 2 * (turn + 3), f\"asked for twice {{turn + 3}}, got {{got}}\", witness=op)
 
 
 nodes_max = {nodes}

@@ -165,7 +165,7 @@ mod tests {
 
     #[test]
     fn a_template_ignores_numbers_and_list_lengths() {
-        assert_eq!(message_template("n3 was told 12.5 ms late, n4 too"), "n# was told # ms late, n# too");
+        assert_eq!(message_template("n3 responded 12.5 ms late, n4 too"), "n# responded # ms late, n# too");
         assert_eq!(message_template("without n1, n2, n3"), message_template("without n7, n9"));
         assert_ne!(message_template("too late"), message_template("too early"));
     }

@@ -58,7 +58,7 @@ fn single_error(rule: LintRule, path: &str, line: Option<u32>) -> Vec<(LintRule,
 
 #[test]
 fn a_valid_course_is_read_completely() {
-    let course = TempCourse::valid("sound");
+    let course = TempCourse::valid("valid");
     let tracks = read_course(&course.0).unwrap();
     let task = &tracks[0].tasks[0];
     assert_eq!((task.id.as_str(), tracks[0].card.tasks[0].title.as_str()), ("01-messages/echo", "Echo"));

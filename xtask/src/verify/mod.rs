@@ -50,11 +50,11 @@ pub struct VerifyOptions {
     pub shard: Shard,
     /// Overrides [`SEEDS`].
     pub seeds: Option<u32>,
-    /// Whether tasks that a change touches get more seeds.
+    /// Whether tasks that differ from the last commit run on [`SEEDS_CHANGED`] seeds.
     pub changed: bool,
     /// Whether to run solutions only.
     pub solutions: bool,
-    /// Whether to record first how each mistake fails.
+    /// Whether to update the failure signatures of all mistakes first.
     pub bless: bool,
     /// The output file for the report as JSON.
     pub json: Option<PathBuf>,

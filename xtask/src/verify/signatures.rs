@@ -17,8 +17,8 @@ use tracks::{FailureSignature, Mistake, SIGNATURES_FILE, Task, likely_mistakes};
 pub const SEEDS_PER_RUN: u64 = 3;
 
 const FILE_HEADER: &str = "\
-# How each mistake fails: scenario, seed, check, and digests of the sentence's shape and of its words.
-# Written by `./dev verify <task> --bless`; verify says when it no longer holds.
+# How each mistake fails: scenario, seed, check, and digests of the message without and with its numbers.
+# Written by `./dev verify <task> --bless`; `./dev verify` fails if it is out of date.
 ";
 
 /// Returns the failures that one press of Run shows. If the mistake's own check isn't among them, adds the

@@ -110,7 +110,7 @@ pub fn markdown(report: &CourseReport) -> String {
     let seeds: Vec<u64> = report.tasks.iter().map(|task| task.seeds).collect();
     let seeds = seeds.iter().min().copied().unwrap_or_default();
     format!(
-        "# What has been proven\n\nThis is what `./dev verify --seeds {seeds} --table docs/verified.md` printed when it last \
+        "# Verification results\n\nThis is what `./dev verify --seeds {seeds} --table docs/verified.md` printed when it last \
          ran. CPU time is the sum over all cores of that machine.\n\n```\n{}```\n",
         results_table(report)
     )
