@@ -101,27 +101,28 @@ pub fn replace_internal_names(message: &str) -> String {
 
 /// Returns the message and advice if a limit stopped the interpreter, or `None` if the program itself raised
 /// the exception.
-pub fn limit_explanation(exception: &MontyException) -> Option<(String, String)> {
+/// `subject` names the code that was running, such as "a handler".
+pub fn limit_explanation(exception: &MontyException, subject: &str) -> Option<(String, String)> {
     let message = exception.message().unwrap_or_default();
     let (summary, advice) = match exception.exc_type() {
         ExcType::TimeoutError if message.contains("time limit exceeded") => (
-            "a handler didn't end: it computed for too long without waiting",
+            format!("{subject} didn't end: it computed for too long without waiting"),
             "Look for a loop that never ends. To wait, use `await sleep(ms)` in an `async def`.",
         ),
         ExcType::TimeoutError if message == TOO_MANY_CALLS => (
-            "a handler didn't end: it made more than 200,000 calls without waiting",
+            format!("{subject} didn't end: it made more than 200,000 calls without waiting"),
             "Look for a loop that never ends. To wait, use `await sleep(ms)` in an `async def`.",
         ),
         ExcType::TimeoutError if message == TOO_MANY_WAKEUPS => (
-            "the node was woken more than 20,000 times at the same simulated time",
+            "the node was woken more than 20,000 times at the same simulated time".to_owned(),
             "Look for `sleep(0)` in a loop, or for a function that calls `after(0, ...)` for itself. Wait at least 1 ms.",
         ),
         ExcType::MemoryError => {
-            ("the program ran out of memory", "Look for a list, text or dict that grows forever.")
+            ("the program ran out of memory".to_owned(), "Look for a list, text or dict that grows forever.")
         }
         _ => return None,
     };
-    Some((summary.to_owned(), advice.to_owned()))
+    Some((summary, advice.to_owned()))
 }
 
 /// Reports a handler whose printed lines exceeded the limit on effects.

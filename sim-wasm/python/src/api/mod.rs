@@ -27,6 +27,8 @@ pub struct ApiEntry {
     pub signature: &'static str,
     /// Markdown that covers the arguments, units, result and exceptions.
     pub description: &'static str,
+    /// A correct call, which the reference page and argument errors show.
+    pub example: Option<&'static str>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -100,7 +102,16 @@ const fn name(name: &'static str, internal_name: &'static str) -> Export {
 }
 
 const fn entry(name: &'static str, signature: &'static str, description: &'static str) -> ApiEntry {
-    ApiEntry { name, signature, description }
+    ApiEntry { name, signature, description, example: None }
+}
+
+const fn function(
+    name: &'static str,
+    signature: &'static str,
+    description: &'static str,
+    example: &'static str,
+) -> ApiEntry {
+    ApiEntry { name, signature, description, example: Some(example) }
 }
 
 pub fn internal_name(table: &'static [Export], name: &str) -> Option<&'static str> {

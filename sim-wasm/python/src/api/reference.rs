@@ -35,7 +35,8 @@ fn section(section: &ApiSection, text: &mut String) {
 }
 
 fn render_entry(entry: &ApiEntry, text: &mut String) {
-    let _ = write!(text, "\n### `{}`\n\n{}\n", entry.usage(), entry.description);
+    let example = entry.example.map(|example| format!(" For example `{example}`.")).unwrap_or_default();
+    let _ = write!(text, "\n### `{}`\n\n{}{example}\n", entry.usage(), entry.description);
 }
 
 #[cfg(test)]

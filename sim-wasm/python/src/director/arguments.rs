@@ -183,12 +183,10 @@ impl<'a> Arguments<'a> {
 
     fn with_signature(&self, message: &str) -> String {
         const CALL_CHARS_MAX: usize = 200;
-        let ApiEntry { name, description: says, .. } = self.spec.entry;
+        let ApiEntry { name, example, .. } = self.spec.entry;
         let code = self.spec.entry.usage();
         // Of the longest ones the example tells more.
         let code = if code.len() > CALL_CHARS_MAX { format!("{name}(...)") } else { code };
-        let example =
-            says.rsplit_once("For example `").map(|(_, example)| example.trim_end_matches(['.', '`']));
         let example = example.map_or(String::new(), |example| format!(", for example {example}"));
         format!("{name}: {message}. It is {code}{example}")
     }
@@ -368,7 +366,8 @@ mod tests {
     const ENTRY: ApiEntry = ApiEntry {
         name: "net.flap",
         signature: "(*groups, on, off=(1, 2))",
-        description: "For example `net.flap(1)`.",
+        description: "",
+        example: Some("net.flap(1)"),
     };
 
     #[test]

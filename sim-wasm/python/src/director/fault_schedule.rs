@@ -191,8 +191,8 @@ pub fn explain_schedule_error(exception: &MontyException, script: &PythonScript,
     let message = exception.message().unwrap_or_default();
     let mut diagnostic = explain_exception(exception, script, file);
     // A schedule has the same limits as a handler, so it gets the same explanations.
-    if let Some((summary, advice)) = explain::limit_explanation(exception) {
-        (diagnostic.message, diagnostic.advice) = (summary.replace("a handler", "`storm`"), Some(advice));
+    if let Some((summary, advice)) = explain::limit_explanation(exception, "`storm`") {
+        (diagnostic.message, diagnostic.advice) = (summary, Some(advice));
     }
     if exception.exc_type() == ExcType::NameError && message.contains("'storm'") {
         diagnostic.message = "this program has no storm".to_owned();

@@ -294,11 +294,7 @@ mod tests {
     #[test]
     fn every_callable_entry_has_an_example() {
         for entry in DIRECTOR_PAGE.entries().filter(|entry| !entry.signature.is_empty()) {
-            assert!(
-                entry.description.contains("For example `") && entry.description.ends_with("`."),
-                "{}",
-                entry.name
-            );
+            assert!(entry.example.is_some(), "{}", entry.name);
         }
     }
 }

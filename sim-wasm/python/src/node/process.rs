@@ -174,7 +174,7 @@ impl ScriptProcess {
             });
         let target = if target == ReplayTarget::Nothing { ReplayTarget::Job(last_job) } else { target };
         let mut diagnostic = self.diagnostic(exception, &script_names, Severity::Fatal);
-        let Some((message, advice)) = explain::limit_explanation(exception) else {
+        let Some((message, advice)) = explain::limit_explanation(exception, "a handler") else {
             diagnostic.severity = Severity::Error;
             return Effect::Crash(Box::new(diagnostic));
         };

@@ -1,6 +1,6 @@
 //! Reference entries for network faults, process faults and learners' fault schedules.
 
-use crate::api::{ApiSection, entry};
+use crate::api::{ApiSection, function};
 
 pub const NETWORK: ApiSection = ApiSection {
     title: "The network",
@@ -8,119 +8,126 @@ pub const NETWORK: ApiSection = ApiSection {
            on all links. A new value replaces the old one. A message is lost if its link is cut when it should \
            arrive. `heal` ends all faults, but the own rules of links stay.",
     entries: &[
-        entry(
+        function(
             "net.loss",
             "(chance, of, everywhere=False)",
-            "Loses a share of the messages between nodes. `everywhere` includes messages of clients and services. \
-             0 ends it. For example `net.loss(1, 4)`.",
+            "Loses a share of the messages between nodes. `everywhere` includes messages of clients and \
+             services. 0 ends it.",
+            "net.loss(1, 4)",
         ),
-        entry(
+        function(
             "net.duplicate",
             "(chance, of, everywhere=False)",
-            "Delivers a share of the messages twice. For example `net.duplicate(1, 4)`.",
+            "Delivers a share of the messages twice.",
+            "net.duplicate(1, 4)",
         ),
-        entry(
+        function(
             "net.corrupt",
             "(chance, of, everywhere=False, detected=True)",
-            "Damages a share of the messages: bits flip, or the end is missing. Only programs with `@node.raw` \
-             see damaged messages; for all others they are lost. With `detected=False`, a value in the body \
-             changes instead, and nobody can notice it. For example `net.corrupt(1, 5)`.",
+            "Damages a share of the messages: bits flip, or the end is missing. Only programs with \
+             `@node.raw` see damaged messages; for all others they are lost. With `detected=False`, a value \
+             in the body changes instead, and nobody can notice it.",
+            "net.corrupt(1, 5)",
         ),
-        entry(
+        function(
             "net.reorder",
             "(chance, of, by_ms, everywhere=False)",
-            "Delays a share of the messages by up to `by_ms`, so that later messages overtake them. For example \
-             `net.reorder(1, 3, 50)`.",
+            "Delays a share of the messages by up to `by_ms`, so that later messages overtake them.",
+            "net.reorder(1, 3, 50)",
         ),
-        entry(
+        function(
             "net.latency",
             "(latency)",
-            "Sets the latency between nodes from now on. For example `net.latency(exponential(20))`.",
+            "Sets the latency between nodes from now on.",
+            "net.latency(exponential(20))",
         ),
-        entry(
+        function(
             "net.client_latency",
             "(latency)",
-            "Sets the latency between clients and nodes from now on. For example \
-             `net.client_latency(constant(5))`.",
+            "Sets the latency between clients and nodes from now on.",
+            "net.client_latency(constant(5))",
         ),
-        entry(
+        function(
             "net.link",
             "(a, b, latency=None, loss=None, bandwidth=None, per_second=None, queue_bytes=None, \
              ordered=None, reliable=None, send_buffer=None, receive_buffer=None, chunk=None)",
-            "Gives the link from a to b its own rules: a `latency`, a `loss` such as `(1, 4)`, a `bandwidth` in \
-             bytes per ms, a limit of messages `per_second`, and `queue_bytes`, the number of bytes that can wait \
-             before messages are dropped. With `ordered`, messages never overtake each other. A `reliable` link \
-             can only be delayed and cut. `send_buffer` and `receive_buffer` are the buffers of connections in \
-             bytes, and `chunk` the smallest and largest size of a segment. What you leave out stays as it is. \
-             For example `net.link(\"n1\", \"n2\", constant(200), bandwidth=10)`.",
+            "Gives the link from a to b its own rules: a `latency`, a `loss` such as `(1, 4)`, a \
+             `bandwidth` in bytes per ms, a limit of messages `per_second`, and `queue_bytes`, the number \
+             of bytes that can wait before messages are dropped. With `ordered`, messages never overtake \
+             each other. A `reliable` link can only be delayed and cut. `send_buffer` and `receive_buffer` \
+             are the buffers of connections in bytes, and `chunk` the smallest and largest size of a \
+             segment. What you leave out stays as it is.",
+            "net.link(\"n1\", \"n2\", constant(200), bandwidth=10)",
         ),
-        entry(
+        function(
             "net.uplink",
             "(name, bytes_per_ms=None, per_second=None)",
-            "Limits what a process sends to all others together, in bytes per ms or messages per second. Without \
-             a limit, it ends. For example `net.uplink(\"n1\", per_second=100)`.",
+            "Limits what a process sends to all others together, in bytes per ms or messages per second. \
+             Without a limit, it ends.",
+            "net.uplink(\"n1\", per_second=100)",
         ),
-        entry(
+        function(
             "net.partition",
             "(*groups)",
-            "Splits the network: processes in different groups can't reach each other. The groups are lists of \
-             names, or one of the shapes `one`, `minority`, `minority-third`, `majority`, `halves`, `ring`, \
-             `bridge` and `one-way`; then the seed chooses who is on which side. Returns a cut for `net.mend`. \
-             For example `net.partition([\"n1\"], [\"n2\", \"n3\"])`.",
+            "Splits the network: processes in different groups can't reach each other. The groups are lists \
+             of names, or one of the shapes `one`, `minority`, `minority-third`, `majority`, `halves`, \
+             `ring`, `bridge` and `one-way`; then the seed chooses who is on which side. Returns a cut for \
+             `net.mend`.",
+            "net.partition([\"n1\"], [\"n2\", \"n3\"])",
         ),
-        entry(
+        function(
             "net.isolate",
             "(name)",
-            "Cuts a process off from all other nodes and services. Clients still reach it. Returns a cut. For \
-             example `net.isolate(\"n2\")`.",
+            "Cuts a process off from all other nodes and services. Clients still reach it. Returns a cut.",
+            "net.isolate(\"n2\")",
         ),
-        entry(
+        function(
             "net.cut",
             "(a, b)",
-            "Cuts the link between two processes in both directions. Returns a cut. For example `cut = \
-             net.cut(\"n1\", \"n2\")`.",
+            "Cuts the link between two processes in both directions. Returns a cut.",
+            "cut = net.cut(\"n1\", \"n2\")",
         ),
-        entry(
+        function(
             "net.cut_one_way",
             "(source, dest)",
-            "Cuts a link in one direction. Returns a cut. For example `net.cut_one_way(\"n1\", \"n2\")`.",
+            "Cuts a link in one direction. Returns a cut.",
+            "net.cut_one_way(\"n1\", \"n2\")",
         ),
-        entry(
+        function(
             "net.only",
             "(links)",
-            "Cuts all links between nodes except these. Returns a cut. For example `net.only([(\"n1\", \"n2\"), \
-             (\"n2\", \"n3\")])`.",
+            "Cuts all links between nodes except these. Returns a cut.",
+            "net.only([(\"n1\", \"n2\"), (\"n2\", \"n3\")])",
         ),
-        entry(
+        function(
             "net.flap",
             "(*groups, on, off)",
-            "Creates a partition, with groups or a shape, that comes and goes: it lasts `on` ms, then the network \
-             works for `off` ms, and so on. Returns a cut. For example `net.flap(\"halves\", on=200, off=300)`.",
+            "Creates a partition, with groups or a shape, that comes and goes: it lasts `on` ms, then the \
+             network works for `off` ms, and so on. Returns a cut.",
+            "net.flap(\"halves\", on=200, off=300)",
         ),
-        entry("net.mend", "(cut)", "Ends one cut, tap or interception. For example `net.mend(cut)`."),
-        entry(
-            "net.heal",
-            "()",
-            "Ends all network faults. The own rules of links stay. For example `net.heal()`.",
-        ),
-        entry(
+        function("net.mend", "(cut)", "Ends one cut, tap or interception.", "net.mend(cut)"),
+        function("net.heal", "()", "Ends all network faults. The own rules of links stay.", "net.heal()"),
+        function(
             "net.tap",
             "(a, b, by, one_way=False)",
-            "Sends a copy of every message between a and b to a third process, usually an actor. Returns a cut \
-             for `net.mend`. For example `net.tap(\"n1\", \"n2\", \"spy\")`.",
+            "Sends a copy of every message between a and b to a third process, usually an actor. Returns a \
+             cut for `net.mend`.",
+            "net.tap(\"n1\", \"n2\", \"spy\")",
         ),
-        entry(
+        function(
             "net.through",
             "(a, b, by, one_way=False)",
-            "Delivers every message between a and b to a third process instead. It can forward a message with \
-             `actor_send(msg[\"src\"], msg[\"dest\"], body)`. Returns a cut for `net.mend`. For example \
-             `net.through(\"n1\", \"n2\", \"mallory\")`.",
+            "Delivers every message between a and b to a third process instead. It can forward a message \
+             with `actor_send(msg[\"src\"], msg[\"dest\"], body)`. Returns a cut for `net.mend`.",
+            "net.through(\"n1\", \"n2\", \"mallory\")",
         ),
-        entry(
+        function(
             "net.authenticated",
             "(yes)",
-            "Whether receivers can trust the sender's name (True at first). With False, a lying node can send \
-             messages in the name of others. For example `net.authenticated(False)`.",
+            "Whether receivers can trust the sender's name (True at first). With False, a lying node can \
+             send messages in the name of others.",
+            "net.authenticated(False)",
         ),
     ],
 };
@@ -131,79 +138,79 @@ pub const PROCESSES: ApiSection = ApiSection {
            paused ones, and cancels planned crashes. Nodes that have left don't come back, and lying nodes keep \
            lying.",
     entries: &[
-        entry(
+        function(
             "fault.kill",
             "(name, disk=\"keep\", silent=False)",
             "Crashes a process. It loses its memory, its timers and all file changes without a sync. With \
-             `disk=\"erase\"`, it loses its disk, too. A `silent` crash, such as a power failure, doesn't reset \
-             connections. For example `fault.kill(\"n2\")`.",
+             `disk=\"erase\"`, it loses its disk, too. A `silent` crash, such as a power failure, doesn't \
+             reset connections.",
+            "fault.kill(\"n2\")",
         ),
-        entry(
+        function(
             "fault.power_cut",
             "(names=None)",
-            "Crashes these nodes, or all, silently and at the same moment. For example `fault.power_cut([\"n1\", \
-             \"n2\"])`.",
+            "Crashes these nodes, or all, silently and at the same moment.",
+            "fault.power_cut([\"n1\", \"n2\"])",
         ),
-        entry(
+        function(
             "fault.restart",
             "(name, program=None)",
-            "Restarts a crashed process, optionally with another program on the same disk. For example \
-             `fault.restart(\"n2\")`.",
+            "Restarts a crashed process, optionally with another program on the same disk.",
+            "fault.restart(\"n2\")",
         ),
-        entry(
+        function(
             "fault.pause",
             "(name)",
-            "Pauses a process. Its messages and timers wait. For example `fault.pause(\"n2\")`.",
+            "Pauses a process. Its messages and timers wait.",
+            "fault.pause(\"n2\")",
         ),
-        entry("fault.resume", "(name)", "Continues a paused process. For example `fault.resume(\"n2\")`."),
-        entry(
+        function("fault.resume", "(name)", "Continues a paused process.", "fault.resume(\"n2\")"),
+        function(
             "fault.slow",
             "(name, percent)",
-            "Changes the speed of a process, in percent from 1 to 1,000. 100 is normal. For example \
-             `fault.slow(\"n2\", 25)`.",
+            "Changes the speed of a process, in percent from 1 to 1,000. 100 is normal.",
+            "fault.slow(\"n2\", 25)",
         ),
-        entry(
+        function(
             "fault.cores",
             "(name, n)",
-            "Changes the number of CPU cores of a process, from 1 to 1,000. Work under way is forgotten. For \
-             example `fault.cores(\"n2\", 4)`.",
+            "Changes the number of CPU cores of a process, from 1 to 1,000. Work under way is forgotten.",
+            "fault.cores(\"n2\", 4)",
         ),
-        entry(
+        function(
             "fault.crash",
             "(name, after=None, before=None, nth=1, type=None, to=None, file=None, disk=\"keep\", \
              silent=False)",
             "Plans a crash `after` or `before` an operation, also in the middle of a handler: `disk` or \
              `disk.append`, `disk.write`, `disk.read`, `disk.truncate`, `disk.rename`, `disk.delete`, \
-             `disk.sync`, `send`, `receive`, or after `synced`. `file` narrows down disk operations, `type` and \
-             `to` narrow down messages. `nth` chooses the n-th such operation from now on. For example \
-             `fault.crash(\"n2\", after=\"disk.append\", file=\"wal\")`.",
+             `disk.sync`, `send`, `receive`, or after `synced`. `file` narrows down disk operations, `type` \
+             and `to` narrow down messages. `nth` chooses the n-th such operation from now on.",
+            "fault.crash(\"n2\", after=\"disk.append\", file=\"wal\")",
         ),
-        entry(
-            "fault.leave",
-            "(name)",
-            "Removes a node from the cluster for good. For example `fault.leave(\"n3\")`.",
-        ),
-        entry(
+        function("fault.leave", "(name)", "Removes a node from the cluster for good.", "fault.leave(\"n3\")"),
+        function(
             "fault.replace",
             "(name, as_=None)",
-            "Removes a node and adds a new one with an empty disk and the same program, under the same or another \
-             name. Workloads continue with a new node of the same name. Returns the name. For example \
-             `fault.replace(\"n3\", as_=\"n4\")`.",
+            "Removes a node and adds a new one with an empty disk and the same program, under the same or \
+             another name. Workloads continue with a new node of the same name. Returns the name.",
+            "fault.replace(\"n3\", as_=\"n4\")",
         ),
-        entry(
+        function(
             "fault.lies",
             "(name, silent=None, equivocate=None, replay=None, forge=None)",
             "Makes a node lie, with a probability such as `(1, 2)` for each kind: it doesn't send a message \
              (`silent`), tells different nodes different things (`equivocate`), sends an old message again \
-             (`replay`), or sends in the name of another node (`forge`, only after `net.authenticated(False)`). \
-             For example `fault.lies(\"n2\", equivocate=(1, 2))`.",
+             (`replay`), or sends in the name of another node (`forge`, only after \
+             `net.authenticated(False)`).",
+            "fault.lies(\"n2\", equivocate=(1, 2))",
         ),
-        entry("fault.honest", "(name)", "The node stops lying. For example `fault.honest(\"n2\")`."),
-        entry(
+        function("fault.honest", "(name)", "The node stops lying.", "fault.honest(\"n2\")"),
+        function(
             "fault.steal",
             "(name)",
-            "Returns what an attacker finds on a node: `{\"disk\": {file: text or bytes}, \"variables\": {name: \
-             value}}`. A crashed node has no variables. For example `loot = fault.steal(\"n2\")`.",
+            "Returns what an attacker finds on a node: `{\"disk\": {file: text or bytes}, \"variables\": \
+             {name: value}}`. A crashed node has no variables.",
+            "loot = fault.steal(\"n2\")",
         ),
     ],
 };
@@ -214,19 +221,20 @@ pub const FAULT_SCHEDULES: ApiSection = ApiSection {
            `net`, `fault`, `clock`, `disks`, `moment`, `sleep`, `now`, `gather`, `random` and the latencies. All \
            nodes run modules.",
     entries: &[
-        entry(
+        function(
             "storm.run",
             "await (until=60000)",
-            "Runs the learner's faults and waits for their end, at most for `until` ms. They last until `heal()`. \
-             An exception ends the run, and the learner sees its line. For example `await \
-             storm.run(until=20000)`.",
+            "Runs the learner's faults and waits for their end, at most for `until` ms. They last until \
+             `heal()`. An exception ends the run, and the learner sees its line.",
+            "await storm.run(until=20000)",
         ),
-        entry(
+        function(
             "storm.actions",
             "()",
-            "The faults that the learner's function has created so far, in order, as dicts with `name` (such as \
-             `net.loss`) and `at`. What ends a fault, such as `net.heal` or `fault.restart`, doesn't count. For \
-             example `len(storm.actions()) <= 12`.",
+            "The faults that the learner's function has created so far, in order, as dicts with `name` \
+             (such as `net.loss`) and `at`. What ends a fault, such as `net.heal` or `fault.restart`, \
+             doesn't count.",
+            "len(storm.actions()) <= 12",
         ),
     ],
 };
