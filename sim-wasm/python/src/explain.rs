@@ -1,8 +1,8 @@
 //! Turns Python exceptions into diagnostics with a message, the author's source lines and advice.
 
 use crate::api;
-use crate::interpreter::TOO_MANY_CALLS;
-use crate::node::{CONNECTION_ERROR, TOO_MANY_WAKEUPS};
+use crate::interpreter::{CONNECTION_ERROR, TOO_MANY_CALLS};
+use crate::node::TOO_MANY_WAKEUPS;
 use crate::source::PythonScript;
 use monty_types::{ExcType, MontyException, StackFrame};
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};

@@ -55,6 +55,15 @@ pub const TOO_MANY_CALLS: &str = "asked without end";
 const TOP_LEVEL_AWAIT: &str =
     "`await` doesn't work at the top level, which runs before simulated time begins";
 
+/// The type and message of an exception that the host raises at the calling line.
+pub type PyError = (ExcType, String);
+
+pub type HostResult = Result<HostResponse, PyError>;
+
+/// The interpreter lacks `ConnectionError`, so this otherwise unused subclass of `OSError` replaces it. The
+/// preludes and [`crate::explain`] rename it.
+pub const CONNECTION_ERROR: ExcType = ExcType::IsADirectoryError;
+
 /// The result of a host call.
 #[derive(Debug, Clone)]
 pub enum HostResponse {

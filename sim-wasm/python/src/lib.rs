@@ -10,6 +10,7 @@
 //! addresses, the interpreter's own hashes, or the platform's floats.
 
 mod api;
+mod arguments;
 mod depth;
 mod director;
 mod explain;

@@ -4,6 +4,7 @@
 //! size budget.
 
 use engine::Limits;
+use monty_types::unstable::{MontyNode, node};
 use monty_types::{MontyObject, ObjectRef};
 use std::fmt::{self, Write as _};
 use trace::Value;
@@ -20,6 +21,18 @@ pub fn to_python(value: &Value) -> MontyObject {
             pairs.iter().map(|(key, value)| (MontyObject::string(key.as_str()), to_python(value))),
         ),
     }
+}
+
+pub fn bytes_of<'a>(object: ObjectRef<'a>) -> Option<&'a [u8]> {
+    match node(object) {
+        MontyNode::Bytes(bytes) => Some(bytes),
+        _ => None,
+    }
+}
+
+/// Returns the content of `bytes`, or the UTF-8 of a `str`.
+pub fn data_of<'a>(object: ObjectRef<'a>) -> Option<&'a [u8]> {
+    bytes_of(object).or_else(|| object.as_str().map(str::as_bytes))
 }
 
 /// Converts an object to a message value. The error completes the sentence "a message cannot hold ...".

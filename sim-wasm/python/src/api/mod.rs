@@ -57,16 +57,6 @@ impl ApiPage {
         self.sections.iter().flat_map(|section| section.entries)
     }
 
-    /// Returns the entry `net.loss` for `_sim_net_loss`.
-    pub fn entry_for_host_function(&self, internal_name: &str) -> Option<&'static ApiEntry> {
-        let called = internal_name.strip_prefix("_sim_")?.as_bytes();
-        self.entries().find(|entry| {
-            let name = entry.name.as_bytes();
-            let same = |(a, b): (&u8, &u8)| a == b || (*a == b'.' && *b == b'_');
-            name.len() == called.len() && name.iter().zip(called).all(same)
-        })
-    }
-
     pub fn entry(&self, name: &str) -> Option<&'static ApiEntry> {
         self.entries().find(|entry| entry.name == name)
     }
@@ -87,14 +77,6 @@ impl ApiEntry {
     pub fn is_awaitable(&self) -> bool {
         self.signature.starts_with("await ")
     }
-
-    /// The names of its arguments, in their order; `None` when it takes as many as there are.
-    pub fn arguments(&self) -> Option<impl Iterator<Item = &'static str>> {
-        let parameters = self.signature.split_once('(').map_or("", |(_, rest)| rest.trim_end_matches(')'));
-        let name = |part: &'static str| part.split('=').next().unwrap_or_default();
-        let parts = parameters.split(", ").filter(|part| !part.is_empty()).map(name);
-        (!parameters.contains('*')).then_some(parts)
-    }
 }
 
 const fn name(name: &'static str, internal_name: &'static str) -> Export {
@@ -112,6 +94,11 @@ const fn function(
     example: &'static str,
 ) -> ApiEntry {
     ApiEntry { name, signature, description, example: Some(example) }
+}
+
+/// Returns `_sim_net_loss` for `net.loss`.
+pub fn host_function_name(name: &str) -> String {
+    format!("_sim_{}", name.replace('.', "_"))
 }
 
 pub fn internal_name(table: &'static [Export], name: &str) -> Option<&'static str> {
@@ -136,14 +123,10 @@ mod tests {
     }
 
     #[test]
-    fn an_entry_provides_its_usage_and_parameter_names() {
-        let found = |internal_name| NODE_PAGE.entry_for_host_function(internal_name).unwrap();
-        assert_eq!(found("_sim_rpc").usage(), "await rpc(dest, body, timeout=1000)");
-        assert_eq!(found("_sim_node_on").usage(), "@node.on(type)");
-        assert_eq!(found("_sim_node_id").usage(), "node.id");
-        let arguments = found("_sim_disk_write").arguments().unwrap().collect::<Vec<_>>();
-        assert_eq!(arguments, ["name", "data", "at"]);
-        assert!(found("_sim_log").arguments().is_none());
-        assert!(NODE_PAGE.entry_for_host_function("_sim_next").is_none());
+    fn usage_puts_await_and_the_decorator_sign_before_the_name() {
+        let usage = |name| NODE_PAGE.entry(name).unwrap().usage();
+        assert_eq!(usage("rpc"), "await rpc(dest, body, timeout=1000)");
+        assert_eq!(usage("node.on"), "@node.on(type)");
+        assert_eq!(usage("node.id"), "node.id");
     }
 }

@@ -1,10 +1,10 @@
 //! Runs the checks that a scenario calls: collects their evidence and records their outcomes.
 
-use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, HostResult, required_text};
+use super::host::{DirectorHost, required_text};
 use super::mangling::demangle;
 use super::state::ScenarioVerdict;
-use crate::interpreter::HostResponse;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::values::{to_python, view_from_python};
 use checkers::{
     Check, CheckError, Evidence, EvidenceKind, FAMILIES, Finding, History, Location, MalformedEvidence,
@@ -244,7 +244,7 @@ fn read_options(check: &Check, arguments: &Arguments<'_>) -> Result<Vec<(String,
 }
 
 fn called_check(arguments: &Arguments<'_>) -> &'static Check {
-    let name = arguments.receiver.and_then(|name| name.as_str()).unwrap_or_default();
+    let name = arguments.receiver().and_then(|name| name.as_str()).unwrap_or_default();
     checkers::find_check(name).expect("the methods are made from the table of checks")
 }
 

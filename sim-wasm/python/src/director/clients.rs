@@ -1,10 +1,10 @@
 //! The clients and actors of a scenario: their requests, responses and one-way messages.
 
-use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, HostResult, event_to_python, required_text, time_to_python};
+use super::host::{DirectorHost, event_to_python, required_text, time_to_python};
 use super::messages;
 use super::state::PendingWait;
-use crate::interpreter::HostResponse;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::values::to_python;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use std::collections::BTreeMap;
@@ -50,7 +50,7 @@ const REQUESTS_PER_INSTANT_MAX: u32 = 1_000;
 impl DirectorHost<'_> {
     /// Returns the client whose method was called.
     pub(super) fn calling_client(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
-        self.resolve_name(arguments.receiver)
+        self.resolve_name(arguments.receiver())
     }
 
     pub(super) fn invoke(&mut self, arguments: &Arguments<'_>) -> HostResult {

@@ -1,8 +1,8 @@
 //! Cluster membership: adds, replaces and removes nodes and services, and chooses their programs.
 
-use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, HostResult};
-use crate::interpreter::HostResponse;
+use super::host::DirectorHost;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::node::NodeRules;
 use crate::values::from_python;
 use engine::{Process, World};

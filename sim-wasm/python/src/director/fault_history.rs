@@ -1,7 +1,8 @@
 //! Implements `trace.faults()`, which lists each fault with its kind, duration and affected processes.
 
-use super::host::{DirectorHost, HostResult, event_to_python, time_to_python};
+use super::host::{DirectorHost, event_to_python, time_to_python};
 use super::queries::{dict, list_response};
+use crate::interpreter::HostResult;
 use monty_types::MontyObject;
 use std::collections::BTreeMap;
 use trace::{Event, EventId, EventKind, FaultKind};

@@ -4,15 +4,15 @@
 //!
 //! The schedule and the scenario use the same host. One bit in the call ID tells their pending calls apart.
 
-use super::arguments::{Arguments, PyError};
 use super::functions::generated_prelude;
-use super::host::{DirectorHost, HostResult, time_to_python};
+use super::host::{DirectorHost, time_to_python};
 use super::queries::dict;
 use super::scenarios::PRELUDE;
 use super::script::explain_exception;
 use super::state::PendingWait;
+use crate::arguments::Arguments;
 use crate::explain;
-use crate::interpreter::{HostResponse, Interpreter, TimeLimit};
+use crate::interpreter::{HostResponse, HostResult, Interpreter, PyError, TimeLimit};
 use crate::source::PythonScript;
 use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
 use trace::{Diagnostic, Origin, Time};

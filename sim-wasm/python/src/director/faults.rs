@@ -1,9 +1,9 @@
 //! Process faults: crashes, restarts, pauses, slow CPUs, Byzantine behaviour and data theft.
 
-use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, HostResult};
+use super::host::DirectorHost;
 use super::queries::{dict, files_to_python};
-use crate::interpreter::HostResponse;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::values::to_python;
 use engine::{ByzantineRules, CrashMode, Trigger, TriggerAction, World};
 use monty_types::MontyObject;

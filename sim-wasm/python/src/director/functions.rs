@@ -1,10 +1,10 @@
 //! The dispatch table of the functions that a scenario may call. Each name has an entry on the reference
 //! page, which supplies its signature.
 
-use super::arguments::{Arguments, CallSpec};
-use super::host::{DirectorHost, HostResult, time_to_python};
-use crate::api::DIRECTOR_PAGE;
-use crate::interpreter::HostResponse;
+use super::host::{DirectorHost, time_to_python};
+use crate::api::{DIRECTOR_PAGE, host_function_name};
+use crate::arguments::{Arguments, PySignature};
+use crate::interpreter::{HostResponse, HostResult};
 use checkers::all_checks;
 use engine::World;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,7 +16,7 @@ use workloads::WORKLOADS;
 type HostImplementation = fn(&mut DirectorHost<'_>, u32, &Arguments<'_>) -> HostResult;
 
 pub struct HostFunction {
-    pub spec: CallSpec,
+    pub signature: PySignature,
     pub run: HostImplementation,
 }
 
@@ -150,15 +150,14 @@ pub fn host_function(internal_name: &str) -> Option<&'static HostFunction> {
             let object = name.split_once('.').map(|(object, _)| object);
             let has_receiver =
                 object.is_some_and(|object| !OBJECTS.iter().any(|(known, _)| *known == object));
-            (host_function_name(name), HostFunction { spec: CallSpec::new(entry, has_receiver), run: *run })
+            (
+                host_function_name(name),
+                HostFunction { signature: PySignature::parse(entry, has_receiver), run: *run },
+            )
         };
         FUNCTIONS.iter().map(build).collect()
     });
     TABLE.get(internal_name)
-}
-
-fn host_function_name(name: &str) -> String {
-    format!("_sim_{}", name.replace('.', "_"))
 }
 
 /// Generates the Python code that defines the singleton objects, the workloads and the checks.

@@ -1,9 +1,9 @@
 //! Injects clock and disk faults, and lets a scenario inspect clocks and disks.
 
-use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, HostResult, time_to_python};
+use super::host::{DirectorHost, time_to_python};
 use super::queries::{dict, files_to_python};
-use crate::interpreter::HostResponse;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult, PyError};
 use engine::{CrashPolicy, Disk, DiskCounters, DiskRules, World};
 use monty_types::MontyObject;
 use trace::{ProcessId, ProcessKind, Time};

@@ -1,13 +1,13 @@
 //! The host behind `../prelude/director.py`. It dispatches a scenario's calls, and resolves pending calls
 //! when inputs arrive from the engine.
 
-use super::arguments::{Arguments, PyError};
 use super::fault_schedule::{HostCaller, tag_call};
 use super::functions::host_function;
 use super::mangling::demangle;
 use super::state::{PendingWait, ScenarioState};
 use super::{ProgramProvider, ScenarioDeclaration};
-use crate::interpreter::{Host, HostResponse};
+use crate::arguments::Arguments;
+use crate::interpreter::{Host, HostResponse, HostResult, PyError};
 use engine::{DirectorInput, ProcessState, World};
 use monty_types::{CallArgs, ExcType, MontyObject, ObjectRef};
 use trace::{Diagnostic, EventId, Phase, ProcessId, ProcessKind, Time};
@@ -30,8 +30,6 @@ impl<'a> DirectorHost<'a> {
         Self { state, world, provider, caller }
     }
 }
-
-pub(super) type HostResult = Result<HostResponse, PyError>;
 
 impl Host for DirectorHost<'_> {
     fn call(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> HostResponse {
@@ -72,10 +70,19 @@ impl Host for DirectorHost<'_> {
 
 impl DirectorHost<'_> {
     fn dispatch(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> HostResult {
+        let function = host_function(name);
         if self.caller == HostCaller::FaultSchedule && name != "_sim_storm_over" {
-            let entry = host_function(name).map_or(name, |function| function.spec.name());
-            self.admit_schedule_call(entry, raw_args)?;
+            let public_name = function.map_or(name, |function| function.signature.entry.name);
+            self.admit_schedule_call(public_name, raw_args)?;
         }
+        let Some(function) = function else { return self.call_internal(id, name, raw_args) };
+        let arguments = Arguments::bind(&function.signature, raw_args)?;
+        arguments.check_required()?;
+        (function.run)(self, id, &arguments)
+    }
+
+    /// Calls a function that only the prelude uses.
+    fn call_internal(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> HostResult {
         match name {
             "_sim_next" => {
                 self.state.add_idle_worker(id);
@@ -106,10 +113,7 @@ impl DirectorHost<'_> {
                 self.state.finish_task(first_integer(raw_args));
                 Ok(HostResponse::none())
             }
-            _ => match host_function(name) {
-                Some(function) => (function.run)(self, id, &Arguments::bind(&function.spec, raw_args)?),
-                None => Err((ExcType::RuntimeError, format!("the playground has no {name}"))),
-            },
+            _ => Err((ExcType::RuntimeError, format!("the playground has no {name}"))),
         }
     }
 

@@ -1,9 +1,9 @@
 //! Starts a scenario's workloads, routes timers and messages to them, and returns their operations.
 
-use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, HostResult, event_to_python, time_to_python};
+use super::host::{DirectorHost, event_to_python, time_to_python};
 use super::queries::dict;
-use crate::interpreter::HostResponse;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::values::{from_python, to_python};
 use engine::{Latency, World};
 use monty_types::{MontyObject, ObjectRef};
@@ -58,7 +58,7 @@ const DEFAULT_DURATION: Time = Time::from_ms(10_000);
 
 impl DirectorHost<'_> {
     pub(super) fn start_load(&mut self, arguments: &Arguments<'_>) -> HostResult {
-        let name = arguments.receiver.and_then(|name| name.as_str()).unwrap_or_default();
+        let name = arguments.receiver().and_then(|name| name.as_str()).unwrap_or_default();
         let options = arguments.options(from_python)?;
         let mut workload = build_workload(name, &options).map_err(|reason| arguments.value_error(reason))?;
         workload.continue_numbers_after(self.state.loads.last_reserved_number(name));
@@ -134,7 +134,7 @@ impl DirectorHost<'_> {
         arguments: &Arguments<'_>,
         action: impl FnOnce(&mut StartedLoad, &mut World) -> T,
     ) -> Result<T, PyError> {
-        let number = arguments.receiver.and_then(|number| number.as_int());
+        let number = arguments.receiver().and_then(|number| number.as_int());
         let number = number.and_then(|number| usize::try_from(number).ok());
         let started = number.and_then(|number| self.state.loads.started.get_mut(number));
         let started =

@@ -3,7 +3,6 @@
 //! `functions` lists what a scenario may call, `host` dispatches calls and engine inputs, and `script`
 //! suspends and resumes the scenario.
 
-mod arguments;
 mod checks;
 mod clients;
 mod cluster;

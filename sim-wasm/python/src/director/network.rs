@@ -1,9 +1,9 @@
 //! Network faults and link settings: loss, duplication, corruption, reordering, partitions, taps and
 //! interceptions.
 
-use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, HostResult};
-use crate::interpreter::HostResponse;
+use super::host::DirectorHost;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult, PyError};
 use engine::{
     Bandwidth, Latency, LinkRules, LinkScope, Links, PartitionShape, Probability, World, links_between,
     links_except,
@@ -76,7 +76,7 @@ impl DirectorHost<'_> {
 
     /// Returns the links to cut, for either explicit groups or a named shape.
     fn partition_links(&mut self, arguments: &Arguments<'_>) -> Result<Links, PyError> {
-        let links = match arguments.rest.as_slice() {
+        let links = match arguments.rest().as_slice() {
             [] => {
                 return Err(arguments.value_error(format!(
                     "it needs who is to be apart: lists of names, or one of {}",

@@ -1,10 +1,10 @@
 //! Read-only queries about a run: views, errors, starts, crashes, disk operations, connections, statistics
 //! and causes.
 
-use super::arguments::Arguments;
-use super::host::{DirectorHost, HostResult, event_to_python, time_to_python};
+use super::host::{DirectorHost, event_to_python, time_to_python};
 use super::messages;
-use crate::interpreter::HostResponse;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult};
 use crate::values::to_python;
 use monty_types::MontyObject;
 use std::collections::BTreeMap;

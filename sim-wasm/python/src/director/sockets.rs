@@ -1,12 +1,12 @@
 //! Implements the byte-stream connections of a scenario's clients.
 
-use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, HostResult};
+use super::host::DirectorHost;
 use super::state::PendingWait;
-use crate::interpreter::HostResponse;
+use crate::arguments::Arguments;
+use crate::interpreter::{CONNECTION_ERROR, HostResponse, HostResult, PyError};
+use crate::values::data_of;
 use engine::{Notice, ReadResult, Socket, StreamError, StreamRules};
-use monty_types::unstable::{MontyNode, node};
-use monty_types::{ExcType, MontyObject, ObjectRef};
+use monty_types::{ExcType, MontyObject};
 use std::collections::BTreeMap;
 use trace::Time;
 
@@ -63,10 +63,10 @@ impl DirectorHost<'_> {
         let socket = self.socket(arguments)?;
         let data = arguments
             .get("data")
-            .and_then(bytes_of)
+            .and_then(data_of)
             .ok_or_else(|| arguments.expected_error("data", "bytes or a str"))?;
         let written =
-            self.world.with_streams(|streams| streams.write(socket, &data)).map_err(connection_error)?;
+            self.world.with_streams(|streams| streams.write(socket, data)).map_err(connection_error)?;
         Ok(HostResponse::Value(MontyObject::int(written as i64)))
     }
 
@@ -100,7 +100,7 @@ impl DirectorHost<'_> {
     }
 
     fn socket(&self, arguments: &Arguments<'_>) -> Result<Socket, PyError> {
-        let handle = arguments.receiver.and_then(|handle| handle.as_int());
+        let handle = arguments.receiver().and_then(|handle| handle.as_int());
         let socket = handle.and_then(|handle| self.state.sockets.by_handle.get(&handle).copied());
         socket.ok_or_else(|| arguments.value_error("this is no connection: conn = await c.connect(\"n1\")"))
     }
@@ -237,21 +237,6 @@ impl DirectorHost<'_> {
     }
 }
 
-/// Stands for `ConnectionError`, which the interpreter has not: a kind of `OSError` that nothing else
-/// here ever is. The prelude gives it its name.
-const CONNECTION_ERROR: ExcType = ExcType::IsADirectoryError;
-
 fn connection_error(error: StreamError) -> PyError {
     (CONNECTION_ERROR, error.to_string())
-}
-
-/// Bytes, or text for its UTF-8.
-fn bytes_of(object: ObjectRef<'_>) -> Option<Vec<u8>> {
-    match object.as_str() {
-        Some(text) => Some(text.as_bytes().to_vec()),
-        None => match node(object) {
-            MontyNode::Bytes(bytes) => Some(bytes.clone()),
-            _ => None,
-        },
-    }
 }

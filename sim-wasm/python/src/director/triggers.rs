@@ -1,10 +1,10 @@
 //! Implements `wait_for`, which suspends a scenario until a matching event happens.
 
-use super::arguments::{Arguments, PyError};
 use super::faults::{disk_op_names, parse_disk_op};
-use super::host::{DirectorHost, HostResult};
+use super::host::DirectorHost;
 use super::state::PendingWait;
-use crate::interpreter::HostResponse;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult, PyError};
 use engine::{Trigger, TriggerAction};
 use trace::DiskOp;
 

@@ -1,9 +1,9 @@
 //! Converts watched views into records for checks. A run stores only the changes of each view. Complete
 //! records would be far larger than the run, so a check gets only the fields that it may read.
 
-use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, HostResult};
-use crate::interpreter::HostResponse;
+use super::host::DirectorHost;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult, PyError};
 use checkers::{Check, Location, Record, list_delta};
 use engine::{CurrentViews, FieldChange, ViewChange, ViewSnapshot, World};
 use std::collections::BTreeSet;
@@ -21,9 +21,10 @@ const LOG_SETTING: &str = "log";
 impl DirectorHost<'_> {
     /// Implements `watch("n1", fields=["term"])`, which starts recording views.
     pub(super) fn watch_views(&mut self, arguments: &Arguments<'_>) -> HostResult {
-        let processes = arguments.rest.iter().map(|name| {
-            self.resolve_name(Some(*name)).map_err(|(_, message)| arguments.value_error(message))
-        });
+        let processes = arguments
+            .rest()
+            .into_iter()
+            .map(|name| self.resolve_name(Some(name)).map_err(|(_, message)| arguments.value_error(message)));
         let processes = processes.collect::<Result<Vec<_>, _>>()?;
         let expected = "a list of the fields that checks read, such as [\"role\", \"term\"]";
         let fields = arguments.items("fields", expected)?.unwrap_or_default();

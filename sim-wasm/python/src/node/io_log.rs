@@ -1,12 +1,10 @@
 //! Records the results of a node's disk and socket calls. Faults affect these results, so the inputs alone
 //! don't determine them. A replay returns the recorded results instead of doing the I/O.
 
-use super::arguments::{NodePyError, data_of};
-use crate::interpreter::HostResponse;
+use crate::interpreter::{HostResponse, HostResult};
+use crate::values::data_of;
 use monty_types::ObjectRef;
 use std::collections::VecDeque;
-
-pub type NodeHostResult = Result<HostResponse, NodePyError>;
 
 /// An incarnation that exceeds either limit can't be replayed.
 const RESULTS_MAX: usize = 100_000;
@@ -16,14 +14,14 @@ const BYTES_MAX: usize = 4 * 1024 * 1024;
 #[derive(Debug, Clone, Default)]
 pub struct IoLog {
     /// The results in call order, each with the number of effects that the call had.
-    results: VecDeque<(NodeHostResult, usize)>,
+    results: VecDeque<(HostResult, usize)>,
     bytes: usize,
     has_overflowed: bool,
     is_replaying: bool,
 }
 
 impl IoLog {
-    pub fn record(&mut self, result: &NodeHostResult, effects: usize) {
+    pub fn record(&mut self, result: &HostResult, effects: usize) {
         self.bytes += estimated_bytes(result);
         self.has_overflowed |= self.results.len() >= RESULTS_MAX || self.bytes > BYTES_MAX;
         if self.has_overflowed {
@@ -35,7 +33,7 @@ impl IoLog {
 
     /// Returns the next recorded result, or `None` outside a replay. A replay that runs past the end of the
     /// log aborts.
-    pub fn next_replayed(&mut self) -> Option<(NodeHostResult, usize)> {
+    pub fn next_replayed(&mut self) -> Option<(HostResult, usize)> {
         self.is_replaying.then(|| self.results.pop_front().unwrap_or((Ok(HostResponse::Abort), 0)))
     }
 
@@ -45,7 +43,7 @@ impl IoLog {
     }
 }
 
-fn estimated_bytes(result: &NodeHostResult) -> usize {
+fn estimated_bytes(result: &HostResult) -> usize {
     const OVERHEAD_BYTES: usize = 64;
     let data_bytes = |object: ObjectRef<'_>| data_of(object).map_or(0, <[u8]>::len);
     match result {
@@ -68,7 +66,7 @@ mod tests {
     use super::*;
     use monty_types::MontyObject;
 
-    fn text(length: usize) -> NodeHostResult {
+    fn text(length: usize) -> HostResult {
         Ok(HostResponse::Value(MontyObject::string("x".repeat(length))))
     }
 

@@ -2,11 +2,10 @@
 //! the interpreter.
 
 use super::NodeRules;
-use super::arguments::NodePyError;
 use super::host::{NodeHost, connect_timeout, connection_refused, socket_handle};
 use super::io_log::IoLog;
 use super::state::{HandlerJob, IncarnationState, SocketInterest, TimerPurpose};
-use crate::interpreter::{HostResponse, Interpreter, TimeLimit};
+use crate::interpreter::{HostResponse, Interpreter, PyError, TimeLimit};
 use crate::program::NodeProgram;
 use crate::values::to_python;
 use engine::{Context, Delivery, Effect, Input, Notice, Socket};
@@ -311,7 +310,7 @@ fn envelope(from: ProcessId, to: ProcessId, body: &Value, context: &Context<'_>)
 
 /// Returns the response for a call that waits on a socket, or `None` if the event doesn't concern it.
 fn socket_response(event: Notice, interest: SocketInterest, handle: i64) -> Option<HostResponse> {
-    let raise = |(kind, message): NodePyError| Some(HostResponse::Raise(kind, message));
+    let raise = |(kind, message): PyError| Some(HostResponse::Raise(kind, message));
     match (event, interest) {
         (Notice::Opened, SocketInterest::Opened) => Some(HostResponse::Value(MontyObject::int(handle))),
         (Notice::Refused, SocketInterest::Opened) => raise(connection_refused()),

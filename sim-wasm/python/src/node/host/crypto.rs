@@ -3,9 +3,8 @@
 
 use super::NodeHost;
 use super::pure::crypto_error;
-use crate::interpreter::HostResponse;
-use crate::node::arguments::NodeArguments;
-use crate::node::io_log::NodeHostResult;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult, PyError};
 use monty_types::MontyObject;
 use trace::Time;
 
@@ -20,13 +19,8 @@ const PBKDF2_ROUNDS: u32 = 64;
 const PUBLIC_KEY_COST_BYTES: usize = 64 * 1024;
 
 impl NodeHost<'_> {
-    pub(super) fn crypto(
-        &mut self,
-        primitive: &str,
-        id: u32,
-        arguments: &NodeArguments<'_>,
-    ) -> NodeHostResult {
-        *self.state.crypto_calls.entry(arguments.entry.name).or_default() += 1;
+    pub(super) fn crypto(&mut self, primitive: &str, id: u32, arguments: &Arguments<'_>) -> HostResult {
+        *self.state.crypto_calls.entry(arguments.function_name()).or_default() += 1;
         let data = |name, label| arguments.data(name, label, None);
         let output = match primitive {
             "sha256" => crypto::sha256(self.charge(data("data", "what is hashed")?)).to_vec(),
@@ -61,7 +55,7 @@ impl NodeHost<'_> {
         data
     }
 
-    fn hkdf(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    fn hkdf(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let secret = arguments.data("secret", "a secret", None)?;
         let salt = arguments.data("salt", "a salt", Some(b""))?;
         let info = arguments.data("info", "info", Some(b""))?;
@@ -72,7 +66,7 @@ impl NodeHost<'_> {
             .map_err(|error| crypto_error(arguments, &error))
     }
 
-    fn pbkdf2(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    fn pbkdf2(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
         let password = arguments.data("password", "a password", None)?;
         let salt = arguments.data("salt", "a salt", None)?;
         let cost = arguments.integer_in("cost_ms", "cost_ms", 1..=PBKDF2_COST_MS_MAX, None)?;
@@ -83,7 +77,7 @@ impl NodeHost<'_> {
         self.occupy_core(id, Time::from_ms(cost.unsigned_abs()), Some(MontyObject::bytes(hash)))
     }
 
-    fn seal_or_open(&mut self, is_seal: bool, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    fn seal_or_open(&mut self, is_seal: bool, arguments: &Arguments<'_>) -> HostResult {
         let (key, nonce) = (arguments.bytes("key", "a key")?, arguments.bytes("nonce", "a nonce")?);
         let associated = arguments.data("associated", "associated data", Some(b""))?;
         let output = if is_seal {
@@ -95,7 +89,7 @@ impl NodeHost<'_> {
         output.map(bytes).map_err(|error| crypto_error(arguments, &error))
     }
 
-    fn public_key_operation(&mut self, primitive: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    fn public_key_operation(&mut self, primitive: &str, arguments: &Arguments<'_>) -> HostResult {
         self.charge_bytes(PUBLIC_KEY_COST_BYTES);
         let output = match primitive {
             "x25519_public" => crypto::x25519_public(arguments.bytes("secret", "a secret")?).map(Vec::from),
@@ -121,10 +115,7 @@ impl NodeHost<'_> {
 
     /// Returns the next bytes of this incarnation's stream, which is independent of Python's `random` and of
     /// other nodes.
-    fn random_bytes(
-        &mut self,
-        arguments: &NodeArguments<'_>,
-    ) -> Result<Vec<u8>, crate::node::arguments::NodePyError> {
+    fn random_bytes(&mut self, arguments: &Arguments<'_>) -> Result<Vec<u8>, PyError> {
         let count =
             arguments.integer_in("count", "count, a number of bytes,", 0..=RANDOM_BYTES_MAX, None)? as usize;
         self.charge_bytes(count);

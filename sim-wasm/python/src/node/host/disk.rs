@@ -1,15 +1,14 @@
 //! Implements the `disk` object of a node's program.
 
 use super::NodeHost;
-use crate::interpreter::HostResponse;
-use crate::node::arguments::{NodeArguments, NodePyError, disk_error, text};
-use crate::node::io_log::NodeHostResult;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::node::state::TimerPurpose;
 use engine::{DiskError, Drive};
-use monty_types::MontyObject;
+use monty_types::{ExcType, MontyObject};
 
 impl NodeHost<'_> {
-    pub(super) fn disk(&mut self, operation: &str, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn disk(&mut self, operation: &str, id: u32, arguments: &Arguments<'_>) -> HostResult {
         match operation {
             "sync" => self.sync(id, arguments),
             "list" | "exists" | "size" => {
@@ -27,10 +26,10 @@ impl NodeHost<'_> {
     }
 
     /// Metadata queries take no simulated time and have no effects.
-    fn read_metadata(&self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    fn read_metadata(&self, operation: &str, arguments: &Arguments<'_>) -> HostResult {
         let disk = self.disk.disk();
         if operation == "list" {
-            return Ok(HostResponse::Value(MontyObject::list(disk.list().map(text))));
+            return Ok(HostResponse::Value(MontyObject::list(disk.list().map(MontyObject::string))));
         }
         let name = file_name(arguments)?;
         Ok(HostResponse::Value(if operation == "exists" {
@@ -40,7 +39,7 @@ impl NodeHost<'_> {
         }))
     }
 
-    fn read(&mut self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    fn read(&mut self, operation: &str, arguments: &Arguments<'_>) -> HostResult {
         let content = self.read_content(arguments);
         let content = match content {
             // A missing file has no lines, so recovery code also works on the first start.
@@ -52,12 +51,12 @@ impl NodeHost<'_> {
         self.charge_bytes(content.len());
         Ok(HostResponse::Value(match operation {
             "read_bytes" => MontyObject::bytes(content),
-            "read" => text(&String::from_utf8_lossy(&content)),
-            _ => MontyObject::list(String::from_utf8_lossy(&content).lines().map(text)),
+            "read" => MontyObject::string(String::from_utf8_lossy(&content)),
+            _ => MontyObject::list(String::from_utf8_lossy(&content).lines().map(MontyObject::string)),
         }))
     }
 
-    fn read_content(&mut self, arguments: &NodeArguments<'_>) -> Result<Vec<u8>, FileReadError> {
+    fn read_content(&mut self, arguments: &Arguments<'_>) -> Result<Vec<u8>, FileReadError> {
         let name = file_name(arguments)?;
         let offset = arguments.byte_count("at", "at, a place in the file,")?.unwrap_or(0);
         let length = arguments.byte_count("length", "length, a number of bytes,")?;
@@ -72,7 +71,7 @@ impl NodeHost<'_> {
         })
     }
 
-    fn modify(&mut self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    fn modify(&mut self, operation: &str, arguments: &Arguments<'_>) -> HostResult {
         let name = file_name(arguments)?;
         let result = match operation {
             "append" => {
@@ -98,7 +97,7 @@ impl NodeHost<'_> {
         result.map(|()| HostResponse::none()).map_err(disk_error)
     }
 
-    fn sync(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    fn sync(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
         let name = file_name(arguments)?;
         self.check_wait_limit(1)?;
         if let abort @ HostResponse::Abort = self.record_or_replay(|host| check_exists(host.disk, name))? {
@@ -111,12 +110,12 @@ impl NodeHost<'_> {
 }
 
 enum FileReadError {
-    Arguments(NodePyError),
+    Arguments(PyError),
     Disk(DiskError),
 }
 
-impl From<NodePyError> for FileReadError {
-    fn from(error: NodePyError) -> Self {
+impl From<PyError> for FileReadError {
+    fn from(error: PyError) -> Self {
         Self::Arguments(error)
     }
 }
@@ -127,10 +126,18 @@ impl From<DiskError> for FileReadError {
     }
 }
 
-fn file_name<'a>(arguments: &NodeArguments<'a>) -> Result<&'a str, NodePyError> {
+fn file_name<'a>(arguments: &Arguments<'a>) -> Result<&'a str, PyError> {
     arguments.labelled_text("name", "a file's name")
 }
 
-fn check_exists(drive: &Drive, name: &str) -> NodeHostResult {
+fn check_exists(drive: &Drive, name: &str) -> HostResult {
     drive.disk().size(name).map(|_| HostResponse::none()).map_err(disk_error)
+}
+
+fn disk_error(error: DiskError) -> PyError {
+    let kind = match error {
+        DiskError::Missing(_) => ExcType::FileNotFoundError,
+        DiskError::Full | DiskError::Unreadable(_) | DiskError::OutOfRange { .. } => ExcType::OSError,
+    };
+    (kind, error.to_string())
 }

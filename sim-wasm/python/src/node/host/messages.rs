@@ -1,9 +1,8 @@
 //! Implements `send`, `emit` and `rpc` for a node's program.
 
 use super::NodeHost;
-use crate::interpreter::HostResponse;
-use crate::node::arguments::{NodeArguments, NodePyError};
-use crate::node::io_log::NodeHostResult;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::node::state::TimerPurpose;
 use crate::values::{describe_value, from_python, view_from_python};
 use engine::{Effect, Limits};
@@ -18,7 +17,7 @@ const NAME_CHARS_MAX: usize = 80;
 const MESSAGE_COST_FACTOR: usize = 4;
 
 impl NodeHost<'_> {
-    pub(super) fn send(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn send(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let (to, body) = self.read_envelope(arguments)?;
         let from = self.sender(arguments)?;
         self.check_effect_limit(1)?;
@@ -31,7 +30,7 @@ impl NodeHost<'_> {
         Ok(HostResponse::none())
     }
 
-    fn sender(&self, arguments: &NodeArguments<'_>) -> Result<ProcessId, NodePyError> {
+    fn sender(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
         if arguments.get("src").is_none() {
             return Ok(self.me);
         }
@@ -39,8 +38,8 @@ impl NodeHost<'_> {
         self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.unknown_process(name)))
     }
 
-    fn read_envelope(&mut self, arguments: &NodeArguments<'_>) -> Result<(ProcessId, Value), NodePyError> {
-        let function = arguments.entry.name;
+    fn read_envelope(&mut self, arguments: &Arguments<'_>) -> Result<(ProcessId, Value), PyError> {
+        let function = arguments.function_name();
         let dest = arguments.get("dest");
         let Some(name) = dest.and_then(|dest| dest.as_str()) else {
             let actual = dest.map_or("nothing".to_owned(), describe_value);
@@ -70,7 +69,7 @@ impl NodeHost<'_> {
     }
 
     /// Sends a line of JSON if it is a valid envelope from this node.
-    pub(super) fn emit(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn emit(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let Some(line) = arguments.get("text").and_then(|line| line.as_str()) else {
             return Err((ExcType::TypeError, "emit takes one line of JSON, a str".to_owned()));
         };
@@ -113,7 +112,7 @@ impl NodeHost<'_> {
         Ok((to, body.clone()))
     }
 
-    pub(super) fn rpc(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn rpc(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
         let (to, body) = self.read_envelope(arguments)?;
         let after = arguments.duration_or("timeout", Some(Time::from_ms(1_000)))?;
         self.check_wait_limit(2)?;
@@ -129,7 +128,7 @@ impl NodeHost<'_> {
     }
 
     /// Responds with error 10 (not supported) if a message without a handler is a request.
-    pub(super) fn reject_unhandled(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+    pub(super) fn reject_unhandled(&mut self, raw_args: &CallArgs) -> HostResult {
         let Some(message) = raw_args.arg(0).and_then(|message| view_from_python(message).ok()) else {
             return Ok(HostResponse::none());
         };

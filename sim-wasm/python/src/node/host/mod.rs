@@ -11,13 +11,16 @@ mod time;
 
 pub use streams::{connect_timeout, connection_refused, socket_handle};
 
-use super::arguments::{NodeArguments, NodePyError, data_of, integer_at, text, too_many_effects};
-use super::io_log::{IoLog, NodeHostResult};
+use super::io_log::IoLog;
 use super::state::{HandlerJob, IncarnationState};
-use crate::api::{ApiEntry, NODE_PAGE};
-use crate::interpreter::{Host, HostResponse};
+use crate::api::{NODE_PAGE, host_function_name};
+use crate::arguments::{Arguments, PySignature, integer_at};
+use crate::interpreter::{Host, HostResponse, HostResult, PyError};
+use crate::values::data_of;
 use engine::{Directory, Drive, Effect, Limits, Signer, Streams};
 use monty_types::{CallArgs, ExcType, MontyObject};
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
 use trace::{ProcessId, Time, Value};
 
 /// The limit on one node's timers and pending calls together.
@@ -52,6 +55,16 @@ const MUTATING_FUNCTIONS: &[&str] = &[
     "unfold",
 ];
 
+/// The signatures of the public functions, by the names of their host functions.
+static SIGNATURES: LazyLock<BTreeMap<String, PySignature>> = LazyLock::new(|| {
+    NODE_PAGE
+        .entries()
+        .map(|entry| {
+            (host_function_name(entry.name), PySignature::parse(entry, entry.name.starts_with("conn.")))
+        })
+        .collect()
+});
+
 /// Serves host calls from one resumption of a program to its next suspension.
 pub struct NodeHost<'a> {
     pub state: &'a mut IncarnationState,
@@ -70,8 +83,9 @@ impl Host for NodeHost<'_> {
     fn call(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> HostResponse {
         let bytes = raw_args.args().map(|value| data_of(value).map_or(0, <[u8]>::len)).sum();
         self.charge_bytes(bytes);
-        let result = match NODE_PAGE.entry_for_host_function(name) {
-            Some(entry) => self.call_public(entry, id, raw_args),
+        let result = match SIGNATURES.get(name) {
+            Some(_) if name == "_sim_log" => self.log(raw_args),
+            Some(signature) => self.call_public(signature, id, raw_args),
             None => self.call_internal(id, name, raw_args),
         };
         result.unwrap_or_else(|(kind, message)| HostResponse::Raise(kind, message))
@@ -97,8 +111,8 @@ impl Host for NodeHost<'_> {
 
 impl NodeHost<'_> {
     /// Calls a function that the reference page documents.
-    fn call_public(&mut self, entry: &'static ApiEntry, id: u32, raw_args: &CallArgs) -> NodeHostResult {
-        let name = entry.name;
+    fn call_public(&mut self, signature: &PySignature, id: u32, raw_args: &CallArgs) -> HostResult {
+        let name = signature.entry.name;
         // Withheld names without a dot were already rejected at their import.
         if name.contains('.') && self.state.is_withheld(name) {
             return Err((ExcType::AttributeError, format!("`{name}` isn't available in this task")));
@@ -106,8 +120,7 @@ impl NodeHost<'_> {
         if self.state.is_inspecting && MUTATING_FUNCTIONS.contains(&name) {
             return Err((ExcType::RuntimeError, format!("{name}: a view can only read state")));
         }
-        let hidden = usize::from(name.starts_with("conn."));
-        let arguments = NodeArguments::new(entry, raw_args, hidden)?;
+        let arguments = Arguments::bind(signature, raw_args)?;
         match name.split_once('.') {
             Some(("disk", operation)) => self.disk(operation, id, &arguments),
             Some(("conn", operation)) => self.connection(operation, &arguments),
@@ -117,7 +130,7 @@ impl NodeHost<'_> {
         }
     }
 
-    fn call_function(&mut self, name: &str, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    fn call_function(&mut self, name: &str, id: u32, arguments: &Arguments<'_>) -> HostResult {
         match name {
             "send" => self.send(arguments),
             "emit" => self.emit(arguments),
@@ -134,14 +147,13 @@ impl NodeHost<'_> {
             "unpack" => self.unpack(arguments),
             "fold" => self.compress(id, arguments),
             "unfold" => self.decompress(id, arguments),
-            "log" => self.log(arguments),
             "metric" => self.metric(arguments),
             other => Err(unknown_function(other)),
         }
     }
 
     /// Calls a function that only the prelude uses.
-    fn call_internal(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> NodeHostResult {
+    fn call_internal(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> HostResult {
         match name {
             "_sim_next" => {
                 self.state.idle_workers.push_back(id);
@@ -173,13 +185,14 @@ impl NodeHost<'_> {
 
     /// Returns `(id, ids, peers, neighbours)`, with `None` for each field that the task withholds.
     fn identity(&self) -> MontyObject {
-        let names =
-            |ids: &[ProcessId]| MontyObject::list(ids.iter().map(|id| text(self.directory.name(*id))));
+        let names = |ids: &[ProcessId]| {
+            MontyObject::list(ids.iter().map(|id| MontyObject::string(self.directory.name(*id))))
+        };
         let all = &self.directory.nodes;
         let peers: Vec<ProcessId> = all.iter().copied().filter(|id| *id != self.me).collect();
         let neighbours = self.directory.neighbours.get(&self.me).unwrap_or(&peers);
         let fields = [
-            ("node.id", text(self.directory.name(self.me))),
+            ("node.id", MontyObject::string(self.directory.name(self.me))),
             ("node.ids", names(all)),
             ("node.peers", names(&peers)),
             ("node.neighbours", names(neighbours)),
@@ -207,7 +220,7 @@ impl NodeHost<'_> {
         HostResponse::none()
     }
 
-    fn enqueue_start_handlers(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+    fn enqueue_start_handlers(&mut self, raw_args: &CallArgs) -> HostResult {
         for number in 0..integer_at(raw_args, 0, "start")?.min(START_HANDLERS_MAX) {
             self.state.backlog.push_back(HandlerJob {
                 kind: "start",
@@ -219,13 +232,16 @@ impl NodeHost<'_> {
     }
 
     /// Fails unless this handler call may have `count` more effects.
-    fn check_effect_limit(&self, count: usize) -> Result<(), NodePyError> {
+    fn check_effect_limit(&self, count: usize) -> Result<(), PyError> {
         let max = Limits::default().effects_per_handler_max;
-        if self.effects.len() + count <= max { Ok(()) } else { Err(too_many_effects()) }
+        if self.effects.len() + count <= max {
+            return Ok(());
+        }
+        Err((ExcType::RuntimeError, format!("one handler did more than {max} things at once")))
     }
 
     /// Fails unless the program may start one more wait, which has this many effects.
-    fn check_wait_limit(&self, effects: usize) -> Result<(), NodePyError> {
+    fn check_wait_limit(&self, effects: usize) -> Result<(), PyError> {
         self.check_effect_limit(effects)?;
         let socket_waiters: usize = self.state.socket_waiters.values().map(Vec::len).sum();
         if self.state.timers.len() + socket_waiters < WAITING_MAX {
@@ -244,7 +260,7 @@ impl NodeHost<'_> {
     }
 
     /// Performs I/O and records its result. A replay skips the I/O and returns the recorded result.
-    fn record_or_replay(&mut self, io: impl FnOnce(&mut Self) -> NodeHostResult) -> NodeHostResult {
+    fn record_or_replay(&mut self, io: impl FnOnce(&mut Self) -> HostResult) -> HostResult {
         if let Some((recorded, effects)) = self.io_log().next_replayed() {
             // Placeholders make the replay reach the limit on effects at the same point.
             self.effects.extend((0..effects).map(|_| Effect::Log(String::new())));
@@ -262,6 +278,6 @@ impl NodeHost<'_> {
     }
 }
 
-fn unknown_function(name: &str) -> NodePyError {
+fn unknown_function(name: &str) -> PyError {
     (ExcType::RuntimeError, format!("the playground has no {name}: please report this"))
 }

@@ -1,9 +1,8 @@
 //! A node's output: log lines, metrics, views, variables and diagnostics.
 
 use super::NodeHost;
-use crate::interpreter::HostResponse;
-use crate::node::arguments::NodeArguments;
-use crate::node::io_log::NodeHostResult;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult};
 use crate::node::state::{HandlerFailure, SourceLine};
 use crate::values::{self, describe_value, from_python, to_display_value, view_from_python};
 use engine::Effect;
@@ -21,10 +20,11 @@ const NAME_CHARS_MAX: usize = 80;
 const ITERATIONS_MAX: u32 = 100_000;
 
 impl NodeHost<'_> {
-    pub(super) fn log(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    /// Keyword arguments are ignored, so a call that was written for `print` still works.
+    pub(super) fn log(&mut self, raw_args: &CallArgs) -> HostResult {
         self.check_effect_limit(1)?;
         let mut line = String::new();
-        for part in arguments.all().take(LINE_CHARS_MAX) {
+        for part in raw_args.args().take(LINE_CHARS_MAX) {
             let remaining = LINE_CHARS_MAX.saturating_sub(line.len());
             line.push_str(if line.is_empty() { "" } else { " " });
             line.push_str(&values::to_text(part, remaining));
@@ -33,7 +33,7 @@ impl NodeHost<'_> {
         Ok(HostResponse::none())
     }
 
-    pub(super) fn metric(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn metric(&mut self, arguments: &Arguments<'_>) -> HostResult {
         self.check_effect_limit(1)?;
         let name: String =
             arguments.labelled_text("name", "a number's name")?.chars().take(NAME_CHARS_MAX).collect();
@@ -89,7 +89,7 @@ impl NodeHost<'_> {
         HostResponse::none()
     }
 
-    pub(super) fn record_view(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+    pub(super) fn record_view(&mut self, raw_args: &CallArgs) -> HostResult {
         let value = raw_args.arg(0).map(view_from_python);
         match value {
             Some(Ok(value)) => self.state.view = Some(value),
@@ -99,7 +99,7 @@ impl NodeHost<'_> {
         Ok(HostResponse::none())
     }
 
-    pub(super) fn count_iteration(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+    pub(super) fn count_iteration(&mut self, raw_args: &CallArgs) -> HostResult {
         self.state.iterations += 1;
         self.state.last_loop = read_location(raw_args, 0);
         Ok(if self.state.iterations < ITERATIONS_MAX { HostResponse::none() } else { HostResponse::Abort })

@@ -1,10 +1,9 @@
 //! Host functions without I/O: signatures, integer packing, compression and salted hashes.
 
 use super::NodeHost;
-use crate::interpreter::HostResponse;
-use crate::node::arguments::{NodeArguments, NodePyError, data_of};
-use crate::node::io_log::NodeHostResult;
-use crate::values::from_python;
+use crate::arguments::Arguments;
+use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::values::{data_of, from_python};
 use crypto::CryptoError;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::{Time, Value};
@@ -14,7 +13,7 @@ const COMPRESS_BYTES_PER_MICROSECOND: u64 = 50;
 const DECOMPRESS_BYTES_PER_MICROSECOND: u64 = 200;
 
 impl NodeHost<'_> {
-    pub(super) fn sign(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn sign(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let body = canonical_body(arguments)?;
         self.charge_bytes(body.len());
         Ok(HostResponse::Value(MontyObject::string(format_signature(self.notary.sign(self.me, &body)))))
@@ -22,7 +21,7 @@ impl NodeHost<'_> {
 
     /// An unknown signer or a malformed signature returns `False` instead of raising, because a Byzantine
     /// node may have sent it.
-    pub(super) fn verify(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn verify(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let node = arguments.labelled_text("node", "node, the name of who should have signed,")?;
         let body = canonical_body(arguments)?;
         self.charge_bytes(body.len());
@@ -34,7 +33,7 @@ impl NodeHost<'_> {
         Ok(HostResponse::Value(MontyObject::bool(is_valid)))
     }
 
-    pub(super) fn pack(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn pack(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let width = arguments.integer_in("width", "width, a number of bytes,", 1..=8, None)?;
         // The interpreter passes integers as `i64`, so the upper half of the `u64` range is parsed from its
         // text.
@@ -52,7 +51,7 @@ impl NodeHost<'_> {
     }
 
     /// Returns the high and low 32 bits, because a `u64` may not fit the interpreter's `i64`.
-    pub(super) fn unpack(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn unpack(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let data = arguments.bytes("data", "what is unpacked")?;
         let number = crypto::unpack(data).map_err(|_| {
             let message = format!("unpack: a packed number has 1 to 8 bytes, not {}", data.len());
@@ -62,7 +61,7 @@ impl NodeHost<'_> {
         Ok(HostResponse::Value(MontyObject::tuple([half(number >> 32), half(number)])))
     }
 
-    pub(super) fn compress(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn compress(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
         let data = arguments.data("data", "what is folded", None)?;
         let compressed = crypto::compress(data).map_err(|error| crypto_error(arguments, &error))?;
         self.charge_bytes(data.len().saturating_mul(8));
@@ -70,7 +69,7 @@ impl NodeHost<'_> {
         self.occupy_core(id, cost, Some(MontyObject::bytes(compressed)))
     }
 
-    pub(super) fn decompress(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn decompress(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
         let data = arguments.bytes("data", "what is unfolded")?;
         let max = crypto::UNCOMPRESSED_BYTES_MAX as i64;
         let limit = arguments.integer_in("limit", "limit, a number of bytes,", 0..=max, Some(max))?;
@@ -82,7 +81,7 @@ impl NodeHost<'_> {
     }
 
     /// Implements `hash` for text and bytes. As in CPython, the result differs in each incarnation.
-    pub(super) fn salted_hash(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+    pub(super) fn salted_hash(&mut self, raw_args: &CallArgs) -> HostResult {
         let value = raw_args.arg(0);
         let data = value.and_then(data_of).unwrap_or_default();
         let salt = self.state.random.0.to_le_bytes();
@@ -96,8 +95,8 @@ fn bytes(bytes: Vec<u8>) -> HostResponse {
     HostResponse::Value(MontyObject::bytes(bytes))
 }
 
-pub(super) fn crypto_error(arguments: &NodeArguments<'_>, error: &CryptoError) -> NodePyError {
-    (ExcType::ValueError, format!("{}: {error}", arguments.entry.name))
+pub(super) fn crypto_error(arguments: &Arguments<'_>, error: &CryptoError) -> PyError {
+    (ExcType::ValueError, format!("{}: {error}", arguments.function_name()))
 }
 
 fn format_signature(format_signature: u64) -> String {
@@ -105,8 +104,8 @@ fn format_signature(format_signature: u64) -> String {
 }
 
 /// Serializes the body with sorted keys, so that insertion order doesn't affect a signature.
-fn canonical_body(arguments: &NodeArguments<'_>) -> Result<String, NodePyError> {
-    let name = arguments.entry.name;
+fn canonical_body(arguments: &Arguments<'_>) -> Result<String, PyError> {
+    let name = arguments.function_name();
     let Some(body) = arguments.get("body") else { return Ok(Value::Null.to_json()) };
     let body = from_python(body)
         .map_err(|reason| (ExcType::TypeError, format!("{name}: a message cannot hold {reason}")))?;

@@ -2,9 +2,8 @@
 //! operation checks who owns it.
 
 use super::NodeHost;
-use crate::interpreter::HostResponse;
-use crate::node::arguments::{CONNECTION_ERROR, NodeArguments, NodePyError, integer_at, text};
-use crate::node::io_log::NodeHostResult;
+use crate::arguments::{Arguments, integer_at};
+use crate::interpreter::{CONNECTION_ERROR, HostResponse, HostResult, PyError};
 use crate::node::state::SocketInterest;
 use engine::{ReadResult, Side, Socket, StreamError, StreamRules};
 use monty_types::{CallArgs, ExcType, MontyObject};
@@ -15,7 +14,7 @@ const OPEN_CONNECTIONS_MAX: usize = 1_000;
 const CONNECTS_PER_INCARNATION_MAX: u32 = 50_000;
 
 impl NodeHost<'_> {
-    pub(super) fn connect(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn connect(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
         let name = arguments.labelled_text("dest", "dest, a node's name,")?;
         let to = self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.unknown_process(name)))?;
         self.check_wait_limit(1)?;
@@ -43,9 +42,9 @@ impl NodeHost<'_> {
         Ok(response)
     }
 
-    pub(super) fn connection(&mut self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn connection(&mut self, operation: &str, arguments: &Arguments<'_>) -> HostResult {
         let socket = arguments
-            .hidden()
+            .receiver()
             .and_then(|socket| socket.as_int())
             .and_then(socket_from_handle)
             .ok_or_else(unknown_connection)?;
@@ -75,7 +74,7 @@ impl NodeHost<'_> {
     }
 
     /// Returns the next bytes, or Python's `None` if the read would block.
-    fn read_socket(&mut self, socket: Socket, limit: usize) -> NodeHostResult {
+    fn read_socket(&mut self, socket: Socket, limit: usize) -> HostResult {
         self.check_owner(socket)?;
         Ok(HostResponse::Value(match self.streams.read(socket, limit).map_err(stream_error)? {
             ReadResult::Bytes(bytes) => {
@@ -87,7 +86,7 @@ impl NodeHost<'_> {
         }))
     }
 
-    fn poll_writable(&mut self, socket: Socket) -> NodeHostResult {
+    fn poll_writable(&mut self, socket: Socket) -> HostResult {
         self.check_owner(socket)?;
         let has_room = self.streams.free_space(socket) > 0;
         if !has_room {
@@ -98,24 +97,24 @@ impl NodeHost<'_> {
         Ok(HostResponse::Value(MontyObject::bool(has_room)))
     }
 
-    fn check_owner(&self, socket: Socket) -> Result<(), NodePyError> {
+    fn check_owner(&self, socket: Socket) -> Result<(), PyError> {
         if self.streams.owner(socket) == Some(self.me) { Ok(()) } else { Err(unknown_connection()) }
     }
 
     /// Returns the name of the process at the other end.
-    pub(super) fn peer(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+    pub(super) fn peer(&mut self, raw_args: &CallArgs) -> HostResult {
         let socket = socket_from_handle(integer_at(raw_args, 0, "peer")?).ok_or_else(unknown_connection)?;
         if self.state.is_withheld("conn.peer") {
             return Ok(HostResponse::none());
         }
         self.record_or_replay(|host| {
             let peer = host.streams.peer(socket).ok_or_else(unknown_connection)?;
-            Ok(HostResponse::Value(text(host.directory.name(peer))))
+            Ok(HostResponse::Value(MontyObject::string(host.directory.name(peer))))
         })
     }
 
     /// Suspends the caller until the socket is readable or writable.
-    pub(super) fn wait_for_socket(&mut self, id: u32, raw_args: &CallArgs) -> NodeHostResult {
+    pub(super) fn wait_for_socket(&mut self, id: u32, raw_args: &CallArgs) -> HostResult {
         let handle = integer_at(raw_args, 0, "read")?;
         let for_writing = raw_args.arg(1).is_some_and(|for_writing| for_writing.is_truthy());
         self.check_wait_limit(1)?;
@@ -136,19 +135,19 @@ fn socket_from_handle(handle: i64) -> Option<Socket> {
     (handle >= 0).then_some(Socket { connection, side })
 }
 
-fn stream_error(error: StreamError) -> NodePyError {
+fn stream_error(error: StreamError) -> PyError {
     (CONNECTION_ERROR, error.to_string())
 }
 
-fn unknown_connection() -> NodePyError {
+fn unknown_connection() -> PyError {
     stream_error(StreamError::Unknown)
 }
 
-pub fn connection_refused() -> NodePyError {
+pub fn connection_refused() -> PyError {
     stream_error(StreamError::Refused)
 }
 
-pub fn connect_timeout() -> NodePyError {
+pub fn connect_timeout() -> PyError {
     let message = "no response for a long time: the node is unreachable or down";
     (CONNECTION_ERROR, message.to_owned())
 }

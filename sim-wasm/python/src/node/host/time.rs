@@ -1,9 +1,8 @@
 //! Implements sleeping, CPU work, timers, clock intervals and mailboxes for a node's program.
 
 use super::NodeHost;
-use crate::interpreter::HostResponse;
-use crate::node::arguments::{NodeArguments, duration_of, integer_at};
-use crate::node::io_log::NodeHostResult;
+use crate::arguments::{Arguments, duration_of, integer_at};
+use crate::interpreter::{HostResponse, HostResult};
 use crate::node::state::TimerPurpose;
 use engine::Effect;
 use monty_types::{CallArgs, ExcType, MontyObject};
@@ -11,20 +10,20 @@ use std::collections::VecDeque;
 use trace::Time;
 
 impl NodeHost<'_> {
-    pub(super) fn sleep(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn sleep(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
         let after = arguments.duration_or("ms", None)?;
         self.check_wait_limit(1)?;
         self.set_timer(after, TimerPurpose::Wake { call: id });
         Ok(HostResponse::Pending)
     }
 
-    pub(super) fn work(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn work(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
         let cost = arguments.duration_or("ms", None)?;
         self.occupy_core(id, cost, None)
     }
 
     /// Occupies a core for `cost`, and then resumes the caller with `result`.
-    pub(super) fn occupy_core(&mut self, id: u32, cost: Time, result: Option<MontyObject>) -> NodeHostResult {
+    pub(super) fn occupy_core(&mut self, id: u32, cost: Time, result: Option<MontyObject>) -> HostResult {
         self.check_wait_limit(1)?;
         let token = self.register_token(TimerPurpose::Wake { call: id });
         if let Some(result) = result {
@@ -35,7 +34,7 @@ impl NodeHost<'_> {
     }
 
     /// Sets the timer of an `every` or `after`.
-    pub(super) fn set_callback_timer(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+    pub(super) fn set_callback_timer(&mut self, raw_args: &CallArgs) -> HostResult {
         let value = raw_args
             .arg(0)
             .filter(|ms| ms.type_name() != "NoneType")
@@ -83,7 +82,7 @@ impl NodeHost<'_> {
         MontyObject::int(i64::from(self.state.next_mailbox))
     }
 
-    pub(super) fn wait_for_mailbox(&mut self, id: u32, raw_args: &CallArgs) -> NodeHostResult {
+    pub(super) fn wait_for_mailbox(&mut self, id: u32, raw_args: &CallArgs) -> HostResult {
         let mailbox = u32::try_from(integer_at(raw_args, 0, "take")?).unwrap_or_default();
         self.check_wait_limit(1)?;
         let remaining = match raw_args.arg(1).filter(|remaining| remaining.type_name() != "NoneType") {
@@ -99,7 +98,7 @@ impl NodeHost<'_> {
         Ok(HostResponse::Pending)
     }
 
-    pub(super) fn wake_mailbox_waiter(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+    pub(super) fn wake_mailbox_waiter(&mut self, raw_args: &CallArgs) -> HostResult {
         let mailbox = u32::try_from(integer_at(raw_args, 0, "put")?).unwrap_or_default();
         let waiter = self.state.mailbox_waiters.get_mut(&mailbox).and_then(VecDeque::pop_front);
         if let Some((call, token)) = waiter {
