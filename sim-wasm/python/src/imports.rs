@@ -72,13 +72,14 @@ impl<'a> Imports<'a> {
         let mut assignments = Vec::new();
         for alias in &import.names {
             let imported = alias.name.id.as_str();
-            let Some(internal) = api::internal_name(self.table, imported) else {
+            let canonical = api::aliases::canonical_name(imported);
+            let Some(internal) = api::internal_name(self.table, canonical) else {
                 let range = if imported == "*" { import.range } else { alias.range };
                 return self.report_unknown_name(range, imported);
             };
             let local_name = alias.asname.as_ref().map_or(imported, |name| name.id.as_str());
             assignments.push(format!("{local_name}={internal}"));
-            self.local_names.push((imported.to_owned(), local_name.to_owned()));
+            self.local_names.push((canonical.to_owned(), local_name.to_owned()));
             self.names.push((imported.to_owned(), self.source.position(alias.range.start().to_usize()).0));
         }
         self.replace(import.range, assignments);

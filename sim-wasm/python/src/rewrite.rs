@@ -122,7 +122,7 @@ pub struct Workarounds<'a> {
 }
 
 /// Awaitable methods that the name alone identifies, because no built-in type has a method of that name.
-const AWAITABLE_METHODS: [&str; 3] = ["sync", "slow_hash", "writable"];
+const AWAITABLE_METHODS: [&str; 4] = ["sync", "pbkdf2", "slow_hash", "writable"];
 
 /// The interpreter's built-in exceptions.
 const EXCEPTIONS: &[&str] = &[

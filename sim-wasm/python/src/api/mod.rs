@@ -1,6 +1,7 @@
 //! Tables of everything that `sim` offers. They are used to resolve imports, correct misspellings, check
 //! arguments and generate the reference pages.
 
+pub mod aliases;
 mod director;
 mod node;
 mod reference;

@@ -9,6 +9,7 @@ mod typed;
 pub use labelled::{duration_of, integer_at};
 pub use signature::PySignature;
 
+use crate::api::aliases::canonical_keyword;
 use crate::interpreter::PyError;
 use monty_types::{CallArgs, ExcType, ObjectRef};
 use std::fmt::Display;
@@ -95,7 +96,9 @@ impl<'a> Arguments<'a> {
     }
 
     fn keywords(self) -> impl Iterator<Item = (&'a str, ObjectRef<'a>)> {
-        self.raw_args.kwargs().map(|(keyword, value)| (keyword.as_str().unwrap_or_default(), value))
+        self.raw_args.kwargs().map(move |(keyword, value)| {
+            (canonical_keyword(self.function_name(), keyword.as_str().unwrap_or_default()), value)
+        })
     }
 
     pub fn value_error(&self, message: impl Display) -> PyError {

@@ -10,9 +10,11 @@ use super::queries::dict;
 use super::scenarios::PRELUDE;
 use super::script::explain_exception;
 use super::state::PendingWait;
+use crate::api::aliases::OLD_SCHEDULE_FUNCTION;
 use crate::arguments::Arguments;
 use crate::explain;
 use crate::interpreter::{HostResponse, HostResult, Interpreter, PyError, TimeLimit};
+use crate::outline::Outline;
 use crate::source::PythonScript;
 use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
 use trace::{Diagnostic, Origin, Time};
@@ -23,14 +25,14 @@ const SCHEDULE_CALL_BIT: u32 = 1 << 31;
 /// The methods of these objects inject faults, end them, or inspect a machine from outside.
 const ALLOWED_OBJECTS: [&str; 4] = ["net.", "fault.", "clock.", "disks."];
 
-const TIME_FUNCTIONS: [&str; 3] = ["sleep", "now", "moment"];
+const TIME_FUNCTIONS: [&str; 3] = ["sleep", "now", "wait_for"];
 
 /// These functions could break any protocol, so they would make the task trivial.
 const FORBIDDEN: [&str; 8] = [
     "net.authenticated",
     "net.tap",
     "net.through",
-    "fault.lies",
+    "fault.byzantine",
     "fault.honest",
     "fault.steal",
     "fault.leave",
@@ -38,8 +40,7 @@ const FORBIDDEN: [&str; 8] = [
 ];
 
 /// These functions end a fault or only read, so they don't count as actions.
-const HARMLESS: [&str; 9] = [
-    "net.mend",
+const HARMLESS: [&str; 8] = [
     "net.heal",
     "fault.restart",
     "fault.resume",
@@ -49,6 +50,9 @@ const HARMLESS: [&str; 9] = [
     "disks.durable",
     "disks.counters",
 ];
+
+/// The function that the learner defines.
+const SCHEDULE_FUNCTION: &str = "fault_schedule";
 
 const DEFAULT_DURATION: Time = Time::from_ms(60_000);
 
@@ -115,7 +119,7 @@ impl DirectorHost<'_> {
     /// Requests the start of the fault schedule, and suspends the caller until it ends.
     pub(super) fn run_fault_schedule(&mut self, call: u32, arguments: &Arguments<'_>) -> HostResult {
         if self.state.schedule.waiter.is_some() || self.state.schedule.should_start {
-            return Err(arguments.value_error("it rages already"));
+            return Err(arguments.value_error("the fault schedule is already running"));
         }
         let until = arguments.duration("until")?.unwrap_or(DEFAULT_DURATION);
         let token = self.wake_after(until, PendingWait::ScheduleTimeout);
@@ -150,12 +154,12 @@ impl DirectorHost<'_> {
         if !is_allowed || FORBIDDEN.contains(&name) {
             return Err((
                 ExcType::RuntimeError,
-                format!("a storm cannot use {name}: it makes weather, no more"),
+                format!("a fault schedule can't call {name}: it can only inject faults"),
             ));
         }
         let names_program = raw_args.kwargs().any(|(key, _)| key.as_str() == Some("program"));
         if name == "fault.restart" && (names_program || raw_args.args().count() > 1) {
-            let message = "a storm starts a node again with the program that it had: fault.restart(name)";
+            let message = "a fault schedule can't change a node's program: call fault.restart(name)";
             return Err((ExcType::RuntimeError, message.to_owned()));
         }
         let injects_fault =
@@ -165,6 +169,18 @@ impl DirectorHost<'_> {
         }
         Ok(())
     }
+}
+
+/// Returns the function to run. The old name wins, because an old program may use the new one for something
+/// else. The exception is a `fault_schedule` that calls a helper with the old name.
+fn entry_point(script: &PythonScript) -> &'static str {
+    let Ok(module) = script.source().parse() else { return SCHEDULE_FUNCTION };
+    let is_helper = module.body.chunks(1).map(Outline::of).any(|statement| {
+        statement.definitions.contains(SCHEDULE_FUNCTION)
+            && statement.free_names.contains(OLD_SCHEDULE_FUNCTION)
+    });
+    let has_old_name = Outline::of(&module.body).definitions.contains(OLD_SCHEDULE_FUNCTION);
+    if has_old_name && !is_helper { OLD_SCHEDULE_FUNCTION } else { SCHEDULE_FUNCTION }
 }
 
 /// Starts a fault schedule in a new interpreter. Both results include the script's traceback name.
@@ -180,9 +196,8 @@ pub fn start(
         file = interpreter.next_script_name();
         interpreter.feed(text, host).map_err(|exception| (exception, file.clone()))?;
     }
-    interpreter
-        .feed("await storm()\n_sim_storm_over()", host)
-        .map_err(|exception| (exception, file.clone()))?;
+    let driver = format!("await {}()\n_sim_schedule_done()", entry_point(script));
+    interpreter.feed(&driver, host).map_err(|exception| (exception, file.clone()))?;
     Ok((interpreter, file))
 }
 
@@ -191,13 +206,13 @@ pub fn explain_schedule_error(exception: &MontyException, script: &PythonScript,
     let message = exception.message().unwrap_or_default();
     let mut diagnostic = explain_exception(exception, script, file);
     // A schedule has the same limits as a handler, so it gets the same explanations.
-    if let Some((summary, advice)) = explain::limit_explanation(exception, "`storm`") {
+    if let Some((summary, advice)) = explain::limit_explanation(exception, "the fault schedule") {
         (diagnostic.message, diagnostic.advice) = (summary, Some(advice));
     }
-    if exception.exc_type() == ExcType::NameError && message.contains("'storm'") {
-        diagnostic.message = "this program has no storm".to_owned();
+    if exception.exc_type() == ExcType::NameError && message.contains("'fault_schedule'") {
+        diagnostic.message = "this program has no function `fault_schedule`".to_owned();
         diagnostic.advice =
-            Some("Write `async def storm():`, and do in it what breaks the nodes.".to_owned());
+            Some("Write `async def fault_schedule():`, and inject your faults in it.".to_owned());
     }
     diagnostic.origin = Origin::Program;
     diagnostic

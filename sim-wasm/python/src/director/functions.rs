@@ -2,7 +2,8 @@
 //! page, which supplies its signature.
 
 use super::host::{DirectorHost, time_to_python};
-use crate::api::{DIRECTOR_PAGE, host_function_name};
+use crate::api::aliases::method_aliases;
+use crate::api::{DIRECTOR, DIRECTOR_PAGE, host_function_name};
 use crate::arguments::{Arguments, PySignature};
 use crate::interpreter::{HostResponse, HostResult};
 use checkers::all_checks;
@@ -28,7 +29,7 @@ const OBJECTS: [(&str, &str); 7] = [
     ("clock", "_SimClock"),
     ("disks", "_SimDisks"),
     ("streams", "_SimStreams"),
-    ("storm", "_SimStorm"),
+    ("schedule", "_SimSchedule"),
     ("trace", "_SimTrace"),
 ];
 
@@ -42,7 +43,7 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("c.call", |host, _, arguments| host.invoke(arguments)),
     ("sleep", |host, call, arguments| host.sleep(call, arguments)),
     ("now", |host, _, _| Ok(HostResponse::Value(time_to_python(host.world.now())))),
-    ("moment", |host, call, arguments| host.wait_for_trigger(call, arguments)),
+    ("wait_for", |host, call, arguments| host.wait_for_trigger(call, arguments)),
     ("heal", |host, _, arguments| host.begin_heal(arguments)),
     ("view", |host, _, arguments| host.view(arguments)),
     // Cluster, clients and actors
@@ -76,8 +77,7 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("net.cut_one_way", |host, _, arguments| host.cut_one_way(arguments)),
     ("net.only", |host, _, arguments| host.cut_all_except(arguments)),
     ("net.flap", |host, _, arguments| host.flap(arguments)),
-    ("net.mend", |host, _, arguments| host.heal_cut(arguments)),
-    ("net.heal", |host, _, _| host.heal_network()),
+    ("net.heal", |host, _, arguments| host.heal_network(arguments)),
     ("net.tap", |host, _, arguments| host.tap(arguments)),
     ("net.through", |host, _, arguments| host.intercept(arguments)),
     ("net.authenticated", |host, _, arguments| host.set_authenticated(arguments)),
@@ -92,7 +92,7 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("fault.crash", |host, _, arguments| host.schedule_crash(arguments)),
     ("fault.leave", |host, _, arguments| host.leave(arguments)),
     ("fault.replace", |host, _, arguments| host.replace(arguments)),
-    ("fault.lies", |host, _, arguments| host.set_byzantine(arguments)),
+    ("fault.byzantine", |host, _, arguments| host.set_byzantine(arguments)),
     ("fault.honest", |host, _, arguments| host.set_honest(arguments)),
     ("fault.steal", |host, _, arguments| host.steal(arguments)),
     // Clocks and disks
@@ -115,8 +115,8 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("disks.durable", |host, _, arguments| host.durable_files(arguments)),
     ("disks.counters", |host, _, arguments| host.disk_counters(arguments)),
     // Fault schedules
-    ("storm.run", |host, call, arguments| host.run_fault_schedule(call, arguments)),
-    ("storm.actions", |host, _, _| host.fault_schedule_actions()),
+    ("schedule.run", |host, call, arguments| host.run_fault_schedule(call, arguments)),
+    ("schedule.actions", |host, _, _| host.fault_schedule_actions()),
     ("trace.faults", |host, _, _| host.faults()),
     // Workloads
     ("workload.NAME", |host, _, arguments| host.start_load(arguments)),
@@ -133,9 +133,9 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("measure.NAME", |host, _, arguments| host.measure(arguments)),
     // Trace queries
     ("trace.messages", |host, _, arguments| host.messages(arguments)),
-    ("trace.troubles", |host, _, _| host.errors()),
+    ("trace.errors", |host, _, _| host.errors()),
     ("trace.starts", |host, _, arguments| host.starts(arguments)),
-    ("trace.deaths", |host, _, arguments| host.crashes(arguments)),
+    ("trace.crashes", |host, _, arguments| host.crashes(arguments)),
     ("trace.disk_ops", |host, _, arguments| host.disk_ops(arguments)),
     ("trace.connections", |host, _, _| host.connections()),
     ("trace.stats", |host, _, _| host.stats()),
@@ -188,7 +188,7 @@ pub fn generated_prelude() -> &'static str {
                 let _ = writeln!(text, "_sim_{object}_object.{check} = _sim_{object}_maker(\"{check}\")");
             }
         }
-        text
+        text + &method_aliases(DIRECTOR)
     });
     &TEXT
 }
@@ -222,7 +222,7 @@ pub fn object_of(class: &str) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::api::{ApiEntry, DIRECTOR};
+    use crate::api::ApiEntry;
 
     const DEFINED_IN_PRELUDE: [&str; 15] = [
         "scenario",

@@ -71,7 +71,7 @@ impl Host for DirectorHost<'_> {
 impl DirectorHost<'_> {
     fn dispatch(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> HostResult {
         let function = host_function(name);
-        if self.caller == HostCaller::FaultSchedule && name != "_sim_storm_over" {
+        if self.caller == HostCaller::FaultSchedule && name != "_sim_schedule_done" {
             let public_name = function.map_or(name, |function| function.signature.entry.name);
             self.admit_schedule_call(public_name, raw_args)?;
         }
@@ -94,7 +94,7 @@ impl DirectorHost<'_> {
                 Ok(HostResponse::none())
             }
             "_sim_recover" => Ok(self.recover()),
-            "_sim_storm_over" => {
+            "_sim_schedule_done" => {
                 self.finish_fault_schedule();
                 Ok(HostResponse::none())
             }

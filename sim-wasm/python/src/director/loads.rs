@@ -247,7 +247,7 @@ impl DirectorHost<'_> {
             ("kind", MontyObject::string(kind)),
             ("final", MontyObject::bool(operation.purpose == OperationPurpose::Final)),
             ("request", to_python(&operation.request)),
-            ("answer", or_none(response)),
+            ("response", or_none(response)),
             ("ok", MontyObject::bool(operation.is_ok())),
             ("code", or_none(code.map(MontyObject::int))),
             ("malformed", or_none(operation.malformed.as_deref().map(MontyObject::string))),

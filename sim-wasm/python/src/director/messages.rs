@@ -136,6 +136,6 @@ fn drop_to_python((at, event, reason): &(Time, EventId, DropReason)) -> MontyObj
     dict([
         ("at", time_to_python(*at)),
         ("event", event_to_python(*event)),
-        ("why", MontyObject::string(reason)),
+        ("reason", MontyObject::string(reason)),
     ])
 }

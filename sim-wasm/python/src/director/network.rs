@@ -175,7 +175,7 @@ impl DirectorHost<'_> {
         HostResponse::Value(MontyObject::int(self.state.next_cut))
     }
 
-    pub(super) fn heal_cut(&mut self, arguments: &Arguments<'_>) -> HostResult {
+    fn heal_cut(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let cut = arguments.get("cut").and_then(|cut| cut.as_int());
         match cut.and_then(|cut| self.state.cuts.remove(&cut)) {
             Some(faults) => {
@@ -190,7 +190,10 @@ impl DirectorHost<'_> {
         }
     }
 
-    pub(super) fn heal_network(&mut self) -> HostResult {
+    pub(super) fn heal_network(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        if arguments.get("cut").is_some() {
+            return self.heal_cut(arguments);
+        }
         self.world.heal_network();
         self.state.cuts.clear();
         Ok(HostResponse::none())

@@ -3,6 +3,7 @@
 
 use super::host::{DirectorHost, event_to_python, time_to_python};
 use super::messages;
+use crate::api::aliases::old_result_key;
 use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult};
 use crate::values::to_python;
@@ -10,8 +11,11 @@ use monty_types::MontyObject;
 use std::collections::BTreeMap;
 use trace::{ConnectionId, Event, EventId, EventKind, Payload, ProcessId, StreamEvent, Time, Value};
 
+/// Builds a dict for a scenario. A renamed key also appears under its old name.
 pub(super) fn dict<const N: usize>(pairs: [(&str, MontyObject); N]) -> MontyObject {
-    MontyObject::dict(pairs.map(|(key, value)| (MontyObject::string(key), value)))
+    let aliases: Vec<_> =
+        pairs.iter().filter_map(|(key, value)| Some((old_result_key(key)?, value.clone()))).collect();
+    MontyObject::dict(pairs.into_iter().chain(aliases).map(|(key, value)| (MontyObject::string(key), value)))
 }
 
 /// Converts files to a dict. Valid UTF-8 becomes `str`, and other content becomes `bytes`.
@@ -63,7 +67,7 @@ impl DirectorHost<'_> {
         let found = self.events().filter_map(|(event, Event { at, kind, .. })| match kind {
             EventKind::ProgramError { process, message, line } => Some(dict([
                 ("process", self.name_of(*process)),
-                ("says", MontyObject::string(message.as_str())),
+                ("message", MontyObject::string(message.as_str())),
                 ("line", line.map_or_else(MontyObject::none, |line| MontyObject::int(i64::from(line)))),
                 ("at", time_to_python(*at)),
                 ("events", MontyObject::list([event_to_python(event)])),
@@ -197,7 +201,7 @@ impl DirectorHost<'_> {
             ("id", MontyObject::int(i64::from(connection.0))),
             ("src", name(summary.from)),
             ("dest", name(summary.to)),
-            ("asked_at", time(summary.requested)),
+            ("requested_at", time(summary.requested)),
             ("accepted_at", time(summary.accepted)),
             ("refused_at", time(summary.refused)),
             ("reset_at", time(summary.reset)),

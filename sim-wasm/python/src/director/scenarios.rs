@@ -43,7 +43,7 @@ impl Scenarios {
         Ok(Self { files: ScenarioFiles::parse(source, library)?, fault_schedule: None })
     }
 
-    /// Sets the learner's fault schedule, which `fault_schedule.run()` starts.
+    /// Sets the learner's fault schedule, which `schedule.run()` starts.
     #[must_use]
     pub fn with_fault_schedule(self, fault_schedule: PythonScript) -> Self {
         Self { fault_schedule: Some(fault_schedule), ..self }

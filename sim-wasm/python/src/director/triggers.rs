@@ -15,7 +15,7 @@ const KINDS: [(&str, &[&str]); 6] = [
     ("disk", &["node", "file"]),
     ("synced", &["node", "file"]),
     ("started", &["node"]),
-    ("said", &["node"]),
+    ("logged", &["node"]),
 ];
 
 const FILTERS: [&str; 6] = ["type", "src", "dest", "receivers", "node", "file"];
@@ -24,7 +24,7 @@ impl DirectorHost<'_> {
     pub(super) fn wait_for_trigger(&mut self, call: u32, arguments: &Arguments<'_>) -> HostResult {
         let selected: Vec<_> = KINDS.iter().filter(|(kind, _)| arguments.get(kind).is_some()).collect();
         let [(kind, filters)] = selected.as_slice() else {
-            return Err(arguments.value_error("name one of sent, delivered, disk, synced, started, said"));
+            return Err(arguments.value_error("name one of sent, delivered, disk, synced, started, logged"));
         };
         if let Some(name) =
             FILTERS.iter().find(|name| arguments.get(name).is_some() && !filters.contains(name))
@@ -72,7 +72,7 @@ impl DirectorHost<'_> {
                     .transpose()?;
                 Trigger::Started { process: process.or(shorthand) }
             }
-            _ => Trigger::Logged { process, text: arguments.text("said")?.to_owned() },
+            _ => Trigger::Logged { process, text: arguments.text("logged")?.to_owned() },
         })
     }
 }

@@ -5,12 +5,15 @@ use super::NodeRules;
 use super::host::{NodeHost, connect_timeout, connection_refused, socket_handle};
 use super::io_log::IoLog;
 use super::state::{HandlerJob, IncarnationState, SocketInterest, TimerPurpose};
+use crate::api::NODE;
+use crate::api::aliases::method_aliases;
 use crate::interpreter::{HostResponse, Interpreter, PyError, TimeLimit};
 use crate::program::NodeProgram;
 use crate::values::to_python;
 use engine::{Context, Delivery, Effect, Input, Notice, Socket};
 use monty_types::{ExcType, MontyException, MontyObject};
 use std::fmt::Write as _;
+use std::sync::LazyLock;
 use trace::{Payload, ProcessId, Value};
 
 /// The number of jobs that may wait for a worker. Further jobs are dropped.
@@ -19,7 +22,8 @@ const BACKLOG_MAX: usize = 10_000;
 /// The exception message for a program that keeps waking up at the same instant.
 pub const TOO_MANY_WAKEUPS: &str = "simulated time stands still";
 
-const PRELUDE: &str = include_str!("../prelude/node.py");
+static PRELUDE: LazyLock<String> =
+    LazyLock::new(|| include_str!("../prelude/node.py").to_owned() + &method_aliases(NODE));
 
 #[derive(Debug)]
 pub struct NodeRuntime {
@@ -51,7 +55,7 @@ impl NodeRuntime {
         count_iterations: bool,
         context: &mut Context<'_>,
     ) -> Result<(), MontyException> {
-        self.feed(PRELUDE, context)?;
+        self.feed(&PRELUDE, context)?;
         for file in &program.files {
             let name = self.interpreter.next_script_name();
             self.script_names.push(name.clone());

@@ -3,6 +3,7 @@
 
 use super::NodeRules;
 use super::io_log::IoLog;
+use crate::api::aliases::contains_name;
 use crate::interpreter::HostResponse;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use trace::{Time, TracebackFrame, Value, Variable};
@@ -154,6 +155,6 @@ impl IncarnationState {
     }
 
     pub fn is_withheld(&self, name: &str) -> bool {
-        self.withheld.iter().any(|withheld| withheld == name)
+        contains_name(&self.withheld, name)
     }
 }

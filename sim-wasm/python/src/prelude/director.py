@@ -129,7 +129,11 @@ class _SimLoad:
         _sim_w_stop(self._number, *args, **named)
 
     def ops(self, *args, **named):
-        return _sim_w_ops(self._number, *args, **named)
+        ops = _sim_w_ops(self._number, *args, **named)
+        # `answer` is the old name of `response`. Sharing the object avoids converting large bodies twice.
+        for op in ops:
+            op["answer"] = op["response"]
+        return ops
 
     def counts(self, *args, **named):
         return _sim_w_counts(self._number, *args, **named)
@@ -146,8 +150,9 @@ def _sim_load_maker(name):
 
 
 class _SimCheck:
-    def __call__(self, name, ok, says="", witness=None):
-        _sim_note_check(name, bool(ok), says, _sim_events(witness))
+    # `says` is the old name of `reason`.
+    def __call__(self, name, ok, reason="", witness=None, *, says=None):
+        _sim_note_check(name, bool(ok), reason if says is None else says, _sim_events(witness))
         return bool(ok)
 
 
@@ -201,9 +206,12 @@ def _sim_client_called(*args, **named):
     return _SimClient(_sim_client(*args, **named))
 
 
-def _sim_actor(name, step):
+# `step` is the old name of `handler`.
+def _sim_actor(name, handler=None, *, step=None):
+    if handler is None and step is None:
+        raise TypeError("actor: `handler` is missing. Usage: actor(name, handler)")
     _sim_join_actor(name)
-    _sim_actors[name] = step
+    _sim_actors[name] = handler if step is None else step
 
 
 async def _sim_healed(*args, **named):
@@ -218,8 +226,9 @@ def _sim_actor_reply(msg, body):
     _sim_actor_send(msg["dest"], msg["src"], answer)
 
 
-def _sim_activity(ok, says=""):
-    _sim_note_check("activity", bool(ok), says, None if ok else [])
+# `says` is the old name of `reason`.
+def _sim_activity(ok, reason="", *, says=None):
+    _sim_note_check("activity", bool(ok), reason if says is None else says, None if ok else [])
 
 
 async def _sim_gather(*awaitables):

@@ -145,7 +145,7 @@ class _SimCrypto:
         self.sha256 = _sim_crypto_sha256
         self.hmac_sha256 = _sim_crypto_hmac_sha256
         self.hkdf = _sim_crypto_hkdf
-        self.slow_hash = _sim_crypto_slow_hash
+        self.pbkdf2 = _sim_crypto_pbkdf2
         self.seal = _sim_crypto_seal
         self.open = _sim_crypto_open
         self.x25519_public = _sim_crypto_x25519_public
@@ -229,14 +229,18 @@ def _sim_unpack_number(*given, **named):
 _sim_callbacks = {}
 
 
-def _sim_every(ms=None, step=None):
-    _sim_need_step(step, "every(ms, step) takes a function, its name without brackets")
-    _sim_callbacks[_sim_timer(ms, True)] = step
+# `step` is the old name of `handler`.
+def _sim_every(ms=None, handler=None, *, step=None):
+    handler = handler if step is None else step
+    _sim_need_step(handler, "every(ms, step) takes a function, its name without brackets")
+    _sim_callbacks[_sim_timer(ms, True)] = handler
 
 
-def _sim_after(ms=None, step=None):
-    _sim_need_step(step, "after(ms, step) takes a function, its name without brackets")
-    _sim_callbacks[_sim_timer(ms, False)] = step
+# `step` is the old name of `handler`.
+def _sim_after(ms=None, handler=None, *, step=None):
+    handler = handler if step is None else step
+    _sim_need_step(handler, "after(ms, step) takes a function, its name without brackets")
+    _sim_callbacks[_sim_timer(ms, False)] = handler
 
 
 def _sim_step(kind, key, argument):

@@ -41,7 +41,7 @@ pub const LOAD: ApiSection = ApiSection {
             "w.ops",
             "()",
             "All operations so far, in the order in which they started, as dicts with `client`, `session`, \
-             `node`, `type`, `kind` (`load`, `follow-up`, `final`), `final`, `request`, `answer` (None \
+             `node`, `type`, `kind` (`load`, `follow-up`, `final`), `final`, `request`, `response` (None \
              without a response), `ok`, `code` (as for `c.call`), `malformed`, `due`, `invoked`, `ended` \
              (None while it's under way), `requests` and `events`.",
             "w.ops()",
@@ -63,9 +63,9 @@ pub const CHECKS: ApiSection = ApiSection {
     entries: &[
         function(
             "check",
-            "(name, ok, says=\"\", witness=None)",
+            "(name, ok, reason=\"\", witness=None)",
             "Checks one fact. Call it as often as you like; the first one that isn't `ok` makes the check \
-             fail. `says` is the failure message that the learner sees. `witness` marks the events that \
+             fail. `reason` is the failure message that the learner sees. `witness` marks the events that \
              show the problem: the result of a call, a message, the number of an event, or a list of them. \
              Returns `ok`.",
             "check(\"answered\", op.ok, f\"add 3 got {op.body}\", witness=op)",
@@ -103,7 +103,7 @@ pub const CHECKS: ApiSection = ApiSection {
         ),
         function(
             "activity",
-            "(ok, says=\"\")",
+            "(ok, reason=\"\")",
             "Checks that enough happened in the run, for example enough requests or crashes. Every scenario \
              needs it, and `checks` doesn't list it.",
             "activity(answered > 15, f\"only {answered} of 20 were answered\")",
@@ -122,7 +122,7 @@ pub const CHECKS: ApiSection = ApiSection {
              `event`, `delivered`, `dropped`, `in_flight` (how many copies are on their way), `cause` (the \
              number of an event or None) and `events`. `delivered` is a list of dicts with `at`, `event`, \
              and `text` or `body` if the network has changed them. `dropped` is a list of dicts with `at`, \
-             `event` and `why`: `loss`, `cut`, `dead`, `damaged`, `overflow` or `intercepted`. Each call \
+             `event` and `reason`: `loss`, `cut`, `dead`, `damaged`, `overflow` or `intercepted`. Each call \
              copies all messages, so don't call it in an inner loop.",
             "trace.messages(type=\"vote\")",
         ),
@@ -136,11 +136,11 @@ pub const CHECKS: ApiSection = ApiSection {
             "trace.faults()",
         ),
         function(
-            "trace.troubles",
+            "trace.errors",
             "()",
-            "All exceptions and refused `emit` calls so far, as dicts with `process`, `says`, `line`, `at` \
+            "All exceptions and refused `emit` calls so far, as dicts with `process`, `message`, `line`, `at` \
              and `events`.",
-            "trace.troubles()",
+            "trace.errors()",
         ),
         function(
             "trace.starts",
@@ -149,10 +149,10 @@ pub const CHECKS: ApiSection = ApiSection {
             "trace.starts(\"n2\")",
         ),
         function(
-            "trace.deaths",
+            "trace.crashes",
             "(name)",
             "The times in ms at which a process crashed or exited.",
-            "trace.deaths(\"n2\")",
+            "trace.crashes(\"n2\")",
         ),
         function(
             "trace.disk_ops",
@@ -164,7 +164,7 @@ pub const CHECKS: ApiSection = ApiSection {
         function(
             "trace.connections",
             "()",
-            "All connections so far, as dicts with `id`, `src`, `dest`, `asked_at`, `accepted_at`, \
+            "All connections so far, as dicts with `id`, `src`, `dest`, `requested_at`, `accepted_at`, \
              `refused_at`, `reset_at` (None if it didn't happen), `ended` (the names of the processes that \
              have received the end), `bytes` (received, by name) and `events`.",
             "trace.connections()",

@@ -72,7 +72,7 @@ pub const NETWORK: ApiSection = ApiSection {
             "Splits the network: processes in different groups can't reach each other. The groups are lists \
              of names, or one of the shapes `one`, `minority`, `minority-third`, `majority`, `halves`, \
              `ring`, `bridge` and `one-way`; then the seed chooses who is on which side. Returns a cut for \
-             `net.mend`.",
+             `net.heal`.",
             "net.partition([\"n1\"], [\"n2\", \"n3\"])",
         ),
         function(
@@ -106,20 +106,25 @@ pub const NETWORK: ApiSection = ApiSection {
              network works for `off` ms, and so on. Returns a cut.",
             "net.flap(\"halves\", on=200, off=300)",
         ),
-        function("net.mend", "(cut)", "Ends one cut, tap or interception.", "net.mend(cut)"),
-        function("net.heal", "()", "Ends all network faults. The own rules of links stay.", "net.heal()"),
+        function(
+            "net.heal",
+            "(cut=None)",
+            "Ends one cut, tap or interception. Without `cut`, it ends all network faults, but the rules \
+             set with `net.link` stay.",
+            "net.heal(cut)",
+        ),
         function(
             "net.tap",
             "(a, b, by, one_way=False)",
             "Sends a copy of every message between a and b to a third process, usually an actor. Returns a \
-             cut for `net.mend`.",
+             cut for `net.heal`.",
             "net.tap(\"n1\", \"n2\", \"spy\")",
         ),
         function(
             "net.through",
             "(a, b, by, one_way=False)",
             "Delivers every message between a and b to a third process instead. It can forward a message \
-             with `actor_send(msg[\"src\"], msg[\"dest\"], body)`. Returns a cut for `net.mend`.",
+             with `actor_send(msg[\"src\"], msg[\"dest\"], body)`. Returns a cut for `net.heal`.",
             "net.through(\"n1\", \"n2\", \"mallory\")",
         ),
         function(
@@ -196,13 +201,13 @@ pub const PROCESSES: ApiSection = ApiSection {
             "fault.replace(\"n3\", as_=\"n4\")",
         ),
         function(
-            "fault.lies",
+            "fault.byzantine",
             "(name, silent=None, equivocate=None, replay=None, forge=None)",
             "Makes a node lie, with a probability such as `(1, 2)` for each kind: it doesn't send a message \
              (`silent`), tells different nodes different things (`equivocate`), sends an old message again \
              (`replay`), or sends in the name of another node (`forge`, only after \
              `net.authenticated(False)`).",
-            "fault.lies(\"n2\", equivocate=(1, 2))",
+            "fault.byzantine(\"n2\", equivocate=(1, 2))",
         ),
         function("fault.honest", "(name)", "The node stops lying.", "fault.honest(\"n2\")"),
         function(
@@ -216,25 +221,25 @@ pub const PROCESSES: ApiSection = ApiSection {
 };
 
 pub const FAULT_SCHEDULES: ApiSection = ApiSection {
-    title: "A learner's storm",
-    description: "In a task with `submission = \"storm\"`, the learner writes the faults: `async def storm()`, with \
-           `net`, `fault`, `clock`, `disks`, `moment`, `sleep`, `now`, `gather`, `random` and the latencies. All \
+    title: "A learner's fault schedule",
+    description: "In a task with `submission = \"fault-schedule\"`, the learner writes the faults: `async def fault_schedule()`, with \
+           `net`, `fault`, `clock`, `disks`, `wait_for`, `sleep`, `now`, `gather`, `random` and the latencies. All \
            nodes run modules.",
     entries: &[
         function(
-            "storm.run",
+            "schedule.run",
             "await (until=60000)",
             "Runs the learner's faults and waits for their end, at most for `until` ms. They last until \
              `heal()`. An exception ends the run, and the learner sees its line.",
-            "await storm.run(until=20000)",
+            "await schedule.run(until=20000)",
         ),
         function(
-            "storm.actions",
+            "schedule.actions",
             "()",
             "The faults that the learner's function has created so far, in order, as dicts with `name` \
              (such as `net.loss`) and `at`. What ends a fault, such as `net.heal` or `fault.restart`, \
              doesn't count.",
-            "len(storm.actions()) <= 12",
+            "len(schedule.actions()) <= 12",
         ),
     ],
 };

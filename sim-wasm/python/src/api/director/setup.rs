@@ -90,21 +90,21 @@ pub const SCENARIO: ApiSection = ApiSection {
             "heal",
             "await (settle=2000)",
             "Ends all faults and waits for `settle` ms. Afterwards the cluster must work normally. Clocks \
-             that were set keep their time, and nodes with `fault.lies` keep lying.",
+             that were set keep their time, and nodes with `fault.byzantine` keep lying.",
             "await heal(2000)",
         ),
         function(
-            "moment",
-            "await (sent=None, delivered=None, disk=None, synced=None, started=None, said=None, type=None, \
+            "wait_for",
+            "await (sent=None, delivered=None, disk=None, synced=None, started=None, logged=None, type=None, \
              src=None, dest=None, node=None, file=None, nth=1, receivers=False, timeout=None)",
             "Waits until something happens, and continues before anything else does. Choose one: `sent` or \
              `delivered` (True or a message type; `type`, `src` and `dest` narrow it down), `disk` (True or \
              an operation: `append`, `write`, `read`, `truncate`, `rename`, `delete`, `sync`), `synced` \
-             (True or a file), `started` (True or a node), or `said` (a text in a `log` or `print` line). \
+             (True or a file), `started` (True or a node), or `logged` (a text in a `log` or `print` line). \
              `node` and `file` narrow down the last four. `nth` waits for the n-th time. With `receivers`, \
              each receiver counts only once. Returns True, or False if it didn't happen within `timeout` \
              ms.",
-            "await moment(delivered=\"vote\", dest=\"n2\", nth=3, timeout=1000)",
+            "await wait_for(delivered=\"vote\", dest=\"n2\", nth=3, timeout=1000)",
         ),
     ],
 };
@@ -206,8 +206,8 @@ pub const ACTORS: ApiSection = ApiSection {
     entries: &[
         function(
             "actor",
-            "(name, step)",
-            "Creates a service that the scenario plays. `step(msg)`, a plain or `async` function, gets \
+            "(name, handler)",
+            "Creates a service that the scenario plays. `handler(msg)`, a plain or `async` function, gets \
              every message that is sent to it, and those that `net.tap` or `net.through` bring. For these, \
              `msg[\"dest\"]` is the original receiver.",
             "actor(\"auditor\", answer)",

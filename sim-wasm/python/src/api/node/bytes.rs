@@ -14,8 +14,8 @@ pub const SIGNATURES: ApiSection = ApiSection {
         ),
         entry(
             "verify",
-            "(node, body, mark)",
-            "Whether `mark` is this node's signature of `body`. `False` also if there is no such node or if `mark` is no signature.",
+            "(node, body, signature)",
+            "Whether `signature` is this node's signature of `body`. `False` also if there is no such node or if `signature` is no signature.",
         ),
     ],
 };
@@ -31,14 +31,14 @@ pub const BYTES: ApiSection = ApiSection {
         ),
         entry("unpack", "(data)", "The number that `pack` stored in these 1 to 8 bytes."),
         entry(
-            "fold",
+            "compress",
             "await (data)",
             "Compresses data, and adds a checksum. Occupies a core like `work`, for 1 ms per 50 kB. At most 16 MB.",
         ),
         entry(
-            "unfold",
+            "decompress",
             "await (data, limit=16777216)",
-            "Decompresses what `fold` returned. Occupies a core for 1 ms per 200 kB of output. `ValueError` if the data is damaged, or if the output is larger than `limit` bytes.",
+            "Decompresses what `compress` returned. Occupies a core for 1 ms per 200 kB of output. `ValueError` if the data is damaged, or if the output is larger than `limit` bytes.",
         ),
     ],
 };
@@ -60,7 +60,7 @@ pub const CRYPTO: ApiSection = ApiSection {
             "Derives a key of `length` bytes (1 to 8160) from a secret that is hard to guess (RFC 5869). A different `salt` or `info` gives an unrelated key.",
         ),
         entry(
-            "crypto.slow_hash",
+            "crypto.pbkdf2",
             "await (password, salt, cost_ms)",
             "A password hash of 32 bytes that takes `cost_ms` (1 to 10,000) of a core, like `work`. A different cost gives a different hash.",
         ),

@@ -109,10 +109,10 @@ pub const TIME: ApiSection = ApiSection {
         entry("sleep", "await (ms)", "Waits, from 0 ms to a day."),
         entry(
             "every",
-            "(ms, step)",
+            "(ms, handler)",
             "Calls a function every `ms` milliseconds (at least 1), for the first time after `ms`. The function takes no arguments and can be an `async def`.",
         ),
-        entry("after", "(ms, step)", "Calls a function without arguments once, after `ms` milliseconds."),
+        entry("after", "(ms, handler)", "Calls a function without arguments once, after `ms` milliseconds."),
         entry(
             "work",
             "await (ms)",

@@ -29,7 +29,7 @@ impl NodeHost<'_> {
                 crypto::hmac_sha256(key, self.charge(data("data", "what is tagged")?)).to_vec()
             }
             "hkdf" => return self.hkdf(arguments),
-            "slow_hash" => return self.pbkdf2(id, arguments),
+            "pbkdf2" => return self.pbkdf2(id, arguments),
             "seal" | "open" => return self.seal_or_open(primitive == "seal", arguments),
             "equal" => {
                 let (a, b) = (data("a", "what is compared")?, data("b", "what is compared")?);

@@ -50,9 +50,9 @@ const MUTATING_FUNCTIONS: &[&str] = &[
     "conn.end",
     "conn.reset",
     "crypto.random_bytes",
-    "crypto.slow_hash",
-    "fold",
-    "unfold",
+    "crypto.pbkdf2",
+    "compress",
+    "decompress",
 ];
 
 /// The signatures of the public functions, by the names of their host functions.
@@ -145,8 +145,8 @@ impl NodeHost<'_> {
             "verify" => self.verify(arguments),
             "pack" => self.pack(arguments),
             "unpack" => self.unpack(arguments),
-            "fold" => self.compress(id, arguments),
-            "unfold" => self.decompress(id, arguments),
+            "compress" => self.compress(id, arguments),
+            "decompress" => self.decompress(id, arguments),
             "metric" => self.metric(arguments),
             other => Err(unknown_function(other)),
         }

@@ -25,7 +25,7 @@ impl NodeHost<'_> {
         let node = arguments.labelled_text("node", "node, the name of who should have signed,")?;
         let body = canonical_body(arguments)?;
         self.charge_bytes(body.len());
-        let signature = arguments.get("mark").and_then(|value| value.as_str());
+        let signature = arguments.get("signature").and_then(|value| value.as_str());
         let signer = self.directory.id(node);
         let is_valid = signer.is_some_and(|signer| {
             signature == Some(format_signature(self.notary.sign(signer, &body)).as_str())
@@ -62,7 +62,7 @@ impl NodeHost<'_> {
     }
 
     pub(super) fn compress(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
-        let data = arguments.data("data", "what is folded", None)?;
+        let data = arguments.data("data", "data", None)?;
         let compressed = crypto::compress(data).map_err(|error| crypto_error(arguments, &error))?;
         self.charge_bytes(data.len().saturating_mul(8));
         let cost = Time((data.len() as u64).div_ceil(COMPRESS_BYTES_PER_MICROSECOND));
@@ -70,7 +70,7 @@ impl NodeHost<'_> {
     }
 
     pub(super) fn decompress(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
-        let data = arguments.bytes("data", "what is unfolded")?;
+        let data = arguments.bytes("data", "data")?;
         let max = crypto::UNCOMPRESSED_BYTES_MAX as i64;
         let limit = arguments.integer_in("limit", "limit, a number of bytes,", 0..=max, Some(max))?;
         let plain =
