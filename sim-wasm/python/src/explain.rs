@@ -126,8 +126,7 @@ pub fn limit_explanation(exception: &MontyException, subject: &str) -> Option<(S
 }
 
 /// Reports a handler whose printed lines exceeded the limit on effects.
-pub fn too_many_effects() -> Diagnostic {
-    let max = engine::Limits::default().effects_per_handler_max;
+pub fn too_many_effects(max: usize) -> Diagnostic {
     Diagnostic {
         severity: Severity::Error,
         origin: Origin::Program,

@@ -36,8 +36,8 @@ pub fn data_of<'a>(object: ObjectRef<'a>) -> Option<&'a [u8]> {
 }
 
 /// Converts an object to a message value. The error completes the sentence "a message cannot hold ...".
-pub fn from_python(object: ObjectRef<'_>) -> Result<Value, String> {
-    let Limits { message_values_max, message_bytes_max, .. } = Limits::default();
+pub fn from_python(object: ObjectRef<'_>, limits: &Limits) -> Result<Value, String> {
+    let Limits { message_values_max, message_bytes_max, .. } = *limits;
     convert(
         object,
         0,
@@ -218,10 +218,13 @@ mod tests {
     #[test]
     fn values_that_expand_beyond_the_limits_are_rejected() {
         let large = doubled(16);
-        assert_eq!(from_python(large.as_ref()).unwrap_err(), "more than 25000 values");
+        assert_eq!(from_python(large.as_ref(), &Limits::default()).unwrap_err(), "more than 25000 values");
         assert!(view_from_python(large.as_ref()).is_ok());
         let long = MontyObject::string("x".repeat(300 * 1024));
-        assert_eq!(from_python(long.as_ref()).unwrap_err(), "that much text: it is too long");
+        assert_eq!(
+            from_python(long.as_ref(), &Limits::default()).unwrap_err(),
+            "that much text: it is too long"
+        );
     }
 
     #[test]

@@ -4,7 +4,7 @@
 use super::Arguments;
 use crate::interpreter::PyError;
 use crate::values::{describe_value, from_python};
-use engine::{Bandwidth, Latency, Probability};
+use engine::{Bandwidth, Latency, Limits, Probability};
 use monty_types::ObjectRef;
 use std::fmt::Display;
 use trace::{Time, Value};
@@ -147,9 +147,10 @@ impl<'a> Arguments<'a> {
     }
 
     /// Reads a required message body.
-    pub fn value(&self, name: &str) -> Result<Value, PyError> {
+    pub fn body(&self, name: &str, limits: &Limits) -> Result<Value, PyError> {
         let object = self.get(name).ok_or_else(|| self.expected_error(name, "a dict"))?;
-        from_python(object).map_err(|reason| self.value_error(format!("`{name}` cannot hold {reason}")))
+        from_python(object, limits)
+            .map_err(|reason| self.value_error(format!("`{name}` cannot hold {reason}")))
     }
 }
 

@@ -56,7 +56,7 @@ impl DirectorHost<'_> {
     pub(super) fn invoke(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let (client, node) = (self.calling_client(arguments)?, self.process_argument(arguments, "node")?);
         let timeout = arguments.duration("timeout")?.unwrap_or(DEFAULT_TIMEOUT);
-        let Value::Map(mut pairs) = arguments.value("body")? else {
+        let Value::Map(mut pairs) = arguments.body("body", self.world.limits())? else {
             return Err(arguments.expected_error("body", "a dict"));
         };
         let now = self.world.now();
@@ -162,7 +162,7 @@ impl DirectorHost<'_> {
         // A string body is sent as raw text.
         let payload = match arguments.get("body").and_then(|body| body.as_str()) {
             Some(text) => Payload::Text(text.to_owned()),
-            None => Payload::Body(arguments.value("body")?),
+            None => Payload::Body(arguments.body("body", self.world.limits())?),
         };
         self.world.send(from, to, Arc::new(payload));
         Ok(HostResponse::none())
@@ -180,7 +180,7 @@ impl DirectorHost<'_> {
             (self.process_argument(arguments, "src")?, self.process_argument(arguments, "dest")?);
         let payload = match arguments.get("body").and_then(|body| body.as_str()) {
             Some(text) => Payload::Text(text.to_owned()),
-            None => Payload::Body(arguments.value("body")?),
+            None => Payload::Body(arguments.body("body", self.world.limits())?),
         };
         let payload = Arc::new(payload);
         let is_scripted =

@@ -172,7 +172,7 @@ impl DirectorHost<'_> {
     pub(super) fn service(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let module = arguments.text("module")?;
         let name = arguments.optional_text("name")?.unwrap_or(module);
-        let options = arguments.options(from_python)?;
+        let options = arguments.options(|value| from_python(value, self.world.limits()))?;
         let provided = self.provider.service(module, &options);
         let program = self.accept_program(arguments, provided)?;
         let joined = self.world.join(name, ProcessKind::Service, Some(program));

@@ -59,7 +59,7 @@ const DEFAULT_DURATION: Time = Time::from_ms(10_000);
 impl DirectorHost<'_> {
     pub(super) fn start_load(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let name = arguments.receiver().and_then(|name| name.as_str()).unwrap_or_default();
-        let options = arguments.options(from_python)?;
+        let options = arguments.options(|value| from_python(value, self.world.limits()))?;
         let mut workload = build_workload(name, &options).map_err(|reason| arguments.value_error(reason))?;
         workload.continue_numbers_after(self.state.loads.last_reserved_number(name));
         let plan = read_plan(arguments)?;

@@ -10,7 +10,7 @@ use super::runtime::NodeRuntime;
 use super::state::HandlerFailure;
 use crate::explain;
 use crate::program::NodeProgram;
-use engine::{Context, Effect, FieldChange, Input, Limits, Process, ViewUpdate};
+use engine::{Context, Effect, FieldChange, Input, Process, ViewUpdate};
 use monty_types::MontyException;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -104,7 +104,7 @@ impl ScriptProcess {
         }
         context.effects.iter_mut().for_each(|effect| self.fill_source_lines(effect));
         let effects = self.final_effects(result, target, context);
-        let remaining = Limits::default().effects_per_handler_max.saturating_sub(effects.len());
+        let remaining = context.limits.effects_per_handler_max.saturating_sub(effects.len());
         context.effects.truncate(remaining);
         context.effects.extend(effects);
     }
@@ -135,7 +135,9 @@ impl ScriptProcess {
             effects.push(if crashes { Effect::Crash(diagnostic) } else { Effect::ProgramError(diagnostic) });
         }
         if has_dropped_output {
-            effects.push(Effect::ProgramError(Box::new(explain::too_many_effects())));
+            effects.push(Effect::ProgramError(Box::new(explain::too_many_effects(
+                context.limits.effects_per_handler_max,
+            ))));
         }
         match result {
             // `node.exit()` aborts the interpreter, which is not an error.

@@ -295,6 +295,7 @@ fn host<'a>(state: &'a mut IncarnationState, context: &'a mut Context<'_>) -> No
         clock: context.clock,
         uncertainty: context.uncertainty,
         directory: context.directory,
+        limits: context.limits,
         disk: context.disk,
         streams: context.streams,
         notary: context.signer,

@@ -5,7 +5,7 @@ use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::node::state::TimerPurpose;
 use crate::values::{describe_value, from_python, view_from_python};
-use engine::{Effect, Limits};
+use engine::Effect;
 use monty_types::{CallArgs, ExcType};
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Severity, Time, Value};
@@ -56,7 +56,7 @@ impl NodeHost<'_> {
                 format!("{function}(dest, body): body is a dict, not {actual}"),
             ));
         };
-        let body = from_python(body)
+        let body = from_python(body, self.limits)
             .map_err(|reason| (ExcType::TypeError, format!("a message cannot hold {reason}")))?;
         self.charge_bytes(MESSAGE_COST_FACTOR * body.footprint());
         let to = self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.unknown_process(name)))?;
@@ -89,7 +89,7 @@ impl NodeHost<'_> {
     /// a corrupted message.
     fn parse_envelope(&self, line: &str) -> Result<(ProcessId, Value), (Severity, String)> {
         let error = |reason: String| (Severity::Error, reason);
-        let bytes_max = Limits::default().message_bytes_max;
+        let bytes_max = self.limits.message_bytes_max;
         if line.len() > bytes_max {
             return Err(error(format!("it is longer than {} kB", bytes_max / 1024)));
         }

@@ -73,6 +73,7 @@ pub struct NodeHost<'a> {
     pub clock: Time,
     pub uncertainty: Time,
     pub directory: &'a Directory,
+    pub limits: &'a Limits,
     pub disk: &'a mut Drive,
     pub streams: &'a mut Streams,
     pub notary: Signer,
@@ -233,7 +234,7 @@ impl NodeHost<'_> {
 
     /// Fails unless this handler call may have `count` more effects.
     fn check_effect_limit(&self, count: usize) -> Result<(), PyError> {
-        let max = Limits::default().effects_per_handler_max;
+        let max = self.limits.effects_per_handler_max;
         if self.effects.len() + count <= max {
             return Ok(());
         }

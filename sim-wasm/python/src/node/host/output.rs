@@ -37,7 +37,7 @@ impl NodeHost<'_> {
         self.check_effect_limit(1)?;
         let name: String =
             arguments.labelled_text("name", "a number's name")?.chars().take(NAME_CHARS_MAX).collect();
-        let value = arguments.get("value").and_then(|value| from_python(value).ok());
+        let value = arguments.get("value").and_then(|value| from_python(value, self.limits).ok());
         match value {
             Some(value @ (Value::Int(_) | Value::Float(_))) => {
                 self.effects.push(Effect::Metric { name, value })

@@ -5,6 +5,7 @@ use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::values::{data_of, from_python};
 use crypto::CryptoError;
+use engine::Limits;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::{Time, Value};
 
@@ -14,7 +15,7 @@ const DECOMPRESS_BYTES_PER_MICROSECOND: u64 = 200;
 
 impl NodeHost<'_> {
     pub(super) fn sign(&mut self, arguments: &Arguments<'_>) -> HostResult {
-        let body = canonical_body(arguments)?;
+        let body = canonical_body(arguments, self.limits)?;
         self.charge_bytes(body.len());
         Ok(HostResponse::Value(MontyObject::string(format_signature(self.notary.sign(self.me, &body)))))
     }
@@ -23,7 +24,7 @@ impl NodeHost<'_> {
     /// node may have sent it.
     pub(super) fn verify(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let node = arguments.labelled_text("node", "node, the name of who should have signed,")?;
-        let body = canonical_body(arguments)?;
+        let body = canonical_body(arguments, self.limits)?;
         self.charge_bytes(body.len());
         let signature = arguments.get("signature").and_then(|value| value.as_str());
         let signer = self.directory.id(node);
@@ -104,10 +105,10 @@ fn format_signature(format_signature: u64) -> String {
 }
 
 /// Serializes the body with sorted keys, so that insertion order doesn't affect a signature.
-fn canonical_body(arguments: &Arguments<'_>) -> Result<String, PyError> {
+fn canonical_body(arguments: &Arguments<'_>, limits: &Limits) -> Result<String, PyError> {
     let name = arguments.function_name();
     let Some(body) = arguments.get("body") else { return Ok(Value::Null.to_json()) };
-    let body = from_python(body)
+    let body = from_python(body, limits)
         .map_err(|reason| (ExcType::TypeError, format!("{name}: a message cannot hold {reason}")))?;
     Ok(sort_keys(body).to_json())
 }
