@@ -2,6 +2,7 @@
 
 use crate::{FAMILIES, Module, ModuleRole};
 use std::fmt::Write as _;
+use trace::settings::options_table;
 
 const INTRODUCTION: &str = "\
 # Modules
@@ -36,18 +37,7 @@ fn describe(module: &Module, text: &mut String) {
         ModuleRole::Service => "Service.",
     };
     let _ = write!(text, "\n### `{}`\n\n{role} {}\n", module.name, module.description);
-    if !module.settings.is_empty() {
-        text.push_str("\n| option | default | meaning |\n| --- | --- | --- |\n");
-    }
-    for setting in module.settings {
-        let _ = writeln!(
-            text,
-            "| `{}` | `{}` | {} |",
-            setting.name,
-            setting.value_type.default(),
-            setting.description
-        );
-    }
+    text.push_str(&options_table(module.settings, str::to_owned));
 }
 
 #[cfg(test)]

@@ -13,6 +13,20 @@ pub struct Setting {
     pub description: &'static str,
 }
 
+/// Renders settings as a Markdown table for a reference page, or returns nothing if there are none. `keyword`
+/// maps a setting's name to its spelling in a call.
+#[must_use]
+pub fn options_table(settings: &[Setting], keyword: impl Fn(&str) -> String) -> String {
+    if settings.is_empty() {
+        return String::new();
+    }
+    let mut table = String::from("\n| option | default | meaning |\n| --- | --- | --- |\n");
+    table.extend(settings.iter().map(|Setting { name, value_type, description }| {
+        format!("| `{}` | `{}` | {description} |\n", keyword(name), value_type.default())
+    }));
+    table
+}
+
 /// The values that a setting accepts, and its default.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SettingType {

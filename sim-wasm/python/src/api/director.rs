@@ -82,3 +82,11 @@ pub const DIRECTOR_PAGE: ApiPage = ApiPage {
     ],
     example: include_str!("director/example.py"),
 };
+
+/// Python or the check's signature already uses these names, so their keyword arguments end in `_`.
+const RESERVED_NAMES: [&str; 3] = ["is", "from", "of"];
+
+/// Returns the keyword for a setting, such as `is_` for `is`.
+pub fn keyword_for_setting(setting: &str) -> String {
+    if RESERVED_NAMES.contains(&setting) { format!("{setting}_") } else { setting.to_owned() }
+}

@@ -6,7 +6,7 @@ mod director;
 mod node;
 mod reference;
 
-pub use director::{DIRECTOR, DIRECTOR_PAGE, FAULT_SCHEDULE};
+pub use director::{DIRECTOR, DIRECTOR_PAGE, FAULT_SCHEDULE, keyword_for_setting};
 pub use node::{NODE, NODE_PAGE};
 pub use reference::reference;
 

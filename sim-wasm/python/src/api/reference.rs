@@ -1,8 +1,9 @@
 //! Renders the API tables as the Markdown pages in `docs/`. A test fails when a page is out of date.
 
-use super::{ApiEntry, ApiPage, ApiSection, DIRECTOR_PAGE, NODE_PAGE};
-use crate::director::{render_checks, render_workloads};
+use super::{ApiEntry, ApiPage, ApiSection, DIRECTOR_PAGE, NODE_PAGE, keyword_for_setting};
+use checkers::{Check, EvidenceKind, FAMILIES};
 use std::fmt::Write as _;
+use trace::settings::options_table;
 
 /// Returns the file name and the content of every page.
 #[must_use]
@@ -37,6 +38,47 @@ fn section(section: &ApiSection, text: &mut String) {
 fn render_entry(entry: &ApiEntry, text: &mut String) {
     let example = entry.example.map(|example| format!(" For example `{example}`.")).unwrap_or_default();
     let _ = write!(text, "\n### `{}`\n\n{}{example}\n", entry.usage(), entry.description);
+}
+
+fn render_workloads() -> String {
+    let mut text = String::from("\n## The workloads\n");
+    for workload in workloads::WORKLOADS {
+        let _ = write!(
+            text,
+            "\n### `workload.{}`\n\n{}\n",
+            workload.name.replace('-', "_"),
+            workload.description
+        );
+        text.push_str(&options_table(workload.settings, str::to_owned));
+    }
+    text
+}
+
+fn render_checks() -> String {
+    let mut text = String::from(include_str!("director/checks.md"));
+    for family in FAMILIES {
+        let _ = write!(text, "\n## {}\n", family.name);
+        if !family.description.is_empty() {
+            let _ = write!(text, "\n{}\n", family.description.trim_end());
+        }
+        family.checks.iter().for_each(|check| render_check(check, &mut text));
+    }
+    text
+}
+
+fn render_check(check: &Check, text: &mut String) {
+    let number = if check.is_measurement { " Its result is a number." } else { "" };
+    let evidence = match check.needs {
+        EvidenceKind::History => "operations",
+        EvidenceKind::Records => "views or facts",
+        EvidenceKind::Trace => "the whole run",
+    };
+    let _ = write!(
+        text,
+        "\n### `check.{}`\n\n{}\n\nLooks at {evidence}.{number}\n",
+        check.name, check.description
+    );
+    text.push_str(&options_table(check.settings, keyword_for_setting));
 }
 
 #[cfg(test)]

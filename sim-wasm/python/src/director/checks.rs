@@ -3,16 +3,15 @@
 use super::host::{DirectorHost, required_text};
 use super::mangling::demangle;
 use super::state::ScenarioVerdict;
+use crate::api::keyword_for_setting;
 use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::values::{to_python, view_from_python};
 use checkers::{
-    Check, CheckError, Evidence, EvidenceKind, FAMILIES, Finding, History, Location, MalformedEvidence,
-    Record,
+    Check, CheckError, Evidence, EvidenceKind, Finding, History, Location, MalformedEvidence, Record,
 };
 use monty_types::{CallArgs, ObjectRef};
 use std::collections::BTreeSet;
-use std::fmt::Write as _;
 use trace::{EventId, EventKind, Figure, OpId, Time, Trace, Value};
 
 /// The `of` argument of a check.
@@ -226,14 +225,6 @@ impl DirectorHost<'_> {
     }
 }
 
-/// Python or the check's signature already uses these names, so their keyword arguments end in `_`.
-const RESERVED_NAMES: [&str; 3] = ["is", "from", "of"];
-
-/// Returns the keyword for a setting, such as `is_` for `is`.
-fn keyword_for_setting(setting: &str) -> String {
-    if RESERVED_NAMES.contains(&setting) { format!("{setting}_") } else { setting.to_owned() }
-}
-
 /// Returns the keyword arguments under the names of the check's settings.
 fn read_options(check: &Check, arguments: &Arguments<'_>) -> Result<Vec<(String, Value)>, PyError> {
     let options = arguments.options(view_from_python)?.into_iter().map(|(name, value)| {
@@ -320,44 +311,3 @@ fn capitalize(message: &str) -> String {
     let mut characters = message.chars();
     characters.next().map_or_else(String::new, |first| first.to_uppercase().chain(characters).collect())
 }
-
-pub fn render_checks() -> String {
-    let mut text = String::from(CHECKS_INTRODUCTION);
-    for family in FAMILIES {
-        // Writing to a String cannot fail.
-        let _ = write!(text, "\n## {}\n", family.name);
-        if !family.description.is_empty() {
-            let _ = write!(text, "\n{}\n", family.description.trim_end());
-        }
-        family.checks.iter().for_each(|check| render_check(check, &mut text));
-    }
-    text
-}
-
-fn render_check(check: &Check, text: &mut String) {
-    let number = if check.is_measurement { " Its result is a number." } else { "" };
-    let evidence = match check.needs {
-        EvidenceKind::History => "operations",
-        EvidenceKind::Records => "views or facts",
-        EvidenceKind::Trace => "the whole run",
-    };
-    let _ = write!(
-        text,
-        "\n### `check.{}`\n\n{}\n\nLooks at {evidence}.{number}\n",
-        check.name, check.description
-    );
-    if !check.settings.is_empty() {
-        text.push_str("\n| option | default | meaning |\n| --- | --- | --- |\n");
-    }
-    for setting in check.settings {
-        let default = setting.value_type.default();
-        let _ = writeln!(
-            text,
-            "| `{}` | `{default}` | {} |",
-            keyword_for_setting(setting.name),
-            setting.description
-        );
-    }
-}
-
-const CHECKS_INTRODUCTION: &str = include_str!("../api/director/checks.md");

@@ -9,7 +9,7 @@ use engine::{Latency, World};
 use monty_types::{MontyObject, ObjectRef};
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use trace::{EventId, OpId, OpOutcome, Payload, ProcessId, ProcessKind, Time, Value};
+use trace::{EventId, OpId, OpOutcome, Payload, ProcessId, ProcessKind, Time};
 use workloads::{
     Arrivals, BusyPolicy, ClientOperation, ClientSelection, FinishMode, Load, LoadPhase, LoadPlan,
     OperationPurpose, Pace, Rate, RetryPolicy, build_workload,
@@ -331,28 +331,6 @@ fn read_pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
         busy: busy.unwrap_or(BusyPolicy::Wait),
         selection: ClientSelection::RoundRobin,
     })
-}
-
-pub fn render_workloads() -> String {
-    use std::fmt::Write as _;
-    let mut text = String::from("\n## The workloads\n");
-    for workload in workloads::WORKLOADS {
-        // Writing to a String cannot fail.
-        let _ = write!(
-            text,
-            "\n### `workload.{}`\n\n{}\n",
-            workload.name.replace('-', "_"),
-            workload.description
-        );
-        if !workload.settings.is_empty() {
-            text.push_str("\n| option | unless said | what it is |\n| --- | --- | --- |\n");
-        }
-        for setting in workload.settings {
-            let default: Value = setting.value_type.default();
-            let _ = writeln!(text, "| `{}` | `{default}` | {} |", setting.name, setting.description);
-        }
-    }
-    text
 }
 
 #[cfg(test)]

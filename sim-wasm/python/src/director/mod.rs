@@ -26,10 +26,8 @@ mod state;
 mod triggers;
 mod views;
 
-pub use checks::render_checks;
 pub use cluster::{ProgramProvider, ProvidedProgram};
 pub use library_nodes::LibraryNodes;
-pub use loads::render_workloads;
 pub use mangling::LIBRARY_PREFIX;
 pub use scenarios::{ScenarioDeclaration, Scenarios};
 pub use script::ScriptDirector;
