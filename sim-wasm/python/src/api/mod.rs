@@ -2,6 +2,8 @@
 //! arguments and generate the reference pages.
 
 pub mod aliases;
+#[cfg(test)]
+mod completions;
 mod director;
 mod node;
 mod reference;
