@@ -1,7 +1,7 @@
 //! Determines the final outcome of every check that a scenario declares.
 
 use engine::StopReason;
-use python::{ScenarioDeclaration, ScenarioVerdict, ScriptDirector};
+use python::{ScenarioDeclaration, ScriptDirector};
 use trace::{CheckReport, Outcome};
 
 /// Returns the outcomes in declaration order, with `activity` last.
@@ -23,12 +23,9 @@ pub fn check_reports(
 /// scenario ran to its end.
 fn outcome(name: &str, director: &ScriptDirector, stop_reason: &StopReason) -> Outcome {
     match director.outcomes().get(name) {
-        Some(ScenarioVerdict::Failed { witness, reason }) => {
-            Outcome::Fail { witness: witness.clone(), reason: reason.clone() }
-        }
-        Some(ScenarioVerdict::Unknown { reason }) => Outcome::Unknown { reason: reason.clone() },
-        Some(ScenarioVerdict::Holds) if director.is_done() => Outcome::Pass,
-        Some(ScenarioVerdict::Holds) => Outcome::Unknown {
+        Some(outcome @ (Outcome::Fail { .. } | Outcome::Unknown { .. })) => outcome.clone(),
+        Some(Outcome::Pass) if director.is_done() => Outcome::Pass,
+        Some(Outcome::Pass) => Outcome::Unknown {
             reason: format!("the check had not failed yet, but {}", describe_stop(stop_reason)),
         },
         None if director.is_done() => {

@@ -58,9 +58,7 @@ impl ProgramProvider for TaskPrograms {
     fn node(&mut self, name: &str, rules: &NodeRules, program: Option<&str>) -> ProvidedProgram {
         let file = program.and_then(|program| program.strip_prefix("lib/")?.strip_suffix(".py"));
         if let Some(file) = file {
-            return self
-                .library_node(file, rules)
-                .map_or_else(|error| ProvidedProgram::Refused(Box::new(error)), ProvidedProgram::Plays);
+            return self.library_node(file, rules);
         }
         if let Some(program) = self.module_for(name, program) {
             return module_process("program", ModuleRole::Node, program, &[]);
@@ -68,10 +66,7 @@ impl ProgramProvider for TaskPrograms {
         let Some(submission) = &self.submission else {
             return rejection("learners submit a fault schedule in this task, so name a module for each node: `cluster(program=...)`".to_owned());
         };
-        match submission.node(rules) {
-            Ok(node) => ProvidedProgram::Plays(Box::new(node)),
-            Err(diagnostic) => ProvidedProgram::Refused(Box::new(diagnostic)),
-        }
+        Ok(Box::new(submission.node(rules)?))
     }
 
     fn service(&mut self, name: &str, options: &[(String, Value)]) -> ProvidedProgram {
@@ -90,7 +85,7 @@ fn module_process(
     options: &[(String, Value)],
 ) -> ProvidedProgram {
     match module(role, name).map(|module| module.create_process(options)) {
-        Some(Ok(process)) => ProvidedProgram::Plays(process),
+        Some(Ok(process)) => Ok(process),
         Some(Err(message)) => rejection(message),
         None => {
             let available: Vec<&str> = modules(role).map(|module| module.name).collect();
@@ -107,7 +102,7 @@ fn module_process(
 }
 
 fn rejection(message: String) -> ProvidedProgram {
-    ProvidedProgram::Refused(Box::new(scenario_error(message)))
+    Err(scenario_error(message))
 }
 
 fn scenario_error(message: String) -> Diagnostic {

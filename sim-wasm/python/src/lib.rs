@@ -27,8 +27,7 @@ mod values;
 
 pub use api::reference;
 pub use director::{
-    LibraryNodes, ProgramProvider, ProvidedProgram, ScenarioDeclaration, ScenarioVerdict, Scenarios,
-    ScriptDirector,
+    LibraryNodes, ProgramProvider, ProvidedProgram, ScenarioDeclaration, Scenarios, ScriptDirector,
 };
 pub use interpreter::set_parallel_runs;
 pub use mutants::{Mutant, mutants};

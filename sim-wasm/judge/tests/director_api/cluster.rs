@@ -5,7 +5,7 @@ use crate::support::{NODE, assert_passes, spec};
 use python::{
     NodeProgram, NodeRules, ProgramProvider, ProvidedProgram, Scenarios, ScriptDirector, ScriptNodes,
 };
-use trace::{Origin, Severity, Value};
+use trace::{Origin, Outcome, Severity, Value};
 
 #[test]
 fn neighbours_come_from_a_topology_or_an_explicit_map() {
@@ -103,16 +103,13 @@ impl ProgramProvider for ProgramVersions {
         let version = match program {
             None => &self.0[0],
             Some("v2") => &self.0[1],
-            Some(name) => return ProvidedProgram::Refused(Box::new(unknown_program(name))),
+            Some(name) => return Err(unknown_program(name)),
         };
-        version.node(rules).map_or_else(
-            |error| ProvidedProgram::Refused(Box::new(error)),
-            |node| ProvidedProgram::Plays(Box::new(node)),
-        )
+        Ok(Box::new(version.node(rules)?))
     }
 
     fn service(&mut self, name: &str, _: &[(String, Value)]) -> ProvidedProgram {
-        ProvidedProgram::Refused(Box::new(unknown_program(name)))
+        Err(unknown_program(name))
     }
 
     fn fork(&self) -> Option<Box<dyn ProgramProvider>> {
@@ -171,7 +168,7 @@ except ValueError as wrong:
     engine.run();
     let verdict = &engine.director.outcomes()["works"];
     assert!(engine.director.is_done(), "{:?}", engine.world.recorder().diagnostics);
-    assert_eq!(*verdict, python::ScenarioVerdict::Holds);
+    assert_eq!(*verdict, Outcome::Pass);
 }
 
 #[test]

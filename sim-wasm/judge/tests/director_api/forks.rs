@@ -13,15 +13,12 @@ struct SingleProgram(Arc<ScriptNodes>);
 
 impl ProgramProvider for SingleProgram {
     fn node(&mut self, _: &str, rules: &NodeRules, _: Option<&str>) -> ProvidedProgram {
-        self.0.node(rules).map_or_else(
-            |error| ProvidedProgram::Refused(Box::new(error)),
-            |node| ProvidedProgram::Plays(Box::new(node)),
-        )
+        Ok(Box::new(self.0.node(rules)?))
     }
 
     fn service(&mut self, name: &str, _: &[(String, Value)]) -> ProvidedProgram {
         let service = modules::module(modules::ModuleRole::Service, name).expect("the service exists");
-        ProvidedProgram::Plays(service.create_process(&[]).expect("the service needs no options"))
+        Ok(service.create_process(&[]).expect("the service needs no options"))
     }
 
     fn fork(&self) -> Option<Box<dyn ProgramProvider>> {

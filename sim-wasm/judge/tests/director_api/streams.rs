@@ -2,9 +2,9 @@
 
 use crate::support::spec;
 use engine::{Context, Engine, Input, Limits, Notice, Process, Random, ReadResult, Socket, World};
-use python::{NodeRules, ProgramProvider, ProvidedProgram, ScenarioVerdict, Scenarios, ScriptDirector};
+use python::{NodeRules, ProgramProvider, ProvidedProgram, Scenarios, ScriptDirector};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Event, EventKind, StreamEvent, Value};
+use trace::{Event, EventKind, Outcome, StreamEvent, Value};
 
 /// Echoes every byte, and ends its side of a connection after the peer does.
 #[derive(Debug, Clone, Default)]
@@ -61,12 +61,12 @@ struct ByteEchoProvider;
 
 impl ProgramProvider for ByteEchoProvider {
     fn node(&mut self, _: &str, _: &NodeRules, _: Option<&str>) -> ProvidedProgram {
-        ProvidedProgram::Plays(Box::new(ByteEchoServer::default()))
+        Ok(Box::new(ByteEchoServer::default()))
     }
 
     fn service(&mut self, name: &str, _: &[(String, Value)]) -> ProvidedProgram {
         let service = modules::module(modules::ModuleRole::Service, name).expect("the service exists");
-        ProvidedProgram::Plays(service.create_process(&[]).expect("the service needs no options"))
+        Ok(service.create_process(&[]).expect("the service needs no options"))
     }
 
     fn fork(&self) -> Option<Box<dyn ProgramProvider>> {
@@ -80,7 +80,7 @@ fn assert_passes(body: &str) -> Vec<Event> {
     let mut engine = Engine::new(World::new(Box::new(Random { seed: 1 }), Limits::default()), director);
     let stop_reason = engine.run();
     assert!(engine.director.is_done(), "{stop_reason:?} {:#?}", engine.world.recorder().diagnostics);
-    assert_eq!(engine.director.outcomes()["works"], ScenarioVerdict::Holds);
+    assert_eq!(engine.director.outcomes()["works"], Outcome::Pass);
     engine.world.into_record().trace.events
 }
 

@@ -2,7 +2,6 @@
 
 use super::host::{DirectorHost, required_text};
 use super::mangling::demangle;
-use super::state::ScenarioVerdict;
 use crate::api::keyword_for_setting;
 use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
@@ -12,7 +11,7 @@ use checkers::{
 };
 use monty_types::{CallArgs, ObjectRef};
 use std::collections::BTreeSet;
-use trace::{EventId, EventKind, Figure, OpId, Time, Trace, Value};
+use trace::{EventId, EventKind, Figure, OpId, Outcome, Time, Trace, Value};
 
 /// The `of` argument of a check.
 enum CheckSubject<'a> {
@@ -85,32 +84,32 @@ impl DirectorHost<'_> {
         let name = required_text(raw_args.arg(0), "a check's name")?;
         let passed = raw_args.arg(1).is_some_and(|ok| ok.is_truthy());
         let outcome = if passed {
-            ScenarioVerdict::Holds
+            Outcome::Pass
         } else {
-            let message = demangle(&required_text(raw_args.arg(2), "what a check says")?);
+            let reason = demangle(&required_text(raw_args.arg(2), "what a check says")?);
             let witness = read_witness(raw_args.arg(3)).unwrap_or_default();
-            ScenarioVerdict::Failed { witness, reason: message }
+            Outcome::Fail { witness, reason }
         };
         self.record_outcome(&name, outcome);
         Ok(HostResponse::none())
     }
 
     /// Keeps the first failure of a check. Without a failure, the first unknown outcome overrides any pass.
-    fn record_outcome(&mut self, name: &str, mut outcome: ScenarioVerdict) {
+    fn record_outcome(&mut self, name: &str, mut outcome: Outcome) {
         let previous = self.state.outcomes.get(name);
         let keeps_previous = matches!(
             (previous, &outcome),
-            (Some(ScenarioVerdict::Failed { .. }), _)
-                | (Some(_), ScenarioVerdict::Holds)
-                | (Some(ScenarioVerdict::Unknown { .. }), ScenarioVerdict::Unknown { .. })
+            (Some(Outcome::Fail { .. }), _)
+                | (Some(_), Outcome::Pass)
+                | (Some(Outcome::Unknown { .. }), Outcome::Unknown { .. })
         );
         if keeps_previous {
             return;
         }
-        if let ScenarioVerdict::Failed { witness, reason: message } = &mut outcome {
+        if let Outcome::Fail { witness, reason } = &mut outcome {
             witness.sort_unstable();
             witness.dedup();
-            self.world.record_violation(name, message);
+            self.world.record_violation(name, reason);
         }
         self.state.outcomes.insert(name.to_owned(), outcome);
     }
@@ -118,9 +117,9 @@ impl DirectorHost<'_> {
     /// Records a finding. `synthetic` locations refer to no real event, so the witness omits them.
     fn record_finding(&mut self, name: &str, finding: &Finding, synthetic: &BTreeSet<Location>) {
         let outcome = match &finding.verdict {
-            checkers::Verdict::Pass => ScenarioVerdict::Holds,
-            checkers::Verdict::Unknown { reason } => ScenarioVerdict::Unknown { reason: reason.clone() },
-            checkers::Verdict::Fail(failure) => ScenarioVerdict::Failed {
+            checkers::Verdict::Pass => Outcome::Pass,
+            checkers::Verdict::Unknown { reason } => Outcome::Unknown { reason: reason.clone() },
+            checkers::Verdict::Fail(failure) => Outcome::Fail {
                 witness: failure
                     .witness
                     .iter()

@@ -23,13 +23,8 @@ pub trait ProgramProvider: Send {
     fn fork(&self) -> Option<Box<dyn ProgramProvider>>;
 }
 
-/// A program of a cast.
-pub enum ProvidedProgram {
-    /// It plays.
-    Plays(Box<dyn Process>),
-    /// It cannot play; why, and whose fault that is: the program's, or the scenario's that asked for it.
-    Refused(Box<Diagnostic>),
-}
+/// The origin of an error says whether the program is broken or the scenario asked for an invalid one.
+pub type ProvidedProgram = Result<Box<dyn Process>, Diagnostic>;
 
 /// The processes that the scenario has created.
 #[derive(Debug, Default, Clone)]
@@ -157,12 +152,12 @@ impl DirectorHost<'_> {
         provided: ProvidedProgram,
     ) -> Result<Box<dyn Process>, PyError> {
         match provided {
-            ProvidedProgram::Plays(program) => Ok(program),
-            ProvidedProgram::Refused(diagnostic) if diagnostic.origin == Origin::Scenario => {
+            Ok(program) => Ok(program),
+            Err(diagnostic) if diagnostic.origin == Origin::Scenario => {
                 Err(arguments.value_error(diagnostic.message))
             }
-            ProvidedProgram::Refused(diagnostic) => {
-                self.world.diagnose(*diagnostic);
+            Err(diagnostic) => {
+                self.world.diagnose(diagnostic);
                 self.state.has_failed = true;
                 Err((ExcType::RuntimeError, "the program cannot be run".to_owned()))
             }

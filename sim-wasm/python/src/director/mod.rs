@@ -31,4 +31,3 @@ pub use library_nodes::LibraryNodes;
 pub use mangling::LIBRARY_PREFIX;
 pub use scenarios::{ScenarioDeclaration, Scenarios};
 pub use script::ScriptDirector;
-pub use state::ScenarioVerdict;

@@ -83,7 +83,7 @@ struct NoPrograms;
 
 impl NoPrograms {
     fn reject() -> ProvidedProgram {
-        ProvidedProgram::Refused(Box::new(Diagnostic {
+        Err(Diagnostic {
             severity: Severity::Fatal,
             origin: trace::Origin::Scenario,
             process: None,
@@ -92,7 +92,7 @@ impl NoPrograms {
             advice: None,
             frames: Vec::new(),
             count: 1,
-        }))
+        })
     }
 }
 

@@ -5,7 +5,7 @@ use super::fault_schedule::{self, HostCaller, explain_schedule_error, untag_call
 use super::functions::{methods, object_of};
 use super::host::DirectorHost;
 use super::scenarios::{ScenarioDeclaration, Scenarios};
-use super::state::{PendingWait, ScenarioState, ScenarioVerdict};
+use super::state::{PendingWait, ScenarioState};
 use crate::explain;
 use crate::interpreter::{HostResponse, Interpreter, TOO_MANY_CALLS, TimeLimit};
 use crate::source::PythonScript;
@@ -13,7 +13,7 @@ use engine::{Director, DirectorInput, StopReason, World};
 use monty_types::{ExcType, MontyException, MontyObject};
 use std::collections::BTreeMap;
 use std::time::Duration;
-use trace::{Diagnostic, Figure, Origin, Severity, TracebackFrame};
+use trace::{Diagnostic, Figure, Origin, Outcome, Severity, TracebackFrame};
 
 /// The total computing time of a scenario. Its code is trusted, but it reads whole traces, which a learner's
 /// program can make long. The native limit is higher to tolerate a busy machine.
@@ -53,7 +53,7 @@ impl ScriptDirector {
 
     /// Returns the outcome so far of each evaluated check.
     #[must_use]
-    pub const fn outcomes(&self) -> &BTreeMap<String, ScenarioVerdict> {
+    pub const fn outcomes(&self) -> &BTreeMap<String, Outcome> {
         &self.state.outcomes
     }
 

@@ -9,26 +9,7 @@ use super::sockets::ClientSockets;
 use crate::interpreter::{HostResponse, HostResult};
 use monty_types::MontyObject;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use trace::{EventId, FaultId, Figure, Time};
-
-/// How a check stands.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum ScenarioVerdict {
-    /// It held each time it was asked.
-    Holds,
-    /// It did not hold once.
-    Failed {
-        /// The events that show it.
-        witness: Vec<EventId>,
-        /// Why.
-        reason: String,
-    },
-    /// Nobody can say: a search was given up, or there was nothing to judge.
-    Unknown {
-        /// Why.
-        reason: String,
-    },
-}
+use trace::{FaultId, Figure, Outcome, Time};
 
 /// The purpose of a director's timer or trigger token. `call` is the host call to resume.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,7 +25,7 @@ pub(super) enum PendingWait {
 #[derive(Debug, Default, Clone)]
 pub struct ScenarioState {
     pub declarations: Vec<ScenarioDeclaration>,
-    pub outcomes: BTreeMap<String, ScenarioVerdict>,
+    pub outcomes: BTreeMap<String, Outcome>,
     pub is_done: bool,
     pub has_failed: bool,
     idle_workers: VecDeque<u32>,
