@@ -17,7 +17,7 @@ use trace::{EventId, EventKind, Figure, OpId, Outcome, Time, Trace, Value};
 enum CheckSubject<'a> {
     WholeRun,
     /// The operations of a workload.
-    Load(&'a ObjectRef<'a>),
+    Load(ObjectRef<'a>),
     /// A list of operations, or of facts that the scenario recorded.
     Items(Vec<ObjectRef<'a>>),
 }
@@ -159,16 +159,8 @@ impl DirectorHost<'_> {
         options: &[(String, Value)],
         arguments: &Arguments<'_>,
     ) -> Result<(Evidence, BTreeSet<Location>), PyError> {
-        let object = arguments.get("of");
-        let subject = match &object {
-            None => CheckSubject::WholeRun,
-            Some(object) if object.as_int().is_some() => CheckSubject::Load(object),
-            Some(object) => CheckSubject::Items(object.items().ok_or_else(|| {
-                arguments.expected_error("of", "a workload, a list of operations, or a list of facts (dicts)")
-            })?),
-        };
+        let subject = read_subject(arguments)?;
         let trace = self.trace_so_far();
-        let mut synthetic = BTreeSet::new();
         let evidence = match (check.needs, &subject) {
             (EvidenceKind::History, _) => {
                 Evidence { history: self.history(&subject, &trace, arguments)?, ..Evidence::default() }
@@ -186,18 +178,11 @@ impl DirectorHost<'_> {
                     .expected_error("of", "a list of facts (dicts), or nothing for the views watched"));
             }
             (EvidenceKind::Records, CheckSubject::Items(items)) => {
-                let facts = items.iter().map(|item| read_fact(*item, &trace, arguments));
-                let facts = facts.collect::<Result<Vec<_>, _>>()?;
-                let locations = |with_event: bool| {
-                    let locations = facts.iter().filter(move |(_, has_event)| *has_event == with_event);
-                    locations.map(|(record, _)| record.location).collect::<BTreeSet<_>>()
-                };
-                synthetic = &locations(false) - &locations(true);
-                let records = facts.into_iter().map(|(record, _)| record).collect();
-                Evidence { records, trace, ..Evidence::default() }
+                let (records, synthetic) = read_facts(items, &trace, arguments)?;
+                return Ok((Evidence { records, trace, ..Evidence::default() }, synthetic));
             }
         };
-        Ok((evidence, synthetic))
+        Ok((evidence, BTreeSet::new()))
     }
 
     fn trace_so_far(&self) -> Trace {
@@ -260,6 +245,33 @@ fn selected_operations(
 
 fn field<'a>(item: ObjectRef<'a>, name: &str) -> Option<ObjectRef<'a>> {
     item.pairs()?.into_iter().find(|(key, _)| key.as_str() == Some(name)).map(|(_, value)| value)
+}
+
+fn read_subject<'a>(arguments: &Arguments<'a>) -> Result<CheckSubject<'a>, PyError> {
+    match arguments.get("of") {
+        None => Ok(CheckSubject::WholeRun),
+        Some(object) if object.as_int().is_some() => Ok(CheckSubject::Load(object)),
+        Some(object) => object.items().map(CheckSubject::Items).ok_or_else(|| {
+            arguments.expected_error("of", "a workload, a list of operations, or a list of facts (dicts)")
+        }),
+    }
+}
+
+/// Returns the facts as records, and the locations that only facts without an event use.
+fn read_facts(
+    items: &[ObjectRef<'_>],
+    trace: &Trace,
+    arguments: &Arguments<'_>,
+) -> Result<(Vec<Record>, BTreeSet<Location>), PyError> {
+    let facts = items.iter().map(|item| read_fact(*item, trace, arguments));
+    let facts = facts.collect::<Result<Vec<_>, _>>()?;
+    let locations = |with_event: bool| {
+        let locations = facts.iter().filter(move |(_, has_event)| *has_event == with_event);
+        locations.map(|(record, _)| record.location).collect::<BTreeSet<_>>()
+    };
+    let synthetic = &locations(false) - &locations(true);
+    let records = facts.into_iter().map(|(record, _)| record).collect();
+    Ok((records, synthetic))
 }
 
 /// Reads a fact, and returns whether it names an event. A fact is a dict with `who` (or `node`, `client`,

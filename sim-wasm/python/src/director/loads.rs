@@ -286,12 +286,7 @@ fn read_plan(arguments: &Arguments<'_>) -> Result<LoadPlan, PyError> {
 const RATE_MAX: u32 = 100_000;
 
 fn read_pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
-    let rate = |name: &str| {
-        arguments
-            .count(name, 0, RATE_MAX)
-            .map(|rate| rate.map(|per_second| Rate::per_second(u64::from(per_second))))
-    };
-    let Some(mean) = rate("rate")? else {
+    let Some(rate) = read_rate(arguments, "rate")? else {
         let open_loop_options = ["arrivals", "burst", "to_rate", "over", "busy"];
         if let Some(name) = open_loop_options.into_iter().find(|name| arguments.get(name).is_some()) {
             return Err(arguments.value_error(format!("`{name}` goes with a `rate`")));
@@ -304,8 +299,29 @@ fn read_pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
             arguments.value_error("`rate` or `think`, not both: at a rate operations arrive by themselves")
         );
     }
+    let arrivals = read_arrivals(arguments)?;
+    let busy = [
+        ("wait", BusyPolicy::Wait),
+        ("queue", BusyPolicy::Queue),
+        ("skip", BusyPolicy::Skip),
+        ("overlap", BusyPolicy::Overlap),
+    ];
+    let busy = arguments.choice("busy", &busy)?;
+    Ok(Pace::Open {
+        rate,
+        arrivals,
+        busy: busy.unwrap_or(BusyPolicy::Wait),
+        selection: ClientSelection::RoundRobin,
+    })
+}
+
+fn read_rate(arguments: &Arguments<'_>, name: &str) -> Result<Option<Rate>, PyError> {
+    Ok(arguments.count(name, 0, RATE_MAX)?.map(|per_second| Rate::per_second(u64::from(per_second))))
+}
+
+fn read_arrivals(arguments: &Arguments<'_>) -> Result<Arrivals, PyError> {
     let size = u64::from(arguments.count("burst", 1, 10_000)?.unwrap_or(1));
-    let ramp = match (rate("to_rate")?, arguments.duration("over")?) {
+    let ramp = match (read_rate(arguments, "to_rate")?, arguments.duration("over")?) {
         (Some(to), Some(over)) => Some(Arrivals::Ramp { to, over }),
         _ => None,
     };
@@ -317,20 +333,7 @@ fn read_pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
         ("ramp", ramp),
     ];
     let arrivals = arguments.choice("arrivals", &patterns)?.unwrap_or(Some(Arrivals::Staggered));
-    let arrivals = arrivals.ok_or_else(|| arguments.value_error("a ramp needs `to_rate` and `over`"))?;
-    let busy = [
-        ("wait", BusyPolicy::Wait),
-        ("queue", BusyPolicy::Queue),
-        ("skip", BusyPolicy::Skip),
-        ("overlap", BusyPolicy::Overlap),
-    ];
-    let busy = arguments.choice("busy", &busy)?;
-    Ok(Pace::Open {
-        rate: mean,
-        arrivals,
-        busy: busy.unwrap_or(BusyPolicy::Wait),
-        selection: ClientSelection::RoundRobin,
-    })
+    arrivals.ok_or_else(|| arguments.value_error("a ramp needs `to_rate` and `over`"))
 }
 
 #[cfg(test)]

@@ -18,6 +18,12 @@ pub struct MessageFilter {
     pub kind: Option<String>,
 }
 
+impl MessageFilter {
+    fn matches_link(&self, from: ProcessId, to: ProcessId) -> bool {
+        self.from.is_none_or(|expected| expected == from) && self.to.is_none_or(|expected| expected == to)
+    }
+}
+
 #[derive(Default)]
 struct MessageCopies {
     created: u32,
@@ -59,10 +65,7 @@ pub fn list(recorder: &Recorder, directory: &Directory, filter: &MessageFilter) 
     let mut found = Vec::new();
     for (index, event) in recorder.log.iter().enumerate() {
         let EventKind::Send { message, from, to, payload } = &event.kind else { continue };
-        let mismatches = |expected: Option<ProcessId>, actual: ProcessId| {
-            expected.is_some_and(|expected| expected != actual)
-        };
-        if mismatches(filter.from, *from) || mismatches(filter.to, *to) {
+        if !filter.matches_link(*from, *to) {
             continue;
         }
         let body = body_of(payload);
