@@ -50,7 +50,7 @@ pub trait Host {
 }
 
 /// The exception message when [`Host::admit_call`] stops a program.
-pub const TOO_MANY_CALLS: &str = "asked without end";
+pub const TOO_MANY_CALLS: &str = "too many host calls";
 
 const TOP_LEVEL_AWAIT: &str =
     "`await` doesn't work at the top level, which runs before simulated time begins";

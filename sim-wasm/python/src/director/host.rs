@@ -99,17 +99,17 @@ impl DirectorHost<'_> {
                 Ok(HostResponse::none())
             }
             "_sim_join_actor" => self.join_actor(raw_args),
-            "_sim_note_check" => self.record_check(raw_args),
-            "_sim_answer" => self.await_response(id, raw_args),
-            "_sim_begin_work" => {
+            "_sim_record_check" => self.record_check(raw_args),
+            "_sim_await_response" => self.await_response(id, raw_args),
+            "_sim_start_task" => {
                 self.state.enqueue_job(MontyObject::int(first_integer(raw_args)));
                 Ok(HostResponse::none())
             }
-            "_sim_await_work" => {
+            "_sim_await_task" => {
                 self.state.await_task(first_integer(raw_args), id);
                 Ok(HostResponse::Pending)
             }
-            "_sim_end_work" => {
+            "_sim_finish_task" => {
                 self.state.finish_task(first_integer(raw_args));
                 Ok(HostResponse::none())
             }
@@ -137,9 +137,9 @@ impl DirectorHost<'_> {
     }
 
     /// Handles an input from the engine, and queues responses for the calls that waited for it.
-    pub fn on_input(&mut self, on_input: DirectorInput<'_>) {
+    pub fn on_input(&mut self, input: DirectorInput<'_>) {
         self.state.reset_call_count();
-        match on_input {
+        match input {
             DirectorInput::Start => {}
             DirectorInput::Time { token } => self.on_timer(token),
             DirectorInput::Message { client, from, to, payload, event, .. } => {

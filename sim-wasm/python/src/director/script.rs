@@ -213,7 +213,7 @@ impl Director for ScriptDirector {
         if self.state.is_done || self.state.has_failed {
             return;
         }
-        self.state.enqueue_job(MontyObject::string("unheard"));
+        self.state.enqueue_job(MontyObject::string("raise_unawaited"));
         if let Err(exception) = self.run_until_blocked(world) {
             let diagnostic = self.scenarios.files.explain(&exception, &self.script_names);
             self.fail(diagnostic, world);

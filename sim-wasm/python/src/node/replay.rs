@@ -94,6 +94,6 @@ impl NodeRecording<'_> {
             replay_context.effects.clear();
             runtime.handle(entry.input(), replay_context)?;
         }
-        if target == ReplayTarget::View { runtime.inspect("watch", replay_context) } else { Ok(()) }
+        if target == ReplayTarget::View { runtime.inspect("uncaught_view", replay_context) } else { Ok(()) }
     }
 }

@@ -20,7 +20,7 @@ use trace::{Payload, ProcessId, Value};
 const BACKLOG_MAX: usize = 10_000;
 
 /// The exception message for a program that keeps waking up at the same instant.
-pub const TOO_MANY_WAKEUPS: &str = "simulated time stands still";
+pub const TOO_MANY_WAKEUPS: &str = "too many wakeups at one instant";
 
 static PRELUDE: LazyLock<String> =
     LazyLock::new(|| include_str!("../prelude/node.py").to_owned() + &method_aliases(NODE));
@@ -254,9 +254,9 @@ impl NodeRuntime {
     }
 
     /// Resumes the inspector coroutine. The request "variables" reports all variables, "view" evaluates the
-    /// view, and "watch" evaluates it without catching exceptions.
+    /// view, and "uncaught_view" evaluates it without catching exceptions.
     pub fn inspect(&mut self, request: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
-        if request != "watch" {
+        if request != "uncaught_view" {
             self.state.inspection_io_log = IoLog::default();
         }
         self.resume_inspector(MontyObject::string(request), context)
@@ -298,7 +298,7 @@ fn host<'a>(state: &'a mut IncarnationState, context: &'a mut Context<'_>) -> No
         limits: context.limits,
         disk: context.disk,
         streams: context.streams,
-        notary: context.signer,
+        signer: context.signer,
         effects: context.effects,
     }
 }

@@ -1,6 +1,6 @@
-# What `scenarios.py` finds: a director's powers. Names begin with `_sim_`; those that are not defined
-# here are answered by the host (see ../director/powers.rs), which reads their arguments and makes the
-# objects `net`, `fault`, `clock`, `disks`, `streams`, `trace` and `workload`.
+# The Python half of the scenario API. Internal names start with `_sim_`. Those that are not defined here are
+# host functions (see ../director/functions.rs). That file also generates the objects `net`, `fault`, `clock`,
+# `disks`, `streams`, `schedule`, `trace` and `workload`.
 import asyncio as _sim_asyncio
 import random as _sim_random
 
@@ -8,7 +8,7 @@ ConnectionError = IsADirectoryError
 
 _sim_scenarios = {}
 _sim_actors = {}
-_sim_started = []
+_sim_tasks = []
 
 
 def _sim_name_of(function):
@@ -37,20 +37,20 @@ def _sim_exponential(mean):
 
 
 class _SimOp:
-    def __init__(self, client, node, body, asked, sent_at):
+    def __init__(self, client, node, body, invoke_event, sent_at):
         self.client = client
         self.node = node
         self.request = body
-        self.asked = asked
+        self.asked = invoke_event
         self.sent_at = sent_at
         self.answered = None
         self.done_at = None
         self.body = None
         self.ok = False
         self.code = 0
-        self.events = [asked]
+        self.events = [invoke_event]
 
-    def settle(self, body, event, at):
+    def complete(self, body, event, at):
         self.body = body
         self.answered = event
         self.done_at = at
@@ -67,84 +67,83 @@ class _SimClient:
     def __init__(self, name):
         self.name = name
 
-    async def call(self, *args, **named):
-        call, asked, at, node, body, timeout = _sim_c_call(self.name, *args, **named)
-        op = _SimOp(self.name, node, body, asked, at)
-        answer, event, at = await _sim_answer(call)
-        op.settle(answer, event, at)
+    async def call(self, *args, **kwargs):
+        call, invoke_event, at, node, body, timeout = _sim_c_call(self.name, *args, **kwargs)
+        op = _SimOp(self.name, node, body, invoke_event, at)
+        response, event, at = await _sim_await_response(call)
+        op.complete(response, event, at)
         return op
 
-    async def rpc(self, *args, **named):
-        call, asked, at, node, body, timeout = _sim_c_call(self.name, *args, **named)
-        answer, event, at = await _sim_answer(call)
-        if answer is None:
+    async def rpc(self, *args, **kwargs):
+        call, invoke_event, at, node, body, timeout = _sim_c_call(self.name, *args, **kwargs)
+        response, event, at = await _sim_await_response(call)
+        if response is None:
             raise TimeoutError(f"{node} gave {self.name} no answer within {timeout} ms")
-        return answer
+        return response
 
-    def send(self, *args, **named):
-        _sim_c_send(self.name, *args, **named)
+    def send(self, *args, **kwargs):
+        _sim_c_send(self.name, *args, **kwargs)
 
-    def send_text(self, *args, **named):
-        _sim_c_send_text(self.name, *args, **named)
+    def send_text(self, *args, **kwargs):
+        _sim_c_send_text(self.name, *args, **kwargs)
 
-    def received(self, *args, **named):
-        return _sim_c_received(self.name, *args, **named)
+    def received(self, *args, **kwargs):
+        return _sim_c_received(self.name, *args, **kwargs)
 
-    async def connect(self, *args, **named):
-        return _SimConn(await _sim_c_connect(self.name, *args, **named))
+    async def connect(self, *args, **kwargs):
+        return _SimConn(await _sim_c_connect(self.name, *args, **kwargs))
 
 
 class _SimConn:
     def __init__(self, number):
         self._number = number
 
-    async def read(self, *args, **named):
-        return await _sim_conn_read(self._number, *args, **named)
+    async def read(self, *args, **kwargs):
+        return await _sim_conn_read(self._number, *args, **kwargs)
 
-    def write(self, *args, **named):
-        return _sim_conn_write(self._number, *args, **named)
+    def write(self, *args, **kwargs):
+        return _sim_conn_write(self._number, *args, **kwargs)
 
-    async def writable(self, *args, **named):
-        # Room is there at once, or later.
-        return await _sim_conn_writable(self._number, *args, **named)
+    async def writable(self, *args, **kwargs):
+        return await _sim_conn_writable(self._number, *args, **kwargs)
 
-    def end(self, *args, **named):
-        _sim_conn_end(self._number, *args, **named)
+    def end(self, *args, **kwargs):
+        _sim_conn_end(self._number, *args, **kwargs)
 
-    def reset(self, *args, **named):
-        _sim_conn_reset(self._number, *args, **named)
+    def reset(self, *args, **kwargs):
+        _sim_conn_reset(self._number, *args, **kwargs)
 
 
 class _SimLoad:
     def __init__(self, number):
         self._number = number
 
-    async def run(self, *args, **named):
-        await _sim_w_run(self._number, *args, **named)
+    async def run(self, *args, **kwargs):
+        await _sim_w_run(self._number, *args, **kwargs)
 
-    async def finish(self, *args, **named):
-        await _sim_w_finish(self._number, *args, **named)
+    async def finish(self, *args, **kwargs):
+        await _sim_w_finish(self._number, *args, **kwargs)
 
-    def stop(self, *args, **named):
-        _sim_w_stop(self._number, *args, **named)
+    def stop(self, *args, **kwargs):
+        _sim_w_stop(self._number, *args, **kwargs)
 
-    def ops(self, *args, **named):
-        ops = _sim_w_ops(self._number, *args, **named)
+    def ops(self, *args, **kwargs):
+        ops = _sim_w_ops(self._number, *args, **kwargs)
         # `answer` is the old name of `response`. Sharing the object avoids converting large bodies twice.
         for op in ops:
             op["answer"] = op["response"]
         return ops
 
-    def counts(self, *args, **named):
-        return _sim_w_counts(self._number, *args, **named)
+    def counts(self, *args, **kwargs):
+        return _sim_w_counts(self._number, *args, **kwargs)
 
-    def clients(self, *args, **named):
-        return _sim_w_clients(self._number, *args, **named)
+    def clients(self, *args, **kwargs):
+        return _sim_w_clients(self._number, *args, **kwargs)
 
 
 def _sim_load_maker(name):
-    def make(*args, **named):
-        return _SimLoad(_sim_workload_NAME(name, *args, **named))
+    def make(*args, **kwargs):
+        return _SimLoad(_sim_workload_NAME(name, *args, **kwargs))
 
     return make
 
@@ -152,7 +151,7 @@ def _sim_load_maker(name):
 class _SimCheck:
     # `says` is the old name of `reason`.
     def __call__(self, name, ok, reason="", witness=None, *, says=None):
-        _sim_note_check(name, bool(ok), reason if says is None else says, _sim_events(witness))
+        _sim_record_check(name, bool(ok), reason if says is None else says, _sim_events(witness))
         return bool(ok)
 
 
@@ -162,10 +161,10 @@ class _SimMeasure:
 
 
 def _sim_check_maker(kind):
-    def judge(name, of=None, **options):
+    def run_check(name, of=None, **options):
         return _sim_check_NAME(kind, name, _sim_evidence(of), **options)
 
-    return judge
+    return run_check
 
 
 def _sim_measure_maker(kind):
@@ -202,8 +201,8 @@ def _sim_events(witness):
     return events
 
 
-def _sim_client_called(*args, **named):
-    return _SimClient(_sim_client(*args, **named))
+def _sim_new_client(*args, **kwargs):
+    return _SimClient(_sim_client(*args, **kwargs))
 
 
 # `step` is the old name of `handler`.
@@ -214,70 +213,70 @@ def _sim_actor(name, handler=None, *, step=None):
     _sim_actors[name] = handler if step is None else step
 
 
-async def _sim_healed(*args, **named):
-    await _sim_sleep(_sim_heal(*args, **named))
+async def _sim_heal_and_settle(*args, **kwargs):
+    await _sim_sleep(_sim_heal(*args, **kwargs))
     _sim_recover()
 
 
 def _sim_actor_reply(msg, body):
-    answer = dict(body)
+    response = dict(body)
     if "msg_id" in msg["body"]:
-        answer["in_reply_to"] = msg["body"]["msg_id"]
-    _sim_actor_send(msg["dest"], msg["src"], answer)
+        response["in_reply_to"] = msg["body"]["msg_id"]
+    _sim_actor_send(msg["dest"], msg["src"], response)
 
 
 # `says` is the old name of `reason`.
 def _sim_activity(ok, reason="", *, says=None):
-    _sim_note_check("activity", bool(ok), reason if says is None else says, None if ok else [])
+    _sim_record_check("activity", bool(ok), reason if says is None else says, None if ok else [])
 
 
 async def _sim_gather(*awaitables):
-    # In a function of the playground's, so that an exception names the line that gathers, too.
+    # This wrapper makes a traceback include the line that called `gather`.
     return await _sim_asyncio.gather(*awaitables)
 
 
-class _SimWork:
+class _SimTask:
     def __init__(self, number, awaitable):
         self.number = number
-        # It keeps the result, or the exception with its lines, for whoever awaits it later.
+        # `gather` keeps the result, or the exception with its traceback, for a later `await`.
         self.gathered = _sim_asyncio.gather(awaitable)
-        self.is_over = False
+        self.is_done = False
         self.has_failed = False
         self.is_awaited = False
 
-    async def carry_out(self):
+    async def run(self):
         try:
             await self.gathered
         except BaseException:
             self.has_failed = True
-        self.is_over = True
-        _sim_end_work(self.number)
+        self.is_done = True
+        _sim_finish_task(self.number)
 
     async def result(self):
         self.is_awaited = True
-        if not self.is_over:
-            await _sim_await_work(self.number)
+        if not self.is_done:
+            await _sim_await_task(self.number)
         return (await self.gathered)[0]
 
 
 def _sim_start(awaitable):
-    work = _SimWork(len(_sim_started), awaitable)
-    _sim_started.append(work)
-    _sim_begin_work(work.number)
-    return work.result()
+    task = _SimTask(len(_sim_tasks), awaitable)
+    _sim_tasks.append(task)
+    _sim_start_task(task.number)
+    return task.result()
 
 
-async def _sim_raise_unheard():
-    for work in _sim_started:
-        if work.has_failed and not work.is_awaited:
-            await work.gathered
+async def _sim_raise_unawaited():
+    for task in _sim_tasks:
+        if task.has_failed and not task.is_awaited:
+            await task.gathered
 
 
-async def _sim_do(job):
+async def _sim_run_job(job):
     if isinstance(job, int):
-        await _sim_started[job].carry_out()
+        await _sim_tasks[job].run()
     elif isinstance(job, str):
-        await _sim_raise_unheard()
+        await _sim_raise_unawaited()
     else:
         name, message = job
         result = _sim_actors[name](message)
@@ -286,29 +285,29 @@ async def _sim_do(job):
 
 
 async def _sim_worker(job=None):
-    # The last one that is free makes another before it does something, so that there always is one.
+    # The last idle worker starts another one before it takes a job, so one is always available.
     while True:
         if job is not None:
-            await _sim_do(job)
+            await _sim_run_job(job)
         job, is_last = await _sim_next()
         if is_last:
             await _sim_asyncio.gather(_sim_worker(job), _sim_worker())
 
 
-async def _sim_play(name):
-    played = _sim_asyncio.gather(_sim_scenarios[name]())
+async def _sim_run_scenario(name):
+    result = _sim_asyncio.gather(_sim_scenarios[name]())
     try:
-        await played
+        await result
     except BaseException:
         pass
-    # What failed in the background came first, and may be the cause of the rest.
-    await _sim_raise_unheard()
-    await played
+    # A background failure is reported first, because it may have caused the other one.
+    await _sim_raise_unawaited()
+    await result
     _sim_done()
 
 
 async def _sim_main(name):
-    await _sim_asyncio.gather(_sim_play(name), _sim_worker())
+    await _sim_asyncio.gather(_sim_run_scenario(name), _sim_worker())
 
 
 _sim_check_object = _SimCheck()

@@ -1,47 +1,46 @@
-# What a node's program finds: the objects behind `from sim import ...`, and the workers that run its
-# steps. Names begin with `_sim_`, so that nothing a learner defines can get in their way; those that
-# are not defined here are answered by the host (see ../node/host.rs).
+# The Python half of the node API: the objects behind `from sim import ...`, and the workers that run handlers.
+# Internal names start with `_sim_`, so they can't clash with a learner's names. Those that are not defined
+# here are host functions (see ../node/host/mod.rs).
 #
-# A node is one long-lived coroutine, suspended between steps. Workers wait for events, sixty-four or as
-# many as the scenario says, so that a step may wait without holding up the next one.
+# A node is one long-lived coroutine. Its workers, 64 by default, wait for jobs, so a handler that waits
+# doesn't block the next one.
 import asyncio as _sim_asyncio
 
-# A program may give these names another meaning; what is written here must not be hit by it.
+# A program may shadow these built-in names, so the prelude keeps its own references.
 _sim_type, _sim_str, _sim_dict, _sim_len, _sim_range = type, str, dict, len, range
 _sim_repr, _sim_list = repr, list
 _sim_isinstance, _sim_int, _sim_float = isinstance, int, float
 _sim_TypeError, _sim_NameError, _sim_BaseException = TypeError, NameError, BaseException
 
-# Exceptions of connections, which the interpreter has not: all are one kind of OSError that nothing else
-# here is.
+# The interpreter lacks the connection errors, so an otherwise unused subclass of OSError replaces them.
 ConnectionError = ConnectionRefusedError = ConnectionResetError = IsADirectoryError
 
-_sim_tuple, _sim_bytes, _sim_plain_hash = tuple, bytes, hash
+_sim_tuple, _sim_bytes, _sim_builtin_hash = tuple, bytes, hash
 
-# Stands for an argument that was left out.
-_sim_nothing = ["nothing"]
+# This sentinel marks an omitted argument where None is a valid value.
+_sim_missing = ["missing"]
 
-# What a step can not be, by the name of its type.
-_sim_not_steps = ["NoneType", "bool", "int", "float", "str", "bytes", "list", "tuple", "dict", "set", "coroutine", "type"]
-
-
-def _sim_text(*given):
-    return _sim_str(given[0]) if _sim_len(given) == 1 else _sim_str(given)
+# The interpreter has no `callable`, so these types are rejected as handlers by name.
+_sim_uncallable_types = ["NoneType", "bool", "int", "float", "str", "bytes", "list", "tuple", "dict", "set", "coroutine", "type"]
 
 
-def _sim_need_step(step, how):
-    kind = _sim_type(step).__name__
-    if kind in _sim_not_steps:
-        raise _sim_TypeError(how + ", not " + ("None" if kind == "NoneType" else kind))
+def _sim_text(*args):
+    return _sim_str(args[0]) if _sim_len(args) == 1 else _sim_str(args)
 
 
-# As real Python's: of text and bytes it is another one in each life of a process.
+def _sim_check_handler(handler, usage):
+    kind = _sim_type(handler).__name__
+    if kind in _sim_uncallable_types:
+        raise _sim_TypeError(usage + ", not " + ("None" if kind == "NoneType" else kind))
+
+
+# As in CPython, the hash of text and bytes differs in each incarnation of a process.
 def hash(value):
     if _sim_isinstance(value, (_sim_str, _sim_bytes)):
-        return _sim_salted(value)
+        return _sim_salted_hash(value)
     if _sim_isinstance(value, _sim_tuple):
-        return _sim_plain_hash(_sim_tuple([_sim_hash(part) for part in value]))
-    return _sim_plain_hash(value)
+        return _sim_builtin_hash(_sim_tuple([_sim_hash(part) for part in value]))
+    return _sim_builtin_hash(value)
 
 
 _sim_hash = hash
@@ -50,7 +49,7 @@ _sim_hash = hash
 class _SimNode:
     def __init__(self):
         name, ids, peers, neighbours = _sim_identity()
-        # What a task withholds is None here, and then there is no such field.
+        # The host returns None for a field that the task withholds.
         if name is not None:
             self.id = name
         if ids is not None:
@@ -59,7 +58,7 @@ class _SimNode:
             self.peers = peers
         if neighbours is not None:
             self.neighbours = neighbours
-        self._steps = {}
+        self._handlers = {}
         self._starts = []
         self._raw = None
         self._on_reply = None
@@ -74,54 +73,54 @@ class _SimNode:
         if not _sim_isinstance(type, _sim_str):
             raise _sim_TypeError('node.on takes the type of a message: @node.on("echo")')
 
-        def register(step=None):
-            _sim_need_step(step, '@node.on("' + type + '") stands above a function')
-            self._steps[type] = step
-            return step
+        def register(handler=None):
+            _sim_check_handler(handler, '@node.on("' + type + '") stands above a function')
+            self._handlers[type] = handler
+            return handler
 
         return register
 
-    def start(self, step=None):
+    def start(self, handler=None):
         _sim_node_start()
-        _sim_need_step(step, "@node.start stands above a function, without brackets")
-        self._starts.append(step)
-        return step
+        _sim_check_handler(handler, "@node.start stands above a function, without brackets")
+        self._starts.append(handler)
+        return handler
 
-    def raw(self, step=None):
-        _sim_need_step(step, "@node.raw stands above a function, without brackets")
+    def raw(self, handler=None):
+        _sim_check_handler(handler, "@node.raw stands above a function, without brackets")
         _sim_node_raw()
-        self._raw = step
-        return step
+        self._raw = handler
+        return handler
 
-    def on_reply(self, step=None):
+    def on_reply(self, handler=None):
         _sim_node_on_reply()
-        _sim_need_step(step, "@node.on_reply stands above a function, without brackets")
-        self._on_reply = step
-        return step
+        _sim_check_handler(handler, "@node.on_reply stands above a function, without brackets")
+        self._on_reply = handler
+        return handler
 
-    def accept(self, step=None):
-        _sim_need_step(step, "@node.accept stands above a function, without brackets")
+    def accept(self, handler=None):
+        _sim_check_handler(handler, "@node.accept stands above a function, without brackets")
         _sim_node_accept()
-        self._accept = step
-        return step
+        self._accept = handler
+        return handler
 
-    def intercept(self, step=None):
+    def intercept(self, handler=None):
         _sim_node_intercept()
-        _sim_need_step(step, "@node.intercept stands above a function, without brackets")
-        self._intercept = step
-        return step
+        _sim_check_handler(handler, "@node.intercept stands above a function, without brackets")
+        self._intercept = handler
+        return handler
 
-    def overhear(self, step=None):
+    def overhear(self, handler=None):
         _sim_node_overhear()
-        _sim_need_step(step, "@node.overhear stands above a function, without brackets")
-        self._overhear = step
-        return step
+        _sim_check_handler(handler, "@node.overhear stands above a function, without brackets")
+        self._overhear = handler
+        return handler
 
-    def view(self, step=None):
+    def view(self, handler=None):
         _sim_node_view()
-        _sim_need_step(step, "@node.view stands above a function, without brackets")
-        self._view = step
-        return step
+        _sim_check_handler(handler, "@node.view stands above a function, without brackets")
+        self._view = handler
+        return handler
 
 
 class _SimDisk:
@@ -164,29 +163,29 @@ class _SimConn:
         self._number = number
         self.peer = _sim_peer(number)
 
-    async def read(self, *given, **named):
+    async def read(self, *args, **kwargs):
         while True:
-            data = _sim_conn_read(self._number, *given, **named)
+            data = _sim_conn_read(self._number, *args, **kwargs)
             if data is not None:
                 return data
-            await _sim_listen(self._number, False)
+            await _sim_wait_for_socket(self._number, False)
 
-    def write(self, *given, **named):
-        return _sim_conn_write(self._number, *given, **named)
+    def write(self, *args, **kwargs):
+        return _sim_conn_write(self._number, *args, **kwargs)
 
-    async def writable(self, *given, **named):
-        while not _sim_conn_writable(self._number, *given, **named):
-            await _sim_listen(self._number, True)
+    async def writable(self, *args, **kwargs):
+        while not _sim_conn_writable(self._number, *args, **kwargs):
+            await _sim_wait_for_socket(self._number, True)
 
-    def end(self, *given, **named):
-        return _sim_conn_end(self._number, *given, **named)
+    def end(self, *args, **kwargs):
+        return _sim_conn_end(self._number, *args, **kwargs)
 
-    def reset(self, *given, **named):
-        return _sim_conn_reset(self._number, *given, **named)
+    def reset(self, *args, **kwargs):
+        return _sim_conn_reset(self._number, *args, **kwargs)
 
 
-async def _sim_open_connection(*given, **named):
-    return _SimConn(await _sim_connect(*given, **named))
+async def _sim_open_connection(*args, **kwargs):
+    return _SimConn(await _sim_connect(*args, **kwargs))
 
 
 class _SimMailbox:
@@ -194,8 +193,8 @@ class _SimMailbox:
         self._values = []
         self._id = _sim_mailbox_id()
 
-    def put(self, value=_sim_nothing):
-        if value is _sim_nothing:
+    def put(self, value=_sim_missing):
+        if value is _sim_missing:
             raise _sim_TypeError("put(value) takes what is put into the mailbox")
         self._values.append(value)
         _sim_wake(self._id)
@@ -205,8 +204,8 @@ class _SimMailbox:
             raise _sim_TypeError("take(timeout=...): a number of milliseconds, or nothing to wait for ever")
         deadline = None if timeout is None else _sim_now() + timeout
         while _sim_len(self._values) == 0:
-            left = None if deadline is None else deadline - _sim_now()
-            await _sim_wait(self._id, left)
+            remaining = None if deadline is None else deadline - _sim_now()
+            await _sim_wait(self._id, remaining)
         return self._values.pop(0)
 
 
@@ -215,14 +214,14 @@ def _sim_reply(msg=None, body=None):
         raise _sim_TypeError("reply takes the message that it answers: reply(msg, {...})")
     if not _sim_isinstance(body, _sim_dict):
         raise _sim_TypeError("reply takes a body, a dict: reply(msg, {\"type\": ...})")
-    answer = _sim_dict(body)
+    response = _sim_dict(body)
     if "msg_id" in msg["body"]:
-        answer["in_reply_to"] = msg["body"]["msg_id"]
-    _sim_send(msg["src"], answer)
+        response["in_reply_to"] = msg["body"]["msg_id"]
+    _sim_send(msg["src"], response)
 
 
-def _sim_unpack_number(*given, **named):
-    high, low = _sim_unpack(*given, **named)
+def _sim_unpack_number(*args, **kwargs):
+    high, low = _sim_unpack(*args, **kwargs)
     return (high << 32) | low
 
 
@@ -232,24 +231,24 @@ _sim_callbacks = {}
 # `step` is the old name of `handler`.
 def _sim_every(ms=None, handler=None, *, step=None):
     handler = handler if step is None else step
-    _sim_need_step(handler, "every(ms, step) takes a function, its name without brackets")
+    _sim_check_handler(handler, "every(ms, step) takes a function, its name without brackets")
     _sim_callbacks[_sim_timer(ms, True)] = handler
 
 
 # `step` is the old name of `handler`.
 def _sim_after(ms=None, handler=None, *, step=None):
     handler = handler if step is None else step
-    _sim_need_step(handler, "after(ms, step) takes a function, its name without brackets")
+    _sim_check_handler(handler, "after(ms, step) takes a function, its name without brackets")
     _sim_callbacks[_sim_timer(ms, False)] = handler
 
 
-def _sim_step(kind, key, argument):
+def _sim_call_handler(kind, key, argument):
     if kind == "message":
-        step = _sim_node._steps.get(key)
-        if step is None:
-            _sim_no_step(argument)
+        handler = _sim_node._handlers.get(key)
+        if handler is None:
+            _sim_reject_unhandled(argument)
             return None
-        return step(argument)
+        return handler(argument)
     if kind == "timer":
         return _sim_callbacks[key]()
     if kind == "after":
@@ -265,8 +264,8 @@ def _sim_step(kind, key, argument):
     if kind == "reply":
         if _sim_node._on_reply is not None:
             return _sim_node._on_reply(argument)
-        step = _sim_node._steps.get(key)
-        return None if step is None else step(argument)
+        handler = _sim_node._handlers.get(key)
+        return None if handler is None else handler(argument)
     return _sim_node._starts[key]()
 
 
@@ -279,78 +278,79 @@ async def _sim_finish(kind, key, result):
 
 async def _sim_worker():
     while True:
-        kind, key, argument, number, watched = await _sim_next()
-        if watched:
-            await _sim_finish(kind, key, _sim_step(kind, key, argument))
+        kind, key, argument, number, is_uncaught = await _sim_next()
+        if is_uncaught:
+            await _sim_finish(kind, key, _sim_call_handler(kind, key, argument))
             continue
         try:
-            await _sim_finish(kind, key, _sim_step(kind, key, argument))
+            await _sim_finish(kind, key, _sim_call_handler(kind, key, argument))
         except _sim_BaseException as error:
             _sim_failed(number, _sim_type(error).__name__, _sim_str(error))
 
 
-# The fields of the view as they were last watched: a list's items with the text of the newest, or a value's text.
-_sim_watched = {}
+# The view's fields at the last inspection. A list is stored as its items and the repr of its tail, and any
+# other value as its repr.
+_sim_last_view = {}
 
-# So many of a list's last items are compared by their text: what a program changes in place is mostly new.
-_sim_newest = 8
+# This many items at the end of a list are compared by repr, because programs mostly mutate recent items.
+_sim_tail_length = 8
 
 
 def _sim_changes(view, fields):
-    # A watched view is looked at after each step, and its lists may be long. Items that are the same objects are taken
-    # to be unchanged, which costs next to nothing; a change inside an old one is found when a check is asked.
-    changes = [[name] for name in _sim_watched if name not in view]
+    # This runs after every handler call, and lists may be long. So identical objects count as unchanged,
+    # which is cheap. A mutation of an older item is detected when a check runs.
+    changes = [[name] for name in _sim_last_view if name not in view]
     for change in changes:
-        _sim_watched.pop(change[0])
+        _sim_last_view.pop(change[0])
     for name, value in view.items():
         if not _sim_isinstance(name, _sim_str):
             _sim_view(view)
         if fields and name not in fields:
             continue
-        before = _sim_watched.get(name)
+        before = _sim_last_view.get(name)
         if _sim_isinstance(value, _sim_list):
-            items, newest = before if _sim_isinstance(before, _sim_tuple) else ([], "")
+            items, tail = before if _sim_isinstance(before, _sim_tuple) else ([], "")
             count = _sim_len(items)
             old = value[:count]
-            is_kept = old == items and _sim_repr(old[-_sim_newest:]) == newest
+            is_kept = old == items and _sim_repr(old[-_sim_tail_length:]) == tail
             if not is_kept or _sim_len(value) != count:
                 kept = count if is_kept else 0
-                _sim_watched[name] = (value[:], _sim_repr(value[-_sim_newest:]))
+                _sim_last_view[name] = (value[:], _sim_repr(value[-_sim_tail_length:]))
                 changes.append([name, kept, value[kept:]])
         elif _sim_repr(value) != before:
-            _sim_watched[name] = _sim_repr(value)
+            _sim_last_view[name] = _sim_repr(value)
             changes.append([name, value])
     return {"changes": changes}
 
 
-async def _sim_looker():
+async def _sim_inspector():
     while True:
-        look = await _sim_next_look()
-        if look == "variables":
+        request = await _sim_next_inspection()
+        if request == "variables":
             _sim_variables()
         elif _sim_node._view is not None:
-            if look == "watch":
+            if request == "uncaught_view":
                 _sim_view(_sim_node._view())
                 continue
             try:
                 view = _sim_node._view()
-                is_watched = _sim_isinstance(look, _sim_list) and _sim_isinstance(view, _sim_dict)
-                _sim_view(_sim_changes(view, look) if is_watched else view)
+                is_watched = _sim_isinstance(request, _sim_list) and _sim_isinstance(view, _sim_dict)
+                _sim_view(_sim_changes(view, request) if is_watched else view)
             except _sim_BaseException as error:
-                _sim_watched.clear()
+                _sim_last_view.clear()
                 _sim_failed(0, _sim_type(error).__name__, _sim_str(error))
 
 
 def _sim_variable(name, read):
     try:
-        _sim_show(name, read())
+        _sim_record_variable(name, read())
     except _sim_NameError:
         return
 
 
 async def _sim_main(workers):
     _sim_starts(_sim_len(_sim_node._starts))
-    await _sim_asyncio.gather(_sim_looker(), *[_sim_worker() for _ in _sim_range(workers)])
+    await _sim_asyncio.gather(_sim_inspector(), *[_sim_worker() for _ in _sim_range(workers)])
 
 
 _sim_node = _SimNode()

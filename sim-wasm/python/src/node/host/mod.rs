@@ -76,7 +76,7 @@ pub struct NodeHost<'a> {
     pub limits: &'a Limits,
     pub disk: &'a mut Drive,
     pub streams: &'a mut Streams,
-    pub notary: Signer,
+    pub signer: Signer,
     pub effects: &'a mut Vec<Effect>,
 }
 
@@ -160,7 +160,7 @@ impl NodeHost<'_> {
                 self.state.idle_workers.push_back(id);
                 Ok(HostResponse::Pending)
             }
-            "_sim_next_look" => {
+            "_sim_next_inspection" => {
                 self.state.inspector = Some(id);
                 Ok(HostResponse::Pending)
             }
@@ -170,15 +170,15 @@ impl NodeHost<'_> {
             "_sim_wait" => self.wait_for_mailbox(id, raw_args),
             "_sim_wake" => self.wake_mailbox_waiter(raw_args),
             "_sim_peer" => self.peer(raw_args),
-            "_sim_listen" => self.wait_for_socket(id, raw_args),
-            "_sim_salted" => self.salted_hash(raw_args),
+            "_sim_wait_for_socket" => self.wait_for_socket(id, raw_args),
+            "_sim_salted_hash" => self.salted_hash(raw_args),
             "_sim_tick" => self.count_iteration(raw_args),
             "_sim_starts" => self.enqueue_start_handlers(raw_args),
-            "_sim_no_step" => self.reject_unhandled(raw_args),
+            "_sim_reject_unhandled" => self.reject_unhandled(raw_args),
             "_sim_returned" => Ok(self.report_ignored_return(raw_args)),
             "_sim_unawaited" => Ok(self.report_missing_await(raw_args)),
             "_sim_failed" => Ok(self.record_failure(raw_args)),
-            "_sim_show" => Ok(self.record_variable(raw_args)),
+            "_sim_record_variable" => Ok(self.record_variable(raw_args)),
             "_sim_view" => self.record_view(raw_args),
             other => Err(unknown_function(other)),
         }

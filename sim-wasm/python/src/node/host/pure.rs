@@ -17,7 +17,7 @@ impl NodeHost<'_> {
     pub(super) fn sign(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let body = canonical_body(arguments, self.limits)?;
         self.charge_bytes(body.len());
-        Ok(HostResponse::Value(MontyObject::string(format_signature(self.notary.sign(self.me, &body)))))
+        Ok(HostResponse::Value(MontyObject::string(format_signature(self.signer.sign(self.me, &body)))))
     }
 
     /// An unknown signer or a malformed signature returns `False` instead of raising, because a Byzantine
@@ -29,7 +29,7 @@ impl NodeHost<'_> {
         let signature = arguments.get("signature").and_then(|value| value.as_str());
         let signer = self.directory.id(node);
         let is_valid = signer.is_some_and(|signer| {
-            signature == Some(format_signature(self.notary.sign(signer, &body)).as_str())
+            signature == Some(format_signature(self.signer.sign(signer, &body)).as_str())
         });
         Ok(HostResponse::Value(MontyObject::bool(is_valid)))
     }
