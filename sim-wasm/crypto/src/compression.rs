@@ -23,7 +23,7 @@ const LEVEL: u8 = 6;
 /// # Errors
 /// Fails if `data` is longer than [`UNCOMPRESSED_BYTES_MAX`].
 pub fn compress(data: &[u8]) -> Result<Vec<u8>, CryptoError> {
-    check_range("the length of what is folded", 0, UNCOMPRESSED_BYTES_MAX as u64, data.len() as u64)?;
+    check_range("the length of the data", 0, UNCOMPRESSED_BYTES_MAX as u64, data.len() as u64)?;
     let deflated = compress_to_vec(data, LEVEL);
     Ok([&checksum(&deflated), &deflated[..]].concat())
 }

@@ -76,10 +76,10 @@ impl fmt::Display for CryptoError {
                 "this is no base64: its length must divide by four, = may stand at its end only, and the \
                  bits that it leaves over must be zero",
             ),
-            Self::Corrupt => {
-                f.write_str("this is not what fold() gave: it was cut or changed, or never folded")
-            }
-            Self::TooLarge { limit } => write!(f, "this unfolds to more than the {limit} bytes allowed"),
+            Self::Corrupt => f.write_str(
+                "this is not the output of compress(): it is truncated, corrupted or uncompressed",
+            ),
+            Self::TooLarge { limit } => write!(f, "this decompresses to more than the {limit} bytes allowed"),
         }
     }
 }

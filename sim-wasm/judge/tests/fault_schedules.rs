@@ -110,14 +110,14 @@ fn an_error_in_a_schedule_is_reported_to_the_learner_with_its_line() {
         (
             "from sim import fault\n\nasync def storm():\n    fault.leave('n1')\n",
             4,
-            "a storm cannot use fault.leave",
+            "a fault schedule can't call fault.leave",
         ),
         (
             "from sim import fault\nasync def storm():\n    fault.restart('n1', 'echo')\n",
             3,
-            "with the program that it had",
+            "can't change a node's program",
         ),
-        ("from sim import fault\nasync def storm():\n    fault.kill('n9')\n", 3, "nobody is called"),
+        ("from sim import fault\nasync def storm():\n    fault.kill('n9')\n", 3, "there is no process"),
         ("async def storm():\n    return 1 / 0\n", 2, "ZeroDivisionError"),
     ];
     for (schedule, line, expected) in cases {
@@ -133,10 +133,10 @@ fn an_error_in_a_schedule_is_reported_to_the_learner_with_its_line() {
     }
     let endless = run_schedule("async def storm():\n    while True:\n        pass\n");
     let diagnostic = &endless.diagnostics[0];
-    assert_eq!(diagnostic.message, "`storm` didn't end: it computed for too long without waiting");
+    assert_eq!(diagnostic.message, "the fault schedule didn't end: it computed for too long without waiting");
     assert_eq!(diagnostic.origin, Origin::Program);
     let without_function = run_schedule("def rain():\n    pass\n");
-    assert_eq!(without_function.diagnostics[0].message, "this program has no storm");
+    assert_eq!(without_function.diagnostics[0].message, "this program has no function `fault_schedule`");
     let spec = spec(Submission::FaultSchedule, NodePrograms::Learner);
     let errors = judge::run(&spec, "from sim import check\n", "under_faults", 1)
         .expect_err("a schedule can't import checks");

@@ -203,7 +203,7 @@ fn a_scenario_can_disable_dotted_names() {
         assert_eq!(diagnostic.frames.first().map(|frame| frame.code.as_str()), Some(line), "{name}");
         assert!(!report.passed(), "{name}");
     }
-    for name in ["connect", "sign", "fold", "crypto", "interval"] {
+    for name in ["connect", "sign", "compress", "crypto", "interval"] {
         let scenario = SCENARIO.replace("nodes=2,", &format!("nodes=2, without=[\"{name}\"],"));
         let report = judge::run(&spec(&scenario), &program("", "pass"), "go", 1).unwrap();
         assert_eq!(report.diagnostics[0].message, format!("`{name}` isn't available in this task"));

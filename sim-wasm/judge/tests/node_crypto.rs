@@ -51,11 +51,11 @@ fn compression_is_reversible_and_takes_cpu_time() {
         r#"
 text = "all work and no play " * 50_000
 began = now()
-small = await fold(text)
+small = await compress(text)
 assert len(small) < 10_000 and now() - began == 21, now() - began
 began = now()
-assert await unfold(small) == text.encode() and now() - began in (5, 6)
-assert await unfold(await fold(b"")) == b""
+assert await decompress(small) == text.encode() and now() - began in (5, 6)
+assert await decompress(await compress(b"")) == b""
 "#,
     );
 }
@@ -122,11 +122,11 @@ fn a_password_hash_takes_the_requested_time() {
         "",
         r#"
 began = now()
-hash = await crypto.slow_hash("hunter2", b"salt", 50)
+hash = await crypto.pbkdf2("hunter2", b"salt", 50)
 assert now() - began == 50 and len(hash) == 32
-assert hash == await crypto.slow_hash("hunter2", b"salt", 50)
-assert hash != await crypto.slow_hash("hunter2", b"salt", 51)
-assert hash != await crypto.slow_hash("hunter2", b"pepper", 50)
+assert hash == await crypto.pbkdf2("hunter2", b"salt", 50)
+assert hash != await crypto.pbkdf2("hunter2", b"salt", 51)
+assert hash != await crypto.pbkdf2("hunter2", b"pepper", 50)
 "#,
     );
 }

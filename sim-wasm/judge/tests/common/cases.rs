@@ -61,7 +61,7 @@ def look():
     return {"total": total}
 "#;
 
-const IMPORTS: &str = "from sim import node, send, reply, rpc, emit, sleep, every, after, now, clock, interval, work, mailbox, disk, connect, sign, verify, pack, unpack, fold, unfold, crypto, log, metric";
+const IMPORTS: &str = "from sim import node, send, reply, rpc, emit, sleep, every, after, now, clock, interval, work, mailbox, disk, connect, sign, verify, pack, unpack, compress, decompress, crypto, log, metric";
 
 #[derive(Debug, Clone)]
 pub struct HostileCase {

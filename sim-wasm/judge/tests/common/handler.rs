@@ -41,7 +41,7 @@ async def peer_crash():
     activity(True)
 "#;
 
-const IMPORTS: &str = "from sim import node, send, reply, rpc, sleep, every, after, now, clock, interval, work, mailbox, disk, connect, sign, verify, pack, unpack, fold, unfold, crypto, log, metric\n";
+const IMPORTS: &str = "from sim import node, send, reply, rpc, sleep, every, after, now, clock, interval, work, mailbox, disk, connect, sign, verify, pack, unpack, compress, decompress, crypto, log, metric\n";
 
 /// Returns a program whose `go` handler runs `body` and then responds.
 pub fn program(top_level: &str, body: &str) -> String {

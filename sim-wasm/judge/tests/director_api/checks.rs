@@ -166,7 +166,7 @@ check.always("safe", field="even", is_=True)
     );
     let unwatched = run_scenario(&body(""));
     let diagnostics = format!("{:?}", unwatched.diagnostics);
-    assert!(diagnostics.contains("no views were written down: call watch()"), "{diagnostics}");
+    assert!(diagnostics.contains("no views were recorded: call watch()"), "{diagnostics}");
 }
 
 #[test]

@@ -170,7 +170,7 @@ fault.kill("n1")
 await fails(conn.read(10), "connection", "reset")
 await fails(c.connect("n1"), "connection", "refused")
 fault.kill("n2", silent=True)
-await fails(c.connect("n2", timeout=100), "timeout", "nobody answered")
+await fails(c.connect("n2", timeout=100), "timeout", "connection request timed out")
 await heal(10)
 conn = await c.connect("n1")
 async def cut():

@@ -73,58 +73,58 @@ def add(msg):
     unpack(b"123456789")
 
 #### folding a dict
-#> fold: what is folded is text or bytes, not {}
+#> compress: data is text or bytes, not {}
 @node.on("add")
 async def add(msg):
-    await fold({})
+    await compress({})
 
 #### folding too much
-#> fold: the length of what is folded is at least 0 and at most 16777216
+#> compress: the length of the data is at least 0 and at most 16777216
 @node.on("add")
 async def add(msg):
-    await fold(b"x" * 17_000_000)
+    await compress(b"x" * 17_000_000)
 
 #### folding that nobody awaits
-#> `fold` was called without `await`
+#> `compress` was called without `await`
 @node.on("add")
 async def add(msg):
-    fold("x")
+    compress("x")
 
 #### unfolding a text
-#> unfold: what is unfolded is bytes, not "x"
+#> decompress: data is bytes, not "x"
 @node.on("add")
 async def add(msg):
-    await unfold("x")
+    await decompress("x")
 
 #### unfolding garbage
-#> ValueError: unfold: this is not what fold() gave
+#> ValueError: decompress: this is not the output of compress()
 @node.on("add")
 async def add(msg):
-    await unfold(b"garbage that was never folded")
+    await decompress(b"garbage that was never folded")
 
 #### unfolding what was cut
-#> ValueError: unfold: this is not what fold() gave
+#> ValueError: decompress: this is not the output of compress()
 @node.on("add")
 async def add(msg):
-    await unfold((await fold("x" * 1000))[:-1])
+    await decompress((await compress("x" * 1000))[:-1])
 
 #### unfolding nothing
-#> ValueError: unfold: this is not what fold() gave
+#> ValueError: decompress: this is not the output of compress()
 @node.on("add")
 async def add(msg):
-    await unfold(b"")
+    await decompress(b"")
 
 #### unfolding a bomb
-#> ValueError: unfold: this unfolds to more than the 1000 bytes allowed
+#> ValueError: decompress: this decompresses to more than the 1000 bytes allowed
 @node.on("add")
 async def add(msg):
-    await unfold(await fold(b"x" * 1_000_000), limit=1000)
+    await decompress(await compress(b"x" * 1_000_000), limit=1000)
 
 #### a limit below nothing
-#> unfold: limit, a number of bytes, is 0 to 16777216, not -1
+#> decompress: limit, a number of bytes, is 0 to 16777216, not -1
 @node.on("add")
 async def add(msg):
-    await unfold(await fold("x"), limit=-1)
+    await decompress(await compress("x"), limit=-1)
 
 #### folding without end
 #> it made more than 200,000 calls without waiting
@@ -132,4 +132,4 @@ async def add(msg):
 async def add(msg):
     data = b"x" * 1_000_000
     while True:
-        fold(data)
+        compress(data)

@@ -79,28 +79,28 @@ def add(msg):
     crypto.hkdf(b"secret", b"", b"", 10**6)
 
 #### a slow hash for nothing
-#> crypto.slow_hash: cost_ms is 1 to 10000, not 0
+#> crypto.pbkdf2: cost_ms is 1 to 10000, not 0
 @node.on("add")
 async def add(msg):
-    await crypto.slow_hash("password", b"salt", 0)
+    await crypto.pbkdf2("password", b"salt", 0)
 
 #### a slow hash for a day
-#> crypto.slow_hash: cost_ms is 1 to 10000, not 86400000
+#> crypto.pbkdf2: cost_ms is 1 to 10000, not 86400000
 @node.on("add")
 async def add(msg):
-    await crypto.slow_hash("password", b"salt", 86_400_000)
+    await crypto.pbkdf2("password", b"salt", 86_400_000)
 
 #### a slow hash without salt
-#> crypto.slow_hash: a salt is text or bytes, not nothing
+#> crypto.pbkdf2: a salt is text or bytes, not nothing
 @node.on("add")
 async def add(msg):
-    await crypto.slow_hash("password", cost_ms=5)
+    await crypto.pbkdf2("password", cost_ms=5)
 
 #### a slow hash that nobody awaits
-#> `slow_hash` was called without `await`
+#> `pbkdf2` was called without `await`
 @node.on("add")
 async def add(msg):
-    crypto.slow_hash("password", b"salt", 5)
+    crypto.pbkdf2("password", b"salt", 5)
 
 #### a short secret
 #> ValueError: crypto.x25519_public: a secret has 32 bytes, and this one has 4
@@ -202,7 +202,7 @@ def add(msg):
 @node.on("add")
 def add(msg):
     for i in range(100000):
-        crypto.slow_hash("password", b"salt", 1)
+        crypto.pbkdf2("password", b"salt", 1)
 
 #### random bytes in a view
 #> crypto.random_bytes: a view can only read

@@ -45,7 +45,7 @@ def add(msg):
     raise ValueError("hashed " + crypto.hex(crypto.sha256(b"x" * 40_000_000)))
 
 #### forty megabytes folded
-#> fold: the length of what is folded is at least 0 and at most 16777216
+#> compress: the length of the data is at least 0 and at most 16777216
 @node.on("add")
 async def add(msg):
-    await fold(b"x" * 40_000_000)
+    await compress(b"x" * 40_000_000)

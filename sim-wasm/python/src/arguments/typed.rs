@@ -87,7 +87,7 @@ impl<'a> Arguments<'a> {
             (Some(numerator), Some(denominator), 2) if numerator <= denominator && denominator > 0 => {
                 Ok(Some(Probability { numerator, denominator }))
             }
-            _ => Err(self.expected_error(name, "a chance: two whole numbers, (1, 4) is one in four")),
+            _ => Err(self.expected_error(name, "a probability: two whole numbers, (1, 4) is one in four")),
         }
     }
 
@@ -103,7 +103,7 @@ impl<'a> Arguments<'a> {
                     .map(|name| self.get(name).map_or(String::new(), describe_value))
                     .join(", ");
                 Err(self.value_error(format!(
-                    "a chance is two whole numbers, so many in so many: 1, 4 is one in four; {actual} is none"
+                    "a probability is two whole numbers, such as 1, 4 for one in four; {actual} is invalid"
                 )))
             }
         }

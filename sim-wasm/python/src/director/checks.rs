@@ -33,7 +33,7 @@ impl DirectorHost<'_> {
         let is_bounded = |(name, _): &(String, Value)| name == "at_most" || name == "at_least";
         if check.is_measurement && !options.iter().any(is_bounded) {
             return Err(arguments.value_error(format!(
-                "a check of a number says at_most= or at_least=; measure.{} only measures",
+                "a check of a number needs at_most= or at_least=; measure.{} only measures",
                 check.name
             )));
         }
@@ -74,7 +74,7 @@ impl DirectorHost<'_> {
             at_most: arguments.get("at_most").map(|_| finite("at_most")).transpose()?,
         };
         if self.state.figures.len() >= FIGURES_MAX {
-            return Err(arguments.value_error(format!("a run has {FIGURES_MAX} figures at the most")));
+            return Err(arguments.value_error(format!("a run has at most {FIGURES_MAX} figures")));
         }
         self.state.figures.push(figure);
         Ok(HostResponse::none())
@@ -86,7 +86,7 @@ impl DirectorHost<'_> {
         let outcome = if passed {
             Outcome::Pass
         } else {
-            let reason = demangle(&required_text(raw_args.arg(2), "what a check says")?);
+            let reason = demangle(&required_text(raw_args.arg(2), "a check's reason")?);
             let witness = read_witness(raw_args.arg(3)).unwrap_or_default();
             Outcome::Fail { witness, reason }
         };

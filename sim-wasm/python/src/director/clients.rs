@@ -190,7 +190,7 @@ impl DirectorHost<'_> {
         }
         if !is_scripted && !self.state.participants.intercepted_links.contains(&(from, to)) {
             let message =
-                "is no actor: in its name only somebody in the middle of its link forwards (net.through)";
+                "is not an actor: you can only forward its messages on an intercepted link (net.through)";
             return Err(arguments.value_error(format!("{} {message}", arguments.text("src")?)));
         }
         self.world.send(from, to, payload);
@@ -227,9 +227,9 @@ impl DirectorHost<'_> {
     pub(super) fn join_error(&self, name: &str) -> String {
         let max = self.world.limits().processes_max;
         if self.world.directory().id(name).is_some() {
-            format!("{name:?} is taken: somebody else is called so")
+            format!("{name:?} is taken by another process")
         } else {
-            format!("there are too many processes: a run has {max} at the most")
+            format!("there are too many processes: a run has at most {max}")
         }
     }
 }

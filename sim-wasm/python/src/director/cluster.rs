@@ -205,7 +205,7 @@ impl DirectorHost<'_> {
         let old = arguments.text("name")?;
         let new = arguments.optional_text("as_")?.unwrap_or(old).to_owned();
         let Some((rules, program)) = self.state.participants.node_configs.get(&node).cloned() else {
-            return Err(arguments.value_error(format!("{old} is no node: only nodes are replaced")));
+            return Err(arguments.value_error(format!("{old} is not a node: only nodes can be replaced")));
         };
         if new != old && self.world.directory().id(&new).is_some() {
             return Err(arguments.value_error(self.join_error(&new)));

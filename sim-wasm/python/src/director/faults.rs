@@ -88,7 +88,7 @@ impl DirectorHost<'_> {
         let (after, word) = match (arguments.optional_text("after")?, arguments.optional_text("before")?) {
             (Some(name), None) => (true, name),
             (None, Some(name)) => (false, name),
-            _ => return Err(arguments.value_error("name what it dies of, in `after` or in `before`")),
+            _ => return Err(arguments.value_error("name the crash point in either `after` or `before`")),
         };
         let point = CrashPoint::parse(word).filter(|point| after || *point != CrashPoint::Synced);
         let point = point.ok_or_else(|| arguments.value_error(unknown_crash_point(word, after)))?;
@@ -97,7 +97,7 @@ impl DirectorHost<'_> {
         let kind = arguments.optional_text("type")?.map(str::to_owned);
         let to = self.optional_process_argument(arguments, "to")?;
         if let Some(name) = inapplicable_filter(arguments, &point) {
-            return Err(arguments.value_error(format!("`{name}` says nothing about {word:?}")));
+            return Err(arguments.value_error(format!("`{name}` doesn't apply to {word:?}")));
         }
         let trigger = match point {
             CrashPoint::Disk(op) => {
@@ -135,7 +135,9 @@ impl DirectorHost<'_> {
             forge: arguments.probability("forge")?,
         };
         if rules == ByzantineRules::default() {
-            return Err(arguments.value_error("say how it lies: silent, equivocate, replay or forge"));
+            return Err(
+                arguments.value_error("choose at least one behaviour: silent, equivocate, replay or forge")
+            );
         }
         self.world.set_byzantine(process, Some(rules));
         Ok(HostResponse::none())
@@ -167,7 +169,7 @@ fn read_crash_mode(arguments: &Arguments<'_>) -> Result<CrashMode, PyError> {
 fn unknown_crash_point(name: &str, after: bool) -> String {
     let ops = DiskOp::ALL.map(|op| format!("disk.{}", op.name())).join(", ");
     let synced = if after { ", synced" } else { "" };
-    format!("{name:?} is nothing to die of; there is send, receive{synced}, disk, {ops}")
+    format!("{name:?} is not a crash point. Available: send, receive{synced}, disk, {ops}")
 }
 
 /// Returns a filter argument that was passed but doesn't apply to this crash point.

@@ -209,11 +209,11 @@ impl DirectorHost<'_> {
                 .filter(|name| directory.id(name).is_some())
                 .collect();
             let available = if known.is_empty() {
-                "nobody yet: cluster(nodes=3)".to_owned()
+                "none, so call cluster(nodes=3) first".to_owned()
             } else {
                 abbreviate_names(&known)
             };
-            (ExcType::ValueError, format!("nobody is called {name:?}; there is {available}"))
+            (ExcType::ValueError, format!("there is no process {name:?}. Available: {available}"))
         })
     }
 

@@ -65,13 +65,15 @@ impl DirectorHost<'_> {
         let plan = read_plan(arguments)?;
         let nodes = self.process_list_argument(arguments, "nodes")?;
         if nodes.is_empty() {
-            return Err(arguments.value_error("there is no node to ask: begin with cluster(nodes=3)"));
+            return Err(
+                arguments.value_error("there is no node to send requests to: begin with cluster(nodes=3)")
+            );
         }
         let default_count = u32::try_from(nodes.len()).unwrap_or(CLIENTS_MAX);
         let count = arguments.count("clients", 1, CLIENTS_MAX)?.unwrap_or(default_count);
         let number = self.state.loads.started.len();
         if number >= LOADS_MAX {
-            return Err(arguments.value_error(format!("a run has {LOADS_MAX} workloads at the most")));
+            return Err(arguments.value_error(format!("a run has at most {LOADS_MAX} workloads")));
         }
         let mut clients = Vec::new();
         for _ in 0..count {
@@ -138,7 +140,7 @@ impl DirectorHost<'_> {
         let number = number.and_then(|number| usize::try_from(number).ok());
         let started = number.and_then(|number| self.state.loads.started.get_mut(number));
         let started =
-            started.ok_or_else(|| arguments.value_error("this is no workload: w = workload.echo()"))?;
+            started.ok_or_else(|| arguments.value_error("this is not a workload: w = workload.echo()"))?;
         Ok(action(started, self.world))
     }
 
@@ -289,15 +291,13 @@ fn read_pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
     let Some(rate) = read_rate(arguments, "rate")? else {
         let open_loop_options = ["arrivals", "burst", "to_rate", "over", "busy"];
         if let Some(name) = open_loop_options.into_iter().find(|name| arguments.get(name).is_some()) {
-            return Err(arguments.value_error(format!("`{name}` goes with a `rate`")));
+            return Err(arguments.value_error(format!("`{name}` requires a `rate`")));
         }
         let think_time = arguments.latency("think")?.unwrap_or(Latency::Constant(Time::ZERO));
         return Ok(Pace::Closed { think_time });
     };
     if arguments.get("think").is_some() {
-        return Err(
-            arguments.value_error("`rate` or `think`, not both: at a rate operations arrive by themselves")
-        );
+        return Err(arguments.value_error("`rate` or `think`, not both: an open loop has no think time"));
     }
     let arrivals = read_arrivals(arguments)?;
     let busy = [

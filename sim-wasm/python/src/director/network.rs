@@ -79,7 +79,7 @@ impl DirectorHost<'_> {
         let links = match arguments.rest().as_slice() {
             [] => {
                 return Err(arguments.value_error(format!(
-                    "it needs who is to be apart: lists of names, or one of {}",
+                    "name the groups to separate: lists of names, or one of {}",
                     shape_names()
                 )));
             }
@@ -87,7 +87,8 @@ impl DirectorHost<'_> {
                 let shape_name = shape.as_str().unwrap_or_default();
                 let found = PartitionShape::ALL.iter().find(|(name, ..)| *name == shape_name);
                 let (_, shape, _) = found.ok_or_else(|| {
-                    arguments.value_error(format!("{shape_name:?} is no shape; there is {}", shape_names()))
+                    arguments
+                        .value_error(format!("{shape_name:?} is not a shape. Available: {}", shape_names()))
                 })?;
                 self.world.partition_links(*shape)
             }
@@ -106,7 +107,7 @@ impl DirectorHost<'_> {
         groups: &[ObjectRef<'_>],
     ) -> Result<Vec<Vec<ProcessId>>, PyError> {
         if groups.len() == 1 {
-            return Err(arguments.value_error("one group is apart from nobody: name two"));
+            return Err(arguments.value_error("a partition needs at least two groups"));
         }
         let mut resolved = Vec::new();
         for group in groups {
@@ -183,10 +184,12 @@ impl DirectorHost<'_> {
                 Ok(HostResponse::none())
             }
             None if cut.is_some_and(|cut| (1..=self.state.next_cut).contains(&cut)) => {
-                Err(arguments.value_error("this cut is mended already"))
+                Err(arguments.value_error("this cut is already healed"))
             }
-            None => Err(arguments
-                .expected_error("cut", "what net.cut, isolate, partition, only, flap, tap or through gave")),
+            None => Err(arguments.expected_error(
+                "cut",
+                "a result of net.cut, isolate, partition, only, flap, tap or through",
+            )),
         }
     }
 
@@ -210,7 +213,8 @@ impl DirectorHost<'_> {
             self.process_argument(arguments, "by")?,
         );
         if observer == a || observer == b || a == b {
-            return Err(arguments.value_error("three are needed: two ends of a link and somebody else"));
+            return Err(arguments
+                .value_error("name three different processes: both ends of a link and a third party"));
         }
         let links = if arguments.flag("one_way", false)? { vec![(a, b)] } else { vec![(a, b), (b, a)] };
         let faults = links.iter().map(|(from, to)| install(self.world, *from, *to, observer)).collect();
@@ -269,9 +273,7 @@ impl LinkRulesUpdate {
             .chain(&["send_buffer", "receive_buffer", "chunk"])
             .any(|name| arguments.get(name).is_some())
         {
-            return Err(arguments.value_error(
-                "nothing is said about the link: give it a latency, or name what is to change",
-            ));
+            return Err(arguments.value_error("pass a latency or another setting for the link"));
         }
         Ok(Self {
             latency: arguments.latency("latency")?,
@@ -307,7 +309,7 @@ impl LinkRulesUpdate {
 
 fn read_segment_sizes(arguments: &Arguments<'_>) -> Result<Option<(u32, u32)>, PyError> {
     let error =
-        || arguments.expected_error("chunk", "the least and the most bytes of a piece, such as (1, 100)");
+        || arguments.expected_error("chunk", "the minimum and maximum bytes of a segment, such as (1, 100)");
     let Some(pair) = arguments.get("chunk") else { return Ok(None) };
     let parts: Option<Vec<u32>> =
         pair.items().unwrap_or_default().iter().map(|part| u32::try_from(part.as_int()?).ok()).collect();

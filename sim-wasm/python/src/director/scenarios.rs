@@ -88,7 +88,7 @@ impl NoPrograms {
             origin: trace::Origin::Scenario,
             process: None,
             event: None,
-            message: "the top level of a file starts nothing: do it in a scenario".to_owned(),
+            message: "the top level of a file can't start processes: do it in a scenario".to_owned(),
             advice: None,
             frames: Vec::new(),
             count: 1,

@@ -252,11 +252,10 @@ impl Director for ScriptDirector {
     }
 }
 
-const TIME_LIMIT_ADVICE: &str = "Look first how many messages the program sends: the checks read them all. If these are few, \
+const TIME_LIMIT_ADVICE: &str = "First check how many messages the program sends: the checks read them all. If these are few, \
                         the scenario has a loop that never ends.";
 
-const ASYNCIO_ADVICE: &str = "Import `gather` and `start` from `sim`: `start(...)` begins work in the background, and gives \
-                          what is awaited for its end.";
+const ASYNCIO_ADVICE: &str = "Import `gather` and `start` from `sim`: `start(...)` begins work in the background, and returns an awaitable for its result.";
 
 const FRACTION_ADVICE: &str = "`now()` and other times can have a fraction: write `int(now())`.";
 
@@ -299,7 +298,7 @@ fn explain_missing_method(message: &str) -> Option<(String, Option<String>)> {
     let missing = rest.trim_end_matches('\'');
     let known: Vec<String> = methods(object).into_iter().collect();
     let advice = format!(
-        "There is {}.",
+        "Available: {}.",
         known.iter().map(|method| format!("{object}.{method}")).collect::<Vec<_>>().join(", ")
     );
     Some((format!("{object} has no `{missing}`"), Some(advice)))

@@ -102,7 +102,8 @@ impl DirectorHost<'_> {
     fn socket(&self, arguments: &Arguments<'_>) -> Result<Socket, PyError> {
         let handle = arguments.receiver().and_then(|handle| handle.as_int());
         let socket = handle.and_then(|handle| self.state.sockets.by_handle.get(&handle).copied());
-        socket.ok_or_else(|| arguments.value_error("this is no connection: conn = await c.connect(\"n1\")"))
+        socket
+            .ok_or_else(|| arguments.value_error("this is not a connection: conn = await c.connect(\"n1\")"))
     }
 
     fn reject_second_waiter(
@@ -118,7 +119,7 @@ impl DirectorHost<'_> {
             .values()
             .any(|waiter| waiter.socket == socket && predicate(waiter.condition));
         if has_waiter {
-            Err(arguments.value_error("somebody already waits for this: one at a time"))
+            Err(arguments.value_error("another call already waits for this connection"))
         } else {
             Ok(())
         }
@@ -161,7 +162,7 @@ impl DirectorHost<'_> {
             SocketCondition::Open => {
                 // The reset prevents the connection from opening later without an owner.
                 let _ = self.world.with_streams(|streams| streams.reset(waiter.socket));
-                "nobody answered who was asked for a connection"
+                "the connection request timed out"
             }
             SocketCondition::Readable { .. } => "no bytes came in time",
             SocketCondition::Writable => "no room came in time",

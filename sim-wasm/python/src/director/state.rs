@@ -134,7 +134,7 @@ impl ScenarioState {
             return Err("the scenario waits again and again at the same instant: wait at least 1 ms");
         }
         if self.wakeups > WAKEUPS_MAX {
-            return Err("the scenario waited a million times: a run is to come to an end");
+            return Err("the scenario waited a million times: a scenario must end");
         }
         Ok(())
     }

@@ -29,7 +29,7 @@ impl DirectorHost<'_> {
         if let Some(name) =
             FILTERS.iter().find(|name| arguments.get(name).is_some() && !filters.contains(name))
         {
-            return Err(arguments.value_error(format!("`{name}` says nothing about what is {kind}")));
+            return Err(arguments.value_error(format!("`{name}` doesn't apply to {kind}")));
         }
         let trigger = self.read_trigger(arguments, kind)?;
         let nth = arguments.count("nth", 1, u32::MAX)?.unwrap_or(1);

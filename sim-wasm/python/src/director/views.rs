@@ -44,12 +44,12 @@ impl DirectorHost<'_> {
         arguments: &Arguments<'_>,
     ) -> Result<Vec<Record>, PyError> {
         if !self.state.records_views {
-            return Err(arguments.value_error("no views were written down: call watch() after cluster(...)"));
+            return Err(arguments.value_error("no views were recorded: call watch() after cluster(...)"));
         }
         self.world.refresh_views();
         records(self.world, &FieldSelection::of(check, options)).ok_or_else(|| {
             arguments.value_error(
-                "the views are too large to be judged whole: let `field` name a smaller part of them",
+                "the views are too large to check as a whole: let `field` name a smaller part of them",
             )
         })
     }
