@@ -2,12 +2,14 @@
 //! a list, or enumerate for an exhaustive search. A draw is keyed by its purpose, not by its time. Removing
 //! one fault from a run therefore leaves all other draws unchanged.
 
+use crate::rng::equivalent_word;
 use serde::{Deserialize, Serialize};
 use siphasher::sip::SipHasher13;
 use std::collections::BTreeMap;
 use std::hash::Hasher;
 
-/// The purpose of a draw. The numbers are part of the trace format, so never reuse one.
+/// The purpose of a draw. The numbers are part of the trace format, so never reuse one. Recorded runs store
+/// the serde names, so those must not change either.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum DrawKind {
     /// The latency of a message copy. The subject is the link.
@@ -59,7 +61,7 @@ pub enum DrawKind {
     SigningKey = 21,
 }
 
-/// The key of one draw.
+/// The key of one draw. The serde names are those that recorded runs use.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Draw {
     #[serde(rename = "stream")]
@@ -153,21 +155,22 @@ impl<C: Chooser + Clone + 'static> Chooser for Recording<C> {
 /// Replays recorded choices by key. A draw that wasn't recorded falls back to a seed.
 #[derive(Debug, Clone)]
 pub struct Replay {
-    choices: BTreeMap<Draw, u64>,
+    choices: BTreeMap<Draw, Choice>,
     fallback: Random,
 }
 
 impl Replay {
     #[must_use]
     pub fn new(choices: &[Choice], fallback: Random) -> Self {
-        Self { choices: choices.iter().map(|choice| (choice.draw, choice.chosen)).collect(), fallback }
+        Self { choices: choices.iter().map(|choice| (choice.draw, *choice)).collect(), fallback }
     }
 }
 
 impl Chooser for Replay {
     fn choose(&mut self, draw: Draw, options: u64) -> u64 {
-        match self.choices.get(&draw) {
-            Some(chosen) if *chosen < options => *chosen,
+        let recorded = self.choices.get(&draw);
+        match recorded.map(|choice| equivalent_word(choice, options).unwrap_or(choice.chosen)) {
+            Some(chosen) if chosen < options => chosen,
             _ => self.fallback.choose(draw, options),
         }
     }

@@ -6,6 +6,7 @@ use crate::latency::Latency;
 use crate::network::{Bandwidth, CutState, Eavesdropper, LinkRules, LinkScope, Probability, RandomFault};
 use crate::partition::{Links, PartitionShape};
 use crate::process_table::ProcessState;
+use crate::rng::ChooserRng;
 use crate::scheduled::ScheduledEvent;
 use crate::triggers::CrashMode;
 use crate::world::World;
@@ -117,10 +118,11 @@ impl World {
         let (subject, mut sequence) = (self.partition_count, 0);
         let nodes = self.directory.nodes.clone();
         let chooser = &mut self.chooser;
-        shape.links(&nodes, &mut |options| {
+        let mut rng = ChooserRng(|options| {
             sequence += 1;
-            chooser.choose(Draw { kind: DrawKind::Partition, subject, sequence }, options.max(1))
-        })
+            chooser.choose(Draw { kind: DrawKind::Partition, subject, sequence }, options)
+        });
+        shape.links(&nodes, &mut rng)
     }
 
     pub(crate) fn toggle_cut(&mut self, fault: FaultId) {

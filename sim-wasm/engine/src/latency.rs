@@ -2,6 +2,8 @@
 //! in the last digit, which would change the order of events.
 
 use crate::chooser::{Chooser, Draw};
+use rand::Rng;
+use rand::distributions::Distribution;
 use trace::Time;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -21,6 +23,17 @@ impl Latency {
                 Time(low.0 + chooser.choose(draw, high.0.saturating_sub(low.0).saturating_add(1)))
             }
             Self::Exponential(mean) => Time(exponential(mean.0, chooser.choose(draw, 1 << 32) as u32)),
+        }
+    }
+}
+
+/// Samples with a generator instead of a single keyed draw. A distribution with only one value draws nothing.
+impl Distribution<Time> for Latency {
+    fn sample<R: Rng + ?Sized>(&self, rng: &mut R) -> Time {
+        match *self {
+            Self::Uniform(low, high) if low < high => Time(rng.gen_range(low.0..=high.0)),
+            Self::Constant(time) | Self::Uniform(time, _) => time,
+            Self::Exponential(mean) => Time(exponential(mean.0, rng.next_u32())),
         }
     }
 }
@@ -148,5 +161,21 @@ mod tests {
             })
             .collect();
         assert_eq!(samples.into_iter().collect::<Vec<_>>(), [3, 4, 5]);
+    }
+
+    #[test]
+    fn a_generator_and_a_keyed_draw_give_the_same_latency_for_the_same_choice() {
+        let draw = Draw { kind: DrawKind::Workload, subject: 3, sequence: 9 };
+        let ms = Time::from_ms;
+        for (latency, options) in [
+            (Latency::Constant(ms(5)), 1),
+            (Latency::Uniform(ms(1), ms(9)), 8_001),
+            (Latency::Exponential(ms(20)), 1 << 32),
+        ] {
+            let choice = crate::Choice { draw, options, chosen: options / 3 };
+            let mut chooser = crate::Replay::new(&[choice], Random { seed: 1 });
+            let expected = latency.sample(&mut chooser, draw);
+            assert_eq!(crate::ChooserRng(|options| chooser.choose(draw, options)).sample(latency), expected);
+        }
     }
 }

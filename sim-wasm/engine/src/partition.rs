@@ -1,6 +1,8 @@
 //! Computes the directed links that each shape of network partition cuts. Nodes are assigned to sides at
 //! random.
 
+use rand::RngCore;
+use rand::seq::SliceRandom;
 use std::collections::BTreeSet;
 use trace::ProcessId;
 
@@ -39,9 +41,10 @@ impl PartitionShape {
         ("one-way", Self::OneWay, "a minority that hears the rest and cannot be heard"),
     ];
 
-    /// Returns the links to cut. `choose(options)` must return a number in `0..options`.
-    pub fn links(self, nodes: &[ProcessId], choose: &mut dyn FnMut(u64) -> u64) -> Links {
-        let nodes = shuffled(nodes, choose);
+    /// Returns the links to cut.
+    pub fn links(self, nodes: &[ProcessId], rng: &mut dyn RngCore) -> Links {
+        let mut nodes = nodes.to_vec();
+        nodes.shuffle(rng);
         let count = nodes.len();
         match self {
             Self::One => split(&nodes, count.min(1)),
@@ -100,29 +103,18 @@ fn ring(nodes: &[ProcessId]) -> Links {
     pairs.filter(|(a, b)| is_far(*a, *b)).map(|(a, b)| (nodes[a], nodes[b])).collect()
 }
 
-/// Uses the Fisher-Yates shuffle.
-fn shuffled(nodes: &[ProcessId], choose: &mut dyn FnMut(u64) -> u64) -> Vec<ProcessId> {
-    let mut nodes = nodes.to_vec();
-    for last in (1..nodes.len()).rev() {
-        nodes.swap(last, choose(last as u64 + 1) as usize);
-    }
-    nodes
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use rand::SeedableRng;
+    use rand::rngs::SmallRng;
 
     fn nodes(count: u32) -> Vec<ProcessId> {
         (0..count).map(ProcessId).collect()
     }
 
     fn cut(shape: PartitionShape, count: u32) -> Links {
-        let mut state = u64::from(count) * 7 + 1;
-        shape.links(&nodes(count), &mut |options| {
-            state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-            (state >> 33) % options
-        })
+        shape.links(&nodes(count), &mut SmallRng::seed_from_u64(count.into()))
     }
 
     /// Returns the nodes that each node still reaches, including itself.

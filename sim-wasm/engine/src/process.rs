@@ -4,10 +4,12 @@
 use crate::chooser::{Chooser, Draw, DrawKind};
 use crate::drive::Drive;
 use crate::limits::Limits;
+use crate::rng::ChooserRng;
 use crate::signer::Signer;
 use crate::stream::{Notice, Socket, Streams};
 use crate::triggers::CrashMode;
 use crate::views::ViewUpdate;
+use rand::RngCore;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Diagnostic, DiskOp, MessageId, Payload, ProcessId, Time, Value, Variable};
@@ -180,6 +182,12 @@ impl Context<'_> {
         *self.choices += 1;
         let draw = Draw { kind: DrawKind::Process, subject: u64::from(self.me.0), sequence: *self.choices };
         self.chooser.choose(draw, options.max(1))
+    }
+
+    /// Returns a generator for the `rand` crate that draws through [`Self::choose`]. See [`ChooserRng`] for the
+    /// ranges that are portable.
+    pub fn rng(&mut self) -> impl RngCore {
+        ChooserRng(|options| self.choose(options))
     }
 }
 

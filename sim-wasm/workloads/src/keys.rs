@@ -1,7 +1,8 @@
 //! Chooses the key of an operation from a uniform or Zipf distribution, whose hot keys can change over time.
 
-use crate::draws::Draws;
 use crate::fixed_point::inverse_power;
+use crate::sampling::uniform;
+use rand::{Rng, RngCore};
 use std::sync::Arc;
 
 /// Key 0 is the most popular key until the first shift.
@@ -60,16 +61,16 @@ impl KeyDistribution {
     }
 
     /// Returns a key in `0..count`.
-    pub fn sample(&mut self, draws: &mut Draws<'_>) -> u64 {
-        let rank = self.sample_rank(draws);
+    pub fn sample(&mut self, rng: &mut dyn RngCore) -> u64 {
+        let rank = self.sample_rank(rng);
         let shifted = self.shift.map_or(0, |shift| self.sample_count / shift.every * shift.by);
         self.sample_count += 1;
         (rank + shifted) % self.count
     }
 
-    fn sample_rank(&self, draws: &mut Draws<'_>) -> u64 {
-        let Some(weights) = &self.cumulative_weights else { return draws.below(self.count) };
-        let point = draws.below(weights.last().copied().unwrap_or(1));
+    fn sample_rank(&self, rng: &mut dyn RngCore) -> u64 {
+        let Some(weights) = &self.cumulative_weights else { return uniform(rng, 0..self.count) };
+        let point = rng.gen_range(0..weights.last().copied().unwrap_or(1));
         weights.partition_point(|sum| *sum <= point) as u64
     }
 }
@@ -77,16 +78,15 @@ impl KeyDistribution {
 #[cfg(test)]
 mod tests {
     use super::{HotKeyShift, KeyDistribution};
-    use crate::draws::Draws;
-    use engine::{Chooser, Draw, DrawKind, Random};
+    use rand::SeedableRng;
+    use rand::rngs::SmallRng;
+    use rand::rngs::mock::StepRng;
 
-    fn counts(mut keys: KeyDistribution, draws: u64) -> Vec<u64> {
-        let mut random = Random { seed: 21 };
+    fn counts(mut keys: KeyDistribution, samples: u64) -> Vec<u64> {
+        let mut rng = SmallRng::seed_from_u64(21);
         let mut counts = vec![0; keys.count() as usize];
-        for sequence in 0..draws {
-            let mut choose =
-                |options| random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence }, options);
-            counts[keys.sample(&mut Draws::new(&mut choose)) as usize] += 1;
+        for _ in 0..samples {
+            counts[keys.sample(&mut rng) as usize] += 1;
         }
         counts
     }
@@ -114,7 +114,7 @@ mod tests {
         let mut keys = KeyDistribution::zipf(10, 100).with_shift(HotKeyShift { every: 3, by: 4 });
         let mut drawn = Vec::new();
         for _ in 0..9 {
-            drawn.push(keys.sample(&mut Draws::new(&mut |_| 0)));
+            drawn.push(keys.sample(&mut StepRng::new(0, 0)));
         }
         assert_eq!(drawn, [0, 0, 0, 4, 4, 4, 8, 8, 8]);
     }

@@ -1,7 +1,6 @@
 //! A backend that stands for the outside world, where a repeated charge is charged twice. It counts side
 //! effects, so that checks can see what proxies, retries and consumers really caused.
 
-use crate::draws::Draws;
 use crate::errors;
 use crate::service_time::{ServerCores, ServiceTime};
 use crate::workload::{body, int, type_of};
@@ -63,7 +62,7 @@ impl EffectLedger {
                 respond(from, request, body("ledger_ok", [("effects", self.effects_value())]), context)
             }
             "effect" | "request" => {
-                let work = self.service_time.sample(&mut Draws::new(&mut |options| context.choose(options)));
+                let work = self.service_time.sample(&mut context.rng());
                 let finishes_at = self.cores.enqueue(context.now, work);
                 self.accepted_count += 1;
                 self.in_progress.insert(self.accepted_count, (from, request.clone()));

@@ -9,7 +9,6 @@
 //! clients and the world, but no content. Neither checks results: a load only records [`ClientOperation`]s
 //! for the checks. Only the director injects faults.
 
-mod draws;
 mod errors;
 mod fixed_point;
 mod keys;
@@ -23,12 +22,12 @@ mod plan;
 mod pool;
 mod registry;
 mod rpc;
+mod sampling;
 mod service_time;
 mod timers;
 mod topology;
 mod workload;
 
-pub use draws::Draws;
 pub use errors::{ERRORS, ErrorCode, MALFORMED_RESPONSE, TIMEOUT, is_definite};
 pub use keys::{HotKeyShift, KeyDistribution};
 pub use ledger::EffectLedger;

@@ -1,13 +1,13 @@
 //! Runs a workload: assigns operations to clients, handles responses and timeouts, and records the results.
 //! The director owns a load and forwards its timers and messages.
 
-use crate::draws::Draws;
 use crate::operation::{ClientOperation, LoadCounters, OperationPurpose};
 use crate::pace::{ArrivalProcess, Pace};
 use crate::plan::LoadPlan;
 use crate::timers::{LoadTimers, TimerKey};
 use crate::workload::{ClientInfo, PlannedRequest, Workload};
-use engine::{Draw, DrawKind, World};
+use engine::{ChooserRng, Draw, DrawKind, World};
+use rand::RngCore;
 use std::collections::VecDeque;
 use trace::{ProcessId, Time};
 
@@ -145,7 +145,8 @@ enum DrawPurpose {
     Final = 6,
 }
 
-/// The number of low bits of a draw's key that count the draws of one decision.
+/// The number of low bits of a draw's key that count the draws of one decision, including those that
+/// `gen_range` rejects (at most half of them on average).
 const DRAW_BITS: u32 = 16;
 /// The position of the purpose in a draw's key.
 const PURPOSE_SHIFT: u32 = 56;
@@ -274,17 +275,6 @@ impl Load {
     fn client_info(&self, client: usize, now: Time) -> ClientInfo<'_> {
         client_info((&self.clients, self.client_count), &self.node_names, client, now)
     }
-
-    /// Lets `draw` draw for one thing.
-    fn draw<T>(
-        &self,
-        world: &mut World,
-        purpose: DrawPurpose,
-        index: usize,
-        draw: impl FnOnce(&mut Draws<'_>) -> T,
-    ) -> T {
-        drawing(self.number, world, purpose, index, draw)
-    }
 }
 
 impl ClientSlot {
@@ -316,20 +306,12 @@ fn client_info<'a>(
     ClientInfo { index: *client_index, client_count, name, nodes, session: *session, now }
 }
 
-/// Lets `draw` draw for one thing of the load of this number.
-fn drawing<T>(
-    number: u16,
-    world: &mut World,
-    purpose: DrawPurpose,
-    index: usize,
-    draw: impl FnOnce(&mut Draws<'_>) -> T,
-) -> T {
-    let first = (purpose as u64) << PURPOSE_SHIFT | (index as u64) << DRAW_BITS;
-    let mut drawn = 0;
-    let mut choose = |options| {
-        let draw = Draw { kind: DrawKind::Workload, subject: u64::from(number), sequence: first + drawn };
-        drawn += 1;
+/// Returns the generator for one decision of a load. Its draws are independent of those of all other decisions.
+fn decision_rng(load_number: u16, world: &mut World, purpose: DrawPurpose, index: usize) -> impl RngCore {
+    let mut sequence = (purpose as u64) << PURPOSE_SHIFT | (index as u64) << DRAW_BITS;
+    ChooserRng(move |options| {
+        let draw = Draw { kind: DrawKind::Workload, subject: u64::from(load_number), sequence };
+        sequence += 1;
         world.draw(draw, options)
-    };
-    draw(&mut Draws::new(&mut choose))
+    })
 }

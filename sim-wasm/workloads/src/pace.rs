@@ -1,8 +1,9 @@
 //! Decides when operations start. In an open loop they arrive at a given rate, even if the cluster falls
 //! behind. In a closed loop each client starts its next operation after the previous response.
 
-use crate::draws::Draws;
+use crate::sampling::uniform;
 use engine::Latency;
+use rand::{Rng, RngCore};
 use trace::Time;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -100,25 +101,25 @@ impl ArrivalProcess {
     }
 
     /// Returns the time from the start to the first arrival, or `None` if nothing ever arrives.
-    pub fn first_ns(&self, draws: &mut Draws<'_>) -> Option<u64> {
+    pub fn first_ns(&self, rng: &mut dyn RngCore) -> Option<u64> {
         match self.arrivals {
             Arrivals::Staggered | Arrivals::Periodic | Arrivals::Bursts { .. } => {
                 self.rate.mean_gap_ns().map(|_| 0)
             }
-            Arrivals::Poisson => Some(exponential_ns(self.rate.mean_gap_ns()?, draws)),
-            Arrivals::Ramp { to, over } => self.ramp_ns(to, over, Time::ZERO, draws),
+            Arrivals::Poisson => Some(exponential_ns(self.rate.mean_gap_ns()?, rng)),
+            Arrivals::Ramp { to, over } => self.ramp_ns(to, over, Time::ZERO, rng),
         }
     }
 
     /// Returns the gap after an arrival that came `elapsed` after the start.
-    pub fn next_ns(&mut self, elapsed: Time, draws: &mut Draws<'_>) -> Option<u64> {
+    pub fn next_ns(&mut self, elapsed: Time, rng: &mut dyn RngCore) -> Option<u64> {
         self.gap_count += 1;
         match self.arrivals {
-            Arrivals::Staggered => Some(draws.below(self.rate.mean_gap_ns()?.saturating_mul(2))),
-            Arrivals::Poisson => Some(exponential_ns(self.rate.mean_gap_ns()?, draws)),
+            Arrivals::Staggered => Some(rng.gen_range(0..self.rate.mean_gap_ns()?.saturating_mul(2))),
+            Arrivals::Poisson => Some(exponential_ns(self.rate.mean_gap_ns()?, rng)),
             Arrivals::Periodic => Some(self.periodic_gap_ns(1)),
             Arrivals::Bursts { size } => Some(self.periodic_gap_ns(size.max(1))),
-            Arrivals::Ramp { to, over } => self.ramp_ns(to, over, elapsed, draws),
+            Arrivals::Ramp { to, over } => self.ramp_ns(to, over, elapsed, rng),
         }
     }
 
@@ -134,16 +135,16 @@ impl ArrivalProcess {
 
     /// Uses thinning (Lewis and Shedler, 1979): candidates arrive at the peak rate, and each is kept with
     /// probability current rate / peak rate.
-    fn ramp_ns(&self, to: Rate, over: Time, elapsed: Time, draws: &mut Draws<'_>) -> Option<u64> {
+    fn ramp_ns(&self, to: Rate, over: Time, elapsed: Time, rng: &mut dyn RngCore) -> Option<u64> {
         let (from, to) = (micro_per_second(self.rate), micro_per_second(to));
         let peak = from.max(to);
         let mean = NS_TIMES_MICRO.checked_div(peak)?.max(1);
         let mut gap = 0_u64;
         loop {
-            gap = gap.saturating_add(exponential_ns(mean, draws));
+            gap = gap.saturating_add(exponential_ns(mean, rng));
             let progress = (elapsed + Time(gap / 1_000)).min(over);
             let rate = if over == Time::ZERO { to } else { interpolate(from, to, progress, over) };
-            if draws.below(peak) < rate {
+            if uniform(rng, 0..peak) < rate {
                 return Some(gap);
             }
             if progress == over && to == 0 {
@@ -166,33 +167,27 @@ fn micro_per_second(rate: Rate) -> u64 {
     (u128::from(rate.operations) * 1_000_000_000_000 / u128::from(rate.per.0.max(1))) as u64
 }
 
-fn exponential_ns(mean: u64, draws: &mut Draws<'_>) -> u64 {
+fn exponential_ns(mean: u64, rng: &mut dyn RngCore) -> u64 {
     // The sample has the same unit as the mean, so `Time` can hold nanoseconds here.
-    draws.time(Latency::Exponential(Time(mean))).0
+    rng.sample(Latency::Exponential(Time(mean))).0
 }
 
 #[cfg(test)]
 mod tests {
     use super::{ArrivalProcess, Arrivals, Rate};
-    use crate::draws::Draws;
-    use engine::{Chooser, Draw, DrawKind, Random};
+    use rand::SeedableRng;
+    use rand::rngs::SmallRng;
     use trace::Time;
 
     /// Returns the arrival times within the first `seconds`, in nanoseconds.
     fn arrivals(arrivals: Arrivals, rate: Rate, seconds: u64) -> Vec<u64> {
-        let mut random = Random { seed: 5 };
-        let mut sequence = 0;
-        let mut choose = |options| {
-            sequence += 1;
-            random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence }, options)
-        };
-        let mut draws = Draws::new(&mut choose);
+        let mut rng = SmallRng::seed_from_u64(5);
         let mut gaps = ArrivalProcess::new(rate, arrivals);
-        let mut at = gaps.first_ns(&mut draws);
+        let mut at = gaps.first_ns(&mut rng);
         let mut times = Vec::new();
         while let Some(now) = at.filter(|now| *now < seconds * 1_000_000_000) {
             times.push(now);
-            at = gaps.next_ns(Time(now / 1_000), &mut draws).map(|gap| now + gap);
+            at = gaps.next_ns(Time(now / 1_000), &mut rng).map(|gap| now + gap);
         }
         times
     }

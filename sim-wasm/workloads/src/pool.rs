@@ -1,7 +1,8 @@
 //! A key pool like Elle's. A few keys are active at a time, with exponentially skewed popularity. A key that
 //! reaches its limit of writes is replaced with a new one.
 
-use crate::draws::Draws;
+use crate::sampling::uniform;
+use rand::{Rng, RngCore};
 use std::collections::BTreeMap;
 
 #[derive(Debug, Clone)]
@@ -41,12 +42,12 @@ impl KeyPool {
     }
 
     /// Returns a read or a write with equal probability. Each key is twice as likely as the one before it.
-    pub fn next_access(&mut self, draws: &mut Draws<'_>) -> PoolAccess {
+    pub fn next_access(&mut self, rng: &mut dyn RngCore) -> PoolAccess {
         loop {
-            let is_write = draws.happens(1, 2);
+            let is_write = rng.gen_ratio(1, 2);
             // Of the numbers from 1 to 2^count - 1, one has one binary digit, two have two, four have three,
             // and so on.
-            let index = (draws.below((1 << self.active.len()) - 1) + 1).ilog2() as usize;
+            let index = uniform(rng, 1..1 << self.active.len()).ilog2() as usize;
             let key = self.active[index];
             if !is_write {
                 return PoolAccess::Read(key);
@@ -82,19 +83,13 @@ impl KeyPool {
 #[cfg(test)]
 mod tests {
     use super::{KeyPool, PoolAccess};
-    use crate::draws::Draws;
-    use engine::{Chooser, Draw, DrawKind, Random};
+    use rand::SeedableRng;
+    use rand::rngs::SmallRng;
     use std::collections::{BTreeMap, BTreeSet};
 
     fn accesses(mut pool: KeyPool, accesses: u64) -> Vec<PoolAccess> {
-        let mut random = Random { seed: 8 };
-        let mut sequence = 0;
-        let mut choose = |options| {
-            sequence += 1;
-            random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence }, options)
-        };
-        let mut draws = Draws::new(&mut choose);
-        (0..accesses).map(|_| pool.next_access(&mut draws)).collect()
+        let mut rng = SmallRng::seed_from_u64(8);
+        (0..accesses).map(|_| pool.next_access(&mut rng)).collect()
     }
 
     #[test]

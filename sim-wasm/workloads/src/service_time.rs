@@ -1,7 +1,8 @@
 //! Models a server: the service time of a request, and the queue for the server's cores.
 
-use crate::draws::Draws;
+use crate::sampling::is_one_in;
 use engine::Latency;
+use rand::{Rng, RngCore};
 use trace::Time;
 
 /// A distribution of service times.
@@ -20,11 +21,11 @@ pub enum ServiceTime {
 
 impl ServiceTime {
     #[must_use]
-    pub fn sample(self, draws: &mut Draws<'_>) -> Time {
+    pub fn sample(self, rng: &mut dyn RngCore) -> Time {
         match self {
-            Self::Plain(distribution) => draws.time(distribution),
+            Self::Plain(distribution) => rng.sample(distribution),
             Self::Bimodal { usual, slow, one_in } => {
-                if draws.happens(1, one_in.max(1)) {
+                if is_one_in(rng, one_in.max(1)) {
                     slow
                 } else {
                     usual
@@ -74,7 +75,7 @@ impl ServerCores {
 #[cfg(test)]
 mod tests {
     use super::{ServerCores, ServiceTime};
-    use crate::draws::Draws;
+    use rand::rngs::mock::StepRng;
     use trace::Time;
 
     #[test]
@@ -91,7 +92,9 @@ mod tests {
     #[test]
     fn a_bimodal_distribution_is_slow_at_the_given_ratio() {
         let distribution = ServiceTime::Bimodal { usual: Time(1), slow: Time(9), one_in: 30 };
-        let slow = (0..30).filter(|at| distribution.sample(&mut Draws::new(&mut |_| *at)) == Time(9)).count();
+        // These words select each of the 30 outcomes once.
+        let mut rng = StepRng::new(0, u64::MAX / 30 + 1);
+        let slow = (0..30).filter(|_| distribution.sample(&mut rng) == Time(9)).count();
         assert_eq!(slow, 1);
     }
 }

@@ -1,8 +1,8 @@
 //! The interface between a workload, which generates requests, and a [`crate::Load`], which handles clients,
 //! time and the world.
 
-use crate::draws::Draws;
 use crate::rpc::Rpc;
+use rand::RngCore;
 use trace::{OpOutcome, Time, Value};
 
 /// Maelstrom's timeout for a response. A workload or a plan can override it.
@@ -49,11 +49,11 @@ pub trait Workload: Send + std::fmt::Debug {
     }
 
     /// Decides whether the client crashes before its next request, so that a new logical client takes over.
-    fn should_replace_client(&mut self, _client: &ClientInfo<'_>, _draws: &mut Draws<'_>) -> bool {
+    fn should_replace_client(&mut self, _client: &ClientInfo<'_>, _rng: &mut dyn RngCore) -> bool {
         false
     }
 
-    fn next_request(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value;
+    fn next_request(&mut self, client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value;
 
     /// Handles the outcome of a request, and may return a follow-up request. The same client sends that
     /// before it takes another operation, so the chain of follow-ups must be finite.
@@ -62,7 +62,7 @@ pub trait Workload: Send + std::fmt::Debug {
         _client: &ClientInfo<'_>,
         _request: &Value,
         _outcome: &OpOutcome,
-        _draws: &mut Draws<'_>,
+        _rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         None
     }
@@ -78,7 +78,7 @@ pub trait Workload: Send + std::fmt::Debug {
         &mut self,
         _client: &ClientInfo<'_>,
         _nth: u32,
-        _draws: &mut Draws<'_>,
+        _rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         None
     }

@@ -231,21 +231,22 @@ const CONSTANT_10_MS: Latency = Latency::Constant(Time::from_ms(10));
 const CONSTANT_100_MS: Latency = Latency::Constant(Time::from_ms(100));
 const EXPONENTIAL_100_MS: Latency = Latency::Exponential(Time::from_ms(100));
 
-// A sample lies outside the range of 20 others from the same distribution with probability 2/21. So two or
-// three of the 24 published values are expected to be outliers. The tests list them.
+// A sample lies outside the range of 20 others from the same distribution with probability 2/21. So 2.3 of the
+// 24 published values are outliers on average, with a standard deviation of 1.4. The tests list the four
+// outliers of these seeds.
 
 #[test]
 fn latencies_match_for_a_grid_at_100_ms() {
     let measured =
         measure_with_receiver("grid", || Box::new(MaelstromReceiver::new(flood(), CONSTANT_100_MS)));
-    assert_eq!(outliers("grid 100 ms", [452, 656, 748, 791], &measured), [("0.95", -1)]);
+    assert_eq!(outliers("grid 100 ms", [452, 656, 748, 791], &measured), [("0.5", -2), ("0.95", -8)]);
 }
 
 #[test]
 fn latencies_match_for_a_grid_at_100_ms_exponential() {
     let measured =
         measure_with_receiver("grid", || Box::new(MaelstromReceiver::new(flood(), EXPONENTIAL_100_MS)));
-    assert_eq!(outliers("grid 100 ms exponential", [229, 431, 520, 630], &measured), []);
+    assert_eq!(outliers("grid 100 ms exponential", [229, 431, 520, 630], &measured), [("0.5", -1)]);
 }
 
 #[test]
@@ -259,14 +260,14 @@ fn latencies_match_for_a_complete_graph_at_100_ms() {
 fn latencies_match_for_tree4_at_100_ms() {
     let measured =
         measure_with_receiver("tree4", || Box::new(MaelstromReceiver::new(flood(), CONSTANT_100_MS)));
-    assert_eq!(outliers("tree4 100 ms", [386, 489, 498, 505], &measured), [("1", 2)]);
+    assert_eq!(outliers("tree4 100 ms", [386, 489, 498, 505], &measured), []);
 }
 
 #[test]
 fn latencies_match_for_a_line_at_10_ms() {
     let measured =
         measure_with_receiver("line", || Box::new(MaelstromReceiver::new(flood(), CONSTANT_10_MS)));
-    assert_eq!(outliers("line 10 ms", [86, 170, 193, 224], &measured), []);
+    assert_eq!(outliers("line 10 ms", [86, 170, 193, 224], &measured), [("1", 1)]);
 }
 
 #[test]

@@ -1,17 +1,20 @@
 //! Tests the requests that each workload generates against Maelstrom's distributions and the documented
 //! mixes.
 
-use engine::{Chooser, Draw, DrawKind, Random};
+use rand::RngCore;
+use rand::SeedableRng;
+use rand::rngs::SmallRng;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use trace::{OpOutcome, Payload, Time, Value};
-use workloads::{ClientInfo, Draws, PlannedRequest, Workload, build_workload};
+use workloads::{ClientInfo, PlannedRequest, Workload, build_workload};
 
 /// Runs a workload without a cluster.
 struct RequestGenerator {
     workload: Box<dyn Workload>,
-    random: Random,
-    drawn: u64,
+    rng: SmallRng,
+    /// The clock advances by 1 ms with each call of the workload.
+    now_ms: u64,
     nodes: Vec<String>,
     clients: usize,
 }
@@ -23,8 +26,8 @@ impl RequestGenerator {
         let nodes = (0..nodes).map(|index| format!("n{index}")).collect();
         Self {
             workload: build_workload(name, &options).unwrap(),
-            random: Random { seed: 17 },
-            drawn: 0,
+            rng: SmallRng::seed_from_u64(17),
+            now_ms: 0,
             nodes,
             clients,
         }
@@ -34,21 +37,18 @@ impl RequestGenerator {
         &mut self,
         client: usize,
         session: u32,
-        action: impl FnOnce(&mut dyn Workload, &ClientInfo<'_>, &mut Draws<'_>) -> T,
+        action: impl FnOnce(&mut dyn Workload, &ClientInfo<'_>, &mut dyn RngCore) -> T,
     ) -> T {
-        let Self { workload, random, drawn, nodes, clients } = self;
+        let Self { workload, rng, now_ms, nodes, clients } = self;
         let name = format!("c{client}");
-        let now = Time::from_ms(*drawn);
+        let now = Time::from_ms(*now_ms);
+        *now_ms += 1;
         let info = ClientInfo { index: client, client_count: *clients, name: &name, nodes, session, now };
-        let mut choose = |options| {
-            *drawn += 1;
-            random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence: *drawn }, options)
-        };
-        action(&mut **workload, &info, &mut Draws::new(&mut choose))
+        action(&mut **workload, &info, rng)
     }
 
     fn next(&mut self, client: usize) -> Value {
-        self.with_client(client, 0, |workload, info, draws| workload.next_request(info, draws))
+        self.with_client(client, 0, |workload, info, rng| workload.next_request(info, rng))
     }
 
     /// Generates `count` requests, with clients taking turns.
@@ -58,8 +58,8 @@ impl RequestGenerator {
 
     fn respond(&mut self, client: usize, request: &Value, response: &str) -> Option<PlannedRequest> {
         let response = Arc::new(Payload::Body(Value::from_json(response).unwrap()));
-        self.with_client(client, 0, |workload, info, draws| {
-            workload.on_outcome(info, request, &OpOutcome::Ok(response), draws)
+        self.with_client(client, 0, |workload, info, rng| {
+            workload.on_outcome(info, request, &OpOutcome::Ok(response), rng)
         })
     }
 }
@@ -155,7 +155,7 @@ fn a_group_changes_its_key_after_twenty_clients_have_used_it() {
     let mut generator = RequestGenerator::new("lin-kv", &[], 2, 8);
     let key = |generator: &mut RequestGenerator, client, session| {
         generator
-            .with_client(client, session, |workload, info, draws| workload.next_request(info, draws))
+            .with_client(client, session, |workload, info, rng| workload.next_request(info, rng))
             .get("key")
             .unwrap()
             .as_int()
@@ -355,7 +355,7 @@ fn a_leased_value_is_acknowledged_after_the_work_time() {
 fn final_requests_drain_the_queue() {
     let mut generator = RequestGenerator::new("queue", &[], 1, 1);
     let next_final = |generator: &mut RequestGenerator, nth| {
-        generator.with_client(0, 0, |workload, info, draws| workload.final_request(info, nth, draws))
+        generator.with_client(0, 0, |workload, info, rng| workload.final_request(info, nth, rng))
     };
     let dequeue = next_final(&mut generator, 0).unwrap().body;
     assert_eq!(dequeue.to_json(), r#"{"type": "dequeue", "wait_ms": 0}"#);
@@ -394,7 +394,7 @@ fn one_event_in_ten_is_late() {
     let mut generator = RequestGenerator::new("stream", &[("publish_percent", Value::Int(100))], 1, 1);
     let mut late = 0;
     for _ in 0..SAMPLES {
-        let now = Time::from_ms(generator.drawn).as_ms() as i64;
+        let now = generator.now_ms as i64;
         late += usize::from(generator.next(0).get("at_ms").unwrap().as_int().unwrap() < now);
     }
     // The share is slightly below one in ten: delays under a millisecond and those at the very start don't

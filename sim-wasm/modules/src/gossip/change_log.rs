@@ -13,8 +13,7 @@ const LOG_FILE: &str = "changes";
 /// Schedules the first round at a random time, so that nodes that start together don't gossip at the same
 /// time.
 pub(super) fn start_rounds(context: &mut NodeContext<'_, '_>) {
-    let phase_ms = context.draw(ROUND_MS as usize);
-    context.set_timer(ROUND_TIMER, phase_ms as u64);
+    context.set_random_timer(ROUND_TIMER, ROUND_MS.into());
 }
 
 /// If `token` is the round timer, sends the full state to a random peer in a message of type `kind`.

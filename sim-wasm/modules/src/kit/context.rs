@@ -2,6 +2,8 @@
 
 use super::Message;
 use engine::{Context, DiskError, Effect};
+use rand::RngCore;
+use rand::seq::SliceRandom;
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Time, Value};
 
@@ -58,24 +60,16 @@ impl<'b> NodeContext<'_, 'b> {
         self.context.incarnation
     }
 
-    /// One of `0..options`, each as likely as the others.
-    pub fn draw(&mut self, options: usize) -> usize {
-        usize::try_from(self.context.choose(options as u64)).expect("it is less than a usize")
+    /// Returns the node's random number generator. Sample `u64` ranges, because `usize` is not portable.
+    pub fn rng(&mut self) -> impl RngCore {
+        self.context.rng()
     }
 
-    /// From 0 to so many ms, each as likely as the others.
-    pub fn draw_ms(&mut self, max_ms: u64) -> u64 {
-        self.context.choose(max_ms.saturating_add(1))
-    }
-
-    /// So many different ones of these, drawn evenly; all of them when there are not so many.
-    pub fn sample<T>(&mut self, mut from: Vec<T>, count: usize) -> Vec<T> {
-        let mut drawn = Vec::with_capacity(count.min(from.len()));
-        while drawn.len() < count && !from.is_empty() {
-            let index = self.draw(from.len());
-            drawn.push(from.swap_remove(index));
-        }
-        drawn
+    /// Returns `count` distinct random items in the order in which they were drawn, or all items if there are fewer.
+    pub fn sample<T>(&mut self, mut items: Vec<T>, count: usize) -> Vec<T> {
+        // `partial_shuffle` fills the slice from its end.
+        items.partial_shuffle(&mut self.rng(), count);
+        items.into_iter().rev().take(count).collect()
     }
 
     /// Sets a timer that fires after `ms`. It replaces a pending timer with the same token.

@@ -14,6 +14,7 @@
 
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
+use rand::Rng;
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -61,7 +62,7 @@ impl BackoffClient {
     fn back_off(&mut self, id: u64, context: &mut NodeContext<'_, '_>) {
         let Some(request) = self.requests.get_mut(&id) else { return };
         request.failures = request.failures.saturating_add(1);
-        let wait_ms = context.draw_ms(backoff_limit_ms(request.failures));
+        let wait_ms = context.rng().gen_range(0..=backoff_limit_ms(request.failures));
         context.set_timer(id, wait_ms);
     }
 

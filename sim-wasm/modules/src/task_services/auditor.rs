@@ -7,6 +7,7 @@
 
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
+use rand::Rng;
 use std::collections::BTreeMap;
 use trace::{ProcessId, Settings, Value, count};
 
@@ -30,10 +31,10 @@ pub const MODULE: Module = Module {
 #[derive(Debug, Clone)]
 struct Auditor {
     delay_ms: u64,
-    refuses_one_in: usize,
+    refuses_one_in: u64,
     /// This counts down, and the auditor refuses when it equals `refusal_position`.
-    remaining_in_block: usize,
-    refusal_position: usize,
+    remaining_in_block: u64,
+    refusal_position: u64,
     /// The responses by timer token.
     pending: BTreeMap<u64, DelayedResponse>,
     last_token: u64,
@@ -47,10 +48,9 @@ struct DelayedResponse {
 
 impl Auditor {
     fn new(settings: &Settings) -> Self {
-        let one_in = usize::try_from(settings.count("refuses_one_in")).expect("the setting is at most 1,000");
         Self {
             delay_ms: settings.count("after_ms"),
-            refuses_one_in: one_in,
+            refuses_one_in: settings.count("refuses_one_in"),
             remaining_in_block: 0,
             refusal_position: 0,
             pending: BTreeMap::new(),
@@ -64,7 +64,7 @@ impl Auditor {
         }
         if self.remaining_in_block == 0 {
             self.remaining_in_block = self.refuses_one_in;
-            self.refusal_position = context.draw(self.refuses_one_in) + 1;
+            self.refusal_position = context.rng().gen_range(1..=self.refuses_one_in);
         }
         self.remaining_in_block -= 1;
         self.remaining_in_block + 1 != self.refusal_position

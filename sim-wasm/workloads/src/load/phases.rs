@@ -2,12 +2,14 @@
 
 use super::{
     ClientSlot, DrawPurpose, FINALS_MAX, IN_FLIGHT_MAX, Load, LoadPhase, LoadTimer, OperationPurpose,
-    SlotState, THINK_TIME_MIN, WAITING_MAX, client_info, drawing,
+    SlotState, THINK_TIME_MIN, WAITING_MAX, client_info, decision_rng,
 };
 use crate::pace::{BusyPolicy, ClientSelection, Pace};
 use crate::plan::FinishMode;
 use crate::workload::PlannedRequest;
 use engine::World;
+use rand::Rng;
+use rand::seq::SliceRandom;
 use trace::{Phase, Time};
 
 impl Load {
@@ -46,7 +48,7 @@ impl Load {
         self.timers.add(world, self.started_at + self.plan.time_limit, LoadTimer::TimeLimit);
         match self.gaps.clone() {
             Some(gaps) => {
-                let first = self.draw(world, DrawPurpose::Arrival, 0, |draws| gaps.first_ns(draws));
+                let first = gaps.first_ns(&mut decision_rng(self.number, world, DrawPurpose::Arrival, 0));
                 self.schedule_arrival(first, world);
             }
             None => (0..self.clients.len())
@@ -68,7 +70,7 @@ impl Load {
         let (number, arrived) = (self.number, self.counts.arrived as usize);
         let elapsed = Time(self.last_arrival_ns / 1_000);
         let Some(gaps) = &mut self.gaps else { return };
-        let gap = drawing(number, world, DrawPurpose::Arrival, arrived, |draws| gaps.next_ns(elapsed, draws));
+        let gap = gaps.next_ns(elapsed, &mut decision_rng(number, world, DrawPurpose::Arrival, arrived));
         self.schedule_arrival(gap, world);
     }
 
@@ -118,8 +120,7 @@ impl Load {
                 let candidates: Vec<usize> =
                     (0..count).filter(|client| self.clients[*client].is_idle()).collect();
                 let index = self.counts.started as usize;
-                (!candidates.is_empty())
-                    .then(|| self.draw(world, DrawPurpose::Client, index, |draws| *draws.pick(&candidates)))
+                candidates.choose(&mut decision_rng(self.number, world, DrawPurpose::Client, index)).copied()
             }
         }
     }
@@ -152,7 +153,7 @@ impl Load {
     fn start_think_time(&mut self, client: usize, index: usize, at_least: Time, world: &mut World) {
         let Pace::Closed { think_time } = self.plan.pace else { return };
         let delay =
-            self.draw(world, DrawPurpose::ThinkTime, index, |draws| draws.time(think_time)).max(at_least);
+            decision_rng(self.number, world, DrawPurpose::ThinkTime, index).sample(think_time).max(at_least);
         let timer = self.timers.add(world, world.now() + delay, LoadTimer::ThinkTimeOver(client));
         self.clients[client].state = SlotState::Thinking(timer);
     }
@@ -166,14 +167,15 @@ impl Load {
     fn start_operation(&mut self, client: usize, arrived_at: Time, world: &mut World) {
         let (number, index, now) = (self.number, self.counts.started as usize, world.now());
         let Self { workload, clients, client_count, node_names, .. } = self;
-        let body = drawing(number, world, DrawPurpose::Request, index, |draws| {
+        let body = {
+            let rng = &mut decision_rng(number, world, DrawPurpose::Request, index);
             if workload
-                .should_replace_client(&client_info((clients, *client_count), node_names, client, now), draws)
+                .should_replace_client(&client_info((clients, *client_count), node_names, client, now), rng)
             {
                 clients[client].session += 1;
             }
-            workload.next_request(&client_info((clients, *client_count), node_names, client, now), draws)
-        });
+            workload.next_request(&client_info((clients, *client_count), node_names, client, now), rng)
+        };
         self.invoke(client, OperationPurpose::Load, body, arrived_at, world);
         self.counts.started += 1;
         if self.plan.operations_max.is_some_and(|limit| self.counts.started >= limit) {
@@ -244,13 +246,10 @@ impl Load {
         let Self { workload, clients, client_count, node_names, .. } = self;
         let nth = clients[client].final_count;
         let index = nth as usize * *client_count + client;
-        let next = drawing(number, world, DrawPurpose::Final, index, |draws| {
-            workload.final_request(
-                &client_info((clients, *client_count), node_names, client, now),
-                nth,
-                draws,
-            )
-        });
+        let next = {
+            let rng = &mut decision_rng(number, world, DrawPurpose::Final, index);
+            workload.final_request(&client_info((clients, *client_count), node_names, client, now), nth, rng)
+        };
         let is_in_time =
             |request: &PlannedRequest| now + request.delay < self.finals_deadline && nth < FINALS_MAX;
         let next = next.filter(|request| nth == 0 || is_in_time(request));

@@ -2,7 +2,7 @@
 
 use super::{
     ClientSlot, DrawPurpose, InFlightRequest, Load, LoadTimer, OperationPurpose, SlotState, client_info,
-    drawing,
+    decision_rng,
 };
 use crate::errors::{MALFORMED_RESPONSE, TIMEOUT, is_definite, is_retryable};
 use crate::operation::ClientOperation;
@@ -221,14 +221,15 @@ impl Load {
         self.clients[client].session += u32::from(matches!(outcome, OpOutcome::Unknown { .. }));
         let Self { number, workload, clients, client_count, node_names, operations, .. } = self;
         let request_body = &operations[request.index].request;
-        let follow_up = drawing(*number, world, DrawPurpose::FollowUp, request.index, |draws| {
+        let follow_up = {
+            let rng = &mut decision_rng(*number, world, DrawPurpose::FollowUp, request.index);
             workload.on_outcome(
                 &client_info((clients, *client_count), node_names, client, now),
                 request_body,
                 &outcome,
-                draws,
+                rng,
             )
-        });
+        };
         match (request.kind, follow_up) {
             (OperationPurpose::Final, _) => {
                 self.send_next_final(client, world);

@@ -1,10 +1,10 @@
 //! The `broadcast` workload: clients send a topology, then values that must reach every node.
 
-use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::topology::{TOPOLOGIES, Topology};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int};
+use rand::{Rng, RngCore};
 use trace::Value;
 use trace::{Setting, SettingType};
 
@@ -65,8 +65,8 @@ impl Workload for BroadcastWorkload {
         Some(body("topology", [("topology", self.topology.to_value(client.nodes))]))
     }
 
-    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
-        if draws.happens(1, 2) {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
+        if rng.gen_ratio(1, 2) {
             return body("read", []);
         }
         self.next_value += 1;
@@ -81,7 +81,7 @@ impl Workload for BroadcastWorkload {
         &mut self,
         _client: &ClientInfo<'_>,
         nth: u32,
-        _draws: &mut Draws<'_>,
+        _rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         (nth == 0).then(|| PlannedRequest::immediate(body("read", [])))
     }

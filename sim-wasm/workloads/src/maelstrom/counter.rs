@@ -1,9 +1,9 @@
 //! The `g-counter` and `pn-counter` workloads: a replicated counter, without and with decrements.
 
-use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body};
+use rand::{Rng, RngCore};
 use trace::Value;
 
 pub const G_COUNTER: WorkloadInfo = WorkloadInfo {
@@ -53,15 +53,15 @@ impl Workload for CounterWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         // Reads, increments and decrements have the ratio 2:1:1. Without decrements, two of three operations
         // are reads.
-        let is_read = if self.has_decrements { draws.happens(1, 2) } else { draws.happens(2, 3) };
+        let is_read = if self.has_decrements { rng.gen_ratio(1, 2) } else { rng.gen_range(0..3) < 2 };
         if is_read {
             return body("read", []);
         }
         let delta_min = if self.has_decrements { -5 } else { 0 };
-        body("add", [("delta", Value::Int(draws.between(delta_min, 4)))])
+        body("add", [("delta", Value::Int(rng.gen_range(delta_min..=4)))])
     }
 
     fn has_final_requests(&self) -> bool {
@@ -72,7 +72,7 @@ impl Workload for CounterWorkload {
         &mut self,
         _client: &ClientInfo<'_>,
         nth: u32,
-        _draws: &mut Draws<'_>,
+        _rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         (nth == 0).then(|| PlannedRequest::immediate(body("read", [])))
     }

@@ -1,9 +1,9 @@
 //! The `echo` workload: a node must return the value that it receives.
 
-use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, Workload, body};
+use rand::{Rng, RngCore};
 use trace::Value;
 
 pub const INFO: WorkloadInfo = WorkloadInfo {
@@ -32,8 +32,8 @@ impl Workload for EchoWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
-        let text = format!("Please echo {}", draws.below(TEXT_COUNT));
+    fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
+        let text = format!("Please echo {}", rng.gen_range(0..TEXT_COUNT));
         body("echo", [("echo", Value::Text(text))])
     }
 

@@ -1,9 +1,9 @@
 //! The `g-set` workload: a replicated grow-only set.
 
-use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int};
+use rand::{Rng, RngCore};
 use trace::Value;
 
 pub const INFO: WorkloadInfo = WorkloadInfo {
@@ -40,8 +40,8 @@ impl Workload for GSetWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
-        if draws.happens(1, 2) {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
+        if rng.gen_ratio(1, 2) {
             return body("read", []);
         }
         self.next_element += 1;
@@ -56,7 +56,7 @@ impl Workload for GSetWorkload {
         &mut self,
         _client: &ClientInfo<'_>,
         nth: u32,
-        _draws: &mut Draws<'_>,
+        _rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         (nth == 0).then(|| PlannedRequest::immediate(body("read", [])))
     }

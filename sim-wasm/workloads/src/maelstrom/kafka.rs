@@ -3,11 +3,12 @@
 //! Maelstrom treats a poll and the following commit as one operation. Here the commit is a follow-up
 //! operation, so that both can be checked. Maelstrom's `assign` appears as the request that it sends.
 
-use crate::draws::Draws;
 use crate::pool::{KeyPool, PoolAccess};
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
+use crate::sampling::{is_one_in, uniform};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
+use rand::{Rng, RngCore};
 use std::collections::BTreeMap;
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
@@ -116,10 +117,10 @@ struct KafkaWorkload {
 }
 
 impl KafkaWorkload {
-    fn assign_request(&self, key: u64, draws: &mut Draws<'_>) -> Value {
+    fn assign_request(&self, key: u64, rng: &mut dyn RngCore) -> Value {
         let mut keys = vec![key.to_string()];
         // One in three assignments adds the keys that have unpolled messages.
-        if draws.happens(1, 3) {
+        if is_one_in(rng, 3) {
             keys.extend(self.sent.keys().filter(|unpolled| **unpolled != key.to_string()).cloned());
         }
         let keys = keys.into_iter().map(Value::Text).collect();
@@ -201,26 +202,26 @@ impl Workload for KafkaWorkload {
         RPCS
     }
 
-    fn should_replace_client(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> bool {
+    fn should_replace_client(&mut self, client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> bool {
         if self.crash_every == Time::ZERO {
             return false;
         }
         let gap = 2 * self.crash_every.0 / client.client_count as u64;
-        let at = *self.crashes_at.get_or_insert_with(|| client.now + Time(draws.below(gap)));
+        let at = *self.crashes_at.get_or_insert_with(|| client.now + Time(uniform(rng, 0..gap)));
         let is_due = at <= client.now;
         if is_due {
-            self.crashes_at = Some(at + Time(draws.below(gap)));
+            self.crashes_at = Some(at + Time(uniform(rng, 0..gap)));
             self.offsets.remove(&client.index);
         }
         is_due
     }
 
-    fn next_request(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
-        if draws.happens(1, self.assign_every) {
-            let (PoolAccess::Read(key) | PoolAccess::Write(key, _)) = self.pool.clone().next_access(draws);
-            return self.assign_request(key, draws);
+    fn next_request(&mut self, client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
+        if is_one_in(rng, self.assign_every) {
+            let (PoolAccess::Read(key) | PoolAccess::Write(key, _)) = self.pool.clone().next_access(rng);
+            return self.assign_request(key, rng);
         }
-        match self.pool.next_access(draws) {
+        match self.pool.next_access(rng) {
             PoolAccess::Read(_) => {
                 let offsets = self.offsets.get(&client.index).map_or(Value::Map(Vec::new()), offsets_value);
                 body("poll", [("offsets", offsets)])
@@ -236,7 +237,7 @@ impl Workload for KafkaWorkload {
         client: &ClientInfo<'_>,
         request: &Value,
         outcome: &OpOutcome,
-        _draws: &mut Draws<'_>,
+        _rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         let Some(response) = success_body(outcome) else {
             if matches!(outcome, OpOutcome::Unknown { .. }) {
@@ -269,7 +270,7 @@ impl Workload for KafkaWorkload {
         &mut self,
         client: &ClientInfo<'_>,
         nth: u32,
-        draws: &mut Draws<'_>,
+        rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         let Self { offsets, targets, seen, .. } = self;
         if nth == 0 {
@@ -282,7 +283,7 @@ impl Workload for KafkaWorkload {
         let from_start = || seen.keys().map(|key| (key.clone(), 0)).collect();
         let offsets = offsets.entry(client.index).or_insert_with(from_start);
         let is_behind = targets.get(&client.index).is_some_and(|targets| !targets.is_empty());
-        let delay = if nth == 0 { Time::ZERO } else { Time(draws.below(2 * FINAL_GAP.0)) };
+        let delay = if nth == 0 { Time::ZERO } else { Time(rng.gen_range(0..2 * FINAL_GAP.0)) };
         is_behind.then(|| PlannedRequest { body: body("poll", [("offsets", offsets_value(offsets))]), delay })
     }
 

@@ -1,9 +1,10 @@
 //! The `lin-kv` workload: linearizable registers, each of which is used by one group of clients.
 
-use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
+use crate::sampling::{is_one_in, uniform};
 use crate::workload::{ClientInfo, Workload, body, int};
+use rand::{Rng, RngCore};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::settings::count;
 use trace::{Time, Value};
@@ -119,11 +120,11 @@ impl LinKvWorkload {
         group.key
     }
 
-    fn update_request(&self, key: Value, draws: &mut Draws<'_>) -> Value {
-        if draws.happens(1, 3) {
-            return body("write", [("key", key), ("value", int(draws.below(self.values)))]);
+    fn update_request(&self, key: Value, rng: &mut dyn RngCore) -> Value {
+        if is_one_in(rng, 3) {
+            return body("write", [("key", key), ("value", int(uniform(rng, 0..self.values)))]);
         }
-        let (from, to) = (draws.below(self.values), draws.below(self.values));
+        let (from, to) = (uniform(rng, 0..self.values), uniform(rng, 0..self.values));
         body("cas", [("key", key), ("from", int(from)), ("to", int(to))])
     }
 }
@@ -133,15 +134,15 @@ impl Workload for LinKvWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         let (group, role) = Self::group_and_role(client);
         let key = int(self.key_for(group, client));
         let is_read = match role {
             GroupRole::Reader => true,
             GroupRole::Writer => false,
-            GroupRole::Both => draws.happens(1, 2),
+            GroupRole::Both => rng.gen_ratio(1, 2),
         };
-        if is_read { body("read", [("key", key)]) } else { self.update_request(key, draws) }
+        if is_read { body("read", [("key", key)]) } else { self.update_request(key, rng) }
     }
 
     fn is_read_only(&self, request: &str) -> bool {

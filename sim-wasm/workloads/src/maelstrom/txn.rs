@@ -1,10 +1,11 @@
 //! The `txn-list-append` and `txn-rw-register` workloads: multi-key transactions, generated as in Elle.
 
-use crate::draws::Draws;
 use crate::pool::{KeyPool, PoolAccess};
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
+use crate::sampling::uniform;
 use crate::workload::{ClientInfo, Workload, body, int};
+use rand::RngCore;
 use trace::Value;
 use trace::{Setting, settings::count};
 
@@ -77,8 +78,8 @@ impl TxnWorkload {
         })
     }
 
-    fn micro_operation(&mut self, draws: &mut Draws<'_>) -> Value {
-        Value::List(match self.pool.next_access(draws) {
+    fn micro_operation(&mut self, rng: &mut dyn RngCore) -> Value {
+        Value::List(match self.pool.next_access(rng) {
             PoolAccess::Read(key) => vec![Value::text("r"), int(key), Value::Null],
             PoolAccess::Write(key, number) => vec![Value::text(self.write_function), int(key), int(number)],
         })
@@ -90,9 +91,9 @@ impl Workload for TxnWorkload {
         self.rpcs
     }
 
-    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
-        let length = self.length_min + draws.below(self.length_max - self.length_min + 1);
-        let operations = (0..length).map(|_| self.micro_operation(draws)).collect();
+    fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
+        let length = uniform(rng, self.length_min..self.length_max + 1);
+        let operations = (0..length).map(|_| self.micro_operation(rng)).collect();
         body("txn", [("txn", Value::List(operations))])
     }
 

@@ -1,9 +1,9 @@
 //! The `unique-ids` workload: nodes must generate IDs that are unique in the cluster.
 
-use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, Workload, body};
+use rand::RngCore;
 use trace::Value;
 
 pub const INFO: WorkloadInfo = WorkloadInfo {
@@ -29,7 +29,7 @@ impl Workload for UniqueIdsWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, _client: &ClientInfo<'_>, _draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, _rng: &mut dyn RngCore) -> Value {
         body("generate", [])
     }
 

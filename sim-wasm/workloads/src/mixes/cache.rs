@@ -1,10 +1,11 @@
 //! The `cache` workload: reads with a few hot keys, and optional scans of keys that are read only once.
 
-use crate::draws::Draws;
 use crate::keys::{HotKeyShift, KeyDistribution};
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field, optional};
+use crate::sampling::is_one_in;
 use crate::workload::{ClientInfo, Workload, body, int};
+use rand::RngCore;
 use trace::Value;
 use trace::settings::count;
 
@@ -89,14 +90,14 @@ impl Workload for CacheWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         self.request_count += 1;
         if !self.request_count.is_multiple_of(self.scan_keys + 1) {
             self.scan_count += 1;
             return body("get", [("key", Value::Text(format!("s{}", self.scan_count - 1)))]);
         }
-        let key = Value::Text(format!("k{}", self.keys.sample(draws)));
-        if self.put_one_in == 0 || !draws.happens(1, self.put_one_in) {
+        let key = Value::Text(format!("k{}", self.keys.sample(rng)));
+        if !is_one_in(rng, self.put_one_in) {
             return body("get", [("key", key)]);
         }
         self.put_count += 1;

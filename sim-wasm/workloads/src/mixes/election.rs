@@ -1,9 +1,9 @@
 //! The `election` workload: clients ask every node for the current leader.
 
-use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body};
+use rand::RngCore;
 use trace::Value;
 
 pub const INFO: WorkloadInfo = WorkloadInfo {
@@ -36,7 +36,7 @@ impl Workload for ElectionWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, _client: &ClientInfo<'_>, _draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, _rng: &mut dyn RngCore) -> Value {
         body("leader", [])
     }
 
@@ -48,7 +48,7 @@ impl Workload for ElectionWorkload {
         &mut self,
         _client: &ClientInfo<'_>,
         nth: u32,
-        _draws: &mut Draws<'_>,
+        _rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         (nth == 0).then(|| PlannedRequest::immediate(body("leader", [])))
     }

@@ -1,9 +1,10 @@
 //! The `file` workload: clients create files, append records to them and read them.
 
-use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field, optional};
+use crate::sampling::uniform;
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int};
+use rand::{Rng, RngCore};
 use trace::Value;
 use trace::settings::count;
 
@@ -79,8 +80,8 @@ struct FileWorkload {
 }
 
 impl FileWorkload {
-    fn create(&mut self, draws: &mut Draws<'_>) -> Value {
-        let path = format!("/folder-{}/file-{}", draws.below(self.folders), self.file_count);
+    fn create(&mut self, rng: &mut dyn RngCore) -> Value {
+        let path = format!("/folder-{}/file-{}", uniform(rng, 0..self.folders), self.file_count);
         self.file_count += 1;
         self.paths.push(path.clone());
         body("create", [("path", Value::Text(path))])
@@ -103,12 +104,13 @@ impl Workload for FileWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
-        if self.paths.is_empty() || draws.happens(self.create_percent, 100) {
-            return self.create(draws);
+    fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
+        if self.paths.is_empty() || rng.gen_range(0..100) < self.create_percent {
+            return self.create(rng);
         }
-        let path = Value::text(draws.pick(&self.paths).as_str());
-        if draws.happens(self.append_percent, 100) { self.append(path) } else { read(path) }
+        let index = uniform(rng, 0..self.paths.len() as u64) as usize;
+        let path = Value::text(self.paths[index].as_str());
+        if rng.gen_range(0..100) < self.append_percent { self.append(path) } else { read(path) }
     }
 
     fn has_final_requests(&self) -> bool {
@@ -119,7 +121,7 @@ impl Workload for FileWorkload {
         &mut self,
         client: &ClientInfo<'_>,
         nth: u32,
-        _draws: &mut Draws<'_>,
+        _rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         let path = self.paths.get(nth as usize * client.client_count + client.index)?;
         Some(PlannedRequest::immediate(read(Value::text(path.as_str()))))

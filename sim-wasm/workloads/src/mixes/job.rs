@@ -1,10 +1,11 @@
 //! The `job` workload: clients submit jobs and poll their state until they finish.
 
-use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field, optional};
+use crate::sampling::{is_one_in, uniform};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
 use engine::Latency;
+use rand::{Rng, RngCore};
 use std::collections::BTreeMap;
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
@@ -81,13 +82,13 @@ impl Workload for JobWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         self.polls.insert(client.index, 0);
-        let is_long = self.long_one_in > 0 && draws.happens(1, self.long_one_in);
-        let work = if is_long { self.long_work } else { draws.time(self.work) };
+        let is_long = is_one_in(rng, self.long_one_in);
+        let work = if is_long { self.long_work } else { rng.sample(self.work) };
         let job = Value::Text(format!("job-{}", self.submitted));
         self.submitted += 1;
-        let tenant = Value::Text(format!("tenant-{}", draws.below(self.tenants)));
+        let tenant = Value::Text(format!("tenant-{}", uniform(rng, 0..self.tenants)));
         body("submit", [("job", job), ("tenant", tenant), ("work_ms", int(work.as_ms()))])
     }
 
@@ -96,7 +97,7 @@ impl Workload for JobWorkload {
         client: &ClientInfo<'_>,
         request: &Value,
         outcome: &OpOutcome,
-        _draws: &mut Draws<'_>,
+        _rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         let polls = self.polls.entry(client.index).or_insert(0);
         let state = success_body(outcome).and_then(|response| response.get("state")).and_then(Value::as_text);

@@ -1,9 +1,10 @@
 //! The `lock` workload: clients acquire, hold and release locks that have leases.
 
-use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
+use crate::sampling::{is_one_in, uniform};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
+use rand::RngCore;
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
 
@@ -83,8 +84,8 @@ impl Workload for LockWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
-        let lock = format!("lock-{}", draws.below(self.locks));
+    fn next_request(&mut self, client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
+        let lock = format!("lock-{}", uniform(rng, 0..self.locks));
         let owner = format!("{}-{}", client.name, client.session);
         let fields =
             [("lock", Value::Text(lock)), ("owner", Value::Text(owner)), ("lease_ms", int(self.lease_ms))];
@@ -96,15 +97,15 @@ impl Workload for LockWorkload {
         _client: &ClientInfo<'_>,
         request: &Value,
         outcome: &OpOutcome,
-        draws: &mut Draws<'_>,
+        rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         if type_of(request) != "acquire" {
             return None;
         }
         let token = success_body(outcome)?.get("token")?.clone();
         let (lock, owner) = (request.get("lock")?.clone(), request.get("owner")?.clone());
-        let oversleeps = self.oversleeps_one_in > 0 && draws.happens(1, self.oversleeps_one_in);
-        let hold_time_us = draws.below(self.mean_hold_time.0 * 2 + 1);
+        let oversleeps = is_one_in(rng, self.oversleeps_one_in);
+        let hold_time_us = uniform(rng, 0..self.mean_hold_time.0 * 2 + 1);
         let delay = if oversleeps { Time::from_ms(self.lease_ms * 2) } else { Time(hold_time_us) };
         Some(PlannedRequest {
             body: body("release", [("lock", lock), ("owner", owner), ("token", token)]),

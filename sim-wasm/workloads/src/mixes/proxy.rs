@@ -1,10 +1,12 @@
 //! The `proxy` workload: HTTP-style requests for proxies, gateways and load balancers.
 
-use crate::draws::Draws;
 use crate::keys::KeyDistribution;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
+use crate::sampling::uniform;
 use crate::workload::{ClientInfo, Workload, body};
+use rand::seq::SliceRandom;
+use rand::{Rng, RngCore};
 use trace::Value;
 use trace::settings::count;
 
@@ -80,14 +82,14 @@ struct OrderPost {
 }
 
 impl ProxyWorkload {
-    fn post(&mut self, draws: &mut Draws<'_>) -> OrderPost {
-        if !self.recent_posts.is_empty() && draws.happens(self.repeat_percent, 100) {
-            return draws.pick(&self.recent_posts).clone();
+    fn post(&mut self, rng: &mut dyn RngCore) -> OrderPost {
+        if !self.recent_posts.is_empty() && rng.gen_range(0..100) < self.repeat_percent {
+            return self.recent_posts.choose(rng).expect("the list is not empty").clone();
         }
         let post = OrderPost {
-            user: self.user(draws),
+            user: self.user(rng),
             key: format!("order-{}", self.request_count),
-            text: format!("{} of item {}", draws.between(1, 5), draws.below(100)),
+            text: format!("{} of item {}", rng.gen_range(1..=5), rng.gen_range(0..100)),
         };
         if self.recent_posts.len() == RECENT_POSTS_MAX {
             self.recent_posts.remove(0);
@@ -96,8 +98,8 @@ impl ProxyWorkload {
         post
     }
 
-    fn user(&self, draws: &mut Draws<'_>) -> String {
-        format!("user-{}", draws.below(self.users))
+    fn user(&self, rng: &mut dyn RngCore) -> String {
+        format!("user-{}", uniform(rng, 0..self.users))
     }
 }
 
@@ -106,17 +108,17 @@ impl Workload for ProxyWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         self.request_count += 1;
         let id = ("request-id", Value::Text(format!("r{}", self.request_count)));
-        if draws.happens(self.post_percent, 100) {
-            let OrderPost { user, key, text } = self.post(draws);
+        if rng.gen_range(0..100) < self.post_percent {
+            let OrderPost { user, key, text } = self.post(rng);
             let headers =
                 Value::map([id, ("user", Value::Text(user)), ("idempotency-key", Value::Text(key))]);
             return request("POST", "/orders".to_owned(), headers, text);
         }
-        let headers = Value::map([id, ("user", Value::Text(self.user(draws)))]);
-        request("GET", format!("/pages/{}", self.pages.sample(draws)), headers, String::new())
+        let headers = Value::map([id, ("user", Value::Text(self.user(rng)))]);
+        request("GET", format!("/pages/{}", self.pages.sample(rng)), headers, String::new())
     }
 
     fn last_unique_number(&self) -> u64 {

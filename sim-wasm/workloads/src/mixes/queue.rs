@@ -1,9 +1,10 @@
 //! The `queue` workload: clients enqueue values, dequeue them, and acknowledge them after processing.
 
-use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field, optional};
+use crate::sampling::{is_one_in, uniform};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
+use rand::{Rng, RngCore};
 use std::collections::BTreeSet;
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
@@ -87,9 +88,9 @@ struct QueueWorkload {
 }
 
 impl QueueWorkload {
-    fn sample_work(&self, draws: &mut Draws<'_>) -> Time {
-        let is_slow = self.slow_one_in > 0 && draws.happens(1, self.slow_one_in);
-        if is_slow { self.slow_work } else { Time(draws.below(self.mean_work.0 * 2 + 1)) }
+    fn sample_work(&self, rng: &mut dyn RngCore) -> Time {
+        let is_slow = is_one_in(rng, self.slow_one_in);
+        if is_slow { self.slow_work } else { Time(uniform(rng, 0..self.mean_work.0 * 2 + 1)) }
     }
 }
 
@@ -98,8 +99,8 @@ impl Workload for QueueWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
-        if !draws.happens(self.enqueue_percent, 100) {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
+        if rng.gen_range(0..100) >= self.enqueue_percent {
             return body("dequeue", [("wait_ms", int(self.wait_ms))]);
         }
         self.next_value += 1;
@@ -111,7 +112,7 @@ impl Workload for QueueWorkload {
         client: &ClientInfo<'_>,
         request: &Value,
         outcome: &OpOutcome,
-        draws: &mut Draws<'_>,
+        rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         let Some(response) = success_body(outcome) else {
             self.failed.insert(client.index);
@@ -128,7 +129,7 @@ impl Workload for QueueWorkload {
         let receipt = response.get("receipt").filter(|receipt| **receipt != Value::Null)?;
         Some(PlannedRequest {
             body: body("ack", [("receipt", receipt.clone())]),
-            delay: self.sample_work(draws),
+            delay: self.sample_work(rng),
         })
     }
 
@@ -140,7 +141,7 @@ impl Workload for QueueWorkload {
         &mut self,
         client: &ClientInfo<'_>,
         nth: u32,
-        _draws: &mut Draws<'_>,
+        _rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         if nth == 0 {
             self.found_empty.remove(&client.index);

@@ -1,10 +1,11 @@
 //! The `search` workload: clients index, delete and query documents whose words have a Zipf distribution.
 
-use crate::draws::Draws;
 use crate::keys::KeyDistribution;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field, optional};
+use crate::sampling::uniform;
 use crate::workload::{ClientInfo, Workload, body, int};
+use rand::{Rng, RngCore};
 use trace::Value;
 use trace::settings::count;
 
@@ -75,13 +76,13 @@ struct SearchWorkload {
 }
 
 impl SearchWorkload {
-    fn word(&mut self, draws: &mut Draws<'_>) -> String {
-        format!("w{}", self.words.sample(draws))
+    fn word(&mut self, rng: &mut dyn RngCore) -> String {
+        format!("w{}", self.words.sample(rng))
     }
 
-    fn query(&mut self, draws: &mut Draws<'_>) -> Value {
-        let count = 1 + draws.below(3);
-        let mut words: Vec<String> = (0..count).map(|_| self.word(draws)).collect();
+    fn query(&mut self, rng: &mut dyn RngCore) -> Value {
+        let count = rng.gen_range(1..=3);
+        let mut words: Vec<String> = (0..count).map(|_| self.word(rng)).collect();
         words.sort();
         words.dedup();
         let words = words.into_iter().map(Value::Text).collect();
@@ -94,16 +95,16 @@ impl Workload for SearchWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
-        if draws.happens(self.query_percent, 100) {
-            return self.query(draws);
+    fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
+        if rng.gen_range(0..100) < self.query_percent {
+            return self.query(rng);
         }
-        let id = Value::Text(format!("d{}", draws.below(self.documents)));
-        if draws.happens(self.delete_percent, 100) {
+        let id = Value::Text(format!("d{}", uniform(rng, 0..self.documents)));
+        if rng.gen_range(0..100) < self.delete_percent {
             return body("delete", [("id", id)]);
         }
-        let count = 1 + draws.below(self.text_words * 2);
-        let words: Vec<String> = (0..count).map(|_| self.word(draws)).collect();
+        let count = rng.gen_range(1..=self.text_words * 2);
+        let words: Vec<String> = (0..count).map(|_| self.word(rng)).collect();
         body("index", [("id", id), ("text", Value::Text(words.join(" ")))])
     }
 

@@ -1,12 +1,13 @@
 //! The `stream` workload: clients publish events, some of them late, and read the stream with one cursor
 //! each.
 
-use crate::draws::Draws;
 use crate::keys::KeyDistribution;
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field, optional};
+use crate::sampling::is_one_in;
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body};
 use engine::Latency;
+use rand::{Rng, RngCore};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
@@ -99,10 +100,10 @@ struct StreamWorkload {
 }
 
 impl StreamWorkload {
-    fn publish(&mut self, now: Time, draws: &mut Draws<'_>) -> Value {
-        let key = Value::Text(format!("k{}", self.keys.sample(draws)));
-        let is_late = self.late_one_in > 0 && draws.happens(1, self.late_one_in);
-        let lateness = if is_late { draws.time(self.lateness) } else { Time::ZERO };
+    fn publish(&mut self, now: Time, rng: &mut dyn RngCore) -> Value {
+        let key = Value::Text(format!("k{}", self.keys.sample(rng)));
+        let is_late = is_one_in(rng, self.late_one_in);
+        let lateness = if is_late { rng.sample(self.lateness) } else { Time::ZERO };
         self.published += 1;
         let event = int(self.published - 1);
         body("publish", [("key", key), ("event", event), ("at_ms", int(now.since(lateness).as_ms()))])
@@ -119,9 +120,9 @@ impl Workload for StreamWorkload {
         RPCS
     }
 
-    fn next_request(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
-        if draws.happens(self.publish_percent, 100) {
-            self.publish(client.now, draws)
+    fn next_request(&mut self, client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
+        if rng.gen_range(0..100) < self.publish_percent {
+            self.publish(client.now, rng)
         } else {
             self.fetch(client.index)
         }
@@ -132,7 +133,7 @@ impl Workload for StreamWorkload {
         client: &ClientInfo<'_>,
         _request: &Value,
         outcome: &OpOutcome,
-        _draws: &mut Draws<'_>,
+        _rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         let Some(response) = success_body(outcome) else {
             self.failed.insert(client.index);
@@ -157,7 +158,7 @@ impl Workload for StreamWorkload {
         &mut self,
         client: &ClientInfo<'_>,
         nth: u32,
-        _draws: &mut Draws<'_>,
+        _rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
         if nth == 0 {
             self.at_end.remove(&client.index);

@@ -9,10 +9,10 @@
 //! The engine's network has no latency here, because the receiver draws the latency and waits for it.
 
 use engine::{Context, Delivery, Effect, Input, Latency, Process};
+use rand::Rng;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{MessageId, Payload, ProcessId, Time};
-use workloads::Draws;
 
 // The overheads of the original machine were not published. These are our estimates for pipes and an
 // interpreter that logs each message, and all measurements share them. Without overheads, the published 505
@@ -68,11 +68,7 @@ impl<P: Process> MaelstromReceiver<P> {
 
     fn enqueue(&mut self, delivery: &Delivery<'_>, context: &mut Context<'_>) {
         let is_client = context.directory.name(delivery.from).starts_with('c');
-        let latency = if is_client {
-            Time::ZERO
-        } else {
-            Draws::new(&mut |options| context.choose(options)).time(self.latency)
-        };
+        let latency = if is_client { Time::ZERO } else { context.rng().sample(self.latency) };
         // Maelstrom's latencies are whole milliseconds.
         let deadline = context.now + Time::from_ms(latency.as_ms());
         self.queued += 1;

@@ -4,12 +4,13 @@
 use super::{OUTCOME_UNKNOWN, Purchase, PurchaseId};
 use crate::kit::{Fields, Message, NodeContext, ReplyTo};
 use engine::DiskError;
+use rand::Rng;
 use std::collections::BTreeMap;
 use trace::Value;
 
 const JOURNAL_FILE: &str = "journal";
 const BANK_DELAY_MS: u64 = 20;
-const REFUSES_ONE_IN: usize = 6;
+const REFUSES_ONE_IN: u64 = 6;
 /// The error code for a purchase that the bank refused.
 const REFUSED: i64 = 14;
 
@@ -96,7 +97,7 @@ impl NumberedBackend {
     pub(super) fn on_bank_decision(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         let Some(id) = self.purchase_ids.get(&token) else { return };
         let Some(in_progress) = self.in_progress.get_mut(id) else { return };
-        let is_approved = context.draw(REFUSES_ONE_IN) > 0;
+        let is_approved = context.rng().gen_range(0..REFUSES_ONE_IN) > 0;
         in_progress.outcome = is_approved.then_some(self.last_receipt + 1);
         let purchase = Purchase { id: id.clone(), amount: in_progress.amount };
         let receipt = in_progress.outcome.map_or(Value::Null, Value::Int);

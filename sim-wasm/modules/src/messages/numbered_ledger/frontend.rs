@@ -3,6 +3,7 @@
 
 use super::{OUTCOME_UNKNOWN, Purchase, PurchaseId};
 use crate::kit::{Fields, Message, NodeContext, ReplyTo, RpcTable};
+use rand::Rng;
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -61,7 +62,7 @@ impl NumberedFrontend {
             return;
         };
         let charge = [("type", Value::text("charge"))].into_iter().chain(request.purchase.fields());
-        let timeout_ms = request.timeout_ms + context.draw_ms(request.timeout_ms);
+        let timeout_ms = request.timeout_ms + context.rng().gen_range(0..=request.timeout_ms);
         request.timeout_ms = TIMEOUT_MS_MAX.min(2 * request.timeout_ms);
         self.calls.send_with_timeout(
             timeout_ms.min(remaining_ms),
