@@ -15,8 +15,12 @@ use trace::{DiskFault, DropReason, EventKind, FaultKind};
 
 /// Each fault has a golden file with this name.
 const FAULTS: &[&str] = &[
-    "clock-drift-wall",
+    "byzantine-equivocate",
+    "byzantine-forge",
+    "byzantine-replay",
+    "byzantine-silent",
     "clock-drift",
+    "clock-drift-wall",
     "clock-jump-ahead",
     "clock-jump-back",
     "clock-skew",
@@ -25,19 +29,19 @@ const FAULTS: &[&str] = &[
     "cores-few",
     "cores-slow",
     "corruption",
-    "crash-after-answering",
     "crash-after-append",
+    "crash-after-responding",
     "crash-after-sending",
     "crash-at-synced",
     "crash-before-sending",
     "crash-before-sync",
-    "crash-when-done",
+    "crash-when-appended",
+    "crash-when-logged",
     "crash-when-reached",
-    "crash-when-said",
+    "cut",
     "cut-flapping",
     "cut-one-way",
     "cut-to-a-line",
-    "cut",
     "disk-full",
     "disk-kept",
     "disk-lost",
@@ -53,18 +57,14 @@ const FAULTS: &[&str] = &[
     "falsification",
     "install",
     "interception",
+    "kill",
     "kill-and-restart",
     "kill-erasing",
     "kill-resets",
     "kill-silently",
-    "kill",
-    "latency-random",
     "latency",
+    "latency-random",
     "leave",
-    "lie-equivocate",
-    "lie-forge",
-    "lie-replay",
-    "lie-silent",
     "link-bandwidth",
     "link-loss",
     "link-ordered",
@@ -75,26 +75,26 @@ const FAULTS: &[&str] = &[
     "partition-bridge",
     "partition-halves",
     "partition-majority",
-    "partition-minority-third",
     "partition-minority",
-    "partition-one-way",
+    "partition-minority-third",
     "partition-one",
+    "partition-one-way",
     "partition-ring",
     "pause",
     "reordering",
-    "replace-under-new-name",
     "replace",
-    "senders-unchecked",
+    "replace-under-new-name",
     "stream-cut",
-    "stream-given-up",
     "stream-half-closed",
     "stream-link-loss",
     "stream-link-reliable",
     "stream-loss",
-    "stream-pieces",
     "stream-reset",
+    "stream-segments",
     "stream-slow-reader",
+    "stream-timeout",
     "tap",
+    "unauthenticated",
     "uplink",
 ];
 
@@ -228,7 +228,7 @@ fn every_kind_of_fault_occurs_in_a_run_that_breaks_a_claim() {
 // ---- tests of the harness ------------------------------------------------------------------
 
 /// A scenario with one request. Each test appends a claim and a fault.
-const BASE_SCRIPT: &str = "nodes n1\nclients c1\nat 10 c1 asks n1 echo\nat 30 end\n";
+const BASE_SCRIPT: &str = "nodes n1\nclients c1\nat 10 c1 calls n1 echo\nat 30 end\n";
 
 fn rejection(extra: &str) -> String {
     run_both(&format!("{BASE_SCRIPT}{extra}"))
@@ -238,11 +238,11 @@ fn rejection(extra: &str) -> String {
 
 #[test]
 fn a_fault_that_fires_and_matters_is_accepted() {
-    let extra = "claim every question is answered\nshows lost:\n! at 5 lose 1/1";
+    let extra = "claim every request gets a response\nshows lost:\n! at 5 lose 1/1";
     let actual = run_both(&format!("{BASE_SCRIPT}{extra}")).expect("the scenario is valid");
-    assert!(actual.without.ends_with("holds: every question is answered\n"), "{}", actual.without);
+    assert!(actual.without.ends_with("holds: every request gets a response\n"), "{}", actual.without);
     assert!(
-        actual.with.contains("broken: every question is answered: n1 never answers echo"),
+        actual.with.contains("broken: every request gets a response: n1 never responds to echo"),
         "{}",
         actual.with
     );
@@ -250,32 +250,32 @@ fn a_fault_that_fires_and_matters_is_accepted() {
 
 #[test]
 fn a_scenario_without_a_fault_is_refused() {
-    assert_eq!(rejection("claim every question is answered"), "no line is marked as the fault");
+    assert_eq!(rejection("claim every request gets a response"), "no line is marked as the fault");
 }
 
 #[test]
 fn a_fault_that_does_nothing_is_refused() {
-    let never = "claim every question is answered\n! at 5 crash n1 after append 1";
+    let never = "claim every request gets a response\n! at 5 crash n1 after append 1";
     assert_eq!(rejection(never), "\"crash n1 after append 1\" changes nothing");
-    let second = "claim every question is answered\n! at 5 lose 1/1\n! at 6 restart n1";
+    let second = "claim every request gets a response\n! at 5 lose 1/1\n! at 6 restart n1";
     assert_eq!(rejection(second), "\"restart n1\" changes nothing");
 }
 
 #[test]
 fn a_fault_that_does_not_matter_is_refused() {
-    let error = rejection("claim every question is answered\n! at 20 kill n1");
-    assert!(error.starts_with("holds: every question is answered"), "{error}");
+    let error = rejection("claim every request gets a response\n! at 20 kill n1");
+    assert!(error.starts_with("holds: every request gets a response"), "{error}");
 }
 
 #[test]
 fn a_claim_that_is_broken_anyway_is_refused() {
-    let error = rejection("claim every question is answered\nat 5 lose 1/1\n! at 20 kill n1");
-    assert!(error.starts_with("broken: every question is answered"), "{error}");
+    let error = rejection("claim every request gets a response\nat 5 lose 1/1\n! at 20 kill n1");
+    assert!(error.starts_with("broken: every request gets a response"), "{error}");
 }
 
 #[test]
 fn a_vacuous_claim_is_refused() {
-    let judged = ["every question is answered", "no answer takes longer than * ms"];
+    let judged = ["every request gets a response", "no response takes longer than * ms"];
     for claim in CLAIM_PATTERNS.iter().filter(|claim| !judged.contains(claim)) {
         let claim = claim.replace("* ms", "50 ms").replace('*', "n1");
         let error = rejection(&format!("claim {claim}\n! at 5 lose 1/1"));
@@ -285,20 +285,20 @@ fn a_vacuous_claim_is_refused() {
 
 #[test]
 fn a_scenario_without_expected_text_is_refused() {
-    let error = rejection("claim every question is answered\n! at 5 lose 1/1");
+    let error = rejection("claim every request gets a response\n! at 5 lose 1/1");
     assert_eq!(error, "the scenario has no `shows` or `misses` line");
 }
 
 #[test]
 fn expected_text_must_distinguish_the_runs() {
-    let claim = "claim every question is answered\n! at 5 lose 1/1\nshows ";
+    let claim = "claim every request gets a response\n! at 5 lose 1/1\nshows ";
     assert_eq!(rejection(&format!("{claim}n1 starts")), "\"n1 starts\" doesn't distinguish the runs");
     assert_eq!(rejection(&format!("{claim}a dragon")), "\"a dragon\" doesn't distinguish the runs");
 }
 
 #[test]
 fn a_fix_must_make_a_broken_claim_hold() {
-    let extra = "claim every question is answered\ncure\nshows lost:\nlink c1 > n1 loses 1/1\n\
+    let extra = "claim every request gets a response\nfix\nshows lost:\nlink c1 > n1 loses 1/1\n\
                 ! link c1 > n1 loses 0/1";
     let actual = run_both(&format!("{BASE_SCRIPT}{extra}")).expect("the scenario is valid");
     assert!(actual.without.contains("broken: ") && actual.with.contains("holds: "), "{actual:?}");

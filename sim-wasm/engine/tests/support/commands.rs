@@ -27,8 +27,8 @@ impl GoldenDirector {
 
     fn execute(&mut self, line: &str, world: &mut World) {
         let words: Vec<&str> = line.split_whitespace().collect();
-        if let [client, verb @ ("asks" | "sends"), node, kind, value @ ..] = &words[..] {
-            self.send(client, node, kind, value.first().copied(), *verb == "asks", world);
+        if let [client, verb @ ("calls" | "sends"), node, kind, value @ ..] = &words[..] {
+            self.send(client, node, kind, value.first().copied(), *verb == "calls", world);
             return;
         }
         let understood = setup_command(&words, world)
@@ -43,7 +43,7 @@ impl GoldenDirector {
         assert!(understood, "unknown command {line:?}");
     }
 
-    /// Executes a request such as `c1 asks n1 save 7`, or a one-way message such as `c1 sends n1 exit`.
+    /// Executes a request such as `c1 calls n1 save 7`, or a one-way message such as `c1 sends n1 exit`.
     fn send(
         &mut self,
         client: &str,
@@ -109,8 +109,8 @@ fn setup_command(words: &[&str], world: &mut World) -> bool {
     };
     match words {
         ["nodes", names @ .., "as", program_name] => join(names, ProcessKind::Node, Some(program_name)),
-        ["nodes", names @ ..] => join(names, ProcessKind::Node, Some("clerk")),
-        ["services", names @ ..] => join(names, ProcessKind::Service, Some("clerk")),
+        ["nodes", names @ ..] => join(names, ProcessKind::Node, Some("memory-server")),
+        ["services", names @ ..] => join(names, ProcessKind::Service, Some("memory-server")),
         ["clients", names @ ..] => join(names, ProcessKind::Client, None),
         ["latency", time] => world.set_latency(latency(time)),
         ["client", "latency", time] => world.set_client_latency(latency(time)),
@@ -132,7 +132,7 @@ fn link_rule(words: &[&str], rules: &mut LinkRules) {
         ["queues", bytes] => rules.queue_bytes = Some(number(bytes)),
         ["ordered"] => rules.ordered = true,
         ["reliable"] => rules.reliable = true,
-        ["pieces", size] => {
+        ["segments", size] => {
             let (chunk_min, chunk_max) = range(size);
             rules.stream = Some(StreamRules { chunk_min, chunk_max, ..StreamRules::default() });
         }
@@ -150,10 +150,10 @@ fn random_fault_command(words: &[&str], world: &mut World) -> bool {
     let all = |ratio: &str| Some((probability(ratio), LinkScope::All));
     match words {
         ["lose", ratio] => world.set_loss(all(ratio)),
-        ["double", ratio] => world.set_duplication(all(ratio)),
-        ["damage", ratio] => world.set_corruption(all(ratio)),
+        ["duplicate", ratio] => world.set_duplication(all(ratio)),
+        ["corrupt", ratio] => world.set_corruption(all(ratio)),
         ["falsify", ratio] => world.set_falsification(all(ratio)),
-        ["hold", ratio, "by", time] => world.set_reordering(all(ratio), ms(time)),
+        ["reorder", ratio, "by", time] => world.set_reordering(all(ratio), ms(time)),
         _ => return false,
     }
     true
@@ -183,7 +183,7 @@ fn cut_command(words: &[&str], world: &mut World) -> bool {
                 world.partition_links(shape.unwrap_or_else(|| panic!("unknown partition shape {name:?}")).1);
             world.cut(links);
         }
-        ["mend"] => world.heal_network(),
+        ["heal-network"] => world.heal_network(),
         ["heal"] => world.heal(),
         _ => return false,
     }
@@ -208,8 +208,8 @@ fn adversary_command(words: &[&str], world: &mut World) -> bool {
         ["intercept", from, ">", to, "by", by] => {
             world.intercept_link(process_id(from, world), process_id(to, world), process_id(by, world));
         }
-        ["nobody", "checks", "senders"] => world.set_authenticated(false),
-        [name, "lies:", behaviour, ratio] => {
+        ["authentication", "off"] => world.set_authenticated(false),
+        [name, "byzantine", behaviour, ratio] => {
             world.set_byzantine(process_id(name, world), Some(rules(behaviour, ratio)))
         }
         _ => return false,
@@ -238,7 +238,7 @@ fn process_command(words: &[&str], world: &mut World) -> bool {
     true
 }
 
-/// Executes `crash n1 after append 1`, `crash n1 after sending note 2` or `crash n1 when note reaches 2`.
+/// Executes commands such as `crash n1 after append 1` and `crash n1 when forward reaches 2`.
 fn crash_command(words: &[&str], world: &mut World) -> bool {
     let ["crash", name, rest @ ..] = words else { return false };
     let process = process_id(name, world);
@@ -262,7 +262,7 @@ fn crash_command(words: &[&str], world: &mut World) -> bool {
             let trigger = Trigger::Synced { process: Some(process), file: None };
             world.add_trigger(trigger, number(nth), false, false, action);
         }
-        ["when", "says", text, nth] => {
+        ["when", "logged", text, nth] => {
             let trigger = Trigger::Logged { process: Some(process), text: (*text).to_owned() };
             world.add_trigger(trigger, number(nth), false, false, action);
         }
@@ -285,7 +285,7 @@ fn hardware_command(words: &[&str], world: &mut World) -> bool {
         ["clock", name, "moves", by, "over", time] => {
             world.smear_clock(process_id(name, world), micros(by), ms(time));
         }
-        ["clock", name, "says", "within", time] => world.set_uncertainty(process_id(name, world), ms(time)),
+        ["clock", name, "uncertainty", time] => world.set_uncertainty(process_id(name, world), ms(time)),
         ["cores", name, count] => world.set_cores(process_id(name, world), number(count)),
         ["speed", name, percent] => world.set_speed(process_id(name, world), number(percent)),
         _ => return false,
@@ -321,10 +321,10 @@ fn disk_command(words: &[&str], world: &mut World) -> bool {
     true
 }
 
-/// Executes `reset 0 at its caller`.
+/// Executes `reset 0 at its initiator`.
 fn connection_command(words: &[&str], world: &mut World) -> bool {
     let ["reset", connection, "at", "its", side] = words else { return false };
-    let side = if *side == "caller" { Side::Initiator } else { Side::Responder };
+    let side = if *side == "initiator" { Side::Initiator } else { Side::Responder };
     let socket = Socket { connection: ConnectionId(number(connection)), side };
     world.with_streams(|streams| streams.reset(socket)).expect("the connection exists");
     true
@@ -356,11 +356,11 @@ fn range(text: &str) -> (usize, usize) {
     (number(low), number(high))
 }
 
-/// Parses `100 messages a second` or `10 bytes a ms`.
+/// Parses `100 messages per second` or `10 bytes per ms`.
 fn bandwidth(words: &[&str]) -> Bandwidth {
     match words {
-        [count, "messages", "a", "second"] => Bandwidth::Messages(number(count)),
-        [count, "bytes", "a", "ms"] => Bandwidth::Bytes(number(count)),
+        [count, "messages", "per", "second"] => Bandwidth::Messages(number(count)),
+        [count, "bytes", "per", "ms"] => Bandwidth::Bytes(number(count)),
         _ => panic!("invalid bandwidth {words:?}"),
     }
 }

@@ -3,12 +3,12 @@
 //! ```text
 //! # a comment
 //! seed 3
-//! nodes n1 n2 as keeper        programs as in `programs/`; without `as`: clerk
-//! claim every question is answered
+//! nodes n1 n2 as disk-server   programs as in `programs/`; without `as`: memory-server
+//! claim every request gets a response
 //! shows lost:                  text that appears only in the broken run
 //! misses n1 ends               text that appears only in the other run
 //! client latency 1             commands without `at` run first; see `commands.rs`
-//! at 10 c1 asks n1 save 7
+//! at 10 c1 calls n1 save 7
 //! ! at 20 lose 1/3             the fault: left out of the first run
 //! at 90 end
 //! ```
@@ -49,7 +49,7 @@ impl GoldenScript {
                 ("claim", claim) => claim.clone_into(&mut script.claim),
                 ("shows", text) => script.shows.push(text.to_owned()),
                 ("misses", text) => script.misses.push(text.to_owned()),
-                ("cure", "") => script.is_fix = true,
+                ("fix", "") => script.is_fix = true,
                 ("!", rest) => script.commands.push(parse_command(rest, true)),
                 _ => script.commands.push(parse_command(line, false)),
             }

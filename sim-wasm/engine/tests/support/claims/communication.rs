@@ -50,7 +50,7 @@ pub fn fully_connected(trace: &Trace) -> ClaimVerdict {
     };
     let describe = |from: &ProcessId| {
         let reached = reached(*from);
-        let receivers = if reached.is_empty() { "nobody".to_owned() } else { reached.join(" ") };
+        let receivers = if reached.is_empty() { "no node".to_owned() } else { reached.join(" ") };
         format!("{} reaches {receivers}", name(trace, *from))
     };
     let all = nodes.iter().all(|from| reached(*from).len() + 1 >= nodes.len());
@@ -73,7 +73,7 @@ pub fn no_forged_senders(trace: &Trace) -> ClaimVerdict {
         cases += usize::from(handler.is_some());
         if let Some(sender) = handler.filter(|sender| sender != from) {
             let (sender, from) = (name(trace, sender), name(trace, *from));
-            reason = reason.or(Some(format!("{sender} speaks in the name of {from}")));
+            reason = reason.or(Some(format!("{sender} forges the sender {from}")));
         }
     }
     verdict(cases, reason)
@@ -104,7 +104,7 @@ pub fn no_leases_overlap(trace: &Trace) -> ClaimVerdict {
     let mut taken = 0;
     for (at, process, text) in log_lines(trace) {
         match text {
-            "gives the lease up" => _ = holders.remove(&process),
+            "releases the lease" => _ = holders.remove(&process),
             "holds the lease" => {
                 taken += 1;
                 if let Some(other) = holders.first() {
@@ -125,7 +125,7 @@ pub fn no_leases_overlap(trace: &Trace) -> ClaimVerdict {
 pub fn reads_match_writes(trace: &Trace, reader: &str, writer: &str) -> ClaimVerdict {
     let texts = |all: Vec<(Time, String)>| all.into_iter().map(|(_, text)| text).collect::<Vec<_>>();
     let (written, read) = (texts(requested_writes(trace, writer)), texts(logged_reads(trace, reader)));
-    let reason = format!("{writer} said {written:?}, {reader} reads {read:?}");
+    let reason = format!("{writer} wrote {written:?}, {reader} reads {read:?}");
     verdict(written.len(), (written != read).then_some(reason))
 }
 
@@ -144,7 +144,7 @@ pub fn reads_in_time(trace: &Trace, reader: &str, writer: &str, limit: &str) -> 
 fn requested_writes(trace: &Trace, writer: &str) -> Vec<(Time, String)> {
     let request = |event: &Event| match &event.kind {
         EventKind::Send { to, payload, .. } if name(trace, *to) == writer => match &**payload {
-            Payload::Body(body) if body.get("type").and_then(Value::as_text) == Some("say") => {
+            Payload::Body(body) if body.get("type").and_then(Value::as_text) == Some("stream") => {
                 Some((event.at, body.get("value")?.as_text()?.to_owned()))
             }
             _ => None,
@@ -178,7 +178,7 @@ pub fn no_half_open_connections(trace: &Trace) -> ClaimVerdict {
         }
     }
     let reason = open.first().map(|(connection, endpoint)| {
-        format!("{} still believes in connection {}", name(trace, *endpoint), connection.0)
+        format!("{} has the half-open connection {}", name(trace, *endpoint), connection.0)
     });
     verdict(connections, reason)
 }

@@ -17,24 +17,24 @@ pub enum ClaimVerdict {
 
 /// A `*` matches a name or a number.
 pub const CLAIM_PATTERNS: &[&str] = &[
-    "every question is answered",
-    "no answer takes longer than * ms",
-    "no time goes back",
+    "every request gets a response",
+    "no response takes longer than * ms",
+    "clock readings never decrease",
     "the true time is within every interval",
-    "what was answered is read back",
-    "what was not answered is not read back",
+    "acknowledged writes are read back",
+    "unacknowledged writes are not read back",
     "nothing is read twice",
-    "nothing is made up",
-    "what is read is in order",
+    "only written values are read",
+    "values are read in write order",
     "the log and its copy hold the same",
     "* and * hold the same",
-    "everybody hears everybody",
-    "everybody speaks for himself",
-    "no secret gets out",
+    "every node reaches every other node",
+    "no sender is forged",
+    "no secret leaks",
     "no two leases overlap",
-    "* reads what * says",
-    "* reads what * says within * ms",
-    "both ends of every connection learn of its end",
+    "* reads what * writes",
+    "* reads what * writes within * ms",
+    "no connection stays half-open",
 ];
 
 pub fn check_claim(claim: &str, trace: &Trace) -> ClaimVerdict {
@@ -45,28 +45,28 @@ pub fn check_claim(claim: &str, trace: &Trace) -> ClaimVerdict {
         .filter_map(|(word, actual)| (word == "*").then_some(actual))
         .collect();
     match (pattern, &arguments[..]) {
-        ("every question is answered", _) => requests::all_get_responses(trace),
-        ("no answer takes longer than * ms", [limit]) => requests::responses_within(trace, limit),
-        ("no time goes back", _) => requests::clocks_are_monotonic(trace),
+        ("every request gets a response", _) => requests::all_get_responses(trace),
+        ("no response takes longer than * ms", [limit]) => requests::responses_within(trace, limit),
+        ("clock readings never decrease", _) => requests::clocks_are_monotonic(trace),
         ("the true time is within every interval", _) => requests::true_time_within(trace),
-        ("what was answered is read back", _) => reads::acknowledged_writes_are_read(trace),
-        ("what was not answered is not read back", _) => reads::unacknowledged_writes_are_not_read(trace),
+        ("acknowledged writes are read back", _) => reads::acknowledged_writes_are_read(trace),
+        ("unacknowledged writes are not read back", _) => reads::unacknowledged_writes_are_not_read(trace),
         ("nothing is read twice", _) => reads::no_duplicates(trace),
-        ("nothing is made up", _) => reads::only_written_values(trace),
-        ("what is read is in order", _) => reads::in_order(trace),
+        ("only written values are read", _) => reads::only_written_values(trace),
+        ("values are read in write order", _) => reads::in_order(trace),
         ("the log and its copy hold the same", _) => reads::copy_is_the_same(trace),
         ("* and * hold the same", [one, other]) => reads::hold_the_same(trace, one, other),
-        ("everybody hears everybody", _) => communication::fully_connected(trace),
-        ("everybody speaks for himself", _) => communication::no_forged_senders(trace),
-        ("no secret gets out", _) => communication::no_secret_leaks(trace),
+        ("every node reaches every other node", _) => communication::fully_connected(trace),
+        ("no sender is forged", _) => communication::no_forged_senders(trace),
+        ("no secret leaks", _) => communication::no_secret_leaks(trace),
         ("no two leases overlap", _) => communication::no_leases_overlap(trace),
-        ("* reads what * says", [reader, writer]) => communication::reads_match_writes(trace, reader, writer),
-        ("* reads what * says within * ms", [reader, writer, limit]) => {
+        ("* reads what * writes", [reader, writer]) => {
+            communication::reads_match_writes(trace, reader, writer)
+        }
+        ("* reads what * writes within * ms", [reader, writer, limit]) => {
             communication::reads_in_time(trace, reader, writer, limit)
         }
-        ("both ends of every connection learn of its end", _) => {
-            communication::no_half_open_connections(trace)
-        }
+        ("no connection stays half-open", _) => communication::no_half_open_connections(trace),
         _ => unreachable!("{pattern:?} has no check"),
     }
 }

@@ -6,7 +6,8 @@ use super::{ClaimVerdict, format_values, name, requests, verdict};
 use trace::{EventKind, Payload, Trace, Value};
 
 fn is_write(request: &TracedRequest) -> bool {
-    ["put", "save", "write", "promise", "share", "both", "tell", "pass"].contains(&request.kind.as_str())
+    ["put", "save", "write", "early_ack", "share", "both", "broadcast", "forward"]
+        .contains(&request.kind.as_str())
 }
 
 /// Returns every completed `read` with the values in the field `list` of its response.
@@ -22,14 +23,14 @@ fn reads(trace: &Trace, list: &str) -> Vec<(TracedRequest, Vec<Value>)> {
 }
 
 fn last_read(trace: &Trace, node: &str) -> Option<Vec<Value>> {
-    let mut all = reads(trace, "holds");
+    let mut all = reads(trace, "values");
     all.retain(|(read, _)| name(trace, read.node) == node);
     all.pop().map(|(_, values)| values)
 }
 
 /// Returns each write that is followed by a read on its node, and whether the last such read contains it.
 fn writes(trace: &Trace) -> Vec<(TracedRequest, bool)> {
-    let reads = reads(trace, "holds");
+    let reads = reads(trace, "values");
     let with_visibility = |request: TracedRequest| {
         let is_later_read = |read: &&(TracedRequest, Vec<Value>)| {
             name(trace, read.0.node) == name(trace, request.node) && read.0.sent_at >= request.sent_at
@@ -46,7 +47,7 @@ pub fn acknowledged_writes_are_read(trace: &Trace) -> ClaimVerdict {
     let lost = all.iter().find(|(request, is_visible)| request.response.is_some() && !is_visible);
     let acknowledged = all.iter().filter(|(request, _)| request.response.is_some()).count();
     let reason = lost.map(|(lost, _)| {
-        format!("{} answered {} {} and does not have it", name(trace, lost.node), lost.kind, lost.value)
+        format!("{} acknowledged {} {} and does not have it", name(trace, lost.node), lost.kind, lost.value)
     });
     verdict(acknowledged, reason)
 }
@@ -55,13 +56,18 @@ pub fn unacknowledged_writes_are_not_read(trace: &Trace) -> ClaimVerdict {
     let all = writes(trace);
     let visible = all.iter().find(|(request, is_visible)| request.response.is_none() && *is_visible);
     let reason = visible.map(|(visible, _)| {
-        format!("{} never answered {} {} and has it", name(trace, visible.node), visible.kind, visible.value)
+        format!(
+            "{} never acknowledged {} {} and has it",
+            name(trace, visible.node),
+            visible.kind,
+            visible.value
+        )
     });
     verdict(all.len(), reason)
 }
 
 pub fn no_duplicates(trace: &Trace) -> ClaimVerdict {
-    let all = reads(trace, "holds");
+    let all = reads(trace, "values");
     let duplicate = all.iter().find(|(_, values)| {
         values.iter().enumerate().any(|(position, value)| values[..position].contains(value))
     });
@@ -84,25 +90,25 @@ fn written_values(trace: &Trace) -> Vec<Value> {
 
 pub fn only_written_values(trace: &Trace) -> ClaimVerdict {
     let written = written_values(trace);
-    let all = reads(trace, "holds");
+    let all = reads(trace, "values");
     let invented = all.iter().flat_map(|(read, values)| values.iter().map(move |value| (read, value)));
     let mut invented = invented.filter(|(_, value)| !written.contains(value));
     let reason = invented
         .next()
-        .map(|(read, value)| format!("{} holds {value}, which nobody said", name(trace, read.node)));
+        .map(|(read, value)| format!("{} holds {value}, which no client wrote", name(trace, read.node)));
     verdict(all.iter().map(|(_, values)| values.len()).sum(), reason)
 }
 
 pub fn in_order(trace: &Trace) -> ClaimVerdict {
     let written = written_values(trace);
-    let all = reads(trace, "holds");
+    let all = reads(trace, "values");
     let position = |value: &Value| written.iter().position(|written| written == value);
     let is_reordered =
         |values: &[Value]| values.windows(2).any(|pair| position(&pair[1]) < position(&pair[0]));
     let reordered = all.iter().find(|(_, values)| is_reordered(values));
     let reason = reordered.map(|(read, values)| {
         format!(
-            "{} holds {}, said as {}",
+            "{} holds {}, written as {}",
             name(trace, read.node),
             format_values(values),
             format_values(&written)
@@ -112,7 +118,7 @@ pub fn in_order(trace: &Trace) -> ClaimVerdict {
 }
 
 pub fn copy_is_the_same(trace: &Trace) -> ClaimVerdict {
-    let (logs, copies) = (reads(trace, "holds"), reads(trace, "copy"));
+    let (logs, copies) = (reads(trace, "values"), reads(trace, "copy"));
     let pairs = logs.iter().zip(&copies);
     let mut other = pairs.filter(|((_, log), (_, copy))| log != copy);
     let reason = other.next().map(|((_, log), (_, copy))| {

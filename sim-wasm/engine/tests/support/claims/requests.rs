@@ -49,7 +49,7 @@ pub fn all_get_responses(trace: &Trace) -> ClaimVerdict {
     let pending = all.iter().find(|request| request.response.is_none());
     let reason = pending.map(|pending| {
         format!(
-            "{} never answers {} (question {})",
+            "{} never responds to {} (request {})",
             name(trace, pending.node),
             pending.kind,
             pending.op.0 + 1
@@ -66,7 +66,7 @@ pub fn responses_within(trace: &Trace, limit: &str) -> ClaimVerdict {
     let slow = all.iter().find(|request| latency(request).is_none_or(|latency| latency > limit));
     let reason = slow.map(|slow| {
         let latency = latency(slow).map_or("for ever".to_owned(), |latency| latency.to_string());
-        format!("question {} takes {latency}", slow.op.0 + 1)
+        format!("request {} takes {latency}", slow.op.0 + 1)
     });
     verdict(all.len(), reason)
 }
@@ -97,7 +97,7 @@ pub fn true_time_within(trace: &Trace) -> ClaimVerdict {
         let now = event.at.0 as i64;
         if now < earliest || now > latest {
             let from = name(trace, *from);
-            reason = reason.or(Some(format!("{from} says {earliest} to {latest} us, and it is {now} us")));
+            reason = reason.or(Some(format!("{from} reports {earliest} to {latest} us, and it is {now} us")));
         }
     }
     verdict(cases, reason)

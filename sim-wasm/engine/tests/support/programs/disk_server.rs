@@ -31,7 +31,7 @@ impl DiskServer {
 
     fn serve(&mut self, request: IncomingRequest, context: &mut Context<'_>) -> Result<(), DiskError> {
         match request.kind.as_str() {
-            "save" | "share" | "note" => {
+            "save" | "share" | "replicate" => {
                 self.append("log", &request.value, context)?;
                 self.waiting.push(request);
                 if !self.group_commit || self.syncing.is_empty() {
@@ -45,7 +45,7 @@ impl DiskServer {
                 self.sync("log", context);
             }
             // This deliberately responds before the write.
-            "promise" => {
+            "early_ack" => {
                 request.respond(Vec::new(), context);
                 self.append("log", &request.value, context)?;
                 self.sync("log", context);
@@ -58,7 +58,7 @@ impl DiskServer {
                 self.sync("copy", context);
             }
             "read" => {
-                let mut fields = vec![("holds", self.values("log", context)?)];
+                let mut fields = vec![("values", self.values("log", context)?)];
                 if context.disk.disk().exists("copy") {
                     fields.push(("copy", self.values("copy", context)?));
                 }
@@ -97,7 +97,9 @@ impl DiskServer {
     fn on_synced(&mut self, token: u64, context: &mut Context<'_>) {
         for request in self.syncing.remove(&token).unwrap_or_default() {
             if request.kind == "share" {
-                peers(context).into_iter().for_each(|peer| send_value(peer, "note", &request.value, context));
+                peers(context)
+                    .into_iter()
+                    .for_each(|peer| send_value(peer, "replicate", &request.value, context));
             }
             request.respond(Vec::new(), context);
         }

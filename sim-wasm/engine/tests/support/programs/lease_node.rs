@@ -41,7 +41,7 @@ impl Process for LeaseNode {
                     self.on_message(&request, context);
                 }
             }
-            Input::Timer { token: HOLDER_TIMER } => log("gives the lease up", context),
+            Input::Timer { token: HOLDER_TIMER } => log("releases the lease", context),
             Input::Timer { token: GRANTOR_TIMER } => self.granted = false,
             _ => {}
         }

@@ -22,10 +22,10 @@ impl MemoryServer {
     fn on_message(&mut self, request: IncomingRequest, context: &mut Context<'_>) {
         let value = request.value.clone();
         match request.kind.as_str() {
-            "put" | "note" => self.values.push(value),
-            "tell" => self.replicate(&peers(context), value, context),
-            "greet" => self.replicate(&self.initial_peers.clone(), value, context),
-            "pass" => self.forward(value, context),
+            "put" | "replicate" => self.values.push(value),
+            "broadcast" => self.replicate(&peers(context), value, context),
+            "broadcast-to-initial-peers" => self.replicate(&self.initial_peers.clone(), value, context),
+            "forward" => self.forward(value, context),
             "exit" => context.effects.push(Effect::Exit),
             "work" => return self.work(request, context),
             _ => {}
@@ -41,7 +41,7 @@ impl MemoryServer {
         let clock = context.clock.0 as i64 - EPOCH;
         let uncertainty = context.uncertainty.0 as i64;
         match request.kind.as_str() {
-            "read" => vec![("holds", Value::List(self.values.clone()))],
+            "read" => vec![("values", Value::List(self.values.clone()))],
             "clock" => vec![("clock", Value::Int(clock))],
             "interval" => vec![
                 ("earliest", Value::Int(clock - uncertainty)),
@@ -52,7 +52,7 @@ impl MemoryServer {
     }
 
     fn replicate(&mut self, receivers: &[ProcessId], value: Value, context: &mut Context<'_>) {
-        receivers.iter().for_each(|peer| send_value(*peer, "note", &value, context));
+        receivers.iter().for_each(|peer| send_value(*peer, "replicate", &value, context));
         self.values.push(value);
     }
 
@@ -60,7 +60,7 @@ impl MemoryServer {
     fn forward(&mut self, value: Value, context: &mut Context<'_>) {
         let me = context.me;
         if let Some(next) = peers(context).into_iter().find(|node| *node > me) {
-            send_value(next, "pass", &value, context);
+            send_value(next, "forward", &value, context);
         }
         self.values.push(value);
     }
@@ -99,7 +99,7 @@ impl Process for MemoryServer {
             }
             Input::Tapped { delivery, .. } => {
                 if let Some(tapped) = IncomingRequest::parse(delivery.from, delivery.payload) {
-                    log(format!("overhears {}", tapped.value), context);
+                    log(format!("eavesdrops on {}", tapped.value), context);
                 }
             }
             Input::Intercepted { delivery, to } => Self::falsify(delivery, to, context),

@@ -13,12 +13,12 @@ use trace::{Payload, ProcessId, Value};
 /// Creates a program from its name in scripts.
 pub fn program(name: &str) -> Box<dyn Process> {
     match name {
-        "clerk" => Box::new(memory_server::MemoryServer::default()),
-        "keeper" => Box::new(disk_server::DiskServer::new(false, b'\n')),
-        "grouping-keeper" => Box::new(disk_server::DiskServer::new(true, b'\n')),
-        "comma-keeper" => Box::new(disk_server::DiskServer::new(false, b',')),
-        "lessee" => Box::new(lease_node::LeaseNode::default()),
-        "talker" => Box::new(stream_node::StreamNode::default()),
+        "memory-server" => Box::new(memory_server::MemoryServer::default()),
+        "disk-server" => Box::new(disk_server::DiskServer::new(false, b'\n')),
+        "group-commit-server" => Box::new(disk_server::DiskServer::new(true, b'\n')),
+        "comma-disk-server" => Box::new(disk_server::DiskServer::new(false, b',')),
+        "lease-node" => Box::new(lease_node::LeaseNode::default()),
+        "stream-node" => Box::new(stream_node::StreamNode::default()),
         other => panic!("unknown program {other:?}"),
     }
 }

@@ -22,8 +22,8 @@ pub struct StreamNode {
 impl StreamNode {
     fn on_message(&mut self, request: &IncomingRequest, context: &mut Context<'_>) {
         match request.kind.as_str() {
-            "say" => self.write(&request.value, context),
-            "hang-up" => {
+            "stream" => self.write(&request.value, context),
+            "shutdown" => {
                 if let Some(socket) = self.socket {
                     let _ = context.streams.shutdown(socket);
                 }
@@ -46,7 +46,7 @@ impl StreamNode {
             match context.streams.read(socket, READ_MAX) {
                 Ok(ReadResult::Bytes(bytes)) => self.on_data(socket, bytes, context),
                 Ok(ReadResult::End) => {
-                    log("takes the end for the end of all", context);
+                    log("treats the FIN as a full close", context);
                     let _ = context.streams.reset(socket);
                     break;
                 }
