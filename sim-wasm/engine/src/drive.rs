@@ -26,7 +26,7 @@ pub struct Drive {
     disk: Disk,
     crash_points: Vec<DiskCrashPoint>,
     halted: bool,
-    /// This is set while a handler runs that a trigger may crash partway through.
+    /// Whether a trigger could crash the process between two effects of the running handler.
     keeps_undo_log: bool,
     /// The disk before each operation whose effect hasn't been applied yet, oldest first.
     undo_log: VecDeque<Disk>,

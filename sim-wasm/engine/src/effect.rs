@@ -97,7 +97,7 @@ impl World {
         payload: Arc<Payload>,
     ) {
         if let Some(message) = self.size_error(&payload) {
-            let advice = "Send less at once: only what the receiver does not have yet.";
+            let advice = "Send less at once: only the data that the receiver doesn't have yet.";
             return self.report_error(process, event, program_error(message, advice));
         }
         self.count_retained_bytes(payload.footprint());

@@ -38,7 +38,7 @@ impl PartitionShape {
         ("halves", Self::Halves, "one half against the other"),
         ("ring", Self::Ring, "every node still reaches a majority, no two nodes the same one"),
         ("bridge", Self::Bridge, "two halves joined by a single node"),
-        ("one-way", Self::OneWay, "a minority that hears the rest and cannot be heard"),
+        ("one-way", Self::OneWay, "a minority that receives from the rest but cannot send to it"),
     ];
 
     /// Returns the links to cut.

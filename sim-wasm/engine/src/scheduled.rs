@@ -55,6 +55,7 @@ pub(crate) struct InFlightMessage {
     pub from: ProcessId,
     pub to: ProcessId,
     pub payload: Arc<Payload>,
+    /// The `Send` event, which becomes the cause of the delivery or drop.
     pub sent: EventId,
     /// The index of this copy among the duplicates of the message.
     pub copy: u16,

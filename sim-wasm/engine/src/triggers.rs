@@ -164,6 +164,7 @@ impl World {
             .any(|armed| matches!(armed.action, TriggerAction::Kill(target, _) if target == process))
     }
 
+    /// Runs the actions of the triggers that fire. `before` is set if the occurrence is about to happen.
     pub(crate) fn fire_triggers(&mut self, occurrence: Occurrence<'_>, before: bool) {
         if self.triggers.is_empty() {
             return;

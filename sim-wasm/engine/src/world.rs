@@ -39,9 +39,10 @@ pub struct World {
     pub(crate) limits: Limits,
     pub(crate) disk_rules: DiskRules,
     pub(crate) aborted: bool,
+    /// All handler calls reuse this buffer, to avoid an allocation per call.
     pub(crate) effects: Vec<Effect>,
     pub(crate) line_count: u32,
-    /// Bytes of the large messages sent so far.
+    /// The message bytes that count towards [`Limits::retained_bytes_max`].
     pub(crate) retained_bytes: usize,
     pub(crate) triggers: Vec<ArmedTrigger>,
     pub(crate) views: ViewRecorder,

@@ -48,7 +48,7 @@ const MUTATIONS: &[(&str, TraceInvariant, Mutation)] = &[
     ("a crash is reported as a cut", TraceInvariant::FalseReason, |t| {
         with_drop_reason(t, DropReason::ReceiverDown, DropReason::Cut)
     }),
-    ("a cut is reported as damage", TraceInvariant::FalseReason, |t| {
+    ("a cut is reported as corruption", TraceInvariant::FalseReason, |t| {
         with_drop_reason(t, DropReason::Cut, DropReason::Corrupted)
     }),
     ("a copy is altered without a corruption fault", TraceInvariant::Altered, altered),
@@ -310,7 +310,7 @@ fn with_drop_reason(trace: &Trace, from: DropReason, to: DropReason) -> Option<T
 
 fn altered(trace: &Trace) -> Option<Trace> {
     let (at, message) = delivery(trace)?;
-    let altered = Some(Arc::new(Payload::Text("damaged".to_owned())));
+    let altered = Some(Arc::new(Payload::Text("corrupted".to_owned())));
     let corrupts =
         |kind: &FaultKind| matches!(kind, FaultKind::Corruption { .. } | FaultKind::Falsification { .. });
     let corrupted = has_fault(trace, corrupts);

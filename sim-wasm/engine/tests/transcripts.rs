@@ -201,7 +201,7 @@ const fn fault_name(kind: &EventKind) -> Option<&'static str> {
             DropReason::Loss => "dropped: loss",
             DropReason::Cut => "dropped: cut",
             DropReason::ReceiverDown => "dropped: dead",
-            DropReason::Corrupted => "dropped: damaged",
+            DropReason::Corrupted => "dropped: corrupted",
             DropReason::Overflow => "dropped: overflow",
             DropReason::Intercepted => "dropped: intercepted",
         },

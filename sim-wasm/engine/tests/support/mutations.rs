@@ -20,8 +20,10 @@ fn start_of(trace: &Trace, target: ProcessId) -> Option<usize> {
 }
 
 fn has_restarted(trace: &Trace, target: ProcessId) -> bool {
-    find(trace, |kind| matches!(kind, EventKind::Start { process, incarnation } if *process == target && *incarnation > 1))
-        .is_some()
+    trace.events.iter().any(|event| match event.kind {
+        EventKind::Start { process, incarnation } => process == target && incarnation > 1,
+        _ => false,
+    })
 }
 
 fn log_event(process: ProcessId) -> EventKind {
