@@ -84,6 +84,7 @@ struct Applications<'a> {
     appliers: BTreeSet<&'a str>,
     /// Applications of an ID that had not been sent yet.
     unsent: Vec<(u32, &'a Record)>,
+    /// Each repeated application: the ID, the record, and the record of the first application.
     repeated: Vec<(u32, &'a Record, &'a Record)>,
 }
 

@@ -308,8 +308,7 @@ impl<'a> DeliveryChecker<'a> {
     }
 
     fn finish(&self) -> Finding {
-        let mut comparable = self.states.iter().filter(|state| self.has_comparable_deliveries(state));
-        if comparable.next().is_some() {
+        if self.states.iter().any(|state| self.has_comparable_deliveries(state)) {
             return Finding::pass();
         }
         let qualifier = if self.is_causal { "" } else { " from the same sender" };
@@ -324,7 +323,7 @@ impl<'a> DeliveryChecker<'a> {
             return state.first_deliveries.len() > 1;
         }
         let mut senders: Vec<usize> =
-            state.first_deliveries.keys().map(|m| self.facts.messages[*m].sender).collect();
+            state.first_deliveries.keys().map(|message| self.facts.messages[*message].sender).collect();
         senders.sort_unstable();
         senders.windows(2).any(|pair| pair[0] == pair[1])
     }

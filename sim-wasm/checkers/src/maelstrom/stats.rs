@@ -53,19 +53,19 @@ impl CompletionCounts {
         ]
     }
 
-    fn describe_failure(&self, f: &str) -> String {
+    fn describe_failure(&self, function: &str) -> String {
         let calls = match (self.failed, self.unknown) {
-            (1, 0) => format!("The only `{f}` call failed"),
-            (0, 1) => format!("The only `{f}` call has an unknown outcome"),
-            (2, 0) => format!("Both `{f}` calls failed"),
-            (failed, 0) => format!("All {failed} `{f}` calls failed"),
-            (0, unknown) => format!("All {unknown} `{f}` calls have an unknown outcome"),
+            (1, 0) => format!("The only `{function}` call failed"),
+            (0, 1) => format!("The only `{function}` call has an unknown outcome"),
+            (2, 0) => format!("Both `{function}` calls failed"),
+            (failed, 0) => format!("All {failed} `{function}` calls failed"),
+            (0, unknown) => format!("All {unknown} `{function}` calls have an unknown outcome"),
             (failed, 1) => {
-                format!("Of {} `{f}` calls, {failed} failed and 1 has an unknown outcome", failed + 1)
+                format!("Of {} `{function}` calls, {failed} failed and 1 has an unknown outcome", failed + 1)
             }
             (failed, unknown) => {
                 format!(
-                    "Of {} `{f}` calls, {failed} failed and {unknown} have an unknown outcome",
+                    "Of {} `{function}` calls, {failed} failed and {unknown} have an unknown outcome",
                     self.total()
                 )
             }
@@ -89,7 +89,7 @@ fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, MalformedEv
         Finding::pass()
     } else {
         let reasons: Vec<String> =
-            unsuccessful.iter().map(|(f, counts)| counts.describe_failure(f)).collect();
+            unsuccessful.iter().map(|(function, counts)| counts.describe_failure(function)).collect();
         let mut locations: Vec<Location> =
             unsuccessful.iter().filter_map(|(_, counts)| counts.first_call).collect();
         locations.sort_unstable();
@@ -98,9 +98,9 @@ fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, MalformedEv
     for (field, value) in all.fields() {
         finding = finding.with(field, value);
     }
-    let functions = by_function.iter().map(|(f, counts)| {
+    let functions = by_function.iter().map(|(function, counts)| {
         let valid = ("valid", Value::Bool(counts.ok > 0));
-        ((*f).to_owned(), Value::map([valid].into_iter().chain(counts.fields())))
+        ((*function).to_owned(), Value::map([valid].into_iter().chain(counts.fields())))
     });
     Ok(finding.with("by_f", Value::Map(functions.collect())))
 }

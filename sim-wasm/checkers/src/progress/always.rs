@@ -104,15 +104,15 @@ fn check_monotonic(
 ) -> Result<Option<Finding>, MalformedEvidence> {
     let mut last: BTreeMap<&str, (&Value, &Record)> = BTreeMap::new();
     for observation in observations {
-        let process = observation.record.node.as_str();
+        let node = observation.record.node.as_str();
         let Some(value) = observation.value else {
             if resets_on_crash {
-                last.remove(process);
+                last.remove(node);
             }
             continue;
         };
         let (old, before) =
-            last.insert(process, (value, observation.record)).unwrap_or((value, observation.record));
+            last.insert(node, (value, observation.record)).unwrap_or((value, observation.record));
         if compare_numbers(value, old)
             .ok_or_else(|| not_a_number(value, (observation.record, field)))?
             .is_lt()

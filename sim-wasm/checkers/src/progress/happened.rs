@@ -18,10 +18,10 @@ struct EventCounter {
 }
 
 macro_rules! counter {
-    ($name:literal, $says:literal, $thing:literal, $pattern:pat) => {
+    ($name:literal, $description:literal, $noun:literal, $pattern:pat) => {
         EventCounter {
-            setting: count($name, 0, COUNT_RANGE, $says),
-            noun: $thing,
+            setting: count($name, 0, COUNT_RANGE, $description),
+            noun: $noun,
             matches: |kind| matches!(kind, $pattern),
         }
     };

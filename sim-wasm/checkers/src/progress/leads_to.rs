@@ -164,7 +164,7 @@ impl LeadsToChecker<'_> {
         // The consequent currently holds on these nodes.
         let mut holding: BTreeMap<&str, ()> = BTreeMap::new();
         for observation in observations {
-            let (process, at) = (observation.record.node.as_str(), observation.record.at);
+            let (node, at) = (observation.record.node.as_str(), observation.record.at);
             let spans = by_node.entry(self.key(observation.record)).or_default();
             let holds = match observation.value {
                 Some(value) => self.consequent.holds(value, (observation.record, self.consequent_field))?,
@@ -174,9 +174,9 @@ impl LeadsToChecker<'_> {
                 }
             };
             if holds {
-                holding.insert(process, ());
+                holding.insert(node, ());
                 spans.starts.push((observation.index, at));
-            } else if holding.remove(process).is_some() && (!self.is_any_node || holding.is_empty()) {
+            } else if holding.remove(node).is_some() && (!self.is_any_node || holding.is_empty()) {
                 spans.ends.push(observation.index);
             }
         }

@@ -113,7 +113,7 @@ impl ClusterPredicate<'_> {
         let locations = live.iter().map(|(_, _, record)| record.location);
         if self.is_existential {
             let values: Vec<String> =
-                live.iter().map(|(process, value, _)| format!("{process}: {value}")).collect();
+                live.iter().map(|(node, value, _)| format!("{node}: {value}")).collect();
             let subject = describe_field(self.field);
             return (
                 format!("no live node's {subject} was {} ({})", condition.describe(), values.join(", ")),
@@ -123,8 +123,8 @@ impl ClusterPredicate<'_> {
         let violator = live
             .iter()
             .find(|(_, value, record)| !condition.holds(value, (record, self.field)).unwrap_or(false));
-        violator.map_or_else(Default::default, |(process, value, record)| {
-            (format!("{} was {value}", describe_node_field(process, self.field)), vec![record.location])
+        violator.map_or_else(Default::default, |(node, value, record)| {
+            (format!("{} was {value}", describe_node_field(node, self.field)), vec![record.location])
         })
     }
 

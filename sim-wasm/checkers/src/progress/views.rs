@@ -92,10 +92,10 @@ pub(crate) fn observe_field<'a>(
 
 impl<'a> LiveNodes<'a> {
     pub(crate) fn update(&mut self, observation: &FieldObservation<'a>) {
-        let process = observation.record.node.as_str();
+        let node = observation.record.node.as_str();
         match observation.value {
-            Some(value) => self.0.insert(process, (value, observation.record)),
-            None => self.0.remove(process),
+            Some(value) => self.0.insert(node, (value, observation.record)),
+            None => self.0.remove(node),
         };
     }
 
@@ -108,7 +108,7 @@ impl<'a> LiveNodes<'a> {
 
     /// Returns the name, value and record of each node, sorted by name.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&'a str, &'a Value, &'a Record)> {
-        self.0.iter().map(|(process, (value, record))| (*process, *value, *record))
+        self.0.iter().map(|(node, (value, record))| (*node, *value, *record))
     }
 
     pub(crate) fn len(&self) -> usize {
@@ -175,8 +175,8 @@ pub(crate) fn describe_field(field: &str) -> String {
 }
 
 /// Returns a text such as "n1's `role`".
-pub(crate) fn describe_node_field(process: &str, field: &str) -> String {
-    format!("{process}'s {}", describe_field(field))
+pub(crate) fn describe_node_field(node: &str, field: &str) -> String {
+    format!("{node}'s {}", describe_field(field))
 }
 
 #[cfg(test)]

@@ -50,8 +50,8 @@ impl<'g, 'm, 'a> AccessChain<'g, 'm, 'a> {
                     (Some(TxnAccess::Write { key }), Some(TxnAccess::Read { key, from }))
                 }
                 PrecedenceKind::Inferred(index) => {
-                    let wrote = TxnAccess::Write { key: self.graph.inferred[index].key };
-                    (Some(wrote), Some(wrote))
+                    let write = TxnAccess::Write { key: self.graph.inferred[index].key };
+                    (Some(write), Some(write))
                 }
             };
             if let Some(access) = source_access {

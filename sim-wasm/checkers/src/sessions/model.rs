@@ -71,9 +71,9 @@ impl<'a> SessionHistory<'a> {
             .iter()
             .map(|operation| parse_steps(operation, &mut interners))
             .collect::<Result<_, _>>()?;
-        let mut sources = ReadResolver::new(history, &all_steps, initial);
+        let mut resolver = ReadResolver::new(history, &all_steps, initial);
         let external_reads: Vec<Vec<(u32, Option<usize>)>> =
-            (0..all_steps.len()).map(|operation| sources.resolve_reads(operation)).collect();
+            (0..all_steps.len()).map(|operation| resolver.resolve_reads(operation)).collect();
         let mut model = Self {
             history,
             interners,
@@ -83,9 +83,9 @@ impl<'a> SessionHistory<'a> {
             writers: Vec::new(),
             readers: Vec::new(),
             anomalous_reads: Vec::new(),
-            read_count: sources.read_count,
+            read_count: resolver.read_count,
         };
-        model.anomalous_reads = std::mem::take(&mut sources.anomalous_reads);
+        model.anomalous_reads = std::mem::take(&mut resolver.anomalous_reads);
         model.add_transactions(&all_steps, &external_reads);
         model.build_indexes();
         Ok(model)

@@ -73,8 +73,8 @@ impl<'a> KafkaOps<'a> {
         Ok(ops)
     }
 
-    pub(super) fn quoted_key(&self, quoted_key: KeyIndex) -> String {
-        Value::text(self.key_name(quoted_key)).to_json()
+    pub(super) fn quoted_key(&self, key: KeyIndex) -> String {
+        Value::text(self.key_name(key)).to_json()
     }
 
     pub(super) fn key_name(&self, key: KeyIndex) -> &str {
@@ -175,11 +175,11 @@ impl<'a> KafkaOps<'a> {
     fn parse_step(
         &mut self,
         op: &mut KafkaOp<'_>,
-        parse_step: &Value,
+        step: &Value,
         response: Option<&Value>,
     ) -> ParseResult<()> {
         let location = op.operation.called;
-        match require_list(parse_step, location, "a step of `txn`")? {
+        match require_list(step, location, "a step of `txn`")? {
             [Value::Text(f), key, message] if f == "send" => {
                 let (key, message) = (self.parse_key(key, location)?, self.messages.intern(message));
                 let offset = match response {
@@ -199,9 +199,8 @@ impl<'a> KafkaOps<'a> {
                 None => Ok(()),
             },
             _ => {
-                let reason = format!(
-                    "a step of `txn` must be [\"send\", key, message] or [\"poll\"], not {parse_step}"
-                );
+                let reason =
+                    format!("a step of `txn` must be [\"send\", key, message] or [\"poll\"], not {step}");
                 Err(MalformedEvidence::at(location, reason))
             }
         }

@@ -237,12 +237,8 @@ fn check_between_sends(
 
 impl KafkaOps<'_> {
     /// Returns a text such as "offset 3, which holds message 9".
-    fn describe_entry(&self, describe_entry: KafkaEntry) -> String {
-        format!(
-            "offset {}, which holds message {}",
-            describe_entry.offset,
-            self.message(describe_entry.message)
-        )
+    fn describe_entry(&self, entry: KafkaEntry) -> String {
+        format!("offset {}, which holds message {}", entry.offset, self.message(entry.message))
     }
 
     /// Adds the location of the response that reported `entry`.

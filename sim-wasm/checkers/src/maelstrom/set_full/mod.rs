@@ -126,8 +126,8 @@ impl<'a> SetHistory<'a> {
         for operation in &history.operations {
             match operation.function.as_str() {
                 "read" => set.record_read(operation)?,
-                f if f == names.add => set.record_add(operation)?,
-                f if names.ignored.contains(&f) => {}
+                function if function == names.add => set.record_add(operation)?,
+                function if names.ignored.contains(&function) => {}
                 _ => return Err(operation.unknown_function(&[names.add, "read"])),
             }
         }

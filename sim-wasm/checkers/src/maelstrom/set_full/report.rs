@@ -123,7 +123,7 @@ impl SetHistory<'_> {
     fn describe_lost(
         &self,
         (id, status): &(u32, ElementStatus<'_>),
-        describe_lost: &ElementStatuses<'_>,
+        lost: &ElementStatuses<'_>,
     ) -> (String, Vec<Location>) {
         let (history, noun) = (self.history, self.names.element);
         let element = self.values.value(*id);
@@ -134,15 +134,11 @@ impl SetHistory<'_> {
             Some(read) if status.known.is_some_and(|known| std::ptr::eq(known, read)) => String::new(),
             Some(read) => format!(" The last read that contained it was {}.", history.describe(read)),
         };
-        let total = if describe_lost.len() == 1 {
+        let total = if lost.len() == 1 {
             String::new()
         } else {
-            let elements = self.sorted(describe_lost.iter().map(|(id, _)| *id));
-            format!(
-                " In total, {} {noun}s are lost: {}.",
-                describe_lost.len(),
-                describe_values(elements.into_iter())
-            )
+            let elements = self.sorted(lost.iter().map(|(id, _)| *id));
+            format!(" In total, {} {noun}s are lost: {}.", lost.len(), describe_values(elements.into_iter()))
         };
         let before = [status.known, status.present].into_iter().flatten().map(response_location);
         let locations = before.chain(status.absent.into_iter().flat_map(Operation::locations));
@@ -153,16 +149,16 @@ impl SetHistory<'_> {
     }
 
     /// Describes the operation that proved that an element exists.
-    fn describe_known(&self, describe_known: &Operation) -> String {
-        if describe_known.function != self.names.add {
-            return format!("{} contained it", self.history.describe(describe_known));
+    fn describe_known(&self, known: &Operation) -> String {
+        if known.function != self.names.add {
+            return format!("{} contained it", self.history.describe(known));
         }
-        let at = self.history.time_suffix(describe_known.returned_at.unwrap_or(describe_known.called_at));
+        let at = self.history.time_suffix(known.returned_at.unwrap_or(known.called_at));
         format!(
             "{}'s {}{} was acknowledged{at}",
-            self.history.client(describe_known),
-            describe_known.function,
-            node_suffix(describe_known)
+            self.history.client(known),
+            known.function,
+            node_suffix(known)
         )
     }
 
