@@ -13,6 +13,7 @@ mod budget;
 mod check;
 pub mod delivery;
 mod evidence;
+mod fast_map;
 pub mod formats;
 mod history;
 mod intern;
@@ -24,6 +25,7 @@ pub mod progress;
 pub mod protocols;
 pub mod sessions;
 pub mod transactions;
+mod values;
 mod verdict;
 
 pub use budget::{Budget, BudgetExhausted};

@@ -6,6 +6,7 @@ use crate::evidence::Evidence;
 use crate::progress::condition::{Condition, ViewClaim};
 use crate::progress::timeline::{ClusterPredicate, Evaluation, evaluate_timeline, holds_since};
 use crate::progress::views::{Equality, FIELD, FieldObservation, NODES, UNORDERED, last_heal, observe_field};
+use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use trace::settings::count;
 use trace::{Setting, SettingType, Settings, Time, Value};
@@ -83,10 +84,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     let evaluations = evaluate_timeline(&views, &predicate, settings)?;
     let deadline = start.at + Time::from_ms(settings.count(WITHIN.name));
     Ok(match holds_since(&evaluations).filter(|since| *since <= deadline) {
-        Some(since) => {
-            let after = i64::try_from(since.since(start.at).as_ms()).unwrap_or(i64::MAX);
-            Finding::pass().with("after_ms", Value::Int(after))
-        }
+        Some(since) => Finding::pass().with("after_ms", int_value(since.since(start.at).as_ms())),
         None => divergence_failure(&views, &evaluations, (&predicate, settings), (&start, deadline)),
     })
 }

@@ -4,6 +4,7 @@ use super::facts::{SENT, field};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
+use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Setting, SettingType, Settings, Value};
@@ -202,10 +203,9 @@ fn judge(
         first.and_then(|first| applications.lost_failure(&lost, *first)).unwrap_or_else(Finding::pass)
     };
     let applied: BTreeSet<u32> = applications.applied.keys().map(|(id, _)| *id).collect();
-    let count = |count: usize| Value::Int(i64::try_from(count).unwrap_or(i64::MAX));
     Ok(finding
-        .with("sent", count(applications.sent.len()))
-        .with("applied", count(applied.len()))
+        .with("sent", int_value(applications.sent.len()))
+        .with("applied", int_value(applied.len()))
         .with("lost", applications.id_list(lost.iter().map(|(id, _)| *id)))
         .with("repeated", applications.id_list(applications.repeated.iter().map(|(id, ..)| *id)))
         .with("unsent", applications.id_list(applications.unsent.iter().map(|(id, _)| *id))))

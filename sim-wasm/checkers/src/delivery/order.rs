@@ -10,6 +10,7 @@
 use super::facts::{DELIVERED, FROM, FactKind, FieldNames, MessageFact, MessageFacts, SENT, TO};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
+use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use std::collections::{BTreeMap, VecDeque};
 use trace::{Setting, SettingType, Settings, Value};
@@ -75,10 +76,9 @@ fn judge(evidence: &Evidence, settings: &Settings, is_causal: bool) -> Result<Fi
     let facts = MessageFacts::read(&evidence.records, fields)?;
     let mut checker = DeliveryChecker::new(&facts, is_causal, settings.flag(GAPS.name));
     let violation = facts.all.iter().find_map(|fact| checker.check_fact(*fact));
-    let count = |count: usize| Value::Int(i64::try_from(count).unwrap_or(i64::MAX));
     let finding = violation.unwrap_or_else(|| checker.finish());
     let sent = facts.messages.len();
-    Ok(finding.with("sent", count(sent)).with("delivered", count(facts.all.len() - sent)))
+    Ok(finding.with("sent", int_value(sent)).with("delivered", int_value(facts.all.len() - sent)))
 }
 
 /// The state of one process. The three counter vectors have one entry per sender.

@@ -4,6 +4,7 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::progress::views::{Equality, NODES, UNORDERED, describe_node_field, observe_field, value_at_path};
+use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Settings, Value};
@@ -84,8 +85,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         }
         Finding::unknown("no two nodes ever applied the same set of updates, so there is nothing to compare")
     });
-    let sets = i64::try_from(by_set.len()).unwrap_or(i64::MAX);
-    Ok(finding.with("views", Value::Int(view_count)).with("sets", Value::Int(sets)))
+    Ok(finding.with("views", Value::Int(view_count)).with("sets", int_value(by_set.len())))
 }
 
 fn divergence_failure(

@@ -4,6 +4,7 @@ use super::facts::{DELIVERED, FROM, field};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
+use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Settings, Value};
@@ -66,8 +67,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         None if settings.flag(PREFIX.name) => checker.check_prefixes(),
         None => checker.check_pairs(),
     };
-    let nodes = i64::try_from(logs.len()).unwrap_or(i64::MAX);
-    Ok(finding.with("nodes", Value::Int(nodes)).with("delivered", Value::Int(count)))
+    Ok(finding.with("nodes", int_value(logs.len())).with("delivered", Value::Int(count)))
 }
 
 fn duplicate_failure((first, second, id): (&Record, &Record, &Value)) -> Finding {

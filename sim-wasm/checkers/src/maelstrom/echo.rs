@@ -1,9 +1,9 @@
 //! The check `echo`: every response must contain the value of its request.
 
-use super::values::int_value;
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
+use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use trace::{Settings, Value};
 

@@ -1,9 +1,9 @@
 //! The check `stats`: counts operations by outcome, and fails if a function never succeeded.
 
-use super::values::int_value;
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{Completion, Operation};
+use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Settings, Value};

@@ -1,11 +1,12 @@
 //! The check `unique_ids`: no two calls may return the same ID.
 
-use super::values::{compare, int_value};
+use super::values::compare;
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::phrases::format_times;
+use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use trace::{Settings, Value};
 

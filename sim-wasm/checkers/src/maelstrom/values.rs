@@ -41,11 +41,6 @@ pub(super) fn list_value(values: &[&Value]) -> Value {
     Value::List(values.iter().map(|value| (*value).clone()).collect())
 }
 
-/// Converts a count for the results, saturating at `i64::MAX`.
-pub(super) fn int_value(count: impl TryInto<i64>) -> Value {
-    Value::Int(count.try_into().unwrap_or(i64::MAX))
-}
-
 /// Returns a text such as `1, 2 and 3` or `1, 2, 3, 4, 5 and 7 more`.
 pub(super) fn describe_values<'a>(values: impl ExactSizeIterator<Item = &'a Value>) -> String {
     let rest = values.len().saturating_sub(DESCRIBED_VALUES_MAX);

@@ -5,8 +5,9 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
 use crate::phrases::pluralize;
+use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use trace::{EventId, Settings, Time, Value};
+use trace::{EventId, Settings, Time};
 
 /// A witness contains at most this many unsuccessful calls.
 const WITNESS_CALLS_MAX: usize = 3;
@@ -70,12 +71,7 @@ fn availability(evidence: &Evidence, settings: &Settings) -> Result<Finding, Mal
             unsuccessful.chain(&history.operations).take(WITNESS_CALLS_MAX.min(calls - ok).max(1)),
         ),
     };
-    Ok(measurement.judge(settings).with("ok", count_value(ok)).with("calls", count_value(calls)))
-}
-
-/// Converts a count for the results, saturating at `i64::MAX`.
-pub fn count_value(count_value: usize) -> Value {
-    Value::Int(i64::try_from(count_value).unwrap_or(i64::MAX))
+    Ok(measurement.judge(settings).with("ok", int_value(ok)).with("calls", int_value(calls)))
 }
 
 fn throughput(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
@@ -97,7 +93,7 @@ fn throughput(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfo
     };
     Ok(measurement
         .judge(settings)
-        .with("ok", count_value(ok))
+        .with("ok", int_value(ok))
         .with("ms", super::measure::number_value(Ratio::ms(span).value())))
 }
 

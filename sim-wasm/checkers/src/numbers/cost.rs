@@ -1,10 +1,10 @@
 //! Measures the sum of a metric that nodes report.
 
-use super::calls::count_value;
 use super::measure::{AT_LEAST, AT_MOST, Measurement};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::phrases::format_times;
+use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use trace::{EventId, EventKind, Setting, SettingType, Settings, Value};
 
@@ -64,5 +64,5 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         ),
         witness: vec![*location],
     };
-    Ok(measurement.judge(settings).with("reports", count_value(reports.len())))
+    Ok(measurement.judge(settings).with("reports", int_value(reports.len())))
 }

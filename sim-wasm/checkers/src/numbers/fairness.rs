@@ -1,12 +1,13 @@
 //! Measures Jain's fairness index of the successful calls.
 
-use super::calls::{count_value, locations};
-use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio, unquoted};
+use super::calls::locations;
+use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
 use crate::intern::Interner;
 use crate::phrases::pluralize;
+use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
 use trace::{Setting, SettingType, Settings, Value};
 
@@ -66,8 +67,8 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         ),
         witness: locations([max.first_call, min.first_call]),
     };
-    let finding = measurement.judge(settings).with("parties", count_value(groups.len()));
-    Ok(finding.with("least", count_value(min.ok_count)).with("most", count_value(max.ok_count)))
+    let finding = measurement.judge(settings).with("parties", int_value(groups.len()));
+    Ok(finding.with("least", int_value(min.ok_count)).with("most", int_value(max.ok_count)))
 }
 
 fn group_calls<'a>(

@@ -1,11 +1,12 @@
 //! Measures the hit rate of a cache from a field of its responses.
 
-use super::calls::{count_value, locations};
+use super::calls::locations;
 use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::Operation;
 use crate::phrases::pluralize;
+use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use trace::{Setting, SettingType, Settings, Value};
 
@@ -67,8 +68,5 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         ),
         witness: locations(hit.into_iter().chain(miss)),
     };
-    Ok(measurement
-        .judge(settings)
-        .with("hits", count_value(hits))
-        .with("answers", count_value(responses.len())))
+    Ok(measurement.judge(settings).with("hits", int_value(hits)).with("answers", int_value(responses.len())))
 }

@@ -1,6 +1,6 @@
 //! Measures the latency of successful calls.
 
-use super::calls::{count_value, locations};
+use super::calls::locations;
 use super::measure::{
     AT_LEAST, AT_MOST, Measurement, QUANTILE, Ratio, count_or_none, describe_quantile, quantile,
     quantile_index,
@@ -9,6 +9,7 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::Operation;
 use crate::phrases::pluralize;
+use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use trace::{Settings, Time};
 
@@ -46,7 +47,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         ),
         witness: locations([*operation]),
     };
-    Ok(measurement.judge(settings).with("ok", count_value(latencies.len())))
+    Ok(measurement.judge(settings).with("ok", int_value(latencies.len())))
 }
 
 fn latency_of(operation: &Operation) -> Option<Time> {

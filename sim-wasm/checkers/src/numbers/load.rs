@@ -1,11 +1,11 @@
 //! Measures how evenly the delivered messages are distributed over the nodes.
 
-use super::calls::count_value;
 use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio, format_rounded};
 use super::traffic::{describe_among, is_among};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::phrases::pluralize;
+use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{EventId, EventKind, MessageId, ProcessId, ProcessKind, Setting, SettingType, Settings, Trace};
@@ -72,7 +72,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         witness: busiest.first_delivery.into_iter().collect(),
     };
     let finding = measurement.judge(settings).with("busiest", trace::Value::text(busiest.name));
-    Ok(finding.with("most", count_value(busiest.received)).with("messages", count_value(total)))
+    Ok(finding.with("most", int_value(busiest.received)).with("messages", int_value(total)))
 }
 
 /// Returns a zero load for each node in `names`, or for all nodes if `names` is empty.

@@ -114,11 +114,6 @@ pub fn count_or_none(count: usize) -> String {
     if count == 0 { "none".to_owned() } else { count.to_string() }
 }
 
-/// Returns a string without its quotes, and any other value as JSON.
-pub fn unquoted(value: &Value) -> String {
-    value.as_text().map_or_else(|| value.to_json(), str::to_owned)
-}
-
 /// Returns the setting `quantile`, which defaults to the maximum.
 pub fn quantile(settings: &Settings) -> Result<f64, MalformedEvidence> {
     let quantile = settings.limit("quantile").unwrap_or(1.0);

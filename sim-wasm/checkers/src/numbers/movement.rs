@@ -1,11 +1,11 @@
 //! Measures the share of keys that move to another owner when nodes join or leave.
 
-use super::calls::count_value;
-use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio, unquoted};
+use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::phrases::pluralize;
+use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Settings, Value};
@@ -77,8 +77,8 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         ),
         witness: vec![first.location, last.location],
     };
-    let finding = measurement.judge(settings).with("keys", count_value(keys));
-    Ok(finding.with("moved", count_value(moved)).with("least", count_value(min_moves)))
+    let finding = measurement.judge(settings).with("keys", int_value(keys));
+    Ok(finding.with("moved", int_value(moved)).with("least", int_value(min_moves)))
 }
 
 fn owners<'a>(record: &'a Record, field: &str) -> Result<&'a [(String, Value)], MalformedEvidence> {

@@ -1,6 +1,6 @@
 //! Measures staleness: how long before a read its value had been overwritten.
 
-use super::calls::{count_value, locations};
+use super::calls::locations;
 use super::measure::{
     AT_LEAST, AT_MOST, Measurement, QUANTILE, Ratio, describe_quantile, quantile, quantile_index,
 };
@@ -9,6 +9,7 @@ use crate::evidence::Evidence;
 use crate::history::{History, Operation};
 use crate::intern::Interner;
 use crate::phrases::pluralize;
+use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Settings, Time, Value};
@@ -90,7 +91,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         detail: selected.describe(history, settings.word("value"), ages.len()),
         witness: locations(selected.overwritten_by.into_iter().chain([selected.read])),
     };
-    Ok(measurement.judge(settings).with("reads", count_value(ages.len())).with("stale", count_value(stale)))
+    Ok(measurement.judge(settings).with("reads", int_value(ages.len())).with("stale", int_value(stale)))
 }
 
 fn registers<'a>(

@@ -1,10 +1,10 @@
 //! Measures messages and bytes per operation.
 
-use super::calls::count_value;
 use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::phrases::pluralize;
+use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use trace::{
     EventId, EventKind, Payload, ProcessId, ProcessKind, Setting, SettingType, Settings, Trace, Value,
@@ -130,8 +130,8 @@ fn messages(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malform
     };
     Ok(measurement
         .judge(settings)
-        .with("messages", count_value(sent.len()))
-        .with("calls", count_value(calls.len())))
+        .with("messages", int_value(sent.len()))
+        .with("calls", int_value(calls.len())))
 }
 
 fn bytes(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
@@ -156,8 +156,8 @@ fn bytes(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedE
         ),
         witness: calls.iter().take(1).copied().chain(largest.map(|message| message.location)).collect(),
     };
-    let finding = measurement.judge(settings).with("bytes", count_value(total));
-    Ok(finding.with("messages", count_value(sent.len())).with("calls", count_value(calls.len())))
+    let finding = measurement.judge(settings).with("bytes", int_value(total));
+    Ok(finding.with("messages", int_value(sent.len())).with("calls", int_value(calls.len())))
 }
 
 fn no_calls() -> Finding {

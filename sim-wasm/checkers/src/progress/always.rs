@@ -11,6 +11,7 @@ use super::views::{
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::phrases::pluralize;
+use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Settings, Value};
@@ -65,7 +66,7 @@ fn always(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed
             AgreementResult::Different(finding) => Some(finding),
         },
     };
-    Ok(violation.unwrap_or_else(Finding::pass).with("records", count_value(count)))
+    Ok(violation.unwrap_or_else(Finding::pass).with("records", int_value(count)))
 }
 
 fn no_live_nodes() -> Finding {
@@ -74,10 +75,6 @@ fn no_live_nodes() -> Finding {
 
 fn too_few_nodes() -> Finding {
     Finding::unknown("no two nodes were alive at the same time, so there is nothing to compare")
-}
-
-fn count_value(count: usize) -> Value {
-    Value::Int(i64::try_from(count).unwrap_or(i64::MAX))
 }
 
 fn check_each(
@@ -182,10 +179,10 @@ fn sometimes(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfor
         }
     };
     let finding = match first {
-        Some(at) => Finding::pass().with("at_ms", Value::Int(i64::try_from(at.as_ms()).unwrap_or(i64::MAX))),
+        Some(at) => Finding::pass().with("at_ms", int_value(at.as_ms())),
         None => never_held_failure(&live, &claim, field),
     };
-    Ok(finding.with("records", count_value(live.len())))
+    Ok(finding.with("records", int_value(live.len())))
 }
 
 fn never_held_failure(live: &[&FieldObservation], claim: &ViewClaim, field: &str) -> Finding {

@@ -5,9 +5,10 @@ use super::timeline::{ClusterPredicate, Evaluation, evaluate_timeline, holds_sin
 use super::views::{FIELD, FieldObservation, NODES, UNORDERED, last_heal, observe_field};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
+use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use trace::settings::count;
-use trace::{Setting, SettingType, Settings, Time, Value};
+use trace::{Setting, SettingType, Settings, Time};
 
 const WITHIN: Setting = count(
     "within",
@@ -110,7 +111,7 @@ impl EventuallyChecker<'_> {
     fn check_eventually_always(&self) -> Finding {
         let since = holds_since(self.timeline);
         if let Some(since) = since.filter(|since| *since <= self.window.deadline) {
-            return Finding::pass().with("since_ms", ms_value(since));
+            return Finding::pass().with("since_ms", int_value(since.as_ms()));
         }
         let (explanation, locations) =
             self.predicate.explain_last_violation(self.observations, self.timeline, self.settings);
@@ -132,7 +133,7 @@ impl EventuallyChecker<'_> {
         };
         let candidates: Vec<(&Evaluation, Time)> = self.timeline.iter().zip(ends).filter(in_time).collect();
         if let Some((evaluation, _)) = candidates.iter().find(|(evaluation, _)| evaluation.holds) {
-            return Finding::pass().with("since_ms", ms_value(evaluation.at.max(self.window.from)));
+            return Finding::pass().with("since_ms", int_value(evaluation.at.max(self.window.from).as_ms()));
         }
         let observation_count = candidates.last().map_or(0, |(evaluation, _)| evaluation.observation_count);
         let (explanation, locations) =
@@ -155,8 +156,4 @@ impl EventuallyChecker<'_> {
         locations.sort_unstable();
         Finding::fail(reason, locations)
     }
-}
-
-fn ms_value(at: Time) -> Value {
-    Value::Int(i64::try_from(at.as_ms()).unwrap_or(i64::MAX))
 }

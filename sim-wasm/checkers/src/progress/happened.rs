@@ -4,6 +4,7 @@
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::phrases;
+use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use trace::settings::count;
 use trace::{EventId, EventKind, FaultKind, OpOutcome, Setting, SettingType, Settings, Value};
@@ -167,8 +168,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
             last.into_iter().collect(),
         ),
     };
-    let number = |actual: u64| Value::Int(i64::try_from(actual).unwrap_or(i64::MAX));
-    Ok(counts.into_iter().fold(finding, |finding, (name, actual)| finding.with(name, number(actual))))
+    Ok(counts.into_iter().fold(finding, |finding, (name, actual)| finding.with(name, int_value(actual))))
 }
 
 fn count_events(evidence: &Evidence, matches: fn(&EventKind) -> bool) -> u64 {

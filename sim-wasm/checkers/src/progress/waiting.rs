@@ -3,6 +3,7 @@
 use super::views::{end_time, last_heal};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
+use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::settings::count;
@@ -134,7 +135,7 @@ fn progress(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malform
             "no client called anything between {from} (the end of all faults) and {deadline}"
         )),
         (_, true) => Finding::unknown(format!("the run ended before the time limit at {deadline}")),
-        _ => Finding::pass().with("after_ms", ms_value(worst)),
+        _ => Finding::pass().with("after_ms", int_value(worst.as_ms())),
     })
 }
 
@@ -191,7 +192,7 @@ fn bounded_wait(evidence: &Evidence, settings: &Settings) -> Result<Finding, Mal
     }
     Ok(worst.map_or_else(
         || Finding::unknown("no client waited for a response, so there is nothing to judge"),
-        |worst| Finding::pass().with("worst_ms", ms_value(worst)),
+        |worst| Finding::pass().with("worst_ms", int_value(worst.as_ms())),
     ))
 }
 
@@ -288,8 +289,4 @@ fn describe_call(evidence: &Evidence, call: CallEvent) -> String {
         _ => None,
     };
     format!("{}'s `{}`, sent at {}", process_name(evidence, call.client), function.unwrap_or("call"), call.at)
-}
-
-fn ms_value(span: Time) -> Value {
-    Value::Int(i64::try_from(span.as_ms()).unwrap_or(i64::MAX))
 }

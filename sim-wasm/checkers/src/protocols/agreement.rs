@@ -1,12 +1,12 @@
 //! Checks the safety properties of consensus: agreement, validity and integrity.
 
 use super::fields::{
-    count_value, describe_second_node, field, instance_key, live_records, locations, name_suffix,
-    word_setting,
+    describe_second_node, field, instance_key, live_records, locations, name_suffix, word_setting,
 };
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
+use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Settings, Value};
@@ -74,7 +74,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     if first_decisions.is_empty() {
         return Ok(Finding::unknown("no node ever decided, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("instances", count_value(first_decisions.len())))
+    Ok(Finding::pass().with("instances", int_value(first_decisions.len())))
 }
 
 fn instance_suffix(record: &Record, instance: &str) -> String {

@@ -1,11 +1,11 @@
 //! Checks atomic commit: a transaction commits on all nodes or on none.
 
 use super::fields::{
-    count_value, describe_second_node, instance_key, live_records, locations, name_suffix, read_choice,
-    word_setting,
+    describe_second_node, instance_key, live_records, locations, name_suffix, read_choice, word_setting,
 };
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
+use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Setting, SettingType, Settings};
@@ -84,7 +84,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     if committed + aborted == 0 {
         return Ok(Finding::unknown("no node ever decided, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("committed", count_value(committed)).with("aborted", count_value(aborted)))
+    Ok(Finding::pass().with("committed", int_value(committed)).with("aborted", int_value(aborted)))
 }
 
 /// A failure message and its witness.

@@ -1,12 +1,10 @@
 //! Checks fencing tokens: a resource must reject requests from a former lock holder.
 
 use super::ballot::Ballot;
-use super::fields::{
-    count_value, field, instance_key, live_records, locations, name_suffix, read_choice, unquoted,
-    word_setting,
-};
+use super::fields::{field, instance_key, live_records, locations, name_suffix, read_choice, word_setting};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
+use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::Settings;
@@ -65,7 +63,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     if accepted == 0 {
         return Ok(Finding::unknown("no resource ever accepted a request, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("accepted", count_value(accepted)).with("refused", count_value(refused)))
+    Ok(Finding::pass().with("accepted", int_value(accepted)).with("refused", int_value(refused)))
 }
 
 /// Returns a failure message if the resource should have rejected the token.

@@ -3,6 +3,7 @@
 
 use crate::evidence::{Evidence, Record};
 use crate::phrases::join_and;
+use crate::values::unquoted;
 use crate::verdict::{Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Settings, Value};
@@ -143,11 +144,6 @@ pub(super) fn read_choice<'a>(
     read_field(record, name, &format!("\"{true_word}\" or \"{false_word}\""), parse)
 }
 
-/// Returns a string without its quotes, and any other value as JSON. So `true` can serve as a keyword too.
-pub(super) fn unquoted(value: &Value) -> String {
-    value.as_text().map_or_else(|| value.to_json(), str::to_owned)
-}
-
 /// Counts the crashes of each node.
 #[derive(Default)]
 pub(super) struct Incarnations<'a>(BTreeMap<&'a str, u32>);
@@ -167,11 +163,6 @@ pub(super) fn locations<'a>(records: impl IntoIterator<Item = &'a Record>) -> Ve
     locations.sort_unstable();
     locations.dedup();
     locations
-}
-
-/// Converts a count for the results, saturating at `i64::MAX`.
-pub(super) fn count_value(count: usize) -> Value {
-    Value::Int(i64::try_from(count).unwrap_or(i64::MAX))
 }
 
 /// Names the node of `second` in a sentence that has already named the node of `first`.

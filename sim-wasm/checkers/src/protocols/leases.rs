@@ -1,11 +1,9 @@
 //! Checks that no two nodes hold the same lease at the same time.
 
-use super::fields::{
-    count_value, field, instance_key, live_records, locations, name_suffix, read_field, unquoted,
-    word_setting,
-};
+use super::fields::{field, instance_key, live_records, locations, name_suffix, read_field, word_setting};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
+use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Settings, Time, Value};
@@ -70,7 +68,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     if count == 0 {
         return Ok(Finding::unknown("no node ever claimed a lease, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("claims", count_value(count)))
+    Ok(Finding::pass().with("claims", int_value(count)))
 }
 
 /// Parses a time in milliseconds, rounded to the microsecond.

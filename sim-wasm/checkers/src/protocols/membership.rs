@@ -1,11 +1,10 @@
 //! Checks that nodes agree on the membership of their group.
 
-use super::fields::{
-    count_value, field, live_records, locations, read_list, require_field, unquoted, word_setting,
-};
+use super::fields::{field, live_records, locations, read_list, require_field, word_setting};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::phrases::join_and;
+use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Setting, SettingType, Settings, Value};
@@ -81,7 +80,7 @@ fn check_each_view(records: &[&Record], name: &str, view: &str) -> Result<Findin
     if shared.is_empty() {
         return Ok(Finding::unknown("no two nodes were in the same view, so there is nothing to compare"));
     }
-    Ok(Finding::pass().with("views", count_value(views.len())))
+    Ok(Finding::pass().with("views", int_value(views.len())))
 }
 
 fn check_final_views(evidence: &Evidence, name: &str) -> Result<Finding, MalformedEvidence> {
@@ -118,7 +117,7 @@ fn check_final_views(evidence: &Evidence, name: &str) -> Result<Finding, Malform
             return Ok(Finding::fail(reason, locations([*first_record, *record])));
         }
     }
-    Ok(Finding::pass().with("nodes", count_value(final_views.len())))
+    Ok(Finding::pass().with("nodes", int_value(final_views.len())))
 }
 
 fn describe_members(members: &MemberSet) -> String {

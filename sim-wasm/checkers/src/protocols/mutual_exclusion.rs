@@ -1,11 +1,10 @@
 //! Checks mutual exclusion: a lock has at most `holders_max` holders at a time.
 
-use super::fields::{
-    count_value, field, instance_key, live_records, locations, name_suffix, unquoted, word_setting,
-};
+use super::fields::{field, instance_key, live_records, locations, name_suffix, word_setting};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::phrases::{join_and, pluralize};
+use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::settings::count;
@@ -66,7 +65,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     if acquired == 0 {
         return Ok(Finding::unknown("no process ever acquired a lock, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("acquired", count_value(acquired)))
+    Ok(Finding::pass().with("acquired", int_value(acquired)))
 }
 
 fn exclusion_failure(

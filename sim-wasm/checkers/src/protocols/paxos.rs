@@ -2,13 +2,13 @@
 
 use super::ballot::Ballot;
 use super::fields::{
-    count_value, field, instance_key, live_records, locations, missing_field, name_suffix, require_field,
-    word_setting,
+    field, instance_key, live_records, locations, missing_field, name_suffix, require_field, word_setting,
 };
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::phrases::join_and;
+use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::settings::count;
@@ -91,7 +91,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     if chosen.is_empty() {
         return Ok(Finding::unknown("no value was ever chosen, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("chosen", count_value(chosen.len())))
+    Ok(Finding::pass().with("chosen", int_value(chosen.len())))
 }
 
 impl<'a, 's> Acceptances<'a, 's> {

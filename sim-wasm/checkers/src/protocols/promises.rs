@@ -2,10 +2,11 @@
 
 use super::ballot::Ballot;
 use super::fields::{
-    Incarnations, count_value, has_field, instance_key, live_records, locations, require_field, word_setting,
+    Incarnations, has_field, instance_key, live_records, locations, require_field, word_setting,
 };
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
+use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Settings, Value};
@@ -79,7 +80,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     if increases == 0 {
         return Ok(Finding::unknown("no acceptor ever promised anything, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("promises", count_value(increases)))
+    Ok(Finding::pass().with("promises", int_value(increases)))
 }
 
 /// Stores `observed` if it is higher than `highest`, and returns whether it was.

@@ -1,12 +1,13 @@
 //! Checks that quorums intersect.
 
 use super::fields::{
-    count_value, field, instance_key, live_records, locations, missing_field, read_choice, read_int,
-    read_list, unquoted, word_setting,
+    field, instance_key, live_records, locations, missing_field, read_choice, read_int, read_list,
+    word_setting,
 };
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::phrases::join_and;
+use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Setting, SettingType, Settings};
@@ -86,8 +87,8 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
             "clients used no two quorums that must overlap, so there is nothing to judge",
         ));
     }
-    let used = epochs.values().map(|quorums| quorums.reads.len() + quorums.writes.len()).sum();
-    Ok(Finding::pass().with("quorums", count_value(used)))
+    let used: usize = epochs.values().map(|quorums| quorums.reads.len() + quorums.writes.len()).sum();
+    Ok(Finding::pass().with("quorums", int_value(used)))
 }
 
 impl<'a> EpochQuorums<'a> {

@@ -5,7 +5,8 @@
 //! has that form (Biswas and Enea, OOPSLA 2019, section 2). The checks differ only in which writes must be
 //! visible.
 
-use super::model::{ExternalRead, FastMap, INITIAL, SessionHistory, TxnId};
+use super::model::{ExternalRead, INITIAL, SessionHistory, TxnId};
+use crate::fast_map::FastMap;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
 

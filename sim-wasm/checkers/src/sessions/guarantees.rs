@@ -11,9 +11,10 @@ use super::clocks::SessionClocks;
 use super::explain::{ExplainVisibility, cycle_failure};
 use super::graph::{Inference, PrecedenceGraph, ReadEdges, Visibility};
 use super::judge::SessionVerdict;
-use super::model::{ExternalRead, FastMap, INITIAL, SessionHistory, TxnId};
+use super::model::{ExternalRead, INITIAL, SessionHistory, TxnId};
 use super::text::{SessionText, TxnAccess};
 use crate::budget::{Budget, BudgetExhausted};
+use crate::fast_map::FastMap;
 use crate::verdict::Failure;
 
 /// After a session writes a key, it must read that value or a newer one. The check only assumes that each

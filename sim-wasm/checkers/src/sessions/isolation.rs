@@ -10,9 +10,10 @@ use super::clocks::SessionClocks;
 use super::explain::{ExplainVisibility, cycle_failure, supporting_inferences};
 use super::graph::{Inference, PrecedenceGraph, ReadEdges, Visibility};
 use super::judge::SessionVerdict;
-use super::model::{ExternalRead, FastMap, INITIAL, SessionHistory, TxnId};
+use super::model::{ExternalRead, INITIAL, SessionHistory, TxnId};
 use super::text::SessionText;
 use crate::budget::{Budget, BudgetExhausted};
+use crate::fast_map::FastMap;
 use crate::verdict::Failure;
 
 /// A transaction is visible to a read if an earlier read of the same transaction read from it.

@@ -6,8 +6,9 @@ use super::reads::ReadAnomaly;
 use super::text::SessionText;
 use crate::budget::{Budget, BudgetExhausted};
 use crate::evidence::Evidence;
+use crate::values::int_value;
 use crate::verdict::{Anomaly, Failure, Finding, MalformedEvidence, Verdict};
-use trace::{Setting, SettingType, Settings, Value};
+use trace::{Setting, SettingType, Settings};
 
 pub(super) const SETTINGS: &[Setting] = &[
     Setting { name: "initial", value_type: SettingType::Any, description: "The initial value of every key." },
@@ -34,13 +35,12 @@ pub(super) fn judge(
 ) -> Result<Finding, MalformedEvidence> {
     let model = SessionHistory::parse(&evidence.history, settings.value("initial"))?;
     let mut budget = Budget::new(settings.count("budget"));
-    let count = |count: usize| Value::Int(i64::try_from(count).unwrap_or(i64::MAX));
     let sessions = model.sessions.iter().filter(|session| !session.is_empty()).count();
     let verdict = verdict(&model, || check(&model, &mut budget));
     Ok(Finding::new(verdict)
-        .with("sessions", count(sessions))
-        .with("transactions", count(model.transactions.len() - 1))
-        .with("reads", count(model.read_count)))
+        .with("sessions", int_value(sessions))
+        .with("transactions", int_value(model.transactions.len() - 1))
+        .with("reads", int_value(model.read_count)))
 }
 
 fn verdict(

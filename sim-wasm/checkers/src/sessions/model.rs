@@ -5,15 +5,11 @@
 
 use super::reads::{AnomalousRead, ReadResolver};
 use super::steps::{Interners, RegisterStep, parse_steps};
+use crate::fast_map::FastMap;
 use crate::history::{History, Operation};
 use crate::verdict::{Location, MalformedEvidence};
-use indexmap::IndexMap;
-use rustc_hash::FxBuildHasher;
 use std::ops::Range;
 use trace::Value;
-
-/// A map with a fast hash that iterates in insertion order.
-pub(super) type FastMap<K, V> = IndexMap<K, V, FxBuildHasher>;
 
 /// An index into [`SessionHistory::transactions`].
 pub(super) type TxnId = u32;

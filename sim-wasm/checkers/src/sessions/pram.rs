@@ -17,8 +17,9 @@ use super::explain::cycle_failure;
 use super::graph::{PrecedenceGraph, ReadEdges, Visibility};
 use super::isolation::find_non_repeatable_read;
 use super::judge::SessionVerdict;
-use super::model::{FastMap, INITIAL, SessionHistory, TxnId};
+use super::model::{INITIAL, SessionHistory, TxnId};
 use crate::budget::{Budget, BudgetExhausted};
+use crate::fast_map::FastMap;
 
 pub(super) fn pram(model: &SessionHistory, budget: &mut Budget) -> Result<SessionVerdict, BudgetExhausted> {
     if let Some(failure) = find_non_repeatable_read(model) {

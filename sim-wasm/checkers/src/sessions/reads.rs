@@ -1,7 +1,7 @@
 //! Finds the writer of each read by its value, and collects the reads without a unique valid writer.
 
-use super::model::FastMap;
 use super::steps::RegisterStep;
+use crate::fast_map::FastMap;
 use crate::history::History;
 
 /// A read that can't be attributed to the final write of exactly one other transaction.

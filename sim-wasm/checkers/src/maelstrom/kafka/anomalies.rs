@@ -1,6 +1,6 @@
 //! Collects the anomalies of a Kafka history: a count and a few examples of each kind.
 
-use super::super::values::int_value;
+use crate::values::int_value;
 use crate::verdict::{Anomaly, Failure, Finding, Location, Verdict};
 use trace::Value;
 

@@ -3,7 +3,8 @@
 
 use super::super::values::response_location;
 use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
-use super::operations::{ConsumerAction, KafkaOp, KafkaOps, KeyIndex, OrderedMap};
+use super::operations::{ConsumerAction, KafkaOp, KafkaOps, KeyIndex};
+use crate::fast_map::FastMap;
 use crate::verdict::Location;
 
 /// All commits and listings of one key.
@@ -28,7 +29,7 @@ pub(super) fn judge(ops: &KafkaOps<'_>, anomalies: &mut KafkaAnomalies) {
     if !ops.history.is_timed {
         return;
     }
-    let mut histories: OrderedMap<KeyIndex, CommitHistory> = OrderedMap::default();
+    let mut histories: FastMap<KeyIndex, CommitHistory> = FastMap::default();
     for (index, op) in ops.all.iter().enumerate() {
         match &op.action {
             ConsumerAction::Commit(offsets) if !op.operation.is_failed() => {
@@ -43,7 +44,7 @@ pub(super) fn judge(ops: &KafkaOps<'_>, anomalies: &mut KafkaAnomalies) {
                 }
             }
             ConsumerAction::List(keys, listed) if op.operation.is_ok() => {
-                let listed: OrderedMap<KeyIndex, i64> = listed.iter().copied().collect();
+                let listed: FastMap<KeyIndex, i64> = listed.iter().copied().collect();
                 for key in keys {
                     histories.entry(*key).or_default().lists.push((index, listed.get(key).copied()));
                 }
@@ -132,11 +133,11 @@ enum LastReturn {
 }
 
 /// The commits of each offset in call order, each with its call and the latest return up to that commit.
-struct LastReturns(OrderedMap<i64, Vec<(Location, LastReturn)>>);
+struct LastReturns(FastMap<i64, Vec<(Location, LastReturn)>>);
 
 impl LastReturns {
     fn new(commits: &[OffsetCommit]) -> Self {
-        let mut by_offset: OrderedMap<i64, Vec<(Location, LastReturn)>> = OrderedMap::default();
+        let mut by_offset: FastMap<i64, Vec<(Location, LastReturn)>> = FastMap::default();
         for commit in commits {
             let returns = by_offset.entry(commit.offset).or_default();
             let own = commit.returned.map_or(LastReturn::Pending, LastReturn::At);

@@ -1,7 +1,8 @@
 //! Measures the real-time lag of polls behind the log.
 
-use super::super::values::int_value;
-use super::operations::{KafkaOps, KeyIndex, OrderedMap};
+use super::operations::{KafkaOps, KeyIndex};
+use crate::fast_map::FastMap;
+use crate::values::int_value;
 use trace::{Time, Value};
 
 /// The times at which the highest known offset of a key increased. Both times and offsets ascend.
@@ -15,7 +16,7 @@ pub(super) fn worst(ops: &KafkaOps<'_>) -> Value {
     for (index, op) in ops.all.iter().enumerate().filter(|(_, op)| op.operation.is_ok()) {
         let consumed = op.start_offsets.iter().flatten().map(|(key, from)| (*key, from.saturating_sub(1)));
         let polled = op.polled.iter().filter_map(|(key, entries)| Some((*key, entries.iter().max()?.0)));
-        let mut reached: OrderedMap<KeyIndex, i64> = OrderedMap::default();
+        let mut reached: FastMap<KeyIndex, i64> = FastMap::default();
         for (key, offset) in consumed.chain(polled) {
             let highest = reached.entry(key).or_insert(offset);
             *highest = offset.max(*highest);
@@ -40,7 +41,7 @@ pub(super) fn worst(ops: &KafkaOps<'_>) -> Value {
     ])
 }
 
-fn high_watermarks(ops: &KafkaOps<'_>) -> OrderedMap<KeyIndex, HighWatermarks> {
+fn high_watermarks(ops: &KafkaOps<'_>) -> FastMap<KeyIndex, HighWatermarks> {
     let mut observations: Vec<(Time, KeyIndex, i64)> = Vec::new();
     for op in ops.all.iter().filter(|op| op.operation.is_ok()) {
         let at = op.operation.returned_at.unwrap_or(op.operation.called_at);
@@ -49,7 +50,7 @@ fn high_watermarks(ops: &KafkaOps<'_>) -> OrderedMap<KeyIndex, HighWatermarks> {
         observations.extend(sent.chain(polled).map(|(key, offset)| (at, key, offset)));
     }
     observations.sort_unstable();
-    let mut watermarks: OrderedMap<KeyIndex, HighWatermarks> = OrderedMap::default();
+    let mut watermarks: FastMap<KeyIndex, HighWatermarks> = FastMap::default();
     for (at, key, offset) in observations {
         let watermarks = watermarks.entry(key).or_default();
         if watermarks.last().is_none_or(|(_, highest)| *highest < offset) {

@@ -1,13 +1,14 @@
 //! Reconstructs the log of each key from the acknowledged sends and the polls.
 
-use super::operations::{KafkaOp, KafkaOps, KeyIndex, MessageIndex, OrderedMap, PolledMessage};
+use super::operations::{KafkaOp, KafkaOps, KeyIndex, MessageIndex, PolledMessage};
+use crate::fast_map::FastMap;
 use crate::verdict::MalformedEvidence;
 
 pub(super) struct KafkaLogs {
-    logs: OrderedMap<KeyIndex, KafkaLog>,
-    senders: OrderedMap<(KeyIndex, MessageIndex), SendAttempts>,
+    logs: FastMap<KeyIndex, KafkaLog>,
+    senders: FastMap<(KeyIndex, MessageIndex), SendAttempts>,
     /// The first operation, in call order, that polled each message.
-    polled: OrderedMap<(KeyIndex, MessageIndex), usize>,
+    polled: FastMap<(KeyIndex, MessageIndex), usize>,
 }
 
 #[derive(Default)]
@@ -39,11 +40,8 @@ pub(super) struct SendAttempts {
 impl KafkaLogs {
     /// Fails if a message is sent twice, because a poll could then have returned either copy.
     pub(super) fn reconstruct(ops: &KafkaOps<'_>) -> Result<Self, MalformedEvidence> {
-        let mut logs = Self {
-            logs: OrderedMap::default(),
-            senders: OrderedMap::default(),
-            polled: OrderedMap::default(),
-        };
+        let mut logs =
+            Self { logs: FastMap::default(), senders: FastMap::default(), polled: FastMap::default() };
         for (index, op) in ops.all.iter().enumerate() {
             logs.add_sends(ops, index, op)?;
             for (key, entries) in &op.polled {

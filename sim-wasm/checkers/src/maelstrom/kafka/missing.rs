@@ -1,10 +1,12 @@
 //! Finds acknowledged messages that were never polled. A message is lost if a poll read past it, and unseen
 //! if a final poll should have returned it.
 
-use super::super::values::{int_value, response_location};
+use super::super::values::response_location;
 use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
 use super::logs::KafkaLogs;
-use super::operations::{KafkaOp, KafkaOps, KafkaSend, KeyIndex, OrderedMap};
+use super::operations::{KafkaOp, KafkaOps, KafkaSend, KeyIndex};
+use crate::fast_map::FastMap;
+use crate::values::int_value;
 use crate::verdict::Location;
 use trace::Value;
 
@@ -14,7 +16,7 @@ type PollStarts = Vec<(Location, i64, usize)>;
 /// Records the anomalies, and returns how many messages of each key were never polled.
 pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaAnomalies) -> Value {
     let final_polls = FinalPolls::new(ops);
-    let mut unseen: OrderedMap<KeyIndex, usize> = OrderedMap::default();
+    let mut unseen: FastMap<KeyIndex, usize> = FastMap::default();
     for op in &ops.all {
         for sent in &op.sends {
             let Some(offset) = sent.offset.filter(|_| !logs.is_polled(sent.key, sent.message)) else {
@@ -40,12 +42,12 @@ pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaA
 struct FinalPolls {
     /// These polls cover every key from its beginning.
     without_offsets: PollStarts,
-    by_key: OrderedMap<KeyIndex, PollStarts>,
+    by_key: FastMap<KeyIndex, PollStarts>,
 }
 
 impl FinalPolls {
     fn new(ops: &KafkaOps<'_>) -> Self {
-        let mut final_polls = Self { without_offsets: PollStarts::new(), by_key: OrderedMap::default() };
+        let mut final_polls = Self { without_offsets: PollStarts::new(), by_key: FastMap::default() };
         let is_final_poll = |op: &KafkaOp<'_>| {
             op.operation.is_final && op.operation.is_ok() && op.operation.function == "poll"
         };

@@ -1,10 +1,11 @@
 //! Parses each operation into its sends, polls and commits. Keys and messages are interned.
 
 use super::super::values::{require_int, require_list, response_location};
+use crate::fast_map::FastMap;
 use crate::history::{History, Operation};
 use crate::intern::Interner;
 use crate::verdict::{Location, MalformedEvidence};
-use indexmap::{IndexMap, IndexSet};
+use indexmap::IndexSet;
 use rustc_hash::FxBuildHasher;
 use std::collections::BTreeSet;
 use trace::Value;
@@ -20,9 +21,6 @@ pub(super) type MessageIndex = u32;
 /// An offset and the message at that offset.
 pub(super) type PolledMessage = (i64, MessageIndex);
 
-/// A map with a fast hash that iterates in insertion order.
-pub(super) type OrderedMap<K, V> = IndexMap<K, V, FxBuildHasher>;
-
 /// The parsed operations of a history.
 pub(super) struct KafkaOps<'a> {
     pub history: &'a History,
@@ -36,9 +34,9 @@ pub(super) struct KafkaOp<'a> {
     pub operation: &'a Operation,
     pub sends: Vec<KafkaSend>,
     /// The offset at which a poll asks to start, by key. `None` if the request has no offsets.
-    pub start_offsets: Option<OrderedMap<KeyIndex, i64>>,
+    pub start_offsets: Option<FastMap<KeyIndex, i64>>,
     /// The polled messages of each key, in the order of the response.
-    pub polled: OrderedMap<KeyIndex, Vec<PolledMessage>>,
+    pub polled: FastMap<KeyIndex, Vec<PolledMessage>>,
     pub action: ConsumerAction,
 }
 
@@ -105,7 +103,7 @@ impl<'a> KafkaOps<'a> {
             operation,
             sends: Vec::new(),
             start_offsets: None,
-            polled: OrderedMap::default(),
+            polled: FastMap::default(),
             action: ConsumerAction::None,
         };
         match operation.function.as_str() {

@@ -4,11 +4,12 @@
 use super::super::values::response_location;
 use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
 use super::logs::{KafkaEntry, KafkaLogs};
-use super::operations::{ConsumerAction, KafkaOp, KafkaOps, KafkaSend, KeyIndex, MessageIndex, OrderedMap};
+use super::operations::{ConsumerAction, KafkaOp, KafkaOps, KafkaSend, KeyIndex, MessageIndex};
+use crate::fast_map::FastMap;
 use crate::verdict::Location;
 
 /// For each key, the last operation that polled or sent, and the offset that it reached.
-type LastOffsets = OrderedMap<KeyIndex, (usize, i64)>;
+type LastOffsets = FastMap<KeyIndex, (usize, i64)>;
 
 #[derive(Default)]
 struct ClientPosition {
@@ -18,7 +19,7 @@ struct ClientPosition {
 
 pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaAnomalies) {
     let offsets = polled_offsets(ops);
-    let mut positions: OrderedMap<u32, ClientPosition> = OrderedMap::default();
+    let mut positions: FastMap<u32, ClientPosition> = FastMap::default();
     for (index, op) in ops.all.iter().enumerate() {
         let position = positions.entry(op.operation.process).or_default();
         check_within_poll(ops, logs, op, anomalies);
@@ -40,10 +41,10 @@ pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaA
 
 /// Returns the highest polled offset of each message whose send has an unknown outcome. Polls are the only
 /// source of these offsets.
-fn polled_offsets(ops: &KafkaOps<'_>) -> OrderedMap<(KeyIndex, MessageIndex), i64> {
+fn polled_offsets(ops: &KafkaOps<'_>) -> FastMap<(KeyIndex, MessageIndex), i64> {
     let indeterminate = ops.all.iter().filter(|op| op.operation.is_open());
     let sends = indeterminate.flat_map(|op| &op.sends).map(|sent| ((sent.key, sent.message), i64::MIN));
-    let mut offsets: OrderedMap<(KeyIndex, MessageIndex), i64> = sends.collect();
+    let mut offsets: FastMap<(KeyIndex, MessageIndex), i64> = sends.collect();
     for (key, entries) in ops.all.iter().flat_map(|op| &op.polled) {
         for (offset, message) in entries {
             if let Some(highest) = offsets.get_mut(&(*key, *message)) {
@@ -97,7 +98,7 @@ fn check_within_sends(
     op: &KafkaOp<'_>,
     anomalies: &mut KafkaAnomalies,
 ) {
-    let mut last: OrderedMap<KeyIndex, (MessageIndex, i64)> = OrderedMap::default();
+    let mut last: FastMap<KeyIndex, (MessageIndex, i64)> = FastMap::default();
     for KafkaSend { key, message, offset } in &op.sends {
         let Some(after) = *offset else { continue };
         let Some((first, before)) = last.insert(*key, (*message, after)) else { continue };
@@ -216,12 +217,12 @@ impl ExpectedStart {
 /// Compares only the first message that an operation sends to each key with the earlier operations.
 fn check_between_sends(
     ops: &KafkaOps<'_>,
-    polled: &OrderedMap<(KeyIndex, MessageIndex), i64>,
+    polled: &FastMap<(KeyIndex, MessageIndex), i64>,
     (index, op): (usize, &KafkaOp<'_>),
     position: &mut ClientPosition,
     anomalies: &mut KafkaAnomalies,
 ) {
-    let mut seen_keys: OrderedMap<KeyIndex, ()> = OrderedMap::default();
+    let mut seen_keys: FastMap<KeyIndex, ()> = FastMap::default();
     for sent in &op.sends {
         let known = sent.offset.or_else(|| polled.get(&(sent.key, sent.message)).copied());
         let Some(offset) = known.filter(|offset| *offset > i64::MIN) else { continue };

@@ -1,10 +1,11 @@
 //! Builds the finding of a set check: the results under Maelstrom's names, and the failure messages.
 
-use super::super::values::{describe_values, int_value, list_value, response_location, sorted};
+use super::super::values::{describe_values, list_value, response_location, sorted};
 use super::SetHistory;
 use super::analysis::{ElementOutcome, ElementStatus, SetAnalysis, UnexpectedCause};
 use crate::history::Operation;
 use crate::phrases::{capitalize, format_times, node_suffix};
+use crate::values::int_value;
 use crate::verdict::{Finding, Location};
 use trace::Value;
 

@@ -1,9 +1,10 @@
 //! Checks election safety: each term has at most one leader.
 
-use super::super::fields::{count_value, locations};
+use super::super::fields::locations;
 use super::views::{RaftField, RaftView, RaftViews};
 use super::{RaftProperty, SETTINGS};
 use crate::check::{Check, EvidenceKind};
+use crate::values::int_value;
 use crate::verdict::Finding;
 use std::collections::BTreeMap;
 
@@ -50,5 +51,5 @@ fn judge(views: &RaftViews<'_>) -> Finding {
     if leaders.is_empty() {
         return Finding::unknown(NO_LEADER);
     }
-    Finding::pass().with("terms", count_value(leaders.len()))
+    Finding::pass().with("terms", int_value(leaders.len()))
 }

@@ -1,11 +1,12 @@
 //! Checks that a leader only appends to its log.
 
-use super::super::fields::{count_value, locations};
+use super::super::fields::locations;
 use super::election::NO_LEADER;
 use super::logs::LogId;
 use super::views::{RaftField, RaftView, RaftViews};
 use super::{RaftProperty, SETTINGS};
 use crate::check::{Check, EvidenceKind};
+use crate::values::int_value;
 use crate::verdict::Finding;
 use std::collections::BTreeMap;
 
@@ -54,6 +55,6 @@ fn judge(views: &RaftViews<'_>) -> Finding {
     match (last.is_empty(), appended) {
         (true, _) => Finding::unknown(NO_LEADER),
         (_, 0) => Finding::unknown("the log of a leader never changed, so there is nothing to judge"),
-        _ => Finding::pass().with("appended", count_value(appended)),
+        _ => Finding::pass().with("appended", int_value(appended)),
     }
 }

@@ -1,11 +1,12 @@
 //! Checks leader completeness: the log of every leader contains all entries committed in earlier terms.
 
-use super::super::fields::{count_value, locations};
+use super::super::fields::locations;
 use super::election::NO_LEADER;
 use super::logs::{LogId, LogPrefix};
 use super::views::{RaftField, RaftView, RaftViews};
 use super::{RaftProperty, SETTINGS};
 use crate::check::{Check, EvidenceKind};
+use crate::values::int_value;
 use crate::verdict::Finding;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,7 +58,7 @@ fn judge(views: &RaftViews<'_>) -> Finding {
         (_, 0) => Finding::unknown(
             "no node became leader after an entry was committed, so there is nothing to judge",
         ),
-        _ => Finding::pass().with("committed", count_value(judged)),
+        _ => Finding::pass().with("committed", int_value(judged)),
     }
 }
 

@@ -1,10 +1,11 @@
 //! Checks log matching: if two logs have an entry with the same index and term, they are equal up to it.
 
-use super::super::fields::{count_value, locations};
+use super::super::fields::locations;
 use super::logs::{LogId, LogPrefix};
 use super::views::{RaftField, RaftViews};
 use super::{RaftProperty, SETTINGS};
 use crate::check::{Check, EvidenceKind};
+use crate::values::int_value;
 use crate::verdict::Finding;
 use std::collections::BTreeMap;
 
@@ -41,7 +42,7 @@ fn judge(views: &RaftViews<'_>) -> Finding {
     if by_index_and_term.is_empty() {
         return Finding::unknown("no log ever had an entry, so there is nothing to judge");
     }
-    Finding::pass().with("entries", count_value(by_index_and_term.len()))
+    Finding::pass().with("entries", int_value(by_index_and_term.len()))
 }
 
 fn describe_mismatch(

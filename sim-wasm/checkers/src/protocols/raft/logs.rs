@@ -1,11 +1,10 @@
 //! Stores all observed logs in one trie. Logs share their common prefixes, so two prefixes are equal exactly
 //! if their IDs are.
 
-use super::super::fields::unquoted;
 use crate::evidence::Record;
+use crate::fast_map::FastMap;
 use crate::intern::Interner;
-use indexmap::IndexMap;
-use rustc_hash::FxBuildHasher;
+use crate::values::unquoted;
 use trace::Value;
 
 /// Identifies a log, or a prefix of one, in the trie.
@@ -33,7 +32,7 @@ pub(super) struct LogPrefix<'a> {
 pub(super) struct LogTrie<'a> {
     /// The prefix with ID `n` is at index `n - 1`, because the empty log is not stored.
     prefixes: Vec<LogPrefix<'a>>,
-    children: IndexMap<(LogId, u32), LogId, FxBuildHasher>,
+    children: FastMap<(LogId, u32), LogId>,
     entries: Interner,
 }
 

@@ -1,10 +1,11 @@
 //! Checks state machine safety: no two nodes apply different entries at the same index.
 
-use super::super::fields::{count_value, describe_second_node, locations};
+use super::super::fields::{describe_second_node, locations};
 use super::logs::{LogId, LogPrefix};
 use super::views::{RaftField, RaftView, RaftViews};
 use super::{RaftProperty, SETTINGS};
 use crate::check::{Check, EvidenceKind};
+use crate::values::int_value;
 use crate::verdict::Finding;
 
 pub(super) const PROPERTY: RaftProperty = RaftProperty {
@@ -53,7 +54,7 @@ fn judge(views: &RaftViews<'_>) -> Finding {
     if applied.is_empty() {
         return Finding::unknown("no entry was ever committed, so there is nothing to judge");
     }
-    Finding::pass().with("committed", count_value(applied.len()))
+    Finding::pass().with("committed", int_value(applied.len()))
 }
 
 fn describe_conflict(

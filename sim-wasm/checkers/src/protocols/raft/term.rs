@@ -1,9 +1,10 @@
 //! Checks that the term of a node never decreases, even across restarts.
 
-use super::super::fields::{count_value, locations};
+use super::super::fields::locations;
 use super::views::{RaftField, RaftView, RaftViews};
 use super::{RaftProperty, SETTINGS};
 use crate::check::{Check, EvidenceKind};
+use crate::values::int_value;
 use crate::verdict::Finding;
 use std::collections::BTreeMap;
 
@@ -44,7 +45,7 @@ fn judge(views: &RaftViews<'_>) -> Finding {
     if changes == 0 {
         return Finding::unknown("no term ever changed, so there is nothing to judge");
     }
-    Finding::pass().with("changes", count_value(changes))
+    Finding::pass().with("changes", int_value(changes))
 }
 
 fn describe_decrease(before: &RaftView<'_>, previous: i64, view: &RaftView<'_>, term: i64) -> String {

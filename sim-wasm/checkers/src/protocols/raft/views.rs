@@ -2,10 +2,11 @@
 
 use super::super::fields::{
     Incarnations, field, has_field, live_records, missing_field, read_int, read_list, require_field,
-    type_error, unquoted,
+    type_error,
 };
 use super::logs::{LogId, LogTrie, describe_missing_term, term_of};
 use crate::evidence::{Evidence, Record, as_list_delta};
+use crate::values::unquoted;
 use crate::verdict::MalformedEvidence;
 use std::collections::BTreeMap;
 use trace::{Settings, Value};

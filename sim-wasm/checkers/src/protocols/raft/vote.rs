@@ -1,9 +1,10 @@
 //! Checks that a node votes for at most one candidate per term, even across restarts.
 
-use super::super::fields::{count_value, locations, unquoted};
+use super::super::fields::locations;
 use super::views::{RaftField, RaftView, RaftViews};
 use super::{RaftProperty, SETTINGS};
 use crate::check::{Check, EvidenceKind};
+use crate::values::{int_value, unquoted};
 use crate::verdict::Finding;
 use std::collections::BTreeMap;
 
@@ -43,7 +44,7 @@ fn judge(views: &RaftViews<'_>) -> Finding {
     if votes.is_empty() {
         return Finding::unknown("no node ever voted, so there is nothing to judge");
     }
-    Finding::pass().with("votes", count_value(votes.len()))
+    Finding::pass().with("votes", int_value(votes.len()))
 }
 
 fn describe_double_vote(first: &RaftView<'_>, second: &RaftView<'_>, term: i64) -> String {
