@@ -59,17 +59,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         |observation: &FieldObservation| update.is_empty() || observation.record.get(update).is_none();
     let mut views = observe_field(&evidence.records, field_name, &settings.words(NODES.name))?;
     views.retain(is_view);
-    let expected = match settings.value(TO.name) {
-        Value::Null => None,
-        value => Some(value.clone()),
-    };
-    let predicate = ClusterPredicate {
-        field: field_name,
-        claim: expected.map_or(ViewClaim::Same, |value| {
-            ViewClaim::Each(Condition::Is(value, Equality::from_settings(settings)))
-        }),
-        is_existential: false,
-    };
+    let predicate = ClusterPredicate { field: field_name, claim: claim(settings), is_existential: false };
     match (max_live_nodes(&views), &predicate.claim) {
         (0, _) => {
             return Ok(Finding::unknown("there is no record of a live node, so there is nothing to judge"));
@@ -87,6 +77,13 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         Some(since) => Finding::pass().with("after_ms", int_value(since.since(start.at).as_ms())),
         None => divergence_failure(&views, &evaluations, (&predicate, settings), (&start, deadline)),
     })
+}
+
+fn claim(settings: &Settings) -> ViewClaim {
+    match settings.value(TO.name) {
+        Value::Null => ViewClaim::Same,
+        value => ViewClaim::Each(Condition::Is(value.clone(), Equality::from_settings(settings))),
+    }
 }
 
 fn time_limit_start(

@@ -53,13 +53,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
             missing_state.get_or_insert(record);
             continue;
         };
-        let Value::List(list) = list else {
-            let subject = describe_node_field(&record.node, applied_field);
-            return Err(MalformedEvidence::at(
-                record.location,
-                format!("{subject} must be a list of updates, not {list}"),
-            ));
-        };
+        let list = require_updates(list, record, applied_field)?;
         let mut set: Vec<u32> = list.iter().map(|id| ids.intern(id)).collect();
         set.sort_unstable();
         set.dedup();
@@ -86,6 +80,21 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         Finding::unknown("no two nodes ever applied the same set of updates, so there is nothing to compare")
     });
     Ok(finding.with("views", Value::Int(view_count)).with("sets", int_value(by_set.len())))
+}
+
+fn require_updates<'a>(
+    list: &'a Value,
+    record: &Record,
+    applied_field: &str,
+) -> Result<&'a [Value], MalformedEvidence> {
+    let Value::List(list) = list else {
+        let subject = describe_node_field(&record.node, applied_field);
+        return Err(MalformedEvidence::at(
+            record.location,
+            format!("{subject} must be a list of updates, not {list}"),
+        ));
+    };
+    Ok(list)
 }
 
 fn divergence_failure(

@@ -95,14 +95,15 @@ fn judge(
     let errors = invalid_reads.iter().map(|(read, value)| {
         Value::map([("process", Value::text(evidence.history.process(read))), ("value", Value::Int(*value))])
     });
-    let acceptable = ranges
-        .iter()
-        .take(RANGES_MAX)
-        .map(|(low, high)| Value::List(vec![saturated_value(*low), saturated_value(*high)]));
     Ok(finding
         .with("errors", Value::List(errors.collect()))
         .with("final_reads", Value::List(final_reads))
-        .with("acceptable", Value::List(acceptable.collect())))
+        .with("acceptable", ranges_value(&ranges)))
+}
+
+fn ranges_value(ranges: &SumRanges) -> Value {
+    let pair = |&(low, high)| Value::List(vec![saturated_value(low), saturated_value(high)]);
+    Value::List(ranges.iter().take(RANGES_MAX).map(pair).collect())
 }
 
 /// Converts a sum for the results, saturating at the limits of `i64`.

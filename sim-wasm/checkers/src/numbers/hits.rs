@@ -4,7 +4,7 @@ use super::calls::locations;
 use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::history::Operation;
+use crate::history::{History, Operation};
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
@@ -32,20 +32,7 @@ pub const HIT_RATE: Check = Check {
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let (history, field) = (&evidence.history, settings.word("field"));
-    let mut responses: Vec<(bool, &Operation)> = Vec::new();
-    for operation in &history.operations {
-        match operation.output().and_then(|output| output.get(field)) {
-            None => {}
-            Some(Value::Bool(is_hit)) => responses.push((*is_hit, operation)),
-            Some(other) => {
-                let location = operation.returned.unwrap_or(operation.called);
-                return Err(MalformedEvidence::at(
-                    location,
-                    format!("`{field}` must be true or false, not {other}"),
-                ));
-            }
-        }
-    }
+    let responses = classify_responses(history, field)?;
     let hits = responses.iter().filter(|(is_hit, _)| *is_hit).count();
     let Some(ratio) = Ratio::new(hits, responses.len()) else {
         return Ok(Finding::unknown(format!(
@@ -69,4 +56,26 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         witness: locations(hit.into_iter().chain(miss)),
     };
     Ok(measurement.judge(settings).with("hits", int_value(hits)).with("answers", int_value(responses.len())))
+}
+
+/// Returns the successful operations whose response has `field`, each with whether it was a hit.
+fn classify_responses<'a>(
+    history: &'a History,
+    field: &str,
+) -> Result<Vec<(bool, &'a Operation)>, MalformedEvidence> {
+    let mut responses: Vec<(bool, &Operation)> = Vec::new();
+    for operation in &history.operations {
+        match operation.output().and_then(|output| output.get(field)) {
+            None => {}
+            Some(Value::Bool(is_hit)) => responses.push((*is_hit, operation)),
+            Some(other) => {
+                let location = operation.returned.unwrap_or(operation.called);
+                return Err(MalformedEvidence::at(
+                    location,
+                    format!("`{field}` must be true or false, not {other}"),
+                ));
+            }
+        }
+    }
+    Ok(responses)
 }

@@ -210,23 +210,9 @@ fn find_waits(
     let mut last_completion: Option<Time> = None;
     for event in events {
         if event.index > heal_index && wait.is_none() {
-            wait = pending
-                .values()
-                .next()
-                .map(|trigger| ClientWait { since: from.max(trigger.at), trigger: *trigger });
+            wait = oldest_wait(&pending, from);
         }
-        let ends_wait = match event.kind {
-            CallEventKind::Call => {
-                pending.insert(event.op, *event);
-                false
-            }
-            CallEventKind::Ok => pending.remove(&event.op).is_some(),
-            CallEventKind::Refused => pending.remove(&event.op).is_some() && refusals_end_wait,
-            CallEventKind::Unknown => {
-                pending.remove(&event.op);
-                false
-            }
-        };
+        let ends_wait = update_pending(&mut pending, event, refusals_end_wait);
         if event.index < heal_index {
             continue;
         }
@@ -240,12 +226,35 @@ fn find_waits(
             last_completion = Some(event.at);
         }
     }
-    let wait = wait.or_else(|| {
-        pending.values().next().map(|trigger| ClientWait { since: from.max(trigger.at), trigger: *trigger })
-    });
+    let wait = wait.or_else(|| oldest_wait(&pending, from));
     let until = if pending.is_empty() { last_completion } else { Some(end) };
     finished.extend(wait.zip(until));
     finished
+}
+
+/// Returns the wait of the oldest pending call, counted from `from` at the earliest.
+fn oldest_wait(pending: &BTreeMap<OpId, CallEvent>, from: Time) -> Option<ClientWait> {
+    pending.values().next().map(|call| ClientWait { since: from.max(call.at), trigger: *call })
+}
+
+/// Applies an event to the pending calls, and returns whether it ends a wait.
+fn update_pending(
+    pending: &mut BTreeMap<OpId, CallEvent>,
+    event: &CallEvent,
+    refusals_end_wait: bool,
+) -> bool {
+    match event.kind {
+        CallEventKind::Call => {
+            pending.insert(event.op, *event);
+            false
+        }
+        CallEventKind::Ok => pending.remove(&event.op).is_some(),
+        CallEventKind::Refused => pending.remove(&event.op).is_some() && refusals_end_wait,
+        CallEventKind::Unknown => {
+            pending.remove(&event.op);
+            false
+        }
+    }
 }
 
 fn long_wait_failure(

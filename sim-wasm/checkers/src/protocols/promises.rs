@@ -99,20 +99,21 @@ fn update_highest<'a>(
     is_new
 }
 
+fn has_decreased(highest: &Option<ObservedBallot<'_>>, observed: Option<&ObservedBallot<'_>>) -> bool {
+    highest.as_ref().zip(observed).is_some_and(|(highest, observed)| observed.ballot < highest.ballot)
+}
+
 impl AcceptorState<'_> {
     fn find_violation(
         &self,
         promise: Option<&ObservedBallot<'_>>,
         acceptance: Option<&ObservedBallot<'_>>,
     ) -> Option<Finding> {
-        let is_lower = |highest: &Option<ObservedBallot<'_>>, observed: Option<&ObservedBallot<'_>>| {
-            highest.as_ref().zip(observed).is_some_and(|(highest, observed)| observed.ballot < highest.ballot)
-        };
         let is_new_acceptance = match (&self.accepted, acceptance) {
             (Some(highest), Some(observed)) => observed.ballot > highest.ballot,
             _ => true,
         };
-        if is_lower(&self.promised, promise) {
+        if has_decreased(&self.promised, promise) {
             return ballot_failure(
                 &self.promised,
                 promise,
@@ -121,7 +122,7 @@ impl AcceptorState<'_> {
                 FORGOT_PROMISE,
             );
         }
-        if is_lower(&self.accepted, acceptance) {
+        if has_decreased(&self.accepted, acceptance) {
             return ballot_failure(
                 &self.accepted,
                 acceptance,
@@ -130,7 +131,7 @@ impl AcceptorState<'_> {
                 FORGOT_VALUE,
             );
         }
-        if is_new_acceptance && is_lower(&self.promised, acceptance) {
+        if is_new_acceptance && has_decreased(&self.promised, acceptance) {
             return ballot_failure(
                 &self.promised,
                 acceptance,

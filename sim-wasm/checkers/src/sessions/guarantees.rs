@@ -141,28 +141,7 @@ pub(super) fn monotonic_writes(
         let mut constrained = 0;
         for (reader, read) in reads_of(model, session) {
             budget.step()?;
-            let mut visible = VisibleWrites::default();
-            let before = |other: u32| newest.get(&other).map_or(0, |(position, _)| *position);
-            for earlier in model.last_writers(read.key, before) {
-                budget.step()?;
-                visible.insert_for_key(
-                    model,
-                    read.key,
-                    earlier,
-                    newest[&model.transaction(earlier).session].1,
-                );
-            }
-            // The reader must not return to a value that the newest seen write of the same session had
-            // replaced.
-            if let Some((position, visibility)) =
-                newest.get(&model.transaction(read.from).session).filter(|_| read.from != INITIAL)
-            {
-                let txn = model.transaction(read.from);
-                let last = model.sessions[txn.session as usize][*position as usize];
-                if *position > txn.position && model.writes(last, read.key) {
-                    visible.insert_for_key(model, read.key, last, *visibility);
-                }
-            }
+            let visible = earlier_writes(model, &newest, read, budget)?;
             constrained += visible.infer_edges(graph, reader, read);
             if read.from != INITIAL {
                 let txn = model.transaction(read.from);
@@ -175,6 +154,34 @@ pub(super) fn monotonic_writes(
         }
         Ok(constrained)
     })
+}
+
+/// Returns the writes that monotonic writes makes visible to `read`. For each session, `newest` holds the
+/// position of its newest write that the reader has seen.
+fn earlier_writes(
+    model: &SessionHistory,
+    newest: &FastMap<u32, (u32, Visibility)>,
+    read: ExternalRead,
+    budget: &mut Budget,
+) -> Result<VisibleWrites, BudgetExhausted> {
+    let mut visible = VisibleWrites::default();
+    let before = |other: u32| newest.get(&other).map_or(0, |(position, _)| *position);
+    for earlier in model.last_writers(read.key, before) {
+        budget.step()?;
+        visible.insert_for_key(model, read.key, earlier, newest[&model.transaction(earlier).session].1);
+    }
+    // The reader must not return to a value that the newest seen write of the same session had
+    // replaced.
+    if let Some((position, visibility)) =
+        newest.get(&model.transaction(read.from).session).filter(|_| read.from != INITIAL)
+    {
+        let txn = model.transaction(read.from);
+        let last = model.sessions[txn.session as usize][*position as usize];
+        if *position > txn.position && model.writes(last, read.key) {
+            visible.insert_for_key(model, read.key, last, *visibility);
+        }
+    }
+    Ok(visible)
 }
 
 fn explain_monotonic_writes(text: &SessionText, inference: &Inference) -> String {
@@ -207,36 +214,42 @@ pub(super) fn writes_follow_reads(
         budget,
         ReadEdges::All,
         explain_writes_follow_reads,
-        |graph, session, budget| {
-            let model = graph.model;
-            let (mut visible, mut seen) = (VisibleWrites::default(), VisibleWrites::default());
-            let mut cursors = vec![0; model.sessions.len()];
-            let mut constrained = 0;
-            for (reader, read) in reads_of(model, session) {
-                budget.step()?;
-                let mut relevant = VisibleWrites::default();
-                visible.for_key(read.key).for_each(|(write, visibility)| {
-                    relevant.insert_for_key(model, read.key, write, visibility)
-                });
-                // The reader must not return from a seen write to a causally earlier write of another session.
-                let newer = seen
-                    .for_key(read.key)
-                    .filter(|(write, _)| clocks.precedes_across_sessions(model, read.from, *write));
-                newer.for_each(|(write, visibility)| {
-                    relevant.insert_for_key(model, read.key, write, visibility)
-                });
-                constrained += relevant.infer_edges(graph, reader, read);
-                if read.from != INITIAL {
-                    let visibility = Visibility::Seen { write: read.from, by: reader };
-                    seen.insert(model, read.from, visibility);
-                    session_reads.visit_dependencies(model, read.from, &mut cursors, budget, |write| {
-                        visible.insert(model, write, visibility)
-                    })?;
-                }
-            }
-            Ok(constrained)
-        },
+        |graph, session, budget| infer_from_dependencies(graph, session, &clocks, &session_reads, budget),
     )
+}
+
+/// Infers the edges that writes follow reads requires for one session. Returns how many reads it constrains.
+fn infer_from_dependencies(
+    graph: &mut PrecedenceGraph,
+    session: u32,
+    clocks: &SessionClocks,
+    session_reads: &SessionReads,
+    budget: &mut Budget,
+) -> Result<usize, BudgetExhausted> {
+    let model = graph.model;
+    let (mut visible, mut seen) = (VisibleWrites::default(), VisibleWrites::default());
+    let mut cursors = vec![0; model.sessions.len()];
+    let mut constrained = 0;
+    for (reader, read) in reads_of(model, session) {
+        budget.step()?;
+        let mut relevant = VisibleWrites::default();
+        // The reader must not return from a seen write to a causally earlier write of another session.
+        let newer = seen
+            .for_key(read.key)
+            .filter(|(write, _)| clocks.precedes_across_sessions(model, read.from, *write));
+        for (write, visibility) in visible.for_key(read.key).chain(newer) {
+            relevant.insert_for_key(model, read.key, write, visibility);
+        }
+        constrained += relevant.infer_edges(graph, reader, read);
+        if read.from != INITIAL {
+            let visibility = Visibility::Seen { write: read.from, by: reader };
+            seen.insert(model, read.from, visibility);
+            session_reads.visit_dependencies(model, read.from, &mut cursors, budget, |write| {
+                visible.insert(model, write, visibility);
+            })?;
+        }
+    }
+    Ok(constrained)
 }
 
 /// The external reads of each session in order: the reader's position in the session, and the writer.

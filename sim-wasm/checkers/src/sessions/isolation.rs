@@ -69,12 +69,8 @@ pub(super) fn read_atomic(
             for (key, later) in &later {
                 budget.step()?;
                 if let Some(earlier) = last.get(key) {
-                    graph.infer(
-                        *reader,
-                        ExternalRead { key: *key, from: *later },
-                        *earlier,
-                        Visibility::Session,
-                    );
+                    let read = ExternalRead { key: *key, from: *later };
+                    graph.infer(*reader, read, *earlier, Visibility::Session);
                 }
             }
             let sources: FastMap<TxnId, ()> = reads.iter().map(|read| (read.from, ())).collect();

@@ -31,6 +31,18 @@ pub(super) enum ReadAnomaly {
     Ambiguous,
 }
 
+impl ReadAnomaly {
+    /// Returns the name under which the anomaly is reported.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Aborted { .. } => "G1a",
+            Self::Intermediate { .. } => "G1b",
+            Self::Internal { .. } => "internal",
+            Self::ThinAir | Self::FutureWrite { .. } | Self::Ambiguous => "thin-air-read",
+        }
+    }
+}
+
 #[derive(Debug, Clone, Copy)]
 struct WritePosition {
     operation: usize,

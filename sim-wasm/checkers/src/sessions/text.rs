@@ -130,20 +130,10 @@ impl SessionText<'_, '_> {
                 (format!("{read} (expected {written}, which the same transaction had just written)."), None)
             }
         };
-        let location = |operation: &Operation| operation.returned.unwrap_or(operation.called);
-        let mut witness: Vec<_> =
-            writer.map(|writer| history.operations[writer].called).into_iter().collect();
-        witness.push(location(reader));
+        let mut witness = vec![reader.returned.unwrap_or(reader.called)];
+        witness.extend(writer.map(|writer| history.operations[writer].called));
         witness.sort_unstable();
-        let name = match anomaly.kind {
-            ReadAnomaly::Aborted { .. } => "G1a",
-            ReadAnomaly::Intermediate { .. } => "G1b",
-            ReadAnomaly::Internal { .. } => "internal",
-            ReadAnomaly::ThinAir | ReadAnomaly::FutureWrite { .. } | ReadAnomaly::Ambiguous => {
-                "thin-air-read"
-            }
-        };
-        Some(Failure { reason, witness, anomalies: Vec::new() }.with_anomaly(name))
+        Some(Failure { reason, witness, anomalies: Vec::new() }.with_anomaly(anomaly.kind.name()))
     }
 
     /// Explains why a read with several possible writers prevents a verdict.

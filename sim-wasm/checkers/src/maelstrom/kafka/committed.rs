@@ -10,7 +10,7 @@ use crate::verdict::Location;
 /// All commits and listings of one key.
 #[derive(Default)]
 struct CommitHistory {
-    /// The commits that did not fail, in call order.
+    /// The commits that did not fail, in call order. A commit's index here is its rank.
     commits: Vec<OffsetCommit>,
     /// The successful listings: the index of the operation, and the offset that it returned.
     lists: Vec<(usize, Option<i64>)>,
@@ -61,14 +61,7 @@ impl CommitHistory {
     fn judge(&self, ops: &KafkaOps<'_>, key: KeyIndex, anomalies: &mut KafkaAnomalies) {
         let highest = self.prefix_maxima();
         let last_returns = LastReturns::new(&self.commits);
-        let mut acknowledged: Vec<(usize, Location)> = self
-            .commits
-            .iter()
-            .enumerate()
-            .filter_map(|(rank, commit)| Some((rank, commit.returned?)))
-            .collect();
-        acknowledged.sort_by_key(|(_, returned)| *returned);
-        let mut acknowledged = acknowledged.into_iter().peekable();
+        let mut acknowledged = self.acknowledgements().into_iter().peekable();
         let mut maxima = SuffixMaxima::new(self.commits.len());
         for &(index, listed) in &self.lists {
             let list = &ops.all[index];
@@ -109,6 +102,18 @@ impl CommitHistory {
                 Some(*highest)
             })
             .collect()
+    }
+
+    /// Returns the rank and the response of each acknowledged commit, in the order of the responses.
+    fn acknowledgements(&self) -> Vec<(usize, Location)> {
+        let mut acknowledged: Vec<(usize, Location)> = self
+            .commits
+            .iter()
+            .enumerate()
+            .filter_map(|(rank, commit)| Some((rank, commit.returned?)))
+            .collect();
+        acknowledged.sort_by_key(|(_, returned)| *returned);
+        acknowledged
     }
 
     /// Considers the commits of `offset` that were called before `end`, and returns the first commit called
