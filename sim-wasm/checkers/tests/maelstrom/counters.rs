@@ -91,14 +91,14 @@ fn assert_matches_reference(name: &str, allows_decrement: bool) {
         };
         let finding = run_check(find_check(name).unwrap(), &history);
         assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));
-        let Value::List(ranges) = result(&finding, "acceptable") else { panic!("a list") };
+        let Value::List(ranges) = result(&finding, "acceptable") else { panic!("expected a list") };
         let mut expanded = BTreeSet::new();
         for range in ranges {
-            let Value::List(ends) = range else { panic!("a range") };
+            let Value::List(ends) = range else { panic!("expected a range") };
             expanded.extend(ends[0].as_int().unwrap()..=ends[1].as_int().unwrap());
         }
         assert_eq!(expanded, sums, "{}", describe_history(&history));
-        let Value::List(errors) = result(&finding, "errors") else { panic!("a list") };
+        let Value::List(errors) = result(&finding, "errors") else { panic!("expected a list") };
         assert_eq!(errors.len(), error_count, "{}", describe_history(&history));
         verdicts.add(expected);
     }

@@ -22,10 +22,8 @@ pub fn random_history(
     (calls, finals): (u64, u64),
 ) -> History {
     let mut history = History { is_timed: !rng.falls(1, 20), ..History::default() };
-    let mut pending: Vec<(u32, Option<usize>)> = Vec::new();
-    for client in 0..clients {
-        pending.push((history.intern_process(&format!("c{client}")), None));
-    }
+    let mut pending: Vec<(u32, Option<usize>)> =
+        (0..clients).map(|client| (history.intern_process(&format!("c{client}")), None)).collect();
     let (mut location, mut now, mut issued) = (0, 0, 0);
     while issued < calls + finals || pending.iter().any(|(_, operation)| operation.is_some()) {
         location += 1;
@@ -35,39 +33,48 @@ pub fn random_history(
         // Final operations begin when all others have ended.
         let is_final = issued >= calls;
         let must_wait = issued == calls && pending.iter().any(|(_, operation)| operation.is_some());
-        match operation {
-            Some(index) => {
-                let completion = cluster.respond(rng, &history.operations[index]);
-                let operation = &mut history.operations[index];
-                operation.returned = (completion != Completion::Info).then_some(Location(location));
-                operation.returned_at = Some(Time(now));
-                operation.completion = completion;
-                let is_indeterminate = operation.is_open();
-                let next = format!("c{client}/{location}");
-                pending[client] =
-                    (if is_indeterminate { history.intern_process(&next) } else { process }, None);
+        if let Some(index) = operation {
+            let operation = &mut history.operations[index];
+            complete(operation, cluster.respond(rng, operation), Location(location), Time(now));
+            pending[client].1 = None;
+            if operation.is_open() {
+                pending[client].0 = history.intern_process(&format!("c{client}/{location}"));
             }
-            None if issued < calls + finals && !must_wait => {
-                issued += 1;
-                let (f, input) = cluster.next_request(rng, process, is_final);
-                pending[client].1 = Some(history.operations.len());
-                history.operations.push(Operation {
-                    node: None,
-                    process,
-                    function: f.to_owned(),
-                    input,
-                    completion: Completion::Info,
-                    called: Location(location),
-                    returned: None,
-                    called_at: Time(now),
-                    returned_at: None,
-                    is_final,
-                });
-            }
-            None => {}
+        } else if issued < calls + finals && !must_wait {
+            issued += 1;
+            let request = cluster.next_request(rng, process, is_final);
+            pending[client].1 = Some(history.operations.len());
+            history.operations.push(invoke(process, request, Location(location), Time(now), is_final));
         }
     }
     history
+}
+
+fn invoke(
+    process: u32,
+    (function, input): (&str, Value),
+    called: Location,
+    called_at: Time,
+    is_final: bool,
+) -> Operation {
+    Operation {
+        node: None,
+        process,
+        function: function.to_owned(),
+        input,
+        completion: Completion::Info,
+        called,
+        returned: None,
+        called_at,
+        returned_at: None,
+        is_final,
+    }
+}
+
+fn complete(operation: &mut Operation, completion: Completion, location: Location, at: Time) {
+    operation.returned = (completion != Completion::Info).then_some(location);
+    operation.returned_at = Some(at);
+    operation.completion = completion;
 }
 
 pub fn run_check(check: &Check, history: &History) -> Finding {

@@ -124,21 +124,11 @@ impl FakeKafka {
                 let requested = operation.argument("offsets").cloned();
                 map([("msgs", self.execute_poll(rng, operation.process, requested.as_ref(), i64::MAX))])
             }
-            "txn" => {
-                // A transaction polls its own messages only if the cluster misbehaves.
-                let Some(Value::List(steps)) = operation.argument("txn") else { panic!("steps") };
-                let own = steps.iter().filter_map(|step| match step {
-                    Value::List(step) => step.get(2).and_then(Value::as_int),
-                    _ => None,
-                });
-                let visible_below = own.min().unwrap_or(i64::MAX);
-                let visible_below = if self.should_misbehave(rng) { i64::MAX } else { visible_below };
-                let steps =
-                    steps.iter().map(|step| self.execute_step(rng, operation.process, step, visible_below));
-                map([("txn", Value::List(steps.collect()))])
-            }
+            "txn" => self.execute_transaction(rng, operation),
             "commit_offsets" => {
-                let Some(Value::Map(requested)) = operation.argument("offsets") else { panic!("offsets") };
+                let Some(Value::Map(requested)) = operation.argument("offsets") else {
+                    panic!("expected offsets")
+                };
                 for (key, offset) in requested {
                     if !self.should_misbehave(rng) {
                         self.committed.insert(key.clone(), offset.as_int().unwrap());
@@ -146,30 +136,45 @@ impl FakeKafka {
                 }
                 Value::Null
             }
-            "list_committed_offsets" => {
-                let Some(Value::List(keys)) = operation.argument("keys") else { panic!("keys") };
-                let keys: Vec<String> = keys.iter().map(|key| key.as_text().unwrap().to_owned()).collect();
-                self.reset_positions(operation.process, Some(&keys));
-                let mut listed: Vec<(String, i64)> = Vec::new();
-                for key in keys {
-                    let error = if self.should_misbehave(rng) { rng.below(6) as i64 - 2 } else { 0 };
-                    if let Some(offset) = self.committed.get(&key) {
-                        listed.push((key, offset + error));
-                    } else if rng.falls(1, 4) {
-                        listed.push((key, error));
-                    }
-                }
-                map([("offsets", offsets(listed.into_iter()))])
-            }
+            "list_committed_offsets" => self.execute_listing(rng, operation),
             _ => {
                 let keys = operation.argument("keys").map(|keys| {
-                    let Value::List(keys) = keys else { panic!("keys") };
+                    let Value::List(keys) = keys else { panic!("expected keys") };
                     keys.iter().map(|key| key.as_text().unwrap().to_owned()).collect::<Vec<String>>()
                 });
                 self.reset_positions(operation.process, keys.as_deref());
                 Value::Null
             }
         }
+    }
+
+    fn execute_transaction(&mut self, rng: &mut Dice, operation: &Operation) -> Value {
+        // A transaction polls its own messages only if the cluster misbehaves.
+        let Some(Value::List(steps)) = operation.argument("txn") else { panic!("expected steps") };
+        let own = steps.iter().filter_map(|step| match step {
+            Value::List(step) => step.get(2).and_then(Value::as_int),
+            _ => None,
+        });
+        let visible_below = own.min().unwrap_or(i64::MAX);
+        let visible_below = if self.should_misbehave(rng) { i64::MAX } else { visible_below };
+        let steps = steps.iter().map(|step| self.execute_step(rng, operation.process, step, visible_below));
+        map([("txn", Value::List(steps.collect()))])
+    }
+
+    fn execute_listing(&mut self, rng: &mut Dice, operation: &Operation) -> Value {
+        let Some(Value::List(keys)) = operation.argument("keys") else { panic!("expected keys") };
+        let keys: Vec<String> = keys.iter().map(|key| key.as_text().unwrap().to_owned()).collect();
+        self.reset_positions(operation.process, Some(&keys));
+        let mut listed: Vec<(String, i64)> = Vec::new();
+        for key in keys {
+            let error = if self.should_misbehave(rng) { rng.below(6) as i64 - 2 } else { 0 };
+            if let Some(offset) = self.committed.get(&key) {
+                listed.push((key, offset + error));
+            } else if rng.falls(1, 4) {
+                listed.push((key, error));
+            }
+        }
+        map([("offsets", offsets(listed.into_iter()))])
     }
 
     fn reset_positions(&mut self, process: u32, except: Option<&[String]>) {
@@ -184,7 +189,7 @@ impl FakeKafka {
         execute_step: &Value,
         visible_below: i64,
     ) -> Value {
-        let Value::List(items) = execute_step else { panic!("a step") };
+        let Value::List(items) = execute_step else { panic!("expected a step") };
         if items.len() == 1 {
             return Value::List(vec![items[0].clone(), self.execute_poll(rng, process, None, visible_below)]);
         }

@@ -77,7 +77,7 @@ impl<'a> KafkaReference<'a> {
     fn add_poll(&mut self, operation: &'a Operation, response: Option<&Value>) {
         for (key, entries) in pairs(response) {
             for entry in list(&entries) {
-                let [offset, message] = list(entry) else { panic!("an entry") };
+                let [offset, message] = list(entry) else { panic!("expected an entry") };
                 self.polls.push((
                     operation,
                     key.clone(),

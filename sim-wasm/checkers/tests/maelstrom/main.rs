@@ -5,6 +5,8 @@
 mod common;
 mod counters;
 mod generator;
+#[path = "../support/golden.rs"]
+mod golden;
 mod kafka;
 mod kafka_reference;
 mod malformed;

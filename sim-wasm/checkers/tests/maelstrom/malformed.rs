@@ -1,9 +1,9 @@
 //! Tests that the checks reject malformed evidence with a message, and never panic on mutated histories.
 
 use crate::common::Dice;
+use crate::golden::golden_texts;
 use checkers::formats::netsplit;
 use checkers::{Check, CheckError, Completion, Evidence, Location, find_check};
-use std::path::Path;
 use trace::{Time, Value};
 
 const NAMES: [&str; 8] =
@@ -144,14 +144,7 @@ fn has_verdict(check: &Check, evidence: &Evidence) -> bool {
 }
 
 fn golden_histories(name: &str) -> Vec<Evidence> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories");
-    let mut files = Vec::new();
-    for kind in ["ok", "bad", "unknown"] {
-        let Ok(entries) = std::fs::read_dir(root.join(kind).join(name)) else { continue };
-        files.extend(entries.map(|entry| entry.unwrap().path()));
-    }
-    files.sort();
-    files.iter().map(|path| netsplit::read(&std::fs::read_to_string(path).unwrap()).unwrap()).collect()
+    golden_texts(name).iter().map(|text| netsplit::read(text).unwrap()).collect()
 }
 
 const EDGE_VALUES: [&str; 12] = [

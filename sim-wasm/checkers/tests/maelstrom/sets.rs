@@ -6,7 +6,7 @@ use crate::generator::{
     verdict,
 };
 use checkers::{Completion, Finding, History, Location, Operation, find_check};
-use trace::{Time, Value};
+use trace::Value;
 
 /// Two replicas that merge their elements at random times.
 #[derive(Default)]
@@ -82,14 +82,16 @@ impl FakeSet {
 
 #[derive(Default)]
 struct ExpectedSetResults {
-    lists: [Vec<i64>; 5],
+    lost: Vec<i64>,
+    never_read: Vec<i64>,
+    stale: Vec<i64>,
+    duplicated: Vec<i64>,
+    unexpected: Vec<i64>,
     stable_count: i64,
     stable_latencies: Vec<u64>,
     lost_latencies: Vec<u64>,
     is_timed: bool,
 }
-
-const LISTS: [&str; 5] = ["lost", "never_read", "stale", "duplicated", "unexpected"];
 
 fn numbers(operation: &Operation, field: &str) -> Option<Vec<i64>> {
     match operation.output()?.get(field)? {
@@ -116,7 +118,7 @@ fn reference_results(history: &History, names: [&str; 3]) -> ExpectedSetResults 
         let contains = |read: &(&Operation, Vec<i64>)| read.1.contains(&element);
         let is_read = reads.iter().any(contains);
         if reads.iter().any(|(_, list)| list.iter().filter(|item| **item == element).count() > 1) {
-            expected.lists[3].push(element);
+            expected.duplicated.push(element);
         }
         let attempts: Vec<&&Operation> = adds.iter().filter(|add| !add.is_failed()).collect();
         let first_call = attempts.first().copied().or(adds.first()).map(|add| add.called);
@@ -126,18 +128,28 @@ fn reference_results(history: &History, names: [&str; 3]) -> ExpectedSetResults 
                 && first_call.is_some_and(|first_call| read.0.returned.unwrap() < first_call)
         };
         if is_read && (attempts.is_empty() || reads.iter().any(is_early)) {
-            expected.lists[4].push(element);
+            expected.unexpected.push(element);
         }
         let Some(first_call) = first_call else { continue };
+        expected.classify(element, first_call, &adds, &reads);
+    }
+    expected
+}
+
+impl ExpectedSetResults {
+    /// Classifies an element as stable, lost or never read, using the reads that returned after `first_call`.
+    fn classify(
+        &mut self,
+        element: i64,
+        first_call: Location,
+        adds: &[&Operation],
+        reads: &[(&Operation, Vec<i64>)],
+    ) {
+        let contains = |read: &(&Operation, Vec<i64>)| read.1.contains(&element);
         let reads = reads.iter().filter(|(read, _)| read.returned.unwrap() > first_call);
-        let mut known: Option<(Location, Time)> = None;
         let acknowledged = adds.iter().filter(|add| add.is_ok()).copied();
-        for operation in
-            acknowledged.chain(reads.clone().filter(|read| contains(read)).map(|(read, _)| *read))
-        {
-            let at = (operation.returned.unwrap(), operation.returned_at.unwrap());
-            known = Some(known.map_or(at, |known| known.min(at)));
-        }
+        let proofs = acknowledged.chain(reads.clone().filter(|read| contains(read)).map(|(read, _)| *read));
+        let known = proofs.map(|proof| (proof.returned.unwrap(), proof.returned_at.unwrap())).min();
         let last = |is_present: bool| {
             reads.clone().filter(|read| contains(read) == is_present).map(|(read, _)| *read).next_back()
         };
@@ -150,27 +162,24 @@ fn reference_results(history: &History, names: [&str; 3]) -> ExpectedSetResults 
             u64::try_from(nanoseconds.max(0) / 1_000_000).unwrap()
         };
         if present.is_some() && location(absent) < location(present) {
-            expected.stable_count += 1;
-            expected.stable_latencies.push(since_known(absent));
+            self.stable_count += 1;
+            self.stable_latencies.push(since_known(absent));
             if since_known(absent) > 0 {
-                expected.lists[2].push(element);
+                self.stale.push(element);
             }
         } else if known.is_some_and(|(known, _)| i64::from(known.0) < location(absent))
             && location(present) < location(absent)
         {
-            expected.lists[0].push(element);
-            expected.lost_latencies.push(since_known(present));
+            self.lost.push(element);
+            self.lost_latencies.push(since_known(present));
         } else {
-            expected.lists[1].push(element);
+            self.never_read.push(element);
         }
     }
-    expected
-}
 
-impl ExpectedSetResults {
     fn verdict(&self) -> &'static str {
-        let is_lost = self.is_timed && !self.lists[0].is_empty();
-        if is_lost || !self.lists[3].is_empty() || !self.lists[4].is_empty() {
+        let is_lost = self.is_timed && !self.lost.is_empty();
+        if is_lost || !self.duplicated.is_empty() || !self.unexpected.is_empty() {
             "fail"
         } else if self.is_timed && self.stable_count > 0 {
             "pass"
@@ -180,8 +189,15 @@ impl ExpectedSetResults {
     }
 
     fn assert_matches(&self, finding: &Finding, history: &History) {
-        for (field, expected) in LISTS.iter().zip(&self.lists) {
-            let Value::List(items) = result(finding, field) else { panic!("a list") };
+        let lists = [
+            ("lost", &self.lost),
+            ("never_read", &self.never_read),
+            ("stale", &self.stale),
+            ("duplicated", &self.duplicated),
+            ("unexpected", &self.unexpected),
+        ];
+        for (field, expected) in lists {
+            let Value::List(items) = result(finding, field) else { panic!("expected a list") };
             let element = |item: &Value| match item {
                 Value::List(pair) => pair[0].as_int().unwrap(),
                 item => item.as_int().unwrap(),

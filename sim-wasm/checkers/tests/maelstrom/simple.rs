@@ -96,12 +96,7 @@ fn unique_ids_matches_the_reference_model() {
         let id_of = |operation: &Operation| operation.output().and_then(|output| output.get("id")).cloned();
         let returned_ids: Vec<Value> = history.operations.iter().filter_map(id_of).collect();
         let occurrences = |id: &Value| returned_ids.iter().filter(|other| *other == id).count();
-        let mut repeated: Vec<&Value> = Vec::new();
-        for id in &returned_ids {
-            if occurrences(id) > 1 && !repeated.contains(&id) {
-                repeated.push(id);
-            }
-        }
+        let repeated = duplicates(&returned_ids);
         let expected = match (returned_ids.len(), repeated.len()) {
             (0, _) => "unknown",
             (_, 0) => "pass",
@@ -122,14 +117,21 @@ fn unique_ids_matches_the_reference_model() {
                 describe_history(&history)
             );
         }
-        let Value::List(pairs) = result(&finding, "duplicated") else { panic!("a list") };
+        let Value::List(pairs) = result(&finding, "duplicated") else { panic!("expected a list") };
         for pair in pairs {
-            let Value::List(pair) = pair else { panic!("a pair") };
+            let Value::List(pair) = pair else { panic!("expected a pair") };
             assert_eq!(pair[1], Value::Int(occurrences(&pair[0]) as i64), "{}", describe_history(&history));
         }
         verdicts.add(expected);
     }
     assert!(verdicts.is_balanced(), "{verdicts:?}");
+}
+
+/// Returns each value that occurs more than once, at its second occurrence.
+fn duplicates(values: &[Value]) -> Vec<&Value> {
+    let is_second =
+        |index: &usize| values[..*index].iter().filter(|other| **other == values[*index]).count() == 1;
+    (0..values.len()).filter(is_second).map(|index| &values[index]).collect()
 }
 
 struct RandomOutcomes;
@@ -148,9 +150,12 @@ impl FakeCluster for RandomOutcomes {
     }
 }
 
-fn count_outcomes(history: &History, f: Option<&str>) -> [i64; 4] {
+fn count_outcomes(history: &History, function: Option<&str>) -> [i64; 4] {
     let count = |predicate: fn(&Operation) -> bool| {
-        let all = history.operations.iter().filter(|operation| f.is_none_or(|f| operation.function == f));
+        let all = history
+            .operations
+            .iter()
+            .filter(|operation| function.is_none_or(|function| operation.function == function));
         all.filter(|operation| predicate(operation)).count() as i64
     };
     [count(|_| true), count(Operation::is_ok), count(Operation::is_failed), count(Operation::is_open)]
@@ -174,17 +179,17 @@ fn stats_matches_the_reference_model() {
         }
         let by_function = result(&finding, "by_f");
         let mut expected = if history.operations.is_empty() { "unknown" } else { "pass" };
-        for f in ["read", "write", "cas"] {
-            let counts = count_outcomes(&history, Some(f));
+        for function in ["read", "write", "cas"] {
+            let counts = count_outcomes(&history, Some(function));
             if counts[0] == 0 {
-                assert_eq!(by_function.get(f), None);
+                assert_eq!(by_function.get(function), None);
                 continue;
             }
             if counts[1] == 0 {
                 expected = "fail";
             }
             for (field, count) in fields.iter().zip(counts) {
-                assert_eq!(by_function.get(f).unwrap().get(field), Some(&Value::Int(count)));
+                assert_eq!(by_function.get(function).unwrap().get(field), Some(&Value::Int(count)));
             }
         }
         assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));

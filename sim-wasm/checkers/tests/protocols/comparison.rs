@@ -1,7 +1,8 @@
 //! Helpers that build records, read their fields, and compare a check with its reference model.
 
 use crate::common::Dice;
-use checkers::{Evidence, Location, Record, Verdict, find_check};
+use crate::verdict::has_passed;
+use checkers::{Evidence, Location, Record, find_check};
 use trace::{Time, Value};
 
 /// The number of random runs per check.
@@ -84,17 +85,12 @@ pub fn has_crashed(records: &[Record], process: &str, from: usize, to: usize) ->
     records[from..to].iter().any(|record| record.node == process && record.value == Value::Null)
 }
 
-/// Whether a check passed, or `None` if there was nothing to judge.
-pub type OptionalPass = Option<bool>;
-
-pub fn verdict(name: &str, records: &[Record], options: &[(String, Value)]) -> OptionalPass {
+pub fn verdict(name: &str, records: &[Record], options: &[(String, Value)]) -> Option<bool> {
     let evidence = Evidence { records: records.to_vec(), ..Evidence::default() };
     let finding = find_check(name).unwrap().judge(&evidence, options);
-    match finding.unwrap_or_else(|error| panic!("{name}: {error:?}{}", describe_records(records))).verdict {
-        Verdict::Pass => Some(true),
-        Verdict::Fail(_) => Some(false),
-        Verdict::Unknown { .. } => None,
-    }
+    has_passed(
+        &finding.unwrap_or_else(|error| panic!("{name}: {error:?}{}", describe_records(records))).verdict,
+    )
 }
 
 /// The witnesses of these checks also depend on other records, which give the members or the proposals.
@@ -122,7 +118,7 @@ pub fn assert_matches_reference(
     name: &str,
     settings: &[(&str, &str)],
     generate: impl Fn(&mut Dice) -> Vec<Record>,
-    reference: impl Fn(&[Record]) -> OptionalPass,
+    reference: impl Fn(&[Record]) -> Option<bool>,
 ) {
     let (mut passed, mut failed) = (0, 0);
     let options = options(settings);

@@ -32,7 +32,7 @@ fn random_consensus_run(rng: &mut Dice) -> Vec<Record> {
     run.records
 }
 
-fn agreement(records: &[Record]) -> OptionalPass {
+fn agreement(records: &[Record]) -> Option<bool> {
     let decided = |record| get(record, "decided");
     let is_same_instance = |a: &Record, b: &Record| get(a, "instance") == get(b, "instance");
     let mut is_valid = true;
@@ -78,7 +78,7 @@ fn random_commit_run(rng: &mut Dice) -> Vec<Record> {
     run.records
 }
 
-fn atomic_commit(records: &[Record], participants: &[&str]) -> OptionalPass {
+fn atomic_commit(records: &[Record], participants: &[&str]) -> Option<bool> {
     let decision = |record| get(record, "decision");
     let is_same_instance = |a: &Record, b: &Record| get(a, "transaction") == get(b, "transaction");
     let mut is_valid = true;

@@ -44,7 +44,7 @@ fn random_lock_run(rng: &mut Dice) -> Vec<Record> {
     run.records
 }
 
-fn mutual_exclusion(records: &[Record], holders_max: usize) -> OptionalPass {
+fn mutual_exclusion(records: &[Record], holders_max: usize) -> Option<bool> {
     let is_same_lock = |a: &Record, b: &Record| get(a, "lock") == get(b, "lock");
     let ends = |a: &Record, b: &Record| {
         a.node == b.node
@@ -88,7 +88,7 @@ fn random_lease_run(rng: &mut Dice) -> Vec<Record> {
     run.records
 }
 
-fn leases(records: &[Record]) -> OptionalPass {
+fn leases(records: &[Record]) -> Option<bool> {
     let until = |record: &Record| match get(record, "until") {
         Some(Value::Int(ms)) => Some(*ms),
         Some(Value::Float(ms)) => Some(*ms as i64),
@@ -141,7 +141,7 @@ fn random_fencing_run(rng: &mut Dice) -> Vec<Record> {
     run.records
 }
 
-fn fencing(records: &[Record]) -> OptionalPass {
+fn fencing(records: &[Record]) -> Option<bool> {
     let is_accepted = |record: &Record| get(record, "accepted") != Some(&Value::Bool(false));
     let holder =
         |record: &Record| get(record, "holder").map_or_else(|| Value::text(&*record.node), Clone::clone);

@@ -5,9 +5,13 @@
 mod common;
 mod comparison;
 mod decisions;
+#[path = "../support/golden.rs"]
+mod golden;
 mod locks;
 mod malformed;
 mod panics;
 mod paxos;
 mod quorums;
 mod raft;
+#[path = "../support/verdict.rs"]
+mod verdict;

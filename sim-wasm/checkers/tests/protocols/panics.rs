@@ -1,10 +1,9 @@
 //! Tests that no check panics on golden histories with dropped, duplicated, swapped or corrupted records.
 
 use crate::common::Dice;
+use crate::golden::golden_texts;
 use checkers::formats::netsplit;
 use checkers::{Evidence, Record};
-use std::fs;
-use std::path::Path;
 use trace::Value;
 
 /// The minimum total number of mutated histories.
@@ -28,19 +27,7 @@ const EDGE_VALUES: [&str; 14] = [
 ];
 
 fn golden_records(check: &str) -> Vec<Vec<Record>> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories");
-    let folders = ["ok", "bad", "unknown"].map(|kind| root.join(kind).join(check));
-    let mut paths: Vec<_> = folders
-        .iter()
-        .filter_map(|folder| fs::read_dir(folder).ok())
-        .flatten()
-        .collect::<Result<_, _>>()
-        .unwrap();
-    paths.sort_by_key(fs::DirEntry::path);
-    paths
-        .iter()
-        .map(|entry| netsplit::read(&fs::read_to_string(entry.path()).unwrap()).unwrap().records)
-        .collect()
+    golden_texts(check).iter().map(|text| netsplit::read(text).unwrap().records).collect()
 }
 
 /// Replaces `value`, or a random value nested in it, with an edge case.

@@ -77,7 +77,7 @@ fn sort_key(value: &Value) -> (i64, String) {
     }
 }
 
-fn one_value_chosen(records: &[Record], quorum: Option<usize>) -> OptionalPass {
+fn one_value_chosen(records: &[Record], quorum: Option<usize>) -> Option<bool> {
     let nodes: BTreeSet<&str> = records.iter().map(|record| record.node.as_str()).collect();
     let quorum = quorum.unwrap_or(nodes.len() / 2 + 1);
     let is_same = |a: &Record, b: &Record| {
@@ -100,7 +100,7 @@ fn one_value_chosen(records: &[Record], quorum: Option<usize>) -> OptionalPass {
     if chosen.is_empty() { None } else { Some(!has_conflict) }
 }
 
-fn promises_kept(records: &[Record]) -> OptionalPass {
+fn promises_kept(records: &[Record]) -> Option<bool> {
     let promised = |record| get(record, "promised").map(sort_key);
     let accepted = |record| get(record, "accepted_ballot").map(sort_key);
     let mut is_valid = true;

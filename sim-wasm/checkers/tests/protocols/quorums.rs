@@ -52,7 +52,7 @@ fn sizes_overlap(left: i64, right: i64, n: i64) -> bool {
     sets(left).all(|a| sets(right).all(|b| a & b != 0))
 }
 
-fn quorum(records: &[Record], writes_must_overlap: bool) -> OptionalPass {
+fn quorum(records: &[Record], writes_must_overlap: bool) -> Option<bool> {
     let (mut has_evidence, mut is_valid) = (false, true);
     for ((_, a), (_, b)) in pairs(records) {
         let (Some(left), Some(right)) = (items(a, "nodes"), items(b, "nodes")) else { continue };
@@ -101,7 +101,7 @@ fn members(record: &Record) -> Option<BTreeSet<String>> {
     Some(items(record, "members")?.iter().map(Value::to_json).collect())
 }
 
-fn membership_by_view(records: &[Record]) -> OptionalPass {
+fn membership_by_view(records: &[Record]) -> Option<bool> {
     let (mut has_evidence, mut is_valid) = (false, true);
     for ((_, a), (_, b)) in pairs(records) {
         let (Some(left), Some(right)) = (members(a), members(b)) else { continue };
@@ -113,7 +113,7 @@ fn membership_by_view(records: &[Record]) -> OptionalPass {
     if is_valid { has_evidence.then_some(true) } else { Some(false) }
 }
 
-fn final_membership(records: &[Record]) -> OptionalPass {
+fn final_membership(records: &[Record]) -> Option<bool> {
     let last = |name: &str| {
         let own = records.iter().rev().filter(|record| record.node == name);
         let mut since_last_crash = own.take_while(|record| record.value != Value::Null);

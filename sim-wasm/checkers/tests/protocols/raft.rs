@@ -178,25 +178,25 @@ fn entry_term(entry: &Value) -> Option<i64> {
 }
 
 /// A run without violations passes only if there was something to judge.
-fn verdict_of(has_evidence: bool, is_valid: bool) -> OptionalPass {
+fn verdict_of(has_evidence: bool, is_valid: bool) -> Option<bool> {
     if is_valid { has_evidence.then_some(true) } else { Some(false) }
 }
 
-fn one_leader_a_term(records: &[Record]) -> OptionalPass {
+fn one_leader_a_term(records: &[Record]) -> Option<bool> {
     let is_conflict = |((_, a), (_, b)): ((usize, &Record), (usize, &Record))| {
         is_leader(a) && is_leader(b) && term(a) == term(b) && a.node != b.node
     };
     verdict_of(records.iter().any(is_leader), !pairs(records).any(is_conflict))
 }
 
-fn one_vote_a_term(records: &[Record]) -> OptionalPass {
+fn one_vote_a_term(records: &[Record]) -> Option<bool> {
     let is_conflict = |((_, a), (_, b)): ((usize, &Record), (usize, &Record))| {
         a.node == b.node && term(a) == term(b) && vote(a).is_some() && vote(b).is_some() && vote(a) != vote(b)
     };
     verdict_of(records.iter().any(|record| vote(record).is_some()), !pairs(records).any(is_conflict))
 }
 
-fn term_never_goes_back(records: &[Record]) -> OptionalPass {
+fn term_never_goes_back(records: &[Record]) -> Option<bool> {
     let same_node: Vec<_> = pairs(records)
         .filter(|((_, a), (_, b))| a.node == b.node && term(a).is_some() && term(b).is_some())
         .map(|((_, a), (_, b))| (term(a), term(b)))
@@ -204,7 +204,7 @@ fn term_never_goes_back(records: &[Record]) -> OptionalPass {
     verdict_of(same_node.iter().any(|(a, b)| a != b), !same_node.iter().any(|(a, b)| b < a))
 }
 
-fn log_matching(records: &[Record]) -> OptionalPass {
+fn log_matching(records: &[Record]) -> Option<bool> {
     let mut is_valid = true;
     for a in records.iter().filter_map(log) {
         for b in records.iter().filter_map(log) {
@@ -217,7 +217,7 @@ fn log_matching(records: &[Record]) -> OptionalPass {
     verdict_of(records.iter().filter_map(log).any(|log| !log.is_empty()), is_valid)
 }
 
-fn leader_append_only(records: &[Record]) -> OptionalPass {
+fn leader_append_only(records: &[Record]) -> Option<bool> {
     let same_node: Vec<_> = pairs(records)
         .filter(|((_, a), (_, b))| a.node == b.node && is_leader(a) && is_leader(b) && term(a) == term(b))
         .filter_map(|((_, a), (_, b))| Some((log(a)?, log(b)?)))
@@ -225,7 +225,7 @@ fn leader_append_only(records: &[Record]) -> OptionalPass {
     verdict_of(same_node.iter().any(|(a, b)| a != b), same_node.iter().all(|(a, b)| b.starts_with(a)))
 }
 
-fn leader_completeness(records: &[Record]) -> OptionalPass {
+fn leader_completeness(records: &[Record]) -> Option<bool> {
     let (mut has_evidence, mut is_valid) = (false, true);
     for committer in records.iter().filter(|record| term(record).is_some()) {
         for leader in records.iter().filter(|record| is_leader(record) && term(record) > term(committer)) {
@@ -239,14 +239,14 @@ fn leader_completeness(records: &[Record]) -> OptionalPass {
     verdict_of(has_evidence, is_valid)
 }
 
-fn state_machine_safety(records: &[Record]) -> OptionalPass {
+fn state_machine_safety(records: &[Record]) -> Option<bool> {
     let differ = |((_, a), (_, b)): ((usize, &Record), (usize, &Record))| {
         applied(a).iter().zip(applied(b)).any(|(one, other)| *one != other)
     };
     verdict_of(records.iter().any(|record| !applied(record).is_empty()), !pairs(records).any(differ))
 }
 
-fn commit_never_goes_back(records: &[Record], is_durable: bool) -> OptionalPass {
+fn commit_never_goes_back(records: &[Record], is_durable: bool) -> Option<bool> {
     let commit = |record: &Record| int(record, "commit");
     let is_decrease = |((i, a), (j, b)): ((usize, &Record), (usize, &Record))| {
         let is_same_incarnation = is_durable || !has_crashed(records, &a.node, i, j);
@@ -256,7 +256,7 @@ fn commit_never_goes_back(records: &[Record], is_durable: bool) -> OptionalPass 
 }
 
 /// The name of an anomaly, and the reference model that detects it.
-type RaftReference = (&'static str, fn(&[Record]) -> OptionalPass);
+type RaftReference = (&'static str, fn(&[Record]) -> Option<bool>);
 
 const REFERENCES: [RaftReference; 8] = [
     ("election-safety", one_leader_a_term),

@@ -1,11 +1,9 @@
 //! Tests the session checks on malformed evidence, ambiguous values, large histories and mutated files.
 
-mod common;
-
+use crate::common::Dice;
+use crate::golden::golden_texts;
 use checkers::formats::netsplit;
 use checkers::{Check, CheckError, Evidence, Finding, Verdict, find_check};
-use common::Dice;
-use std::path::Path;
 use trace::Value;
 
 const NAMES: [&str; 8] = [
@@ -30,52 +28,42 @@ fn run_check(name: &str, text: &str, options: &[(&str, &str)]) -> Result<Finding
     find_check(name).unwrap().judge(&netsplit::read(text).unwrap(), &options)
 }
 
+/// Each row has a history, and the line and the start of the expected error.
+const MALFORMED: [(&str, u32, &str); 12] = [
+    ("c1 calls raed {}", 1, "unknown function `raed`; did you mean `read`? It judges read, write and txn"),
+    ("c1 calls write {\"key\": 1}", 1, "the `write` request has no field `value`"),
+    ("c1 calls read {\"key\": 1}\nc1 ok {\"values\": 1}", 2, "the response to `read` has no field `value`"),
+    ("c1 calls txn", 1, "the `txn` request has no field `txn`"),
+    ("c1 calls txn {\"txn\": 3}", 1, "`txn` must be a list of steps, not 3"),
+    (
+        "c1 calls txn {\"txn\": [3]}",
+        1,
+        "a step of `txn` must be [\"r\", key, null] or [\"w\", key, value], not 3",
+    ),
+    ("c1 calls txn {\"txn\": [[\"r\", 1]]}", 1, "a step of `txn` must be"),
+    ("c1 calls txn {\"txn\": [[\"append\", 1, 2]]}", 1, "a step of `txn` must be"),
+    (
+        "c1 calls txn {\"txn\": [[\"r\", 1, null]]}\nc1 ok {\"txn\": []}",
+        2,
+        "the response to `txn` has 0 steps, but its request has 1",
+    ),
+    ("c1 calls txn {\"txn\": [[\"r\", 1, null]]}\nc1 ok {}", 2, "the response to `txn` has no field `txn`"),
+    (
+        "c1 calls txn {\"txn\": [[\"w\", 1, 2]]}\nc1 ok {\"txn\": [[\"w\", 1, 3]]}",
+        2,
+        "the response to `txn` has another step where its request has [\"w\", 1, 2]",
+    ),
+    (
+        "c1 calls txn {\"txn\": [[\"r\", 1, null]]}\nc1 ok {\"txn\": [[\"r\", 2, 3]]}",
+        2,
+        "the response to `txn` has another step where its request has [\"r\", 1, null]",
+    ),
+];
+
 #[test]
 fn malformed_evidence_is_rejected_with_its_location() {
-    let table = [
-        (
-            "c1 calls raed {}",
-            1,
-            "unknown function `raed`; did you mean `read`? It judges read, write and txn",
-        ),
-        ("c1 calls write {\"key\": 1}", 1, "the `write` request has no field `value`"),
-        (
-            "c1 calls read {\"key\": 1}\nc1 ok {\"values\": 1}",
-            2,
-            "the response to `read` has no field `value`",
-        ),
-        ("c1 calls txn", 1, "the `txn` request has no field `txn`"),
-        ("c1 calls txn {\"txn\": 3}", 1, "`txn` must be a list of steps, not 3"),
-        (
-            "c1 calls txn {\"txn\": [3]}",
-            1,
-            "a step of `txn` must be [\"r\", key, null] or [\"w\", key, value], not 3",
-        ),
-        ("c1 calls txn {\"txn\": [[\"r\", 1]]}", 1, "a step of `txn` must be"),
-        ("c1 calls txn {\"txn\": [[\"append\", 1, 2]]}", 1, "a step of `txn` must be"),
-        (
-            "c1 calls txn {\"txn\": [[\"r\", 1, null]]}\nc1 ok {\"txn\": []}",
-            2,
-            "the response to `txn` has 0 steps, but its request has 1",
-        ),
-        (
-            "c1 calls txn {\"txn\": [[\"r\", 1, null]]}\nc1 ok {}",
-            2,
-            "the response to `txn` has no field `txn`",
-        ),
-        (
-            "c1 calls txn {\"txn\": [[\"w\", 1, 2]]}\nc1 ok {\"txn\": [[\"w\", 1, 3]]}",
-            2,
-            "the response to `txn` has another step where its request has [\"w\", 1, 2]",
-        ),
-        (
-            "c1 calls txn {\"txn\": [[\"r\", 1, null]]}\nc1 ok {\"txn\": [[\"r\", 2, 3]]}",
-            2,
-            "the response to `txn` has another step where its request has [\"r\", 1, null]",
-        ),
-    ];
     for name in NAMES {
-        for (text, line, message) in table {
+        for (text, line, message) in MALFORMED {
             let Err(CheckError::Evidence(malformed)) = run_check(name, text, &[]) else {
                 panic!("{name}: {text}")
             };
@@ -158,7 +146,7 @@ fn a_large_history_is_judged_within_the_default_budget() {
 fn a_mutated_history_gives_a_verdict_or_an_error() {
     let checks: Vec<&Check> = checkers::all_checks().collect();
     let checks: Vec<&&Check> = checks.iter().filter(|check| NAMES.contains(&check.name)).collect();
-    let files = golden_files();
+    let files = NAMES.map(golden_texts).concat();
     let mut rng = Dice::of(2);
     let mut judged = 0;
     for _ in 0..MUTATIONS {
@@ -171,33 +159,23 @@ fn a_mutated_history_gives_a_verdict_or_an_error() {
     assert!(judged > MUTATIONS, "only {judged} verdicts");
 }
 
-fn golden_files() -> Vec<String> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories");
-    let mut paths = Vec::new();
-    for (kind, name) in ["ok", "bad", "unknown"].iter().flat_map(|kind| NAMES.map(|name| (kind, name))) {
-        let Ok(folder) = std::fs::read_dir(root.join(kind).join(name)) else { continue };
-        paths.extend(folder.map(|entry| entry.unwrap().path()));
-    }
-    paths.sort();
-    paths.iter().map(|path| std::fs::read_to_string(path).unwrap()).collect()
-}
+const EDGE_VALUES: [&str; 12] = [
+    "null",
+    "1",
+    "2",
+    "-1",
+    "1.5",
+    "\"x\"",
+    "[]",
+    "{}",
+    "[[\"r\", \"x\", 1]]",
+    "true",
+    "\"\"",
+    "9223372036854775807",
+];
 
 /// Drops, duplicates or swaps a few lines, and replaces a few words.
 fn mutate(text: &str, rng: &mut Dice) -> String {
-    const EDGE_VALUES: [&str; 12] = [
-        "null",
-        "1",
-        "2",
-        "-1",
-        "1.5",
-        "\"x\"",
-        "[]",
-        "{}",
-        "[[\"r\", \"x\", 1]]",
-        "true",
-        "\"\"",
-        "9223372036854775807",
-    ];
     // Remove the timestamps, so that lines can be reordered.
     let untimed = |line: &str| match line.strip_prefix('@').and_then(|timed| timed.split_once(' ')) {
         Some((_, rest)) => rest.to_owned(),

@@ -1,207 +1,16 @@
-//! Compares the trace-based progress checks and happened-before with naive reference models. These count
-//! events by name, scan all pairs of events, or compute a transitive closure.
+//! Compares happened-before with a transitive closure, and `happened` with a count of events by name.
 
-mod common;
-mod delivery_agreement;
-
+use crate::common::Dice;
+use crate::comparison::{VerdictComparison, run_check};
+use crate::{empty_payload, processes};
 use checkers::Evidence;
 use checkers::delivery::causality::Causality;
-use common::Dice;
-use delivery_agreement::{PassOrUnknown, VerdictComparison, run_check};
-use std::sync::Arc;
 use trace::{
     ConnectionId, DropReason, Event, EventId, EventKind, FaultId, FaultKind, MessageId, OpId, OpOutcome,
-    Payload, Phase, ProcessId, ProcessInfo, ProcessKind, StreamEvent, Time, Value,
+    Phase, ProcessId, StreamEvent, Time, Value,
 };
 
 const RUNS: u64 = 20_000;
-
-fn empty_payload() -> Arc<Payload> {
-    Arc::new(Payload::Body(Value::Null))
-}
-
-fn processes() -> Vec<ProcessInfo> {
-    ["n1", "n2", "n3", "c1"].map(|name| ProcessInfo { name: name.to_owned(), kind: ProcessKind::Node }).into()
-}
-
-// ---- waiting ------------------------------------------------------------------------------------
-
-/// Generates calls and completions of three clients, usually with a `heal` phase between them.
-fn random_calls(rng: &mut Dice) -> Evidence {
-    let mut run = Evidence::default();
-    run.trace.processes = processes();
-    let mut pending: Vec<OpId> = Vec::new();
-    let (mut now, mut ops) = (0, 0);
-    let heal = rng.below(8);
-    for step in 0..2 + rng.below(9) {
-        now += rng.below(4);
-        let kind = if step == heal {
-            EventKind::Phase(Phase::Heal)
-        } else if pending.is_empty() || rng.falls(1, 3) {
-            let op = OpId(ops);
-            ops += 1;
-            pending.push(op);
-            let client = ProcessId(rng.below(3) as u32);
-            EventKind::Invoke { op, client, node: ProcessId(3), body: empty_payload() }
-        } else {
-            let op = pending.remove(rng.below(pending.len() as u64) as usize);
-            let outcome = match rng.below(6) {
-                0 => OpOutcome::Unknown { code: 0 },
-                1 => OpOutcome::Refused { code: 22, body: empty_payload() },
-                _ => OpOutcome::Ok(empty_payload()),
-            };
-            EventKind::Return { op, outcome }
-        };
-        run.trace.events.push(Event { at: Time::from_ms(now), cause: None, kind });
-    }
-    run
-}
-
-/// An operation with the event indexes of its call and its completion.
-struct TracedCall {
-    client: u32,
-    called: usize,
-    ended: Option<(usize, OpOutcome)>,
-}
-
-fn all_calls(events: &[Event]) -> Vec<TracedCall> {
-    let ended = |op: &OpId| {
-        events.iter().enumerate().find_map(|(index, event)| match &event.kind {
-            EventKind::Return { op: returned_op, outcome } if returned_op == op => {
-                Some((index, outcome.clone()))
-            }
-            _ => None,
-        })
-    };
-    let call = |(called, event): (usize, &Event)| match &event.kind {
-        EventKind::Invoke { op, client, .. } => {
-            Some(TracedCall { client: client.0, called, ended: ended(op) })
-        }
-        _ => None,
-    };
-    events.iter().enumerate().filter_map(call).collect()
-}
-
-fn heal_index(events: &[Event]) -> Option<usize> {
-    events.iter().position(|event| event.kind == EventKind::Phase(Phase::Heal))
-}
-
-/// Returns the groups of clients that are judged together.
-fn client_groups(per_client: bool) -> Vec<Vec<u32>> {
-    if per_client { vec![vec![0], vec![1], vec![2]] } else { vec![vec![0, 1, 2]] }
-}
-
-fn progress_reference(run: &Evidence, within: u64, per_client: bool) -> PassOrUnknown {
-    let events = &run.trace.events;
-    let heal = heal_index(events)?;
-    let until = events[heal].at + Time::from_ms(within);
-    let is_over = events.last()?.at >= until;
-    let (mut has_calls, mut undecided) = (false, false);
-    for clients in client_groups(per_client) {
-        let calls: Vec<TracedCall> =
-            all_calls(events).into_iter().filter(|call| clients.contains(&call.client)).collect();
-        let after = |index: usize| index > heal && events[index].at <= until;
-        let waits = |call: &&TracedCall| {
-            events[call.called].at <= until && call.ended.as_ref().is_none_or(|(index, _)| *index > heal)
-        };
-        if calls.iter().find(waits).is_none() {
-            continue;
-        }
-        has_calls = true;
-        let is_ok = |call: &TracedCall| matches!(&call.ended, Some((at, OpOutcome::Ok(_))) if after(*at));
-        match calls.iter().any(is_ok) {
-            true => {}
-            false if is_over => return Some(false),
-            false => undecided = true,
-        }
-    }
-    (has_calls && !undecided).then_some(true)
-}
-
-#[test]
-fn progress_matches_a_search_for_a_response() {
-    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(31));
-    for _ in 0..RUNS {
-        let run = random_calls(&mut rng);
-        let (within, per_client) = (1 + rng.below(7), rng.falls(1, 2));
-        let options = format!(r#"{{"within": {within}, "each_client": {per_client}}}"#);
-        verdicts.assert_equal(
-            &run,
-            run_check("progress", &run, &options),
-            progress_reference(&run, within, per_client),
-        );
-    }
-    verdicts.assert_balanced("progress");
-}
-
-/// A wait spans two events without a response between them. A call must be pending after the first and before
-/// the second. The end of the run counts as an event.
-fn bounded_wait_reference(
-    run: &Evidence,
-    gap: u64,
-    from: Option<usize>,
-    (per_client, refusals): (bool, bool),
-) -> PassOrUnknown {
-    let events = &run.trace.events;
-    let count = events.len();
-    let at = |index: usize| events[index.min(count - 1)].at;
-    let (mut waits, mut is_valid) = (false, true);
-    for clients in client_groups(per_client) {
-        let calls: Vec<TracedCall> =
-            all_calls(events).into_iter().filter(|call| clients.contains(&call.client)).collect();
-        let open_after = |index: usize| {
-            calls
-                .iter()
-                .any(|call| call.called <= index && call.ended.as_ref().is_none_or(|(end, _)| *end > index))
-        };
-        let open_before = |index: usize| {
-            calls
-                .iter()
-                .any(|call| call.called < index && call.ended.as_ref().is_none_or(|(end, _)| *end >= index))
-        };
-        let is_response = |index: usize| {
-            calls.iter().any(|call| match &call.ended {
-                Some((end, OpOutcome::Ok(_))) => *end == index,
-                Some((end, OpOutcome::Refused { .. })) => refusals && *end == index,
-                _ => false,
-            })
-        };
-        for first in from.unwrap_or(0)..count {
-            for second in first + 1..=count {
-                if !open_after(first) || !open_before(second) || (first + 1..second).any(is_response) {
-                    continue;
-                }
-                waits = true;
-                is_valid &= at(second).since(at(first)) <= Time::from_ms(gap);
-            }
-        }
-    }
-    waits.then_some(is_valid)
-}
-
-#[test]
-fn bounded_wait_matches_a_scan_of_all_pairs_of_events() {
-    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(32));
-    for _ in 0..RUNS {
-        let run = random_calls(&mut rng);
-        let (gap, per_client, refusals, start) =
-            (1 + rng.below(7), rng.falls(1, 2), rng.falls(1, 2), rng.falls(1, 2));
-        let since = if start { "start" } else { "heal" };
-        let options = format!(
-            r#"{{"gap": {gap}, "each_client": {per_client}, "refusals": {refusals}, "since": "{since}"}}"#
-        );
-        let heal = heal_index(&run.trace.events);
-        let expected = if !start && heal.is_none() {
-            None
-        } else {
-            bounded_wait_reference(&run, gap, heal.filter(|_| !start), (per_client, refusals))
-        };
-        verdicts.assert_equal(&run, run_check("bounded_wait", &run, &options), expected);
-    }
-    verdicts.assert_balanced("bounded_wait");
-}
-
-// ---- event counts and happened-before -----------------------------------------------------------
 
 /// An event with its process and its direct predecessors.
 struct GeneratedEvent {
@@ -322,6 +131,27 @@ fn random_events(rng: &mut Dice) -> Vec<GeneratedEvent> {
     all
 }
 
+/// Returns the happened-before matrix. Scenario events have no edges.
+fn transitive_closure(generated: &[GeneratedEvent]) -> Vec<Vec<bool>> {
+    let count = generated.len();
+    let mut before = vec![vec![false; count]; count];
+    for (later, entry) in generated.iter().enumerate().filter(|(_, generated)| !generated.is_scenario) {
+        entry
+            .predecessors
+            .iter()
+            .filter(|earlier| !generated[**earlier].is_scenario)
+            .for_each(|a| before[*a][later] = true);
+    }
+    for through in 0..count {
+        for a in 0..count {
+            for b in 0..count {
+                before[a][b] |= before[a][through] && before[through][b];
+            }
+        }
+    }
+    before
+}
+
 #[test]
 fn happened_before_matches_the_transitive_closure() {
     let mut rng = Dice::of(33);
@@ -333,21 +163,7 @@ fn happened_before_matches_the_transitive_closure() {
         run.trace.events = generated.iter().map(|generated| generated.event.clone()).collect();
         let causality = Causality::from_trace(&run.trace);
         let count = generated.len();
-        let mut before = vec![vec![false; count]; count];
-        for (later, entry) in generated.iter().enumerate().filter(|(_, generated)| !generated.is_scenario) {
-            entry
-                .predecessors
-                .iter()
-                .filter(|earlier| !generated[**earlier].is_scenario)
-                .for_each(|a| before[*a][later] = true);
-        }
-        for through in 0..count {
-            for a in 0..count {
-                for b in 0..count {
-                    before[a][b] |= before[a][through] && before[through][b];
-                }
-            }
-        }
+        let before = transitive_closure(&generated);
         let id = |index: usize| EventId(index as u32);
         for a in 0..count {
             for b in 0..count {
@@ -394,11 +210,11 @@ fn happened_matches_a_count_of_event_names() {
         let mut expected = count(&|name| name.starts_with(prefix)) >= minimum;
         let (second, found) = match rng.below(2) {
             0 => ("ok_operations", count(&|name| name.starts_with("Return") && name.contains("Ok("))),
-            _ => ("restarts", count(&|name| name.starts_with("Start") && !name.contains("life: 1"))),
+            _ => ("restarts", count(&|name| name.starts_with("Start") && !name.contains("incarnation: 1"))),
         };
         expected &= found >= other;
         let log_text = if rng.falls(1, 5) { "a1" } else { "" };
-        expected &= log_text.is_empty() || count(&|name| name.starts_with("Say") && name.contains("a1")) > 0;
+        expected &= log_text.is_empty() || count(&|name| name.starts_with("Log") && name.contains("a1")) > 0;
         let options = Value::map([
             (name, Value::Int(minimum)),
             (second, Value::Int(other)),

@@ -120,11 +120,11 @@ pub fn to_evidence(small: &SmallHistory) -> Evidence {
     let mut history = History { is_timed: true, ..History::default() };
     for (index, transaction) in (0_u32..).zip(small) {
         let process = history.intern_process(&format!("c{}", transaction.session));
-        let (f, input, output) = bodies(transaction);
+        let (function, input, output) = bodies(transaction);
         history.operations.push(Operation {
             node: None,
             process,
-            function: f.to_owned(),
+            function: function.to_owned(),
             input,
             completion: match transaction.outcome {
                 SmallOutcome::Ok => Completion::Ok(output),

@@ -1,15 +1,10 @@
 //! Compares the temporal checks with naive reference models on small random runs. Each model applies the
 //! definition to every record or at every millisecond.
 
-mod common;
-mod delivery_agreement;
-#[path = "delivery_agreement/records.rs"]
-mod records;
-
+use crate::common::Dice;
+use crate::comparison::{VerdictComparison, run_check};
+use crate::records::next_record;
 use checkers::{Evidence, Location, Record};
-use common::Dice;
-use delivery_agreement::{PassOrUnknown, VerdictComparison, run_check};
-use records::next_record;
 use trace::{Event, EventKind, Phase, Time, Value};
 
 const RUNS: u64 = 20_000;
@@ -113,7 +108,7 @@ fn always_matches_a_scan_of_all_records() {
     for _ in 0..RUNS {
         let run = random_views(&mut rng);
         let values = || run.records.iter().filter_map(|record| number(record, "v"));
-        let (pairs, expected): (_, PassOrUnknown) = match rng.below(4) {
+        let (pairs, expected): (_, Option<bool>) = match rng.below(4) {
             0 => (vec![flag("grows", true)], Some(is_monotonic(&run.records, false))),
             1 => (vec![flag("grows", true), flag("forgets", true)], Some(is_monotonic(&run.records, true))),
             2 => {
@@ -195,7 +190,7 @@ fn leads_to_reference(
     (first, then): (&ValuePredicate, &ValuePredicate),
     within: u64,
     any: bool,
-) -> PassOrUnknown {
+) -> Option<bool> {
     let records = &run.records;
     let end =
         records.iter().map(|record| record.at).chain(run.trace.events.iter().map(|event| event.at)).max()?;

@@ -1,23 +1,18 @@
 //! Helpers that run a check and compare its verdicts with those of a reference model.
 
-use checkers::{Evidence, Verdict, find_check};
+use crate::verdict::has_passed;
+use checkers::{Evidence, find_check};
 use trace::Value;
 
-/// Whether a check passed, or `None` if the verdict is unknown.
-pub type PassOrUnknown = Option<bool>;
-
-/// `options` is a JSON map.
-pub fn run_check(name: &str, run: &Evidence, options: &str) -> PassOrUnknown {
+/// Returns whether the check passes, or `None` if the verdict is unknown. `options` is a JSON map.
+pub fn run_check(name: &str, run: &Evidence, options: &str) -> Option<bool> {
     let Value::Map(options) = Value::from_json(options).unwrap() else { panic!("options are a map") };
     let finding = find_check(name).unwrap().judge(run, &options);
-    match finding.unwrap_or_else(|error| panic!("{name} {options:?}: {error:?}: {run:#?}")).verdict {
-        Verdict::Pass => Some(true),
-        Verdict::Fail(failure) => {
-            assert!(failure.reason.ends_with('.'), "{}", failure.reason);
-            Some(false)
-        }
-        Verdict::Unknown { .. } => None,
+    let finding = finding.unwrap_or_else(|error| panic!("{name} {options:?}: {error:?}: {run:#?}"));
+    if let Some(failure) = finding.failure() {
+        assert!(failure.reason.ends_with('.'), "{}", failure.reason);
     }
+    has_passed(&finding.verdict)
 }
 
 /// Counts the verdicts on which a check and its reference model agreed.
@@ -29,7 +24,7 @@ pub struct VerdictComparison {
 }
 
 impl VerdictComparison {
-    pub fn assert_equal(&mut self, run: &Evidence, check: PassOrUnknown, reference: PassOrUnknown) {
+    pub fn assert_equal(&mut self, run: &Evidence, check: Option<bool>, reference: Option<bool>) {
         assert_eq!(
             check, reference,
             "the check returned {check:?}, the reference model {reference:?}: {run:#?}"

@@ -1,13 +1,10 @@
 //! Tests that the delivery and progress checks reject malformed evidence with a message, and never panic on
 //! mutated runs.
 
-mod common;
-
+use crate::common::Dice;
+use crate::golden::golden_texts;
 use checkers::formats::netsplit;
 use checkers::{Check, CheckError, Evidence, Verdict, delivery, find_check, progress};
-use common::Dice;
-use std::fs;
-use std::path::{Path, PathBuf};
 use trace::{DiskFault, Event, EventKind, FaultId, FaultKind, OpOutcome, Payload, ProcessId, Time, Value};
 
 fn options(text: &str) -> Vec<(String, Value)> {
@@ -178,16 +175,7 @@ fn tested_checks() -> impl Iterator<Item = &'static Check> {
 type GoldenLines = (Vec<(String, Value)>, Vec<String>);
 
 fn goldens(check: &Check) -> Vec<GoldenLines> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories");
-    let folders = ["ok", "bad", "unknown"].map(|kind| root.join(kind).join(check.name));
-    let mut files: Vec<PathBuf> = folders
-        .iter()
-        .filter_map(|folder| fs::read_dir(folder).ok())
-        .flat_map(|entries| entries.map(|entry| entry.unwrap().path()))
-        .collect();
-    files.sort();
-    let read = |path: PathBuf| {
-        let text = fs::read_to_string(path).unwrap();
+    let parse = |text: String| {
         let header = text.lines().find_map(|line| line.strip_prefix("# check:")).unwrap_or_default();
         let option = |word: &str| {
             let (name, json) = word.split_once('=').unwrap();
@@ -196,8 +184,11 @@ fn goldens(check: &Check) -> Vec<GoldenLines> {
         let lines = text.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect();
         (header.split_whitespace().map(option).collect(), lines)
     };
-    files.into_iter().map(read).collect()
+    golden_texts(check.name).into_iter().map(parse).collect()
 }
+
+const EDGE_VALUES: [&str; 10] =
+    ["null", "[]", "{}", "-1", "0.5", "\"\"", "[null]", r#"{"a": {"b": []}}"#, "9223372036854775807", "true"];
 
 /// Drops, duplicates and swaps lines and records, and replaces values with edge cases.
 fn mutate(lines: &[String], rng: &mut Dice) -> Option<Evidence> {
@@ -212,28 +203,10 @@ fn mutate(lines: &[String], rng: &mut Dice) -> Option<Evidence> {
         }
     }
     let mut evidence = netsplit::read(&lines.join("\n")).ok()?;
-    let edge_values = [
-        "null",
-        "[]",
-        "{}",
-        "-1",
-        "0.5",
-        "\"\"",
-        "[null]",
-        r#"{"a": {"b": []}}"#,
-        "9223372036854775807",
-        "true",
-    ];
+
     for record in &mut evidence.records {
         if rng.falls(1, 5) {
-            let value = Value::from_json(rng.one_of(&edge_values)).unwrap();
-            match &mut record.value {
-                Value::Map(pairs) if !pairs.is_empty() && !rng.falls(1, 4) => {
-                    let index = rng.below(pairs.len() as u64) as usize;
-                    pairs[index].1 = value;
-                }
-                other => *other = value,
-            }
+            corrupt(&mut record.value, rng);
         }
     }
     for event in &mut evidence.trace.events {
@@ -249,6 +222,18 @@ fn mutate(lines: &[String], rng: &mut Dice) -> Option<Evidence> {
         evidence.records.reverse();
     }
     Some(evidence)
+}
+
+/// Replaces a record, or one of its fields, with an edge case.
+fn corrupt(record: &mut Value, rng: &mut Dice) {
+    let value = Value::from_json(rng.one_of(&EDGE_VALUES)).unwrap();
+    match record {
+        Value::Map(pairs) if !pairs.is_empty() && !rng.falls(1, 4) => {
+            let index = rng.below(pairs.len() as u64) as usize;
+            pairs[index].1 = value;
+        }
+        other => *other = value,
+    }
 }
 
 #[test]

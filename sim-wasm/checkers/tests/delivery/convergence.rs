@@ -1,30 +1,18 @@
 //! Compares the convergence checks with naive reference models on small random runs. Each model applies the
 //! definition at every millisecond or to all pairs of views.
 
-mod common;
-mod delivery_agreement;
-#[path = "delivery_agreement/records.rs"]
-mod records;
-
+use crate::common::Dice;
+use crate::comparison::{VerdictComparison, run_check};
+use crate::records::next_record;
+use crate::{evidence, int};
 use checkers::{Evidence, Location, Record};
-use common::Dice;
-use delivery_agreement::{PassOrUnknown, VerdictComparison, run_check};
-use records::next_record;
 use std::collections::BTreeSet;
 use trace::{Event, EventKind, Phase, Time, Value};
 
 const RUNS: u64 = 20_000;
 
-fn int(number: u64) -> Value {
-    Value::Int(number as i64)
-}
-
 fn field<'a>(record: &'a Record, name: &str) -> &'a Value {
     record.get(name).unwrap_or_else(|| panic!("{record:?} has {name}"))
-}
-
-fn evidence(records: Vec<Record>) -> Evidence {
-    Evidence { records, ..Evidence::default() }
 }
 
 // ---- convergence --------------------------------------------------------------------------------
@@ -64,7 +52,7 @@ fn live_values_at(records: &[Record], at: u64) -> Vec<Value> {
 }
 
 fn sorted(list: &Value) -> Vec<i64> {
-    let Value::List(items) = list else { panic!("a list") };
+    let Value::List(items) = list else { panic!("expected a list") };
     let mut all: Vec<i64> = items.iter().map(|item| item.as_int().unwrap()).collect();
     all.sort_unstable();
     all
@@ -75,7 +63,7 @@ fn convergence_reference(
     within: u64,
     to: Option<&Value>,
     (update, unordered): (bool, bool),
-) -> PassOrUnknown {
+) -> Option<bool> {
     let heal = run.trace.events.first().map(|event| event.at.as_ms());
     let last = run.records.iter().rfind(|record| update && record.get("update").is_some());
     let start = heal.max(last.map(|record| record.at.as_ms()))?;
@@ -146,7 +134,7 @@ fn random_replicas(rng: &mut Dice) -> Vec<Record> {
     records
 }
 
-fn strong_eventual_reference(records: &[Record], unordered: bool) -> PassOrUnknown {
+fn strong_eventual_reference(records: &[Record], unordered: bool) -> Option<bool> {
     let set = |record: &Record| sorted(field(record, "applied")).into_iter().collect::<BTreeSet<i64>>();
     let complete: Vec<&Record> = records.iter().filter(|record| record.get("state").is_some()).collect();
     let (mut compared, mut is_valid) = (false, true);

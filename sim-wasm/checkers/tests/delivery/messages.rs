@@ -1,27 +1,15 @@
 //! Compares the delivery checks with naive reference models on small random runs. Each model applies the
 //! definition to all pairs of facts.
 
-mod common;
-mod delivery_agreement;
-#[path = "delivery_agreement/records.rs"]
-mod records;
-
-use checkers::{Evidence, Record};
-use common::Dice;
-use delivery_agreement::{PassOrUnknown, VerdictComparison, run_check};
-use records::next_record;
+use crate::common::Dice;
+use crate::comparison::{VerdictComparison, run_check};
+use crate::records::next_record;
+use crate::{evidence, int};
+use checkers::Record;
 use std::collections::BTreeSet;
 use trace::Value;
 
 const RUNS: u64 = 20_000;
-
-fn int(number: u64) -> Value {
-    Value::Int(number as i64)
-}
-
-fn evidence(records: Vec<Record>) -> Evidence {
-    Evidence { records, ..Evidence::default() }
-}
 
 // ---- once ---------------------------------------------------------------------------------------
 
@@ -59,7 +47,7 @@ fn once_reference(
     records: &[Record],
     (at_least_once, at_most_once): (bool, bool),
     nodes: Option<&[&str]>,
-) -> PassOrUnknown {
+) -> Option<bool> {
     let has = |record: &&Record, verb: &str, id: &Value| record.get(verb) == Some(id);
     let applied: Vec<(usize, &Record, &Value)> = records
         .iter()
@@ -184,20 +172,20 @@ fn transitive_closure(records: &[Record], is_causal: bool) -> Vec<Vec<bool>> {
     before
 }
 
-fn order_reference(records: &[Record], is_causal: bool, gaps: bool) -> PassOrUnknown {
+fn order_reference(records: &[Record], is_causal: bool, gaps: bool) -> Option<bool> {
     let before = transitive_closure(records, is_causal);
     let send_index = |index: usize| {
         let key = delivered(&records[index])?;
         Some((0..index).find(|sent| records[*sent].get("sent").is_some() && key_of(&records[*sent]) == key))
     };
-    let all: Vec<(usize, Option<usize>)> =
+    let deliveries: Vec<(usize, Option<usize>)> =
         (0..records.len()).filter_map(|index| Some((index, send_index(index)?))).collect();
     let is_for =
         |sent: usize, process: &str| records[sent].get("to").is_none_or(|to| to.as_text() == Some(process));
-    for (index, sent) in &all {
+    for (index, sent) in &deliveries {
         let Some(sent) = *sent else { return Some(false) };
         let process = records[*index].node.as_str();
-        let earlier: Vec<usize> = all
+        let earlier: Vec<usize> = deliveries
             .iter()
             .filter(|(other, _)| other < index && records[*other].node == process)
             .filter_map(|(_, sent)| *sent)
@@ -215,14 +203,18 @@ fn order_reference(records: &[Record], is_causal: bool, gaps: bool) -> PassOrUnk
             return Some(false);
         }
     }
+    has_comparable_pair(records, &deliveries, is_causal).then_some(true)
+}
+
+/// Returns whether a process made two deliveries that could have been in the wrong order.
+fn has_comparable_pair(records: &[Record], deliveries: &[(usize, Option<usize>)], is_causal: bool) -> bool {
     let related = |a: usize, b: usize| a != b && (is_causal || records[a].node == records[b].node);
-    let pair = all.iter().any(|(a, first)| {
-        all.iter().any(|(b, second)| {
+    deliveries.iter().any(|(a, first)| {
+        deliveries.iter().any(|(b, second)| {
             records[*a].node == records[*b].node
                 && first.zip(*second).is_some_and(|(first, second)| related(first, second))
         })
-    });
-    pair.then_some(true)
+    })
 }
 
 #[test]
@@ -263,7 +255,7 @@ fn random_logs(rng: &mut Dice) -> Vec<Record> {
     records
 }
 
-fn total_order_reference(records: &[Record], prefix: bool) -> PassOrUnknown {
+fn total_order_reference(records: &[Record], prefix: bool) -> Option<bool> {
     let log = |process: &str| -> Vec<Value> {
         records.iter().filter(|record| record.node == process).map(|record| record.value.clone()).collect()
     };

@@ -1,15 +1,20 @@
 //! Compares the session checks with naive reference models on small random histories.
 
+#[path = "../common/mod.rs"]
 mod common;
-#[path = "sessions/naive.rs"]
-mod naive;
-#[path = "sessions/small.rs"]
-mod small;
+mod evidence;
+mod generator;
+#[path = "../support/golden.rs"]
+mod golden;
+mod reference;
+#[path = "../support/verdict.rs"]
+mod verdict;
 
-use checkers::{Verdict, find_check};
+use checkers::find_check;
 use common::Dice;
-use naive::SessionReference;
-use small::{HistoryShape, describe_history, random_history, to_evidence};
+use generator::{HistoryShape, describe_history, random_history, to_evidence};
+use reference::SessionReference;
+use verdict::has_passed;
 
 /// The number of histories per check.
 const HISTORIES: usize = 20_000;
@@ -75,12 +80,8 @@ const FEW_WRITERS: [HistoryShape; 2] = [
 ];
 
 /// Returns whether the check passes, or `None` if the verdict is unknown.
-fn verdict(name: &str, history: &small::SmallHistory) -> Option<bool> {
-    match find_check(name).unwrap().judge(&to_evidence(history), &[]).unwrap().verdict {
-        Verdict::Pass => Some(true),
-        Verdict::Fail(_) => Some(false),
-        Verdict::Unknown { .. } => None,
-    }
+fn verdict(name: &str, history: &generator::SmallHistory) -> Option<bool> {
+    has_passed(&find_check(name).unwrap().judge(&to_evidence(history), &[]).unwrap().verdict)
 }
 
 fn assert_matches_reference(
