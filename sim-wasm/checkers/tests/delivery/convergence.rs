@@ -1,11 +1,13 @@
 //! Compares the convergence checks with naive reference models on small random runs. Each model applies the
 //! definition at every millisecond or to all pairs of views.
 
-use crate::common::Dice;
 use crate::comparison::{VerdictComparison, run_check};
 use crate::records::next_record;
 use crate::{evidence, int};
 use checkers::{Evidence, Location, Record};
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use std::collections::BTreeSet;
 use trace::{Event, EventKind, Phase, Time, Value};
 
@@ -17,13 +19,13 @@ fn field<'a>(record: &'a Record, name: &str) -> &'a Value {
 
 // ---- convergence --------------------------------------------------------------------------------
 
-fn random_views(rng: &mut Dice) -> Evidence {
+fn random_views(rng: &mut SmallRng) -> Evidence {
     let mut records: Vec<Record> = Vec::new();
-    let goal = rng.below(2);
-    for index in 0..1 + rng.below(9) {
-        let process = *rng.one_of(&["n1", "n2", "n3"]);
-        let value = if index > 3 && !rng.falls(1, 4) { goal } else { rng.below(2) };
-        let view = match rng.below(10) {
+    let goal = rng.gen_range(0..2);
+    for index in 0..rng.gen_range(1..=9) {
+        let process = *["n1", "n2", "n3"].choose(rng).unwrap();
+        let value = if index > 3 && !rng.gen_ratio(1, 4) { goal } else { rng.gen_range(0..2) };
+        let view = match rng.gen_range(0..10) {
             0 => Value::Null,
             1 => Value::map([("update", int(value))]),
             2 => Value::map([("other", int(value))]),
@@ -32,8 +34,8 @@ fn random_views(rng: &mut Dice) -> Evidence {
         records.push(next_record(&records, process, view, rng));
     }
     let mut run = evidence(records);
-    if !rng.falls(1, 8) {
-        let at = Time::from_ms(rng.below(12));
+    if !rng.gen_ratio(1, 8) {
+        let at = Time::from_ms(rng.gen_range(0..12));
         run.trace.events.push(Event { at, cause: None, kind: EventKind::Phase(Phase::Heal) });
         run.lines.push(Location(100));
     }
@@ -84,15 +86,15 @@ fn convergence_reference(
 #[test]
 fn convergence_matches_an_evaluation_at_every_millisecond() {
     let mut verdicts = VerdictComparison::default();
-    let mut rng = Dice::of(14);
+    let mut rng = SmallRng::seed_from_u64(14);
     for _ in 0..RUNS {
         let mut run = random_views(&mut rng);
         if !run.records.iter().any(|record| record.get("v").is_some()) {
             let view = Value::map([("v", Value::List(vec![int(0), int(1)]))]);
             run.records.push(next_record(&run.records, "n1", view, &mut rng));
         }
-        let (within, update, unordered) = (rng.below(8), rng.falls(1, 2), rng.falls(1, 6));
-        let to = rng.falls(1, 3).then(|| Value::from_json("[1, 0]").unwrap());
+        let (within, update, unordered) = (rng.gen_range(0..8), rng.gen_ratio(1, 2), rng.gen_ratio(1, 6));
+        let to = rng.gen_ratio(1, 3).then(|| Value::from_json("[1, 0]").unwrap());
         let options = Value::map([
             ("field", Value::text("v")),
             ("within", int(within)),
@@ -112,24 +114,24 @@ fn convergence_matches_an_evaluation_at_every_millisecond() {
 
 // ---- strong eventual consistency ----------------------------------------------------------------
 
-fn random_replicas(rng: &mut Dice) -> Vec<Record> {
+fn random_replicas(rng: &mut SmallRng) -> Vec<Record> {
     let mut records = Vec::new();
-    let error_rate = rng.below(3);
-    for _ in 0..1 + rng.below(6) {
-        let applied: Vec<u64> = (0..rng.below(4)).map(|_| 1 << rng.below(3)).collect();
+    let error_rate = rng.gen_range(0..3);
+    for _ in 0..rng.gen_range(1..=6) {
+        let applied: Vec<u64> = (0..rng.gen_range(0..4)).map(|_| 1 << rng.gen_range(0..3)).collect();
         let sum = applied.iter().collect::<BTreeSet<_>>().into_iter().sum::<u64>();
-        let state = if rng.falls(error_rate, 10) { sum + 1 } else { sum };
+        let state = if rng.gen_ratio(error_rate, 10) { sum + 1 } else { sum };
         let mut state = vec![int(0), int(state), int(7)];
-        if rng.falls(1, 8) {
+        if rng.gen_ratio(1, 8) {
             state.reverse();
         }
         let list = applied.into_iter().map(int).collect();
-        let view = if !records.is_empty() && rng.falls(1, 9) {
+        let view = if !records.is_empty() && rng.gen_ratio(1, 9) {
             Value::map([("applied", Value::List(list))])
         } else {
             Value::map([("applied", Value::List(list)), ("state", Value::List(state))])
         };
-        records.push(next_record(&records, &format!("n{}", rng.below(3) + 1), view, rng));
+        records.push(next_record(&records, &format!("n{}", rng.gen_range(1..=3)), view, rng));
     }
     records
 }
@@ -151,10 +153,10 @@ fn strong_eventual_reference(records: &[Record], unordered: bool) -> Option<bool
 #[test]
 fn strong_convergence_matches_a_comparison_of_all_views() {
     let mut verdicts = VerdictComparison::default();
-    let mut rng = Dice::of(15);
+    let mut rng = SmallRng::seed_from_u64(15);
     for _ in 0..RUNS {
         let run = evidence(random_replicas(&mut rng));
-        let unordered = rng.falls(1, 2);
+        let unordered = rng.gen_ratio(1, 2);
         let options = format!(r#"{{"unordered": {unordered}}}"#);
         let actual = run_check("strong_eventual", &run, &options);
         verdicts.assert_equal(&run, actual, strong_eventual_reference(&run.records, unordered));

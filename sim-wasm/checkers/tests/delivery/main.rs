@@ -1,7 +1,5 @@
 //! Tests the delivery checks against naive reference models, and on malformed and mutated evidence.
 
-#[path = "../common/mod.rs"]
-mod common;
 #[path = "../support/comparison.rs"]
 mod comparison;
 mod convergence;

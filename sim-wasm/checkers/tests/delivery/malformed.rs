@@ -1,10 +1,12 @@
 //! Tests that the delivery and progress checks reject malformed evidence with a message, and never panic on
 //! mutated runs.
 
-use crate::common::Dice;
 use crate::golden::golden_texts;
 use checkers::formats::netsplit;
 use checkers::{Check, CheckError, Evidence, Verdict, delivery, find_check, progress};
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use trace::{DiskFault, Event, EventKind, FaultId, FaultKind, OpOutcome, Payload, ProcessId, Time, Value};
 
 fn options(text: &str) -> Vec<(String, Value)> {
@@ -191,12 +193,12 @@ const EDGE_VALUES: [&str; 10] =
     ["null", "[]", "{}", "-1", "0.5", "\"\"", "[null]", r#"{"a": {"b": []}}"#, "9223372036854775807", "true"];
 
 /// Drops, duplicates and swaps lines and records, and replaces values with edge cases.
-fn mutate(lines: &[String], rng: &mut Dice) -> Option<Evidence> {
+fn mutate(lines: &[String], rng: &mut SmallRng) -> Option<Evidence> {
     let mut lines = lines.to_vec();
-    for _ in 0..rng.below(3) {
-        let count = lines.len() as u64;
-        let (first, second) = (rng.below(count) as usize, rng.below(count) as usize);
-        match rng.below(3) {
+    for _ in 0..rng.gen_range(0..3) {
+        let count = lines.len();
+        let (first, second) = (rng.gen_range(0..count), rng.gen_range(0..count));
+        match rng.gen_range(0..3) {
             0 if count > 1 => drop(lines.remove(first)),
             1 => lines.insert(first, lines[second].clone()),
             _ => lines.swap(first, second),
@@ -205,19 +207,19 @@ fn mutate(lines: &[String], rng: &mut Dice) -> Option<Evidence> {
     let mut evidence = netsplit::read(&lines.join("\n")).ok()?;
 
     for record in &mut evidence.records {
-        if rng.falls(1, 5) {
+        if rng.gen_ratio(1, 5) {
             corrupt(&mut record.value, rng);
         }
     }
     for event in &mut evidence.trace.events {
-        if rng.falls(1, 20) {
-            event.cause = Some(trace::EventId(rng.next() as u32 % 40));
+        if rng.gen_ratio(1, 20) {
+            event.cause = Some(trace::EventId(rng.gen_range(0..40)));
         }
-        if let (EventKind::Invoke { client, .. }, true) = (&mut event.kind, rng.falls(1, 20)) {
-            *client = ProcessId(rng.next() as u32);
+        if let (EventKind::Invoke { client, .. }, true) = (&mut event.kind, rng.gen_ratio(1, 20)) {
+            *client = ProcessId(rng.gen_range(0..=u32::MAX));
         }
     }
-    if rng.falls(1, 9) {
+    if rng.gen_ratio(1, 9) {
         evidence.lines.clear();
         evidence.records.reverse();
     }
@@ -225,11 +227,11 @@ fn mutate(lines: &[String], rng: &mut Dice) -> Option<Evidence> {
 }
 
 /// Replaces a record, or one of its fields, with an edge case.
-fn corrupt(record: &mut Value, rng: &mut Dice) {
-    let value = Value::from_json(rng.one_of(&EDGE_VALUES)).unwrap();
+fn corrupt(record: &mut Value, rng: &mut SmallRng) {
+    let value = Value::from_json(EDGE_VALUES.choose(rng).unwrap()).unwrap();
     match record {
-        Value::Map(pairs) if !pairs.is_empty() && !rng.falls(1, 4) => {
-            let index = rng.below(pairs.len() as u64) as usize;
+        Value::Map(pairs) if !pairs.is_empty() && !rng.gen_ratio(1, 4) => {
+            let index = rng.gen_range(0..pairs.len());
             pairs[index].1 = value;
         }
         other => *other = value,
@@ -238,12 +240,12 @@ fn corrupt(record: &mut Value, rng: &mut Dice) {
 
 #[test]
 fn mutated_runs_give_a_deterministic_verdict_or_an_error() {
-    let mut rng = Dice::of(41);
+    let mut rng = SmallRng::seed_from_u64(41);
     let mut counts = [0; 4];
     for check in tested_checks() {
         let goldens = goldens(check);
         for _ in 0..1_000 {
-            let (options, lines) = rng.one_of(&goldens);
+            let (options, lines) = goldens.choose(&mut rng).unwrap();
             let Some(evidence) = mutate(lines, &mut rng) else { continue };
             let _ = delivery::causality::Causality::from_trace(&evidence.trace);
             let result = check.judge(&evidence, options);

@@ -1,11 +1,13 @@
 //! Compares the delivery checks with naive reference models on small random runs. Each model applies the
 //! definition to all pairs of facts.
 
-use crate::common::Dice;
 use crate::comparison::{VerdictComparison, run_check};
 use crate::records::next_record;
 use crate::{evidence, int};
 use checkers::Record;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use std::collections::BTreeSet;
 use trace::Value;
 
@@ -13,27 +15,27 @@ const RUNS: u64 = 20_000;
 
 // ---- once ---------------------------------------------------------------------------------------
 
-fn random_applications(rng: &mut Dice) -> Vec<Record> {
+fn random_applications(rng: &mut SmallRng) -> Vec<Record> {
     let mut records = Vec::new();
-    for _ in 0..rng.below(9) {
-        let (process, id) = (rng.below(3), rng.below(4));
+    for _ in 0..rng.gen_range(0..9) {
+        let (process, id) = (rng.gen_range(0..3), rng.gen_range(0..4));
         let is_unsent = !records.iter().any(|record: &Record| record.get("sent") == Some(&int(id)));
-        let verb = if is_unsent && !rng.falls(1, 20) || rng.falls(1, 5) { "sent" } else { "applied" };
+        let verb = if is_unsent && !rng.gen_ratio(1, 20) || rng.gen_ratio(1, 5) { "sent" } else { "applied" };
         let is_applied = records.iter().any(|record: &Record| record.get("applied") == Some(&int(id)));
-        if verb == "applied" && is_applied && !rng.falls(1, 3) {
+        if verb == "applied" && is_applied && !rng.gen_ratio(1, 3) {
             continue;
         }
         let pair = vec![(verb.to_owned(), int(id))];
         records.push(next_record(&records, &format!("n{}", process + 1), Value::map(pair), rng));
     }
-    if rng.falls(1, 2) {
+    if rng.gen_ratio(1, 2) {
         let sent: BTreeSet<i64> =
             records.iter().filter_map(|record| record.get("sent").and_then(Value::as_int)).collect();
         for id in sent {
             for node in ["n1", "n2"] {
                 let has =
                     |record: &Record| record.get("applied") == Some(&Value::Int(id)) && record.node == node;
-                if !records.iter().any(has) && !rng.falls(1, 9) {
+                if !records.iter().any(has) && !rng.gen_ratio(1, 9) {
                     let value = Value::map([("applied", Value::Int(id))]);
                     records.push(next_record(&records, node, value, rng));
                 }
@@ -88,10 +90,10 @@ fn once_checks_match_a_direct_count() {
         [("exactly_once", (true, true)), ("at_most_once", (false, true)), ("at_least_once", (true, false))]
     {
         let mut verdicts = VerdictComparison::default();
-        let mut rng = Dice::of(11);
+        let mut rng = SmallRng::seed_from_u64(11);
         for _ in 0..RUNS {
             let run = evidence(random_applications(&mut rng));
-            let (options, nodes): (&str, Option<&[&str]>) = match rng.below(3) {
+            let (options, nodes): (&str, Option<&[&str]>) = match rng.gen_range(0..3) {
                 0 => ("{}", None),
                 1 => (r#"{"per_node": true}"#, Some(&[])),
                 _ => (r#"{"per_node": true, "nodes": ["n1", "n2"]}"#, Some(&["n1", "n2"])),
@@ -109,18 +111,18 @@ fn once_checks_match_a_direct_count() {
 // ---- order --------------------------------------------------------------------------------------
 
 /// Generates three processes that send to one or all processes, and mostly deliver in send order.
-fn random_deliveries(rng: &mut Dice) -> Vec<Record> {
+fn random_deliveries(rng: &mut SmallRng) -> Vec<Record> {
     let mut records: Vec<Record> = Vec::new();
-    let error_rate = rng.below(4);
-    for _ in 0..3 + rng.below(9) {
-        let process = format!("n{}", rng.below(3) + 1);
+    let error_rate = rng.gen_range(0..4);
+    for _ in 0..rng.gen_range(3..=11) {
+        let process = format!("n{}", rng.gen_range(1..=3));
         let sent: Vec<Record> =
             records.iter().filter(|record| record.get("sent").is_some()).cloned().collect();
-        let value = if sent.is_empty() || rng.falls(1, 3) {
+        let value = if sent.is_empty() || rng.gen_ratio(1, 3) {
             let own = sent.iter().filter(|record| record.node == process).count() as u64;
             let mut pairs = vec![("sent", int(own))];
-            if rng.falls(1, 6) {
-                pairs.push(("to", Value::text(format!("n{}", rng.below(3) + 1))));
+            if rng.gen_ratio(1, 6) {
+                pairs.push(("to", Value::text(format!("n{}", rng.gen_range(1..=3)))));
             }
             Value::map(pairs)
         } else {
@@ -132,9 +134,9 @@ fn random_deliveries(rng: &mut Dice) -> Vec<Record> {
                 is_receiver && message.node != process && !records.iter().any(is_delivery)
             };
             let next_in_order = sent.iter().find(is_new);
-            let any = rng.one_of(&sent).clone();
-            let message = if rng.falls(error_rate, 8) { &any } else { next_in_order.unwrap_or(&any) };
-            let from = if rng.falls(1, 60) { "n1".to_owned() } else { message.node.clone() };
+            let any = sent.choose(rng).unwrap().clone();
+            let message = if rng.gen_ratio(error_rate, 8) { &any } else { next_in_order.unwrap_or(&any) };
+            let from = if rng.gen_ratio(1, 60) { "n1".to_owned() } else { message.node.clone() };
             let id = message.get("sent").unwrap().clone();
             Value::map([("delivered", id), ("from", Value::text(from))])
         };
@@ -222,7 +224,7 @@ fn delivery_order_checks_match_the_transitive_closure() {
     for (name, is_causal) in [("fifo_delivery", false), ("causal_delivery", true)] {
         for (options, gaps) in [("{}", true), (r#"{"gaps": false}"#, false)] {
             let mut verdicts = VerdictComparison::default();
-            let mut rng = Dice::of(12);
+            let mut rng = SmallRng::seed_from_u64(12);
             for _ in 0..RUNS {
                 let run = evidence(random_deliveries(&mut rng));
                 verdicts.assert_equal(
@@ -238,14 +240,14 @@ fn delivery_order_checks_match_the_transitive_closure() {
 
 // ---- total order --------------------------------------------------------------------------------
 
-fn random_logs(rng: &mut Dice) -> Vec<Record> {
+fn random_logs(rng: &mut SmallRng) -> Vec<Record> {
     let mut next = [0, 0, 0];
-    let error_rate = rng.below(3);
+    let error_rate = rng.gen_range(0..3);
     let mut records = Vec::new();
-    for _ in 0..2 + rng.below(9) {
-        let process = rng.below(3) as usize;
-        let id = if rng.falls(error_rate, 12) { rng.below(5) } else { next[process] };
-        next[process] = id + 1 + u64::from(rng.falls(1, 14));
+    for _ in 0..rng.gen_range(2..=10) {
+        let process = rng.gen_range(0..3);
+        let id = if rng.gen_ratio(error_rate, 8) { rng.gen_range(0..5) } else { next[process] };
+        next[process] = id + 1 + u64::from(rng.gen_ratio(1, 14));
         let mut pairs = vec![("delivered", int(id / 2))];
         if id % 2 == 1 {
             pairs.push(("from", Value::text("c1")));
@@ -292,7 +294,7 @@ fn total_order_reference(records: &[Record], prefix: bool) -> Option<bool> {
 fn total_order_matches_a_comparison_of_all_pairs() {
     for (options, prefix) in [("{}", false), (r#"{"prefix": true}"#, true)] {
         let mut verdicts = VerdictComparison::default();
-        let mut rng = Dice::of(13);
+        let mut rng = SmallRng::seed_from_u64(13);
         for _ in 0..RUNS {
             let run = evidence(random_logs(&mut rng));
             verdicts.assert_equal(

@@ -1,11 +1,13 @@
 //! Compares the counter checks with a reference model that enumerates all subsets of the indeterminate adds.
 
-use crate::common::Dice;
 use crate::generator::{
     FakeCluster, RUNS, VerdictCounts, describe_history, failed, map, random_history, result, run_check,
     verdict,
 };
 use checkers::{Completion, History, Location, Operation, find_check};
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use std::collections::BTreeSet;
 use trace::{Time, Value};
 
@@ -16,28 +18,28 @@ struct FakeCounter {
 }
 
 impl FakeCluster for FakeCounter {
-    fn next_request(&mut self, rng: &mut Dice, _: u32, is_final: bool) -> (&'static str, Value) {
-        if is_final || rng.falls(1, 4) {
+    fn next_request(&mut self, rng: &mut SmallRng, _: u32, is_final: bool) -> (&'static str, Value) {
+        if is_final || rng.gen_ratio(1, 4) {
             return ("read", Value::Null);
         }
-        let size = *rng.one_of(&[1, 2, 5, 40]);
-        let shift = if self.allows_decrement { size as i64 } else { 0 };
-        ("add", map([("delta", Value::Int(rng.below(2 * size) as i64 - shift))]))
+        let size = *[1, 2, 5, 40].choose(rng).unwrap();
+        let shift = if self.allows_decrement { size } else { 0 };
+        ("add", map([("delta", Value::Int(rng.gen_range(0..2 * size) - shift))]))
     }
 
-    fn respond(&mut self, rng: &mut Dice, operation: &Operation) -> Completion {
+    fn respond(&mut self, rng: &mut SmallRng, operation: &Operation) -> Completion {
         if operation.function == "read" {
-            let error = if self.is_faulty && rng.falls(1, 3) { rng.below(9) as i64 - 4 } else { 0 };
-            return match rng.below(8) {
+            let error = if self.is_faulty && rng.gen_ratio(1, 3) { rng.gen_range(-4..=4) } else { 0 };
+            return match rng.gen_range(0..8) {
                 0 => Completion::Info,
                 1 => failed(),
                 _ => Completion::Ok(map([("value", Value::Int(self.sum + error))])),
             };
         }
         let delta = operation.argument("delta").and_then(Value::as_int).unwrap();
-        match rng.below(4) {
+        match rng.gen_range(0..4) {
             0 => {
-                self.sum += delta * i64::from(rng.falls(1, 2));
+                self.sum += delta * i64::from(rng.gen_ratio(1, 2));
                 Completion::Info
             }
             1 => failed(),
@@ -70,10 +72,10 @@ fn acceptable_sums(history: &History) -> BTreeSet<i64> {
 }
 
 fn assert_matches_reference(name: &str, allows_decrement: bool) {
-    let (mut rng, mut verdicts) = (Dice::of(4), VerdictCounts::default());
+    let (mut rng, mut verdicts) = (SmallRng::seed_from_u64(4), VerdictCounts::default());
     for _ in 0..RUNS {
-        let mut counter = FakeCounter { sum: 0, allows_decrement, is_faulty: rng.falls(1, 2) };
-        let calls = (rng.below(12), rng.below(4));
+        let mut counter = FakeCounter { sum: 0, allows_decrement, is_faulty: rng.gen_ratio(1, 2) };
+        let calls = (rng.gen_range(0..12), rng.gen_range(0..4));
         let history = random_history(&mut rng, &mut counter, 3, calls);
         let sums = acceptable_sums(&history);
         let finals = history.operations.iter().filter(|operation| operation.is_final);

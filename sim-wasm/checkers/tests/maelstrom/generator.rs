@@ -1,7 +1,8 @@
 //! Generates small random histories in which a few clients call a fake cluster.
 
-use crate::common::Dice;
 use checkers::{Check, Completion, Evidence, Finding, History, Location, Operation, Verdict};
+use rand::Rng;
+use rand::rngs::SmallRng;
 use trace::{Time, Value};
 
 /// The number of random histories per check.
@@ -10,25 +11,25 @@ pub const RUNS: u64 = 20_000;
 /// Generates the requests of a workload and their responses.
 pub trait FakeCluster {
     /// Returns the function and the arguments of a client's next request.
-    fn next_request(&mut self, rng: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value);
-    fn respond(&mut self, rng: &mut Dice, operation: &Operation) -> Completion;
+    fn next_request(&mut self, rng: &mut SmallRng, process: u32, is_final: bool) -> (&'static str, Value);
+    fn respond(&mut self, rng: &mut SmallRng, operation: &Operation) -> Completion;
 }
 
 /// Generates `calls` ordinary operations, followed by `finals` final ones.
 pub fn random_history(
-    rng: &mut Dice,
+    rng: &mut SmallRng,
     cluster: &mut dyn FakeCluster,
-    clients: u64,
+    clients: usize,
     (calls, finals): (u64, u64),
 ) -> History {
-    let mut history = History { is_timed: !rng.falls(1, 20), ..History::default() };
+    let mut history = History { is_timed: !rng.gen_ratio(1, 20), ..History::default() };
     let mut pending: Vec<(u32, Option<usize>)> =
         (0..clients).map(|client| (history.intern_process(&format!("c{client}")), None)).collect();
     let (mut location, mut now, mut issued) = (0, 0, 0);
     while issued < calls + finals || pending.iter().any(|(_, operation)| operation.is_some()) {
         location += 1;
-        now += rng.below(3_000);
-        let client = usize::try_from(rng.below(clients)).unwrap();
+        now += rng.gen_range(0..3_000);
+        let client = rng.gen_range(0..clients);
         let (process, operation) = pending[client];
         // Final operations begin when all others have ended.
         let is_final = issued >= calls;

@@ -1,8 +1,10 @@
 //! A fake Kafka cluster that returns wrong responses at a configurable rate.
 
-use crate::common::Dice;
 use crate::generator::{FakeCluster, failed, map};
 use checkers::{Completion, Operation};
+use rand::Rng;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -15,7 +17,7 @@ pub struct FakeKafka {
     committed: BTreeMap<String, i64>,
     positions: BTreeMap<(u32, String), i64>,
     next_message: i64,
-    error_percent: u64,
+    error_percent: u32,
     /// Whether clients mostly commit and list offsets. They then commit random ones.
     is_commit_heavy: bool,
 }
@@ -25,12 +27,12 @@ fn offsets(pairs: impl Iterator<Item = (String, i64)>) -> Value {
 }
 
 impl FakeCluster for FakeKafka {
-    fn next_request(&mut self, rng: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value) {
-        let key = Value::text(*rng.one_of(&KEYS));
+    fn next_request(&mut self, rng: &mut SmallRng, process: u32, is_final: bool) -> (&'static str, Value) {
+        let key = Value::text(*KEYS.choose(rng).unwrap());
         let roll = match () {
-            () if is_final && rng.falls(3, 4) => 9,
-            () if self.is_commit_heavy && rng.falls(3, 4) => 15 + rng.below(4),
-            () => rng.below(20),
+            () if is_final && rng.gen_ratio(3, 4) => 9,
+            () if self.is_commit_heavy && rng.gen_ratio(3, 4) => rng.gen_range(15..=18),
+            () => rng.gen_range(0..20),
         };
         match roll {
             0..7 => {
@@ -40,26 +42,26 @@ impl FakeCluster for FakeKafka {
             7..13 => self.poll_request(rng, process, is_final),
             13..15 => ("txn", map([("txn", self.transaction_request(rng))])),
             15..17 => {
-                let keys = KEYS.iter().filter(|_| rng.falls(2, 3)).map(|key| (*key).to_owned());
+                let keys = KEYS.iter().filter(|_| rng.gen_ratio(2, 3)).map(|key| (*key).to_owned());
                 let offset =
                     |key: &String| self.positions.get(&(process, key.clone())).map_or(0, |next| next - 1);
                 let keys: Vec<String> = keys.collect();
                 let mut offset =
-                    |key: &String| if self.is_commit_heavy { rng.below(3) as i64 } else { offset(key) };
+                    |key: &String| if self.is_commit_heavy { rng.gen_range(0..3) } else { offset(key) };
                 let keys: Vec<(String, i64)> =
                     keys.into_iter().map(|key| (key.clone(), offset(&key))).collect();
                 ("commit_offsets", map([("offsets", offsets(keys.into_iter()))]))
             }
             17..19 => ("list_committed_offsets", map([("keys", random_keys(rng))])),
-            _ if rng.falls(1, 3) => ("assign", Value::Null),
+            _ if rng.gen_ratio(1, 3) => ("assign", Value::Null),
             _ => ("assign", map([("keys", random_keys(rng))])),
         }
     }
 
-    fn respond(&mut self, rng: &mut Dice, operation: &Operation) -> Completion {
-        match rng.below(24) {
+    fn respond(&mut self, rng: &mut SmallRng, operation: &Operation) -> Completion {
+        match rng.gen_range(0..24) {
             0 => {
-                if rng.falls(1, 2) {
+                if rng.gen_ratio(1, 2) {
                     self.execute(rng, operation);
                 }
                 Completion::Info
@@ -75,45 +77,45 @@ impl FakeCluster for FakeKafka {
     }
 }
 
-fn random_keys(rng: &mut Dice) -> Value {
-    Value::List(KEYS.iter().filter(|_| rng.falls(2, 3)).map(|key| Value::text(*key)).collect())
+fn random_keys(rng: &mut SmallRng) -> Value {
+    Value::List(KEYS.iter().filter(|_| rng.gen_ratio(2, 3)).map(|key| Value::text(*key)).collect())
 }
 
 impl FakeKafka {
-    pub fn new(error_percent: u64, is_commit_heavy: bool) -> Self {
+    pub fn new(error_percent: u32, is_commit_heavy: bool) -> Self {
         Self { error_percent, is_commit_heavy, ..Self::default() }
     }
 
-    fn should_misbehave(&self, rng: &mut Dice) -> bool {
-        rng.falls(self.error_percent, 100)
+    fn should_misbehave(&self, rng: &mut SmallRng) -> bool {
+        rng.gen_ratio(self.error_percent, 100)
     }
 
-    fn poll_request(&mut self, rng: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value) {
-        if rng.falls(1, 3) {
+    fn poll_request(&mut self, rng: &mut SmallRng, process: u32, is_final: bool) -> (&'static str, Value) {
+        if rng.gen_ratio(1, 3) {
             return ("poll", Value::Null);
         }
         let from = |key: &str| self.positions.get(&(process, key.to_owned())).copied().unwrap_or(0);
-        let keys: Vec<&&str> = KEYS.iter().filter(|_| rng.falls(4, 5)).collect();
+        let keys: Vec<&&str> = KEYS.iter().filter(|_| rng.gen_ratio(4, 5)).collect();
         let requested: Vec<(String, i64)> = keys
             .into_iter()
-            .map(|key| ((*key).to_owned(), if is_final { rng.below(3) as i64 } else { from(key) }))
+            .map(|key| ((*key).to_owned(), if is_final { rng.gen_range(0..3) } else { from(key) }))
             .collect();
         ("poll", map([("offsets", offsets(requested.into_iter()))]))
     }
 
-    fn transaction_request(&mut self, rng: &mut Dice) -> Value {
+    fn transaction_request(&mut self, rng: &mut SmallRng) -> Value {
         let mut step = |_| {
-            if rng.falls(1, 3) {
+            if rng.gen_ratio(1, 3) {
                 return Value::List(vec![Value::text("poll")]);
             }
             self.next_message += 1;
-            let key = Value::text(*rng.one_of(&KEYS));
+            let key = Value::text(*KEYS.choose(rng).unwrap());
             Value::List(vec![Value::text("send"), key, Value::Int(self.next_message)])
         };
         Value::List((0..3).map(&mut step).collect())
     }
 
-    fn execute(&mut self, rng: &mut Dice, operation: &Operation) -> Value {
+    fn execute(&mut self, rng: &mut SmallRng, operation: &Operation) -> Value {
         match operation.function.as_str() {
             "send" => {
                 let key = operation.argument("key").and_then(Value::as_text).unwrap();
@@ -148,7 +150,7 @@ impl FakeKafka {
         }
     }
 
-    fn execute_transaction(&mut self, rng: &mut Dice, operation: &Operation) -> Value {
+    fn execute_transaction(&mut self, rng: &mut SmallRng, operation: &Operation) -> Value {
         // A transaction polls its own messages only if the cluster misbehaves.
         let Some(Value::List(steps)) = operation.argument("txn") else { panic!("expected steps") };
         let own = steps.iter().filter_map(|step| match step {
@@ -161,16 +163,16 @@ impl FakeKafka {
         map([("txn", Value::List(steps.collect()))])
     }
 
-    fn execute_listing(&mut self, rng: &mut Dice, operation: &Operation) -> Value {
+    fn execute_listing(&mut self, rng: &mut SmallRng, operation: &Operation) -> Value {
         let Some(Value::List(keys)) = operation.argument("keys") else { panic!("expected keys") };
         let keys: Vec<String> = keys.iter().map(|key| key.as_text().unwrap().to_owned()).collect();
         self.reset_positions(operation.process, Some(&keys));
         let mut listed: Vec<(String, i64)> = Vec::new();
         for key in keys {
-            let error = if self.should_misbehave(rng) { rng.below(6) as i64 - 2 } else { 0 };
+            let error = if self.should_misbehave(rng) { rng.gen_range(-2..=3) } else { 0 };
             if let Some(offset) = self.committed.get(&key) {
                 listed.push((key, offset + error));
-            } else if rng.falls(1, 4) {
+            } else if rng.gen_ratio(1, 4) {
                 listed.push((key, error));
             }
         }
@@ -182,14 +184,8 @@ impl FakeKafka {
             .retain(|(owner, key), _| *owner != process || except.is_some_and(|keys| keys.contains(key)));
     }
 
-    fn execute_step(
-        &mut self,
-        rng: &mut Dice,
-        process: u32,
-        execute_step: &Value,
-        visible_below: i64,
-    ) -> Value {
-        let Value::List(items) = execute_step else { panic!("expected a step") };
+    fn execute_step(&mut self, rng: &mut SmallRng, process: u32, step: &Value, visible_below: i64) -> Value {
+        let Value::List(items) = step else { panic!("expected a step") };
         if items.len() == 1 {
             return Value::List(vec![items[0].clone(), self.execute_poll(rng, process, None, visible_below)]);
         }
@@ -199,12 +195,12 @@ impl FakeKafka {
         Value::List(vec![items[0].clone(), items[1].clone(), entry])
     }
 
-    fn append(&mut self, rng: &mut Dice, key: &str, message: i64) -> i64 {
+    fn append(&mut self, rng: &mut SmallRng, key: &str, message: i64) -> i64 {
         let (is_faulty, is_lost) = (self.should_misbehave(rng), self.should_misbehave(rng));
         let log = self.logs.entry(key.to_owned()).or_default();
         let next = log.iter().map(|(offset, _)| offset + 1).max().unwrap_or(0);
-        let gap = i64::from(rng.falls(1, 6)) * 1_000_000_000_000;
-        let offset = if is_faulty { rng.below(4) as i64 } else { next + gap };
+        let gap = i64::from(rng.gen_ratio(1, 6)) * 1_000_000_000_000;
+        let offset = if is_faulty { rng.gen_range(0..4) } else { next + gap };
         if !is_lost {
             log.push((offset, message));
             log.sort_unstable();
@@ -214,7 +210,7 @@ impl FakeKafka {
 
     fn execute_poll(
         &mut self,
-        rng: &mut Dice,
+        rng: &mut SmallRng,
         process: u32,
         requested: Option<&Value>,
         visible_below: i64,
@@ -231,8 +227,8 @@ impl FakeKafka {
             // A message that is not visible yet hides all later ones.
             let visible = log.into_iter().take_while(|(_, message)| *message < visible_below);
             let mut entries: Vec<(i64, i64)> = visible.filter(|(offset, _)| *offset >= from).collect();
-            if rng.falls(1, 3) {
-                entries.truncate(rng.below(3) as usize);
+            if rng.gen_ratio(1, 3) {
+                entries.truncate(rng.gen_range(0..3));
             }
             if self.should_misbehave(rng) && !entries.is_empty() {
                 self.corrupt(rng, &mut entries);
@@ -244,20 +240,20 @@ impl FakeKafka {
                 .iter()
                 .map(|(offset, message)| Value::List(vec![Value::Int(*offset), Value::Int(*message)]));
             let entries: Vec<Value> = entries.collect();
-            if !entries.is_empty() || rng.falls(1, 2) {
+            if !entries.is_empty() || rng.gen_ratio(1, 2) {
                 response.push((key.to_owned(), Value::List(entries)));
             }
         }
         Value::Map(response)
     }
 
-    fn corrupt(&self, rng: &mut Dice, entries: &mut Vec<(i64, i64)>) {
-        let index = rng.below(entries.len() as u64) as usize;
-        match rng.below(7) {
+    fn corrupt(&self, rng: &mut SmallRng, entries: &mut Vec<(i64, i64)>) {
+        let index = rng.gen_range(0..entries.len());
+        match rng.gen_range(0..7) {
             0 => drop(entries.remove(index)),
             1 => entries.push(entries[index]),
             2 => entries.reverse(),
-            3 => entries[index].1 = 1 + rng.below(self.next_message as u64 + 2) as i64,
+            3 => entries[index].1 = rng.gen_range(1..=self.next_message + 2),
             4 => entries[index].0 += 1,
             5 => entries.insert(0, (0, entries[index].1)),
             _ => drop(entries.remove(0)),

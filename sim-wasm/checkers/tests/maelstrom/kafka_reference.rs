@@ -1,9 +1,11 @@
 //! Compares `kafka` with a reference model that scans the whole history for each candidate anomaly.
 
-use crate::common::Dice;
 use crate::generator::{RUNS, VerdictCounts, describe_history, random_history, result, run_check, verdict};
 use crate::kafka::FakeKafka;
 use checkers::{History, Operation, find_check};
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
 
@@ -354,11 +356,11 @@ impl<'a> KafkaReference<'a> {
 
 #[test]
 fn kafka_matches_the_reference_model() {
-    let (mut rng, mut verdicts) = (Dice::of(7), VerdictCounts::default());
+    let (mut rng, mut verdicts) = (SmallRng::seed_from_u64(7), VerdictCounts::default());
     let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
     for _ in 0..RUNS {
-        let mut cluster = FakeKafka::new(*rng.one_of(&[0, 0, 10, 25]), rng.falls(1, 4));
-        let (clients, calls) = (1 + rng.below(3), (rng.below(26), rng.below(6)));
+        let mut cluster = FakeKafka::new(*[0, 0, 10, 25].choose(&mut rng).unwrap(), rng.gen_ratio(1, 4));
+        let (clients, calls) = (rng.gen_range(1..=3), (rng.gen_range(0..26), rng.gen_range(0..6)));
         let history = random_history(&mut rng, &mut cluster, clients, calls);
         let reference = KafkaReference::new(&history);
         let counts = reference.counts();

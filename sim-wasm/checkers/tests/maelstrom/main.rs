@@ -1,8 +1,6 @@
 //! Tests the Maelstrom checks against naive reference models, which follow only the definitions, and on
 //! malformed evidence.
 
-#[path = "../common/mod.rs"]
-mod common;
 mod counters;
 mod generator;
 #[path = "../support/golden.rs"]

@@ -1,9 +1,11 @@
 //! Tests that the checks reject malformed evidence with a message, and never panic on mutated histories.
 
-use crate::common::Dice;
 use crate::golden::golden_texts;
 use checkers::formats::netsplit;
 use checkers::{Check, CheckError, Completion, Evidence, Location, find_check};
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use trace::{Time, Value};
 
 const NAMES: [&str; 8] =
@@ -124,13 +126,13 @@ fn malformed_evidence_is_rejected_with_a_message() {
 
 #[test]
 fn checks_never_panic_on_mutated_histories() {
-    let mut rng = Dice::of(8);
+    let mut rng = SmallRng::seed_from_u64(8);
     for name in NAMES {
         let (check, histories) = (find_check(name).unwrap(), golden_histories(name));
         let mut judged = 0;
         for _ in 0..MUTATIONS {
-            let mut evidence = rng.one_of(&histories).clone();
-            for _ in 0..=rng.below(3) {
+            let mut evidence = histories.choose(&mut rng).unwrap().clone();
+            for _ in 0..=rng.gen_range(0..3) {
                 mutate(&mut rng, &mut evidence);
             }
             judged += u64::from(has_verdict(check, &evidence));
@@ -162,23 +164,25 @@ const EDGE_VALUES: [&str; 12] = [
     "[\"poll\"]",
 ];
 
-fn mutate(rng: &mut Dice, evidence: &mut Evidence) {
+fn mutate(rng: &mut SmallRng, evidence: &mut Evidence) {
     let history = &mut evidence.history;
-    let count = history.operations.len() as u64;
+    let count = history.operations.len();
     if count == 0 {
         return;
     }
-    let (index, other) = (rng.below(count) as usize, rng.below(count) as usize);
-    let edge_value = Value::from_json(rng.one_of(&EDGE_VALUES)).unwrap();
-    match rng.below(11) {
+    let (index, other) = (rng.gen_range(0..count), rng.gen_range(0..count));
+    let edge_value = Value::from_json(EDGE_VALUES.choose(rng).unwrap()).unwrap();
+    match rng.gen_range(0..11) {
         0 => drop(history.operations.remove(index)),
         1 => history.operations.insert(other, history.operations[index].clone()),
         2 => history.operations.swap(index, other),
         3 => history.operations[index].completion = Completion::Info,
         4 => history.operations[index].completion = Completion::Fail { error: edge_value },
         5 => history.operations[index].completion = history.operations[other].completion.clone(),
-        6 => history.operations[index].returned = rng.falls(1, 2).then_some(Location(rng.below(20) as u32)),
-        7 => history.operations[index].called_at = Time(*rng.one_of(&[0, 5, u64::MAX])),
+        6 => {
+            history.operations[index].returned = rng.gen_ratio(1, 2).then_some(Location(rng.gen_range(0..20)))
+        }
+        7 => history.operations[index].called_at = Time(*[0, 5, u64::MAX].choose(rng).unwrap()),
         8 => history.is_timed = !history.is_timed,
         9 => replace(rng, &mut history.operations[index].input, edge_value),
         _ => {
@@ -190,14 +194,14 @@ fn mutate(rng: &mut Dice, evidence: &mut Evidence) {
 }
 
 /// Replaces `value`, or a random value nested in it, with `edge_value`.
-fn replace(rng: &mut Dice, value: &mut Value, edge_value: Value) {
+fn replace(rng: &mut SmallRng, value: &mut Value, edge_value: Value) {
     match value {
-        Value::List(items) if !items.is_empty() && rng.falls(4, 5) => {
-            let index = rng.below(items.len() as u64) as usize;
+        Value::List(items) if !items.is_empty() && rng.gen_ratio(4, 5) => {
+            let index = rng.gen_range(0..items.len());
             replace(rng, &mut items[index], edge_value);
         }
-        Value::Map(pairs) if !pairs.is_empty() && rng.falls(4, 5) => {
-            let index = rng.below(pairs.len() as u64) as usize;
+        Value::Map(pairs) if !pairs.is_empty() && rng.gen_ratio(4, 5) => {
+            let index = rng.gen_range(0..pairs.len());
             replace(rng, &mut pairs[index].1, edge_value);
         }
         _ => *value = edge_value,

@@ -1,11 +1,12 @@
 //! Compares the set checks with a reference model that tests every element against every read.
 
-use crate::common::Dice;
 use crate::generator::{
     FakeCluster, RUNS, VerdictCounts, describe_history, failed, map, random_history, result, run_check,
     verdict,
 };
 use checkers::{Completion, Finding, History, Location, Operation, find_check};
+use rand::rngs::SmallRng;
+use rand::{Rng, SeedableRng};
 use trace::Value;
 
 /// Two replicas that merge their elements at random times.
@@ -18,20 +19,20 @@ struct FakeSet {
 }
 
 impl FakeCluster for FakeSet {
-    fn next_request(&mut self, rng: &mut Dice, _: u32, is_final: bool) -> (&'static str, Value) {
-        if is_final || rng.falls(1, 2) {
+    fn next_request(&mut self, rng: &mut SmallRng, _: u32, is_final: bool) -> (&'static str, Value) {
+        if is_final || rng.gen_ratio(1, 2) {
             return ("read", Value::Null);
         }
         // Sometimes a client retries the previous element.
-        if !rng.falls(1, 6) {
+        if !rng.gen_ratio(1, 6) {
             self.next += 1;
         }
         (self.names[0], map([(self.names[1], Value::Int(self.next))]))
     }
 
-    fn respond(&mut self, rng: &mut Dice, operation: &Operation) -> Completion {
+    fn respond(&mut self, rng: &mut SmallRng, operation: &Operation) -> Completion {
         let replica = (operation.process % 2) as usize;
-        if rng.falls(1, 2) || operation.is_final {
+        if rng.gen_ratio(1, 2) || operation.is_final {
             let all: Vec<i64> = self.replicas.concat();
             for elements in &mut self.replicas {
                 elements.extend(&all);
@@ -43,8 +44,8 @@ impl FakeCluster for FakeSet {
             return self.read(rng, replica);
         }
         let element = operation.argument(self.names[1]).and_then(Value::as_int).unwrap();
-        let happens = |rng: &mut Dice, twentieths| rng.falls(twentieths, 20);
-        let (completion, is_applied) = match rng.below(6) {
+        let happens = |rng: &mut SmallRng, twentieths| rng.gen_ratio(twentieths, 20);
+        let (completion, is_applied) = match rng.gen_range(0..6) {
             0 => (Completion::Info, happens(rng, 10)),
             1 => (failed(), self.is_faulty && happens(rng, 3)),
             _ => (Completion::Ok(Value::Null), !(self.is_faulty && happens(rng, 2))),
@@ -57,19 +58,19 @@ impl FakeCluster for FakeSet {
 }
 
 impl FakeSet {
-    fn read(&mut self, rng: &mut Dice, replica: usize) -> Completion {
+    fn read(&mut self, rng: &mut SmallRng, replica: usize) -> Completion {
         let mut elements = self.replicas[replica].clone();
         elements.sort_unstable();
         elements.dedup();
-        if self.is_faulty && rng.falls(1, 6) && !elements.is_empty() {
-            match rng.below(4) {
+        if self.is_faulty && rng.gen_ratio(1, 6) && !elements.is_empty() {
+            match rng.gen_range(0..4) {
                 0 => elements.push(elements[0]),
-                1 => elements.push(1 + rng.below(9) as i64),
+                1 => elements.push(rng.gen_range(1..=9)),
                 2 => drop(elements.pop()),
                 _ => self.replicas = [Vec::new(), Vec::new()],
             }
         }
-        match rng.below(8) {
+        match rng.gen_range(0..8) {
             0 => Completion::Info,
             1 => failed(),
             _ => Completion::Ok(map([(
@@ -239,11 +240,11 @@ fn quantiles(latencies: &[u64]) -> Value {
 }
 
 fn assert_matches_reference(name: &str, names: [&'static str; 3], seed: u64) {
-    let (mut rng, mut verdicts) = (Dice::of(seed), VerdictCounts::default());
+    let (mut rng, mut verdicts) = (SmallRng::seed_from_u64(seed), VerdictCounts::default());
     for _ in 0..RUNS {
-        let is_faulty = rng.falls(1, 2);
+        let is_faulty = rng.gen_ratio(1, 2);
         let mut replicas = FakeSet { names, is_faulty, ..FakeSet::default() };
-        let (clients, calls) = (1 + rng.below(4), (rng.below(16), rng.below(4)));
+        let (clients, calls) = (rng.gen_range(1..=4), (rng.gen_range(0..16), rng.gen_range(0..4)));
         let history = random_history(&mut rng, &mut replicas, clients, calls);
         let expected = reference_results(&history, names);
         let finding = run_check(find_check(name).unwrap(), &history);

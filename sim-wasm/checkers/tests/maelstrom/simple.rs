@@ -1,30 +1,32 @@
 //! Compares `echo`, `unique_ids` and `stats` with reference models.
 
-use crate::common::Dice;
 use crate::generator::{
     FakeCluster, RUNS, VerdictCounts, describe_history, failed, map, random_history, result, run_check,
     verdict,
 };
 use checkers::{Completion, History, Operation, find_check};
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use trace::Value;
 
 /// Some of these values look similar but are not equal.
 const VALUES: [&str; 8] =
     ["1", "1.0", "\"1\"", "null", "[1]", "{\"a\": 1, \"b\": 2}", "{\"b\": 2, \"a\": 1}", "\"x\""];
 
-fn random_value(rng: &mut Dice) -> Value {
-    Value::from_json(rng.one_of(&VALUES)).unwrap()
+fn random_value(rng: &mut SmallRng) -> Value {
+    Value::from_json(VALUES.choose(rng).unwrap()).unwrap()
 }
 
 struct FakeEcho;
 
 impl FakeCluster for FakeEcho {
-    fn next_request(&mut self, rng: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
+    fn next_request(&mut self, rng: &mut SmallRng, _: u32, _: bool) -> (&'static str, Value) {
         ("echo", map([("echo", random_value(rng))]))
     }
 
-    fn respond(&mut self, rng: &mut Dice, operation: &Operation) -> Completion {
-        match rng.below(8) {
+    fn respond(&mut self, rng: &mut SmallRng, operation: &Operation) -> Completion {
+        match rng.gen_range(0..8) {
             0 => Completion::Info,
             1 => failed(),
             2 => Completion::Ok(map([("echo", random_value(rng))])),
@@ -35,9 +37,9 @@ impl FakeCluster for FakeEcho {
 
 #[test]
 fn echo_matches_the_reference_model() {
-    let (mut rng, mut verdicts) = (Dice::of(1), VerdictCounts::default());
+    let (mut rng, mut verdicts) = (SmallRng::seed_from_u64(1), VerdictCounts::default());
     for _ in 0..RUNS {
-        let calls = rng.below(8);
+        let calls = rng.gen_range(0..8);
         let history = random_history(&mut rng, &mut FakeEcho, 2, (calls, 0));
         let responses = history.operations.iter().filter_map(|operation| match &operation.completion {
             Completion::Ok(response) => Some(operation.input.get("echo") == response.get("echo")),
@@ -69,12 +71,12 @@ struct FakeIdGenerator {
 }
 
 impl FakeCluster for FakeIdGenerator {
-    fn next_request(&mut self, _: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
+    fn next_request(&mut self, _: &mut SmallRng, _: u32, _: bool) -> (&'static str, Value) {
         ("generate", Value::Null)
     }
 
-    fn respond(&mut self, rng: &mut Dice, _: &Operation) -> Completion {
-        match rng.below(10) {
+    fn respond(&mut self, rng: &mut SmallRng, _: &Operation) -> Completion {
+        match rng.gen_range(0..10) {
             0 => Completion::Info,
             1 => failed(),
             2..4 if self.has_duplicates => Completion::Ok(map([("id", random_value(rng))])),
@@ -88,10 +90,10 @@ impl FakeCluster for FakeIdGenerator {
 
 #[test]
 fn unique_ids_matches_the_reference_model() {
-    let (mut rng, mut verdicts) = (Dice::of(2), VerdictCounts::default());
+    let (mut rng, mut verdicts) = (SmallRng::seed_from_u64(2), VerdictCounts::default());
     for _ in 0..RUNS {
-        let mut ids = FakeIdGenerator { next: 0, has_duplicates: rng.falls(2, 3) };
-        let calls = rng.below(14);
+        let mut ids = FakeIdGenerator { next: 0, has_duplicates: rng.gen_ratio(2, 3) };
+        let calls = rng.gen_range(0..14);
         let history = random_history(&mut rng, &mut ids, 3, (calls, 0));
         let id_of = |operation: &Operation| operation.output().and_then(|output| output.get("id")).cloned();
         let returned_ids: Vec<Value> = history.operations.iter().filter_map(id_of).collect();
@@ -137,12 +139,12 @@ fn duplicates(values: &[Value]) -> Vec<&Value> {
 struct RandomOutcomes;
 
 impl FakeCluster for RandomOutcomes {
-    fn next_request(&mut self, rng: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
-        (rng.one_of(&["read", "write", "cas"]), Value::Null)
+    fn next_request(&mut self, rng: &mut SmallRng, _: u32, _: bool) -> (&'static str, Value) {
+        (["read", "write", "cas"].choose(rng).unwrap(), Value::Null)
     }
 
-    fn respond(&mut self, rng: &mut Dice, _: &Operation) -> Completion {
-        match rng.below(3) {
+    fn respond(&mut self, rng: &mut SmallRng, _: &Operation) -> Completion {
+        match rng.gen_range(0..3) {
             0 => Completion::Info,
             1 => failed(),
             _ => Completion::Ok(Value::Null),
@@ -163,10 +165,10 @@ fn count_outcomes(history: &History, function: Option<&str>) -> [i64; 4] {
 
 #[test]
 fn stats_matches_the_reference_model() {
-    let (mut rng, mut verdicts) = (Dice::of(3), VerdictCounts::default());
+    let (mut rng, mut verdicts) = (SmallRng::seed_from_u64(3), VerdictCounts::default());
     let fields = ["count", "ok_count", "fail_count", "info_count"];
     for _ in 0..RUNS {
-        let calls = rng.below(14);
+        let calls = rng.gen_range(0..14);
         let history = random_history(&mut rng, &mut RandomOutcomes, 3, (calls, 0));
         let finding = run_check(find_check("stats").unwrap(), &history);
         for (field, count) in fields.iter().zip(count_outcomes(&history, None)) {

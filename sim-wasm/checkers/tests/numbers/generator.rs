@@ -1,6 +1,8 @@
 //! Generates random runs with calls, messages, metrics and key owners.
 
-use crate::common::Dice;
+use rand::Rng;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Debug, Clone)]
@@ -42,28 +44,29 @@ pub struct GeneratedRun {
     pub times: Vec<u64>,
 }
 
-pub fn random_run(rng: &mut Dice) -> GeneratedRun {
+pub fn random_run(rng: &mut SmallRng) -> GeneratedRun {
     let mut run = GeneratedRun::default();
-    let mut now = rng.below(5_000);
-    for _ in 0..rng.below(36) {
-        if rng.falls(2, 3) {
-            now += rng.below(4_000);
+    let mut now = rng.gen_range(0..5_000);
+    for _ in 0..rng.gen_range(0..36) {
+        if rng.gen_ratio(2, 3) {
+            now += rng.gen_range(0..4_000);
         }
-        match rng.below(13) {
+        match rng.gen_range(0..13) {
             0..=2 => add_call(&mut run, now, rng),
             3..=5 => add_completion(&mut run, now, rng),
             6 | 7 => add_send(&mut run, now, rng),
             8..=10 => add_delivery(&mut run, now, rng),
             11 => {
-                let name = *rng.one_of(&["cost", "load"]);
-                let value = rng.below(40) as f64 / 4.0;
+                let name = *["cost", "load"].choose(rng).unwrap();
+                let value = rng.gen_range(0..40) as f64 / 4.0;
                 run.metrics.push((name, value));
                 let value =
                     if value.fract() == 0.0 { format!("{}", value as u64) } else { format!("{value}") };
                 add_event(&mut run, now, "n1", &format!("metric {name} {value}"));
             }
             _ => {
-                let owners: BTreeMap<u64, u64> = (0..rng.below(6)).map(|key| (key, rng.below(3))).collect();
+                let owners: BTreeMap<u64, u64> =
+                    (0..rng.gen_range(0..6)).map(|key| (key, rng.gen_range(0..3))).collect();
                 let pairs: Vec<String> =
                     owners.iter().map(|(key, owner)| format!("\"{key}\": \"n{owner}\"")).collect();
                 run.lines.push(format!("{} owners is {{{}}}", timestamp(now), pairs.join(", ")));
@@ -86,13 +89,13 @@ fn add_event(run: &mut GeneratedRun, now: u64, process: &str, action: &str) {
     }
 }
 
-fn add_call(run: &mut GeneratedRun, now: u64, rng: &mut Dice) {
-    let client = rng.below(3) as usize;
+fn add_call(run: &mut GeneratedRun, now: u64, rng: &mut SmallRng) {
+    let client = rng.gen_range(0..3);
     if run.calls.iter().any(|call| call.client == client && call.outcome.is_empty()) {
         return;
     }
-    let function = *rng.one_of(&["read", "read", "write", "cas"]);
-    let (key, value, tenant) = (rng.below(8) / 7, rng.below(4), rng.below(3));
+    let function = *["read", "read", "write", "cas"].choose(rng).unwrap();
+    let (key, value, tenant) = (rng.gen_range(0..8) / 7, rng.gen_range(0..4), rng.gen_range(0..3));
     let arguments = match function {
         "read" => String::new(),
         "write" => format!(", \"value\": {value}"),
@@ -120,23 +123,23 @@ fn add_call(run: &mut GeneratedRun, now: u64, rng: &mut Dice) {
     });
 }
 
-fn add_completion(run: &mut GeneratedRun, now: u64, rng: &mut Dice) {
+fn add_completion(run: &mut GeneratedRun, now: u64, rng: &mut SmallRng) {
     let pending: Vec<usize> =
         (0..run.calls.len()).filter(|index| run.calls[*index].outcome.is_empty()).collect();
     if pending.is_empty() {
         return;
     }
-    let mut call = run.calls[*rng.one_of(&pending)].clone();
+    let mut call = run.calls[*pending.choose(rng).unwrap()].clone();
     let index = run.calls.iter().position(|other| other.called == call.called).unwrap();
-    call.outcome = rng.one_of(&["ok", "ok", "ok", "fails", "gives up"]);
+    call.outcome = ["ok", "ok", "ok", "fails", "gives up"].choose(rng).unwrap();
     let mut response = Vec::new();
     if call.outcome == "ok" {
         if call.function == "read" {
-            call.value = Some(rng.below(4));
+            call.value = Some(rng.gen_range(0..4));
             response.push(format!("\"value\": {}", call.value.unwrap()));
         }
-        if rng.falls(2, 3) {
-            call.hit = Some(rng.falls(1, 2));
+        if rng.gen_ratio(2, 3) {
+            call.hit = Some(rng.gen_ratio(1, 2));
             response.push(format!("\"hit\": {}", call.hit.unwrap()));
         }
     }
@@ -146,22 +149,22 @@ fn add_completion(run: &mut GeneratedRun, now: u64, rng: &mut Dice) {
     run.calls[index] = call;
 }
 
-fn add_send(run: &mut GeneratedRun, now: u64, rng: &mut Dice) {
-    let name = |rng: &mut Dice| (*rng.one_of(&["c1", "n1", "n2", "n3", "lin-kv"])).to_owned();
+fn add_send(run: &mut GeneratedRun, now: u64, rng: &mut SmallRng) {
+    let name = |rng: &mut SmallRng| (*["c1", "n1", "n2", "n3", "lin-kv"].choose(rng).unwrap()).to_owned();
     let (from, to) = (name(rng), name(rng));
-    let body = format!("{{\"type\": \"t\", \"x\": [{}, \"ü\"]}}", rng.below(2_000));
+    let body = format!("{{\"type\": \"t\", \"x\": [{}, \"ü\"]}}", rng.gen_range(0..2_000));
     let id = format!("m{}", run.messages.len());
     add_event(run, now, &from, &format!("sends {id} to {to} {body}"));
     run.names.insert(to.clone());
     run.messages.push(GeneratedMessage { from, to, body, copies: vec![id], arrived: 0 });
 }
 
-fn add_delivery(run: &mut GeneratedRun, now: u64, rng: &mut Dice) {
+fn add_delivery(run: &mut GeneratedRun, now: u64, rng: &mut SmallRng) {
     let Some(index) = run.messages.len().checked_sub(1) else { return };
-    let index = index - rng.below(2).min(index as u64) as usize;
+    let index = index - rng.gen_range(0..2).min(index);
     let mut message = run.messages[index].clone();
     let Some(copy) = message.copies.pop() else { return };
-    match rng.below(4) {
+    match rng.gen_range(0..4) {
         0 => add_event(run, now, &copy, "is lost"),
         1 if copy == format!("m{index}") => {
             add_event(run, now, &copy, "is copied");

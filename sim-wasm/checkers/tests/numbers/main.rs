@@ -1,8 +1,6 @@
 //! Compares the metrics with naive reference models on random runs. The checks read a run from text, while
 //! the models use the generator's own data.
 
-#[path = "../common/mod.rs"]
-mod common;
 mod generator;
 mod reference;
 #[path = "../support/verdict.rs"]
@@ -10,8 +8,10 @@ mod verdict;
 
 use checkers::formats::netsplit;
 use checkers::{Check, Evidence, Verdict, find_check};
-use common::Dice;
 use generator::{GeneratedRun, random_run};
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use reference::reference_value;
 use std::collections::BTreeMap;
 use trace::Value;
@@ -41,15 +41,16 @@ fn assert_matches_reference(
     check: &Check,
     run: &GeneratedRun,
     evidence: &Evidence,
-    rng: &mut Dice,
+    rng: &mut SmallRng,
 ) -> (Option<f64>, Option<bool>) {
     let text = run.lines.join("\n");
     let (name, words) = choices(check.name);
-    let word = *rng.one_of(words);
-    let share = *rng.one_of(&[0.0, 0.25, 0.5, 0.95, 1.0]);
+    let word = *words.choose(rng).unwrap();
+    let share = *[0.0, 0.25, 0.5, 0.95, 1.0].choose(rng).unwrap();
     let expected = reference_value(check.name, run, word, share);
-    let at_most = rng.falls(1, 2);
-    let limit = expected.map_or(1.0, |value| *rng.one_of(&[value / 2.0, value, value + 0.5, value * 1.5]));
+    let at_most = rng.gen_ratio(1, 2);
+    let limit =
+        expected.map_or(1.0, |value| *[value / 2.0, value, value + 0.5, value * 1.5].choose(rng).unwrap());
     let bound = if at_most { "at_most" } else { "at_least" };
     let mut options = vec![(bound.to_owned(), Value::Float(limit))];
     if !name.is_empty() {
@@ -74,7 +75,7 @@ fn assert_matches_reference(
 
 #[test]
 fn every_metric_matches_the_reference_model() {
-    let mut rng = Dice::of(1);
+    let mut rng = SmallRng::seed_from_u64(1);
     let mut verdicts: BTreeMap<&str, [usize; 3]> = BTreeMap::new();
     let mut stale_runs = 0;
     for _ in 0..RUNS {
@@ -190,22 +191,22 @@ fn malformed_evidence_is_rejected_with_its_location() {
 #[test]
 fn metrics_never_panic_on_mutated_runs() {
     let edge_values = ["null", "-1", "1e300", "\"\"", "[]", "{\"a\": []}", "9223372036854775807", "true"];
-    let mut rng = Dice::of(2);
+    let mut rng = SmallRng::seed_from_u64(2);
     let mut judged = 0;
     for _ in 0..4_000 {
         let mut lines = random_run(&mut rng).lines;
-        for _ in 0..=rng.below(3) {
+        for _ in 0..=rng.gen_range(0..3) {
             if lines.is_empty() {
                 break;
             }
-            let pick = |rng: &mut Dice, lines: &[String]| rng.below(lines.len() as u64) as usize;
+            let pick = |rng: &mut SmallRng, lines: &[String]| rng.gen_range(0..lines.len());
             let (index, other) = (pick(&mut rng, &lines), pick(&mut rng, &lines));
-            match rng.below(4) {
+            match rng.gen_range(0..4) {
                 0 => drop(lines.remove(index)),
                 1 => lines.insert(index, lines[other].clone()),
                 2 => lines.swap(index, other),
                 _ => {
-                    let replacement = *rng.one_of(&edge_values);
+                    let replacement = *edge_values.choose(&mut rng).unwrap();
                     let line = &mut lines[index];
                     if let Some(begin) = line.rfind(": ").or_else(|| line.rfind(' ')) {
                         let tail = if line.ends_with('}') { "}" } else { "" };

@@ -1,10 +1,12 @@
 //! Compares happened-before with a transitive closure, and `happened` with a count of events by name.
 
-use crate::common::Dice;
 use crate::comparison::{VerdictComparison, run_check};
 use crate::{empty_payload, processes};
 use checkers::Evidence;
 use checkers::delivery::causality::Causality;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use trace::{
     ConnectionId, DropReason, Event, EventId, EventKind, FaultId, FaultKind, MessageId, OpId, OpOutcome,
     Phase, ProcessId, StreamEvent, Time, Value,
@@ -35,8 +37,8 @@ struct EventGenerator {
 type EventDraft = (EventKind, Option<u32>, Option<usize>);
 
 impl EventGenerator {
-    fn next_event(&mut self, rng: &mut Dice, index: usize) -> EventDraft {
-        match rng.below(16) {
+    fn next_event(&mut self, rng: &mut SmallRng, index: usize) -> EventDraft {
+        match rng.gen_range(0..16) {
             0..=5 => standalone_event(rng),
             6 | 7 => self.connection_event(rng),
             8 | 9 => self.client_event(rng),
@@ -44,17 +46,17 @@ impl EventGenerator {
         }
     }
 
-    fn connection_event(&mut self, rng: &mut Dice) -> EventDraft {
-        let (actor, to) = (rng.below(4) as u32, rng.below(4) as u32);
+    fn connection_event(&mut self, rng: &mut SmallRng) -> EventDraft {
+        let (actor, to) = (rng.gen_range(0..4), rng.gen_range(0..4));
         let process = ProcessId(actor);
-        if self.responders.is_empty() || rng.falls(1, 2) {
+        if self.responders.is_empty() || rng.gen_ratio(1, 2) {
             self.responders.push(to);
             let connection = ConnectionId(self.responders.len() as u32 - 1);
             let event = StreamEvent::Connect { from: process, to: ProcessId(to) };
             return (EventKind::Stream { connection, detail: event }, Some(actor), None);
         }
-        let connection = rng.below(self.responders.len() as u64) as usize;
-        let (event, owner) = match rng.below(3) {
+        let connection = rng.gen_range(0..self.responders.len());
+        let (event, owner) = match rng.gen_range(0..3) {
             0 => (StreamEvent::Accept, self.responders[connection]),
             1 => (StreamEvent::Arrive { to: process, data: Vec::new() }, actor),
             _ => (StreamEvent::Handle { by: process }, actor),
@@ -62,9 +64,9 @@ impl EventGenerator {
         (EventKind::Stream { connection: ConnectionId(connection as u32), detail: event }, Some(owner), None)
     }
 
-    fn client_event(&mut self, rng: &mut Dice) -> EventDraft {
-        let actor = rng.below(4) as u32;
-        if self.clients.is_empty() || rng.falls(1, 2) {
+    fn client_event(&mut self, rng: &mut SmallRng) -> EventDraft {
+        let actor = rng.gen_range(0..4);
+        if self.clients.is_empty() || rng.gen_ratio(1, 2) {
             self.clients.push(actor);
             let (op, client) = (OpId(self.clients.len() as u32 - 1), ProcessId(actor));
             return (
@@ -73,23 +75,23 @@ impl EventGenerator {
                 None,
             );
         }
-        let op = rng.below(self.clients.len() as u64) as usize;
+        let op = rng.gen_range(0..self.clients.len());
         let outcome =
             if actor == 0 { OpOutcome::Unknown { code: 0 } } else { OpOutcome::Ok(empty_payload()) };
         (EventKind::Return { op: OpId(op as u32), outcome }, Some(self.clients[op]), None)
     }
 
-    fn message_event(&mut self, rng: &mut Dice, index: usize) -> EventDraft {
-        let (actor, to) = (rng.below(4) as u32, rng.below(4) as u32);
-        if self.sends.is_empty() || rng.falls(1, 3) {
+    fn message_event(&mut self, rng: &mut SmallRng, index: usize) -> EventDraft {
+        let (actor, to) = (rng.gen_range(0..4), rng.gen_range(0..4));
+        if self.sends.is_empty() || rng.gen_ratio(1, 3) {
             self.sends.push((index, to));
             let message = MessageId(self.sends.len() as u32 - 1);
             let (from, to) = (ProcessId(actor), ProcessId(to));
             return (EventKind::Send { message, from, to, payload: empty_payload() }, Some(actor), None);
         }
-        let sent = rng.below(self.sends.len() as u64) as usize;
+        let sent = rng.gen_range(0..self.sends.len());
         let (message, (send_index, receiver)) = (MessageId(sent as u32), self.sends[sent]);
-        let (kind, owner) = match rng.below(4) {
+        let (kind, owner) = match rng.gen_range(0..4) {
             0 => (EventKind::Copy { message, copy: 1 }, None),
             1 => (EventKind::Drop { message, copy: 0, reason: DropReason::Loss }, None),
             _ => (EventKind::Deliver { message, copy: 0, altered: None }, Some(receiver)),
@@ -99,10 +101,10 @@ impl EventGenerator {
 }
 
 /// Generates an event that refers to no other event.
-fn standalone_event(rng: &mut Dice) -> EventDraft {
-    let (actor, other) = (rng.below(4) as u32, rng.below(4) as u32);
+fn standalone_event(rng: &mut SmallRng) -> EventDraft {
+    let (actor, other) = (rng.gen_range(0..4), rng.gen_range(0..4));
     let process = ProcessId(actor);
-    match rng.below(6) {
+    match rng.gen_range(0..6) {
         0 => (EventKind::Start { process, incarnation: 1 + other }, Some(actor), None),
         1 => (EventKind::Kill { process }, Some(actor), None),
         2 => (EventKind::Timer { process }, Some(actor), None),
@@ -116,12 +118,12 @@ fn standalone_event(rng: &mut Dice) -> EventDraft {
     }
 }
 
-fn random_events(rng: &mut Dice) -> Vec<GeneratedEvent> {
+fn random_events(rng: &mut SmallRng) -> Vec<GeneratedEvent> {
     let mut all: Vec<GeneratedEvent> = Vec::new();
     let mut generator = EventGenerator::default();
-    for index in 0..2 + rng.below(11) as usize {
+    for index in 0..rng.gen_range(2..=12) {
         let (kind, owner, send_index) = generator.next_event(rng, index);
-        let cause = (index > 0 && rng.falls(1, 6)).then(|| rng.below(index as u64) as usize);
+        let cause = (index > 0 && rng.gen_ratio(1, 6)).then(|| rng.gen_range(0..index));
         let is_scenario = matches!(kind, EventKind::Phase(_) | EventKind::FaultStart { .. });
         let own = owner.and_then(|owner| all.iter().rposition(|generated| generated.owner == Some(owner)));
         let predecessors = [own, cause, send_index].into_iter().flatten().collect();
@@ -154,7 +156,7 @@ fn transitive_closure(generated: &[GeneratedEvent]) -> Vec<Vec<bool>> {
 
 #[test]
 fn happened_before_matches_the_transitive_closure() {
-    let mut rng = Dice::of(33);
+    let mut rng = SmallRng::seed_from_u64(33);
     let (mut related, mut all) = (0, 0);
     for _ in 0..RUNS {
         let generated = random_events(&mut rng);
@@ -198,22 +200,22 @@ fn happened_matches_a_count_of_event_names() {
         ("faults", "FaultStart {"),
         ("cuts", "FaultStart { fault: FaultId(0), kind: Cut"),
     ];
-    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(34));
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(34));
     for _ in 0..RUNS {
         let mut run = Evidence::default();
         run.trace.events = random_events(&mut rng).into_iter().map(|generated| generated.event).collect();
         let names: Vec<String> = run.trace.events.iter().map(|event| format!("{:?}", event.kind)).collect();
         let count =
             |predicate: &dyn Fn(&str) -> bool| names.iter().filter(|name| predicate(name)).count() as i64;
-        let (name, prefix) = *rng.one_of(&table);
-        let (minimum, other) = (1 + rng.below(2) as i64, rng.below(2) as i64);
+        let (name, prefix) = *table.choose(&mut rng).unwrap();
+        let (minimum, other) = (rng.gen_range(1..=2), rng.gen_range(0..2));
         let mut expected = count(&|name| name.starts_with(prefix)) >= minimum;
-        let (second, found) = match rng.below(2) {
+        let (second, found) = match rng.gen_range(0..2) {
             0 => ("ok_operations", count(&|name| name.starts_with("Return") && name.contains("Ok("))),
             _ => ("restarts", count(&|name| name.starts_with("Start") && !name.contains("incarnation: 1"))),
         };
         expected &= found >= other;
-        let log_text = if rng.falls(1, 5) { "a1" } else { "" };
+        let log_text = if rng.gen_ratio(1, 5) { "a1" } else { "" };
         expected &= log_text.is_empty() || count(&|name| name.starts_with("Log") && name.contains("a1")) > 0;
         let options = Value::map([
             (name, Value::Int(minimum)),

@@ -1,7 +1,5 @@
 //! Tests the progress checks against naive reference models. `delivery/malformed.rs` covers their errors.
 
-#[path = "../common/mod.rs"]
-mod common;
 #[path = "../support/comparison.rs"]
 mod comparison;
 mod events;

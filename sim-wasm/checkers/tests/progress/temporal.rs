@@ -1,10 +1,12 @@
 //! Compares the temporal checks with naive reference models on small random runs. Each model applies the
 //! definition to every record or at every millisecond.
 
-use crate::common::Dice;
 use crate::comparison::{VerdictComparison, run_check};
 use crate::records::next_record;
 use checkers::{Evidence, Location, Record};
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use trace::{Event, EventKind, Phase, Time, Value};
 
 const RUNS: u64 = 20_000;
@@ -13,14 +15,15 @@ const HORIZON_MS: u64 = 80;
 const NODES: [&str; 3] = ["n1", "n2", "n3"];
 
 /// Generates views with the numbers `v` and `w`, crashes, unrelated records, and usually a `heal` phase.
-fn random_views(rng: &mut Dice) -> Evidence {
+fn random_views(rng: &mut SmallRng) -> Evidence {
     let mut run = Evidence::default();
-    let (bias, value_count) = (rng.below(5), 2 + rng.below(2));
-    for _ in 0..rng.below(9) {
-        let process = *rng.one_of(&NODES);
-        let mut number = || Value::Int(if rng.falls(bias, 5) { 1 } else { rng.below(value_count) as i64 });
+    let (bias, value_count) = (rng.gen_range(0..5), rng.gen_range(2..=3));
+    for _ in 0..rng.gen_range(0..9) {
+        let process = *NODES.choose(rng).unwrap();
+        let mut number =
+            || Value::Int(if rng.gen_ratio(bias, 5) { 1 } else { rng.gen_range(0..value_count) });
         let pairs = [("v", number()), ("w", number())];
-        let view = match rng.below(12) {
+        let view = match rng.gen_range(0..12) {
             0 | 1 => Value::Null,
             2 => Value::map([("other", Value::Int(1))]),
             _ => Value::map(pairs),
@@ -31,8 +34,8 @@ fn random_views(rng: &mut Dice) -> Evidence {
         let view = Value::map([("v", Value::Int(1)), ("w", Value::Int(1))]);
         run.records.push(next_record(&run.records, "n1", view, rng));
     }
-    if !rng.falls(1, 10) {
-        let at = Time::from_ms(rng.below(12));
+    if !rng.gen_ratio(1, 10) {
+        let at = Time::from_ms(rng.gen_range(0..12));
         run.trace.events.push(Event { at, cause: None, kind: EventKind::Phase(Phase::Heal) });
         run.lines.push(Location(100));
     }
@@ -58,10 +61,10 @@ type ValuePredicate = Box<dyn Fn(i64) -> bool>;
 type ValuesPredicate = Box<dyn Fn(&[i64]) -> bool>;
 
 /// Returns a condition both as options for the check and as a predicate.
-fn random_condition(rng: &mut Dice, prefix: &str) -> (Vec<(String, Value)>, ValuePredicate) {
-    let (low, high) = (rng.below(3) as i64, 1 + rng.below(2) as i64);
+fn random_condition(rng: &mut SmallRng, prefix: &str) -> (Vec<(String, Value)>, ValuePredicate) {
+    let (low, high) = (rng.gen_range(0..3), rng.gen_range(1..=2));
     let option = |name: &str, value: Value| (format!("{prefix}{name}"), value);
-    match rng.below(5) {
+    match rng.gen_range(0..5) {
         0 => (vec![option("is", Value::Int(low))], Box::new(move |v| v == low)),
         1 => {
             let list = Value::List(vec![Value::Int(low), Value::Int(high)]);
@@ -104,11 +107,11 @@ fn is_monotonic(records: &[Record], forgets: bool) -> bool {
 
 #[test]
 fn always_matches_a_scan_of_all_records() {
-    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(21));
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(21));
     for _ in 0..RUNS {
         let run = random_views(&mut rng);
         let values = || run.records.iter().filter_map(|record| number(record, "v"));
-        let (pairs, expected): (_, Option<bool>) = match rng.below(4) {
+        let (pairs, expected): (_, Option<bool>) = match rng.gen_range(0..4) {
             0 => (vec![flag("grows", true)], Some(is_monotonic(&run.records, false))),
             1 => (vec![flag("grows", true), flag("forgets", true)], Some(is_monotonic(&run.records, true))),
             2 => {
@@ -128,11 +131,11 @@ fn always_matches_a_scan_of_all_records() {
 
 #[test]
 fn sometimes_matches_a_scan_of_all_records() {
-    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(22));
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(22));
     for _ in 0..RUNS {
         let run = random_views(&mut rng);
         let mut values = run.records.iter().filter_map(|record| number(record, "v"));
-        let (pairs, expected) = if rng.falls(1, 3) {
+        let (pairs, expected) = if rng.gen_ratio(1, 3) {
             let agreed = |at| {
                 Some(live_values_at(&run.records, at)).is_some_and(|all| all.len() > 1 && are_all_equal(&all))
             };
@@ -150,12 +153,12 @@ fn sometimes_matches_a_scan_of_all_records() {
 
 #[test]
 fn eventually_matches_an_evaluation_at_every_millisecond() {
-    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(23));
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(23));
     for _ in 0..RUNS {
         let run = random_views(&mut rng);
-        let (within, stays, some) = (rng.below(9), rng.falls(1, 2), rng.falls(1, 2));
+        let (within, stays, some) = (rng.gen_range(0..9), rng.gen_ratio(1, 2), rng.gen_ratio(1, 2));
         let mut pairs = vec![flag("stays", stays), ("within".to_owned(), Value::Int(within as i64))];
-        let holds: ValuesPredicate = if rng.falls(1, 3) {
+        let holds: ValuesPredicate = if rng.gen_ratio(1, 3) {
             pairs.push(flag("same", true));
             Box::new(|all| all.len() > 1 && are_all_equal(all))
         } else {
@@ -225,10 +228,10 @@ fn leads_to_reference(
 
 #[test]
 fn leads_to_matches_a_forward_scan_from_every_record() {
-    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(24));
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(24));
     for _ in 0..RUNS {
         let run = random_views(&mut rng);
-        let (within, any) = (rng.below(7), rng.falls(1, 2));
+        let (within, any) = (rng.gen_range(0..7), rng.gen_ratio(1, 2));
         let ((mut pairs, first), (more, then)) =
             (random_condition(&mut rng, ""), random_condition(&mut rng, "then_"));
         pairs.extend(more);

@@ -1,33 +1,34 @@
 //! Compares `progress` and `bounded_wait` with reference models that scan all calls or all pairs of events.
 
-use crate::common::Dice;
 use crate::comparison::{VerdictComparison, run_check};
 use crate::{empty_payload, processes};
 use checkers::Evidence;
+use rand::rngs::SmallRng;
+use rand::{Rng, SeedableRng};
 use trace::{Event, EventKind, OpId, OpOutcome, Phase, ProcessId, Time};
 
 const RUNS: u64 = 20_000;
 
 /// Generates calls and completions of three clients, usually with a `heal` phase between them.
-fn random_calls(rng: &mut Dice) -> Evidence {
+fn random_calls(rng: &mut SmallRng) -> Evidence {
     let mut run = Evidence::default();
     run.trace.processes = processes();
     let mut pending: Vec<OpId> = Vec::new();
     let (mut now, mut ops) = (0, 0);
-    let heal = rng.below(8);
-    for step in 0..2 + rng.below(9) {
-        now += rng.below(4);
+    let heal = rng.gen_range(0..8);
+    for step in 0..rng.gen_range(2..=10) {
+        now += rng.gen_range(0..4);
         let kind = if step == heal {
             EventKind::Phase(Phase::Heal)
-        } else if pending.is_empty() || rng.falls(1, 3) {
+        } else if pending.is_empty() || rng.gen_ratio(1, 3) {
             let op = OpId(ops);
             ops += 1;
             pending.push(op);
-            let client = ProcessId(rng.below(3) as u32);
+            let client = ProcessId(rng.gen_range(0..3));
             EventKind::Invoke { op, client, node: ProcessId(3), body: empty_payload() }
         } else {
-            let op = pending.remove(rng.below(pending.len() as u64) as usize);
-            let outcome = match rng.below(6) {
+            let op = pending.remove(rng.gen_range(0..pending.len()));
+            let outcome = match rng.gen_range(0..6) {
                 0 => OpOutcome::Unknown { code: 0 },
                 1 => OpOutcome::Refused { code: 22, body: empty_payload() },
                 _ => OpOutcome::Ok(empty_payload()),
@@ -102,10 +103,10 @@ fn progress_reference(run: &Evidence, within: u64, per_client: bool) -> Option<b
 
 #[test]
 fn progress_matches_a_search_for_a_response() {
-    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(31));
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(31));
     for _ in 0..RUNS {
         let run = random_calls(&mut rng);
-        let (within, per_client) = (1 + rng.below(7), rng.falls(1, 2));
+        let (within, per_client) = (rng.gen_range(1..=7), rng.gen_ratio(1, 2));
         let options = format!(r#"{{"within": {within}, "each_client": {per_client}}}"#);
         verdicts.assert_equal(
             &run,
@@ -159,11 +160,11 @@ fn bounded_wait_reference(
 
 #[test]
 fn bounded_wait_matches_a_scan_of_all_pairs_of_events() {
-    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(32));
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(32));
     for _ in 0..RUNS {
         let run = random_calls(&mut rng);
         let (gap, per_client, refusals, start) =
-            (1 + rng.below(7), rng.falls(1, 2), rng.falls(1, 2), rng.falls(1, 2));
+            (rng.gen_range(1..=7), rng.gen_ratio(1, 2), rng.gen_ratio(1, 2), rng.gen_ratio(1, 2));
         let since = if start { "start" } else { "heal" };
         let options = format!(
             r#"{{"gap": {gap}, "each_client": {per_client}, "refusals": {refusals}, "since": "{since}"}}"#

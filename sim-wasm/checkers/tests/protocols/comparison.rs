@@ -1,8 +1,10 @@
 //! Helpers that build records, read their fields, and compare a check with its reference model.
 
-use crate::common::Dice;
 use crate::verdict::has_passed;
 use checkers::{Evidence, Location, Record, find_check};
+use rand::SeedableRng;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
 use trace::{Time, Value};
 
 /// The number of random runs per check.
@@ -37,13 +39,8 @@ impl RecordBuilder {
     }
 }
 
-pub fn random_node(rng: &mut Dice) -> &'static str {
-    rng.one_of(&["n1", "n2", "n3"])
-}
-
-/// Both bounds are inclusive.
-pub fn between(rng: &mut Dice, min: i64, max: i64) -> i64 {
-    min + rng.below((max - min + 1) as u64) as i64
+pub fn random_node(rng: &mut SmallRng) -> &'static str {
+    ["n1", "n2", "n3"].choose(rng).unwrap()
 }
 
 pub fn map(pairs: &[(&str, Value)]) -> Value {
@@ -117,13 +114,13 @@ pub fn describe_records(records: &[Record]) -> String {
 pub fn assert_matches_reference(
     name: &str,
     settings: &[(&str, &str)],
-    generate: impl Fn(&mut Dice) -> Vec<Record>,
+    generate: impl Fn(&mut SmallRng) -> Vec<Record>,
     reference: impl Fn(&[Record]) -> Option<bool>,
 ) {
     let (mut passed, mut failed) = (0, 0);
     let options = options(settings);
     for seed in 0..ROUNDS {
-        let records = generate(&mut Dice::of(seed));
+        let records = generate(&mut SmallRng::seed_from_u64(seed));
         let (actual, expected) = (verdict(name, &records, &options), reference(&records));
         assert_eq!(actual, expected, "{name} {settings:?}, seed {seed}{}", describe_records(&records));
         let has_witness = actual != Some(false) || is_witness_sufficient(name, &records, &options);

@@ -1,32 +1,35 @@
 //! Compares `agreement` and `atomic_commit` with reference models.
 
-use crate::common::Dice;
 use crate::comparison::*;
 use checkers::Record;
+use rand::Rng;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
 use trace::Value;
 
-fn random_consensus_run(rng: &mut Dice) -> Vec<Record> {
-    let (error_rate, instances, proposes) = (*rng.one_of(&[0, 1, 3]), 1 + rng.below(2), rng.falls(2, 3));
-    let decision = [between(rng, 1, 2), between(rng, 1, 2)];
+fn random_consensus_run(rng: &mut SmallRng) -> Vec<Record> {
+    let (error_rate, instances, proposes) =
+        (*[0, 1, 3].choose(rng).unwrap(), rng.gen_range(1..=2), rng.gen_ratio(2, 3));
+    let decision = [rng.gen_range(1..=2), rng.gen_range(1..=2)];
     let mut run = RecordBuilder::default();
-    for step in 0..4 + rng.below(7) {
+    for step in 0..rng.gen_range(4..=10) {
         run.wait(1);
         let process = random_node(rng);
-        if rng.falls(1, 15) {
+        if rng.gen_ratio(1, 15) {
             run.push(process, Value::Null);
             continue;
         }
-        let instance = rng.below(instances) as usize;
+        let instance = rng.gen_range(0..instances);
         let mut pairs = Vec::new();
         if instances > 1 {
             pairs.push(("instance", Value::Int(instance as i64)));
         }
-        if proposes && (step < instances || rng.falls(1, 3)) {
-            let value = if rng.falls(2, 3) { decision[instance] } else { between(rng, 1, 2) };
+        if proposes && (step < instances || rng.gen_ratio(1, 3)) {
+            let value = if rng.gen_ratio(2, 3) { decision[instance] } else { rng.gen_range(1..=2) };
             pairs.push(("proposed", Value::Int(value)));
         }
-        let value = if rng.falls(error_rate, 20) { between(rng, 1, 2) } else { decision[instance] };
-        pairs.push(("decided", if rng.falls(1, 2) { Value::Int(value) } else { Value::Null }));
+        let value = if rng.gen_ratio(error_rate, 20) { rng.gen_range(1..=2) } else { decision[instance] };
+        pairs.push(("decided", if rng.gen_ratio(1, 2) { Value::Int(value) } else { Value::Null }));
         run.push(process, map(&pairs));
     }
     run.records
@@ -48,27 +51,27 @@ fn agreement(records: &[Record]) -> Option<bool> {
     records.iter().any(|record| decided(record).is_some()).then_some(is_valid)
 }
 
-fn random_commit_run(rng: &mut Dice) -> Vec<Record> {
-    let (error_rate, transactions) = (*rng.one_of(&[0, 2, 4]), 1 + rng.below(2));
-    let commits = [rng.falls(2, 3), rng.falls(2, 3)];
+fn random_commit_run(rng: &mut SmallRng) -> Vec<Record> {
+    let (error_rate, transactions) = (*[0, 2, 4].choose(rng).unwrap(), rng.gen_range(1..=2));
+    let commits = [rng.gen_ratio(2, 3), rng.gen_ratio(2, 3)];
     let mut run = RecordBuilder::default();
-    let steps = 4 + rng.below(7);
+    let steps = rng.gen_range(4..=10);
     for step in 0..steps {
         run.wait(1);
         let process = random_node(rng);
-        if rng.falls(1, 15) {
+        if rng.gen_ratio(1, 15) {
             run.push(process, Value::Null);
             continue;
         }
-        let transaction = rng.below(transactions) as usize;
-        let commits = if rng.falls(error_rate, 20) { rng.falls(1, 2) } else { commits[transaction] };
-        let vote = if commits || rng.falls(1, 2) { "yes" } else { "no" };
+        let transaction = rng.gen_range(0..transactions);
+        let commits = if rng.gen_ratio(error_rate, 20) { rng.gen_ratio(1, 2) } else { commits[transaction] };
+        let vote = if commits || rng.gen_ratio(1, 2) { "yes" } else { "no" };
         let decision = if commits { "commit" } else { "abort" };
         let mut pairs = Vec::new();
         if transactions > 1 {
             pairs.push(("transaction", Value::text(["a", "b"][transaction])));
         }
-        if rng.falls(3, 4) {
+        if rng.gen_ratio(3, 4) {
             pairs.push(("vote", Value::text(vote)));
         }
         let is_late = step * 2 >= steps;

@@ -1,24 +1,26 @@
 //! Compares `mutual_exclusion`, `leases` and `fencing` with reference models.
 
-use crate::common::Dice;
 use crate::comparison::*;
 use checkers::Record;
+use rand::Rng;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
 use std::collections::BTreeSet;
 use trace::Value;
 
 /// Returns no field if there is only one lock.
-fn random_lock_field(rng: &mut Dice, locks: u64) -> Vec<(&'static str, Value)> {
-    if locks > 1 { vec![("lock", Value::text(*rng.one_of(&["x", "y"])))] } else { Vec::new() }
+fn random_lock_field(rng: &mut SmallRng, locks: u64) -> Vec<(&'static str, Value)> {
+    if locks > 1 { vec![("lock", Value::text(*["x", "y"].choose(rng).unwrap()))] } else { Vec::new() }
 }
 
-fn random_lock_run(rng: &mut Dice) -> Vec<Record> {
-    let (error_rate, locks) = (*rng.one_of(&[0, 2, 6]), 1 + rng.below(2));
+fn random_lock_run(rng: &mut SmallRng) -> Vec<Record> {
+    let (error_rate, locks) = (*[0, 2, 6].choose(rng).unwrap(), rng.gen_range(1..=2));
     let mut held: Vec<(String, &str)> = Vec::new();
     let mut run = RecordBuilder::default();
-    for _ in 0..4 + rng.below(7) {
-        run.wait(rng.below(2));
+    for _ in 0..rng.gen_range(4..=10) {
+        run.wait(rng.gen_range(0..2));
         let process = random_node(rng);
-        if rng.falls(1, 10) {
+        if rng.gen_ratio(1, 10) {
             held.retain(|(_, holder)| *holder != process);
             run.push(process, Value::Null);
             continue;
@@ -26,12 +28,13 @@ fn random_lock_run(rng: &mut Dice) -> Vec<Record> {
         let mut pairs = random_lock_field(rng, locks);
         let key = pairs.first().map_or_else(String::new, |(_, name)| name.to_json());
         let is_free = held.iter().all(|(lock, holder)| *lock != key || *holder == process);
-        let acquires = if rng.falls(error_rate, 20) { rng.falls(1, 2) } else { is_free && rng.falls(2, 3) };
+        let acquires =
+            if rng.gen_ratio(error_rate, 20) { rng.gen_ratio(1, 2) } else { is_free && rng.gen_ratio(2, 3) };
         held.retain(|(lock, holder)| *lock != key || *holder != process);
         if acquires {
             held.push((key, process));
         }
-        let event = if rng.falls(1, 10) {
+        let event = if rng.gen_ratio(1, 10) {
             "asked"
         } else if acquires {
             "acquired"
@@ -63,25 +66,28 @@ fn mutual_exclusion(records: &[Record], holders_max: usize) -> Option<bool> {
     records.iter().any(acquires).then_some(is_valid)
 }
 
-fn random_lease_run(rng: &mut Dice) -> Vec<Record> {
-    let (error_rate, locks) = (*rng.one_of(&[0, 4, 12]), 1 + rng.below(2));
+fn random_lease_run(rng: &mut SmallRng) -> Vec<Record> {
+    let (error_rate, locks) = (*[0, 4, 12].choose(rng).unwrap(), rng.gen_range(1..=2));
     let mut run = RecordBuilder::default();
     let (mut end, mut holder) = (0, "");
-    for _ in 0..4 + rng.below(7) {
-        run.wait(rng.below(4));
-        let is_free = run.now_ms() >= end || rng.falls(error_rate, 20);
+    for _ in 0..rng.gen_range(4..=10) {
+        run.wait(rng.gen_range(0..4));
+        let is_free = run.now_ms() >= end || rng.gen_ratio(error_rate, 20);
         let process = if is_free { random_node(rng) } else { holder };
-        if rng.falls(1, 12) {
+        if rng.gen_ratio(1, 12) {
             run.push(process, Value::Null);
             continue;
         }
         let mut pairs = random_lock_field(rng, locks);
-        if rng.falls(1, 6) {
+        if rng.gen_ratio(1, 6) {
             pairs.push(("event", Value::text("released")));
         } else {
             holder = process;
-            end = run.now_ms() + between(rng, 0, 3);
-            pairs.push(("until", if rng.falls(1, 4) { Value::Float(end as f64) } else { Value::Int(end) }));
+            end = run.now_ms() + rng.gen_range(0..=3);
+            pairs.push((
+                "until",
+                if rng.gen_ratio(1, 4) { Value::Float(end as f64) } else { Value::Int(end) },
+            ));
         }
         run.push(process, map(&pairs));
     }
@@ -107,31 +113,31 @@ fn leases(records: &[Record]) -> Option<bool> {
     records.iter().any(|record| until(record).is_some()).then_some(is_valid)
 }
 
-fn random_fencing_run(rng: &mut Dice) -> Vec<Record> {
-    let (error_rate, resources) = (*rng.one_of(&[0, 1, 4]), 1 + rng.below(2));
+fn random_fencing_run(rng: &mut SmallRng) -> Vec<Record> {
+    let (error_rate, resources) = (*[0, 1, 4].choose(rng).unwrap(), rng.gen_range(1..=2));
     let mut run = RecordBuilder::default();
     let (mut token, mut holder) = (1, "n1");
-    for _ in 0..4 + rng.below(7) {
+    for _ in 0..rng.gen_range(4..=10) {
         run.wait(1);
-        if rng.falls(1, 3) {
+        if rng.gen_ratio(1, 3) {
             token += 1;
             holder = random_node(rng);
         }
-        let (process, used_token) = if rng.falls(error_rate, 20) {
-            (random_node(rng), between(rng, 1, token))
+        let (process, used_token) = if rng.gen_ratio(error_rate, 20) {
+            (random_node(rng), rng.gen_range(1..=token))
         } else {
             (holder, token)
         };
-        let is_late = rng.falls(1, 6);
-        let used_token = if is_late { between(rng, 0, token) } else { used_token };
+        let is_late = rng.gen_ratio(1, 6);
+        let used_token = if is_late { rng.gen_range(0..=token) } else { used_token };
         let mut pairs = vec![("token", Value::Int(used_token))];
-        if is_late || rng.falls(1, 2) {
+        if is_late || rng.gen_ratio(1, 2) {
             pairs.push(("accepted", Value::Bool(!is_late)));
         }
         if resources > 1 {
-            pairs.push(("resource", Value::text(*rng.one_of(&["disk", "log"]))));
+            pairs.push(("resource", Value::text(*["disk", "log"].choose(rng).unwrap())));
         }
-        if rng.falls(1, 2) {
+        if rng.gen_ratio(1, 2) {
             pairs.push(("holder", Value::text(process)));
             run.push("disk", map(&pairs));
         } else {
@@ -164,10 +170,10 @@ fn mutual_exclusion_matches_the_reference_model() {
 
 #[test]
 fn mutual_exclusion_of_two_holders_matches_the_reference_model() {
-    let generate = |rng: &mut Dice| {
+    let generate = |rng: &mut SmallRng| {
         let mut run = RecordBuilder::default();
-        for _ in 0..4 + rng.below(5) {
-            let event = *rng.one_of(&["acquired", "acquired", "released"]);
+        for _ in 0..rng.gen_range(4..=8) {
+            let event = *["acquired", "acquired", "released"].choose(rng).unwrap();
             run.push(random_node(rng), map(&[("event", Value::text(event))]));
         }
         run.records

@@ -1,8 +1,6 @@
 //! Tests the protocol checks against reference models that scan all pairs of records in short random runs.
 //! Also tests them on malformed and mutated evidence.
 
-#[path = "../common/mod.rs"]
-mod common;
 mod comparison;
 mod decisions;
 #[path = "../support/golden.rs"]

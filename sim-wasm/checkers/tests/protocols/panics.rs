@@ -1,9 +1,11 @@
 //! Tests that no check panics on golden histories with dropped, duplicated, swapped or corrupted records.
 
-use crate::common::Dice;
 use crate::golden::golden_texts;
 use checkers::formats::netsplit;
 use checkers::{Evidence, Record};
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use trace::Value;
 
 /// The minimum total number of mutated histories.
@@ -31,30 +33,25 @@ fn golden_records(check: &str) -> Vec<Vec<Record>> {
 }
 
 /// Replaces `value`, or a random value nested in it, with an edge case.
-fn replace(rng: &mut Dice, value: &mut Value) {
+fn replace(rng: &mut SmallRng, value: &mut Value) {
     let part = match value {
-        Value::List(items) if rng.falls(3, 4) => choose_mut(rng, items),
-        Value::Map(pairs) if rng.falls(7, 8) => choose_mut(rng, pairs).map(|(_, value)| value),
+        Value::List(items) if rng.gen_ratio(3, 4) => items.choose_mut(rng),
+        Value::Map(pairs) if rng.gen_ratio(7, 8) => pairs.choose_mut(rng).map(|(_, value)| value),
         _ => None,
     };
     match part {
         Some(part) => replace(rng, part),
-        None => *value = Value::from_json(rng.one_of(&EDGE_VALUES)).unwrap(),
+        None => *value = Value::from_json(EDGE_VALUES.choose(rng).unwrap()).unwrap(),
     }
 }
 
-fn choose_mut<'a, T>(rng: &mut Dice, items: &'a mut [T]) -> Option<&'a mut T> {
-    let index = rng.below(items.len().max(1) as u64) as usize;
-    items.get_mut(index)
-}
-
-fn mutate(rng: &mut Dice, records: &mut Vec<Record>) {
-    let index = rng.below(records.len() as u64) as usize;
-    match rng.below(5) {
+fn mutate(rng: &mut SmallRng, records: &mut Vec<Record>) {
+    let index = rng.gen_range(0..records.len());
+    match rng.gen_range(0..5) {
         0 => drop(records.remove(index)),
         1 => records.push(records[index].clone()),
         2 => {
-            let other = rng.below(records.len() as u64) as usize;
+            let other = rng.gen_range(0..records.len());
             records.swap(index, other);
         }
         _ => replace(rng, &mut records[index].value),
@@ -63,12 +60,12 @@ fn mutate(rng: &mut Dice, records: &mut Vec<Record>) {
 
 #[test]
 fn checks_never_panic_on_mutated_records() {
-    let mut rng = Dice::of(1);
+    let mut rng = SmallRng::seed_from_u64(1);
     for check in checkers::protocols::CHECKS {
         let goldens = golden_records(check.name);
         for _ in 0..ROUNDS / checkers::protocols::CHECKS.len() + 1 {
-            let mut records = rng.one_of(&goldens).clone();
-            for _ in 0..1 + rng.below(3) {
+            let mut records = goldens.choose(&mut rng).unwrap().clone();
+            for _ in 0..rng.gen_range(1..=3) {
                 if !records.is_empty() {
                     mutate(&mut rng, &mut records);
                 }

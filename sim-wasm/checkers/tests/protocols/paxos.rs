@@ -1,8 +1,10 @@
 //! Compares the Paxos checks with reference models.
 
-use crate::common::Dice;
 use crate::comparison::*;
 use checkers::Record;
+use rand::Rng;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
 use std::collections::BTreeSet;
 use trace::Value;
 
@@ -17,30 +19,31 @@ fn ballot(as_list: bool, number: i64) -> Value {
 }
 
 /// Generates three acceptors that promise and accept in one or two slots.
-fn random_paxos_run(rng: &mut Dice) -> Vec<Record> {
-    let (as_list, error_rate) = (rng.falls(1, 3), *rng.one_of(&[0, 0, 1, 4]));
-    let slots = 1 + usize::from(rng.falls(1, 4));
-    let has_random_values = rng.falls(4, 5);
-    let mut value = |number: i64| if has_random_values { between(rng, 0, 1) } else { i64::from(number < 2) };
+fn random_paxos_run(rng: &mut SmallRng) -> Vec<Record> {
+    let (as_list, error_rate) = (rng.gen_ratio(1, 3), *[0, 0, 1, 4].choose(rng).unwrap());
+    let slots = 1 + usize::from(rng.gen_ratio(1, 4));
+    let has_random_values = rng.gen_ratio(4, 5);
+    let mut value =
+        |number: i64| if has_random_values { rng.gen_range(0..=1) } else { i64::from(number < 2) };
     let values: Vec<i64> = (0..=BALLOT_MAX).map(&mut value).collect();
     let mut states = [[(0, 0); 2]; 3];
     let mut run = RecordBuilder::default();
-    for step in 0..4 + rng.below(7) {
+    for step in 0..rng.gen_range(4..=10) {
         run.wait(1);
-        let n = rng.below(3) as usize;
-        if step > 0 && rng.falls(1, 12) {
+        let n = rng.gen_range(0..3);
+        if step > 0 && rng.gen_ratio(1, 12) {
             run.push(["n1", "n2", "n3"][n], Value::Null);
             continue;
         }
-        let slot = rng.below(slots as u64) as usize;
+        let slot = rng.gen_range(0..slots);
         let (promised, accepted) = &mut states[n][slot];
-        let is_faulty = rng.falls(error_rate, 10);
+        let is_faulty = rng.gen_ratio(error_rate, 10);
         if is_faulty {
-            *promised = between(rng, 1, BALLOT_MAX);
-            *accepted = between(rng, 0, BALLOT_MAX);
+            *promised = rng.gen_range(1..=BALLOT_MAX);
+            *accepted = rng.gen_range(0..=BALLOT_MAX);
         } else {
-            *promised = between(rng, (*promised).max(1), BALLOT_MAX);
-            *accepted = if rng.falls(2, 3) { *promised } else { *accepted };
+            *promised = rng.gen_range((*promised).max(1)..=BALLOT_MAX);
+            *accepted = if rng.gen_ratio(2, 3) { *promised } else { *accepted };
         }
         run.push(
             ["n1", "n2", "n3"][n],
@@ -51,7 +54,7 @@ fn random_paxos_run(rng: &mut Dice) -> Vec<Record> {
 }
 
 fn acceptor_view(
-    rng: &mut Dice,
+    rng: &mut SmallRng,
     (as_list, slots, slot): (bool, usize, usize),
     (promised, accepted): (i64, i64),
     values: &[i64],
@@ -59,10 +62,10 @@ fn acceptor_view(
     let value = Value::Int(values[accepted as usize]);
     let or_null = |is_present: bool, value: Value| if is_present { value } else { Value::Null };
     let mut pairs = vec![
-        ("promised", or_null(!rng.falls(1, 12), ballot(as_list, promised))),
+        ("promised", or_null(!rng.gen_ratio(1, 12), ballot(as_list, promised))),
         ("accepted_ballot", or_null(accepted > 0, ballot(as_list, accepted))),
         ("accepted_value", or_null(accepted > 0, value.clone())),
-        ("chosen", or_null(accepted > 0 && rng.falls(1, 5), value)),
+        ("chosen", or_null(accepted > 0 && rng.gen_ratio(1, 5), value)),
     ];
     if slots > 1 {
         pairs.push(("slot", Value::Int(slot as i64)));

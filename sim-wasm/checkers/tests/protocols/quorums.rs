@@ -1,38 +1,40 @@
 //! Compares `quorum` and `membership_agreement` with reference models.
 
-use crate::common::Dice;
 use crate::comparison::*;
 use checkers::Record;
+use rand::Rng;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
 use std::collections::BTreeSet;
 use trace::Value;
 
 const NODES: [&str; 4] = ["a", "b", "c", "d"];
 
 /// Returns an unsorted list that may contain duplicates.
-fn random_nodes(rng: &mut Dice, min_size: i64) -> Value {
-    let size = between(rng, min_size, 4);
+fn random_nodes(rng: &mut SmallRng, min_size: i64) -> Value {
+    let size = rng.gen_range(min_size..=4);
     let mut names: Vec<&str> = Vec::new();
     while (names.iter().collect::<BTreeSet<_>>().len() as i64) < size {
-        names.push(*rng.one_of(&NODES));
+        names.push(*NODES.choose(rng).unwrap());
     }
     Value::List(names.into_iter().map(Value::text).collect())
 }
 
-fn random_quorum_run(rng: &mut Dice) -> Vec<Record> {
-    let (min_size, epochs) = (*rng.one_of(&[1, 2, 2, 3]), 1 + rng.below(2));
-    let by_sizes = rng.falls(1, 5);
+fn random_quorum_run(rng: &mut SmallRng) -> Vec<Record> {
+    let (min_size, epochs) = (*[1, 2, 2, 3].choose(rng).unwrap(), rng.gen_range(1..=2));
+    let by_sizes = rng.gen_ratio(1, 5);
     let mut run = RecordBuilder::default();
-    for _ in 0..4 + rng.below(7) {
+    for _ in 0..rng.gen_range(4..=10) {
         run.wait(1);
         let process = random_node(rng);
         if by_sizes {
-            let (r, w, n) = (between(rng, 1, 4), between(rng, 3, 4), between(rng, 3, 4));
+            let (r, w, n) = (rng.gen_range(1..=4), rng.gen_range(3..=4), rng.gen_range(3..=4));
             run.push(process, map(&[("R", Value::Int(r)), ("W", Value::Int(w)), ("N", Value::Int(n))]));
-        } else if rng.falls(1, 10) {
+        } else if rng.gen_ratio(1, 10) {
             run.push(process, Value::Null);
         } else {
-            let kind = Value::text(*rng.one_of(&["read", "read", "write"]));
-            let epoch = Value::Int(rng.below(epochs) as i64);
+            let kind = Value::text(*["read", "read", "write"].choose(rng).unwrap());
+            let epoch = Value::Int(rng.gen_range(0..epochs));
             run.push(
                 process,
                 map(&[("kind", kind), ("nodes", random_nodes(rng, min_size)), ("epoch", epoch)]),
@@ -72,26 +74,26 @@ fn quorum(records: &[Record], writes_must_overlap: bool) -> Option<bool> {
     has_evidence.then_some(is_valid)
 }
 
-fn random_membership_run(rng: &mut Dice) -> Vec<Record> {
-    let error_rate = *rng.one_of(&[0, 1, 3]);
+fn random_membership_run(rng: &mut SmallRng) -> Vec<Record> {
+    let error_rate = *[0, 1, 3].choose(rng).unwrap();
     let views: Vec<Value> = (0..3).map(|_| random_nodes(rng, 1)).collect();
-    let last = rng.below(3);
+    let last = rng.gen_range(0..3);
     let mut run = RecordBuilder::default();
-    let steps = 4 + rng.below(7);
+    let steps = rng.gen_range(4..=10);
     for step in 0..steps {
         run.wait(1);
         let process = random_node(rng);
-        if step > 0 && rng.falls(1, 12) {
+        if step > 0 && rng.gen_ratio(1, 12) {
             run.push(process, Value::Null);
             continue;
         }
-        let view = if step * 2 > steps { last } else { rng.below(3) };
+        let view = if step * 2 > steps { last } else { rng.gen_range(0..3) };
         let members = match &views[view as usize] {
-            _ if rng.falls(error_rate, 20) => random_nodes(rng, 1),
+            _ if rng.gen_ratio(error_rate, 20) => random_nodes(rng, 1),
             Value::List(names) => Value::List(names.iter().rev().cloned().collect()),
             _ => Value::Null,
         };
-        let members = if step > 0 && rng.falls(1, 15) { Value::Null } else { members };
+        let members = if step > 0 && rng.gen_ratio(1, 15) { Value::Null } else { members };
         run.push(process, map(&[("view", Value::Int(view as i64)), ("members", members)]));
     }
     run.records

@@ -1,8 +1,10 @@
 //! Compares the Raft checks with reference models.
 
-use crate::common::Dice;
 use crate::comparison::*;
 use checkers::{Evidence, Record, find_check};
+use rand::Rng;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
 use trace::Value;
 
 /// The maximum number of terms and of log entries in a run.
@@ -23,7 +25,7 @@ struct FakeRaftCluster {
     /// The number of entries that will ever be committed.
     committed: usize,
     /// The probability of each error, in twentieths.
-    error_rate: u64,
+    error_rate: u32,
 }
 
 #[derive(Clone, Copy, Default)]
@@ -42,44 +44,43 @@ fn entry(as_list: bool, term: i64, command: i64) -> Value {
 }
 
 impl FakeRaftCluster {
-    fn random(rng: &mut Dice) -> Self {
-        let as_list = rng.falls(1, 2);
-        let term_change = between(rng, 0, SIZE_MAX as i64);
+    fn random(rng: &mut SmallRng) -> Self {
+        let as_list = rng.gen_ratio(1, 2);
+        let term_change = rng.gen_range(0..=SIZE_MAX as i64);
         let term = |index: i64| if index < term_change { 1 } else { 3 };
         let log: Vec<Value> =
             (0..SIZE_MAX as i64).map(|index| entry(as_list, term(index), index % 2)).collect();
-        let fork = rng.below(SIZE_MAX as u64) as usize;
+        let fork = rng.gen_range(0..SIZE_MAX);
         let mut forked_log = log[..fork].to_vec();
         forked_log.resize(SIZE_MAX, entry(as_list, 2, 7));
-        let leader =
-            [(); SIZE_MAX + 1].map(|()| if rng.falls(1, 2) { PREFERRED_NODE } else { rng.below(3) as usize });
-        let error_rate = *rng.one_of(&[0, 1, 3, 8]);
-        let committed = rng.below(SIZE_MAX as u64) as usize;
+        let leader = [(); SIZE_MAX + 1]
+            .map(|()| if rng.gen_ratio(1, 2) { PREFERRED_NODE } else { rng.gen_range(0..3) });
+        let error_rate = *[0, 1, 3, 8].choose(rng).unwrap();
+        let committed = rng.gen_range(0..SIZE_MAX);
         Self { nodes: [FakeRaftNode::default(); 3], leader, log, forked_log, fork, committed, error_rate }
     }
 
-    fn should_misbehave(&self, rng: &mut Dice) -> bool {
-        rng.falls(self.error_rate, 20)
+    fn should_misbehave(&self, rng: &mut SmallRng) -> bool {
+        rng.gen_ratio(self.error_rate, 20)
     }
 
-    fn view(&mut self, rng: &mut Dice, n: usize) -> Value {
+    fn view(&mut self, rng: &mut SmallRng, n: usize) -> Value {
         let mut node = self.nodes[n];
-        node.term = (node.term + usize::from(rng.falls(1, 4))).clamp(1, SIZE_MAX);
-        let is_leader = (self.leader[node.term] == n && rng.falls(7, 8)) || self.should_misbehave(rng);
+        node.term = (node.term + usize::from(rng.gen_ratio(1, 4))).clamp(1, SIZE_MAX);
+        let is_leader = (self.leader[node.term] == n && rng.gen_ratio(7, 8)) || self.should_misbehave(rng);
         let vote = *node.votes[node.term].get_or_insert(random_node(rng));
         let (log, length) = if is_leader {
-            let length = (self.committed + rng.below(3) as usize)
-                .max(node.leader_log_lengths[node.term])
-                .min(SIZE_MAX);
+            let length =
+                (self.committed + rng.gen_range(0..3)).max(node.leader_log_lengths[node.term]).min(SIZE_MAX);
             node.leader_log_lengths[node.term] = length;
             (&self.log, length)
-        } else if node.commit <= self.fork && rng.falls(1, 4) {
-            (&self.forked_log, rng.below(SIZE_MAX as u64 + 1) as usize)
+        } else if node.commit <= self.fork && rng.gen_ratio(1, 4) {
+            (&self.forked_log, rng.gen_range(0..=SIZE_MAX))
         } else {
-            (&self.log, rng.below(SIZE_MAX as u64 + 1) as usize)
+            (&self.log, rng.gen_range(0..=SIZE_MAX))
         };
         let known = if *log == self.log { length.min(self.committed) } else { 0 };
-        node.commit = node.commit.max(rng.below(known as u64 + 1) as usize);
+        node.commit = node.commit.max(rng.gen_range(0..=known));
         self.nodes[n] = node;
         let log = log[..length].to_vec();
         self.view_with_errors(rng, node, (is_leader, vote, log))
@@ -87,26 +88,25 @@ impl FakeRaftCluster {
 
     fn view_with_errors(
         &self,
-        rng: &mut Dice,
+        rng: &mut SmallRng,
         node: FakeRaftNode,
         (is_leader, vote, mut log): (bool, &str, Vec<Value>),
     ) -> Value {
         let mut corrupt = |value: usize| {
-            let value =
-                if self.should_misbehave(rng) { rng.below(SIZE_MAX as u64 + 1) as usize } else { value };
+            let value = if self.should_misbehave(rng) { rng.gen_range(0..=SIZE_MAX) } else { value };
             Value::Int(value as i64)
         };
         let (term, commit, applied) = (corrupt(node.term), corrupt(node.commit), corrupt(node.commit / 2));
         let vote = if self.should_misbehave(rng) { random_node(rng) } else { vote };
         if self.should_misbehave(rng) {
-            log.truncate(rng.below(SIZE_MAX as u64) as usize);
+            log.truncate(rng.gen_range(0..SIZE_MAX));
         }
         if !log.is_empty() && self.should_misbehave(rng) {
-            let index = rng.below(log.len() as u64) as usize;
-            log[index] = entry(rng.falls(1, 2), between(rng, 1, 3), between(rng, 0, 1));
+            let index = rng.gen_range(0..log.len());
+            log[index] = entry(rng.gen_ratio(1, 2), rng.gen_range(1..=3), rng.gen_range(0..=1));
         }
         let role = Value::text(if is_leader { "leader" } else { "follower" });
-        let vote = if rng.falls(1, 3) { Value::Null } else { Value::text(vote) };
+        let vote = if rng.gen_ratio(1, 3) { Value::Null } else { Value::text(vote) };
         map(&[
             ("role", role),
             ("term", term),
@@ -119,20 +119,20 @@ impl FakeRaftCluster {
 }
 
 /// Generates four to ten records of three nodes, with occasional crashes and missing fields.
-fn random_raft_run(rng: &mut Dice) -> Vec<Record> {
+fn random_raft_run(rng: &mut SmallRng) -> Vec<Record> {
     let (mut cluster, mut run) = (FakeRaftCluster::random(rng), RecordBuilder::default());
-    for step in 0..4 + rng.below(7) {
-        let n = if rng.falls(1, 2) { PREFERRED_NODE } else { rng.below(3) as usize };
+    for step in 0..rng.gen_range(4..=10) {
+        let n = if rng.gen_ratio(1, 2) { PREFERRED_NODE } else { rng.gen_range(0..3) };
         let process = ["n1", "n2", "n3"][n];
         run.wait(1);
-        if step > 0 && rng.falls(1, 10) {
+        if step > 0 && rng.gen_ratio(1, 10) {
             cluster.nodes[n].commit = 0;
             run.push(process, Value::Null);
             continue;
         }
         let mut view = cluster.view(rng, n);
-        if let (true, Value::Map(pairs)) = (step > 0 && rng.falls(1, 10), &mut view) {
-            let name = *rng.one_of(&["log", "commit", "applied", "vote"]);
+        if let (true, Value::Map(pairs)) = (step > 0 && rng.gen_ratio(1, 10), &mut view) {
+            let name = *["log", "commit", "applied", "vote"].choose(rng).unwrap();
             pairs.retain(|(key, _)| key != name);
         }
         run.push(process, view);

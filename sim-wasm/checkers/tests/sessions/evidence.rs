@@ -1,9 +1,11 @@
 //! Tests the session checks on malformed evidence, ambiguous values, large histories and mutated files.
 
-use crate::common::Dice;
 use crate::golden::golden_texts;
 use checkers::formats::netsplit;
 use checkers::{Check, CheckError, Evidence, Finding, Verdict, find_check};
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use trace::Value;
 
 const NAMES: [&str; 8] = [
@@ -116,13 +118,13 @@ fn functions_can_be_renamed_and_filtered() {
 
 /// Generates a sequential history of a single store, which passes every check.
 fn large_history() -> String {
-    let mut rng = Dice::of(1);
+    let mut rng = SmallRng::seed_from_u64(1);
     let mut newest = [0; 5];
     let mut text = String::new();
     for index in 1..=LARGE_HISTORY.1 {
-        let (client, key) = (index % LARGE_HISTORY.0, rng.below(5));
-        let value = &mut newest[usize::try_from(key).unwrap()];
-        if rng.falls(1, 2) || *value == 0 {
+        let (client, key) = (index % LARGE_HISTORY.0, rng.gen_range(0..5));
+        let value = &mut newest[key];
+        if rng.gen_ratio(1, 2) || *value == 0 {
             *value = index;
             text += &format!("c{client} calls write {{\"key\": {key}, \"value\": {value}}}\nc{client} ok\n");
         } else {
@@ -147,10 +149,10 @@ fn a_mutated_history_gives_a_verdict_or_an_error() {
     let checks: Vec<&Check> = checkers::all_checks().collect();
     let checks: Vec<&&Check> = checks.iter().filter(|check| NAMES.contains(&check.name)).collect();
     let files = NAMES.map(golden_texts).concat();
-    let mut rng = Dice::of(2);
+    let mut rng = SmallRng::seed_from_u64(2);
     let mut judged = 0;
     for _ in 0..MUTATIONS {
-        let text = mutate(rng.one_of(&files), &mut rng);
+        let text = mutate(files.choose(&mut rng).unwrap(), &mut rng);
         let Ok(evidence) = netsplit::read(&text) else { continue };
         for check in &checks {
             judged += usize::from(check.judge(&evidence, &[]).is_ok());
@@ -175,17 +177,17 @@ const EDGE_VALUES: [&str; 12] = [
 ];
 
 /// Drops, duplicates or swaps a few lines, and replaces a few words.
-fn mutate(text: &str, rng: &mut Dice) -> String {
+fn mutate(text: &str, rng: &mut SmallRng) -> String {
     // Remove the timestamps, so that lines can be reordered.
     let untimed = |line: &str| match line.strip_prefix('@').and_then(|timed| timed.split_once(' ')) {
         Some((_, rest)) => rest.to_owned(),
         None => line.to_owned(),
     };
     let mut lines: Vec<String> = text.lines().map(untimed).collect();
-    for _ in 0..=rng.below(4) {
-        let count = lines.len() as u64;
-        let (index, other) = (rng.below(count) as usize, rng.below(count) as usize);
-        match rng.below(5) {
+    for _ in 0..=rng.gen_range(0..4) {
+        let count = lines.len();
+        let (index, other) = (rng.gen_range(0..count), rng.gen_range(0..count));
+        match rng.gen_range(0..5) {
             0 if count > 1 => {
                 lines.remove(index);
             }
@@ -196,7 +198,7 @@ fn mutate(text: &str, rng: &mut Dice) -> String {
                 if let Some((before, last)) = lines[index].rsplit_once(' ') {
                     let tail: String =
                         last.chars().skip_while(|character| character.is_alphanumeric()).collect();
-                    lines[index] = format!("{before} {}{tail}", rng.one_of(&EDGE_VALUES));
+                    lines[index] = format!("{before} {}{tail}", EDGE_VALUES.choose(rng).unwrap());
                 }
             }
         }

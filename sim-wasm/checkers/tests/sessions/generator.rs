@@ -1,7 +1,9 @@
 //! Generates small random histories of sessions, and converts them to evidence.
 
-use crate::common::Dice;
 use checkers::{Completion, Evidence, History, Location, Operation};
+use rand::Rng;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
 use trace::{Time, Value};
 
 /// One step of a transaction. The value 0 stands for the initial value.
@@ -33,40 +35,40 @@ pub type SmallHistory = Vec<SmallTransaction>;
 /// The parameters of a random history.
 #[derive(Clone, Copy)]
 pub struct HistoryShape {
-    pub sessions: u64,
-    pub keys: u64,
-    pub transactions_max: u64,
-    pub steps_max: u64,
+    pub sessions: usize,
+    pub keys: usize,
+    pub transactions_max: usize,
+    pub steps_max: usize,
     /// The maximum number of transactions that write.
     pub writers_max: usize,
     /// The maximum probability, in twelfths, that a read returns a random earlier value.
-    pub stale_rate_max: u64,
+    pub stale_rate_max: u32,
 }
 
 /// Generates a history in which all values written to a key differ.
-pub fn random_history(rng: &mut Dice, shape: &HistoryShape) -> SmallHistory {
-    let count = shape.transactions_max - rng.below(3);
-    let sessions = shape.sessions - rng.below(2);
-    let keys = shape.keys - rng.below(2);
+pub fn random_history(rng: &mut SmallRng, shape: &HistoryShape) -> SmallHistory {
+    let count = shape.transactions_max - rng.gen_range(0..3);
+    let sessions = shape.sessions - rng.gen_range(0..2);
+    let keys = shape.keys - rng.gen_range(0..2);
     let mut has_ended = [false; 8];
-    let mut written = vec![0_i64; keys as usize];
+    let mut written = vec![0_i64; keys];
     let mut history: SmallHistory = Vec::new();
     let mut writers = 0;
     for _ in 0..count {
-        let session = rng.below(sessions) as usize;
+        let session = rng.gen_range(0..sessions);
         let session = if has_ended[session] { session + 4 } else { session };
         if has_ended[session] {
             continue;
         }
-        let outcome = match rng.below(16) {
+        let outcome = match rng.gen_range(0..16) {
             0 => SmallOutcome::Failed,
             1 => SmallOutcome::Unknown,
             _ => SmallOutcome::Ok,
         };
         has_ended[session] = outcome == SmallOutcome::Unknown;
         let may_write = writers < shape.writers_max;
-        let steps = (0..=rng.below(shape.steps_max)).map(|_| {
-            let (is_write, key) = (may_write && rng.falls(1, 2), rng.below(keys) as usize);
+        let steps = (0..=rng.gen_range(0..shape.steps_max)).map(|_| {
+            let (is_write, key) = (may_write && rng.gen_ratio(1, 2), rng.gen_range(0..keys));
             let value = if is_write { written[key] + 1 } else { 0 };
             written[key] = written[key].max(value);
             SmallStep { is_write, key, value }
@@ -80,9 +82,9 @@ pub fn random_history(rng: &mut Dice, shape: &HistoryShape) -> SmallHistory {
 }
 
 /// Gives each read the newest value, an earlier value or, rarely, an arbitrary one.
-fn assign_read_values(rng: &mut Dice, history: &mut SmallHistory, shape: &HistoryShape) {
-    let stale_rate = 1 + rng.below(shape.stale_rate_max);
-    let mut written = vec![vec![0]; shape.keys as usize];
+fn assign_read_values(rng: &mut SmallRng, history: &mut SmallHistory, shape: &HistoryShape) {
+    let stale_rate = rng.gen_range(1..=shape.stale_rate_max);
+    let mut written = vec![vec![0]; shape.keys];
     for transaction in history {
         let mut seen = written.clone();
         for step in &mut transaction.steps {
@@ -92,17 +94,17 @@ fn assign_read_values(rng: &mut Dice, history: &mut SmallHistory, shape: &Histor
                 continue;
             }
             let newest = values[values.len() - 1];
-            step.value = match rng.below(120) {
+            step.value = match rng.gen_range(0..120) {
                 0 => 99,
-                1 => rng.below(6) as i64,
-                _ if values.len() == written[step.key].len() && rng.falls(stale_rate, 12) => {
-                    *rng.one_of(values)
+                1 => rng.gen_range(0..6),
+                _ if values.len() == written[step.key].len() && rng.gen_ratio(stale_rate, 12) => {
+                    *values.choose(rng).unwrap()
                 }
                 _ => newest,
             };
         }
         let is_lost = transaction.outcome == SmallOutcome::Failed
-            || (transaction.outcome == SmallOutcome::Unknown && rng.falls(1, 2));
+            || (transaction.outcome == SmallOutcome::Unknown && rng.gen_ratio(1, 2));
         for step in transaction.steps.iter().filter(|step| step.is_write && !is_lost) {
             let values = &mut written[step.key];
             // Other transactions must not see a value that its own transaction overwrote.

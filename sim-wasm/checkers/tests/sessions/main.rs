@@ -1,7 +1,5 @@
 //! Compares the session checks with naive reference models on small random histories.
 
-#[path = "../common/mod.rs"]
-mod common;
 mod evidence;
 mod generator;
 #[path = "../support/golden.rs"]
@@ -11,8 +9,9 @@ mod reference;
 mod verdict;
 
 use checkers::find_check;
-use common::Dice;
 use generator::{HistoryShape, describe_history, random_history, to_evidence};
+use rand::SeedableRng;
+use rand::rngs::SmallRng;
 use reference::SessionReference;
 use verdict::has_passed;
 
@@ -90,7 +89,7 @@ fn assert_matches_reference(
     seed: u64,
     holds: fn(&SessionReference) -> bool,
 ) {
-    let mut rng = Dice::of(seed);
+    let mut rng = SmallRng::seed_from_u64(seed);
     let (mut passed, mut failed) = (0, 0);
     for index in 0..HISTORIES {
         let history = random_history(&mut rng, &shapes[index % shapes.len()]);
@@ -170,7 +169,7 @@ fn stronger_models_imply_weaker_ones() {
         writers_max: 12,
         stale_rate_max: 4,
     };
-    let mut rng = Dice::of(9);
+    let mut rng = SmallRng::seed_from_u64(9);
     for _ in 0..HISTORIES {
         let history = random_history(&mut rng, &larger);
         for (strong, weak) in implied {
