@@ -1,13 +1,13 @@
 //! Compares the fast path for containers with distinct values against a brute-force reference model. Also
 //! tests it on long histories whose verdict is known by construction.
 
-mod common;
-
 use checkers::linear::distinct::{
     ContainerAction, ContainerOperation, ContainerVerdict, Contradiction, NotCovered, OPEN, priority_queue,
     queue, set, stack,
 };
-use common::Dice;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use std::collections::BTreeMap;
 
 const HISTORIES: usize = 30_000;
@@ -102,14 +102,14 @@ struct ContainerWorkload {
     /// The maximum number of pending operations.
     concurrency: usize,
     /// The percentage of operations that stay open.
-    open_percent: u64,
+    open_percent: u32,
     /// The percentage of open removals whose value is unknown.
-    unknown_percent: u64,
+    unknown_percent: u32,
 }
 
 /// Generates the history of a correct container. Operations start, take effect and return at random times.
 /// Each value is inserted once.
-fn simulate(workload: &ContainerWorkload, rng: &mut Dice) -> Vec<ContainerOperation> {
+fn simulate(workload: &ContainerWorkload, rng: &mut SmallRng) -> Vec<ContainerOperation> {
     let mut history: Vec<ContainerOperation> = Vec::new();
     let mut pending: Vec<(usize, bool)> = Vec::new();
     let (mut contents, mut values, mut position) =
@@ -117,26 +117,26 @@ fn simulate(workload: &ContainerWorkload, rng: &mut Dice) -> Vec<ContainerOperat
     while history.len() < workload.operations || !pending.is_empty() {
         position += 1;
         let can_begin = history.len() < workload.operations && pending.len() < workload.concurrency;
-        if pending.is_empty() || (can_begin && rng.falls(1, 2)) {
+        if pending.is_empty() || (can_begin && rng.gen_ratio(1, 2)) {
             let action = random_request(workload, &mut values, rng);
             pending.push((history.len(), false));
             history.push(ContainerOperation { action, called: position, returned: OPEN });
             continue;
         }
-        let index = rng.below(pending.len() as u64) as usize;
+        let index = rng.gen_range(0..pending.len());
         let (operation, is_applied) = pending[index];
         if !is_applied {
             let action = &mut history[operation].action;
             *action = apply(workload.kind, *action, &mut contents, rng);
             pending[index].1 = true;
-            if rng.falls(1, 2) {
+            if rng.gen_ratio(1, 2) {
                 continue;
             }
         }
         pending.remove(index);
-        if rng.falls(workload.open_percent, 100) {
+        if rng.gen_ratio(workload.open_percent, 100) {
             let action = &mut history[operation].action;
-            if matches!(action, ContainerAction::Remove(_)) && rng.falls(workload.unknown_percent, 100) {
+            if matches!(action, ContainerAction::Remove(_)) && rng.gen_ratio(workload.unknown_percent, 100) {
                 *action = ContainerAction::RemoveUnknown;
             }
         } else {
@@ -149,20 +149,22 @@ fn simulate(workload: &ContainerWorkload, rng: &mut Dice) -> Vec<ContainerOperat
     history
 }
 
-fn fresh_values(count: usize, rng: &mut Dice) -> Vec<u32> {
+fn fresh_values(count: usize, rng: &mut SmallRng) -> Vec<u32> {
     let mut values: Vec<u32> = (0..count as u32).collect();
-    for index in (1..count).rev() {
-        values.swap(index, rng.below(index as u64 + 1) as usize);
-    }
+    values.shuffle(rng);
     values
 }
 
 /// Returns an action with a placeholder result, which [`apply`] replaces.
-fn random_request(workload: &ContainerWorkload, values: &mut Vec<u32>, rng: &mut Dice) -> ContainerAction {
-    match (workload.kind, rng.below(10)) {
+fn random_request(
+    workload: &ContainerWorkload,
+    values: &mut Vec<u32>,
+    rng: &mut SmallRng,
+) -> ContainerAction {
+    match (workload.kind, rng.gen_range(0..10)) {
         (_, 0..=4) => ContainerAction::Insert(values.pop().expect("there is one value per operation")),
         (ContainerKind::Set, 5..=7) => {
-            ContainerAction::Contains(rng.below(workload.operations as u64) as u32, false)
+            ContainerAction::Contains(rng.gen_range(0..workload.operations as u32), false)
         }
         _ => ContainerAction::RemoveEmpty,
     }
@@ -172,7 +174,7 @@ fn apply(
     kind: ContainerKind,
     action: ContainerAction,
     contents: &mut Vec<u32>,
-    rng: &mut Dice,
+    rng: &mut SmallRng,
 ) -> ContainerAction {
     match action {
         ContainerAction::Insert(value) => contents.push(value),
@@ -181,7 +183,7 @@ fn apply(
         }
         _ => {
             let position = match kind {
-                ContainerKind::Set if !contents.is_empty() => Some(rng.below(contents.len() as u64) as usize),
+                ContainerKind::Set if !contents.is_empty() => Some(rng.gen_range(0..contents.len())),
                 _ => kind.next_removal(contents),
             };
             return position.map_or(ContainerAction::RemoveEmpty, |position| {
@@ -193,10 +195,10 @@ fn apply(
 }
 
 /// Makes a random change that may invalidate the history, such as swapping two results or two returns.
-fn mutate(mut history: Vec<ContainerOperation>, rng: &mut Dice) -> Vec<ContainerOperation> {
-    let pick = |rng: &mut Dice| rng.below(history.len() as u64) as usize;
+fn mutate(mut history: Vec<ContainerOperation>, rng: &mut SmallRng) -> Vec<ContainerOperation> {
+    let pick = |rng: &mut SmallRng| rng.gen_range(0..history.len());
     let (one, other) = (pick(rng), pick(rng));
-    match rng.below(8) {
+    match rng.gen_range(0..8) {
         0..=2 => {
             let has_result = |operation: &ContainerOperation| {
                 !matches!(operation.action, ContainerAction::Insert(_) | ContainerAction::RemoveUnknown)
@@ -223,7 +225,7 @@ fn mutate(mut history: Vec<ContainerOperation>, rng: &mut Dice) -> Vec<Container
             } else if matches!(
                 history[one].action,
                 ContainerAction::Remove(_) | ContainerAction::Contains(..)
-            ) && rng.falls(1, 2)
+            ) && rng.gen_ratio(1, 2)
             {
                 history[one].action = ContainerAction::RemoveEmpty;
             }
@@ -240,12 +242,12 @@ fn mutate(mut history: Vec<ContainerOperation>, rng: &mut Dice) -> Vec<Container
     history
 }
 
-fn small_history(kind: ContainerKind, unknown_percent: u64, rng: &mut Dice) -> Vec<ContainerOperation> {
-    let operations = 4 + rng.below(4) as usize;
-    let concurrency = 1 + rng.below(4) as usize;
+fn small_history(kind: ContainerKind, unknown_percent: u32, rng: &mut SmallRng) -> Vec<ContainerOperation> {
+    let operations = rng.gen_range(4..=7);
+    let concurrency = rng.gen_range(1..=4);
     let workload = ContainerWorkload { kind, operations, concurrency, open_percent: 12, unknown_percent };
     let mut history = simulate(&workload, rng);
-    for _ in 0..rng.below(MUTATIONS_MAX) {
+    for _ in 0..rng.gen_range(0..MUTATIONS_MAX) {
         if !history.is_empty() {
             history = mutate(history, rng);
         }
@@ -276,8 +278,8 @@ struct ComparisonStats {
     reasons: BTreeMap<String, usize>,
 }
 
-fn compare(kind: ContainerKind, unknown_percent: u64, seed: u64) -> ComparisonStats {
-    let mut rng = Dice::of(seed);
+fn compare(kind: ContainerKind, unknown_percent: u32, seed: u64) -> ComparisonStats {
+    let mut rng = SmallRng::seed_from_u64(seed);
     let mut stats = ComparisonStats::default();
     for _ in 0..HISTORIES {
         let history = small_history(kind, unknown_percent, &mut rng);
@@ -346,7 +348,7 @@ fn fast_path_agrees_with_brute_force_on_open_removals() {
 
 const LONG_HISTORY_LENGTH: usize = 2_000;
 
-fn long_history(kind: ContainerKind, rng: &mut Dice) -> Vec<ContainerOperation> {
+fn long_history(kind: ContainerKind, rng: &mut SmallRng) -> Vec<ContainerOperation> {
     simulate(
         &ContainerWorkload {
             kind,
@@ -364,11 +366,11 @@ fn long_history(kind: ContainerKind, rng: &mut Dice) -> Vec<ContainerOperation> 
 fn find_invalid_swap(
     kind: ContainerKind,
     history: &[ContainerOperation],
-    rng: &mut Dice,
+    rng: &mut SmallRng,
 ) -> Option<(usize, usize)> {
     let insert =
         |value: u32| history.iter().find(|operation| operation.action == ContainerAction::Insert(value));
-    let one = rng.below(history.len() as u64) as usize;
+    let one = rng.gen_range(0..history.len());
     let (a, removed_a) = match history[one].action {
         ContainerAction::Remove(value) => (insert(value)?, history[one]),
         _ => return None,
@@ -396,7 +398,7 @@ fn find_invalid_swap(
 #[test]
 fn long_valid_histories_pass_and_fail_after_swapping_two_results() {
     for (kind, seed) in KINDS.into_iter().zip(21..) {
-        let mut rng = Dice::of(seed);
+        let mut rng = SmallRng::seed_from_u64(seed);
         let mut injected = 0;
         for _ in 0..20 {
             let mut history = long_history(kind, &mut rng);
@@ -418,11 +420,11 @@ fn long_valid_histories_pass_and_fail_after_swapping_two_results() {
 
 #[test]
 fn a_wrong_lookup_in_a_long_set_history_is_detected() {
-    let mut rng = Dice::of(31);
+    let mut rng = SmallRng::seed_from_u64(31);
     let mut injected = 0;
     for _ in 0..100 {
         let mut history = long_history(ContainerKind::Set, &mut rng);
-        let one = rng.below(LONG_HISTORY_LENGTH as u64) as usize;
+        let one = rng.gen_range(0..LONG_HISTORY_LENGTH);
         let ContainerAction::Contains(value, false) = history[one].action else { continue };
         let insert = history.iter().find(|operation| operation.action == ContainerAction::Insert(value));
         if insert.is_none_or(|insert| insert.called > history[one].returned) {
@@ -452,23 +454,25 @@ fn unsupported_histories_report_why_they_are_not_covered() {
 
 #[test]
 fn arbitrary_input_never_panics() {
-    let mut rng = Dice::of(41);
+    let mut rng = SmallRng::seed_from_u64(41);
     for _ in 0..20_000 {
-        let history: Vec<ContainerOperation> = (0..rng.below(9))
+        let history: Vec<ContainerOperation> = (0..rng.gen_range(0..9))
             .map(|_| {
-                let value = rng.below(4) as u32;
-                let action = match rng.below(5) {
-                    0 | 1 => ContainerAction::Insert(value * 3 + rng.below(3) as u32),
+                let value = rng.gen_range(0..4);
+                let action = match rng.gen_range(0..5) {
+                    0 | 1 => ContainerAction::Insert(value * 3 + rng.gen_range(0..3)),
                     2 => ContainerAction::Remove(value),
                     3 => ContainerAction::RemoveEmpty,
-                    _ => *rng.one_of(&[
+                    _ => *[
                         ContainerAction::RemoveUnknown,
                         ContainerAction::Contains(value, true),
                         ContainerAction::Contains(value, false),
-                    ]),
+                    ]
+                    .choose(&mut rng)
+                    .unwrap(),
                 };
-                let returned = if rng.falls(1, 4) { OPEN } else { rng.below(9) as u32 };
-                ContainerOperation { action, called: rng.below(9) as u32, returned }
+                let returned = if rng.gen_ratio(1, 4) { OPEN } else { rng.gen_range(0..9) };
+                ContainerOperation { action, called: rng.gen_range(0..9), returned }
             })
             .collect();
         for kind in KINDS {

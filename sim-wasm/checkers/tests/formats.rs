@@ -1,10 +1,10 @@
 //! Tests the properties that all formats share. Each format is detected from its content and rejects
 //! inconsistent histories. Corrupt input gives a history or an error with a valid line, never a panic.
 
-mod common;
-
 use checkers::formats::{Format, FormatError, HistoryCase, decode_utf8};
-use common::Dice;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 
 const NETSPLIT: &str = "# two clients of a register
 @1 c1 calls write {\"key\": 1, \"value\": 3}
@@ -92,14 +92,13 @@ fn lines(bytes: &[u8]) -> Vec<Vec<u8>> {
 }
 
 /// Makes one small random change to a file.
-fn mutate(bytes: &[u8], rng: &mut Dice) -> Vec<u8> {
+fn mutate(bytes: &[u8], rng: &mut SmallRng) -> Vec<u8> {
     let mut lines = lines(bytes);
     if lines.is_empty() {
         return b"\n".to_vec();
     }
-    let below = |rng: &mut Dice, sides: usize| usize::try_from(rng.below(sides as u64)).unwrap();
-    let (one, other) = (below(rng, lines.len()), below(rng, lines.len()));
-    match rng.below(7) {
+    let (one, other) = (rng.gen_range(0..lines.len()), rng.gen_range(0..lines.len()));
+    match rng.gen_range(0..7) {
         0 => drop(lines.remove(one)),
         1 => lines.insert(other, lines[one].clone()),
         2 => lines.swap(one, other),
@@ -108,16 +107,16 @@ fn mutate(bytes: &[u8], rng: &mut Dice) -> Vec<u8> {
     lines.concat()
 }
 
-fn mutate_bytes(kind: u64, mut bytes: Vec<u8>, rng: &mut Dice) -> Vec<u8> {
-    let offset = usize::try_from(rng.below(bytes.len() as u64)).unwrap();
+fn mutate_bytes(kind: u64, mut bytes: Vec<u8>, rng: &mut SmallRng) -> Vec<u8> {
+    let offset = rng.gen_range(0..bytes.len());
     match kind {
-        3 => bytes[offset] ^= 1 << rng.below(8),
+        3 => bytes[offset] ^= 1 << rng.gen_range(0..8),
         4 => bytes.truncate(offset),
         5 => drop(bytes.remove(offset)),
         _ => {
             let junk: [&[u8]; 8] =
                 [b"[[[[", b"}", b"\"", b"-1", b"99999999999999999999", b"\\u", b" nil ", b"\xff"];
-            let junk = *rng.one_of(&junk);
+            let junk = *junk.choose(rng).unwrap();
             bytes.splice(offset..offset, junk.iter().copied());
         }
     }
@@ -137,12 +136,12 @@ fn every_sample_is_detected_and_parses() {
 
 #[test]
 fn mutated_files_parse_or_report_an_existing_line() {
-    let mut rng = Dice::of(11);
+    let mut rng = SmallRng::seed_from_u64(11);
     for (format, sample) in SAMPLES {
         let (mut accepted, mut rejected) = (0, 0);
         for _ in 0..MUTANTS_PER_SAMPLE {
             let mut bytes = mutate(sample.as_bytes(), &mut rng);
-            while rng.falls(1, 3) {
+            while rng.gen_ratio(1, 3) {
                 bytes = mutate(&bytes, &mut rng);
             }
             match read(format, &bytes) {

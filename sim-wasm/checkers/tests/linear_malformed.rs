@@ -1,10 +1,10 @@
 //! Tests that `linearizable` and `sequential` report malformed evidence with its location and never panic.
 
-mod common;
-
 use checkers::formats::netsplit;
 use checkers::{Check, CheckError, Evidence, History, MalformedEvidence};
-use common::Dice;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use std::fs;
 use std::path::Path;
 use trace::{SettingType, Value};
@@ -190,19 +190,19 @@ const EDGE_VALUES: [&str; 12] = [
 ];
 
 /// Drops, repeats or swaps lines, or replaces values with edge cases.
-fn mutate(text: &str, rng: &mut Dice) -> String {
+fn mutate(text: &str, rng: &mut SmallRng) -> String {
     let mut lines: Vec<String> =
         text.lines().filter(|line| !line.starts_with('#') && !line.is_empty()).map(str::to_owned).collect();
-    for _ in 0..=rng.below(3) {
-        let count = lines.len() as u64;
-        let (one, other) = (rng.below(count) as usize, rng.below(count) as usize);
-        match rng.below(5) {
+    for _ in 0..rng.gen_range(1..=3) {
+        let count = lines.len();
+        let (one, other) = (rng.gen_range(0..count), rng.gen_range(0..count));
+        match rng.gen_range(0..5) {
             0 if count > 1 => drop(lines.remove(one)),
             1 => lines.insert(other, lines[one].clone()),
             2 => lines.swap(one, other),
             _ => {
                 if let Some((prefix, _)) = lines[one].rsplit_once(": ") {
-                    lines[one] = format!("{prefix}: {}}}", rng.one_of(&EDGE_VALUES));
+                    lines[one] = format!("{prefix}: {}}}", EDGE_VALUES.choose(rng).unwrap());
                 }
             }
         }
@@ -211,14 +211,14 @@ fn mutate(text: &str, rng: &mut Dice) -> String {
 }
 
 /// Changes the order, processes or locations of operations in ways that no parser would produce.
-fn corrupt(history: &History, rng: &mut Dice) -> History {
+fn corrupt(history: &History, rng: &mut SmallRng) -> History {
     let mut history = history.clone();
-    let count = history.operations.len() as u64;
-    for _ in 0..rng.below(3) {
-        let (one, other) = (rng.below(count) as usize, rng.below(count) as usize);
-        match rng.below(4) {
+    let count = history.operations.len();
+    for _ in 0..rng.gen_range(0..3) {
+        let (one, other) = (rng.gen_range(0..count), rng.gen_range(0..count));
+        match rng.gen_range(0..4) {
             0 => history.operations.swap(one, other),
-            1 => history.operations[one].process = rng.below(4) as u32,
+            1 => history.operations[one].process = rng.gen_range(0..4),
             2 => history.operations[one].returned = history.operations[other].returned,
             _ => history.operations[one].called = history.operations[other].called,
         }
@@ -229,12 +229,12 @@ fn corrupt(history: &History, rng: &mut Dice) -> History {
 #[test]
 fn mutated_histories_never_cause_a_panic() {
     let golden_histories = golden_histories();
-    let mut rng = Dice::of(1);
+    let mut rng = SmallRng::seed_from_u64(1);
     let mut verdicts = 0;
     for _ in 0..MUTANTS {
-        let text = mutate(rng.one_of(&golden_histories), &mut rng);
+        let text = mutate(golden_histories.choose(&mut rng).unwrap(), &mut rng);
         let Ok(evidence) = netsplit::read(&text) else { continue };
-        let is_corrupt = !evidence.history.operations.is_empty() && rng.falls(1, 2);
+        let is_corrupt = !evidence.history.operations.is_empty() && rng.gen_ratio(1, 2);
         let history = if is_corrupt { corrupt(&evidence.history, &mut rng) } else { evidence.history };
         let evidence = Evidence { history, ..Evidence::default() };
         for model in models() {

@@ -1,10 +1,10 @@
 //! Tests that the fast path for containers with distinct values agrees with the general search on large
 //! histories. Inserting one value twice at the start forces the general search.
 
-mod common;
-
 use checkers::{Completion, Evidence, Finding, History, Location, Operation, find_check};
-use common::Dice;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use std::collections::VecDeque;
 use trace::{Time, Value};
 
@@ -15,18 +15,18 @@ const CONTAINERS: [(&str, &str, &str); 3] =
     [("queue", "enqueue", "dequeue"), ("stack", "push", "pop"), ("priority-queue", "insert", "take")];
 
 /// Generates the history of a correct container, and swaps two results in half of the cases.
-fn random_history(rng: &mut Dice, container: usize, length: u32) -> History {
+fn random_history(rng: &mut SmallRng, container: usize, length: u32) -> History {
     let (model, put, take) = CONTAINERS[container];
     let mut contents: VecDeque<i64> = VecDeque::new();
     let mut operations = Vec::new();
     let mut location = 100;
     let mut open: Vec<Option<Operation>> = vec![None; PROCESSES as usize];
     while operations.len() < length as usize {
-        let process = usize::try_from(rng.below(u64::from(PROCESSES))).unwrap();
+        let process = rng.gen_range(0..PROCESSES as usize);
         location += 1;
         match open[process].take() {
             Some(mut operation) => {
-                operation.returned = (!rng.falls(1, 40)).then_some(Location(location));
+                operation.returned = (!rng.gen_ratio(1, 40)).then_some(Location(location));
                 if operation.returned.is_none() {
                     operation.completion = Completion::Info;
                 }
@@ -34,7 +34,7 @@ fn random_history(rng: &mut Dice, container: usize, length: u32) -> History {
             }
             None => {
                 let next = i64::from(location);
-                let is_put = rng.falls(11, 20);
+                let is_put = rng.gen_ratio(11, 20);
                 let output = if is_put {
                     contents.push_back(next);
                     Value::map([("type", Value::text("ok"))])
@@ -47,7 +47,7 @@ fn random_history(rng: &mut Dice, container: usize, length: u32) -> History {
             }
         }
     }
-    if rng.falls(1, 2) {
+    if rng.gen_ratio(1, 2) {
         swap_results(rng, &mut operations, take);
     }
     operations.sort_by_key(|operation| operation.called);
@@ -67,11 +67,11 @@ fn remove_next(model: &str, contents: &mut VecDeque<i64>) -> Option<i64> {
     }
 }
 
-fn swap_results(rng: &mut Dice, operations: &mut [Operation], take: &str) {
+fn swap_results(rng: &mut SmallRng, operations: &mut [Operation], take: &str) {
     let takes: Vec<usize> = (0..operations.len())
         .filter(|index| operations[*index].function == take && operations[*index].is_ok())
         .collect();
-    let (one, other) = (*rng.one_of(&takes), *rng.one_of(&takes));
+    let (one, other) = (*takes.choose(rng).unwrap(), *takes.choose(rng).unwrap());
     let completion = operations[one].completion.clone();
     operations[one].completion = std::mem::replace(&mut operations[other].completion, completion);
 }
@@ -118,7 +118,7 @@ fn fast_path_and_search_agree_on_large_histories() {
     for (container, (name, ..)) in CONTAINERS.iter().enumerate() {
         let (mut passed, mut failed) = (0, 0);
         for seed in 0..200 {
-            let history = random_history(&mut Dice::of(seed), container, 110);
+            let history = random_history(&mut SmallRng::seed_from_u64(seed), container, 110);
             let fast_path = run_check(history.clone(), container);
             let search = run_check(with_duplicate_value(&history, container), container);
             if matches!(search.verdict, checkers::Verdict::Unknown { .. }) {
@@ -134,7 +134,7 @@ fn fast_path_and_search_agree_on_large_histories() {
 
 #[test]
 fn a_failure_in_a_large_history_has_a_small_counterexample() {
-    let history = random_history(&mut Dice::of(5), 0, 400);
+    let history = random_history(&mut SmallRng::seed_from_u64(5), 0, 400);
     let mut corrupted = history;
     let takes: Vec<usize> =
         (0..400).filter(|index| corrupted.operations[*index].function == "dequeue").collect();

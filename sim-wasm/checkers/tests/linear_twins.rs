@@ -1,14 +1,14 @@
 //! Compares `linearizable` and `sequential` with brute force on small random histories of each model. The
 //! verdict and the length of the longest order must match, and the reported order must be valid.
 
-mod common;
 mod linear;
 
 use checkers::formats::netsplit;
 use checkers::{Check, Finding, History, Operation, Verdict};
-use common::Dice;
 use linear::objects::MODELS;
 use linear::{apply_operation, brute_force, evidence, format_history, options, random_history};
+use rand::SeedableRng;
+use rand::rngs::SmallRng;
 use trace::Value;
 
 const HISTORIES_PER_MODEL: u64 = 20_000;
@@ -19,7 +19,7 @@ const VERDICT_PERCENT_MIN: u64 = 10;
 fn assert_agrees_with_brute_force(check: &str, model: &str) {
     let check = checkers::find_check(check).unwrap();
     let in_real_time = check.name == "linearizable";
-    let mut rng = Dice::of(MODELS.iter().position(|known| *known == model).unwrap() as u64);
+    let mut rng = SmallRng::seed_from_u64(MODELS.iter().position(|known| *known == model).unwrap() as u64);
     let (mut passes, mut fails) = (0, 0);
     for _ in 0..HISTORIES_PER_MODEL {
         let history = random_history(model, &mut rng);

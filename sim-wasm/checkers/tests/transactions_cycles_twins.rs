@@ -1,14 +1,13 @@
 //! Compares the cycle search with an enumeration of all simple cycles. On small random graphs, both must find
 //! the same anomalies.
 
-#[allow(dead_code)]
-mod common;
-
 use checkers::Budget;
 use checkers::transactions::component::Component;
 use checkers::transactions::cycles::CycleSearch;
 use checkers::transactions::graph::{DependencyGraph, Relation};
-use common::Dice;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use std::collections::{BTreeMap, BTreeSet};
 
 const GRAPHS: u64 = 20_000;
@@ -16,7 +15,7 @@ const PRECEDENCE: [Relation; 3] = [Relation::WriteWrite, Relation::WriteRead, Re
 
 type RelationsByPair = BTreeMap<(u32, u32), BTreeSet<Relation>>;
 
-fn random_graph(rng: &mut Dice, nodes: u32) -> (DependencyGraph, RelationsByPair, Option<Relation>) {
+fn random_graph(rng: &mut SmallRng, nodes: u32) -> (DependencyGraph, RelationsByPair, Option<Relation>) {
     let mut graph = DependencyGraph::new(nodes);
     let mut pairs = RelationsByPair::new();
     let mut record = |from: u32, to: u32, relation: Relation| {
@@ -24,37 +23,37 @@ fn random_graph(rng: &mut Dice, nodes: u32) -> (DependencyGraph, RelationsByPair
             pairs.entry((from, to)).or_default().insert(relation);
         }
     };
-    let time = *rng.one_of(&[None, Some(Relation::Process), Some(Relation::Realtime)]);
+    let time = *[None, Some(Relation::Process), Some(Relation::Realtime)].choose(rng).unwrap();
     // In this ring, every second edge is an anti-dependency. It may have a gap that a time edge closes.
-    let is_ring = nodes == 4 && rng.falls(3, 4);
-    let gap = (is_ring && rng.falls(1, 2)).then(|| 1 + 2 * rng.below(2) as u32);
+    let is_ring = nodes == 4 && rng.gen_ratio(3, 4);
+    let gap = (is_ring && rng.gen_ratio(1, 2)).then(|| 1 + 2 * rng.gen_range(0..2));
     for from in (0..nodes).filter(|from| is_ring && gap != Some(*from)) {
-        let relation = if from % 2 == 0 || rng.falls(1, 4) {
+        let relation = if from % 2 == 0 || rng.gen_ratio(1, 4) {
             Relation::ReadWrite
         } else {
-            *rng.one_of(&PRECEDENCE[..2])
+            *PRECEDENCE[..2].choose(rng).unwrap()
         };
         graph.link(from, (from + 1) % nodes, relation, 0);
         record(from, (from + 1) % nodes, relation);
     }
-    let others = if is_ring { rng.below(2) } else { 1 + rng.below(2 * u64::from(nodes)) };
+    let others = if is_ring { rng.gen_range(0..2) } else { 1 + rng.gen_range(0..2 * nodes) };
     for _ in 0..others {
-        let (from, to) = (rng.below(u64::from(nodes)) as u32, rng.below(u64::from(nodes)) as u32);
-        let relation = *rng.one_of(&PRECEDENCE);
+        let (from, to) = (rng.gen_range(0..nodes), rng.gen_range(0..nodes));
+        let relation = *PRECEDENCE.choose(rng).unwrap();
         graph.link(from, to, relation, 0);
         record(from, to, relation);
     }
-    if !is_ring && rng.falls(1, 3) {
-        let targets: Vec<u32> = (0..nodes).filter(|_| rng.falls(3, 4)).collect();
+    if !is_ring && rng.gen_ratio(1, 3) {
+        let targets: Vec<u32> = (0..nodes).filter(|_| rng.gen_ratio(3, 4)).collect();
         let fan_out = graph.fan_out(targets.clone());
         for _ in 0..2 {
-            let (source, relation) = (rng.below(u64::from(nodes)) as u32, *rng.one_of(&PRECEDENCE[1..]));
+            let (source, relation) = (rng.gen_range(0..nodes), *PRECEDENCE[1..].choose(rng).unwrap());
             graph.link_to_all(source, &fan_out, relation, 1);
             targets.iter().for_each(|to| record(source, *to, relation));
         }
     }
     if time == Some(Relation::Process) {
-        let random_pair = (rng.below(u64::from(nodes) - 1) as u32, nodes - 1);
+        let random_pair = (rng.gen_range(0..nodes - 1), nodes - 1);
         let (from, to) = gap.map_or(random_pair, |gap| (gap, (gap + 1) % nodes));
         graph.link(from, to, Relation::Process, 0);
         record(from, to, Relation::Process);
@@ -63,7 +62,7 @@ fn random_graph(rng: &mut Dice, nodes: u32) -> (DependencyGraph, RelationsByPair
             Some(gap) if txn == gap => (0, 1),
             Some(gap) if txn == (gap + 1) % nodes => (3, 4),
             Some(_) => (0, 4),
-            None => (rng.below(6) as u32, 2 + rng.below(6) as u32),
+            None => (rng.gen_range(0..6), rng.gen_range(2..=7)),
         };
         let spans: Vec<(u32, u32)> = (0..nodes).map(span).collect();
         let spans: Vec<(u32, u32)> =
@@ -144,8 +143,8 @@ fn all_kinds_of_cycles_are_found_and_no_others() {
     let mut found: BTreeMap<String, u64> = BTreeMap::new();
     let mut acyclic = 0;
     for seed in 0..GRAPHS {
-        let mut rng = Dice::of(seed);
-        let nodes = 2 + rng.below(4) as u32;
+        let mut rng = SmallRng::seed_from_u64(seed);
+        let nodes = rng.gen_range(2..=5);
         let (graph, pairs, time) = random_graph(&mut rng, nodes);
         let mut all_cycles = Vec::new();
         (0..nodes).for_each(|first| enumerate_cycles(&pairs, nodes, &mut vec![first], &mut all_cycles));

@@ -1,12 +1,11 @@
 //! Tests `list_append` and `rw_register` with malformed evidence, invalid settings, exhausted budgets and
 //! corrupted histories. Each must give an error or a verdict, never a panic.
 
-#[allow(dead_code)]
-mod common;
-
 use checkers::formats::netsplit;
 use checkers::{CheckError, Evidence, Finding, Verdict, find_check};
-use common::Dice;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
+use rand::{Rng, SeedableRng};
 use std::path::Path;
 use trace::Value;
 
@@ -109,45 +108,44 @@ fn golden_folder() -> std::path::PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories")
 }
 
-fn edge_value(rng: &mut Dice) -> Value {
+fn edge_value(rng: &mut SmallRng) -> Value {
     let texts =
         ["null", "-1", "1e3", "\"x\"", "[]", "[[]]", "{}", "[1, 1]", "[null]", "true", "9223372036854775807"];
-    Value::from_json(rng.one_of(&texts)).unwrap()
+    Value::from_json(texts.choose(rng).unwrap()).unwrap()
 }
 
 /// Removes, duplicates or replaces a random part of a value.
-fn corrupt_value(value: &mut Value, rng: &mut Dice) {
+fn corrupt_value(value: &mut Value, rng: &mut SmallRng) {
     match value {
-        Value::List(items) if !items.is_empty() && rng.falls(5, 6) => {
-            let index = rng.below(items.len() as u64) as usize;
-            match rng.below(6) {
+        Value::List(items) if !items.is_empty() && rng.gen_ratio(5, 6) => {
+            let index = rng.gen_range(0..items.len());
+            match rng.gen_range(0..6) {
                 0 => drop(items.remove(index)),
                 1 => items.push(items[index].clone()),
                 _ => corrupt_value(&mut items[index], rng),
             }
         }
-        Value::Map(pairs) if !pairs.is_empty() && rng.falls(9, 10) => {
-            let index = rng.below(pairs.len() as u64) as usize;
+        Value::Map(pairs) if !pairs.is_empty() && rng.gen_ratio(9, 10) => {
+            let index = rng.gen_range(0..pairs.len());
             corrupt_value(&mut pairs[index].1, rng);
         }
         other => *other = edge_value(rng),
     }
 }
 
-fn corrupt_evidence(mut evidence: Evidence, rng: &mut Dice) -> Evidence {
-    for _ in 0..1 + rng.below(4) {
+fn corrupt_evidence(mut evidence: Evidence, rng: &mut SmallRng) -> Evidence {
+    for _ in 0..rng.gen_range(1..=4) {
         let operations = &mut evidence.history.operations;
         if operations.is_empty() {
             return evidence;
         }
-        let (index, other) =
-            (rng.below(operations.len() as u64) as usize, rng.below(operations.len() as u64) as usize);
-        match rng.below(7) {
+        let (index, other) = (rng.gen_range(0..operations.len()), rng.gen_range(0..operations.len()));
+        match rng.gen_range(0..7) {
             0 => drop(operations.remove(index)),
             1 => operations.push(operations[index].clone()),
             2 => operations.swap(index, other),
             3 => corrupt_value(&mut operations[index].input, rng),
-            4 => operations[index].process = rng.below(5) as u32,
+            4 => operations[index].process = rng.gen_range(0..5),
             5 => operations[index].returned = None,
             _ => {
                 if let checkers::Completion::Ok(output) = &mut operations[index].completion {
@@ -168,10 +166,10 @@ fn corrupted_histories_never_cause_a_panic() {
         files.sort();
         let (mut verdicts, mut rejected) = (0, 0);
         for seed in 0..CORRUPTED_HISTORIES {
-            let mut rng = Dice::of(seed);
-            let text = std::fs::read_to_string(rng.one_of(&files)).unwrap();
+            let mut rng = SmallRng::seed_from_u64(seed);
+            let text = std::fs::read_to_string(files.choose(&mut rng).unwrap()).unwrap();
             let evidence = corrupt_evidence(netsplit::read(&text).unwrap(), &mut rng);
-            let flag = |rng: &mut Dice| Value::Bool(rng.falls(1, 2));
+            let flag = |rng: &mut SmallRng| Value::Bool(rng.gen_ratio(1, 2));
             let flags = ["wfr_keys", "sequential_keys", "linearizable_keys"]
                 .map(|flag_name| (flag_name.to_owned(), flag(&mut rng)));
             let options = if name == "rw_register" { flags.to_vec() } else { Vec::new() };

@@ -4,11 +4,9 @@
 //! A history that fails must have no serial order (soundness). If the version order is known, a history
 //! without a serial order must fail (completeness).
 
-#[allow(dead_code)]
-mod common;
-
 use checkers::{Completion, Evidence, Finding, History, Location, Operation, Verdict, find_check};
-use common::Dice;
+use rand::rngs::SmallRng;
+use rand::{Rng, SeedableRng};
 use std::collections::BTreeMap;
 use trace::{Time, Value};
 
@@ -48,14 +46,14 @@ struct StoreExecution {
     installed: [Vec<i64>; 2],
 }
 
-fn random_txn(rng: &mut Dice, next: &mut i64) -> SimulatedTxn {
-    let count = 1 + rng.below(3);
-    let mut micro_op = |rng: &mut Dice| {
+fn random_txn(rng: &mut SmallRng, next: &mut i64) -> SimulatedTxn {
+    let count = rng.gen_range(1..=3);
+    let mut micro_op = |rng: &mut SmallRng| {
         *next += 1;
-        (rng.below(2) as usize, rng.falls(1, 2).then_some(*next))
+        (rng.gen_range(0..2), rng.gen_ratio(1, 2).then_some(*next))
     };
     let micro_ops: Vec<SimulatedMicroOp> = (0..count).map(|_| micro_op(rng)).collect();
-    let outcome = match rng.below(8) {
+    let outcome = match rng.gen_range(0..8) {
         0 => SimulatedOutcome::Failed,
         1 => SimulatedOutcome::Open,
         _ => SimulatedOutcome::Ok,
@@ -72,18 +70,18 @@ fn random_txn(rng: &mut Dice, next: &mut i64) -> SimulatedTxn {
 
 /// Simulates a store that usually runs transactions serially, but sometimes interleaves them or returns stale
 /// reads.
-fn simulate(rng: &mut Dice, store: StoreDataType) -> StoreExecution {
+fn simulate(rng: &mut SmallRng, store: StoreDataType) -> StoreExecution {
     let mut next = 0;
-    let mut txns: Vec<SimulatedTxn> = (0..2 + rng.below(3)).map(|_| random_txn(rng, &mut next)).collect();
-    let (stale_percent, interleaved) = (rng.below(3) * 8, rng.falls(1, 3));
+    let mut txns: Vec<SimulatedTxn> = (0..rng.gen_range(2..=4)).map(|_| random_txn(rng, &mut next)).collect();
+    let (stale_percent, interleaved) = (rng.gen_range(0..3) * 8, rng.gen_ratio(1, 3));
     let mut state: [Vec<i64>; 2] = Default::default();
     let mut executed: Vec<usize> = vec![0; txns.len()];
     let mut clock = 0;
-    let mut current = rng.below(txns.len() as u64) as usize;
+    let mut current = rng.gen_range(0..txns.len());
     while executed.iter().zip(&txns).any(|(executed, txn)| *executed < txn.micro_ops.len()) {
         let is_finished = executed[current] == txns[current].micro_ops.len();
-        if is_finished || (interleaved && rng.falls(1, 2)) {
-            current = rng.below(txns.len() as u64) as usize;
+        if is_finished || (interleaved && rng.gen_ratio(1, 2)) {
+            current = rng.gen_range(0..txns.len());
             continue;
         }
         clock += 10;
@@ -95,15 +93,15 @@ fn simulate(rng: &mut Dice, store: StoreDataType) -> StoreExecution {
         // Writes of failed transactions are rarely applied, and those of open ones half of the time.
         let is_applied = match txn.outcome {
             SimulatedOutcome::Ok => true,
-            SimulatedOutcome::Failed => rng.falls(1, 8),
+            SimulatedOutcome::Failed => rng.gen_ratio(1, 8),
             SimulatedOutcome::Open => current.is_multiple_of(2),
         };
         match write {
             Some(write) if is_applied => state[key].push(write),
             Some(_) => {}
             None => {
-                let seen = if rng.falls(stale_percent, 100) {
-                    rng.below(state[key].len() as u64 + 1) as usize
+                let seen = if rng.gen_ratio(stale_percent, 100) {
+                    rng.gen_range(0..=state[key].len())
                 } else {
                     state[key].len()
                 };
@@ -117,7 +115,7 @@ fn simulate(rng: &mut Dice, store: StoreDataType) -> StoreExecution {
         txn.returned = clock + 5;
     }
     widen_intervals(rng, &mut txns);
-    if rng.falls(3, 4) {
+    if rng.gen_ratio(3, 4) {
         let visible = |list: &Vec<i64>| {
             if store == StoreDataType::Lists {
                 list.clone()
@@ -152,12 +150,12 @@ fn simulate(rng: &mut Dice, store: StoreDataType) -> StoreExecution {
 }
 
 /// Moves calls earlier and returns later, so that transactions overlap.
-fn widen_intervals(rng: &mut Dice, txns: &mut [SimulatedTxn]) {
-    let margin = rng.below(3) as u32 * 9;
+fn widen_intervals(rng: &mut SmallRng, txns: &mut [SimulatedTxn]) {
+    let margin = rng.gen_range(0..3) * 9;
     for (index, txn) in txns.iter_mut().enumerate() {
         let digit = index as u32 % 5;
-        txn.called = txn.called.saturating_sub(rng.below(u64::from(margin) + 1) as u32) * 10 + digit;
-        txn.returned = (txn.returned + rng.below(u64::from(margin) + 1) as u32) * 10 + digit;
+        txn.called = txn.called.saturating_sub(rng.gen_range(0..=margin)) * 10 + digit;
+        txn.returned = (txn.returned + rng.gen_range(0..=margin)) * 10 + digit;
     }
 }
 
@@ -349,7 +347,7 @@ impl SerializabilityCounts {
 fn list_append_agrees_with_brute_force() {
     let mut counts = SerializabilityCounts::default();
     for seed in 0..HISTORIES {
-        let mut rng = Dice::of(seed);
+        let mut rng = SmallRng::seed_from_u64(seed);
         let run = simulate(&mut rng, StoreDataType::Lists);
         let is_strict = seed % 2 == 0;
         let history = to_history(&run.txns, StoreDataType::Lists);
@@ -370,7 +368,7 @@ fn list_append_agrees_with_brute_force() {
 fn rw_register_agrees_with_brute_force_if_versions_are_declared() {
     let mut counts = SerializabilityCounts::default();
     for seed in 0..HISTORIES {
-        let mut rng = Dice::of(seed);
+        let mut rng = SmallRng::seed_from_u64(seed);
         let run = simulate(&mut rng, StoreDataType::Registers);
         let is_strict = seed % 2 == 0;
         let history = to_history(&run.txns, StoreDataType::Registers);
@@ -395,7 +393,7 @@ fn rw_register_agrees_with_brute_force_if_versions_are_declared() {
 fn rw_register_never_fails_a_serializable_history() {
     let mut counts = SerializabilityCounts::default();
     for seed in 0..HISTORIES {
-        let mut rng = Dice::of(seed);
+        let mut rng = SmallRng::seed_from_u64(seed);
         let run = simulate(&mut rng, StoreDataType::Registers);
         let is_strict = seed % 2 == 0;
         let history = to_history(&run.txns, StoreDataType::Registers);

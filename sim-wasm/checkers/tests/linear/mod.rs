@@ -2,27 +2,29 @@
 
 pub mod objects;
 
-use super::common::Dice;
 use checkers::{Completion, Evidence, History, Location, Operation};
 use objects::{apply, initial_state, response_matches};
+use rand::Rng;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
 use trace::{Time, Value};
 
 /// Generates the history of an object that is usually correct.
-pub fn random_history(model: &str, rng: &mut Dice) -> History {
+pub fn random_history(model: &str, rng: &mut SmallRng) -> History {
     let mut generator = HistoryGenerator {
         history: History { is_timed: true, ..History::default() },
         objects: Vec::new(),
         now: 0,
     };
-    let clients = 2 + rng.below(2);
-    let length = 4 + rng.below(4);
+    let clients = rng.gen_range(2..=3);
+    let length = rng.gen_range(4..=7);
     let mut callers: Vec<SimulatedCaller> =
         (0..clients).map(|client| SimulatedCaller::new(client, &mut generator.history)).collect();
-    while generator.history.operations.len() < length as usize
+    while generator.history.operations.len() < length
         || callers.iter().any(|caller| caller.operation.is_some())
     {
-        let is_full = generator.history.operations.len() >= length as usize;
-        let caller = &mut callers[rng.below(clients) as usize];
+        let is_full = generator.history.operations.len() >= length;
+        let caller = &mut callers[rng.gen_range(0..clients)];
         generator.now += 1;
         match caller.operation {
             None if is_full => {}
@@ -31,10 +33,10 @@ pub fn random_history(model: &str, rng: &mut Dice) -> History {
         }
     }
     let mut history = generator.history;
-    if rng.falls(1, 4) {
+    if rng.gen_ratio(1, 4) {
         reinterleave(&mut history, rng);
     }
-    for _ in 0..rng.below(3) {
+    for _ in 0..rng.gen_range(0..3) {
         mutate(model, &mut history, rng);
     }
     history
@@ -49,7 +51,7 @@ struct HistoryGenerator {
 
 /// A client. `output` is set once its pending operation has taken effect.
 struct SimulatedCaller {
-    client: u64,
+    client: usize,
     process_count: u32,
     process: u32,
     operation: Option<usize>,
@@ -57,14 +59,14 @@ struct SimulatedCaller {
 }
 
 impl SimulatedCaller {
-    fn new(client: u64, history: &mut History) -> Self {
+    fn new(client: usize, history: &mut History) -> Self {
         let process = history.intern_process(&format!("c{client}"));
         Self { client, process_count: 1, process, operation: None, output: None }
     }
 }
 
 impl HistoryGenerator {
-    fn invoke(&mut self, model: &str, caller: &mut SimulatedCaller, rng: &mut Dice) {
+    fn invoke(&mut self, model: &str, caller: &mut SimulatedCaller, rng: &mut SmallRng) {
         let (function, input) = objects::random_call(model, rng);
         caller.operation = Some(self.history.operations.len());
         self.history.operations.push(Operation {
@@ -81,11 +83,11 @@ impl HistoryGenerator {
         });
     }
 
-    fn advance(&mut self, model: &str, index: usize, caller: &mut SimulatedCaller, rng: &mut Dice) {
-        if rng.falls(1, 12) {
+    fn advance(&mut self, model: &str, index: usize, caller: &mut SimulatedCaller, rng: &mut SmallRng) {
+        if rng.gen_ratio(1, 12) {
             caller.operation = None;
             caller.output = None;
-            if rng.falls(3, 4) {
+            if rng.gen_ratio(3, 4) {
                 caller.process_count += 1;
                 caller.process =
                     self.history.intern_process(&format!("c{}/{}", caller.client, caller.process_count));
@@ -119,24 +121,24 @@ impl HistoryGenerator {
     }
 }
 
-fn drop_optional_fields(function: &str, input: &Value, output: Value, rng: &mut Dice) -> Value {
+fn drop_optional_fields(function: &str, input: &Value, output: Value, rng: &mut SmallRng) -> Value {
     let Value::Map(mut pairs) = output else { return output };
     let is_optional = ["add", "remove", "append"].contains(&function);
-    if is_optional && rng.falls(1, 2) {
+    if is_optional && rng.gen_ratio(1, 2) {
         pairs.clear();
     }
     if function == "read" && input.get("offset").is_some() {
-        let name = *rng.one_of(&["value", "values"]);
+        let name = *["value", "values"].choose(rng).unwrap();
         pairs.retain(|(known, _)| known == name);
     }
     Value::Map(pairs)
 }
 
 /// Interleaves the processes differently, and keeps the order within each.
-fn reinterleave(history: &mut History, rng: &mut Dice) {
-    let processes = history.processes.len() as u64;
+fn reinterleave(history: &mut History, rng: &mut SmallRng) {
+    let processes = history.processes.len();
     let mut now = 0;
-    let mut next: Vec<(usize, bool)> = vec![(0, true); processes as usize];
+    let mut next: Vec<(usize, bool)> = vec![(0, true); processes];
     let mut ordered = Vec::new();
     let mut by_process: Vec<Vec<Operation>> = (0..processes as u32)
         .map(|process| {
@@ -144,7 +146,7 @@ fn reinterleave(history: &mut History, rng: &mut Dice) {
         })
         .collect();
     while ordered.len() < history.operations.len() || next.iter().any(|(_, is_call)| !is_call) {
-        let process = rng.below(processes) as usize;
+        let process = rng.gen_range(0..processes);
         let (index, is_call) = next[process];
         now += 1;
         if is_call && index < by_process[process].len() {
@@ -162,12 +164,12 @@ fn reinterleave(history: &mut History, rng: &mut Dice) {
 }
 
 /// Changes the result of one operation, or turns a failure into a success.
-fn mutate(model: &str, history: &mut History, rng: &mut Dice) {
-    let index = rng.below(history.operations.len() as u64) as usize;
+fn mutate(model: &str, history: &mut History, rng: &mut SmallRng) {
+    let index = rng.gen_range(0..history.operations.len());
     let operation = &mut history.operations[index];
     match &mut operation.completion {
         Completion::Ok(Value::Map(pairs)) if !pairs.is_empty() => {
-            let index = rng.below(pairs.len() as u64) as usize;
+            let index = rng.gen_range(0..pairs.len());
             let (name, value) = &mut pairs[index];
             mutate_value(value, name == "offset" || model == "counter", rng);
         }
@@ -176,15 +178,15 @@ fn mutate(model: &str, history: &mut History, rng: &mut Dice) {
     }
 }
 
-fn mutate_value(value: &mut Value, must_stay_integer: bool, rng: &mut Dice) {
+fn mutate_value(value: &mut Value, must_stay_integer: bool, rng: &mut SmallRng) {
     match value {
         Value::Bool(flag) => *flag = !*flag,
-        Value::List(items) if items.len() > 1 && rng.falls(1, 2) => items.swap(0, 1),
-        Value::List(items) if !items.is_empty() && rng.falls(1, 2) => drop(items.pop()),
-        Value::List(items) => items.push(Value::Int(rng.below(3) as i64)),
-        Value::Text(text) if rng.falls(1, 2) => text.push('a'),
-        Value::Int(int) if must_stay_integer || rng.falls(4, 5) => *int = rng.below(4) as i64,
-        Value::Null => *value = Value::Int(rng.below(3) as i64),
+        Value::List(items) if items.len() > 1 && rng.gen_ratio(1, 2) => items.swap(0, 1),
+        Value::List(items) if !items.is_empty() && rng.gen_ratio(1, 2) => drop(items.pop()),
+        Value::List(items) => items.push(Value::Int(rng.gen_range(0..3))),
+        Value::Text(text) if rng.gen_ratio(1, 2) => text.push('a'),
+        Value::Int(int) if must_stay_integer || rng.gen_ratio(4, 5) => *int = rng.gen_range(0..4),
+        Value::Null => *value = Value::Int(rng.gen_range(0..3)),
         _ => *value = Value::Null,
     }
 }

@@ -1,7 +1,9 @@
 //! Reference models of the objects that the linearizability checks support, and random calls on them. They
 //! follow the documentation, use plain values and ignore speed.
 
-use super::super::common::Dice;
+use rand::Rng;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom;
 use trace::Value;
 
 pub const MODELS: [&str; 11] = [
@@ -190,15 +192,15 @@ fn call_templates(model: &str) -> CallTemplates {
     }
 }
 
-pub fn random_call(model: &str, rng: &mut Dice) -> (&'static str, Value) {
-    let (function, arguments) = *rng.one_of(call_templates(model));
+pub fn random_call(model: &str, rng: &mut SmallRng) -> (&'static str, Value) {
+    let (function, arguments) = *call_templates(model).choose(rng).unwrap();
     let mut argument = |name: &'static str| match name {
-        "text" => ("value", Value::text(*rng.one_of(&["a", "b"]))),
+        "text" => ("value", Value::text(*["a", "b"].choose(rng).unwrap())),
         "owner" => (name, Value::text("o")),
-        "create_if_not_exists" => (name, Value::Bool(rng.falls(1, 4))),
-        "key" | "element" => (name, Value::Int(rng.below(2) as i64)),
-        "delta" => (name, Value::Int(rng.below(4) as i64 - 1)),
-        _ => (name, Value::Int(rng.below(3) as i64)),
+        "create_if_not_exists" => (name, Value::Bool(rng.gen_ratio(1, 4))),
+        "key" | "element" => (name, Value::Int(rng.gen_range(0..2))),
+        "delta" => (name, Value::Int(rng.gen_range(-1..=2))),
+        _ => (name, Value::Int(rng.gen_range(0..3))),
     };
     (function, Value::map(arguments.iter().map(|name| argument(name))))
 }
