@@ -63,44 +63,41 @@ mod tests {
         summaries.remove(0)
     }
 
+    /// Each case has a function, the values of its call and its completion, and the expected operation.
+    const FIELD_CASES: &[(&str, &str, &str, &str)] = &[
+        (":read", "nil", "3", r#"{"type": "read"} ok {"value": 3}"#),
+        (":read", "nil", "[1 2]", r#"{"type": "read"} ok {"value": [1, 2], "messages": [1, 2]}"#),
+        (":read", "nil", "#{1}", r#"{"type": "read"} ok {"value": [1], "messages": [1]}"#),
+        (":read", "[7 nil]", "[7 3]", r#"{"type": "read", "key": 7} ok {"value": 3}"#),
+        (":write", "3", "3", r#"{"type": "write", "value": 3} ok null"#),
+        (":write", "[7 3]", "[7 3]", r#"{"type": "write", "key": 7, "value": 3} ok null"#),
+        (":cas", "[1 2]", "[1 2]", r#"{"type": "cas", "from": 1, "to": 2} ok null"#),
+        (":cas", "[7 [1 2]]", "[7 [1 2]]", r#"{"type": "cas", "key": 7, "from": 1, "to": 2} ok null"#),
+        (":add", "5", "5", r#"{"type": "add", "element": 5, "delta": 5} ok null"#),
+        (":broadcast", "5", "5", r#"{"type": "broadcast", "message": 5} ok null"#),
+        (":enqueue", "5", "5", r#"{"type": "enqueue", "value": 5} ok null"#),
+        (":dequeue", "nil", "5", r#"{"type": "dequeue"} ok {"value": 5}"#),
+        (":echo", "\"a\"", "{:echo \"a\"}", r#"{"type": "echo", "echo": "a"} ok {"echo": "a"}"#),
+        (":generate", "nil", "\"n1-1\"", r#"{"type": "generate"} ok {"id": "n1-1"}"#),
+        (
+            ":txn",
+            "[[:append 1 2] [:r 1]]",
+            "[[:append 1 2] [:r 1 [2]]]",
+            r#"{"type": "txn", "txn": [["append", 1, 2], ["r", 1, null]]} ok {"txn": [["append", 1, 2], ["r", 1, [2]]]}"#,
+        ),
+        (
+            ":send",
+            "[[:send 8 5]]",
+            "[[:send 8 [0 5]]]",
+            r#"{"type": "send", "key": "8", "msg": 5} ok {"offset": 0}"#,
+        ),
+        (":poll", "[[:poll]]", "[[:poll {8 [[0 5]]}]]", r#"{"type": "poll"} ok {"msgs": {"8": [[0, 5]]}}"#),
+        (":assign", "[1 2]", "[1 2]", r#"{"type": "assign", "value": [1, 2]} ok {"value": [1, 2]}"#),
+    ];
+
     #[test]
     fn a_value_becomes_the_fields_of_its_function() {
-        let table = [
-            (":read", "nil", "3", r#"{"type": "read"} ok {"value": 3}"#),
-            (":read", "nil", "[1 2]", r#"{"type": "read"} ok {"value": [1, 2], "messages": [1, 2]}"#),
-            (":read", "nil", "#{1}", r#"{"type": "read"} ok {"value": [1], "messages": [1]}"#),
-            (":read", "[7 nil]", "[7 3]", r#"{"type": "read", "key": 7} ok {"value": 3}"#),
-            (":write", "3", "3", r#"{"type": "write", "value": 3} ok null"#),
-            (":write", "[7 3]", "[7 3]", r#"{"type": "write", "key": 7, "value": 3} ok null"#),
-            (":cas", "[1 2]", "[1 2]", r#"{"type": "cas", "from": 1, "to": 2} ok null"#),
-            (":cas", "[7 [1 2]]", "[7 [1 2]]", r#"{"type": "cas", "key": 7, "from": 1, "to": 2} ok null"#),
-            (":add", "5", "5", r#"{"type": "add", "element": 5, "delta": 5} ok null"#),
-            (":broadcast", "5", "5", r#"{"type": "broadcast", "message": 5} ok null"#),
-            (":enqueue", "5", "5", r#"{"type": "enqueue", "value": 5} ok null"#),
-            (":dequeue", "nil", "5", r#"{"type": "dequeue"} ok {"value": 5}"#),
-            (":echo", "\"a\"", "{:echo \"a\"}", r#"{"type": "echo", "echo": "a"} ok {"echo": "a"}"#),
-            (":generate", "nil", "\"n1-1\"", r#"{"type": "generate"} ok {"id": "n1-1"}"#),
-            (
-                ":txn",
-                "[[:append 1 2] [:r 1]]",
-                "[[:append 1 2] [:r 1 [2]]]",
-                r#"{"type": "txn", "txn": [["append", 1, 2], ["r", 1, null]]} ok {"txn": [["append", 1, 2], ["r", 1, [2]]]}"#,
-            ),
-            (
-                ":send",
-                "[[:send 8 5]]",
-                "[[:send 8 [0 5]]]",
-                r#"{"type": "send", "key": "8", "msg": 5} ok {"offset": 0}"#,
-            ),
-            (
-                ":poll",
-                "[[:poll]]",
-                "[[:poll {8 [[0 5]]}]]",
-                r#"{"type": "poll"} ok {"msgs": {"8": [[0, 5]]}}"#,
-            ),
-            (":assign", "[1 2]", "[1 2]", r#"{"type": "assign", "value": [1, 2]} ok {"value": [1, 2]}"#),
-        ];
-        for (function, request, response, expected) in table {
+        for (function, request, response, expected) in FIELD_CASES {
             assert_eq!(summarize_call(function, request, response), format!("c0 {expected} 1-2"));
         }
     }
@@ -143,67 +140,62 @@ mod tests {
         );
     }
 
+    const CALL: &str = "{:process 0 :type :invoke :f :read :value nil :time 5 :index 3}\n";
+    const KEYED_CALL: &str = "{:process 0 :type :invoke :f :read :value [1 nil]}\n";
+
+    /// Each case has the preceding text, an invalid line and the start of the error.
+    const ERROR_CASES: &[(&str, &str, &str)] = &[
+        (CALL, "{:process 1 :type :ok :f :read}", "line 2: c1 has no open call of `read`"),
+        (CALL, "{:process 0 :type :invoke :f :write}", "line 2: c0 calls `write` before its `read` returned"),
+        (
+            CALL,
+            "{:process 0 :type :ok :f :cas}",
+            "line 2: c0 called `read`, but this is the response to a `cas`",
+        ),
+        (CALL, "{:process 0 :type :ok :f :read :time 4}", "line 2: time goes back from 5 ns to 4 ns"),
+        (
+            CALL,
+            "{:process 0 :type :ok :f :read :time -1}",
+            "line 2: `time` must be a whole number from 0 up, not -1",
+        ),
+        (
+            CALL,
+            "{:process 0 :type :ok :f :read :time 1.5}",
+            "line 2: `time` must be a whole number from 0 up, not 1.5",
+        ),
+        (
+            CALL,
+            "{:process 0 :type :ok :f :read :index 3}",
+            "line 2: index 3 must be higher than the index before it, 3",
+        ),
+        (CALL, "{:process 0 :type :ok :f :read :index 99999999999}", "line 2: index 99999999999 is too high"),
+        (CALL, "{:process 0 :type :yes :f :read}", "line 2: `yes` is not a type of operation"),
+        (CALL, "{:process -1 :type :ok :f :read}", "line 2: -1 is not a process"),
+        (CALL, "{:type :ok :f :read}", "line 2: this operation has no `process`"),
+        (CALL, "{:process 0 :f :read}", "line 2: this operation has no `type`"),
+        (CALL, "{:process 0 :type :ok}", "line 2: this operation has no `f`"),
+        (CALL, "{:process 0 :type :ok :f 3}", "line 2: `f` must be a word, not 3"),
+        (CALL, "7", "line 2: an operation must be a map, not 7"),
+        (
+            "",
+            "{:process 0 :type :invoke :f :cas :value 3}",
+            "line 1: the value of a `cas` must be [from to], not 3",
+        ),
+        (
+            KEYED_CALL,
+            "{:process 0 :type :ok :f :read :value [2 3]}",
+            "line 2: the call reads key 1, but its response is about key 2",
+        ),
+        (
+            KEYED_CALL,
+            "{:process 0 :type :ok :f :read :value 3}",
+            "line 2: the value of this `read` must be a key and a value",
+        ),
+    ];
+
     #[test]
     fn errors_name_their_line() {
-        let call = "{:process 0 :type :invoke :f :read :value nil :time 5 :index 3}\n";
-        let keyed = "{:process 0 :type :invoke :f :read :value [1 nil]}\n";
-        let table = [
-            (call, "{:process 1 :type :ok :f :read}", "line 2: c1 has no open call of `read`"),
-            (
-                call,
-                "{:process 0 :type :invoke :f :write}",
-                "line 2: c0 calls `write` before its `read` returned",
-            ),
-            (
-                call,
-                "{:process 0 :type :ok :f :cas}",
-                "line 2: c0 called `read`, but this is the response to a `cas`",
-            ),
-            (call, "{:process 0 :type :ok :f :read :time 4}", "line 2: time goes back from 5 ns to 4 ns"),
-            (
-                call,
-                "{:process 0 :type :ok :f :read :time -1}",
-                "line 2: `time` must be a whole number from 0 up, not -1",
-            ),
-            (
-                call,
-                "{:process 0 :type :ok :f :read :time 1.5}",
-                "line 2: `time` must be a whole number from 0 up, not 1.5",
-            ),
-            (
-                call,
-                "{:process 0 :type :ok :f :read :index 3}",
-                "line 2: index 3 must be higher than the index before it, 3",
-            ),
-            (
-                call,
-                "{:process 0 :type :ok :f :read :index 99999999999}",
-                "line 2: index 99999999999 is too high",
-            ),
-            (call, "{:process 0 :type :yes :f :read}", "line 2: `yes` is not a type of operation"),
-            (call, "{:process -1 :type :ok :f :read}", "line 2: -1 is not a process"),
-            (call, "{:type :ok :f :read}", "line 2: this operation has no `process`"),
-            (call, "{:process 0 :f :read}", "line 2: this operation has no `type`"),
-            (call, "{:process 0 :type :ok}", "line 2: this operation has no `f`"),
-            (call, "{:process 0 :type :ok :f 3}", "line 2: `f` must be a word, not 3"),
-            (call, "7", "line 2: an operation must be a map, not 7"),
-            (
-                "",
-                "{:process 0 :type :invoke :f :cas :value 3}",
-                "line 1: the value of a `cas` must be [from to], not 3",
-            ),
-            (
-                keyed,
-                "{:process 0 :type :ok :f :read :value [2 3]}",
-                "line 2: the call reads key 1, but its response is about key 2",
-            ),
-            (
-                keyed,
-                "{:process 0 :type :ok :f :read :value 3}",
-                "line 2: the value of this `read` must be a key and a value",
-            ),
-        ];
-        for (before, line, expected) in table {
+        for (before, line, expected) in ERROR_CASES {
             let error = read(&format!("{before}{line}")).unwrap_err().to_string();
             assert!(error.starts_with(expected), "{line}: {error}");
         }

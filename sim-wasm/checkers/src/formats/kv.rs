@@ -76,46 +76,45 @@ mod tests {
         assert_eq!((put.called.0, put.returned.unwrap().0, get.called.0), (1, 4, 2));
     }
 
+    const CALL: &str = "{:process 0 :type :invoke :f :append :key \"a\" :value \"x\"}\n";
+    const GET_CALL: &str = "{:process 0 :type :invoke :f :get :key \"a\" :value nil}\n";
+
+    /// Each case has the preceding text, an invalid line and the start of the error.
+    const ERROR_CASES: &[(&str, &str, &str)] = &[
+        (
+            CALL,
+            "{:process 0 :type :ok :f :append :key \"a\" :value \"y\"}",
+            "line 2: c0 called {\"type\": \"append\"",
+        ),
+        (
+            GET_CALL,
+            "{:process 0 :type :ok :f :get :key \"b\" :value \"y\"}",
+            "line 2: c0 called {\"type\": \"get\"",
+        ),
+        (
+            GET_CALL,
+            "{:process 0 :type :ok :f :get :key \"a\" :value nil}",
+            "line 2: the response to a `get` must be a string, not null",
+        ),
+        (CALL, "{:process 0 :type :ok :f :get :key \"a\" :value \"\"}", "line 2: c0 called `append`"),
+        (CALL, CALL, "line 2: c0 calls `append` before its `append` returned"),
+        ("", "{:process 0 :type :ok :f :get :key \"a\" :value \"\"}", "line 1: c0 has no open call of `get`"),
+        ("", "{:process 0 :type :invoke :f :put :value \"x\"}", "line 1: this `put` has no `key`"),
+        (
+            "",
+            "{:process 0 :type :invoke :f :put :key 1 :value 3}",
+            "line 1: the value of `put` must be a string, not 3",
+        ),
+        (
+            "",
+            "{:process 0 :type :invoke :f :get :key 1 :value 3}",
+            "line 1: the value of a `get` call must be nil",
+        ),
+    ];
+
     #[test]
     fn errors_name_their_line() {
-        let call = "{:process 0 :type :invoke :f :append :key \"a\" :value \"x\"}\n";
-        let get = "{:process 0 :type :invoke :f :get :key \"a\" :value nil}\n";
-        let table = [
-            (
-                call,
-                "{:process 0 :type :ok :f :append :key \"a\" :value \"y\"}",
-                "line 2: c0 called {\"type\": \"append\"",
-            ),
-            (
-                get,
-                "{:process 0 :type :ok :f :get :key \"b\" :value \"y\"}",
-                "line 2: c0 called {\"type\": \"get\"",
-            ),
-            (
-                get,
-                "{:process 0 :type :ok :f :get :key \"a\" :value nil}",
-                "line 2: the response to a `get` must be a string, not null",
-            ),
-            (call, "{:process 0 :type :ok :f :get :key \"a\" :value \"\"}", "line 2: c0 called `append`"),
-            (call, call, "line 2: c0 calls `append` before its `append` returned"),
-            (
-                "",
-                "{:process 0 :type :ok :f :get :key \"a\" :value \"\"}",
-                "line 1: c0 has no open call of `get`",
-            ),
-            ("", "{:process 0 :type :invoke :f :put :value \"x\"}", "line 1: this `put` has no `key`"),
-            (
-                "",
-                "{:process 0 :type :invoke :f :put :key 1 :value 3}",
-                "line 1: the value of `put` must be a string, not 3",
-            ),
-            (
-                "",
-                "{:process 0 :type :invoke :f :get :key 1 :value 3}",
-                "line 1: the value of a `get` call must be nil",
-            ),
-        ];
-        for (before, line, expected) in table {
+        for (before, line, expected) in ERROR_CASES {
             let error = read(&format!("{before}{line}")).unwrap_err().to_string();
             assert!(error.starts_with(expected), "{line}: {error}");
         }

@@ -90,6 +90,10 @@ impl NetsplitParser {
             None => line,
         };
         let (subject, rest) = split_word(rest);
+        self.parse_event(subject, rest)
+    }
+
+    fn parse_event(&mut self, subject: &str, rest: &str) -> LineResult {
         let (verb, rest) = split_word(rest);
         match verb {
             "" => Err(format!("`{subject}` needs a verb, as in `n1 starts`")),

@@ -39,28 +39,38 @@ pub fn parse_version_orders(
             )));
         };
         let Some(key) = keys.clone().find(|key| txns.key(*key) == *name) else { continue };
-        let mut writes = Vec::new();
-        for value in order {
-            let write = txns.write_of(key, value).filter(|write| !writes.contains(write));
-            writes.push(write.ok_or_else(|| {
-                MalformedEvidence::new(format!(
-                    "`versions` of {name} contains {value} twice, or no transaction wrote {value}"
-                ))
-            })?);
-        }
-        let is_omitted = |(index, _): &(u32, _)| !writes.contains(index);
-        let missing = (0_u32..).zip(&txns.written).filter(is_omitted).find(|(_, (version, write))| {
-            version.key == key && write.is_last && txns.status(write.txn) == TransactionStatus::Committed
-        });
-        if let Some((write, _)) = missing {
-            return Err(MalformedEvidence::new(format!(
-                "`versions` of {name} must contain {}, which a transaction committed",
-                txns.value_of(write)
-            )));
-        }
-        orders.insert(key, writes);
+        orders.insert(key, resolve_writes(txns, key, order)?);
     }
     Ok(orders)
+}
+
+/// Converts the declared values of one key to write IDs, and checks that no committed write is missing.
+fn resolve_writes(
+    txns: &Transactions<'_>,
+    key: u32,
+    order: &[Value],
+) -> Result<Vec<VersionId>, MalformedEvidence> {
+    let name = txns.key(key);
+    let mut writes = Vec::new();
+    for value in order {
+        let write = txns.write_of(key, value).filter(|write| !writes.contains(write));
+        writes.push(write.ok_or_else(|| {
+            MalformedEvidence::new(format!(
+                "`versions` of {name} contains {value} twice, or no transaction wrote {value}"
+            ))
+        })?);
+    }
+    let is_omitted = |(index, _): &(u32, _)| !writes.contains(index);
+    let missing = (0_u32..).zip(&txns.written).filter(is_omitted).find(|(_, (version, write))| {
+        version.key == key && write.is_last && txns.status(write.txn) == TransactionStatus::Committed
+    });
+    if let Some((write, _)) = missing {
+        return Err(MalformedEvidence::new(format!(
+            "`versions` of {name} must contain {}, which a transaction committed",
+            txns.value_of(write)
+        )));
+    }
+    Ok(writes)
 }
 
 /// Derives version constraints from the `transaction_order` setting, or fails if the setting is malformed.

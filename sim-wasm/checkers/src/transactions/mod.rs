@@ -12,6 +12,7 @@ mod list_append;
 mod list_orders;
 pub mod models;
 mod parse;
+mod requirements;
 mod rw_register;
 mod versions;
 
@@ -25,4 +26,4 @@ pub(crate) const LIST_APPEND: Check = list_append::CHECK;
 
 pub(crate) const RW_REGISTER: Check = rw_register::CHECK;
 
-pub(crate) use checker::{BUDGET, MODELS};
+pub(crate) use requirements::{BUDGET, MODELS};

@@ -1,10 +1,11 @@
 //! The `rw_register` check: isolation of transactions that write and read registers.
 
 use super::anomalies::FoundAnomalies;
-use super::checker::{self, Dependencies, IsolationRequirements};
+use super::checker::{self, Dependencies};
 use super::declared_versions::{chain_constraints, parse_version_orders, transaction_order_constraints};
 use super::graph::{AdjacencyList, DependencyGraph, Relation};
 use super::parse::{INITIAL, MicroAction, TransactionStatus, Transactions, WriteKind};
+use super::requirements::{self, IsolationRequirements};
 use super::versions::{KeyAccess, VersionConstraint, VersionCycle, VersionId, VersionOrderSource, Versions};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
@@ -41,8 +42,8 @@ const fn value_setting(name: &'static str, description: &'static str) -> Setting
 }
 
 const SETTINGS: [Setting; 10] = [
-    checker::MODELS,
-    checker::ANOMALIES,
+    requirements::MODELS,
+    requirements::ANOMALIES,
     flag_setting(
         "wfr_keys",
         "Whether a transaction that reads a key and then writes it replaces the value that it read.",
@@ -67,8 +68,8 @@ const SETTINGS: [Setting; 10] = [
         "outside_writes",
         "Whether clients outside of the history may write too. If not, a value that no transaction wrote is a thin-air-read.",
     ),
-    checker::BUDGET,
-    checker::CYCLES_MAX,
+    requirements::BUDGET,
+    requirements::CYCLES_MAX,
 ];
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
@@ -77,28 +78,8 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     let mut found = FoundAnomalies::new(requirements.cases_max);
     let mut versions = Versions::new(&txns);
     let declared = parse_version_orders(&txns, settings.value("versions"))?;
-    let ordered = transaction_order_constraints(&txns, &versions, settings.value("transaction_order"))?;
     let is_declared = |key: u32| declared.contains_key(&key);
-    let chains = declared
-        .iter()
-        .flat_map(|(key, writes)| chain_constraints(*key, versions.initial(*key), writes))
-        .collect();
-    let sources: [(VersionOrderSource, Vec<VersionConstraint>); 5] = [
-        (VersionOrderSource::Declared, chains),
-        (VersionOrderSource::TransactionOrder, ordered),
-        (
-            VersionOrderSource::WritesFollowReads,
-            if settings.flag("wfr_keys") { versions.writes_follow_reads() } else { Vec::new() },
-        ),
-        (
-            VersionOrderSource::Sequential,
-            if settings.flag("sequential_keys") { versions.sequential() } else { Vec::new() },
-        ),
-        (
-            VersionOrderSource::Linearizable,
-            if settings.flag("linearizable_keys") { versions.linearizable() } else { Vec::new() },
-        ),
-    ];
+    let sources = version_constraints(&txns, &versions, &declared, settings)?;
     let is_exact = !declared.is_empty() || *settings.value("transaction_order") != Value::Null;
     let mut cycles = Vec::new();
     for (source, mut constraints) in sources {
@@ -119,6 +100,36 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     analysis.check_reads(&mut found);
     analysis.add_dependencies(&mut graph, &is_declared);
     Ok(checker::check_graph(&txns, &requirements, graph, found, &analysis))
+}
+
+/// Returns the constraints of each source of a version order, most reliable source first.
+fn version_constraints(
+    txns: &Transactions<'_>,
+    versions: &Versions<'_>,
+    declared: &BTreeMap<u32, Vec<VersionId>>,
+    settings: &Settings,
+) -> Result<[(VersionOrderSource, Vec<VersionConstraint>); 5], MalformedEvidence> {
+    let ordered = transaction_order_constraints(txns, versions, settings.value("transaction_order"))?;
+    let chains = declared
+        .iter()
+        .flat_map(|(key, writes)| chain_constraints(*key, versions.initial(*key), writes))
+        .collect();
+    Ok([
+        (VersionOrderSource::Declared, chains),
+        (VersionOrderSource::TransactionOrder, ordered),
+        (
+            VersionOrderSource::WritesFollowReads,
+            if settings.flag("wfr_keys") { versions.writes_follow_reads() } else { Vec::new() },
+        ),
+        (
+            VersionOrderSource::Sequential,
+            if settings.flag("sequential_keys") { versions.sequential() } else { Vec::new() },
+        ),
+        (
+            VersionOrderSource::Linearizable,
+            if settings.flag("linearizable_keys") { versions.linearizable() } else { Vec::new() },
+        ),
+    ])
 }
 
 struct RegisterAnalysis<'a> {
@@ -211,9 +222,7 @@ impl RegisterAnalysis<'_> {
                     format!("T1 read {read} from {} before it wrote {read} itself.", name())
                 });
             }
-            return;
-        }
-        if self.txns.status(writer.txn) == TransactionStatus::Aborted {
+        } else if self.txns.status(writer.txn) == TransactionStatus::Aborted {
             found.add("G1a", &[txn, writer.txn], || {
                 format!("T1 read {read} from {}. T2 wrote this value, but T2 failed.", name())
             });
@@ -252,44 +261,45 @@ impl RegisterAnalysis<'_> {
         let size = u32::try_from(versions.writers.len()).unwrap_or(u32::MAX);
         let next = AdjacencyList::from_edges(size, versions.edges.iter().map(|edge| (edge.from, edge.to)));
         for (key, accesses) in (0_u32..).zip(&versions.accesses) {
-            let link = |graph: &mut DependencyGraph, version: VersionId| {
-                for later in versions.installed_after(&next, version) {
-                    let Some(to) = versions.writers[later as usize] else { continue };
-                    let writer = versions.writers[version as usize];
-                    writer.into_iter().for_each(|from| graph.link(from, to, Relation::WriteWrite, key));
-                    let readers = &versions.readers[version as usize];
-                    readers.iter().for_each(|from| graph.link(*from, to, Relation::ReadWrite, key));
-                }
-            };
             let initial = versions.initial(key);
             if is_declared(key) {
-                link(graph, initial);
+                self.link_to_next_writers(graph, &next, key, initial);
             } else {
-                let fan_out = graph.fan_out(
-                    accesses
-                        .iter()
-                        .filter(|access| access.write.is_some())
-                        .map(|access| access.txn)
-                        .collect(),
-                );
+                // Without a declared order, it is only known that every write follows the initial version.
+                let writers = accesses.iter().filter(|access| access.write.is_some());
+                let fan_out = graph.fan_out(writers.map(|access| access.txn).collect());
                 let readers = &versions.readers[initial as usize];
                 readers.iter().for_each(|from| graph.link_to_all(*from, &fan_out, Relation::ReadWrite, key));
             }
             let mut linked: Vec<VersionId> = Vec::new();
             for access in accesses {
-                for version in
-                    access.read.into_iter().chain(access.write).filter(|version| *version != initial)
-                {
-                    linked.push(version);
+                let accessed = access.read.into_iter().chain(access.write);
+                linked.extend(accessed.filter(|version| *version != initial));
+                if let Some(writer) = access.read.and_then(|read| versions.writers[read as usize]) {
+                    graph.link(writer, access.txn, Relation::WriteRead, key);
                 }
-                let writer = access.read.and_then(|read| versions.writers[read as usize]);
-                writer
-                    .into_iter()
-                    .for_each(|writer| graph.link(writer, access.txn, Relation::WriteRead, key));
             }
             linked.sort_unstable();
             linked.dedup();
-            linked.into_iter().for_each(|version| link(graph, version));
+            linked.into_iter().for_each(|version| self.link_to_next_writers(graph, &next, key, version));
+        }
+    }
+
+    /// Links the writer and the readers of `version` to the writers of its successors.
+    fn link_to_next_writers(
+        &self,
+        graph: &mut DependencyGraph,
+        next: &AdjacencyList,
+        key: u32,
+        version: VersionId,
+    ) {
+        let versions = &self.versions;
+        for later in versions.installed_after(next, version) {
+            let Some(to) = versions.writers[later as usize] else { continue };
+            let writer = versions.writers[version as usize];
+            writer.into_iter().for_each(|from| graph.link(from, to, Relation::WriteWrite, key));
+            let readers = &versions.readers[version as usize];
+            readers.iter().for_each(|from| graph.link(*from, to, Relation::ReadWrite, key));
         }
     }
 

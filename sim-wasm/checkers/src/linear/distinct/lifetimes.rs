@@ -97,16 +97,8 @@ impl ValueLifetimes {
                 }
                 ContainerAction::Remove(value) => {
                     let (_, remove) = values.entry(value).or_default();
-                    match *remove {
-                        // Only one removal can take effect. Among open ones, the earliest call allows the
-                        // most orders.
-                        Some(other) if is_open && history[other].called < current.called => {}
-                        Some(other) if is_open && history[other].returned != OPEN => {}
-                        Some(other) if history[other].returned != OPEN => {
-                            duplicate.get_or_insert((value, [other, operation]));
-                        }
-                        _ => *remove = Some(operation),
-                    }
+                    let conflict = record_removal(history, remove, operation);
+                    duplicate = duplicate.or(conflict.map(|other| (value, [other, operation])));
                 }
                 ContainerAction::RemoveUnknown if is_open => {
                     self.unknown_removals.push((operation, span.start))
@@ -200,6 +192,25 @@ impl ValueLifetimes {
     pub(super) fn operations(&self, indices: &[usize]) -> impl Iterator<Item = usize> {
         indices.iter().flat_map(|index| self.entries[*index].operations())
     }
+}
+
+/// Updates the `removal` of a value with another candidate, `operation`. If both definitely succeeded, returns
+/// the one that was recorded first.
+fn record_removal(
+    history: &[ContainerOperation],
+    removal: &mut Option<usize>,
+    operation: usize,
+) -> Option<usize> {
+    let current = &history[operation];
+    let is_open = current.returned == OPEN;
+    match *removal {
+        // Only one removal can take effect. Among open ones, the earliest call allows the most orders.
+        Some(other) if is_open && history[other].called < current.called => {}
+        Some(other) if is_open && history[other].returned != OPEN => {}
+        Some(other) if history[other].returned != OPEN => return Some(other),
+        _ => *removal = Some(operation),
+    }
+    None
 }
 
 /// Returns the gaps of each operation and the number of endpoints. Endpoints are renumbered consecutively

@@ -1,10 +1,13 @@
 //! The `list_append` check: isolation of transactions that append to lists and read them.
 
+mod dependencies;
+
 use super::anomalies::{FoundAnomalies, format_list, format_value};
-use super::checker::{self, Dependencies, IsolationRequirements};
-use super::graph::{DependencyGraph, Relation};
+use super::checker;
+use super::graph::DependencyGraph;
 use super::list_orders::{KeyOrder, ListOrders, UNREAD};
 use super::parse::{ListRead, MicroAction, MicroOp, TransactionStatus, Transactions, WriteKind, list_items};
+use super::requirements::{self, IsolationRequirements};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
@@ -14,7 +17,7 @@ use trace::{Settings, Value};
 pub const CHECK: Check = Check {
     name: "list_append",
     needs: EvidenceKind::History,
-    settings: &checker::SETTINGS,
+    settings: &requirements::SETTINGS,
     description: "Transactions that append to lists and read them are as isolated as `models` demands. The function is `txn` {txn}, a \
            list of [\"append\", key, element] and [\"r\", key, null]. The response has the same list with the lists that were \
            read. Clients append each element to a key only once.\n\n\
@@ -258,23 +261,12 @@ impl<'a> ListAnalysis<'a> {
                 continue;
             }
             let read = list_items(read);
-            let value_of = |write: u32| self.txns.value_of(write);
-            let later = micro_ops[position + 1..].iter().filter(|later| later.key == micro_op.key);
-            let mut writes = later.filter_map(|later| {
-                if let MicroAction::WriteInfo(write) = later.action { Some(write) } else { None }
-            });
-            if let Some(write) = writes.find(|write| self.contains_write(micro_op.key, read, *write)) {
-                found.add("future-read", &[txn], || {
-                    let (list, key, element) =
-                        (format_list(read), self.txns.key(micro_op.key), value_of(write));
-                    format!("T1 read {list} from {key} before it appended {element} itself.")
-                });
-            }
+            self.check_future_read(txn, micro_op.key, read, &micro_ops[position + 1..], found);
             let mut appended: Vec<Value> = Vec::new();
             let mut previous_read: Option<&[Value]> = None;
             for earlier in micro_ops[..position].iter().rev().filter(|earlier| earlier.key == micro_op.key) {
                 match earlier.action {
-                    MicroAction::WriteInfo(write) => appended.push(value_of(write)),
+                    MicroAction::WriteInfo(write) => appended.push(self.txns.value_of(write)),
                     MicroAction::Read(earlier) => {
                         previous_read = earlier.map(list_items);
                         break;
@@ -282,17 +274,31 @@ impl<'a> ListAnalysis<'a> {
                 }
             }
             appended.reverse();
-            let is_consistent = match previous_read {
-                Some(previous_read) => {
-                    read.len() == previous_read.len() + appended.len() && read.starts_with(previous_read)
-                }
-                None => true,
-            };
+            let is_consistent = previous_read.is_none_or(|previous| {
+                read.len() == previous.len() + appended.len() && read.starts_with(previous)
+            });
             if !is_consistent || !read.ends_with(&appended) {
                 found.add("internal", &[txn], || {
                     self.describe_internal(micro_op.key, read, previous_read, &appended)
                 });
             }
+        }
+    }
+
+    /// Reports a read that contains an element which one of the `later` micro-operations appends.
+    fn check_future_read(
+        &self,
+        txn: u32,
+        key: u32,
+        read: &[Value],
+        later: &[MicroOp<'_>],
+        found: &mut FoundAnomalies,
+    ) {
+        if let Some(write) = writes_to(later, key).find(|write| self.contains_write(key, read, *write)) {
+            found.add("future-read", &[txn], || {
+                let (list, key, element) = (format_list(read), self.txns.key(key), self.txns.value_of(write));
+                format!("T1 read {list} from {key} before it appended {element} itself.")
+            });
         }
     }
 
@@ -325,120 +331,12 @@ impl<'a> ListAnalysis<'a> {
             "T1 read {list} from {key}, although it had {before}{and}{appends} earlier in the same transaction."
         )
     }
-
-    fn add_dependencies(&self, key_id: u32, key: &KeyOrder<'a>, graph: &mut DependencyGraph) {
-        let count = key.order.len();
-        let effective_writer = |write: &Option<u32>| {
-            write.filter(|write| !self.is_aborted(*write)).map(|write| self.txn_of(write))
-        };
-        // A version with an aborted or unknown writer is attributed to the writer of the previous version.
-        let mut last: Option<u32> = None;
-        let mut writers: Vec<Option<u32>> = Vec::with_capacity(count);
-        for write in &key.order {
-            let txn = effective_writer(write);
-            if let (Some(last), Some(txn)) = (last, txn) {
-                graph.link(last, txn, Relation::WriteWrite, key_id);
-            }
-            last = txn.or(last);
-            writers.push(last);
-        }
-        let mut next: Vec<Option<u32>> = vec![None; count + 1];
-        for position in (0..count).rev() {
-            next[position] = effective_writer(&key.order[position]).or(next[position + 1]);
-        }
-        let fan_out = graph.fan_out(key.unread.iter().map(|write| self.txn_of(*write)).collect());
-        last.into_iter().for_each(|last| graph.link_to_all(last, &fan_out, Relation::WriteWrite, key_id));
-        for read in &key.reads {
-            let length = read.list.len();
-            let writer = if key.is_agreed(read.list) {
-                let next = next[length];
-                next.into_iter().for_each(|next| graph.link(read.txn, next, Relation::ReadWrite, key_id));
-                if next.is_none() {
-                    graph.link_to_all(read.txn, &fan_out, Relation::ReadWrite, key_id);
-                }
-                length.checked_sub(1).and_then(|position| writers[position])
-            } else {
-                effective_writer(&self.last_write(key_id, key, read.list))
-            };
-            writer.into_iter().for_each(|writer| graph.link(writer, read.txn, Relation::WriteRead, key_id));
-        }
-    }
 }
 
-impl<'a> Dependencies for ListAnalysis<'a> {
-    fn precedence(&self) -> [Relation; 3] {
-        [Relation::WriteWrite, Relation::WriteRead, Relation::ReadWrite]
-    }
-
-    fn explain(&self, from: u32, to: u32, relation: Relation, key: u32, names: (&str, &str)) -> String {
-        let order = &self.orders.keys[key as usize];
-        let (a, b) = names;
-        let name = self.txns.key(key);
-        let reads = |txn: u32| order.reads.iter().filter(move |read| read.txn == txn);
-        match relation {
-            Relation::WriteRead => {
-                let ends_with_source = |read: &&ListRead<'_>| {
-                    self.last_write(key, order, read.list).map(|write| self.txn_of(write)) == Some(from)
-                };
-                let list = reads(to)
-                    .find(ends_with_source)
-                    .or_else(|| reads(to).next())
-                    .map_or(&[][..], |read| read.list);
-                format!("{b} read {} from {name}, which includes the append of {a}", format_list(list))
-            }
-            Relation::ReadWrite => {
-                let writes: Vec<Value> =
-                    self.writes(to, key).iter().map(|write| self.txns.value_of(*write)).collect();
-                let missed = |read: &ListRead<'a>| -> Option<(&'a [Value], Value)> {
-                    let element = writes.iter().find(|element| !read.list.contains(element))?;
-                    Some((read.list, element.clone()))
-                };
-                let (list, element) = reads(from).find_map(missed).unwrap_or((&[], Value::Null));
-                format!("{a} read {} from {name}, which misses the {element} of {b}", format_list(list))
-            }
-            _ => {
-                let (one, other) = self.closest_writes(from, to, key);
-                let evidence = match self.orders.positions.get(other as usize) {
-                    Some(&UNREAD) if order.incompatible.is_some() => {
-                        format!("which comes after everything that the reads of {name} agree on")
-                    }
-                    Some(&UNREAD) => format!("which no read of {name} contains, so it came later"),
-                    _ => {
-                        let reader = order.reads.get(order.longest).map(|read| self.txns.operation(read.txn));
-                        let reader = reader.map_or("?", |operation| self.txns.history.client(operation));
-                        format!(
-                            "which comes later in the list {} that {reader} read",
-                            format_list(order.longest())
-                        )
-                    }
-                };
-                let (one, other) = (self.txns.value_of(one), self.txns.value_of(other));
-                format!("{a} appended {one} to {name}, and {b} appended {other}, {evidence}")
-            }
-        }
-    }
-}
-
-impl ListAnalysis<'_> {
-    /// Returns a transaction's writes to a key, in order.
-    fn writes(&self, txn: u32, key: u32) -> Vec<u32> {
-        let write = |micro_op: &MicroOp<'_>| match micro_op.action {
-            MicroAction::WriteInfo(write) if micro_op.key == key => Some(write),
-            _ => None,
-        };
-        self.txns.micro_ops_of(txn).iter().filter_map(write).collect()
-    }
-
-    /// Returns a write of `from` and a later write of `to`.
-    fn closest_writes(&self, from: u32, to: u32, key: u32) -> (u32, u32) {
-        let position = |write: u32| self.orders.positions[write as usize];
-        let (from_writes, to_writes) = (self.writes(from, key), self.writes(to, key));
-        let pairs = || from_writes.iter().flat_map(|one| to_writes.iter().map(|other| (*one, *other)));
-        let later = pairs().filter(|(one, other)| position(*one) < position(*other));
-        // The closest pair gives the clearest explanation.
-        later
-            .min_by_key(|(one, other)| position(*other) - position(*one))
-            .or_else(|| pairs().next())
-            .unwrap_or((0, 0))
-    }
+/// Returns the IDs of the writes to `key`, in order.
+fn writes_to(micro_ops: &[MicroOp<'_>], key: u32) -> impl Iterator<Item = u32> {
+    micro_ops.iter().filter_map(move |micro_op| match micro_op.action {
+        MicroAction::WriteInfo(write) if micro_op.key == key => Some(write),
+        _ => None,
+    })
 }
