@@ -289,6 +289,8 @@ mod tests {
     use crate::history::{Completion, History, Operation};
     use crate::transactions::parse::WriteKind;
     use crate::verdict::Location;
+    use rand::rngs::SmallRng;
+    use rand::{Rng, SeedableRng};
     use trace::Time;
 
     /// Builds a history in which separate processes write one key, with these call and return locations.
@@ -315,16 +317,12 @@ mod tests {
 
     #[test]
     fn linearizable_constraints_are_the_transitive_reduction_of_real_time_order() {
-        let mut number = 1_u32;
-        let mut below = |sides: u32| {
-            number = number.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-            (number >> 16) % sides
-        };
+        let mut rng = SmallRng::seed_from_u64(1);
         for _ in 0..2_000 {
             let mut spans: Vec<(u32, u32)> = Vec::new();
-            for _ in 0..2 + below(6) {
-                let called = below(20);
-                spans.push((called, called + below(12)));
+            for _ in 0..rng.gen_range(2..=7) {
+                let called = rng.gen_range(0..20);
+                spans.push((called, called + rng.gen_range(0..12)));
             }
             spans.sort_unstable();
             let history = write_history(&spans);

@@ -15,49 +15,38 @@ const PRECEDENCE: [Relation; 3] = [Relation::WriteWrite, Relation::WriteRead, Re
 
 type RelationsByPair = BTreeMap<(u32, u32), BTreeSet<Relation>>;
 
-fn random_graph(rng: &mut SmallRng, nodes: u32) -> (DependencyGraph, RelationsByPair, Option<Relation>) {
-    let mut graph = DependencyGraph::new(nodes);
-    let mut pairs = RelationsByPair::new();
-    let mut record = |from: u32, to: u32, relation: Relation| {
+/// A dependency graph, and the same relations as plain pairs without helper nodes.
+struct GraphWithPairs {
+    graph: DependencyGraph,
+    pairs: RelationsByPair,
+}
+
+impl GraphWithPairs {
+    fn record(&mut self, from: u32, to: u32, relation: Relation) {
         if from != to {
-            pairs.entry((from, to)).or_default().insert(relation);
+            self.pairs.entry((from, to)).or_default().insert(relation);
         }
-    };
-    let time = *[None, Some(Relation::Process), Some(Relation::Realtime)].choose(rng).unwrap();
-    // In this ring, every second edge is an anti-dependency. It may have a gap that a time edge closes.
-    let is_ring = nodes == 4 && rng.gen_ratio(3, 4);
-    let gap = (is_ring && rng.gen_ratio(1, 2)).then(|| 1 + 2 * rng.gen_range(0..2));
-    for from in (0..nodes).filter(|from| is_ring && gap != Some(*from)) {
-        let relation = if from % 2 == 0 || rng.gen_ratio(1, 4) {
-            Relation::ReadWrite
-        } else {
-            *PRECEDENCE[..2].choose(rng).unwrap()
-        };
-        graph.link(from, (from + 1) % nodes, relation, 0);
-        record(from, (from + 1) % nodes, relation);
     }
-    let others = if is_ring { rng.gen_range(0..2) } else { 1 + rng.gen_range(0..2 * nodes) };
-    for _ in 0..others {
-        let (from, to) = (rng.gen_range(0..nodes), rng.gen_range(0..nodes));
-        let relation = *PRECEDENCE.choose(rng).unwrap();
-        graph.link(from, to, relation, 0);
-        record(from, to, relation);
+
+    fn link(&mut self, from: u32, to: u32, relation: Relation) {
+        self.graph.link(from, to, relation, 0);
+        self.record(from, to, relation);
     }
-    if !is_ring && rng.gen_ratio(1, 3) {
+
+    fn add_fan_out(&mut self, rng: &mut SmallRng) {
+        let nodes = self.graph.transactions;
         let targets: Vec<u32> = (0..nodes).filter(|_| rng.gen_ratio(3, 4)).collect();
-        let fan_out = graph.fan_out(targets.clone());
+        let fan_out = self.graph.fan_out(targets.clone());
         for _ in 0..2 {
             let (source, relation) = (rng.gen_range(0..nodes), *PRECEDENCE[1..].choose(rng).unwrap());
-            graph.link_to_all(source, &fan_out, relation, 1);
-            targets.iter().for_each(|to| record(source, *to, relation));
+            self.graph.link_to_all(source, &fan_out, relation, 1);
+            targets.iter().for_each(|to| self.record(source, *to, relation));
         }
     }
-    if time == Some(Relation::Process) {
-        let random_pair = (rng.gen_range(0..nodes - 1), nodes - 1);
-        let (from, to) = gap.map_or(random_pair, |gap| (gap, (gap + 1) % nodes));
-        graph.link(from, to, Relation::Process, 0);
-        record(from, to, Relation::Process);
-    } else if time.is_some() {
+
+    /// Adds a real-time order that closes the `gap` of a ring, or a random one if there is no gap.
+    fn add_realtime(&mut self, rng: &mut SmallRng, gap: Option<u32>) {
+        let nodes = self.graph.transactions;
         let span = |txn: u32| match gap {
             Some(gap) if txn == gap => (0, 1),
             Some(gap) if txn == (gap + 1) % nodes => (3, 4),
@@ -71,14 +60,46 @@ fn random_graph(rng: &mut SmallRng, nodes: u32) -> (DependencyGraph, RelationsBy
         let mut returns: Vec<(u32, u32)> = (0..nodes).map(|txn| (spans[txn as usize].1, txn)).collect();
         calls.sort_unstable();
         returns.sort_unstable();
-        graph.link_realtime(&calls, &returns);
+        self.graph.link_realtime(&calls, &returns);
         for (from, to) in (0..nodes).flat_map(|from| (0..nodes).map(move |to| (from, to))) {
             if spans[from as usize].1 < spans[to as usize].0 {
-                record(from, to, Relation::Realtime);
+                self.record(from, to, Relation::Realtime);
             }
         }
     }
-    (graph, pairs, time)
+}
+
+fn random_graph(rng: &mut SmallRng, nodes: u32) -> (GraphWithPairs, Option<Relation>) {
+    let mut graph = GraphWithPairs { graph: DependencyGraph::new(nodes), pairs: RelationsByPair::new() };
+    let time = *[None, Some(Relation::Process), Some(Relation::Realtime)].choose(rng).unwrap();
+    // In this ring, every second edge is an anti-dependency. It may have a gap that a time edge closes.
+    let is_ring = nodes == 4 && rng.gen_ratio(3, 4);
+    let gap = (is_ring && rng.gen_ratio(1, 2)).then(|| 1 + 2 * rng.gen_range(0..2));
+    for from in (0..nodes).filter(|from| is_ring && gap != Some(*from)) {
+        let relation = if from % 2 == 0 || rng.gen_ratio(1, 4) {
+            Relation::ReadWrite
+        } else {
+            *PRECEDENCE[..2].choose(rng).unwrap()
+        };
+        graph.link(from, (from + 1) % nodes, relation);
+    }
+    let others = if is_ring { rng.gen_range(0..2) } else { rng.gen_range(1..=2 * nodes) };
+    for _ in 0..others {
+        let (from, to) = (rng.gen_range(0..nodes), rng.gen_range(0..nodes));
+        let relation = *PRECEDENCE.choose(rng).unwrap();
+        graph.link(from, to, relation);
+    }
+    if !is_ring && rng.gen_ratio(1, 3) {
+        graph.add_fan_out(rng);
+    }
+    if time == Some(Relation::Process) {
+        let random_pair = (rng.gen_range(0..nodes - 1), nodes - 1);
+        let (from, to) = gap.map_or(random_pair, |gap| (gap, (gap + 1) % nodes));
+        graph.link(from, to, Relation::Process);
+    } else if time.is_some() {
+        graph.add_realtime(rng, gap);
+    }
+    (graph, time)
 }
 
 /// Collects all simple cycles whose lowest node is `path[0]`. Each is named after the strongest relation of
@@ -138,6 +159,18 @@ fn implies(one: &str, other: &str) -> bool {
     is_weaker && (!is_timed || is_other_timed)
 }
 
+/// Returns the names of the component's cycles, except those that another of its cycles implies.
+fn expected_names(component: &Component, all_cycles: &[(BTreeSet<u32>, String)]) -> BTreeSet<String> {
+    let present: BTreeSet<String> = all_cycles
+        .iter()
+        .filter(|(nodes, _)| nodes.is_subset(&component.transactions.iter().copied().collect()))
+        .map(|(_, name)| name.clone())
+        .collect();
+    let is_most_specific =
+        |name: &&String| !present.iter().any(|other| other != *name && implies(other, name));
+    present.iter().filter(is_most_specific).cloned().collect()
+}
+
 #[test]
 fn all_kinds_of_cycles_are_found_and_no_others() {
     let mut found: BTreeMap<String, u64> = BTreeMap::new();
@@ -145,7 +178,7 @@ fn all_kinds_of_cycles_are_found_and_no_others() {
     for seed in 0..GRAPHS {
         let mut rng = SmallRng::seed_from_u64(seed);
         let nodes = rng.gen_range(2..=5);
-        let (graph, pairs, time) = random_graph(&mut rng, nodes);
+        let (GraphWithPairs { graph, pairs }, time) = random_graph(&mut rng, nodes);
         let mut all_cycles = Vec::new();
         (0..nodes).for_each(|first| enumerate_cycles(&pairs, nodes, &mut vec![first], &mut all_cycles));
         let components = Component::find_all(&graph, PRECEDENCE);
@@ -161,15 +194,7 @@ fn all_kinds_of_cycles_are_found_and_no_others() {
             let cycles = search.find_all(time);
             assert!(!search.is_exhausted);
             let names: BTreeSet<String> = cycles.iter().map(|cycle| cycle.name.clone()).collect();
-            let present: BTreeSet<String> = all_cycles
-                .iter()
-                .filter(|(nodes, _)| nodes.is_subset(&component.transactions.iter().copied().collect()))
-                .map(|(_, name)| name.clone())
-                .collect();
-            let is_most_specific =
-                |name: &&String| !present.iter().any(|other| other != *name && implies(other, name));
-            let expected: BTreeSet<String> = present.iter().filter(is_most_specific).cloned().collect();
-            assert_eq!(names, expected, "seed {seed}: {pairs:#?}");
+            assert_eq!(names, expected_names(component, &all_cycles), "seed {seed}: {pairs:#?}");
             for cycle in &cycles {
                 let hops = component.to_graph_ids(&cycle.hops);
                 let relations: Vec<Relation> = hops.iter().map(|hop| hop.relation).collect();

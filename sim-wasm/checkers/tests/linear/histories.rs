@@ -1,9 +1,7 @@
 //! Generates random histories for the linearizability checks, and decides them by trying all orders.
 
-pub mod objects;
-
+use crate::objects::{self, apply, initial_state, response_matches};
 use checkers::{Completion, Evidence, History, Location, Operation};
-use objects::{apply, initial_state, response_matches};
 use rand::Rng;
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;

@@ -1,12 +1,10 @@
 //! Compares `linearizable` and `sequential` with brute force on small random histories of each model. The
 //! verdict and the length of the longest order must match, and the reported order must be valid.
 
-mod linear;
-
+use crate::histories::{apply_operation, brute_force, evidence, format_history, options, random_history};
+use crate::objects::MODELS;
 use checkers::formats::netsplit;
 use checkers::{Check, Finding, History, Operation, Verdict};
-use linear::objects::MODELS;
-use linear::{apply_operation, brute_force, evidence, format_history, options, random_history};
 use rand::SeedableRng;
 use rand::rngs::SmallRng;
 use trace::Value;
@@ -52,13 +50,11 @@ fn run_check(check: &Check, model: &str, history: &History) -> Finding {
         .unwrap_or_else(|error| panic!("{error:?}: {}", format_history(history)))
 }
 
-/// Replays the order of the finding's diagram on the reference model.
-fn validate_order(
-    model: &str,
-    history: &History,
+/// Returns the operations that the finding's diagram puts in order, sorted by their index in that order.
+fn ordered_operations<'a>(
+    history: &'a History,
     finding: &Finding,
-    in_real_time: bool,
-) -> Result<(), &'static str> {
+) -> Result<Vec<(u32, &'a Operation)>, &'static str> {
     let diagram = finding.diagram.as_ref().ok_or("the finding has no diagram")?;
     let mut points: Vec<(u32, &Operation)> = Vec::new();
     for interval in &diagram.intervals {
@@ -68,10 +64,21 @@ fn validate_order(
         let operation = history.operations.iter().find(is_match).ok_or("an interval matches no operation")?;
         points.extend(interval.order_index.map(|point| (point, operation)));
         if interval.is_stuck != interval.reason.is_some() || (interval.is_stuck && finding.is_pass()) {
-            return Err("stuck without a reason");
+            return Err("an interval must be stuck exactly if it has a reason, and only in a failure");
         }
     }
     points.sort_by_key(|(point, _)| *point);
+    Ok(points)
+}
+
+/// Replays the order of the finding's diagram on the reference model.
+fn validate_order(
+    model: &str,
+    history: &History,
+    finding: &Finding,
+    in_real_time: bool,
+) -> Result<(), &'static str> {
+    let points = ordered_operations(history, finding)?;
     let mut objects: Vec<(Value, Value)> = Vec::new();
     for (index, (point, operation)) in points.iter().enumerate() {
         if *point as usize != index {
@@ -121,15 +128,15 @@ macro_rules! model_tests {
 }
 
 model_tests! {
-    "register" registers_are_linearizable_when_some_order_is registers_are_sequential_when_some_order_is,
-    "cas-register" cas_registers_are_linearizable_when_some_order_is cas_registers_are_sequential_when_some_order_is,
-    "kv" kvs_are_linearizable_when_some_order_is kvs_are_sequential_when_some_order_is,
-    "set" sets_are_linearizable_when_some_order_is sets_are_sequential_when_some_order_is,
-    "counter" counters_are_linearizable_when_some_order_is counters_are_sequential_when_some_order_is,
-    "queue" queues_are_linearizable_when_some_order_is queues_are_sequential_when_some_order_is,
-    "stack" stacks_are_linearizable_when_some_order_is stacks_are_sequential_when_some_order_is,
-    "priority-queue" priority_queues_are_linearizable_when_some_order_is priority_queues_are_sequential_when_some_order_is,
-    "lock" locks_are_linearizable_when_some_order_is locks_are_sequential_when_some_order_is,
-    "semaphore" semaphores_are_linearizable_when_some_order_is semaphores_are_sequential_when_some_order_is,
-    "log" logs_are_linearizable_when_some_order_is logs_are_sequential_when_some_order_is,
+    "register" linearizable_registers_match_brute_force sequential_registers_match_brute_force,
+    "cas-register" linearizable_cas_registers_match_brute_force sequential_cas_registers_match_brute_force,
+    "kv" linearizable_kvs_match_brute_force sequential_kvs_match_brute_force,
+    "set" linearizable_sets_match_brute_force sequential_sets_match_brute_force,
+    "counter" linearizable_counters_match_brute_force sequential_counters_match_brute_force,
+    "queue" linearizable_queues_match_brute_force sequential_queues_match_brute_force,
+    "stack" linearizable_stacks_match_brute_force sequential_stacks_match_brute_force,
+    "priority-queue" linearizable_priority_queues_match_brute_force sequential_priority_queues_match_brute_force,
+    "lock" linearizable_locks_match_brute_force sequential_locks_match_brute_force,
+    "semaphore" linearizable_semaphores_match_brute_force sequential_semaphores_match_brute_force,
+    "log" linearizable_logs_match_brute_force sequential_logs_match_brute_force,
 }

@@ -1,0 +1,6 @@
+//! Tests of the `list_append` and `rw_register` checks and of their cycle search.
+
+mod cycles;
+mod malformed;
+mod serializability;
+mod store;
