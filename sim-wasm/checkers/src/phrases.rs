@@ -63,8 +63,8 @@ impl History {
         )
     }
 
-    /// Describes an operation with `action` in place of its function: `c1's write of 5 on n1 (300 to 310
-    /// ms)`.
+    /// Describes an operation with `action` in place of its function:
+    /// `c1's write of 5 on n1 (300 to 310 ms)`.
     pub(crate) fn describe_as(&self, operation: &Operation, action: &str) -> String {
         format!(
             "{}'s {action}{}{}",

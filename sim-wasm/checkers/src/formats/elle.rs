@@ -35,13 +35,7 @@ pub fn read(text: &str) -> Result<Vec<HistoryCase>, FormatError> {
             let (values, locations) = normalize(values, locations);
             let evidence =
                 Evidence { history: jepsen::build_history(values, &locations)?, ..Evidence::default() };
-            Ok(vec![HistoryCase {
-                name: String::new(),
-                line: 1,
-                options: Vec::new(),
-                evidence,
-                expected: None,
-            }])
+            Ok(vec![HistoryCase::unnamed(evidence)])
         }
     }
 }

@@ -138,8 +138,8 @@ pub fn pad_reads(transaction: &Value) -> Value {
     Value::List(micro_ops.iter().map(pad).collect())
 }
 
-/// Returns the arguments if the transaction consists of one micro-operation called `name`, as in `[[:send k
-/// message]]`.
+/// Returns the arguments if the transaction consists of one micro-operation called `name`, as in
+/// `[[:send k message]]`.
 fn single_micro_op<'a>(value: &'a Value, name: &str) -> Option<&'a [Value]> {
     let Value::List(micro_ops) = value else { return None };
     let [Value::List(parts)] = micro_ops.as_slice() else { return None };

@@ -27,8 +27,8 @@ pub(super) fn build_history(
     let dialect = JepsenDialect::detect(&operations);
     let mut builder = HistoryBuilder::default();
     for ((line, raw), location) in operations.into_iter().zip(locations) {
-        let entry = HistoryEntry::parse(raw).and_then(|entry| builder.push(&entry, *location, &dialect));
-        entry.map_err(|message| FormatError { line, message })?;
+        let result = HistoryEntry::parse(raw).and_then(|entry| builder.push(&entry, *location, &dialect));
+        result.map_err(|message| FormatError { line, message })?;
     }
     Ok(builder.finish())
 }

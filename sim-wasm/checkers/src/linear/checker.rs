@@ -2,8 +2,8 @@
 
 use super::explain;
 use super::fast_path::{FastPathResult, INITIAL_SEARCH_OPERATIONS_MAX, INITIAL_SEARCH_STEPS};
+use super::frontier::{ProcessFrontier, RealTimeFrontier};
 use super::models::{self, ObjectModel, ProductMachine};
-use super::order::{ProcessFrontier, RealTimeFrontier};
 use super::search::{SearchOutcome, SearchResult, search};
 use super::subhistory::{Subhistories, Subhistory};
 use crate::budget::Budget;
@@ -22,7 +22,7 @@ pub(super) enum OrderConstraint {
 pub(super) struct OrderChecker<'a> {
     pub(super) history: &'a History,
     pub(super) model: Box<dyn ObjectModel>,
-    pub(super) parts: Subhistories,
+    pub(super) subhistories: Subhistories,
     pub(super) constraint: OrderConstraint,
 }
 
@@ -68,14 +68,14 @@ fn check_with_constraint(
     budget: u64,
 ) -> Result<Finding, MalformedEvidence> {
     let mut model = models::from_settings(settings)?;
-    let parts = Subhistories::split(history, &mut *model, constraint == OrderConstraint::RealTime)?;
-    if parts.ok_count() == 0 {
+    let subhistories = Subhistories::split(history, &mut *model, constraint == OrderConstraint::RealTime)?;
+    if subhistories.ok_count() == 0 {
         return Ok(Finding::unknown("no operation succeeded, so there is nothing to judge"));
     }
-    let mut checker = OrderChecker { history, model, parts, constraint };
+    let mut checker = OrderChecker { history, model, subhistories, constraint };
     let mut budget = Budget::new(budget);
-    let mut by_size: Vec<usize> = (0..checker.parts.parts.len()).collect();
-    by_size.sort_by_key(|index| checker.parts.parts[*index].ops.len());
+    let mut by_size: Vec<usize> = (0..checker.subhistories.parts.len()).collect();
+    by_size.sort_by_key(|index| checker.subhistories.parts[*index].ops.len());
     let mut states = 0;
     let mut orders = vec![None; by_size.len()];
     for index in by_size {
@@ -91,7 +91,7 @@ fn check_with_constraint(
         .into_iter()
         .collect::<Option<Vec<_>>>()
         .and_then(|orders| explain::success_diagram(&checker, &orders));
-    let ordered = checker.parts.ok_count();
+    let ordered = checker.subhistories.ok_count();
     Ok(checker.with_results(Finding { diagram, ..Finding::pass() }, states, ordered))
 }
 
@@ -113,7 +113,7 @@ impl OrderChecker<'_> {
         let Some(container) = self.container(index) else {
             return self.search_and_explain(index, budget, states).unwrap_or_else(unknown_result);
         };
-        if self.parts.parts[index].ops.len() <= INITIAL_SEARCH_OPERATIONS_MAX {
+        if self.subhistories.parts[index].ops.len() <= INITIAL_SEARCH_OPERATIONS_MAX {
             let mut initial_budget = Budget::new(INITIAL_SEARCH_STEPS.min(budget.remaining()));
             let result = self.search_and_explain(index, &mut initial_budget, states);
             budget.charge(initial_budget);
@@ -144,7 +144,7 @@ impl OrderChecker<'_> {
         match result.outcome {
             SearchOutcome::Ordered(order) => Ok(SubhistoryResult::Ordered(order)),
             SearchOutcome::Stuck { longest, next } => {
-                let ordered = self.parts.parts[index].ok_count_in(&longest);
+                let ordered = self.subhistories.parts[index].ok_count_in(&longest);
                 Ok(SubhistoryResult::NotPassed {
                     finding: explain::explain_failure(self, index, &longest, &next),
                     ordered,
@@ -164,13 +164,13 @@ impl OrderChecker<'_> {
         };
         let locations = witness(&counterexample, self.history);
         let count = counterexample.ops.len();
-        self.parts.parts.push(counterexample);
+        self.subhistories.parts.push(counterexample);
         let result = self.search_and_explain(
-            self.parts.parts.len() - 1,
+            self.subhistories.parts.len() - 1,
             &mut Budget::new(INITIAL_SEARCH_STEPS),
             &mut 0,
         );
-        self.parts.parts.pop();
+        self.subhistories.parts.pop();
         match result {
             Ok(SubhistoryResult::NotPassed { mut finding, ordered }) => {
                 if let Verdict::Fail(failure) = &mut finding.verdict {
@@ -185,19 +185,19 @@ impl OrderChecker<'_> {
     }
 
     fn search(&mut self, index: usize, budget: &mut Budget) -> SearchResult {
-        let part = &self.parts.parts[index];
+        let part = &self.subhistories.parts[index];
         let calls = || part.ops.iter().map(|op| op.call);
         match self.constraint {
             OrderConstraint::RealTime => {
-                let order = RealTimeFrontier::new(part, self.history);
-                search(&mut *self.model, &calls().collect::<Vec<u32>>(), part.ok_count, order, budget)
+                let frontier = RealTimeFrontier::new(part, self.history);
+                search(&mut *self.model, &calls().collect::<Vec<u32>>(), part.ok_count, frontier, budget)
             }
-            OrderConstraint::ProcessOrder if self.parts.keys.len() == 1 => {
-                let order = ProcessFrontier::new(part, self.history);
-                search(&mut *self.model, &calls().collect::<Vec<u32>>(), part.ok_count, order, budget)
+            OrderConstraint::ProcessOrder if self.subhistories.keys.len() == 1 => {
+                let frontier = ProcessFrontier::new(part, self.history);
+                search(&mut *self.model, &calls().collect::<Vec<u32>>(), part.ok_count, frontier, budget)
             }
             OrderConstraint::ProcessOrder => {
-                let mut product = ProductMachine::new(&mut *self.model, self.parts.keys.len());
+                let mut product = ProductMachine::new(&mut *self.model, self.subhistories.keys.len());
                 let calls: Vec<u32> = part.ops.iter().map(|op| product.call(op.key, op.call)).collect();
                 search(&mut product, &calls, part.ok_count, ProcessFrontier::new(part, self.history), budget)
             }
@@ -207,8 +207,8 @@ impl OrderChecker<'_> {
     fn with_results(&self, finding: Finding, states: usize, ordered: usize) -> Finding {
         let count = |count: usize| Value::Int(i64::try_from(count).unwrap_or(i64::MAX));
         finding
-            .with("operations", count(self.parts.operation_count()))
-            .with("parts", count(self.parts.parts.len()))
+            .with("operations", count(self.subhistories.operation_count()))
+            .with("parts", count(self.subhistories.parts.len()))
             .with("states", count(states))
             .with("ordered", count(ordered))
     }

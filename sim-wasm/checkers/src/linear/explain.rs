@@ -39,7 +39,7 @@ pub(super) fn explain_failure(
     next: &[u32],
 ) -> Finding {
     let replayed = ReplayedOrder::new(checker, index, longest);
-    let part = &checker.parts.parts[index];
+    let part = &checker.subhistories.parts[index];
     let rejections: Vec<RejectedOperation> =
         next.iter().map(|operation| checker.rejection(part.ops[*operation as usize], &replayed)).collect();
     let (summary, longest_order) =
@@ -73,10 +73,10 @@ pub(super) fn explain_failure(
 
 impl ReplayedOrder {
     fn new(checker: &mut OrderChecker, index: usize, longest: &[u32]) -> Self {
-        let keys = checker.parts.keys.len();
+        let keys = checker.subhistories.keys.len();
         let mut replayed = Self { states: vec![checker.model.initial_state(); keys], order: Vec::new() };
         for operation in longest {
-            let op = checker.parts.parts[index].ops[*operation as usize];
+            let op = checker.subhistories.parts[index].ops[*operation as usize];
             let state = &mut replayed.states[op.key];
             let after = checker.model.step(*state, op.call).unwrap_or(*state);
             replayed.order.push((op, after != *state));
@@ -92,7 +92,7 @@ impl OrderChecker<'_> {
     }
 
     fn object_name(&self, key: usize) -> String {
-        self.model.object_name(self.parts.keys[key].as_ref())
+        self.model.object_name(self.subhistories.keys[key].as_ref())
     }
 
     /// Returns a phrase such as `c1's write 5`.
@@ -117,7 +117,7 @@ impl OrderChecker<'_> {
 
     /// Returns whether several keys are checked together.
     fn has_mixed_keys(&self) -> bool {
-        self.parts.keys.len() > 1 && self.constraint == OrderConstraint::ProcessOrder
+        self.subhistories.keys.len() > 1 && self.constraint == OrderConstraint::ProcessOrder
     }
 
     fn summary(&self, part: &Subhistory) -> String {
@@ -144,14 +144,9 @@ impl OrderChecker<'_> {
         format!("The history is not {level}: no order that {rule} explains {operations}{object}.{open}")
     }
 
-    fn describe_longest_order(
-        &self,
-        part: &Subhistory,
-        describe_longest_order: &[u32],
-        replayed: &ReplayedOrder,
-    ) -> String {
+    fn describe_longest_order(&self, part: &Subhistory, longest: &[u32], replayed: &ReplayedOrder) -> String {
         let key = part.ops[0].key;
-        if describe_longest_order.is_empty() {
+        if longest.is_empty() {
             let start = if self.has_mixed_keys() {
                 String::new()
             } else {
@@ -159,12 +154,12 @@ impl OrderChecker<'_> {
             };
             return format!("No operation can come first{start}.");
         }
-        let skipped = describe_longest_order.len().saturating_sub(ORDER_SHOWN_MAX);
+        let skipped = longest.len().saturating_sub(ORDER_SHOWN_MAX);
         let order: Vec<String> =
             replayed.order[skipped..].iter().map(|(op, _)| self.describe_briefly(*op)).collect();
         let mut text = format!(
             "The longest order that works explains {} of them{}: {}.",
-            part.ok_count_in(describe_longest_order),
+            part.ok_count_in(longest),
             if skipped == 0 { "" } else { " and ends with" },
             order.join(", then ")
         );
@@ -296,7 +291,7 @@ impl OrderChecker<'_> {
         points: &BTreeMap<usize, u32>,
         rejections: &[RejectedOperation],
     ) -> Interval {
-        let with_key = self.has_mixed_keys() || (rejections.is_empty() && self.parts.keys.len() > 1);
+        let with_key = self.has_mixed_keys() || (rejections.is_empty() && self.subhistories.keys.len() > 1);
         let operation = self.operation(op);
         let rejection = rejections.iter().find(|rejection| rejection.operation == op.history_index);
         Interval {
@@ -313,11 +308,11 @@ impl OrderChecker<'_> {
 
 /// Draws all operations with their positions in one order. Returns `None` if there are too many.
 pub(super) fn success_diagram(checker: &OrderChecker, orders: &[Vec<u32>]) -> Option<HistoryDiagram> {
-    if checker.parts.operation_count() > DIAGRAM_OPERATIONS_MAX {
+    if checker.subhistories.operation_count() > DIAGRAM_OPERATIONS_MAX {
         return None;
     }
     let mut positions: Vec<(Location, usize)> = Vec::new();
-    for (part, order) in checker.parts.parts.iter().zip(orders) {
+    for (part, order) in checker.subhistories.parts.iter().zip(orders) {
         // Placing each operation as early as its call and its predecessor allow merges the orders of all
         // keys.
         let mut position = Location(0);
@@ -331,7 +326,7 @@ pub(super) fn success_diagram(checker: &OrderChecker, orders: &[Vec<u32>]) -> Op
     let points =
         positions.iter().zip(0..).map(|((_, history_index), point)| (*history_index, point)).collect();
     let mut ops: Vec<EncodedOperation> =
-        checker.parts.parts.iter().flat_map(|part| part.ops.iter().copied()).collect();
+        checker.subhistories.parts.iter().flat_map(|part| part.ops.iter().copied()).collect();
     ops.sort_by_key(|op| op.history_index);
     Some(HistoryDiagram { intervals: ops.iter().map(|op| checker.interval(*op, &points, &[])).collect() })
 }

@@ -35,12 +35,12 @@ pub(super) enum FastPathResult {
 impl OrderChecker<'_> {
     /// Encodes a subhistory for the fast path, if the model and the constraint support it.
     pub(super) fn container(&self, index: usize) -> Option<ContainerHistory> {
-        let calls: Vec<u32> = self.parts.parts[index].ops.iter().map(|op| op.call).collect();
+        let calls: Vec<u32> = self.subhistories.parts[index].ops.iter().map(|op| op.call).collect();
         (self.constraint == OrderConstraint::RealTime).then(|| self.model.container(&calls)).flatten()
     }
 
     pub(super) fn try_fast_path(&self, index: usize, container: &ContainerHistory) -> FastPathResult {
-        let part = &self.parts.parts[index];
+        let part = &self.subhistories.parts[index];
         match (container.decide)(&container_operations(part, &container.actions, self.history)) {
             Ok(None) => FastPathResult::Valid,
             Ok(Some(contradiction)) => {

@@ -3,16 +3,16 @@
 //!
 //! `models` encodes operations as compact calls on an object, and `subhistory` splits the history into
 //! independent parts. `search` looks for a valid order under the real-time or per-process constraint of
-//! `order`. `explain` describes the result.
+//! `frontier`. `explain` describes the result.
 
 mod checker;
 pub mod distinct;
 mod explain;
 mod fast_path;
+mod frontier;
 mod linearizable;
 mod memo;
 mod models;
-mod order;
 mod search;
 mod sequential;
 mod subhistory;

@@ -8,9 +8,9 @@
 //! - An open operation is taken only if it changes the state and isn't overwritten immediately.
 //! - A configuration isn't visited again with a superset of its open operations ([`Memo`]).
 
+use super::frontier::{Frontier, operation_id};
 use super::memo::Memo;
 use super::models::{CallEffect, StateMachine};
-use super::order::{Frontier, operation_id};
 use crate::budget::Budget;
 use crate::phrases::pluralize;
 
@@ -70,11 +70,11 @@ pub(super) fn search(
     SearchResult { outcome, states: search.memo.len() }
 }
 
-struct OrderSearch<'a, O> {
+struct OrderSearch<'a, F> {
     machine: &'a mut dyn StateMachine,
     calls: &'a [u32],
     ok_count: usize,
-    frontier: O,
+    frontier: F,
     open: OpenOperations,
     memo: Memo,
     state: u32,
@@ -115,7 +115,7 @@ struct OpenOperations {
     first: usize,
 }
 
-impl<O: Frontier> OrderSearch<'_, O> {
+impl<F: Frontier> OrderSearch<'_, F> {
     /// Returns whether a valid order exists.
     fn run(&mut self, budget: &mut Budget) -> Result<bool, String> {
         loop {
@@ -157,6 +157,7 @@ impl<O: Frontier> OrderSearch<'_, O> {
         Ok(())
     }
 
+    /// Records the current configuration in the memo, and returns whether it is new.
     fn visit(&mut self) -> Result<bool, String> {
         if self.memo.size_in_words() + self.machine.size_in_words() > WORDS_MAX {
             return Err(format!(

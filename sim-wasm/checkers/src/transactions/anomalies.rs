@@ -74,10 +74,10 @@ impl Transactions<'_> {
     fn describe_micro_op(&self, micro_op: &MicroOp<'_>) -> String {
         let key = self.key(micro_op.key);
         match (micro_op.action, self.write_kind) {
-            (MicroAction::WriteInfo(write), WriteKind::Append) => {
+            (MicroAction::Write(write), WriteKind::Append) => {
                 format!("append {} to {key}", format_value(&self.value_of(write)))
             }
-            (MicroAction::WriteInfo(write), WriteKind::Set) => {
+            (MicroAction::Write(write), WriteKind::Set) => {
                 format!("write {} to {key}", format_value(&self.value_of(write)))
             }
             (MicroAction::Read(None), _) => format!("read {key}"),

@@ -172,9 +172,9 @@ impl IsolationChecker<'_> {
             Relation::Process | Relation::Realtime => {
                 let (first, second) = (self.txns.operation(hop.from), self.txns.operation(hop.to));
                 match first.returned_at {
-                    Some(position) if position < second.called_at => {
+                    Some(time) if time < second.called_at => {
                         format!(
-                            "{from} had returned (at {position}) before {to} started (at {})",
+                            "{from} had returned (at {time}) before {to} started (at {})",
                             second.called_at
                         )
                     }
@@ -276,8 +276,8 @@ fn describe_ruled_out(impossible_models: &NameSet) -> String {
     format!("This rules out {}.", join_and(&models, ""))
 }
 
-/// Describes an anomaly in plain words, and adds its name if that differs: `an aborted read (G1a)`, `a lost
-/// update`.
+/// Describes an anomaly in plain words, and adds its name if that differs: `an aborted read (G1a)`,
+/// `a lost update`.
 fn describe_anomaly(name: &str) -> String {
     let level = SUFFIXES.iter().rposition(|suffix| name.ends_with(suffix)).unwrap_or(0);
     let cycle = ["a cycle", "a cycle in process order", "a cycle in real time"][level];

@@ -54,9 +54,13 @@ pub struct CyclePattern {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct AutomatonState {
+    /// Whether the path has used the pattern's time relation, or the pattern needs none.
     has_time: bool,
+    /// Whether the path has a second anti-dependency. Only non-adjacent patterns track this.
     has_second_anti: bool,
+    /// Whether the last edge was an anti-dependency. Only non-adjacent patterns track this.
     is_after_anti: bool,
+    /// Whether the next edge must be an anti-dependency, to form an adjacent pair.
     needs_anti: bool,
 }
 

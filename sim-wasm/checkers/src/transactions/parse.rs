@@ -57,7 +57,7 @@ pub struct MicroOp<'a> {
 #[derive(Debug, Clone, Copy)]
 pub enum MicroAction<'a> {
     /// The write's ID, which is an index into [`Transactions::written`].
-    WriteInfo(u32),
+    Write(u32),
     /// The value that was read, or `None` if the transaction has no valid response.
     Read(Option<&'a Value>),
 }
@@ -221,13 +221,13 @@ impl<'a> Transactions<'a> {
         let index = u32::try_from(entry.index()).unwrap_or(u32::MAX);
         entry.insert(WriteInfo { txn, is_last: true, micro_op_index });
         let before = self.micro_ops[first..].iter().rev().find_map(|earlier| match earlier.action {
-            MicroAction::WriteInfo(write) if earlier.key == key => Some(write),
+            MicroAction::Write(write) if earlier.key == key => Some(write),
             _ => None,
         });
         if let Some(before) = before {
             self.written[before as usize].is_last = false;
         }
-        self.micro_ops.push(MicroOp { key, action: MicroAction::WriteInfo(index) });
+        self.micro_ops.push(MicroOp { key, action: MicroAction::Write(index) });
         Ok(())
     }
 

@@ -135,19 +135,18 @@ fn version_constraints(
 struct RegisterAnalysis<'a> {
     txns: &'a Transactions<'a>,
     versions: Versions<'a>,
+    /// Whether the settings declare a version order, so that it is not only inferred.
     is_exact: bool,
+    /// Whether no client outside the history can write.
     has_all_writes: bool,
 }
 
 impl RegisterAnalysis<'_> {
-    fn report_version_cycle(&self, report_version_cycle: &VersionCycle, found: &mut FoundAnomalies) {
-        let values: Vec<String> = report_version_cycle
-            .versions
-            .iter()
-            .map(|version| self.versions.value(*version).to_json())
-            .collect();
+    fn report_version_cycle(&self, cycle: &VersionCycle, found: &mut FoundAnomalies) {
+        let values: Vec<String> =
+            cycle.versions.iter().map(|version| self.versions.value(*version).to_json()).collect();
         let mut involved: Vec<u32> = Vec::new();
-        for version in &report_version_cycle.versions {
+        for version in &cycle.versions {
             involved.extend(self.versions.writers[*version as usize]);
             involved.extend(self.versions.readers[*version as usize].iter().take(2));
         }
@@ -155,8 +154,8 @@ impl RegisterAnalysis<'_> {
         involved.dedup();
         involved.truncate(4);
         found.add("cyclic-versions", &involved, || {
-            let key = self.txns.key(report_version_cycle.key);
-            let (values, reason) = (values.join(" and "), report_version_cycle.source.description());
+            let key = self.txns.key(cycle.key);
+            let (values, reason) = (values.join(" and "), cycle.source.description());
             format!("According to {reason}, the versions {values} of {key} came before each other. So {key} went back to an old value.")
         });
     }
@@ -178,7 +177,7 @@ impl RegisterAnalysis<'_> {
             let MicroAction::Read(Some(read)) = micro_op.action else { continue };
             let earlier = micro_ops[..position].iter().rev().find(|earlier| earlier.key == micro_op.key);
             let expected = earlier.and_then(|earlier| match earlier.action {
-                MicroAction::WriteInfo(write) => Some((self.txns.value_of(write), "written")),
+                MicroAction::Write(write) => Some((self.txns.value_of(write), "written")),
                 MicroAction::Read(read) => Some((read?.clone(), "read")),
             });
             if let Some((value, verb)) = expected.filter(|(value, _)| value != read) {

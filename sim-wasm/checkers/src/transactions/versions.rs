@@ -114,7 +114,7 @@ impl<'a> Versions<'a> {
                 _ => None,
             };
             let access = by_key.entry(micro_op.key).or_insert(KeyAccess { txn, read, write: None });
-            if let MicroAction::WriteInfo(write) = micro_op.action {
+            if let MicroAction::Write(write) = micro_op.action {
                 access.write = Some(write);
             }
         }

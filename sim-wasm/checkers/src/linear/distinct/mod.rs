@@ -69,8 +69,8 @@ pub fn priority_queue(operations: &[ContainerOperation]) -> ContainerVerdict {
     decide(operations, &priority_queue::PRIORITY_QUEUE)
 }
 
-/// Checks a set, whose values can be removed and looked up in any order. Sorting the endpoints takes O(n log
-/// n).
+/// Checks a set, whose values can be removed and looked up in any order. Sorting the endpoints takes
+/// O(n log n).
 pub fn set(operations: &[ContainerOperation]) -> ContainerVerdict {
     decide(operations, &set::SET)
 }

@@ -14,35 +14,20 @@ pub struct Contradiction {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ContradictionReason {
     /// The value was removed or found, but never inserted.
-    NeverInserted {
-        value: u32,
-    },
-    RemovedTwice {
-        value: u32,
-    },
+    NeverInserted { value: u32 },
+    /// Two removals returned a value that was inserted at most once.
+    RemovedTwice { value: u32 },
     /// The removal returned before the insertion was called.
-    RemovedBeforeInserted {
-        value: u32,
-    },
+    RemovedBeforeInserted { value: u32 },
     /// A lookup found the value before its insertion was called.
-    SeenBeforeInserted {
-        value: u32,
-    },
+    SeenBeforeInserted { value: u32 },
     /// A lookup found the value, although it was called after the removal had returned.
-    SeenAfterRemoved {
-        value: u32,
-    },
+    SeenAfterRemoved { value: u32 },
     /// A lookup missed the value while it was definitely present.
-    MissedWhilePresent {
-        value: u32,
-    },
+    MissedWhilePresent { value: u32 },
     /// In a queue, `first` was inserted before `second`, but `second` was removed before any removal of
     /// `first` was called.
-    Overtaken {
-        first: u32,
-        second: u32,
-        was_first_removed: bool,
-    },
+    Overtaken { first: u32, second: u32, was_first_removed: bool },
     /// In a priority queue, a smaller value was present during the whole removal.
     NotSmallest {
         removed: u32,
@@ -62,9 +47,7 @@ pub enum ContradictionReason {
         present: Vec<u32>,
     },
     /// Only open removals can have removed these values in time, and there are too few of them.
-    TooFewRemovals {
-        values: Vec<u32>,
-    },
+    TooFewRemovals { values: Vec<u32> },
 }
 
 impl ContradictionReason {

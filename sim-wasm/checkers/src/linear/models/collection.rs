@@ -141,7 +141,7 @@ impl CollectionModel {
         self.scratch.clear();
         self.scratch.extend(self.states.get(state).iter());
         self.scratch.pop();
-        self.states.list(&self.scratch)
+        self.states.intern_slice(&self.scratch)
     }
 
     fn format_value(&self, value: u32) -> String {
@@ -151,7 +151,7 @@ impl CollectionModel {
 
 impl StateMachine for CollectionModel {
     fn initial_state(&mut self) -> u32 {
-        self.states.list(&[])
+        self.states.intern_slice(&[])
     }
 
     fn step(&mut self, state: u32, call: u32) -> Option<u32> {
@@ -162,7 +162,7 @@ impl StateMachine for CollectionModel {
                 self.scratch.extend(self.states.get(state).iter());
                 let index = self.insertion_index(value);
                 self.scratch.insert(index, value);
-                Some(self.states.list(&self.scratch))
+                Some(self.states.intern_slice(&self.scratch))
             }
             CollectionCall::Take(value) => (next == Some(value)).then(|| self.without_next(state)),
             CollectionCall::TakeNothing => next.is_none().then_some(state),

@@ -44,7 +44,7 @@ impl<T: Eq + Hash> IdTable<T> {
 
 impl<U: Copy + Eq + Hash> IdTable<Box<[U]>> {
     /// Interns a slice, and allocates only if it is new.
-    pub(super) fn list(&mut self, list: &[U]) -> u32 {
+    pub(super) fn intern_slice(&mut self, list: &[U]) -> u32 {
         if let Some(found) = self.find(list) {
             return found;
         }

@@ -122,8 +122,8 @@ pub(super) trait ObjectModel: StateMachine {
     /// Describes a state as the rest of a sentence about the object: `held 3`.
     fn describe_state(&self, state: u32) -> String;
 
-    /// Explains why a call is invalid in `state`, as the rest of a sentence about the call: `returned 4, but
-    /// ...`.
+    /// Explains why a call is invalid in `state`, as the rest of a sentence about the call:
+    /// `returned 4, but ...`.
     fn describe_rejection(&self, state: u32, call: u32, name: &str) -> String;
 
     /// Encodes the calls for the fast path, if the model has one. The values need not be distinct.
@@ -199,9 +199,9 @@ fn optional_result<'a>(operation: &'a Operation, field: &str) -> Option<&'a Valu
 }
 
 fn invalid_result(operation: &Operation, expected: &str, actual: &Value) -> MalformedEvidence {
-    let place = operation.returned.unwrap_or(operation.called);
+    let location = operation.returned.unwrap_or(operation.called);
     MalformedEvidence::at(
-        place,
+        location,
         format!("the response to `{}` must have {expected}, not {actual}", operation.function),
     )
 }

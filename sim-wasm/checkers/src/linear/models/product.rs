@@ -29,7 +29,7 @@ impl<'a> ProductMachine<'a> {
 impl StateMachine for ProductMachine<'_> {
     fn initial_state(&mut self) -> u32 {
         let initial_state = self.model.initial_state();
-        self.states.list(&vec![initial_state; self.key_count])
+        self.states.intern_slice(&vec![initial_state; self.key_count])
     }
 
     fn step(&mut self, state: u32, call: u32) -> Option<u32> {
@@ -42,7 +42,7 @@ impl StateMachine for ProductMachine<'_> {
         self.scratch.clear();
         self.scratch.extend(self.states.get(state).iter());
         self.scratch[key] = after;
-        Some(self.states.list(&self.scratch))
+        Some(self.states.intern_slice(&self.scratch))
     }
 
     /// A write doesn't overwrite an open operation on another key. Pruning is still safe, because that

@@ -72,7 +72,7 @@ impl SetModel {
             is_set &= !has_bit(&self.scratch, element);
             set_bit(&mut self.scratch, element);
         }
-        let state = if is_set { self.states.list(&self.scratch) } else { INVALID_STATE };
+        let state = if is_set { self.states.intern_slice(&self.scratch) } else { INVALID_STATE };
         Ok(SetCall::Read { state, returned: self.elements.intern(returned) })
     }
 
@@ -87,7 +87,7 @@ impl SetModel {
                 self.scratch.pop();
             }
         }
-        self.states.list(&self.scratch)
+        self.states.intern_slice(&self.scratch)
     }
 
     fn contains(&self, state: u32, element: u32) -> bool {
@@ -137,7 +137,7 @@ impl SetModel {
 
 impl StateMachine for SetModel {
     fn initial_state(&mut self) -> u32 {
-        self.states.list(&[])
+        self.states.intern_slice(&[])
     }
 
     fn step(&mut self, state: u32, call: u32) -> Option<u32> {

@@ -178,9 +178,8 @@ impl<'a> ListAnalysis<'a> {
                 format!("T1 read {list} from {key}, but no transaction ever appended {element} to {key}.")
             });
         }
-        let aborted = writes().find_map(|(element, write)| {
-            Some((element, write.filter(|position| self.is_aborted(*position))?))
-        });
+        let aborted = writes()
+            .find_map(|(element, write)| Some((element, write.filter(|write| self.is_aborted(*write))?)));
         if let Some((element, write)) = aborted {
             found.add("G1a", &[read.txn, self.txn_of(write)], || {
                 let (list, key) = describe();
@@ -234,7 +233,7 @@ impl<'a> ListAnalysis<'a> {
             let position = read.micro_op_index as usize;
             let has_key = |index: &usize| self.txns.micro_ops[*index].key == key_id;
             let writes = |index: usize| {
-                has_key(&index) && matches!(self.txns.micro_ops[index].action, MicroAction::WriteInfo(_))
+                has_key(&index) && matches!(self.txns.micro_ops[index].action, MicroAction::Write(_))
             };
             let is_first = !(micro_ops.start..position).any(|index| has_key(&index));
             if is_first && (position + 1..micro_ops.end).any(writes) {
@@ -266,7 +265,7 @@ impl<'a> ListAnalysis<'a> {
             let mut previous_read: Option<&[Value]> = None;
             for earlier in micro_ops[..position].iter().rev().filter(|earlier| earlier.key == micro_op.key) {
                 match earlier.action {
-                    MicroAction::WriteInfo(write) => appended.push(self.txns.value_of(write)),
+                    MicroAction::Write(write) => appended.push(self.txns.value_of(write)),
                     MicroAction::Read(earlier) => {
                         previous_read = earlier.map(list_items);
                         break;
@@ -336,7 +335,7 @@ impl<'a> ListAnalysis<'a> {
 /// Returns the IDs of the writes to `key`, in order.
 fn writes_to(micro_ops: &[MicroOp<'_>], key: u32) -> impl Iterator<Item = u32> {
     micro_ops.iter().filter_map(move |micro_op| match micro_op.action {
-        MicroAction::WriteInfo(write) if micro_op.key == key => Some(write),
+        MicroAction::Write(write) if micro_op.key == key => Some(write),
         _ => None,
     })
 }

@@ -5,7 +5,7 @@ use crate::history::History;
 use std::collections::BTreeMap;
 
 /// The return location of an operation that never returned.
-const NONE: u32 = u32::MAX;
+const NO_RETURN: u32 = u32::MAX;
 
 const WORD_BITS: usize = 64;
 
@@ -61,14 +61,14 @@ impl RealTimeFrontier {
         Self {
             called: operations().map(|operation| operation.called.0).collect(),
             returned: operations()
-                .map(|operation| operation.returned.map_or(NONE, |location| location.0))
+                .map(|operation| operation.returned.map_or(NO_RETURN, |location| location.0))
                 .collect(),
             next: (1..=count).chain([0]).collect(),
             previous: [count].into_iter().chain(0..count).collect(),
             bits: vec![0; ok_count.div_ceil(WORD_BITS)],
             ok_count,
             remaining: ok_count,
-            horizon: NONE,
+            horizon: NO_RETURN,
         }
     }
 }
@@ -80,7 +80,7 @@ impl Frontier for RealTimeFrontier {
 
     fn ready(&mut self, out: &mut Vec<u32>) {
         out.clear();
-        self.horizon = NONE;
+        self.horizon = NO_RETURN;
         let mut current = self.next[self.ok_count];
         while (current as usize) < self.ok_count && self.called[current as usize] <= self.horizon {
             self.horizon = self.horizon.min(self.returned[current as usize]);
@@ -126,7 +126,7 @@ impl Frontier for RealTimeFrontier {
             rest -= word.count_ones() as usize;
             out.push(*word);
         }
-        operation_id(base)
+        u32::try_from(base).expect("a word index is at most an operation ID")
     }
 }
 
