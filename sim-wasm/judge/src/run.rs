@@ -85,7 +85,7 @@ pub(crate) fn build_report(
 fn early_stop_message(stop_reason: &StopReason, director: &ScriptDirector) -> Option<(String, &'static str)> {
     const FLOOD_ADVICE: &str =
         "Look for messages that cause more and more messages, or for timers that never stop.";
-    const TRIGGER_ADVICE: &str = "The scenario waits for something that may never happen. `moment(..., timeout=1000)` stops waiting after 1000 ms.";
+    const TRIGGER_ADVICE: &str = "The scenario waits for something that may never happen. `wait_for(..., timeout=1000)` stops waiting after 1000 ms.";
     const VIEWS_ADVICE: &str = "Choose the fields that the checks need, `watch(fields=[\"role\", \"term\"])`, or return less in `@node.view`.";
     let advice = match stop_reason {
         StopReason::Limit(limit) if limit.contains("watch()") => VIEWS_ADVICE,

@@ -5,7 +5,7 @@ use trace::protocol::{NodePrograms, Submission, TaskSpec};
 use trace::{Origin, Outcome, ScenarioReport};
 
 const SCENARIOS: &str = r#"
-from sim import activity, check, client, cluster, gather, heal, scenario, sleep, storm, trace
+from sim import activity, check, client, cluster, gather, heal, scenario, sleep, schedule, trace
 
 
 async def load(caller, answered):
@@ -19,9 +19,9 @@ async def load(caller, answered):
 async def under_faults():
     cluster(nodes=3, program="echo")
     caller, answered = client(), []
-    await gather(load(caller, answered), storm.run(until=1000))
+    await gather(load(caller, answered), schedule.run(until=1000))
     check("breaks", not all(answered), "every echo was answered")
-    actions = storm.actions()
+    actions = schedule.actions()
     check("within-budget", len(actions) <= 3, f"{[action['name'] for action in actions]}")
     await heal(100)
     last = await caller.call("n1", {"type": "echo", "echo": 1}, timeout=50)
@@ -30,11 +30,11 @@ async def under_faults():
 "#;
 
 const CORRECT_SCHEDULE: &str = "
-from sim import fault, moment, sleep
+from sim import fault, wait_for, sleep
 
 
-async def storm():
-    answered = await moment(delivered='echo', nth=3, timeout=500)
+async def fault_schedule():
+    answered = await wait_for(delivered='echo', nth=3, timeout=500)
     if answered:
         fault.kill('n1')
         await sleep(200)
@@ -70,13 +70,13 @@ fn a_schedule_can_wait_for_a_trigger_and_is_deterministic() {
 
 #[test]
 fn an_empty_schedule_breaks_nothing() {
-    assert_eq!(failed_checks(&run_schedule("async def storm():\n    pass\n")), ["breaks"]);
+    assert_eq!(failed_checks(&run_schedule("async def fault_schedule():\n    pass\n")), ["breaks"]);
 }
 
 #[test]
 fn an_endless_schedule_is_stopped_and_its_faults_are_counted() {
     let report = run_schedule(
-        "from sim import net, sleep\nasync def storm():\n    while True:\n        net.loss(1, 2, everywhere=True)\n        await sleep(100)\n",
+        "from sim import net, sleep\nasync def fault_schedule():\n    while True:\n        net.loss(1, 2, everywhere=True)\n        await sleep(100)\n",
     );
     assert_eq!(failed_checks(&report), ["within-budget"], "{:?}", report.diagnostics);
 }
@@ -94,7 +94,7 @@ fn ending_a_fault_does_not_count_against_the_budget() {
         "net.heal()",
     ];
     let program = format!(
-        "from sim import clock, disks, fault, net, sleep\nasync def storm():\n    {}\n    await sleep(100)\n    {}\n",
+        "from sim import clock, disks, fault, net, sleep\nasync def fault_schedule():\n    {}\n    await sleep(100)\n    {}\n",
         calls[..2].join("\n    "),
         calls[2..].join("\n    ")
     );
@@ -106,19 +106,27 @@ fn ending_a_fault_does_not_count_against_the_budget() {
 #[test]
 fn an_error_in_a_schedule_is_reported_to_the_learner_with_its_line() {
     let cases = [
-        ("from sim import net\n\nasync def storm():\n    net.losss(1, 2)\n", 4, "net has no `losss`"),
         (
-            "from sim import fault\n\nasync def storm():\n    fault.leave('n1')\n",
+            "from sim import net\n\nasync def fault_schedule():\n    net.losss(1, 2)\n",
+            4,
+            "net has no `losss`",
+        ),
+        (
+            "from sim import fault\n\nasync def fault_schedule():\n    fault.leave('n1')\n",
             4,
             "a fault schedule can't call fault.leave",
         ),
         (
-            "from sim import fault\nasync def storm():\n    fault.restart('n1', 'echo')\n",
+            "from sim import fault\nasync def fault_schedule():\n    fault.restart('n1', 'echo')\n",
             3,
             "can't change a node's program",
         ),
-        ("from sim import fault\nasync def storm():\n    fault.kill('n9')\n", 3, "there is no process"),
-        ("async def storm():\n    return 1 / 0\n", 2, "ZeroDivisionError"),
+        (
+            "from sim import fault\nasync def fault_schedule():\n    fault.kill('n9')\n",
+            3,
+            "there is no process",
+        ),
+        ("async def fault_schedule():\n    return 1 / 0\n", 2, "ZeroDivisionError"),
     ];
     for (schedule, line, expected) in cases {
         let report = run_schedule(schedule);
@@ -131,7 +139,7 @@ fn an_error_in_a_schedule_is_reported_to_the_learner_with_its_line() {
         assert_eq!(diagnostic.line(), Some(line), "{schedule}: {}", diagnostic.message);
         assert!(!report.passed());
     }
-    let endless = run_schedule("async def storm():\n    while True:\n        pass\n");
+    let endless = run_schedule("async def fault_schedule():\n    while True:\n        pass\n");
     let diagnostic = &endless.diagnostics[0];
     assert_eq!(diagnostic.message, "the fault schedule didn't end: it computed for too long without waiting");
     assert_eq!(diagnostic.origin, Origin::Program);

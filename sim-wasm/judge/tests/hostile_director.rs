@@ -105,12 +105,12 @@ const INVALID_CALLS: &[(&str, &str)] = &[
     ("net.only([('n1', 'n2', 'n3')])", "`links` must be a list of pairs of names"),
     ("net.flap('halves')", "`on` is missing. Usage: net.flap(*groups, on, off)"),
     ("net.flap('halves', on=0, off=10)", "`on` must be a number of milliseconds, 1 to a day, but was 0"),
-    ("cut = net.cut('n1', 'n2'); net.mend(cut); net.mend(cut)", "this cut is already healed"),
+    ("cut = net.cut('n1', 'n2'); net.heal(cut); net.heal(cut)", "this cut is already healed"),
     (
-        "net.mend(77)",
+        "net.heal(77)",
         "`cut` must be a result of net.cut, isolate, partition, only, flap, tap or through, but was 77",
     ),
-    ("net.mend('n1')", "`cut` must be a result of net.cut"),
+    ("net.heal('n1')", "`cut` must be a result of net.cut"),
     ("net.tap('n1', 'n2', 'n1')", "name three different processes"),
     ("net.through('n1', 'n2', 'nobody')", "there is no process \"nobody\""),
     ("actor_send('n1', 'n2', {'type': 'x'})", "n1 is not an actor: you can only forward its messages"),
@@ -139,8 +139,8 @@ const INVALID_CALLS: &[(&str, &str)] = &[
     ("fault.crash('n1', after='send', nth=0)", "`nth` must be a whole number, 1 to 4294967295, but was 0"),
     ("fault.replace('spy')", "spy is not a node: only nodes can be replaced"),
     ("fault.replace('n1', as_='n2')", "\"n2\" is taken"),
-    ("fault.lies('n1')", "choose at least one behaviour: silent, equivocate, replay or forge"),
-    ("fault.lies('n1', silent=1)", "`silent` must be a probability"),
+    ("fault.byzantine('n1')", "choose at least one behaviour: silent, equivocate, replay or forge"),
+    ("fault.byzantine('n1', silent=1)", "`silent` must be a probability"),
     ("fault.steal('c1')", "c1 is a client"),
     // ---- clocks and disks
     (
@@ -190,20 +190,20 @@ const INVALID_CALLS: &[(&str, &str)] = &[
     ("service('zookeeper')", "there is no service \"zookeeper\". Available: lin-kv, seq-kv, lww-kv, lin-tso"),
     ("service('lin-kv'); service('lin-kv')", "\"lin-kv\" is taken"),
     ("service('auditor', after=3)", "module \"auditor\" has no option \"after\"; did you mean \"after_ms\"?"),
-    ("from sim import storm; storm.run(until='soon')", "`until` must be a number of milliseconds"),
+    ("from sim import schedule; schedule.run(until='soon')", "`until` must be a number of milliseconds"),
     ("from sim import figure; figure('cost', 'much')", "`value` must be a number"),
     ("client('n1')", "\"n1\" is taken"),
     ("for _ in range(10 ** 9): client()", "there are too many processes: a run has at most 200"),
     // ---- triggers and time
-    ("await moment()", "name one of sent, delivered, disk, synced, started, said"),
-    ("await moment(sent=True, disk=True)", "name one of sent, delivered"),
-    ("await moment(sent=5)", "`sent` must be True or a str, but was 5"),
-    ("await moment(disk='chew')", "`disk` must be True or one of append, write, read"),
-    ("await moment(said=True)", "`said` must be a str, but was True"),
-    ("await moment(started='n9')", "there is no process \"n9\""),
-    ("await moment(started=True, file='wal')", "`file` doesn't apply to started"),
-    ("await moment(sent=True, nth=0)", "`nth` must be a whole number"),
-    ("await moment(sent=True, timeout='x')", "`timeout` must be a number of milliseconds"),
+    ("await wait_for()", "name one of sent, delivered, disk, synced, started, logged"),
+    ("await wait_for(sent=True, disk=True)", "name one of sent, delivered"),
+    ("await wait_for(sent=5)", "`sent` must be True or a str, but was 5"),
+    ("await wait_for(disk='chew')", "`disk` must be True or one of append, write, read"),
+    ("await wait_for(logged=True)", "`logged` must be a str, but was True"),
+    ("await wait_for(started='n9')", "there is no process \"n9\""),
+    ("await wait_for(started=True, file='wal')", "`file` doesn't apply to started"),
+    ("await wait_for(sent=True, nth=0)", "`nth` must be a whole number"),
+    ("await wait_for(sent=True, timeout='x')", "`timeout` must be a number of milliseconds"),
     ("await sleep(-1)", "`ms` must be a number of milliseconds, 0 to a day, but was -1"),
     ("await sleep(10 ** 12)", "`ms` must be a number of milliseconds"),
     ("await heal('long')", "`settle` must be a number of milliseconds"),
@@ -241,14 +241,14 @@ const HARMLESS_CALLS: &[&str] = &[
     "fault.pause('n1'); fault.pause('n1'); fault.kill('n1'); fault.pause('n1')",
     "fault.leave('n1'); fault.power_cut(); await heal(10)",
     "fault.kill('spy'); fault.pause('spy'); await heal(10)",
-    "works(await moment(sent='never', timeout=5) is False, 'it never comes')",
+    "works(await wait_for(sent='never', timeout=5) is False, 'it never comes')",
     "net.loss(0, 5); net.reorder(0, 1, 0); net.uplink('n1')",
     "disks.full('n1', False); disks.fail_sync('n1', 'nothing'); disks.counters('n1', 'nothing')",
     "fault.crash('n1', after='disk.append', nth=4294967295); await heal(10)",
     "clock.drift('n1', -900000); await sleep(100); clock.drift('n1', 9000000); await sleep(100)",
     "net.tap('n1', 'n2', 'spy'); net.tap('n1', 'n2', 'spy'); net.through('n1', 'n2', 'spy'); await heal(10)",
     "net.link('n1', 'n1', constant(1)); net.cut('n1', 'n1')",
-    "fault.lies('n1', forge=(1, 1)); fault.lies('n1', silent=(0, 1)); await c.call('n1', {'type': 'tell', 'to': ['n2']})",
+    "fault.byzantine('n1', forge=(1, 1)); fault.byzantine('n1', silent=(0, 1)); await c.call('n1', {'type': 'tell', 'to': ['n2']})",
     "workload.echo(clients=1, rate=0, until=50); workload.echo(clients=1, until=0)",
 ];
 
@@ -302,7 +302,7 @@ fn fatal_message(report: &ScenarioReport) -> String {
 
 #[test]
 fn a_trigger_that_never_fires_is_reported_when_events_run_out() {
-    let report = run(spec("cluster(nodes=1)\nawait moment(sent='never')"), "a trigger that never fires");
+    let report = run(spec("cluster(nodes=1)\nawait wait_for(sent='never')"), "a trigger that never fires");
     assert!(fatal_message(&report).contains("ran out of events"), "{}", fatal_message(&report));
     assert!(fatal_message(&report).contains("something that may never happen"), "{}", fatal_message(&report));
     assert!(!report.passed());

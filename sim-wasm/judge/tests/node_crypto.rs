@@ -10,20 +10,20 @@ use trace::EventKind;
 #[test]
 fn a_signature_is_only_valid_for_its_signer_and_body() {
     assert_passes(
-        "@node.on(\"ask\")\ndef ask(msg):\n    reply(msg, {\"type\": \"ask_ok\", \"mark\": sign({\"b\": [1, {\"y\": 2, \"x\": 1}], \"a\": None})})\n",
+        "@node.on(\"ask\")\ndef ask(msg):\n    reply(msg, {\"type\": \"ask_ok\", \"signature\": sign({\"b\": [1, {\"y\": 2, \"x\": 1}], \"a\": None})})\n",
         r#"
 body = {"a": None, "b": [1, {"x": 1, "y": 2}]}
-mark = (await rpc("n2", {"type": "ask"}))["mark"]
-assert type(mark) is str
-assert verify("n2", body, mark) is True
-assert verify(node="n2", body={"b": (1, {"y": 2, "x": 1}), "a": None}, mark=mark)
-assert not verify("n1", body, mark)
-assert not verify("n2", {**body, "a": 0}, mark)
+signature = (await rpc("n2", {"type": "ask"}))["signature"]
+assert type(signature) is str
+assert verify("n2", body, signature) is True
+assert verify(node="n2", body={"b": (1, {"y": 2, "x": 1}), "a": None}, signature=signature)
+assert not verify("n1", body, signature)
+assert not verify("n2", {**body, "a": 0}, signature)
 assert verify("n1", 5, sign(5)) and not verify("n1", 5.0, sign(5))
 assert verify("n1", None, sign(None))
-for odd in [None, 5, "", mark + "0", mark.upper() + " ", [mark], b"x"]:
+for odd in [None, 5, "", signature + "0", signature.upper() + " ", [signature], b"x"]:
     assert verify("n2", body, odd) is False
-assert verify("nobody", body, mark) is False
+assert verify("nobody", body, signature) is False
 "#,
     );
 }

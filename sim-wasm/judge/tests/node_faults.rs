@@ -259,12 +259,12 @@ fn without_authentication_a_byzantine_node_can_forge_the_sender_but_not_a_signat
     let program = r#"
 @node.on("go")
 def go(msg):
-    send("n2", {"type": "vote", "for": "n1", "mark": sign("n1")}, src="n3")
+    send("n2", {"type": "vote", "for": "n1", "signature": sign("n1")}, src="n3")
 
 @node.on("vote")
 def vote(msg):
-    mark = msg["body"]["mark"]
-    log(msg["src"], verify("n3", "n1", mark), verify("n1", "n1", mark))
+    signature = msg["body"]["signature"]
+    log(msg["src"], verify("n3", "n1", signature), verify("n1", "n1", signature))
 "#;
     let make_byzantine = |world: &mut World| world.set_byzantine(N1, Some(ByzantineRules::default()));
     let output = run_timeline(program, &[(0, make_byzantine), (1, send_go)]);

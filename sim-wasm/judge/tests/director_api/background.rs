@@ -84,7 +84,7 @@ fn an_unawaited_exception_is_reported_with_its_line() {
     let ends = [
         "await sleep(100)",
         "await sleep(100)\nNone.what",
-        "await moment(sent=\"never\")",
+        "await wait_for(sent=\"never\")",
         "while True:\n    await sleep(1000000)",
     ];
     for end in ends {

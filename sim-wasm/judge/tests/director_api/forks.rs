@@ -41,7 +41,7 @@ async def load(name):
         kind = random.choice(["relay", "put", "echo", "nap"])
         await c.call(name, {"type": kind, "to": random.choice(nodes), "file": "wal", "text": "x", "ms": 7, "echo": i}, timeout=100)
 async def strike():
-    await moment(delivered="relay", nth=2, timeout=300)
+    await wait_for(delivered="relay", nth=2, timeout=300)
     net.isolate(random.choice(nodes))
     c = client()
     await c.call("lin-kv", {"type": "write", "key": 1, "value": random.random() > 0.5})

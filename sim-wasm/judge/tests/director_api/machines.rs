@@ -84,7 +84,7 @@ fault.kill("n1")
 works(disks.files("n1") == {"wal": "abcdef"}, "lost")
 disks.rules(["n2"], capacity=4)
 works((await c.call("n2", {"type": "put", "file": "wal", "text": "12345"}, timeout=100)).body is None, "no room")
-works(trace.troubles()[0]["process"] == "n2", "a full disk raises an error")
+works(trace.errors()[0]["process"] == "n2", "a full disk raises an error")
 "#,
     );
 }

@@ -5,7 +5,7 @@ use crate::support::{assert_faults_ended, assert_passes};
 #[test]
 fn random_network_faults_affect_nodes_until_healed() {
     let cases = [
-        ("net.loss(1, 1)", "len(got) == 0 and all(m['dropped'][0]['why'] == 'loss' for m in sent)"),
+        ("net.loss(1, 1)", "len(got) == 0 and all(m['dropped'][0]['reason'] == 'loss' for m in sent)"),
         ("net.duplicate(1, 1)", "len(got) == 10"),
         ("net.corrupt(1, 1)", "len(got) == 0 and all(m['delivered'] == [] for m in sent)"),
         (
@@ -75,8 +75,8 @@ works(last == 101, f"ten messages at 100 a second, and 1 ms: {last}")
 net.link("n2", "n1", bandwidth=1, queue_bytes=500)
 await c.rpc("n2", {"type": "tell", "to": ["n1"], "n": 20, "pad": 100})
 await sleep(5000)
-why = [d["why"] for m in trace.messages(src="n2", dest="n1") for d in m["dropped"]]
-works(why and set(why) == {"overflow"}, f"dropped: {why}")
+reason = [d["reason"] for m in trace.messages(src="n2", dest="n1") for d in m["dropped"]]
+works(reason and set(reason) == {"overflow"}, f"dropped: {reason}")
 net.link("n3", "n1", loss=(1, 1))
 net.link("n3", "n2", reliable=True)
 net.loss(1, 1)
@@ -142,7 +142,7 @@ fn every_partition_shape_cuts_links_until_healed() {
             r#"{REACHABILITY}
 cut = net.partition("{shape}")
 works(len(await reach()) == {links_left}, "{shape} leaves {links_left}")
-net.mend(cut)
+net.heal(cut)
 works(len(await reach()) == 20, "the cut is healed")
 net.partition("{shape}")
 await heal(10)
@@ -168,7 +168,7 @@ fn explicit_cuts_affect_only_the_named_links() {
 cut = {cut}
 left = await reach()
 works(len(left) == {links_left}, f"{{left}}")
-net.mend(cut)
+net.heal(cut)
 works(len(await reach()) == 20, "the cut is healed")
 {cut}
 net.heal()
@@ -227,7 +227,7 @@ works(heard == [["n1", "n2", "echo"], ["n2", "n1", "echo_ok"]], f"{heard}")
 net.through("n1", "n2", "mallory")
 works((await c.rpc("n1", {"type": "relay", "to": "n2"}))["echo"] == 666, "as changed")
 works(len(held) == 2, f"both ways: {held}")
-reasons = [d["why"] for m in trace.messages() for d in m["dropped"]]
+reasons = [d["reason"] for m in trace.messages() for d in m["dropped"]]
 works(reasons == ["intercepted", "intercepted"], f"{reasons}")
 await heal(10)
 count = len(heard)
@@ -252,9 +252,9 @@ async def relay(to):
 net.loss(1, 1000000)
 tap, theft = net.tap("n1", "n2", "spy"), net.through("n1", "n3", "thief")
 works(await relay("n2") and not await relay("n3") and len(heard) == 2, f"{heard}")
-net.mend(tap)
+net.heal(tap)
 works(await relay("n2") and not await relay("n3") and len(heard) == 2, f"{heard}")
-net.mend(theft)
+net.heal(theft)
 works(await relay("n3"), "the link works again")
 works([f["kind"] for f in trace.faults() if f["ended_at"] is None] == ["loss"], "and the other fault goes on")
 "#,

@@ -17,7 +17,7 @@ works(not (await c.call("n1", {"type": "echo"}, timeout=20)).ok, "dead")
 await heal(10)
 works((await c.rpc("n1", {"type": "get", "file": "wal"}))["text"] == "kept", "kept")
 works((await c.rpc("n2", {"type": "get", "file": "wal"}))["text"] is None, "erased")
-works(len(trace.starts("n1")) == 2 and len(trace.deaths("n1")) == 1, "two starts and one crash")
+works(len(trace.starts("n1")) == 2 and len(trace.crashes("n1")) == 1, "two starts and one crash")
 fault.kill("n1")
 fault.restart("n1")
 await sleep(1)
@@ -34,10 +34,10 @@ fn a_power_cut_crashes_all_nodes_at_the_same_instant() {
 cluster(nodes=3)
 await sleep(5)
 fault.power_cut()
-works([trace.deaths(n) for n in ["n1", "n2", "n3"]] == [[5], [5], [5]], "all")
+works([trace.crashes(n) for n in ["n1", "n2", "n3"]] == [[5], [5], [5]], "all")
 await heal(10)
 fault.power_cut(["n2"])
-works([len(trace.deaths(n)) for n in ["n1", "n2", "n3"]] == [1, 2, 1], "one")
+works([len(trace.crashes(n)) for n in ["n1", "n2", "n3"]] == [1, 2, 1], "one")
 await heal(10)
 works(view("n2") == {"notes": []}, "up again")
 "#,
@@ -102,7 +102,7 @@ cluster(nodes=1)
 c = client()
 {crash}
 await c.call("n1", {{"type": "put", "file": "wal", "text": "line"}}, timeout=50)
-works(len(trace.deaths("n1")) == 1, "n1 crashed")
+works(len(trace.crashes("n1")) == 1, "n1 crashed")
 ops = [op["op"] for op in trace.disk_ops("n1")]
 puts = len([m for m in trace.messages(type="put") if m["delivered"]])
 responses = len(trace.messages(type="put_ok"))
@@ -129,7 +129,7 @@ await heal(10)
 for _ in range(5):
     await c.rpc("n1", {"type": "put", "file": "a", "text": "x"})
     await c.rpc("n1", {"type": "echo"})
-works(trace.deaths("n1") == [], "alive")
+works(trace.crashes("n1") == [], "alive")
 "#,
     );
 }
@@ -177,7 +177,7 @@ cluster(nodes=3, latency=constant(1))
 c = client()
 net.authenticated(False)
 await c.rpc("n1", {{"type": "echo"}})
-fault.lies("n1", {behaviour})
+fault.byzantine("n1", {behaviour})
 await c.call("n1", {{"type": "tell", "to": ["n2", "n3"]}}, timeout=20)
 sent = [m for m in trace.messages() if m["dest"] in ("n2", "n3")]
 got = view("n2")["notes"] + view("n3")["notes"]

@@ -22,7 +22,7 @@ fn every_kind_of_trigger_fires_at_the_time_of_its_event() {
         ("synced='wal'", "c.send('n1', {'type': 'put', 'file': 'wal', 'text': 'x'})", 1),
         ("synced=True, node='n1'", "c.send('n1', {'type': 'put', 'file': 'wal', 'text': 'x'})", 1),
         ("started='n2'", "fault.kill('n2'); fault.restart('n2')", 0),
-        ("said='am up', node='n2'", "fault.kill('n2'); fault.restart('n2')", 0),
+        ("logged='am up', node='n2'", "fault.kill('n2'); fault.restart('n2')", 0),
     ];
     for (trigger, action, delay_ms) in cases {
         assert_passes(&format!(
@@ -32,12 +32,12 @@ c = client()
 await sleep(5)
 start = now()
 async def wait():
-    return await moment({trigger}, timeout=1000), now() - start
+    return await wait_for({trigger}, timeout=1000), now() - start
 async def act():
     {action}
 came, _ = await gather(wait(), act())
 works(came == (True, {delay_ms}), f"{{came}}")
-works(await moment({trigger}, timeout=30) is False, "once")
+works(await wait_for({trigger}, timeout=30) is False, "once")
 "#
         ));
     }
@@ -52,7 +52,7 @@ c = client()
 async def broadcast():
     await c.rpc("n1", {"type": "tell", "to": nodes[1:], "n": 3})
 async def strike():
-    works(await moment(delivered="note", src="n1", nth=2, receivers=True, timeout=1000), "the trigger fired")
+    works(await wait_for(delivered="note", src="n1", nth=2, receivers=True, timeout=1000), "the trigger fired")
     fault.kill("n1")
     net.isolate("n1")
     reached = [n for n in nodes[1:] if view(n)["notes"]]
@@ -72,7 +72,7 @@ fn concurrent_triggers_have_independent_timeouts() {
 cluster(nodes=2, latency=constant(10))
 c = client()
 async def wait(kind, timeout):
-    return await moment(delivered=kind, timeout=timeout), now()
+    return await wait_for(delivered=kind, timeout=timeout), now()
 async def tell():
     await sleep(100)
     await c.rpc("n1", {"type": "tell", "to": ["n2"]})

@@ -14,7 +14,7 @@ ops = w.ops()
 works(len(ops) == 100 and now() >= 1000, f"{len(ops)} by {now()}")
 first = ops[0]
 works(first["type"] == "echo" and first["ok"] and first["ended"] - first["invoked"] == 4, f"{first}")
-works(first["answer"]["echo"] == first["request"]["echo"] and first["code"] is None, f"{first}")
+works(first["response"]["echo"] == first["request"]["echo"] and first["code"] is None, f"{first}")
 works({op["node"] for op in ops} == {"n1", "n2", "n3"} and {op["client"] for op in ops} == set(w.clients()), "spread")
 works(w.counts()["begun"] == 100 and w.clients() == ["c2", "c3", "c4", "c5"], f"{w.counts()} {w.clients()}")
 works((await c.call("n1", {"type": "echo"})).ok, "the scenario's own client still works")
