@@ -6,11 +6,11 @@ use trace::{CheckReport, Outcome};
 
 /// Returns the outcomes in declaration order, with `activity` last.
 pub fn check_reports(
-    declared: Option<&ScenarioDeclaration>,
+    declaration: Option<&ScenarioDeclaration>,
     director: &ScriptDirector,
     stop_reason: &StopReason,
 ) -> Vec<CheckReport> {
-    let check_names = declared.map(|declared| declared.checks.as_slice()).unwrap_or_default();
+    let check_names = declaration.map(|declaration| declaration.checks.as_slice()).unwrap_or_default();
     let activity = [crate::ACTIVITY.to_owned()];
     check_names
         .iter()

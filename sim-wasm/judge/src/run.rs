@@ -62,21 +62,21 @@ pub(crate) fn build_report(
     if let Some((message, advice)) = early_stop_message(stop_reason, &director) {
         world.diagnose(fatal_diagnostic(&message, advice));
     }
-    let declared = director.declarations().iter().find(|declared| declared.name == scenario);
-    let checks = check_reports(declared, &director, stop_reason);
+    let declaration = director.declarations().iter().find(|declaration| declaration.name == scenario);
+    let checks = check_reports(declaration, &director, stop_reason);
     let figures = director.figures().to_vec();
-    let title = declared.map(|declared| declared.title.clone()).unwrap_or_default();
-    let recorder = world.into_record();
-    let digest = Digest::of(&recorder.trace);
+    let title = declaration.map(|declaration| declaration.title.clone()).unwrap_or_default();
+    let record = world.into_record();
+    let digest = Digest::of(&record.trace);
     ScenarioReport {
         scenario: scenario.to_owned(),
         title,
         seed,
         checks,
-        diagnostics: recorder.diagnostics,
-        statistics: recorder.statistics,
+        diagnostics: record.diagnostics,
+        statistics: record.statistics,
         figures,
-        trace: recorder.trace,
+        trace: record.trace,
         digest,
     }
 }

@@ -248,7 +248,7 @@ const HARMLESS_CALLS: &[&str] = &[
     "clock.drift('n1', -900000); await sleep(100); clock.drift('n1', 9000000); await sleep(100)",
     "net.tap('n1', 'n2', 'spy'); net.tap('n1', 'n2', 'spy'); net.through('n1', 'n2', 'spy'); await heal(10)",
     "net.link('n1', 'n1', constant(1)); net.cut('n1', 'n1')",
-    "fault.byzantine('n1', forge=(1, 1)); fault.byzantine('n1', silent=(0, 1)); await c.call('n1', {'type': 'tell', 'to': ['n2']})",
+    "fault.byzantine('n1', forge=(1, 1)); fault.byzantine('n1', silent=(0, 1)); await c.call('n1', {'type': 'notify', 'to': ['n2']})",
     "workload.echo(clients=1, rate=0, until=50); workload.echo(clients=1, until=0)",
 ];
 

@@ -6,7 +6,7 @@ fn assert_passes(body: &str) {
     let body: String = body.lines().map(|line| format!("    {line}\n")).collect();
     let scenarios = format!(
         "from sim import activity, check, client, cluster, fault, service, sleep, scenario\n\n\n\
-         def works(ok, says):\n    check('works', ok, says)\n\n\n\
+         def works(ok, reason):\n    check('works', ok, reason)\n\n\n\
          @scenario('Load meets a queue', checks=['works'])\nasync def play():\n    cluster(nodes=1)\n{body}    activity(True)\n"
     );
     let spec = TaskSpec { task: "test/world".into(), scenarios, ..TaskSpec::default() };
@@ -59,9 +59,9 @@ works(len(caller.received()) == 4, f"{caller.received()}")"#,
 fn the_load_driver_rejects_invalid_requests() {
     assert_passes(
         r#"service("load-driver")
-wrong = await client().call("load-driver", {"type": "drive", "dest": "nobody", "rate": 1, "ms": 1, "body": {}, "timeout": 1})
-works(wrong.code == 12, f"{wrong.body}")
-wrong = await client().call("load-driver", {"type": "ride"})
-works(wrong.code == 10, f"{wrong.body}")"#,
+op = await client().call("load-driver", {"type": "drive", "dest": "nobody", "rate": 1, "ms": 1, "body": {}, "timeout": 1})
+works(op.code == 12, f"{op.body}")
+op = await client().call("load-driver", {"type": "ride"})
+works(op.code == 10, f"{op.body}")"#,
     );
 }

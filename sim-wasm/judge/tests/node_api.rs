@@ -75,14 +75,14 @@ fn disk_errors_can_be_caught() {
     assert_passes(
         "",
         r#"
-async def wrong(step):
+async def error_of(operation):
     try:
-        result = step()
+        result = operation()
         if type(result).__name__ == "coroutine":
             await result
     except OSError as error:
         return type(error).__name__
-for step in [
+for operation in [
     lambda: disk.read("none"),
     lambda: disk.read_bytes("none", 1, 2),
     lambda: disk.size("none"),
@@ -90,14 +90,14 @@ for step in [
     lambda: disk.rename("none", "other"),
     lambda: disk.delete("none"),
 ]:
-    assert await wrong(step) == "FileNotFoundError"
+    assert await error_of(operation) == "FileNotFoundError"
 try:
     await disk.sync("none")
     assert False
 except FileNotFoundError:
     pass
-assert await wrong(lambda: disk.write("huge", "x" * 20_000_000)) == "OSError"
-assert await wrong(lambda: disk.write("far", "x", at=10**15)) == "OSError"
+assert await error_of(lambda: disk.write("huge", "x" * 20_000_000)) == "OSError"
+assert await error_of(lambda: disk.write("far", "x", at=10**15)) == "OSError"
 assert disk.list() == []
 "#,
     );
@@ -136,19 +136,19 @@ fn a_view_can_read_the_disk_but_not_write_it() {
 #[test]
 fn no_code_runs_after_a_node_exits() {
     let exits = program(
-        "lives = disk.read_lines(\"lives\")\n",
+        "starts = disk.read_lines(\"starts\")\n",
         r#"
-if len(lives) == 0:
-    disk.append("lives", "x\n")
-    await disk.sync("lives")
+if len(starts) == 0:
+    disk.append("starts", "x\n")
+    await disk.sync("starts")
     log("before exit")
     try:
         node.exit()
     finally:
         log("after exit")
-        disk.append("lives", "y\n")
+        disk.append("starts", "y\n")
     log("after exit")
-assert lives == ["x"]
+assert starts == ["x"]
 "#,
     );
     let report = assert_passes_in(&exits, "twice");

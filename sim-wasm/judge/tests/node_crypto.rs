@@ -21,8 +21,8 @@ assert not verify("n1", body, signature)
 assert not verify("n2", {**body, "a": 0}, signature)
 assert verify("n1", 5, sign(5)) and not verify("n1", 5.0, sign(5))
 assert verify("n1", None, sign(None))
-for odd in [None, 5, "", signature + "0", signature.upper() + " ", [signature], b"x"]:
-    assert verify("n2", body, odd) is False
+for invalid in [None, 5, "", signature + "0", signature.upper() + " ", [signature], b"x"]:
+    assert verify("n2", body, invalid) is False
 assert verify("nobody", body, signature) is False
 "#,
     );
@@ -89,9 +89,9 @@ key, nonce = crypto.random_bytes(32), crypto.random_bytes(12)
 box = crypto.seal(key, nonce, "secret", associated="to n2")
 assert len(box) == 6 + 16
 assert crypto.open(key, nonce, box, associated=b"to n2") == b"secret"
-for wrong in [(key, nonce, box, b""), (bytes(32), nonce, box, b"to n2"), (key, nonce, box[:-1], b"to n2"), (key, nonce, b"", b"")]:
+for arguments in [(key, nonce, box, b""), (bytes(32), nonce, box, b"to n2"), (key, nonce, box[:-1], b"to n2"), (key, nonce, b"", b"")]:
     try:
-        crypto.open(*wrong)
+        crypto.open(*arguments)
         assert False
     except ValueError as error:
         assert "does not open" in str(error)

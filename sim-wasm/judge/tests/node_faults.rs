@@ -75,9 +75,9 @@ fn a_full_disk_and_bad_sectors_raise_catchable_errors() {
 async def go(msg):
     disk.write("log", "a\n")
     await sleep(50)
-    for step in [lambda: disk.append("log", "b"), lambda: disk.read_lines("log"), lambda: disk.read_bytes("log")]:
+    for operation in [lambda: disk.append("log", "b"), lambda: disk.read_lines("log"), lambda: disk.read_bytes("log")]:
         try:
-            step()
+            operation()
         except OSError as error:
             log(str(error))
 "#;
@@ -166,10 +166,10 @@ async def go(msg):
     for i in range(300):
         send("n2", {"type": "wait"})
     await sleep(500)
-    send("n2", {"type": "tell"})
+    send("n2", {"type": "report"})
 
-@node.on("tell")
-def tell(msg):
+@node.on("report")
+def report(msg):
     log(now() // 1000)
 "#;
     let delay_seconds = |workers| {
@@ -196,7 +196,7 @@ def pay(msg):
     log(node.id, "got", msg["body"]["to"], "from", msg["src"])
 
 @node.intercept
-def meddle(msg):
+def intercept(msg):
     log(node.id, "holds", msg["src"], msg["dest"])
     send(msg["dest"], {**msg["body"], "to": node.id}, src=msg["src"])
 
@@ -346,7 +346,7 @@ async def go(msg):
 
 #[test]
 fn a_forked_node_keeps_its_accepted_connection() {
-    let program = "@node.accept\nasync def serve(conn):\n    heard = b\"\"\n    while True:\n        piece = await conn.read()\n        if piece == b\"\":\n            break\n        heard += piece\n    log(heard.decode())\n@node.on(\"go\")\nasync def go(msg):\n    conn = await connect(\"n2\")\n    await sleep(100)\n    conn.write(\"hello\")\n    conn.end()\n";
+    let program = "@node.accept\nasync def serve(conn):\n    heard = b\"\"\n    while True:\n        data = await conn.read()\n        if data == b\"\":\n            break\n        heard += data\n    log(heard.decode())\n@node.on(\"go\")\nasync def go(msg):\n    conn = await connect(\"n2\")\n    await sleep(100)\n    conn.write(\"hello\")\n    conn.end()\n";
     let nodes = ScriptNodes::new(NodeProgram::single(&format!("{IMPORTS}{program}")).unwrap());
     let mut world = World::new(Box::new(Random { seed: 1 }), Limits::default());
     for name in ["n1", "n2", "n3"] {

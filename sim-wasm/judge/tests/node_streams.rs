@@ -37,8 +37,8 @@ await conn.writable()
 assert conn.write(b"z") == 1
 await write_all(conn, b"z" * 300_000)
 conn.end()
-shouted = await read_all(conn, 100_000)
-assert shouted == b"X" * room + b"Z" * 300_001, len(shouted)
+received = await read_all(conn, 100_000)
+assert received == b"X" * room + b"Z" * 300_001, len(received)
 "#,
     );
     // `writable` also returns if the buffer was filled exactly and no write was cut short.
@@ -78,7 +78,7 @@ fn a_node_may_connect_to_itself() {
 #[test]
 fn a_reset_raises_errors_at_the_peer() {
     assert_passes(
-        "told = mailbox()\n@node.accept\nasync def serve(conn):\n    assert await conn.read() == b\"x\"\n    conn.reset()\n    conn.reset()\n",
+        "@node.accept\nasync def serve(conn):\n    assert await conn.read() == b\"x\"\n    conn.reset()\n    conn.reset()\n",
         r#"
 conn = await connect("n2")
 conn.write("x")

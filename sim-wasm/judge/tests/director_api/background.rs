@@ -20,20 +20,20 @@ fn a_background_task_runs_concurrently_and_returns_its_result() {
         r#"
 cluster(nodes=2, latency=constant(1))
 c = client()
-steps = []
+results = []
 async def load(times):
     for number in range(times):
-        steps.append((await c.call("n1", {"type": "echo", "echo": number})).ok)
+        results.append((await c.call("n1", {"type": "echo", "echo": number})).ok)
         await sleep(10)
     return {"times": times}
 w = start(load(5))
-works(steps == [], "it begins when the scenario waits")
+works(results == [], "it begins when the scenario waits")
 await sleep(15)
-works(len(steps) == 2, f"{steps}")
+works(len(results) == 2, f"{results}")
 fault.kill("n1")
 await sleep(15)
 fault.restart("n1")
-works((await w)["times"] == 5 and len(steps) == 5, f"{steps}")
+works((await w)["times"] == 5 and len(results) == 5, f"{results}")
 works(await start(sleep(3)) is None and await start(gather(load(1), load(2))) == [{"times": 1}, {"times": 2}], "start accepts any awaitable")
 quick = start(load(0))
 await sleep(1)
@@ -72,8 +72,8 @@ for pause in [0, 10]:
     try:
         await w
         works(False, "it did not raise")
-    except KeyError as wrong:
-        works(str(wrong) == "'nope'", str(wrong))
+    except KeyError as error:
+        works(str(error) == "'nope'", str(error))
 "#,
     );
 }

@@ -128,9 +128,9 @@ fn a_malformed_response_fails_the_check() {
     let report = run_scenario(
         r#"
 cluster(nodes=1)
-def mumble(msg):
+def respond_without_value(msg):
     actor_reply(msg, {"type": "read_ok"})
-actor("reg", mumble)
+actor("reg", respond_without_value)
 ops = [await client().call("reg", {"type": "read"})]
 check.linearizable("safe", ops, model="register")
 "#,

@@ -68,8 +68,8 @@ works([m["body"]["type"] for m in b.received()] == ["audit_ok", "echo_ok"], f"{b
 try:
     await a.rpc("n1", {"type": "nap", "ms": 100}, timeout=10)
     works(False, "it did not raise")
-except TimeoutError as wrong:
-    works(str(wrong) == "n1 gave c1 no answer within 10 ms", str(wrong))
+except TimeoutError as error:
+    works(str(error) == "n1 gave c1 no answer within 10 ms", str(error))
 "#,
     );
 }
@@ -150,13 +150,13 @@ works(await echo("n9") == [1, 1], "a newcomer")
 try:
     fault.restart("n1", program="v2")
     works(False, "it did not raise")
-except ValueError as wrong:
-    works("n1 runs: kill it" in str(wrong), str(wrong))
+except ValueError as error:
+    works("n1 runs: kill it" in str(error), str(error))
 try:
     cluster(nodes=1, programs={"n3": "v3"})
     works(False, "it did not raise")
-except ValueError as wrong:
-    works("there is no v3; there is v2" in str(wrong), str(wrong))
+except ValueError as error:
+    works("there is no v3; there is v2" in str(error), str(error))
 "#;
     let version_2 = NODE.replace(r#"msg["body"].get("echo")"#, r#"[msg["body"].get("echo")] * 2"#);
     let nodes = [NODE, &version_2].map(|text| ScriptNodes::new(NodeProgram::single(text).unwrap()));
@@ -166,9 +166,9 @@ except ValueError as wrong:
     let world = engine::World::new(Box::new(engine::Random { seed: 1 }), engine::Limits::default());
     let mut engine = engine::Engine::new(world, director);
     engine.run();
-    let verdict = &engine.director.outcomes()["works"];
+    let outcome = &engine.director.outcomes()["works"];
     assert!(engine.director.is_done(), "{:?}", engine.world.recorder().diagnostics);
-    assert_eq!(*verdict, Outcome::Pass);
+    assert_eq!(*outcome, Outcome::Pass);
 }
 
 #[test]

@@ -40,13 +40,13 @@ async def load(name):
     for i in range(5):
         kind = random.choice(["relay", "put", "echo", "nap"])
         await c.call(name, {"type": kind, "to": random.choice(nodes), "file": "wal", "text": "x", "ms": 7, "echo": i}, timeout=100)
-async def strike():
+async def inject_fault():
     await wait_for(delivered="relay", nth=2, timeout=300)
     net.isolate(random.choice(nodes))
     c = client()
     await c.call("lin-kv", {"type": "write", "key": 1, "value": random.random() > 0.5})
 w = workload.echo(clients=2, nodes=["n1"], rate=50, until=300)
-await gather(*[load(name) for name in nodes], strike(), w.run())
+await gather(*[load(name) for name in nodes], inject_fault(), w.run())
 await heal(200)
 await w.finish()
 works(len(w.ops()) > 5 and all(op["ended"] is not None for op in w.ops()), f"{len(w.ops())}")

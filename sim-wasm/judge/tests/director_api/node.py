@@ -1,4 +1,4 @@
-# A node that does what it is told, for the tests of what scenarios can do to it.
+# The node for the tests of the scenario API. It has one request type for each action that they need.
 from sim import node, send, reply, rpc, sleep, every, clock, now, disk, log, work
 
 notes = []
@@ -15,12 +15,12 @@ def echo(msg):
     reply(msg, {"type": "echo_ok", "echo": msg["body"].get("echo")})
 
 
-@node.on("tell")
-def tell(msg):
+@node.on("notify")
+def notify(msg):
     for i in range(msg["body"].get("n", 1)):
         for to in msg["body"]["to"]:
             send(to, {"type": "note", "i": i, "pad": "x" * msg["body"].get("pad", 0)})
-    reply(msg, {"type": "tell_ok"})
+    reply(msg, {"type": "notify_ok"})
 
 
 @node.on("note")
@@ -31,10 +31,10 @@ def note(msg):
 @node.on("relay")
 async def relay(msg):
     try:
-        answer = await rpc(msg["body"]["to"], {"type": "echo", "echo": 5}, timeout=200)
+        response = await rpc(msg["body"]["to"], {"type": "echo", "echo": 5}, timeout=200)
     except TimeoutError:
-        return reply(msg, {"type": "error", "code": 0, "text": "no answer"})
-    reply(msg, {"type": "relay_ok", "echo": answer["echo"]})
+        return reply(msg, {"type": "error", "code": 0, "text": "no response"})
+    reply(msg, {"type": "relay_ok", "echo": response["echo"]})
 
 
 @node.on("put")
@@ -55,8 +55,8 @@ def get(msg):
         text = disk.read(msg["body"]["file"])
     except FileNotFoundError:
         text = None
-    except OSError as wrong:
-        return reply(msg, {"type": "error", "code": 14, "text": str(wrong)})
+    except OSError as error:
+        return reply(msg, {"type": "error", "code": 14, "text": str(error)})
     reply(msg, {"type": "get_ok", "text": text})
 
 
@@ -72,7 +72,7 @@ async def nap(msg):
 
 
 @node.on("work")
-async def toil(msg):
+async def on_work(msg):
     await work(msg["body"]["ms"])
     reply(msg, {"type": "work_ok"})
 
@@ -83,5 +83,5 @@ def who(msg):
 
 
 @node.view
-def look():
+def view():
     return {"notes": notes}

@@ -178,7 +178,7 @@ c = client()
 net.authenticated(False)
 await c.rpc("n1", {{"type": "echo"}})
 fault.byzantine("n1", {behaviour})
-await c.call("n1", {{"type": "tell", "to": ["n2", "n3"]}}, timeout=20)
+await c.call("n1", {{"type": "notify", "to": ["n2", "n3"]}}, timeout=20)
 sent = [m for m in trace.messages() if m["dest"] in ("n2", "n3")]
 got = view("n2")["notes"] + view("n3")["notes"]
 works({condition}, f"{{sent}}")
@@ -186,7 +186,7 @@ await heal(10)
 fault.honest("n1")
 net.authenticated(True)
 before = len(view("n2")["notes"])
-await c.rpc("n1", {{"type": "tell", "to": ["n2"]}})
+await c.rpc("n1", {{"type": "notify", "to": ["n2"]}})
 await sleep(10)
 works(len(view("n2")["notes"]) == before + 1 and view("n2")["notes"][-1] == ["n1", 0], "honest")
 "#

@@ -132,8 +132,8 @@ try:
     conn.write(b"z" * 1000)
     await conn.writable(timeout=50)
     works(False, "there was room")
-except TimeoutError as wrong:
-    works("no room" in str(wrong), str(wrong))
+except TimeoutError as error:
+    works("no room" in str(error), str(error))
 await heal(10)
 "#,
     );
@@ -159,10 +159,10 @@ async def fails(call, kind, part):
     try:
         await call
         works(False, f"{part}: it did not raise")
-    except ConnectionError as wrong:
-        works(kind == "connection" and part in str(wrong), f"{wrong}")
-    except TimeoutError as wrong:
-        works(kind == "timeout" and part in str(wrong), f"{wrong}")
+    except ConnectionError as error:
+        works(kind == "connection" and part in str(error), f"{error}")
+    except TimeoutError as error:
+        works(kind == "timeout" and part in str(error), f"{error}")
 await fails(c.connect("lin-kv"), "connection", "refused")
 conn = await c.connect("n1")
 await fails(conn.read(10, timeout=30), "timeout", "no bytes")
@@ -180,8 +180,8 @@ await gather(fails(conn.read(10), "connection", "reset"), cut())
 try:
     conn.write(b"x")
     works(False, "written")
-except ConnectionError as wrong:
-    works("reset" in str(wrong), str(wrong))
+except ConnectionError as error:
+    works("reset" in str(error), str(error))
 works(trace.connections()[0]["refused_at"] is not None, "the trace records the refusal")
 "#,
     );

@@ -5,14 +5,14 @@ use crate::support::assert_passes;
 #[test]
 fn every_kind_of_trigger_fires_at_the_time_of_its_event() {
     let cases = [
-        ("sent='note', src='n1'", "c.send('n1', {'type': 'tell', 'to': ['n2']})", 0),
+        ("sent='note', src='n1'", "c.send('n1', {'type': 'notify', 'to': ['n2']})", 0),
         (
             "sent=True, type='note', dest='n2', nth=3",
-            "c.send('n1', {'type': 'tell', 'to': ['n2'], 'n': 3})",
+            "c.send('n1', {'type': 'notify', 'to': ['n2'], 'n': 3})",
             0,
         ),
-        ("delivered='note', dest='n2'", "c.send('n1', {'type': 'tell', 'to': ['n2']})", 10),
-        ("delivered=True, src='n1', dest='n3'", "c.send('n1', {'type': 'tell', 'to': ['n2', 'n3']})", 10),
+        ("delivered='note', dest='n2'", "c.send('n1', {'type': 'notify', 'to': ['n2']})", 10),
+        ("delivered=True, src='n1', dest='n3'", "c.send('n1', {'type': 'notify', 'to': ['n2', 'n3']})", 10),
         (
             "disk='append', node='n1', file='wal'",
             "c.send('n1', {'type': 'put', 'file': 'wal', 'text': 'x'})",
@@ -50,14 +50,14 @@ fn a_trigger_counts_distinct_receivers_and_a_cut_drops_the_remaining_messages() 
 nodes = cluster(nodes=5, latency=uniform(5, 50))
 c = client()
 async def broadcast():
-    await c.rpc("n1", {"type": "tell", "to": nodes[1:], "n": 3})
-async def strike():
+    await c.rpc("n1", {"type": "notify", "to": nodes[1:], "n": 3})
+async def inject_fault():
     works(await wait_for(delivered="note", src="n1", nth=2, receivers=True, timeout=1000), "the trigger fired")
     fault.kill("n1")
     net.isolate("n1")
     reached = [n for n in nodes[1:] if view(n)["notes"]]
     works(len(reached) == 2, f"two were reached: {reached}")
-await gather(broadcast(), strike())
+await gather(broadcast(), inject_fault())
 await sleep(100)
 reached = [n for n in nodes[1:] if view(n)["notes"]]
 works(len(reached) == 2, f"and no third: {reached}")
@@ -73,10 +73,10 @@ cluster(nodes=2, latency=constant(10))
 c = client()
 async def wait(kind, timeout):
     return await wait_for(delivered=kind, timeout=timeout), now()
-async def tell():
+async def notify():
     await sleep(100)
-    await c.rpc("n1", {"type": "tell", "to": ["n2"]})
-got = await gather(wait("note", 50), wait("note", 500), wait("never", 200), tell())
+    await c.rpc("n1", {"type": "notify", "to": ["n2"]})
+got = await gather(wait("note", 50), wait("note", 500), wait("never", 200), notify())
 works(got[:3] == [(False, 50), (True, 110), (False, 200)], f"{got}")
 "#,
     );

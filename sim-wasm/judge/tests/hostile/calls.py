@@ -1,30 +1,31 @@
-# Wrong arguments to everything that `sim` offers. Format: see ../hostile.rs.
+# Invalid arguments to the node API.
+# ../common/cases.rs describes the format.
 
-#### send without anything
+#### send without arguments
 #> dest is a name such as "n2", not nothing
 @node.on("add")
 def add(msg):
     send()
 
-#### send the wrong way round
+#### send with swapped arguments
 #> dest is a name such as "n2", not {'type': 'x'}
 @node.on("add")
 def add(msg):
     send({"type": "x"}, "n2")
 
-#### send a text
+#### send a string
 #> body is a dict, not "hello"
 @node.on("add")
 def add(msg):
     send("n2", "hello")
 
-#### send to nobody
+#### send to an unknown node
 #> nobody is called "n9"; there is n1, n2
 @node.on("add")
 def add(msg):
     send("n9", {})
 
-#### send with a name that is none
+#### send with an invalid name
 #> send has no argument called "timeout"
 @node.on("add")
 def add(msg):
@@ -42,19 +43,19 @@ def add(msg):
 def add(msg):
     reply(msg["body"], {"type": "add_ok"})
 
-#### reply with a text
+#### reply with a string
 #> reply takes a body, a dict
 @node.on("add")
 def add(msg):
     reply(msg, "ok")
 
-#### rpc with a text for a time
+#### rpc with a string as the timeout
 #> timeout is a number of milliseconds, 0 to a day, not "soon"
 @node.on("add")
 async def add(msg):
     await rpc("n2", {"type": "x"}, timeout="soon")
 
-#### rpc to one who does not answer
+#### rpc to a node that doesn't respond
 #> TimeoutError: no answer within 10 ms
 @node.on("add")
 async def add(msg):
@@ -66,7 +67,7 @@ async def add(msg):
 async def add(msg):
     await sleep()
 
-#### sleep back
+#### sleep for a negative time
 #> ms is a number of milliseconds, 0 to a day, not -5
 @node.on("add")
 async def add(msg):
@@ -78,7 +79,7 @@ async def add(msg):
 async def add(msg):
     await sleep(float("inf"))
 
-#### work on a text
+#### work on a string
 #> ms is a number of milliseconds, 0 to a day, not "hard"
 @node.on("add")
 async def add(msg):
@@ -99,7 +100,7 @@ def tick():
 def add(msg):
     every(10, tick())
 
-#### after the wrong way round
+#### after with swapped arguments
 #> after(ms, step) takes a function, its name without brackets, not int
 @node.on("add")
 def add(msg):
@@ -123,7 +124,7 @@ def add(msg):
 async def add(msg):
     await mailbox().take(timeout=5)
 
-#### a mailbox with a text for a time
+#### a mailbox with a string as the timeout
 #> take(timeout=...): a number of milliseconds
 @node.on("add")
 async def add(msg):
@@ -141,37 +142,37 @@ def add(msg):
 def add(msg):
     disk.write("log", 5)
 
-#### a file that is not there
+#### a file that doesn't exist
 #> there is no file "log" on this disk
 @node.on("add")
 def add(msg):
     disk.read("log")
 
-#### a file cut below nothing
+#### a file truncated to a negative size
 #> a length is 0 or more, not -5
 @node.on("add")
 def add(msg):
     disk.truncate("log", -5)
 
-#### something a disk cannot
+#### an unknown disk method
 #> 'disk' object has no attribute 'open'
 @node.on("add")
 def add(msg):
     disk.open("log")
 
-#### a number that is none
+#### a value that is not a number
 #> metric(name, value): value is a number
 @node.on("add")
 def add(msg):
     metric("load", "high")
 
-#### a line that is no JSON
+#### a line that is not JSON
 #- a line was not sent: it is not JSON
 @node.on("add")
 def add(msg):
     emit("junk")
 
-#### a line in another's name
+#### a line with a forged sender
 #- its "src" is "n2", but this node is "n1"
 @node.on("add")
 def add(msg):
@@ -189,7 +190,7 @@ def add(msg):
 class Add:
     pass
 
-#### node.on for what is no function
+#### node.on with a non-function
 #> @node.on("add") stands above a function, not int
 node.on("add")(5)
 
@@ -199,17 +200,17 @@ node.on("add")(5)
 def begin():
     pass
 
-#### node.view for what is no function
+#### node.view with a non-function
 #> @node.view stands above a function, without brackets, not dict
 node.view({})
 
-#### a step without its message
+#### a handler without its message
 #> add() takes 0 positional arguments but 1 was given
 @node.on("add")
 def add():
     pass
 
-#### a start step with a message
+#### a start handler with a message
 #> begin() missing 1 required positional argument
 @node.start
 def begin(msg):
@@ -227,7 +228,7 @@ def look(msg):
 async def look():
     return {}
 
-#### a step that returns its answer
+#### a handler that returns its response
 #- the handler for "add" returned a value
 @node.on("add")
 async def add(msg):

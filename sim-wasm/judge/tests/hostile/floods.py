@@ -1,4 +1,5 @@
-# Programs that ask for too much, each stopped by a count. Format: see ../hostile.rs.
+# Programs that exceed a limit on a count.
+# ../common/cases.rs describes the format.
 
 #### a loop of calls
 #> it made more than 200,000 calls without waiting
@@ -7,7 +8,7 @@ def add(msg):
     while True:
         now()
 
-#### a loop of names that are not there
+#### a loop of names that don't exist
 #> it made more than 200,000 calls without waiting
 @node.on("add")
 def add(msg):
@@ -50,7 +51,7 @@ async def add(msg):
     while True:
         await sleep(0)
 
-#### a timer that plans itself again at once
+#### a timer that reschedules itself without a delay
 #- woken more than 20,000 times at the same simulated time
 @node.on("add")
 def add(msg):
@@ -84,7 +85,7 @@ def share():
     for i in range(10):
         send("n2", {"type": "x", "v": list(range(20000))})
 
-#### a call that is handed on without end, and grows on its way
+#### a call that is forwarded forever and keeps growing
 #> it made more than 200,000 calls without waiting
 import asyncio
 
@@ -174,7 +175,7 @@ def look():
     for i in range(100000):
         send("n2", {"type": "x"})
 
-#### a billion start steps
+#### a billion start handlers
 #- list index out of range
 _sim_starts(10**9)
 
@@ -184,7 +185,7 @@ _sim_starts(10**9)
 def add(msg):
     add(msg)
 
-#### recursion by two
+#### mutual recursion
 #> RecursionError
 def one(n):
     return other(n)

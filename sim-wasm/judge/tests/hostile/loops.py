@@ -1,6 +1,7 @@
-# Loops without end that only a clock can stop. Format: see ../hostile.rs.
+# Infinite loops that only the time limit can stop.
+# ../common/cases.rs describes the format.
 
-#### a loop in a step
+#### a loop in a handler
 #> a handler didn't end
 @node.on("add")
 def add(msg):
@@ -20,7 +21,7 @@ def add(msg):
 while True:
     pass
 
-#### a loop in a start step
+#### a loop in a start handler
 #> a handler didn't end
 @node.start
 async def begin():
@@ -73,7 +74,7 @@ def add(msg):
     while True:
         print("again")
 
-#### recursion that catches its own end
+#### recursion that catches RecursionError
 #- a handler didn't end
 @node.on("add")
 def add(msg):
@@ -84,7 +85,7 @@ def add(msg):
             deeper()
     deeper()
 
-#### a sum of too much
+#### a sum over a huge range
 #- a handler didn't end
 @node.on("add")
 def add(msg):

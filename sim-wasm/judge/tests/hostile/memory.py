@@ -1,5 +1,5 @@
-# Programs that take memory without end. They run alone: the limit is the whole process's.
-# Format: see ../hostile.rs.
+# Programs that allocate without bound. They run alone, because the limit covers the whole process.
+# ../common/cases.rs describes the format.
 
 #### a list that doubles
 #> the program ran out of memory
@@ -9,7 +9,7 @@ def add(msg):
     while True:
         v = v + v
 
-#### a text that doubles
+#### a string that doubles
 #> the program ran out of memory
 @node.on("add")
 def add(msg):
@@ -26,7 +26,7 @@ def add(msg):
     while True:
         seen[len(seen)] = "x" * 10000
 
-#### memory whose end is caught
+#### a caught MemoryError
 #> the program ran out of memory
 @node.on("add")
 def add(msg):

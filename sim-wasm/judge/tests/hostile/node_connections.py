@@ -1,6 +1,7 @@
-# Connections, used wrongly. Format: see ../common/cases.rs.
+# Invalid uses of connections.
+# ../common/cases.rs describes the format.
 
-#### connecting to nobody
+#### connecting to an unknown node
 #> ValueError: nobody is called "n9"; there is n1, n2
 @node.on("add")
 async def add(msg):
@@ -24,7 +25,7 @@ async def add(msg):
 async def add(msg):
     await connect("n2")
 
-#### a connection that nobody awaits
+#### a connection without await
 #> `connect` was called without `await`
 @node.on("add")
 async def add(msg):
@@ -49,7 +50,7 @@ async def serve(conn):
 async def add(msg):
     await asyncio.gather(*[connect("n2") for i in range(10000)])
 
-#### connections by the back door, without a pause
+#### connections through the internal API, without a pause
 #> OSError: this node has 1000 connections open: end or reset some of them
 @node.on("add")
 async def add(msg):
@@ -77,7 +78,7 @@ async def serve(conn):
 async def add(msg):
     await connect("n2")
 
-#### reading as much as a text says
+#### reading with a string as the length
 #> conn.read: limit, a number of bytes, is a whole number, not "all"
 @node.accept
 async def serve(conn):
@@ -87,7 +88,7 @@ async def serve(conn):
 async def add(msg):
     await connect("n2")
 
-#### reading with what it does not take
+#### reading with an unknown argument
 #> conn.read has no argument called "timeout"
 @node.accept
 async def serve(conn):
@@ -117,7 +118,7 @@ async def serve(conn):
 async def add(msg):
     await connect("n2")
 
-#### writing behind the end
+#### writing after the end
 #> ConnectionError: this end of the connection was ended
 @node.accept
 async def serve(conn):
@@ -129,7 +130,7 @@ async def serve(conn):
 async def add(msg):
     await connect("n2")
 
-#### reading from what was reset
+#### reading from a connection that was reset
 #> ConnectionError: the connection was reset
 @node.accept
 async def serve(conn):
@@ -140,7 +141,7 @@ async def add(msg):
     conn = await connect("n2")
     await conn.read()
 
-#### reading from what one has reset
+#### reading from a connection after a local reset
 #> ConnectionError: the connection was reset
 @node.accept
 async def serve(conn):
@@ -151,7 +152,7 @@ async def serve(conn):
 async def add(msg):
     await connect("n2")
 
-#### waiting for room in what was reset
+#### waiting for room in a connection that was reset
 #> ConnectionError: the connection was reset
 @node.accept
 async def serve(conn):
@@ -163,7 +164,7 @@ async def add(msg):
     await sleep(10)
     await conn.writable()
 
-#### another's connection
+#### another process's connection
 #> this process has no such connection
 @node.accept
 async def serve(conn):
@@ -174,13 +175,13 @@ async def serve(conn):
 async def add(msg):
     await connect("n2")
 
-#### a connection that never was
+#### a connection that doesn't exist
 #> this process has no such connection
 @node.on("add")
 async def add(msg):
     _sim_conn_read(10**9)
 
-#### a connection that is no number
+#### a connection that is not a number
 #> this process has no such connection
 @node.on("add")
 async def add(msg):
@@ -204,7 +205,7 @@ async def add(msg):
     await opening
     await opening
 
-#### something that a connection cannot
+#### an unknown connection method
 #> 'conn' object has no attribute 'close'
 @node.accept
 async def serve(conn):
@@ -230,7 +231,7 @@ async def add(msg):
 def serve(conn):
     pass
 
-#### an accept step without its connection
+#### an accept handler without its connection
 #> serve() takes 0 positional arguments but 1 was given
 @node.accept
 def serve():
@@ -240,7 +241,7 @@ def serve():
 async def add(msg):
     await connect("n2")
 
-#### raising in an accept step
+#### raising in an accept handler
 #> ValueError: in accept
 @node.accept
 async def serve(conn):

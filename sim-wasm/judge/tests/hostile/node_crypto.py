@@ -1,4 +1,5 @@
-# Cryptography, used wrongly. Format: see ../common/cases.rs.
+# Invalid calls of crypto.
+# ../common/cases.rs describes the format.
 
 #### hashing a number
 #> crypto.sha256: what is hashed is text or bytes, not 5
@@ -78,25 +79,25 @@ def add(msg):
 def add(msg):
     crypto.hkdf(b"secret", b"", b"", 10**6)
 
-#### a slow hash for nothing
+#### pbkdf2 with zero cost
 #> crypto.pbkdf2: cost_ms is 1 to 10000, not 0
 @node.on("add")
 async def add(msg):
     await crypto.pbkdf2("password", b"salt", 0)
 
-#### a slow hash for a day
+#### pbkdf2 with a huge cost
 #> crypto.pbkdf2: cost_ms is 1 to 10000, not 86400000
 @node.on("add")
 async def add(msg):
     await crypto.pbkdf2("password", b"salt", 86_400_000)
 
-#### a slow hash without salt
+#### pbkdf2 without salt
 #> crypto.pbkdf2: a salt is text or bytes, not nothing
 @node.on("add")
 async def add(msg):
     await crypto.pbkdf2("password", cost_ms=5)
 
-#### a slow hash that nobody awaits
+#### pbkdf2 without await
 #> `pbkdf2` was called without `await`
 @node.on("add")
 async def add(msg):
@@ -108,13 +109,13 @@ async def add(msg):
 def add(msg):
     crypto.x25519_public(b"1234")
 
-#### a share of zeros
+#### a public key of zeros
 #> crypto.x25519_shared: this public share makes the shared secret all zeros
 @node.on("add")
 def add(msg):
     crypto.x25519_shared(crypto.random_bytes(32), bytes(32))
 
-#### a share of text
+#### a public key of text
 #> crypto.x25519_shared: a public share is bytes, not "n2"
 @node.on("add")
 def add(msg):
@@ -150,20 +151,20 @@ def add(msg):
 def add(msg):
     crypto.random_bytes(10**9)
 
-#### fewer random bytes than none
+#### a negative number of random bytes
 #> crypto.random_bytes: count, a number of bytes, is 0 to 65536, not -1
 @node.on("add")
 def add(msg):
     crypto.random_bytes(-1)
 
-#### random bytes without end
+#### random bytes in an infinite loop
 #> it made more than 200,000 calls without waiting
 @node.on("add")
 def add(msg):
     while True:
         crypto.random_bytes(65536)
 
-#### no hex
+#### invalid hex
 #> ValueError: crypto.unhex: this is no hex: character 1 (from 0) is none of 0-9 and a-f
 @node.on("add")
 def add(msg):
@@ -175,13 +176,13 @@ def add(msg):
 def add(msg):
     crypto.unhex(b"00")
 
-#### a primitive that is not there
+#### a primitive that doesn't exist
 #> 'crypto' object has no attribute 'md5'
 @node.on("add")
 def add(msg):
     crypto.md5("x")
 
-#### hashing without end
+#### hashing in an infinite loop
 #> it made more than 200,000 calls without waiting
 @node.on("add")
 def add(msg):
@@ -189,7 +190,7 @@ def add(msg):
     while True:
         crypto.sha256(data)
 
-#### signing without end
+#### signing in an infinite loop
 #> it made more than 200,000 calls without waiting
 @node.on("add")
 def add(msg):
@@ -197,7 +198,7 @@ def add(msg):
     while True:
         crypto.ed25519_sign(seed, "x")
 
-#### slow hashes without end
+#### pbkdf2 in an infinite loop
 #> it made more than 200,000 calls without waiting
 @node.on("add")
 def add(msg):

@@ -1,44 +1,45 @@
-# A node's disk, used wrongly. Format: see ../common/cases.rs.
+# Invalid disk operations.
+# ../common/cases.rs describes the format.
 
-#### a place before the file
+#### a negative offset
 #> disk.read: at, a place in the file, is 0 or more, not -5
 @node.on("add")
 def add(msg):
     disk.write("log", "x")
     disk.read("log", -5)
 
-#### a length below nothing
+#### a negative length
 #> disk.read_bytes: length, a number of bytes, is 0 or more, not -1
 @node.on("add")
 def add(msg):
     disk.write("log", "x")
     disk.read_bytes("log", 0, -1)
 
-#### a place that is a text
+#### an offset that is a string
 #> disk.read: at, a place in the file, is a whole number, not "begin"
 @node.on("add")
 def add(msg):
     disk.read("log", "begin")
 
-#### a place that is no whole number
+#### an offset that is not a whole number
 #> disk.write: at, a place in the file, is a whole number, not 1.5
 @node.on("add")
 def add(msg):
     disk.write("log", "x", at=1.5)
 
-#### a place that is a truth
+#### an offset that is a bool
 #> disk.write: at, a place in the file, is a whole number, not True
 @node.on("add")
 def add(msg):
     disk.write("log", "x", True)
 
-#### a place that is very far
+#### an offset that is very large
 #> OSError: the disk is full
 @node.on("add")
 def add(msg):
     disk.write("log", "x", at=10**15)
 
-#### a place that is farther than numbers go
+#### an offset that overflows
 #> is 0 or more, not one of more than 64 bits
 @node.on("add")
 def add(msg):
@@ -86,13 +87,13 @@ def add(msg):
 def add(msg):
     disk.exists(b"log")
 
-#### the size of a file that is not there
+#### the size of a file that doesn't exist
 #> FileNotFoundError: there is no file "log" on this disk
 @node.on("add")
 def add(msg):
     disk.size("log")
 
-#### a sync of a file that is not there
+#### a sync of a file that doesn't exist
 #> FileNotFoundError: there is no file "log" on this disk
 @node.on("add")
 async def add(msg):
@@ -104,7 +105,7 @@ async def add(msg):
 async def add(msg):
     await disk.sync()
 
-#### a sync that nobody awaits
+#### a sync without await
 #> `sync` was called without `await`
 @node.on("add")
 async def add(msg):
@@ -140,14 +141,14 @@ def add(msg):
     disk.write("log", "x")
     reply(msg, {"type": "add_ok", "log": disk.read_bytes("log")})
 
-#### ten thousand appends in a step
+#### ten thousand appends in a handler
 #> one handler did more than 5000 things at once
 @node.on("add")
 def add(msg):
     for i in range(10000):
         disk.append("log", "x")
 
-#### reading without end
+#### reading in an infinite loop
 #> it made more than 200,000 calls without waiting
 @node.start
 def begin():
@@ -158,7 +159,7 @@ def add(msg):
     while True:
         disk.read("log", 0, 5_000_000)
 
-#### listing without end
+#### listing in an infinite loop
 #> it made more than 200,000 calls without waiting
 @node.on("add")
 def add(msg):
@@ -177,11 +178,11 @@ def look():
 def look():
     disk.sync("log")
 
-#### a name of the inside, called wrongly
+#### an internal function, called wrongly
 #> disk.read: a file's name is text, not nothing
 _sim_disk_read()
 
-#### a name of the inside that is none
+#### an unknown internal function
 #> the playground has no disk_format
 @node.on("add")
 def add(msg):

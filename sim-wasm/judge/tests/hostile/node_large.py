@@ -1,5 +1,5 @@
-# What is too large for the memory that a program may have, for its disk or for its connections. They run
-# alone: the limit is the whole process's. Format: see ../common/cases.rs.
+# Data that exceeds a size limit. These cases run alone, because the memory limit covers the whole process.
+# ../common/cases.rs describes the format.
 
 #### forty megabytes written to a file
 #> OSError: the disk is full
@@ -44,7 +44,7 @@ async def add(msg):
 def add(msg):
     raise ValueError("hashed " + crypto.hex(crypto.sha256(b"x" * 40_000_000)))
 
-#### forty megabytes folded
+#### forty megabytes compressed
 #> compress: the length of the data is at least 0 and at most 16777216
 @node.on("add")
 async def add(msg):

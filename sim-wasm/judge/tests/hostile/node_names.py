@@ -1,18 +1,19 @@
-# Other nodes' names, marks and messages, used wrongly. Format: see ../common/cases.rs.
+# Forged senders, invalid signatures, and other invalid calls.
+# ../common/cases.rs describes the format.
 
-#### a message in another's name
+#### a message with a forged sender
 #- a message in the name of n2 was not sent
 @node.on("add")
 def add(msg):
     send("n2", {"type": "x"}, src="n2")
 
-#### a message in nobody's name
+#### a message from an unknown sender
 #> ValueError: nobody is called "n9"; there is n1, n2
 @node.on("add")
 def add(msg):
     send("n2", {"type": "x"}, src="n9")
 
-#### a message in a number's name
+#### a message with a number as the sender
 #> send: src, a sender's name, is text, not 5
 @node.on("add")
 def add(msg):
@@ -24,7 +25,7 @@ def add(msg):
 def add(msg):
     send("n2", {"type": "x"}, "n1", 5)
 
-#### an rpc in another's name
+#### an rpc with a forged sender
 #> rpc has no argument called "src"
 @node.on("add")
 async def add(msg):
@@ -36,7 +37,7 @@ async def add(msg):
 def add(msg):
     sign({1, 2})
 
-#### signing what contains itself
+#### signing a cyclic value
 #> sign: a message cannot hold a value that contains itself
 @node.on("add")
 def add(msg):
@@ -50,13 +51,13 @@ def add(msg):
 def add(msg):
     sign(list(range(100000)))
 
-#### signing in another's name
+#### signing with a forged sender
 #> sign takes 1 argument, not 2
 @node.on("add")
 def add(msg):
     sign("n2", {"type": "x"})
 
-#### verifying the wrong way round
+#### verifying with swapped arguments
 #> verify: node, the name of who should have signed, is text, not {'a': 1}
 @node.on("add")
 def add(msg):
@@ -68,7 +69,7 @@ def add(msg):
 def add(msg):
     verify("n2", b"x", "0")
 
-#### signing without end
+#### signing in an infinite loop
 #> it made more than 200,000 calls without waiting
 @node.on("add")
 def add(msg):
@@ -81,7 +82,7 @@ def add(msg):
 def forward(msg):
     pass
 
-#### node.overhear for what is no function
+#### node.overhear with a non-function
 #> @node.overhear stands above a function, without brackets, not int
 node.overhear(5)
 

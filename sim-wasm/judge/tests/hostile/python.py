@@ -1,4 +1,5 @@
-# Python that goes wrong, waits wrongly, or reaches for what is not there. Format: see ../hostile.rs.
+# Exceptions, misuse of await, and unsupported Python features.
+# ../common/cases.rs describes the format.
 
 #### an await that was forgotten, and its value used
 #> 'coroutine' object is not subscriptable
@@ -29,7 +30,7 @@ async def add(msg):
 async def add(msg):
     await 5
 
-#### awaiting what does not wait
+#### awaiting a non-awaitable
 #> 'NoneType' object can't be awaited
 @node.on("add")
 async def add(msg):
@@ -39,7 +40,7 @@ async def add(msg):
 #> `await` doesn't work at the top level
 await sleep(5)
 
-#### waiting at the top level by another door
+#### waiting at the top level indirectly
 #> `await` doesn't work at the top level
 import asyncio
 
@@ -72,7 +73,7 @@ import time
 def add(msg):
     time.sleep(5)
 
-#### raising in a start step
+#### raising in a start handler
 #> ValueError: in start
 @node.start
 def begin():
@@ -93,13 +94,13 @@ def tick():
 def look():
     raise ValueError("in view")
 
-#### raising in a raw step
+#### raising in a raw handler
 #> ValueError: in raw
 @node.raw
 def line(text):
     raise ValueError("in raw")
 
-#### raising in a step for answers
+#### raising in a response handler
 #> ValueError: in on_reply
 @node.on("add")
 def add(msg):
@@ -109,14 +110,14 @@ def add(msg):
 def answered(msg):
     raise ValueError("in on_reply")
 
-#### raising behind an await
+#### raising after an await
 #> ValueError: behind an await
 @node.on("add")
 async def add(msg):
     await sleep(3)
     raise ValueError("behind an await")
 
-#### raising what is no text
+#### raising a non-string
 #> KeyError: 5
 @node.on("add")
 def add(msg):
@@ -128,7 +129,7 @@ def add(msg):
 def add(msg):
     raise ValueError("a", 5)
 
-#### raising a text
+#### raising a string
 #> exceptions must derive from BaseException
 @node.on("add")
 def add(msg):
@@ -172,13 +173,13 @@ def add(msg):
 def add(msg):
     replyy(msg, {"type": "add_ok"})
 
-#### a name that was never given
+#### an undefined name
 #> name 'total' is not defined
 @node.on("add")
 def add(msg):
     reply(msg, {"type": "add_ok", "total": total})
 
-#### a module that is not there
+#### a module that doesn't exist
 #> No module named 'numpy'
 import numpy
 
@@ -212,7 +213,7 @@ import datetime
 def add(msg):
     datetime.datetime.now()
 
-#### a name of sim given another value
+#### a name of sim reassigned
 #> 'NoneType' object is not callable
 send = None
 
@@ -220,7 +221,7 @@ send = None
 def add(msg):
     send("n2", {})
 
-#### node given another value
+#### node reassigned
 #> 'NoneType' object has no attribute 'on'
 node = None
 
@@ -228,7 +229,7 @@ node = None
 def add(msg):
     pass
 
-#### what the playground stands on given another value
+#### an internal name reassigned
 #- 'int' object is not callable
 _sim_next = 5
 
@@ -250,7 +251,7 @@ class A(B):
 #> 'break' outside loop
 break
 
-#### strings of half a character
+#### strings with a lone surrogate
 #> lone surrogate
 @node.on("add")
 def add(msg):

@@ -1,12 +1,13 @@
-# Values that a message, a line or a view cannot hold. Format: see ../hostile.rs.
+# Values that a message, a log line or a view can't hold.
+# ../common/cases.rs describes the format.
 
-#### a list of too much
+#### a very long list
 #> a message cannot hold more than 25000 values
 @node.on("add")
 def add(msg):
     send("n2", {"v": list(range(100000))})
 
-#### a small value that reads out as an enormous one
+#### a small value that expands to an enormous one
 #> a message cannot hold more than 25000 values
 @node.on("add")
 def add(msg):
@@ -153,7 +154,7 @@ def add(msg):
     answer = rpc("n2", {"type": "x"})
     send("n2", {"v": answer})
 
-#### a key that is no text
+#### a key that is not a string
 #> keys of a message are text
 @node.on("add")
 def add(msg):
