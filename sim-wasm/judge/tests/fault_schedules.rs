@@ -139,6 +139,10 @@ fn an_error_in_a_schedule_is_reported_to_the_learner_with_its_line() {
         assert_eq!(diagnostic.line(), Some(line), "{schedule}: {}", diagnostic.message);
         assert!(!report.passed());
     }
+}
+
+#[test]
+fn an_infinite_loop_a_missing_function_and_a_forbidden_import_are_reported() {
     let endless = run_schedule("async def fault_schedule():\n    while True:\n        pass\n");
     let diagnostic = &endless.diagnostics[0];
     assert_eq!(diagnostic.message, "the fault schedule didn't end: it computed for too long without waiting");
