@@ -38,10 +38,10 @@ impl<'a> Outline<'a> {
         outline
     }
 
-    fn add_function(&mut self, add_function: &'a StmtFunctionDef) {
-        self.functions.push((add_function.name.as_str(), add_function.range));
-        self.definitions.insert(add_function.name.id.to_string());
-        for decorator in &add_function.decorator_list {
+    fn add_function(&mut self, function: &'a StmtFunctionDef) {
+        self.functions.push((function.name.as_str(), function.range));
+        self.definitions.insert(function.name.id.to_string());
+        for decorator in &function.decorator_list {
             self.registrations.extend(registration(&decorator.expression));
         }
     }

@@ -18,13 +18,13 @@ pub fn reference() -> Vec<(&'static str, String)> {
 
 fn render_page(page: &ApiPage) -> String {
     let mut text = format!("# {}\n\n{}\n\n```python\n{}```\n", page.title, page.description, page.example);
-    for part in page.sections {
-        section(part, &mut text);
+    for section in page.sections {
+        render_section(section, &mut text);
     }
     text
 }
 
-fn section(section: &ApiSection, text: &mut String) {
+fn render_section(section: &ApiSection, text: &mut String) {
     // Writing to a String cannot fail.
     let _ = write!(text, "\n## {}\n", section.title);
     if !section.description.is_empty() {

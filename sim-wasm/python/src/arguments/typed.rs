@@ -132,8 +132,8 @@ impl<'a> Arguments<'a> {
     /// Reads one of several fixed strings, and returns the value that it stands for.
     pub fn choice<T: Copy>(&self, name: &str, choices: &[(&str, T)]) -> Result<Option<T>, PyError> {
         let Some(value) = self.get(name) else { return Ok(None) };
-        let found = choices.iter().find(|(word, _)| value.as_str() == Some(word));
-        let listed = || choices.iter().map(|(word, _)| format!("{word:?}")).collect::<Vec<_>>().join(", ");
+        let found = choices.iter().find(|(text, _)| value.as_str() == Some(text));
+        let listed = || choices.iter().map(|(text, _)| format!("{text:?}")).collect::<Vec<_>>().join(", ");
         found
             .map(|(_, choice)| Some(*choice))
             .ok_or_else(|| self.expected_error(name, format!("one of {}", listed())))

@@ -268,8 +268,6 @@ impl DirectorHost<'_> {
     }
 }
 
-const WORKERS_MAX: u32 = 512;
-
 fn read_rules(arguments: &Arguments<'_>) -> Result<NodeRules, PyError> {
     let expected = "a list of names of the node API, such as [\"rpc\", \"node.peers\"]";
     let names = arguments.items("without", expected)?.unwrap_or_default();
@@ -277,7 +275,7 @@ fn read_rules(arguments: &Arguments<'_>) -> Result<NodeRules, PyError> {
     let withheld =
         withheld.collect::<Option<_>>().ok_or_else(|| arguments.expected_error("without", expected))?;
     let crash_on_error = arguments.flag("crash_on_error", false)?;
-    let workers = arguments.count("workers", 1, WORKERS_MAX)?.unwrap_or(64);
+    let workers = arguments.count("workers", 1, NodeRules::WORKERS_MAX as u32)?.unwrap_or(64);
     Ok(NodeRules { withheld, crash_on_error, workers: workers as usize })
 }
 

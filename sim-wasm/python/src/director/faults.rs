@@ -85,19 +85,20 @@ impl DirectorHost<'_> {
 
     pub(super) fn schedule_crash(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let (process, crash_mode) = (self.hardware_target(arguments)?, read_crash_mode(arguments)?);
-        let (after, word) = match (arguments.optional_text("after")?, arguments.optional_text("before")?) {
-            (Some(name), None) => (true, name),
-            (None, Some(name)) => (false, name),
-            _ => return Err(arguments.value_error("name the crash point in either `after` or `before`")),
-        };
-        let point = CrashPoint::parse(word).filter(|point| after || *point != CrashPoint::Synced);
-        let point = point.ok_or_else(|| arguments.value_error(unknown_crash_point(word, after)))?;
+        let (after, point_name) =
+            match (arguments.optional_text("after")?, arguments.optional_text("before")?) {
+                (Some(name), None) => (true, name),
+                (None, Some(name)) => (false, name),
+                _ => return Err(arguments.value_error("name the crash point in either `after` or `before`")),
+            };
+        let point = CrashPoint::parse(point_name).filter(|point| after || *point != CrashPoint::Synced);
+        let point = point.ok_or_else(|| arguments.value_error(unknown_crash_point(point_name, after)))?;
         let nth = arguments.count("nth", 1, u32::MAX)?.unwrap_or(1);
         let file = arguments.optional_text("file")?.map(str::to_owned);
         let kind = arguments.optional_text("type")?.map(str::to_owned);
         let to = self.optional_process_argument(arguments, "to")?;
         if let Some(name) = inapplicable_filter(arguments, &point) {
-            return Err(arguments.value_error(format!("`{name}` doesn't apply to {word:?}")));
+            return Err(arguments.value_error(format!("`{name}` doesn't apply to {point_name:?}")));
         }
         let trigger = match point {
             CrashPoint::Disk(op) => {

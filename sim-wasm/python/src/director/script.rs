@@ -100,7 +100,7 @@ impl ScriptDirector {
             let known: Vec<&str> =
                 host.state.declarations.iter().map(|declaration| declaration.name.as_str()).collect();
             let message =
-                format!("there is no scenario {:?} in the file; there is {}", self.name, known.join(", "));
+                format!("there is no scenario {:?} in the file. Available: {}", self.name, known.join(", "));
             return Err(MontyException::new(ExcType::ValueError, Some(message)));
         }
         self.interpreter.feed(&format!("await _sim_main(\"{}\")", self.name), &mut host)
@@ -209,7 +209,7 @@ impl Director for ScriptDirector {
         !self.state.is_done && !self.state.has_failed
     }
 
-    fn on_early_stop(&mut self, end_reason: &StopReason, world: &mut World) {
+    fn on_early_stop(&mut self, stop_reason: &StopReason, world: &mut World) {
         if self.state.is_done || self.state.has_failed {
             return;
         }
@@ -220,7 +220,7 @@ impl Director for ScriptDirector {
             return;
         }
         let frames = self.interrupt_for_traceback(world);
-        if *end_reason == StopReason::Aborted && self.state.requests.is_livelocked() {
+        if *stop_reason == StopReason::Aborted && self.state.requests.is_livelocked() {
             world.clear_fatal_diagnostics();
             self.fail(
                 Diagnostic {
@@ -230,7 +230,7 @@ impl Director for ScriptDirector {
                 },
                 world,
             );
-        } else if *end_reason == StopReason::Idle || world.now() >= world.limits().time_max {
+        } else if *stop_reason == StopReason::Idle || world.now() >= world.limits().time_max {
             self.blocked_at = frames.last().map(|frame| format!("line {}: `{}`", frame.line, frame.code));
         }
     }
@@ -255,7 +255,8 @@ impl Director for ScriptDirector {
 const TIME_LIMIT_ADVICE: &str = "First check how many messages the program sends: the checks read them all. If these are few, \
                         the scenario has a loop that never ends.";
 
-const ASYNCIO_ADVICE: &str = "Import `gather` and `start` from `sim`: `start(...)` begins work in the background, and returns an awaitable for its result.";
+const ASYNCIO_ADVICE: &str = "Import `gather` and `start` from `sim`: `start(...)` begins work in the background, and returns \
+    an awaitable for its result.";
 
 const FRACTION_ADVICE: &str = "`now()` and other times can have a fraction: write `int(now())`.";
 

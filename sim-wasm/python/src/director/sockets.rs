@@ -170,8 +170,8 @@ impl DirectorHost<'_> {
         self.resume_socket_waiter(call, HostResponse::Raise(ExcType::TimeoutError, message.to_owned()));
     }
 
-    pub(super) fn on_socket_event(&mut self, socket: Socket, event: Notice) {
-        match event {
+    pub(super) fn on_socket_event(&mut self, socket: Socket, notice: Notice) {
+        match notice {
             Notice::Accepted => {}
             Notice::Opened => {
                 if let Some((call, _)) =

@@ -94,8 +94,8 @@ impl ScenarioState {
     }
 
     /// Queues the response to a pending call.
-    pub(super) fn respond(&mut self, call: u32, respond: HostResponse) {
-        self.ready.push_back((call, respond));
+    pub(super) fn respond(&mut self, call: u32, response: HostResponse) {
+        self.ready.push_back((call, response));
     }
 
     /// Responds to an awaited call whose result is already known. The call must still suspend, because

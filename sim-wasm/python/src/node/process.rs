@@ -286,16 +286,19 @@ fn downgrade_to_error(effect: Effect) -> Effect {
 }
 
 /// Parses the prelude's delta of a dict view. `[field]` removes a field, and `[field, value]` sets it.
-/// `[field, kept, more]` keeps the first `kept` items of a list and appends `more`.
+/// `[field, prefix_len, suffix]` keeps the first `prefix_len` items of a list and appends `suffix`.
 fn parse_view_changes(view: Option<Value>) -> ViewUpdate {
     let field = |change: &Value| {
         let Value::List(parts) = change else { return None };
         Some(match parts.as_slice() {
             [Value::Text(name)] => (name.clone(), FieldChange::Removed),
             [Value::Text(name), value] => (name.clone(), FieldChange::Whole(value.clone())),
-            [Value::Text(name), Value::Int(kept), Value::List(more)] => (
+            [Value::Text(name), Value::Int(prefix_len), Value::List(suffix)] => (
                 name.clone(),
-                FieldChange::Spliced { prefix_len: usize::try_from(*kept).ok()?, suffix: more.clone() },
+                FieldChange::Spliced {
+                    prefix_len: usize::try_from(*prefix_len).ok()?,
+                    suffix: suffix.clone(),
+                },
             ),
             _ => return None,
         })

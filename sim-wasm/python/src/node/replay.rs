@@ -45,11 +45,8 @@ impl NodeRecording<'_> {
         target: ReplayTarget,
         context: &Context<'_>,
     ) -> Option<(NodeRuntime, Result<(), MontyException>)> {
-        let (Some(io_log), Some(inspection_io_log)) =
-            (self.io_logs.0.for_replay(), self.io_logs.1.for_replay())
-        else {
-            return None;
-        };
+        let io_log = self.io_logs.0.for_replay()?;
+        let inspection_io_log = self.io_logs.1.for_replay()?;
         if !self.input_log.is_complete() {
             return None;
         }

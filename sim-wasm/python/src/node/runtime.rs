@@ -92,7 +92,7 @@ impl NodeRuntime {
             Input::Tapped { delivery, to } => self.on_third_party_message("overhear", delivery, to, context),
             Input::Timer { token } => self.on_timer(token, context),
             Input::Synced { token, ok } => self.on_synced(token, ok),
-            Input::Stream { socket, notice: event } => self.on_socket_event(socket, event, context),
+            Input::Stream { socket, notice } => self.on_socket_event(socket, notice, context),
         }
         self.run_until_blocked(context)
     }
@@ -167,9 +167,9 @@ impl NodeRuntime {
         self.state.ready.push_back((call, response));
     }
 
-    fn on_socket_event(&mut self, socket: Socket, event: Notice, context: &mut Context<'_>) {
+    fn on_socket_event(&mut self, socket: Socket, notice: Notice, context: &mut Context<'_>) {
         let handle = socket_handle(socket);
-        if event == Notice::Accepted {
+        if notice == Notice::Accepted {
             return self.enqueue(
                 HandlerJob { kind: "accept", key: Value::Null, argument: Value::Int(handle) },
                 context,
@@ -178,7 +178,7 @@ impl NodeRuntime {
         let Some(waiters) = self.state.socket_waiters.remove(&handle) else { return };
         let mut remaining = Vec::new();
         for (call, interest) in waiters {
-            match socket_response(event, interest, handle) {
+            match socket_response(notice, interest, handle) {
                 Some(response) => self.state.ready.push_back((call, response)),
                 None => remaining.push((call, interest)),
             }
@@ -313,10 +313,10 @@ fn envelope(from: ProcessId, to: ProcessId, body: &Value, context: &Context<'_>)
     ])
 }
 
-/// Returns the response for a call that waits on a socket, or `None` if the event doesn't concern it.
-fn socket_response(event: Notice, interest: SocketInterest, handle: i64) -> Option<HostResponse> {
+/// Returns the response for a call that waits on a socket, or `None` if the notice doesn't concern it.
+fn socket_response(notice: Notice, interest: SocketInterest, handle: i64) -> Option<HostResponse> {
     let raise = |(kind, message): PyError| Some(HostResponse::Raise(kind, message));
-    match (event, interest) {
+    match (notice, interest) {
         (Notice::Opened, SocketInterest::Opened) => Some(HostResponse::Value(MontyObject::int(handle))),
         (Notice::Refused, SocketInterest::Opened) => raise(connection_refused()),
         (Notice::Reset, SocketInterest::Opened) => raise(connect_timeout()),

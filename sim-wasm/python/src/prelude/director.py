@@ -41,6 +41,7 @@ class _SimOp:
         self.client = client
         self.node = node
         self.request = body
+        # Scenarios may read `asked` and `answered`: the events of the invocation and the completion.
         self.asked = invoke_event
         self.sent_at = sent_at
         self.answered = None

@@ -312,11 +312,11 @@ def _sim_changes(view, fields):
             items, tail = before if _sim_isinstance(before, _sim_tuple) else ([], "")
             count = _sim_len(items)
             old = value[:count]
-            is_kept = old == items and _sim_repr(old[-_sim_tail_length:]) == tail
-            if not is_kept or _sim_len(value) != count:
-                kept = count if is_kept else 0
+            is_unchanged = old == items and _sim_repr(old[-_sim_tail_length:]) == tail
+            if not is_unchanged or _sim_len(value) != count:
+                prefix_len = count if is_unchanged else 0
                 _sim_last_view[name] = (value[:], _sim_repr(value[-_sim_tail_length:]))
-                changes.append([name, kept, value[kept:]])
+                changes.append([name, prefix_len, value[prefix_len:]])
         elif _sim_repr(value) != before:
             _sim_last_view[name] = _sim_repr(value)
             changes.append([name, value])

@@ -6,7 +6,7 @@ pub const NETWORK: ApiSection = ApiSection {
     title: "The network",
     description: "`net.loss(1, 4)` loses one message in four. These faults act between nodes, and with `everywhere=True` \
            on all links. A new value replaces the old one. A message is lost if its link is cut when it should \
-           arrive. `heal` ends all faults, but the own rules of links stay.",
+           arrive. `heal` ends all faults, but rules set with `net.link` stay.",
     entries: &[
         function(
             "net.loss",
@@ -130,7 +130,7 @@ pub const NETWORK: ApiSection = ApiSection {
         function(
             "net.authenticated",
             "(yes)",
-            "Whether receivers can trust the sender's name (True at first). With False, a lying node can \
+            "Whether receivers can trust the sender's name (True at first). With False, a Byzantine node can \
              send messages in the name of others.",
             "net.authenticated(False)",
         ),
@@ -140,8 +140,8 @@ pub const NETWORK: ApiSection = ApiSection {
 pub const PROCESSES: ApiSection = ApiSection {
     title: "Processes",
     description: "These faults act on nodes and services, never on clients. `heal` restarts crashed processes, continues \
-           paused ones, and cancels planned crashes. Nodes that have left don't come back, and lying nodes keep \
-           lying.",
+           paused ones, and cancels planned crashes. Nodes that have left don't come back, and Byzantine nodes \
+           stay Byzantine.",
     entries: &[
         function(
             "fault.kill",
@@ -203,13 +203,13 @@ pub const PROCESSES: ApiSection = ApiSection {
         function(
             "fault.byzantine",
             "(name, silent=None, equivocate=None, replay=None, forge=None)",
-            "Makes a node lie, with a probability such as `(1, 2)` for each kind: it doesn't send a message \
+            "Makes a node Byzantine, with a probability such as `(1, 2)` for each kind: it doesn't send a message \
              (`silent`), tells different nodes different things (`equivocate`), sends an old message again \
              (`replay`), or sends in the name of another node (`forge`, only after \
              `net.authenticated(False)`).",
             "fault.byzantine(\"n2\", equivocate=(1, 2))",
         ),
-        function("fault.honest", "(name)", "The node stops lying.", "fault.honest(\"n2\")"),
+        function("fault.honest", "(name)", "Ends the Byzantine behaviour of a node.", "fault.honest(\"n2\")"),
         function(
             "fault.steal",
             "(name)",

@@ -13,7 +13,7 @@ pub const SCENARIO: ApiSection = ApiSection {
             "Goes above an `async def` function. The name of the function is the name of the scenario, and \
              `title` tells learners what happens in it. `checks` lists the checks that the scenario uses, \
              without `activity`.",
-            "@scenario(\"One node dies\", checks=[\"answered\"])",
+            "@scenario(\"One node crashes\", checks=[\"answered\"])",
         ),
         function(
             "cluster",
@@ -90,7 +90,7 @@ pub const SCENARIO: ApiSection = ApiSection {
             "heal",
             "await (settle=2000)",
             "Ends all faults and waits for `settle` ms. Afterwards the cluster must work normally. Clocks \
-             that were set keep their time, and nodes with `fault.byzantine` keep lying.",
+             that were set keep their time, and nodes with `fault.byzantine` stay Byzantine.",
             "await heal(2000)",
         ),
         function(
@@ -210,7 +210,7 @@ pub const ACTORS: ApiSection = ApiSection {
             "Creates a service that the scenario plays. `handler(msg)`, a plain or `async` function, gets \
              every message that is sent to it, and those that `net.tap` or `net.through` bring. For these, \
              `msg[\"dest\"]` is the original receiver.",
-            "actor(\"auditor\", answer)",
+            "actor(\"auditor\", on_message)",
         ),
         function(
             "actor_send",

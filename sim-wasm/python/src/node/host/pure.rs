@@ -100,8 +100,8 @@ pub(super) fn crypto_error(arguments: &Arguments<'_>, error: &CryptoError) -> Py
     (ExcType::ValueError, format!("{}: {error}", arguments.function_name()))
 }
 
-fn format_signature(format_signature: u64) -> String {
-    format!("{format_signature:016x}")
+fn format_signature(signature: u64) -> String {
+    format!("{signature:016x}")
 }
 
 /// Serializes the body with sorted keys, so that insertion order doesn't affect a signature.
