@@ -1,4 +1,4 @@
-// Where the tests' browser is and how it is started: Debian's Chromium, no download, no talk to the outside.
+// Launches the installed Chromium for the tests, without downloads or background network traffic.
 
 import { chromium } from "playwright-core";
 

@@ -1,4 +1,4 @@
-// The code that a task gives: read in tabs beside the program, copied function by function, and run by the reference.
+// Tests a task's given code: its tabs, copying its functions, and running functions of the reference solution.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -20,9 +20,9 @@ test("given code is shown in a tab, and a copied function becomes part of the pr
   await page.locator("[data-test=editor]").getByText(`def ${name}`).first().waitFor();
 });
 
-test("the reference can run a function, which does not solve the task", async ({ page, open }) => {
+test("using functions of the reference solution does not solve the task", async ({ page, open }) => {
   await openTask(page, open, task);
-  for (const name of await page.locator("[data-reference]").evaluateAll((all) => all.map((one) => one.dataset.reference))) {
+  for (const name of await page.locator("[data-reference]").evaluateAll((items) => items.map((item) => item.dataset.reference))) {
     await page.locator(`[data-reference=${name}]`).click();
   }
   await run(page);
@@ -32,14 +32,14 @@ test("the reference can run a function, which does not solve the task", async ({
 });
 
 test("an error in given code names its file", async ({ page, open }) => {
-  // Its given code calls a function that the program lacks.
+  // The given code of this task calls a function that the program lacks.
   await openTask(page, open, "01-messages/retry");
   await setProgram(page, "# nothing yet\n");
   await run(page);
   assert.match(await page.locator("[data-test=given-line]").first().innerText(), /\.py, line \d+/);
 });
 
-test("a draft of the first release opens whole and passes", async ({ page, context, open }) => {
+test("a draft of the first release opens completely and passes", async ({ page, context, open }) => {
   const text = readFileSync(new URL(`../drafts/${task}.py`, import.meta.url), "utf8");
   const record = JSON.stringify({ text, ranges: [[0, 10]], unlocked: false });
   await context.addInitScript(([key, value]) => localStorage.setItem(key, value), [`netsplit:1:draft:${task}`, record]);

@@ -1,5 +1,4 @@
-// From a failed check to the events that show it, in the diagram and in the table; and what is kept of
-// a learner's work.
+// Tests navigation from a failed check to its events in the diagram and the table, and the saving of drafts.
 
 import assert from "node:assert/strict";
 import { openTask, run, setProgram, tasks } from "./course.mjs";
@@ -28,7 +27,7 @@ test("an event of the table shows its body and the node's variables just after i
   assert.match(await variables.innerText(), /greetings/);
 });
 
-test("a draft survives a reload, and reset brings the starter back", async ({ page, open }) => {
+test("a draft survives a reload, and reset restores the starter", async ({ page, open }) => {
   await openTask(page, open, task);
   await setProgram(page, "from sim import node\n# my own words\n");
   await page.waitForTimeout(1_000);

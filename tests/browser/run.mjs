@@ -1,22 +1,22 @@
-// Runs every *.test.mjs of this folder in Chromium against dist/. `node run.mjs word` runs the tests that name the word.
-// One line a test, then `N passed, M failed`.
+// Runs every *.test.mjs of this folder in Chromium against dist/. `node run.mjs WORD` runs only the tests whose name
+// contains WORD. It prints one line per test, and then `N passed, M failed`.
 
 import { existsSync, readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { launch } from "./chromium.mjs";
 import { run, tests } from "./harness.mjs";
 
-const here = new URL("./", import.meta.url);
-const dist = fileURLToPath(new URL("../../dist", here));
+const folder = new URL("./", import.meta.url);
+const dist = fileURLToPath(new URL("../../dist", folder));
 
-async function collect(word) {
-  const found = [];
-  for (const file of readdirSync(here).filter((name) => name.endsWith(".test.mjs")).sort()) {
+async function collectTests(filter) {
+  const selected = [];
+  for (const file of readdirSync(folder).filter((name) => name.endsWith(".test.mjs")).sort()) {
     tests.length = 0;
-    await import(new URL(file, here));
-    for (const each of tests) found.push({ ...each, name: `${file.replace(".test.mjs", "")}: ${each.name}` });
+    await import(new URL(file, folder));
+    for (const test of tests) selected.push({ ...test, name: `${file.replace(".test.mjs", "")}: ${test.name}` });
   }
-  return found.filter((each) => each.name.includes(word));
+  return selected.filter((test) => test.name.includes(filter));
 }
 
 function report(name, problems, seconds) {
@@ -24,13 +24,13 @@ function report(name, problems, seconds) {
   for (const problem of problems) console.log(`     ${problem.replaceAll("\n", "\n     ")}`);
 }
 
-async function runAll(found) {
+async function runAll(selected) {
   const browser = await launch();
   let failed = 0;
-  for (const each of found) {
+  for (const test of selected) {
     const start = performance.now();
-    const problems = await run(each, browser, dist);
-    report(each.name, problems, (performance.now() - start) / 1000);
+    const problems = await run(test, browser, dist);
+    report(test.name, problems, (performance.now() - start) / 1000);
     if (problems.length) failed += 1;
   }
   await browser.close();
@@ -46,7 +46,7 @@ if (!existsSync(`${dist}/index.html`)) {
   console.log("There is no dist/ to test: run ./dev build first.");
   finish(0, 1);
 } else {
-  const found = await collect(process.argv[2] ?? "");
-  const failed = await runAll(found);
-  finish(found.length - failed, failed);
+  const selected = await collectTests(process.argv[2] ?? "");
+  const failed = await runAll(selected);
+  finish(selected.length - failed, failed);
 }

@@ -1,5 +1,5 @@
-// A static file server for dist/ on an ephemeral loopback port, as plain as the hosts that the site is made for.
-// It can serve under a sub-path, and hands out extra pages kept in memory. No fallback page: a missing file is a 404.
+// A minimal static file server for dist/, on an ephemeral loopback port. It can serve under a sub-path, and can serve
+// extra pages from memory. As on a plain static host, a missing file is a 404.
 
 import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";
@@ -21,24 +21,24 @@ const MIME = {
 // A sandboxed iframe has an opaque origin, to which every file is cross-origin; public hosts send this header too.
 const HEADERS = { "Access-Control-Allow-Origin": "*", "Cache-Control": "no-cache" };
 
-function mimeOf(path) {
+function mimeType(path) {
   return MIME[extname(path)] ?? "application/octet-stream";
 }
 
-// The file that a URL path names, or null when it lies outside the base path or the root.
-function fileOf(root, base, path) {
+// Returns the file for a URL path, or null if the path is outside the base path or the root.
+function resolveFile(root, base, path) {
   if (!path.startsWith(base)) return null;
-  const below = decodeURIComponent(path.slice(base.length));
-  const file = normalize(join(root, below === "" || below.endsWith("/") ? `${below}index.html` : below));
+  const relative = decodeURIComponent(path.slice(base.length));
+  const file = normalize(join(root, relative === "" || relative.endsWith("/") ? `${relative}index.html` : relative));
   return file.startsWith(root + sep) ? file : null;
 }
 
-async function answer({ root, base, pages }, path) {
+async function responseFor({ root, base, pages }, path) {
   if (pages.has(path)) return { status: 200, type: MIME[".html"], body: pages.get(path) };
-  const file = fileOf(root, base, path);
+  const file = resolveFile(root, base, path);
   const body = file && (await readFile(file).catch(() => null));
-  if (!body) return { status: 404, type: MIME[".txt"], body: `${path} is not here\n` };
-  return { status: 200, type: mimeOf(file), body };
+  if (!body) return { status: 404, type: MIME[".txt"], body: `${path} was not found\n` };
+  return { status: 200, type: mimeType(file), body };
 }
 
 // Serves `root` under `base` ("/" or "/some/sub/path/"). `pages` maps further paths to HTML.
@@ -46,7 +46,7 @@ export async function serve(root, { base = "/", pages = new Map() } = {}) {
   const site = { root: normalize(root).replace(/[/\\]$/, ""), base, pages };
   const server = createServer((request, response) => {
     const path = new URL(request.url, "http://localhost").pathname;
-    answer(site, path)
+    responseFor(site, path)
       .catch((error) => ({ status: 400, type: MIME[".txt"], body: `${error.message}\n` }))
       .then(({ status, type, body }) => response.writeHead(status, { ...HEADERS, "Content-Type": type }).end(body));
   });

@@ -1,5 +1,5 @@
-// The main job, on every task: the starter fails with its own lesson's check and a reason, the solution
-// turns everything green, and the progress is kept.
+// Tests every task from end to end: the starter fails a check with a reason, the solution passes all checks, and the
+// progress is saved.
 
 import assert from "node:assert/strict";
 import { checks, openTask, program, run, setProgram, tasks } from "./course.mjs";
@@ -10,11 +10,11 @@ for (const task of tasks) {
     await openTask(page, open, task);
     await run(page);
     const failed = (await checks(page)).filter((row) => row.outcome === "fail" && row.check !== "activity");
-    assert.notEqual(failed.length, 0, "a check of the lesson fails");
-    for (const row of failed) assert.ok(row.reason.length > 15, `${row.check} gives a reason: ${row.reason}`);
+    assert.notEqual(failed.length, 0, "a check of the lesson should fail");
+    for (const row of failed) assert.ok(row.reason.length > 15, `${row.check} should give a reason: ${row.reason}`);
   });
 
-  test(`${task}: the solution turns every check green, and that is remembered`, async ({ page, open }) => {
+  test(`${task}: the solution passes every check, and the progress is saved`, async ({ page, open }) => {
     await openTask(page, open, task);
     await setProgram(page, program(task, "solution"));
     await run(page);
@@ -26,6 +26,6 @@ for (const task of tasks) {
       if (reload) await page.reload();
       await page.locator(`[data-task="${task}"][data-solved=true]`).waitFor();
     }
-    assert.equal(await page.locator("[data-solved=true]").count(), 1, "only this task is solved");
+    assert.equal(await page.locator("[data-solved=true]").count(), 1, "only this task should be solved");
   });
 }

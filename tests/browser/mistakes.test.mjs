@@ -1,0 +1,24 @@
+// Tests that the page offers the explanation of a known mistake when a program fails in the same way. It tests one
+// mistake per task, or all of them if NETSPLIT_EVERY_MISTAKE is set, which takes half an hour.
+
+import assert from "node:assert/strict";
+import { mistakes, openTask, run, setProgram, tasks } from "./course.mjs";
+import { test } from "./harness.mjs";
+
+const testsAllMistakes = Boolean(process.env.NETSPLIT_EVERY_MISTAKE);
+
+for (const task of tasks) {
+  const chosen = testsAllMistakes ? mistakes(task) : mistakes(task).slice(0, 1);
+  for (const { slug, explanation, text } of chosen) {
+    test(`${task}: the page offers the explanation of the mistake ${slug}`, async ({ page, open }) => {
+      await openTask(page, open, task);
+      assert.equal(await page.locator("[data-test=alike]").count(), 0, "nothing should be offered before a run");
+      await setProgram(page, text);
+      await run(page);
+      const offer = page.locator("[data-test=alike]");
+      await offer.locator("summary").click();
+      const offered = await offer.locator("li").allInnerTexts();
+      assert.ok(offered.includes(explanation), `${explanation} is not among ${offered.join(" | ")}`);
+    });
+  }
+}
