@@ -1,6 +1,6 @@
-// Gives a build its id: a hash of all that it serves, written into index.html and the worker's glue script.
-// A page that outlives a new release can then tell that the worker it has just fetched is not its own.
-// Trunk runs this after everything has been staged and before it replaces dist/.
+// Computes the build ID, a hash of all served files, and writes it into index.html and the worker's glue script. A page
+// that stays open across a release can then detect that its worker is from another build. Trunk runs this script after
+// staging, before it replaces dist/.
 
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";

@@ -1,31 +1,31 @@
-// Fetches and starts the page's WebAssembly. boot.js adds this module once it knows that the browser has modules, and
-// hears from here how it went: `netsplit-started`, or `netsplit-failed` with a kind and the error.
+// Fetches and starts the page's WebAssembly. boot.js loads this file if the browser supports modules. The result is an
+// event: `netsplit-started`, or `netsplit-failed` with a kind and the error.
 
 const boot = document.getElementById("boot");
 
-// A part that does not arrive is the connection's fault or an old page's, never a bug: told apart by this class.
-class NotFetched extends Error {}
+// A failed download means a bad connection or an outdated page, so it must not be reported as a bug.
+class FetchError extends Error {}
 
-function address(part) {
-  return new URL(boot.dataset[part], document.baseURI).href;
+function assetUrl(name) {
+  return new URL(boot.dataset[name], document.baseURI).href;
 }
 
 async function fetchWasm() {
-  const response = await fetch(address("wasm")).catch((error) => {
-    throw new NotFetched(`${address("wasm")}: ${error.message}`);
+  const response = await fetch(assetUrl("wasm")).catch((error) => {
+    throw new FetchError(`${assetUrl("wasm")}: ${error.message}`);
   });
-  if (!response.ok) throw new NotFetched(`${response.url}: ${response.status} ${response.statusText}`);
+  if (!response.ok) throw new FetchError(`${response.url}: ${response.status} ${response.statusText}`);
   return response;
 }
 
 async function importGlue() {
-  return import(address("js")).catch((error) => {
-    throw error instanceof SyntaxError ? error : new NotFetched(`${address("js")}: ${error.message}`);
+  return import(assetUrl("js")).catch((error) => {
+    throw error instanceof SyntaxError ? error : new FetchError(`${assetUrl("js")}: ${error.message}`);
   });
 }
 
-function kindOf(error) {
-  if (error instanceof NotFetched) return "fetch";
+function failureKind(error) {
+  if (error instanceof FetchError) return "fetch";
   if (error instanceof WebAssembly.CompileError || error instanceof SyntaxError) return "old";
   return "bug";
 }
@@ -35,5 +35,5 @@ try {
   await glue.default({ module_or_path: wasm });
   dispatchEvent(new CustomEvent("netsplit-started"));
 } catch (error) {
-  dispatchEvent(new CustomEvent("netsplit-failed", { detail: { kind: kindOf(error), error } }));
+  dispatchEvent(new CustomEvent("netsplit-failed", { detail: { kind: failureKind(error), error } }));
 }
