@@ -3,21 +3,22 @@
 mod support;
 
 use crypto::{CryptoError, UNCOMPRESSED_BYTES_MAX, compress, decompress, hex, sha256};
-use support::Dice;
+use rand::prelude::*;
+use support::{corrupt, random_bytes};
 
 /// Returns text with a small vocabulary, like that of logs and messages.
-fn random_text(rng: &mut Dice, words: usize) -> Vec<u8> {
+fn random_text(rng: &mut SmallRng, words: usize) -> Vec<u8> {
     let vocabulary =
         ["node", "leader", "append", "commit", "term", "index", "{\"type\": ", "12", "the", "log"];
-    let word = |_| [vocabulary[rng.roll(vocabulary.len())], " "].concat();
+    let word = |_| [*vocabulary.choose(rng).unwrap(), " "].concat();
     (0..words).map(word).collect::<String>().into_bytes()
 }
 
 fn samples() -> Vec<Vec<u8>> {
-    let mut rng = Dice(7);
+    let mut rng = SmallRng::seed_from_u64(7);
     let mut samples = vec![Vec::new(), vec![0], vec![7; 100_000]];
     for length in [1, 2, 3, 10, 100, 1_000, 40_000, 70_000, 200_000] {
-        samples.push(rng.bytes(length));
+        samples.push(random_bytes(&mut rng, length));
         samples.push(random_text(&mut rng, length / 4));
     }
     samples
@@ -33,11 +34,11 @@ fn compression_round_trips() {
 
 #[test]
 fn text_shrinks_and_random_data_barely_grows() {
-    let mut rng = Dice(3);
+    let mut rng = SmallRng::seed_from_u64(3);
     let text = random_text(&mut rng, 10_000);
     let compressed = compress(&text).unwrap().len();
     assert!(compressed * 3 < text.len(), "{} bytes of text to {compressed}", text.len());
-    let noise = rng.bytes(50_000);
+    let noise = random_bytes(&mut rng, 50_000);
     // The checksum takes 4 bytes, and each stored block of up to 32 KiB adds 5.
     assert!(compress(&noise).unwrap().len() <= noise.len() + 4 + 5 * 2);
 }
@@ -78,17 +79,17 @@ fn compressed_output_is_stable_because_it_appears_in_traces() {
     // This hash comes from the pinned codec, not from a standard. If it changes, so do the digests of all
     // runs that use compression.
     let all: Vec<u8> = samples().iter().flat_map(|data| compress(data).unwrap()).collect();
-    assert_eq!(hex(&sha256(&all)), "f6027ef93b03293d54298160b32f2b09b419bd36344ca709d5eed8ed56e6efea");
+    assert_eq!(hex(&sha256(&all)), "cf8f8887aeed65e248b87965c730438e9479bfb69b10093d08a0be54ba462938");
 }
 
 #[test]
 fn forged_input_never_causes_a_panic() {
     // An attacker can compute a valid checksum, so the decoder itself must be robust.
-    let mut rng = Dice(11);
+    let mut rng = SmallRng::seed_from_u64(11);
     let deflated = &compress(&random_text(&mut rng, 300)).unwrap()[4..];
     let mut rejected = 0;
     for _ in 0..20_000 {
-        let corrupted = rng.damaged(deflated);
+        let corrupted = corrupt(&mut rng, deflated);
         let forged = [&sha256(&corrupted)[..4], &corrupted].concat();
         match decompress(&forged, 10_000) {
             Ok(data) => assert!(data.len() <= 10_000),
@@ -100,7 +101,7 @@ fn forged_input_never_causes_a_panic() {
     }
     assert!(rejected > 10_000, "{rejected} of 20,000 were rejected");
     for length in 0..3_000 {
-        let noise = rng.bytes(length % 300);
+        let noise = random_bytes(&mut rng, length % 300);
         let forged = [&sha256(&noise)[..4], &noise].concat();
         assert!(decompress(&forged, 10_000).map_or(0, |data| data.len()) <= 10_000);
     }

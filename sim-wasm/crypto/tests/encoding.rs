@@ -3,7 +3,8 @@
 mod support;
 
 use crypto::{CryptoError, base64, hex, pack, unbase64, unhex, unpack};
-use support::Dice;
+use rand::prelude::*;
+use support::random_bytes;
 
 #[test]
 fn encodings_match_rfc_4648() {
@@ -28,9 +29,9 @@ fn encodings_match_rfc_4648() {
 
 #[test]
 fn random_bytes_round_trip() {
-    let mut rng = Dice(1);
+    let mut rng = SmallRng::seed_from_u64(1);
     for length in 0..200 {
-        let bytes = rng.bytes(length);
+        let bytes = random_bytes(&mut rng, length);
         assert_eq!(unhex(&hex(&bytes)).as_ref(), Ok(&bytes));
         assert_eq!(unbase64(&base64(&bytes)).as_ref(), Ok(&bytes));
     }
@@ -77,12 +78,12 @@ fn base64_errors_report_the_position() {
 
 #[test]
 fn only_canonical_encodings_are_accepted() {
-    let mut rng = Dice(2);
+    let mut rng = SmallRng::seed_from_u64(2);
     let alphabet: Vec<char> = "abyzAZ0189+/=gü \0".chars().collect();
     let (mut in_hex, mut in_base64) = (0, 0);
     for _ in 0..20_000 {
-        let length = rng.roll(9);
-        let text: String = (0..length).map(|_| alphabet[rng.roll(alphabet.len())]).collect();
+        let length = rng.gen_range(0..9);
+        let text: String = (0..length).map(|_| *alphabet.choose(&mut rng).unwrap()).collect();
         if let Ok(bytes) = unhex(&text) {
             assert_eq!(hex(&bytes), text.to_lowercase());
             in_hex += usize::from(!text.is_empty());

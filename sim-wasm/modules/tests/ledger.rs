@@ -7,6 +7,7 @@ use engine::{
     Random, Trigger, TriggerAction, World,
 };
 use modules::{ModuleRole, module};
+use rand::prelude::*;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{DiskOp, Payload, ProcessId, ProcessKind, Time, Value};
@@ -254,79 +255,59 @@ fn each_bug_violates_a_guarantee_under_specific_faults() {
 
 // ---- random faults ------------------------------------------------------------------------------
 
-/// Numbers from a seed, for weather.
-struct Dice(u64);
-
-impl Dice {
-    fn roll(&mut self, sides: u64) -> u64 {
-        // Xorshift (Marsaglia 2003).
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        self.0 % sides
-    }
-}
-
 /// Injects a random fault every 50 ms with probability 1/3. Half of the fault kinds last until they are
 /// changed or healed.
 fn random_faults(seed: u64) -> LedgerFaults {
-    let mut rng = Dice(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1);
+    let mut rng = SmallRng::seed_from_u64(seed);
     Box::new(move |ms, world, processes| {
-        if ms.is_multiple_of(50) && rng.roll(3) == 0 {
-            inject_random_fault(&mut rng, world, processes);
+        if ms.is_multiple_of(50) && rng.gen_ratio(1, 3) {
+            let inject = if rng.gen_ratio(1, 2) { inject_network_fault } else { inject_node_fault };
+            inject(&mut rng, world, processes);
         }
     })
 }
 
-fn inject_random_fault(rng: &mut Dice, world: &mut World, processes: &ShopProcesses) {
-    let victim = [processes.frontends[0], processes.frontends[1], processes.ledger, processes.ledger]
-        [rng.roll(4) as usize];
-    let frontend = processes.frontends[rng.roll(2) as usize];
-    let chance = |rng: &mut Dice| {
-        let chance = Probability { numerator: rng.roll(3) as u32, denominator: 4 };
-        (chance.numerator > 0).then_some((chance, LinkScope::Nodes))
-    };
-    match rng.roll(14) {
-        0 => world.set_loss(chance(rng)),
-        1 => world.set_duplication(chance(rng)),
-        2 => world.set_reordering(chance(rng), Time::from_ms(600)),
+fn inject_network_fault(rng: &mut SmallRng, world: &mut World, processes: &ShopProcesses) {
+    let frontend = *processes.frontends.choose(rng).unwrap();
+    let probability = Probability { numerator: rng.gen_range(0..3), denominator: 4 };
+    let rule = (probability.numerator > 0).then_some((probability, LinkScope::Nodes));
+    match rng.gen_range(0..7) {
+        0 => world.set_loss(rule),
+        1 => world.set_duplication(rule),
+        2 => world.set_reordering(rule, Time::from_ms(600)),
         3 => _ = world.cut(Links::from([(processes.ledger, frontend)])),
         4 => _ = world.cut(Links::from([(frontend, processes.ledger)])),
-        5 | 6 => world.heal_network(),
-        7 => {
-            let crash_mode = [CrashPolicy::Lost, CrashPolicy::Kept, CrashPolicy::Torn][rng.roll(3) as usize];
-            world.change_disk(processes.ledger, |rules| {
-                rules.crash = crash_mode;
+        _ => world.heal_network(),
+    }
+}
+
+fn inject_node_fault(rng: &mut SmallRng, world: &mut World, processes: &ShopProcesses) {
+    let ShopProcesses { frontends, ledger, .. } = *processes;
+    let victim = *[frontends[0], frontends[1], ledger, ledger].choose(rng).unwrap();
+    let kill_ledger = TriggerAction::Kill(ledger, CrashMode::default());
+    match rng.gen_range(0..7) {
+        0 => {
+            let policy = *[CrashPolicy::Lost, CrashPolicy::Kept, CrashPolicy::Torn].choose(rng).unwrap();
+            world.change_disk(ledger, |rules| {
+                rules.crash = policy;
                 rules.sector = 8;
                 rules.sync_time = Time::from_ms(5);
             });
             world.kill(victim);
         }
-        8 => world.add_trigger(
-            after_sync(processes),
-            1,
-            false,
-            false,
-            TriggerAction::Kill(processes.ledger, CrashMode::default()),
-        ),
-        9 => world.add_trigger(
-            after_ack(processes),
-            1,
-            false,
-            false,
-            TriggerAction::Kill(processes.ledger, CrashMode::default()),
-        ),
-        10 => {
-            let op = [DiskOp::Append, DiskOp::Sync, DiskOp::Truncate][rng.roll(3) as usize];
-            world.kill_at_disk(processes.ledger, (Some(op), None), 1, true, CrashMode::default());
+        1 => world.add_trigger(after_sync(processes), 1, false, false, kill_ledger),
+        2 => world.add_trigger(after_ack(processes), 1, false, false, kill_ledger),
+        3 => {
+            let op = *[DiskOp::Append, DiskOp::Sync, DiskOp::Truncate].choose(rng).unwrap();
+            world.kill_at_disk(ledger, (Some(op), None), 1, true, CrashMode::default());
         }
-        11 => world.fail_next_sync(processes.ledger, "journal"),
-        12 => match rng.roll(3) {
-            0 => world.set_disk_full(processes.ledger, rng.roll(2) == 0),
-            1 => _ = world.set_unreadable(processes.ledger, "journal", rng.roll(2) == 0),
+        4 => world.fail_next_sync(ledger, "journal"),
+        5 => match rng.gen_range(0..3) {
+            0 => world.set_disk_full(ledger, rng.gen_ratio(1, 2)),
+            1 => _ = world.set_unreadable(ledger, "journal", rng.gen_ratio(1, 2)),
             _ => world.pause(victim),
         },
-        _ => processes.frontends.into_iter().chain([processes.ledger]).for_each(|node| {
+        _ => frontends.into_iter().chain([ledger]).for_each(|node| {
             world.resume(node);
             world.restart(node);
         }),

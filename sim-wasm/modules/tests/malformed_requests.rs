@@ -2,6 +2,7 @@
 
 mod support;
 
+use rand::prelude::*;
 use support::{SERVICES, ScriptStep, error_code, json, request, run_service};
 use trace::Value;
 
@@ -93,51 +94,39 @@ fn errors_shorten_long_values() {
     assert!(error_code(&actual[1]) == Some(22) && text.chars().count() < 200 && text.contains('…'), "{text}");
 }
 
-/// Numbers from a seed, for bodies.
-struct Dice(u64);
-
-impl Dice {
-    fn roll(&mut self, sides: u64) -> u64 {
-        // Xorshift (Marsaglia 2003).
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        self.0 % sides
+fn random_value(rng: &mut SmallRng, depth: u64) -> Value {
+    let kinds = if depth == 0 { 5 } else { 7 };
+    match rng.gen_range(0..kinds) {
+        0 => Value::Null,
+        1 => Value::Bool(rng.gen_ratio(1, 2)),
+        2 => Value::Int(rng.gen_range(-1..3)),
+        3 => Value::Float(f64::from(rng.gen_range(0..4)) / 2.0),
+        4 => Value::text(*["read", "write", "cas", "ts", ""].choose(rng).unwrap()),
+        5 => Value::List((0..rng.gen_range(0..4)).map(|_| random_value(rng, depth - 1)).collect()),
+        _ => random_request(rng, depth - 1),
     }
+}
 
-    fn value(&mut self, depth: u64) -> Value {
-        match self.roll(if depth == 0 { 5 } else { 7 }) {
-            0 => Value::Null,
-            1 => Value::Bool(self.roll(2) == 0),
-            2 => Value::Int(self.roll(4) as i64 - 1),
-            3 => Value::Float(self.roll(4) as f64 / 2.0),
-            4 => Value::text(["read", "write", "cas", "ts", ""][self.roll(5) as usize]),
-            5 => Value::List((0..self.roll(4)).map(|_| self.value(depth - 1)).collect()),
-            _ => self.body(depth - 1),
-        }
+/// Returns a request in which each field is valid, invalid or missing.
+fn random_request(rng: &mut SmallRng, depth: u64) -> Value {
+    let kind = Value::text(*["read", "write", "cas", "ts"].choose(rng).unwrap());
+    let mut fields = vec![("type", kind)];
+    // With many keys, some don't exist. With few values, some cas requests match.
+    for (name, limit) in [("key", 200), ("value", 3), ("from", 3), ("to", 3), ("msg_id", 9)] {
+        fields.push((name, Value::Int(rng.gen_range(0..limit))));
     }
+    fields.push(("create_if_not_exists", Value::Bool(rng.gen_ratio(1, 2))));
+    fields.retain(|_| rng.gen_ratio(9, 10));
+    if rng.gen_ratio(1, 3)
+        && let Some((_, value)) = fields.choose_mut(rng)
+    {
+        *value = random_value(rng, depth);
+    }
+    Value::map(fields)
+}
 
-    /// A map that looks like a request: each field is right, wrong or missing.
-    fn body(&mut self, depth: u64) -> Value {
-        let kind = Value::text(["read", "write", "cas", "ts"][self.roll(4) as usize]);
-        let mut pairs = vec![("type", kind)];
-        // Many keys, so that some are missing; few values, so that some are the expected ones.
-        for (field, sides) in [("key", 200), ("value", 3), ("from", 3), ("to", 3), ("msg_id", 9)] {
-            pairs.push((field, Value::Int(self.roll(sides) as i64)));
-        }
-        pairs.push(("create_if_not_exists", Value::Bool(self.roll(2) == 0)));
-        pairs.retain(|_| self.roll(10) > 0);
-        if self.roll(3) == 0 {
-            let (invalid, value) = (self.roll(pairs.len().max(1) as u64) as usize, self.value(depth));
-            pairs.get_mut(invalid).into_iter().for_each(|pair| pair.1 = value.clone());
-        }
-        Value::map(pairs)
-    }
-
-    /// Mostly a map that looks like a request.
-    fn request(&mut self) -> Value {
-        if self.roll(5) == 0 { self.value(3) } else { self.body(2) }
-    }
+fn random_body(rng: &mut SmallRng) -> Value {
+    if rng.gen_ratio(1, 5) { random_value(rng, 3) } else { random_request(rng, 2) }
 }
 
 #[test]
@@ -146,18 +135,17 @@ fn every_random_request_gets_one_well_formed_response() {
     let codes = [None, Some(10), Some(12), Some(20), Some(22)];
     let mut counts = [0_u32; 5];
     for (seed, name) in (1..).zip(SERVICES) {
-        let mut rng = Dice(seed);
-        let steps: Vec<ScriptStep> = (0..2_000).map(|n| ScriptStep::Request(n % 3, rng.request())).collect();
+        let mut rng = SmallRng::seed_from_u64(seed);
+        let steps: Vec<ScriptStep> =
+            (0..2_000).map(|n| ScriptStep::Request(n % 3, random_body(&mut rng))).collect();
         let actual = run_service(name, seed, &steps);
         assert_eq!(actual.len(), steps.len(), "{name}");
         for (step, response) in steps.iter().zip(&actual) {
             let kind = response.get("type").and_then(Value::as_text).unwrap_or_default();
             assert!(kinds.contains(&kind), "{name}: {step:?} got {response}");
             assert_eq!(kind == "error", error_code(response).is_some(), "{name}: {step:?} got {response}");
-            counts[codes
-                .iter()
-                .position(|known| *known == error_code(response))
-                .expect("services use only the listed error codes")] += 1;
+            let index = codes.iter().position(|code| *code == error_code(response));
+            counts[index.expect("services use only the listed error codes")] += 1;
         }
     }
     assert!(counts.iter().all(|count| *count > 100), "every kind of response should occur: {counts:?}");

@@ -4,6 +4,7 @@
 mod support;
 
 use engine::{Context, Effect, Input, Process};
+use rand::prelude::*;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use support::{ScriptStep, error_code, json, request, run_process, run_service};
@@ -120,20 +121,13 @@ impl KvModel for LwwKvModel {
 
 /// Returns requests from four clients for three keys.
 fn random_requests(seed: u64) -> Vec<ScriptStep> {
-    let mut state = seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1;
-    let mut roll = move |sides: u64| {
-        // Xorshift (Marsaglia 2003).
-        state ^= state << 13;
-        state ^= state >> 7;
-        state ^= state << 17;
-        state % sides
-    };
-    let mut random_body = move || {
-        let key = roll(3);
-        match roll(3) {
+    let mut rng = SmallRng::seed_from_u64(seed);
+    let mut random_body = || {
+        let [key, old, new] = [(); 3].map(|()| rng.gen_range(0..3));
+        match rng.gen_range(0..3) {
             0 => format!(r#"{{"type": "read", "key": {key}}}"#),
-            1 => format!(r#"{{"type": "write", "key": {key}, "value": {}}}"#, roll(3)),
-            _ => format!(r#"{{"type": "cas", "key": {key}, "from": {}, "to": {}}}"#, roll(3), roll(3)),
+            1 => format!(r#"{{"type": "write", "key": {key}, "value": {new}}}"#),
+            _ => format!(r#"{{"type": "cas", "key": {key}, "from": {old}, "to": {new}}}"#),
         }
     };
     (0..300).map(|n| request(n * 7 % 4, &random_body())).collect()
