@@ -1,5 +1,5 @@
 # What the trace shows: whether enough happened, or too much, and which requests and responses processes exchanged.
-from sim import activity, check, fault, gather, measure, moment, now, trace
+from sim import activity, check, fault, gather, measure, now, trace, wait_for
 
 
 def happened(**least):
@@ -18,11 +18,11 @@ async def limited(name, work, most=1000):
 
     async def guard():
         while not run["over"] and not run["stopped"]:
-            run["stopped"] = await moment(sent=True, nth=most, timeout=250)
+            run["stopped"] = await wait_for(sent=True, nth=most, timeout=250)
         if run["stopped"]:
             fault.power_cut()
-            says = f"{most:,} messages were sent within 250 ms, up to {now():,.0f} ms, so all nodes were stopped. "
-            check(name, False, says + "Look for a message that causes more and more messages.")
+            reason = f"{most:,} messages were sent within 250 ms, up to {now():,.0f} ms, so all nodes were stopped. "
+            check(name, False, reason + "Look for a message that causes more and more messages.")
 
     async def do():
         await work

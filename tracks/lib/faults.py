@@ -1,5 +1,5 @@
 # Faults that end by themselves.
-from sim import fault, moment, net, random, sleep, start, trace
+from sim import fault, net, random, sleep, start, trace, wait_for
 
 # Where crashes reveal mistakes: between a write and its sync, and between the sync and the response.
 WEAK_MOMENTS = [{"after": "disk"}, {"before": "disk.sync"}, {"after": "synced"}, {"after": "send"}]
@@ -14,7 +14,7 @@ async def crash(name, down_ms):
 
 async def crash_when(name, sends, down_ms, timeout=1000):
     """Crashes a node as soon as it sends a message of this type, or after `timeout` ms."""
-    await moment(sent=sends, src=name, timeout=timeout)
+    await wait_for(sent=sends, src=name, timeout=timeout)
     await crash(name, down_ms)
 
 
@@ -22,12 +22,12 @@ async def crash_often(name, times, down_ms=100):
     """Crashes a node again and again, each time at a random disk operation or message, and restarts it."""
     planned = 0
     for _ in range(times):
-        crashes = len(trace.deaths(name))
+        crashes = len(trace.crashes(name))
         fault.crash(name, nth=random.randint(1, 3), **random.choice(WEAK_MOMENTS))
         planned += 1
         for _ in range(50):
             await sleep(10)
-            if len(trace.deaths(name)) > crashes:
+            if len(trace.crashes(name)) > crashes:
                 planned -= 1
                 break
         await crash(name, down_ms)
@@ -40,7 +40,7 @@ async def restart_later(name):
     """Restarts a node after a planned crash that comes late. `heal` cancels planned crashes."""
     while True:
         await sleep(100)
-        if len(trace.deaths(name)) >= len(trace.starts(name)):
+        if len(trace.crashes(name)) >= len(trace.starts(name)):
             fault.restart(name)
 
 
@@ -54,4 +54,4 @@ async def pause(name, ms):
 async def cut_for(ms, cut):
     """Ends a cut after so many ms: `await cut_for(1000, net.isolate("n2"))`."""
     await sleep(ms)
-    net.mend(cut)
+    net.heal(cut)

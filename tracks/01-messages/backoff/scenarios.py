@@ -27,9 +27,9 @@ def judge_waits(ops):
         ready, limit = op.sent_at, 0
         for number, attempt in enumerate(attempts):
             wait = attempt.sent_at - ready
-            says = f"{op.node} waited {wait:,.0f} ms before attempt {number + 1} of a request"
+            reason = f"{op.node} waited {wait:,.0f} ms before attempt {number + 1} of a request"
             right = wait <= limit + LATE_MS
-            check("limit", right, f"{says} (expected: at most {limit:,} ms).", [op] + attempts[: number + 1])
+            check("limit", right, f"{reason} (expected: at most {limit:,} ms).", [op] + attempts[: number + 1])
             if limit:
                 waits.append((limit, wait / limit))
             ready, limit = attempt.sent_at + ATTEMPT_MS, min(100 * 2**number, LONGEST_WAIT_MS)
@@ -39,8 +39,8 @@ def judge_waits(ops):
 def judge_jitter(parts):
     """Random waits use the whole range. Of 70 waits, none is in the highest fifth once in 6 million runs (0.8^70)."""
     if parts:
-        says = f"{len(parts)} waits lasted between {min(parts):.0%} and {max(parts):.0%} of their limit"
-        check("jitter", min(parts) < 0.2 and max(parts) > 0.8, f"{says} (expected: random, from 0% to 100%).")
+        reason = f"{len(parts)} waits lasted between {min(parts):.0%} and {max(parts):.0%} of their limit"
+        check("jitter", min(parts) < 0.2 and max(parts) > 0.8, f"{reason} (expected: random, from 0% to 100%).")
 
 
 async def final_requests(callers, nodes):
@@ -59,16 +59,16 @@ async def outage():
     ops = (await gather(crash(SERVER, OUTAGE_MS), *requests))[1:]
     attempts, restarted = exchanges(SERVER), f"The server restarted at {OUTAGE_MS:,} ms"
     peak, begin = most_within(100, [attempt.sent_at for attempt in attempts if attempt.sent_at >= OUTAGE_MS])
-    says = f"{restarted}. Within 100 ms from {begin:,.0f} ms on, {peak} requests were sent to it"
+    reason = f"{restarted}. Within 100 ms from {begin:,.0f} ms on, {peak} requests were sent to it"
     crowd = [attempt for attempt in attempts if begin <= attempt.sent_at < begin + 100]
-    check("peak", peak <= PEAK, f"{says} (expected: at most {PEAK}).", crowd)
+    check("peak", peak <= PEAK, f"{reason} (expected: at most {PEAK}).", crowd)
     for op in ops:
         in_time = op.ok and op.done_at <= OUTAGE_MS + RECOVERY_MS + LATE_MS
-        says = f"{restarted}, but {op.node} returned {text(op.body)} at {op.done_at:,.0f} ms"
-        check("recovers", in_time, f"{says} (expected: a price within {RECOVERY_MS:,} ms).", op)
+        reason = f"{restarted}, but {op.node} returned {text(op.body)} at {op.done_at:,.0f} ms"
+        check("recovers", in_time, f"{reason} (expected: a price within {RECOVERY_MS:,} ms).", op)
     for name, sent in group(attempts, lambda attempt: attempt.client).items():
-        says = f"{name} made {len(sent)} attempts for one request (expected: at most {MOST_ATTEMPTS})."
-        check("attempts", len(sent) <= MOST_ATTEMPTS, says, sent)
+        reason = f"{name} made {len(sent)} attempts for one request (expected: at most {MOST_ATTEMPTS})."
+        check("attempts", len(sent) <= MOST_ATTEMPTS, reason, sent)
     waits = judge_waits(ops)
     judge_jitter([part for limit, part in waits if limit < LONGEST_WAIT_MS])
     judge_jitter([part for limit, part in waits if limit == LONGEST_WAIT_MS])

@@ -23,30 +23,30 @@ def judge(ops):
         shop, article, timeout = op.request["to"], op.request["ask"]["article"], op.request["timeout"]
         answer = op.body.get("answer") if op.ok else None
         got = text(answer if isinstance(answer, dict) else op.body)
-        says = f"{op.client} asked n1 for article {article} in shop {shop} and got {got} after {op.took():.0f} ms"
+        reason = f"{op.client} asked n1 for article {article} in shop {shop} and got {got} after {op.took():.0f} ms"
         in_time = op.body and op.took() <= timeout + LATE_MS and (op.ok or op.took() >= timeout - EARLY_MS)
-        check("timeout", in_time or op.code not in [None, 0], f"{says}. The timeout is {timeout} ms.", op)
+        check("timeout", in_time or op.code not in [None, 0], f"{reason}. The timeout is {timeout} ms.", op)
         price = {"type": "price_ok", "price": 100 * int(shop[1:]) + article}
         expected = text(price if article < 100 else {"type": "error", "code": 20})
         request = sent.get(article, [None])[0]
         arrived = request and request.body and request.done_at < op.sent_at + timeout - EARLY_MS
         right = got == expected if op.ok or arrived else op.code in [None, 0]
-        check("right-response", right, f"{says} (expected: {expected}).", [op] + ([request] if request else []))
+        check("right-response", right, f"{reason} (expected: {expected}).", [op] + ([request] if request else []))
         at_once = request and request.sent_at <= op.sent_at + LATE_MS
-        check("in-parallel", at_once, f"{says}, but n1 did not forward the request within {LATE_MS} ms.", op)
+        check("in-parallel", at_once, f"{reason}, but n1 did not forward the request within {LATE_MS} ms.", op)
 
 
 def judge_late_responses(callers):
     """No client gets two responses to one request, and no response from a shop causes an exception."""
     for caller in callers:
         for replies in group(caller.received(), lambda reply: reply["body"].get("in_reply_to")).values():
-            says = f"n1 replied {len(replies)} times to one request of {caller.name}"
-            check("late-response", len(replies) == 1, f"{says}, last at {replies[-1]['at']:.0f} ms.", replies)
+            reason = f"n1 replied {len(replies)} times to one request of {caller.name}"
+            check("late-response", len(replies) == 1, f"{reason}, last at {replies[-1]['at']:.0f} ms.", replies)
     arrivals = [copy["at"] for message in trace.messages(dest="n1") for copy in message["delivered"]
                 if "in_reply_to" in (message["body"] or {})]
-    for error in trace.troubles():
-        says = f"A response arrived at {error['process']} at {error['at']:.0f} ms and caused {error['says']}."
-        check("late-response", error["at"] not in arrivals, says, error)
+    for error in trace.errors():
+        reason = f"A response arrived at {error['process']} at {error['at']:.0f} ms and caused {error['message']}."
+        check("late-response", error["at"] not in arrivals, reason, error)
 
 
 async def judge_and_heal(callers, ops):

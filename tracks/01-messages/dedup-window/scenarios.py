@@ -41,17 +41,17 @@ async def judge():
     requests = group(exchanges("n1", "add"), lambda copy: text_of([copy.request[name] for name in fields]))
     for name, copies in requests.items():
         times = len(runs.get(name, []))
-        says = f"n1 added the points of {name} {times} times (expected: once)."
-        check("applied-once", times <= 1, says, copies)
-        says = f"{name} was sent {len(copies)} times, but n1 never added its points."
-        check("applied", times >= 1, says, copies)
+        reason = f"n1 added the points of {name} {times} times (expected: once)."
+        check("applied-once", times <= 1, reason, copies)
+        reason = f"{name} was sent {len(copies)} times, but n1 never added its points."
+        check("applied", times >= 1, reason, copies)
         answers = [copy for copy in copies if copy.response]
-        says = f"{name} was sent {len(copies)} times, but n1 never responded with a total."
-        check("same-response", any([copy.response["type"] == "add_ok" for copy in answers]), says, copies)
+        reason = f"{name} was sent {len(copies)} times, but n1 never responded with a total."
+        check("same-response", any([copy.response["type"] == "add_ok" for copy in answers]), reason, copies)
         for copy in answers:
-            says = f"n1 answered {name} with {text(answers[0].response)}, and a copy of it with {text(copy.response)}."
+            reason = f"n1 answered {name} with {text(answers[0].response)}, and a copy of it with {text(copy.response)}."
             same = copy.response.get("total") == answers[0].response.get("total")
-            check("same-response", same, says, [answers[0], copy])
+            check("same-response", same, reason, [answers[0], copy])
 
 
 def text_of(run):

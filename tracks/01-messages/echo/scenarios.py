@@ -20,9 +20,9 @@ def judge(nodes):
     for request in requests:
         if request["src"] not in nodes:
             judge_response(request, responses)
-    says = f"The nodes got {len(requests)} echo requests, but sent {len(responses)} responses (expected: one each)."
+    reason = f"The nodes got {len(requests)} echo requests, but sent {len(responses)} responses (expected: one each)."
     between_nodes = [r for r in responses if r["dest"] in nodes]
-    check("one-response", len(responses) <= len(requests), says, (between_nodes or responses)[:5])
+    check("one-response", len(responses) <= len(requests), reason, (between_nodes or responses)[:5])
 
 
 def judge_response(request, responses):

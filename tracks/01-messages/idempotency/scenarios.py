@@ -18,28 +18,28 @@ async def buy(customer, shop, amount):
 
 def judge_confirmed(ops, limit=LATEST_MS):
     for op in ops:
-        says = f"{describe(op)} got {text(op.body)} after {op.took():,.0f} ms (expected: buy_ok within {limit:,} ms)."
-        check("confirmed", op.ok and op.body["type"] == "buy_ok" and op.took() <= limit, says, op)
+        reason = f"{describe(op)} got {text(op.body)} after {op.took():,.0f} ms (expected: buy_ok within {limit:,} ms)."
+        check("confirmed", op.ok and op.body["type"] == "buy_ok" and op.took() <= limit, reason, op)
 
 
 async def judge_charges(ops):
     """Compares purchases, or charges sent by hand, with the ledger's journal."""
     statement = await client().call(LEDGER, {"type": "statement"})
-    says = f"{LEDGER} can't read its journal. Each line must be one JSON object."
-    lines = statement.body["charges"] if check("charged-once", statement.ok, says, statement) else []
+    reason = f"{LEDGER} can't read its journal. Each line must be one JSON object."
+    lines = statement.body["charges"] if check("charged-once", statement.ok, reason, statement) else []
     for amount, same in group(ops, lambda op: op.request["amount"]).items():
         receipts = [line.get("receipt") for line in lines if line["amount"] == amount]
-        says = f"{describe(same[0])} was charged {len(receipts)} times (expected: once)."
+        reason = f"{describe(same[0])} was charged {len(receipts)} times (expected: once)."
         if len(same) > 1:
-            says = f"{len(same)} purchases for {amount} led to {len(receipts)} charges (expected: {len(same)})."
-        check("charged-once", len(receipts) <= len(same), says, same + [statement])
+            reason = f"{len(same)} purchases for {amount} led to {len(receipts)} charges (expected: {len(same)})."
+        check("charged-once", len(receipts) <= len(same), reason, same + [statement])
         for op in [op for op in same if op.ok]:
             receipt = op.body.get("receipt")
-            says = f"{describe(op)} got receipt {receipt}, but the journal has no such charge of {amount}."
-            check("durable", receipt in receipts, says, [op, statement])
+            reason = f"{describe(op)} got receipt {receipt}, but the journal has no such charge of {amount}."
+            check("durable", receipt in receipts, reason, [op, statement])
     for receipt, same in group([op for op in ops if op.ok], lambda op: op.body.get("receipt")).items():
-        says = f"{describe(same[0])} and {describe(same[-1])} both got receipt {receipt}. These are two purchases."
-        check("own-charge", len(same) == 1, says, same)
+        reason = f"{describe(same[0])} and {describe(same[-1])} both got receipt {receipt}. These are two purchases."
+        check("own-charge", len(same) == 1, reason, same)
 
 
 @scenario("Ada buys a lamp for 30, and the ledger's first response is lost", CHECKS, seeds=1)
@@ -51,8 +51,8 @@ async def lost_response():
     judge_confirmed([op])
     await sleep(500)
     responses = ada.received()
-    says = f"Ada bought once, but n1 sent her {len(responses)} responses. After the first one, the purchase is done."
-    check("confirmed", len(responses) <= 1, says, responses[:2])
+    reason = f"Ada bought once, but n1 sent her {len(responses)} responses. After the first one, the purchase is done."
+    check("confirmed", len(responses) <= 1, reason, responses[:2])
     happened(drops=1)
 
 
@@ -76,14 +76,14 @@ async def same_key():
     await judge_charges([first])
     for op in [op for op in ops if op.request["amount"] == 30]:
         same = op.ok and first.ok and op.body.get("receipt") == first.body.get("receipt")
-        says = f"{describe(op)} got {text(op.body)}, but the first got {text(first.body)}."
-        check("same-receipt", same, says, [first, op])
+        reason = f"{describe(op)} got {text(op.body)}, but the first got {text(first.body)}."
+        check("same-receipt", same, reason, [first, op])
         early = op.ok and op.done_at < first.sent_at + BANK_MS + SYNC_MS - 1  # Nodes count whole ms.
-        says = f"{describe(op)} got a receipt at {op.done_at:.0f} ms, before the bank and the disk were done (40 ms)."
-        check("durable", not early, says, op)
+        reason = f"{describe(op)} got a receipt at {op.done_at:.0f} ms, before the bank and the disk were done (40 ms)."
+        check("durable", not early, reason, op)
     for op in [op for op in ops if op.request["amount"] == 50]:
-        says = f"{describe(op)} got {text(op.body)}, but the key belongs to a charge of 30 (expected: error 22)."
-        check("conflict", op.code == 22, says, [first, op])
+        reason = f"{describe(op)} got {text(op.body)}, but the key belongs to a charge of 30 (expected: error 22)."
+        check("conflict", op.code == 22, reason, [first, op])
     happened(operations=7, restarts=1)
 
 
@@ -108,8 +108,8 @@ async def no_response():
     cluster(nodes=3, latency=exponential(20))
     op, _ = await gather(buy(client("ada"), "n1", 30), cut_for(12_000, net.cut_one_way(LEDGER, "n1")))
     right = op.body and op.code == 0 and not op.ok and GIVE_UP_MS - 1 <= op.took() <= LATEST_MS
-    says = f"{describe(op)} got {text(op.body)} after {op.took():,.0f} ms (expected: error 0 after {GIVE_UP_MS:,} ms)."
-    check("unknown", right, says, op)
+    reason = f"{describe(op)} got {text(op.body)} after {op.took():,.0f} ms (expected: error 0 after {GIVE_UP_MS:,} ms)."
+    check("unknown", right, reason, op)
     happened(drops=10)
     await heal(1000)
     judge_confirmed([await buy(client("ben"), "n1", 50)], limit=1000)

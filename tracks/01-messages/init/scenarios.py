@@ -16,8 +16,8 @@ async def init(caller, node, members):
 
 async def who_before_init(caller, node):
     op = await caller.call(node, {"type": "who"})
-    says = f"{describe(op)} got {text(op.body)} (expected: error 11, because {node} had no init since its start)."
-    check("not-ready", op.code == 11, says, op)
+    reason = f"{describe(op)} got {text(op.body)} (expected: error 11, because {node} had no init since its start)."
+    check("not-ready", op.code == 11, reason, op)
 
 
 async def who(caller, node, members):
@@ -25,10 +25,10 @@ async def who(caller, node, members):
     body, expected, majority = op.body or {}, [name for name in members if name != node], len(members) // 2 + 1
     peers = body.get("peers") if isinstance(body.get("peers"), list) else []
     right = len(peers) == len(expected) and all([name in peers for name in expected]) and body.get("node_id") == node
-    says = f"{describe(op)} got {text(op.body)}"
-    check("peers", right, f"{says}, expected: node_id {node}, peers {expected}.", op)
+    reason = f"{describe(op)} got {text(op.body)}"
+    check("peers", right, f"{reason}, expected: node_id {node}, peers {expected}.", op)
     right = body.get("majority") == majority
-    check("majority", right, f"{says}, expected: majority {majority} of {len(members)} nodes.", op)
+    check("majority", right, f"{reason}, expected: majority {majority} of {len(members)} nodes.", op)
 
 
 @scenario("A client introduces n1 to its cluster of three nodes", checks=CHECKS, seeds=1)

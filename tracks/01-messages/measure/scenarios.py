@@ -26,24 +26,24 @@ async def load_test(rate, seconds, timeout):
     for percent in [50, 99]:
         expected, got = times[(len(times) * percent + 99) // 100 - 1] if times else 0, report.get(f"p{percent}") or 0
         right = abs(got - expected) <= max(CLOCK_MS, expected * PERCENT / 100)
-        says = f"{len(calls) - len(in_time)} of {len(calls)} requests timed out. n1 reports a p{percent} of"
-        check("percentiles", right, f"{says} {got:,.0f} ms (expected: {expected:,.0f} ms).", op)
+        reason = f"{len(calls) - len(in_time)} of {len(calls)} requests timed out. n1 reports a p{percent} of"
+        check("percentiles", right, f"{reason} {got:,.0f} ms (expected: {expected:,.0f} ms).", op)
     expected, got = len(in_time) / seconds, report.get("per_second") or 0
-    says = f"n1 got {len(in_time)} responses in {seconds} s. It reports {got:.1f} per second"
+    reason = f"n1 got {len(in_time)} responses in {seconds} s. It reports {got:.1f} per second"
     # In a test of 4 s, two responses may arrive in the same millisecond as their timeouts.
-    check("throughput", abs(got - expected) <= 0.5, f"{says} (expected: {expected:.1f}).", op)
+    check("throughput", abs(got - expected) <= 0.5, f"{reason} (expected: {expected:.1f}).", op)
 
 
 def judge_rate(calls, rate, seconds):
     """Request i must leave i x 1000 / rate ms after the first one."""
     for i, call in enumerate(calls):
         expected, previous = calls[0].sent_at + i * 1000 / rate, calls[max(0, i - 1)]
-        says = f"n1 sent a request at {previous.sent_at:,.0f} ms, and the next one at {call.sent_at:,.0f} ms"
-        says += f" (expected: one every {1000 / rate:.0f} ms)."
-        if not check("rate", abs(call.sent_at - expected) <= LATE_MS, says, [previous, call]):
+        reason = f"n1 sent a request at {previous.sent_at:,.0f} ms, and the next one at {call.sent_at:,.0f} ms"
+        reason += f" (expected: one every {1000 / rate:.0f} ms)."
+        if not check("rate", abs(call.sent_at - expected) <= LATE_MS, reason, [previous, call]):
             return
-    says = f"n1 sent {len(calls)} requests in {seconds} s (expected: {rate * seconds}, {rate} per second)."
-    check("rate", abs(len(calls) - rate * seconds) <= 1, says, calls[-1:])
+    reason = f"n1 sent {len(calls)} requests in {seconds} s (expected: {rate * seconds}, {rate} per second)."
+    check("rate", abs(len(calls) - rate * seconds) <= 1, reason, calls[-1:])
 
 
 @scenario("n2 is paused for one second of a load test", CHECKS, seeds=1)

@@ -17,15 +17,15 @@ def judge(ops):
     """Compares each response with the auditor's answer. No customer buys twice, so `buyer` identifies the sale."""
     audits = {audit.request.get("buyer"): audit for audit in exchanges("auditor", "audit")}
     for op in ops:
-        says = f"{describe(op)} got {text(op.body)} after {op.took():.0f} ms"
+        reason = f"{describe(op)} got {text(op.body)} after {op.took():.0f} ms"
         in_time = op.body is not None and op.took() <= RESPONSE_MS
-        check("response-time", in_time, f"{says} (expected: a response within {RESPONSE_MS} ms).", op)
+        check("response-time", in_time, f"{reason} (expected: a response within {RESPONSE_MS} ms).", op)
         audit, answer, expected = audits.get(op.client), "had not answered", 11
         if audit and audit.body and audit.done_at <= op.done_at:
             answer, expected = ("had approved it", None) if audit.body["approved"] else ("had refused it", 14)
         right = op.body is None or op.code in [22, expected]
         wanted = "take_ok" if expected is None else f"error {expected}"
-        check("verdict", right, f"{says}, but the auditor {answer} (expected: {wanted}).", op)
+        check("verdict", right, f"{reason}, but the auditor {answer} (expected: {wanted}).", op)
 
 
 def judge_sales(ops, shop, item, pieces):
@@ -33,8 +33,8 @@ def judge_sales(ops, shop, item, pieces):
     sold = [op for op in ops if op.ok and op.node == shop and op.request["item"] == item]
     buyers = " and ".join([f"{op.client} (at {op.done_at:,.0f} ms)" for op in sold[-2:]])
     items = item if pieces == 1 else f"{item}s"
-    says = f"{shop} had {pieces} {items}, but sold {len(sold)}. The last buyers were {buyers}."
-    check("no-oversell", len(sold) <= pieces, says, sold)
+    reason = f"{shop} had {pieces} {items}, but sold {len(sold)}. The last buyers were {buyers}."
+    check("no-oversell", len(sold) <= pieces, reason, sold)
     return len(sold)
 
 
@@ -43,8 +43,8 @@ async def sell_rest(ops, shop, item, pieces):
     for _ in range(pieces - judge_sales(ops, shop, item, pieces) + 1):
         ops.append(await take(client(), shop, item))
     sold, last = judge_sales(ops, shop, item, pieces), ops[-1]
-    says = f"{shop} had {pieces} {item}s and sold {sold}, but {describe(last)} got {text(last.body)}."
-    check("stock", sold >= pieces, says, last)
+    reason = f"{shop} had {pieces} {item}s and sold {sold}, but {describe(last)} got {text(last.body)}."
+    check("stock", sold >= pieces, reason, last)
 
 
 @scenario("Ann and Ben want the last radio", checks=["no-oversell", "verdict", "response-time"], seeds=1)

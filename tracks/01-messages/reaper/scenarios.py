@@ -26,34 +26,34 @@ def judge(ops):
         shop, article = op.request["to"], op.request["ask"]["article"]
         answer = op.body.get("answer") if op.ok else None
         got = text(answer if isinstance(answer, dict) else op.body)
-        says = f"{op.client} asked n1 for article {article} in shop {shop} and got {got} after {op.took():,.0f} ms"
+        reason = f"{op.client} asked n1 for article {article} in shop {shop} and got {got} after {op.took():,.0f} ms"
         request = sent.get(article, [None])[0]
         arrived = request.done_at - op.sent_at if request and request.body else None
         if op.ok or (arrived and arrived < EXPIRES_MS - EARLY_MS):
             expected = text({"type": "price_ok", "price": 10000 * int(shop[1:]) + article})
             right = got == expected and arrived and op.took() <= arrived + LATE_MS
-            says += f" (expected: {expected} after {arrived or 0:,.0f} ms)."
-            check("right-response", right, says, [op] + ([request] if request else []))
+            reason += f" (expected: {expected} after {arrived or 0:,.0f} ms)."
+            check("right-response", right, reason, [op] + ([request] if request else []))
         else:
             in_time = EXPIRES_MS - EARLY_MS <= op.took() <= EXPIRES_MS + SWEEP_MS + LATE_MS
             expected = f"error 0 after {EXPIRES_MS:,} to {EXPIRES_MS + SWEEP_MS:,} ms"
-            check("expiry", op.body and op.code == 0 and in_time, f"{says} (expected: {expected}).", op)
+            check("expiry", op.body and op.code == 0 and in_time, f"{reason} (expected: {expected}).", op)
     expired = sorted([op for op in ops if op.body and op.code == 0], key=lambda op: op.events[-1])
     for first, second in zip(expired, expired[1:]):
-        says = f"n1 expired a request from {first.sent_at:,.0f} ms before one from {second.sent_at:,.0f} ms"
-        check("oldest-first", first.sent_at <= second.sent_at, f"{says}.", [first, second])
+        reason = f"n1 expired a request from {first.sent_at:,.0f} ms before one from {second.sent_at:,.0f} ms"
+        check("oldest-first", first.sent_at <= second.sent_at, f"{reason}.", [first, second])
 
 
 async def judge_end(callers):
     """No client gets two responses, no late response causes an exception, and n1 keeps no old request."""
     for caller in callers:
         for replies in group(caller.received(), lambda reply: reply["body"].get("in_reply_to")).values():
-            says = f"n1 replied {len(replies)} times to one request of {caller.name}"
-            check("late-response", len(replies) == 1, f"{says}, last at {replies[-1]['at']:,.0f} ms.", replies)
+            reason = f"n1 replied {len(replies)} times to one request of {caller.name}"
+            check("late-response", len(replies) == 1, f"{reason}, last at {replies[-1]['at']:,.0f} ms.", replies)
     arrivals = [copy["at"] for message in trace.messages(type="price_ok") for copy in message["delivered"]]
-    for error in trace.troubles():
-        says = f"A response arrived at {error['process']} at {error['at']:,.0f} ms and caused {error['says']}."
-        check("late-response", error["at"] not in arrivals, says, error)
+    for error in trace.errors():
+        reason = f"A response arrived at {error['process']} at {error['at']:,.0f} ms and caused {error['message']}."
+        check("late-response", error["at"] not in arrivals, reason, error)
     watch("n1")
     await sleep(10)
     check.always("no-leak", field="open", at_most=0)
@@ -87,6 +87,6 @@ async def bad_network():
     net.link("n4", "n1", constant(20))
     await heal(3000)
     for op in await gather(*[ask(callers[i], nodes[i + 1], 200 + i) for i in range(3)]):
-        says = f"All faults have ended, but n1 returned {text(op.body)} for a price in shop {op.request['to']}."
-        check("right-response", op.ok, says, op)
+        reason = f"All faults have ended, but n1 returned {text(op.body)} for a price in shop {op.request['to']}."
+        check("right-response", op.ok, reason, op)
     await judge_end(callers)

@@ -33,16 +33,16 @@ def between(items, begin, end):
 
 def judge_amplification(ops, calls):
     most = int(PER_REQUEST * len(ops) + SAVED)
-    says = f"While the server didn't respond, users sent {len(ops)} requests, but n3 sent the server {len(calls)}"
-    check("amplification", len(calls) <= most, f"{says} (expected: at most {most}).", ops[:1] + calls[:27])
+    reason = f"While the server didn't respond, users sent {len(ops)} requests, but n3 sent the server {len(calls)}"
+    check("amplification", len(calls) <= most, f"{reason} (expected: at most {most}).", ops[:1] + calls[:27])
 
 
 def judge_answered(name, ops, percent, when):
     failed = [op for op in ops if not op.ok]
-    says = f"{when}, {len(failed)} of {len(ops)} requests failed (expected: at most {100 - percent}%)."
+    reason = f"{when}, {len(failed)} of {len(ops)} requests failed (expected: at most {100 - percent}%)."
     if failed:
-        says += f" {describe(failed[0])} got {text(failed[0].body)}."
-    check(name, 100 * len(failed) <= (100 - percent) * len(ops), says, failed[:3])
+        reason += f" {describe(failed[0])} got {text(failed[0].body)}."
+    check(name, 100 * len(failed) <= (100 - percent) * len(ops), reason, failed[:3])
 
 
 @scenario("Users send 10 requests while the server is down", ["amplification"], seeds=1)
@@ -74,11 +74,11 @@ async def overload():
     failed = between(ops, begin + 1000, end - FAST_MS)
     times = sorted([op.took() for op in failed])
     half = times[len(times) // 2]
-    says = f"While the server was paused, half of the requests took {half:,.0f} ms or more to fail"
-    check("fails-fast", half <= FAST_MS, f"{says} (expected: at most {FAST_MS} ms).")
+    reason = f"While the server was paused, half of the requests took {half:,.0f} ms or more to fail"
+    check("fails-fast", half <= FAST_MS, f"{reason} (expected: at most {FAST_MS} ms).")
     for op in [op for op in failed if op.body and not op.ok]:
-        says = f"{describe(op)} got {text(op.body)}, but the server may have done the work (expected: error 0)."
-        check("fails-fast", op.code == 0, says, op)
+        reason = f"{describe(op)} got {text(op.body)}, but the server may have done the work (expected: error 0)."
+        check("fails-fast", op.code == 0, reason, op)
     judge_answered("recovers", between(ops, well, well + 900), 100, "4 seconds after the server's pause")
     # A request needs four messages between services, so without retries 13% fail: 1 - (29/30)^4.
     judge_answered("still-helps", between(ops, well + 1000, well + 4000), 95, "While one message in 30 was lost")

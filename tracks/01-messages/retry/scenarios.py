@@ -37,8 +37,8 @@ def judge(ops):
 
 
 def require(name, ok, op, attempts, why):
-    says = f"{op.client}'s {text(op.request['ask'])} at {op.node} got {text(op.body)} after {op.took():.0f} ms"
-    check(name, ok, f"{says}{why}", [op] + attempts)
+    reason = f"{op.client}'s {text(op.request['ask'])} at {op.node} got {text(op.body)} after {op.took():.0f} ms"
+    check(name, ok, f"{reason}{why}", [op] + attempts)
 
 
 def judge_result(op, attempts, first, end):

@@ -37,13 +37,13 @@ def judge(ops):
         expected_end = needed[-1] if len(needed) == need else end
         responses = len([at for at in in_time if at <= op.done_at])
         result = "a result" if op.ok else text(op.body)
-        says = f"{op.client} got {result} for article {article} after {op.took():.0f} ms"
+        reason = f"{op.client} got {result} for article {article} after {op.took():.0f} ms"
         why = f", when {responses} of {len(shops)} shops had responded (expected: {need}, or the deadline)."
-        check("enough", op.done_at >= expected_end - EARLY_MS, f"{says}{why}", op)
+        check("enough", op.done_at >= expected_end - EARLY_MS, f"{reason}{why}", op)
         ended = op.ok and op.done_at <= expected_end + LATE_MS
-        check("in-time", ended, f"{says} (expected: after {expected_end - op.sent_at:.0f} ms).", op)
+        check("in-time", ended, f"{reason} (expected: after {expected_end - op.sent_at:.0f} ms).", op)
         at_once = all([sent.get(price, end) <= op.sent_at + LATE_MS for price in prices])
-        check("in-parallel", at_once, f"{says}, but n1 did not send all requests within {LATE_MS} ms.", op)
+        check("in-parallel", at_once, f"{reason}, but n1 did not send all requests within {LATE_MS} ms.", op)
         judge_slots(op, prices, [arrived.get(price) in needed for price in prices])
 
 
@@ -56,20 +56,20 @@ def judge_slots(op, prices, required):
         got == price or (got is None and not must) for got, price, must in zip(found, prices, required)
     ])
     expected = [price if must else None for price, must in zip(prices, required)]
-    says = f"{op.client} asked for article {op.request['article']} in {', '.join(op.request['shops'])}"
-    check("right-slot", right or not op.ok, f"{says} and got {found} (expected: {expected}).", op)
+    reason = f"{op.client} asked for article {op.request['article']} in {', '.join(op.request['shops'])}"
+    check("right-slot", right or not op.ok, f"{reason} and got {found} (expected: {expected}).", op)
 
 
 def judge_late_responses(callers):
     """No client gets two results, and no response from a shop causes an exception."""
     for caller in callers:
         for replies in group(caller.received(), lambda reply: reply["body"].get("in_reply_to")).values():
-            says = f"n1 replied {len(replies)} times to one request of {caller.name}"
-            check("late-response", len(replies) == 1, f"{says}, last at {replies[-1]['at']:.0f} ms.", replies)
+            reason = f"n1 replied {len(replies)} times to one request of {caller.name}"
+            check("late-response", len(replies) == 1, f"{reason}, last at {replies[-1]['at']:.0f} ms.", replies)
     arrivals = [copy["at"] for message in trace.messages(type="price_ok") for copy in message["delivered"]]
-    for error in trace.troubles():
-        says = f"A response arrived at {error['process']} at {error['at']:.0f} ms and caused {error['says']}."
-        check("late-response", error["at"] not in arrivals, says, error)
+    for error in trace.errors():
+        reason = f"A response arrived at {error['process']} at {error['at']:.0f} ms and caused {error['message']}."
+        check("late-response", error["at"] not in arrivals, reason, error)
 
 
 @scenario("A client compares three shops, and the last one responds first", ["enough", "right-slot", "in-time"], seeds=1)

@@ -1,7 +1,7 @@
 """The learner's fault schedule runs against seven ledgers. One is correct, six have a bug. All nodes run prebuilt programs."""
 from lib.requests import describe, open_loop, text
 from sim import activity, check, client, cluster, constant, disks, gather, heal, net, now, random, scenario, sleep
-from sim import storm, trace
+from sim import schedule, trace
 
 SHOPS, LEDGER = ["n1", "n2"], "n3"
 # A purchase every 100 ms for 8 s. The schedule has the first 6 s.
@@ -27,7 +27,7 @@ async def open_shops(program):
         return await customers[i % 6].call(SHOPS[i % 2], {"type": "buy", "amount": amounts[i]}, timeout=RESPONSE_MS)
 
     async def inject_faults():
-        await storm.run(until=SCHEDULE_MS)
+        await schedule.run(until=SCHEDULE_MS)
         await sleep(SCHEDULE_MS - now())
         faults = trace.faults()
         judge_schedule(faults)
@@ -60,46 +60,46 @@ def broken_promises(op, statement, faults):
         "The shop was up, so it had to respond.": op.body is None and not was_down,
         "All faults had ended, so a receipt was due within 1 s.": calm and not (op.ok and op.took() <= CALM_MS),
     }
-    return [(f"{describe(op)} got {text(op.body)}. {says}", [op, statement]) for says, holds in wrong.items() if holds]
+    return [(f"{describe(op)} got {text(op.body)}. {reason}", [op, statement]) for reason, holds in wrong.items() if holds]
 
 
 def judge_schedule(faults):
     """The schedule must stay within its budget, and end what it begins."""
-    names = [action["name"] for action in storm.actions()]
-    says = f"Your schedule injected {len(names)} faults (at most {ACTIONS_MAX}): {', '.join(names[:ACTIONS_MAX + 1])}."
-    check("budget", len(names) <= ACTIONS_MAX, says)
-    says = "Your schedule called net.link or net.uplink. These change the network for good, so they aren't allowed here."
-    check("budget", "net.link" not in names and "net.uplink" not in names, says)
+    names = [action["name"] for action in schedule.actions()]
+    reason = f"Your schedule injected {len(names)} faults (at most {ACTIONS_MAX}): {', '.join(names[:ACTIONS_MAX + 1])}."
+    check("budget", len(names) <= ACTIONS_MAX, reason)
+    reason = "Your schedule called net.link or net.uplink. These change the network for good, so they aren't allowed here."
+    check("budget", "net.link" not in names and "net.uplink" not in names, reason)
     for fault in faults:
         begun, lasted = f"From {fault['at']:,.0f} ms on", (fault["ended_at"] or SCHEDULE_MS) - fault["at"]
         if fault["kind"] in ("loss", "corruption"):
             chance, of = fault["chance"]
-            says = f"{begun}, {chance} in {of} messages were lost (at most 1 in 4)."
-            check("budget", 4 * chance <= of, says, fault["events"])
+            reason = f"{begun}, {chance} in {of} messages were lost (at most 1 in 4)."
+            check("budget", 4 * chance <= of, reason, fault["events"])
         if fault["kind"] in LIMITED:
-            says = f"{begun}, {LIMITED[fault['kind']]} for {lasted:,.0f} ms (at most {OUTAGE_MS_MAX:,} ms)."
-            check("budget", lasted <= OUTAGE_MS_MAX, says, fault["events"])
-        says = f"{begun}, your schedule caused a fault ({fault['kind']}) that had not ended after {SCHEDULE_MS:,} ms."
-        check("heals", fault["ended_at"] is not None or fault["kind"] == "clock", says, fault["events"])
+            reason = f"{begun}, {LIMITED[fault['kind']]} for {lasted:,.0f} ms (at most {OUTAGE_MS_MAX:,} ms)."
+            check("budget", lasted <= OUTAGE_MS_MAX, reason, fault["events"])
+        reason = f"{begun}, your schedule caused a fault ({fault['kind']}) that had not ended after {SCHEDULE_MS:,} ms."
+        check("heals", fault["ended_at"] is not None or fault["kind"] == "clock", reason, fault["events"])
     check("heals", True)
 
 
 @scenario("The correct ledger", checks=["correct-ledger", "work-done", "budget", "heals"])
 async def sound():
     ops, broken = await open_shops("ledger")
-    for says, witness in broken[:1]:
-        check("correct-ledger", False, f"{says} This ledger is correct, so no program can survive your schedule.", witness)
+    for reason, witness in broken[:1]:
+        check("correct-ledger", False, f"{reason} This ledger is correct, so no program can survive your schedule.", witness)
     check("correct-ledger", True)
     served = len([op for op in ops if op.ok and op.took() <= PATIENCE_MS])
-    says = f"{served} of {PURCHASES} customers got a receipt within 3 s (expected: at least {SERVED_MIN})."
-    check("work-done", served >= SERVED_MIN, f"{says} Leave the ledger some time to work.")
+    reason = f"{served} of {PURCHASES} customers got a receipt within 3 s (expected: at least {SERVED_MIN})."
+    check("work-done", served >= SERVED_MIN, f"{reason} Leave the ledger some time to work.")
 
 
 async def find_bug(program):
     ops, broken = await open_shops(program)
     confirmed = len([op for op in ops if op.ok])
-    says = f"{program} survived your schedule: {confirmed} of {PURCHASES} purchases were confirmed, and all were charged correctly."
-    check("finds-bugs", broken, f"{says} Its bug needs another fault, or the same fault at another moment.")
+    reason = f"{program} survived your schedule: {confirmed} of {PURCHASES} purchases were confirmed, and all were charged correctly."
+    check("finds-bugs", broken, f"{reason} Its bug needs another fault, or the same fault at another moment.")
 
 
 @scenario("A ledger whose shops send a new key with every attempt", checks=["finds-bugs", "budget", "heals"])

@@ -41,20 +41,20 @@ def is_definite(op):
 async def judge(purchases):
     """Compares all responses with the ledger's statement."""
     statement = await client().call(LEDGER, {"type": "statement"})
-    says = f"{LEDGER} can't read its journal. Each line must be one JSON object."
-    charges = statement.body["charges"] if check("exactly-once", statement.ok, says, statement) else []
+    reason = f"{LEDGER} can't read its journal. Each line must be one JSON object."
+    charges = statement.body["charges"] if check("exactly-once", statement.ok, reason, statement) else []
     for ops in purchases:
         receipts = [charge.get("receipt") for charge in charges if charge.get("amount") == ops[0].request["amount"]]
-        says = f"{describe(ops[0])} was charged {len(receipts)} times (expected: at most once)."
-        check("exactly-once", len(receipts) <= 1, says, ops + [statement])
+        reason = f"{describe(ops[0])} was charged {len(receipts)} times (expected: at most once)."
+        check("exactly-once", len(receipts) <= 1, reason, ops + [statement])
         for op in [op for op in ops if is_definite(op)]:
-            says = f"{describe(op)} got {text(op.body)}, but the ledger's statement has the receipts {receipts} for it."
+            reason = f"{describe(op)} got {text(op.body)}, but the ledger's statement has the receipts {receipts} for it."
             name = "exactly-once" if op.ok else "true-result"
-            check(name, receipts == ([op.body["receipt"]] if op.ok else []), says, [op, statement])
+            check(name, receipts == ([op.body["receipt"]] if op.ok else []), reason, [op, statement])
         for op in [op for op in ops if not is_definite(op)]:
-            says = f"{describe(op)} got {text(op.body)} after {op.took():,.0f} ms (expected: retries for 10 s, then error 0)."
-            has_crashed = len(trace.deaths(op.node)) > 0
-            check("responds", has_crashed or (op.body is not None and op.took() >= RETRIES_MS), says, op)
+            reason = f"{describe(op)} got {text(op.body)} after {op.took():,.0f} ms (expected: retries for 10 s, then error 0)."
+            has_crashed = len(trace.crashes(op.node)) > 0
+            check("responds", has_crashed or (op.body is not None and op.took() >= RETRIES_MS), reason, op)
     for name in ("true-result", "responds"):
         check(name, True)
 
@@ -64,8 +64,8 @@ async def judge_calm(customers, seq):
     await heal(2000)
     purchases = await gather(*[buy(customer, seq, random.sample(SHOPS, 2)) for customer in customers])
     for op in [ops[0] for ops in purchases]:
-        says = f"{describe(op)} got {text(op.body)} after {op.took():,.0f} ms. All faults had ended (expected: within 1 s)."
-        check("responds", is_definite(op) and op.took() <= CALM_MS, says, op)
+        reason = f"{describe(op)} got {text(op.body)} after {op.took():,.0f} ms. All faults had ended (expected: within 1 s)."
+        check("responds", is_definite(op) and op.took() <= CALM_MS, reason, op)
     return purchases
 
 
@@ -76,8 +76,8 @@ async def second_shop():
     ops, _ = await gather(buy(ada, 1, SHOPS), cut_for(3000, net.cut_one_way(LEDGER, "n1")))
     await judge([ops])
     await sleep(1000)
-    says = f"The shops sent Ada {len(ada.received())} responses to {len(ops)} requests (expected: one each)."
-    check("responds", len(ada.received()) <= len(ops), says, ops)
+    reason = f"The shops sent Ada {len(ada.received())} responses to {len(ops)} requests (expected: one each)."
+    check("responds", len(ada.received()) <= len(ops), reason, ops)
     happened(drops=1)
 
 
@@ -101,8 +101,8 @@ async def crashes():
     check("true-result", refused, "The bank refuses one charge in six, but no customer got error 14.")
     for node in SHOPS + [LEDGER]:
         size = len(json.dumps(fault.steal(node)["variables"]))
-        says = f"After {len(purchases)} purchases, the variables of {node} hold {size:,} characters of JSON "
-        check("memory", size <= MEMORY_MAX * 6, f"{says}(expected: at most {MEMORY_MAX} per customer).")
+        reason = f"After {len(purchases)} purchases, the variables of {node} hold {size:,} characters of JSON "
+        check("memory", size <= MEMORY_MAX * 6, f"{reason}(expected: at most {MEMORY_MAX} per customer).")
     happened(ok_operations=20, drops=20, kills=8)
 
 
@@ -115,7 +115,7 @@ async def no_response():
     purchases = await gather(*[buy(customer, 1, random.sample(SHOPS, 2)) for customer in customers])
     nodes = SHOPS + [LEDGER]
     count = len([message for message in trace.messages() if message["src"] in nodes and message["dest"] in nodes])
-    says = f"The shops and the ledger sent {count} messages for 2 purchases in 12 s (expected: at most {MESSAGES_MAX} each)."
-    check("retries", count <= 2 * MESSAGES_MAX, f"{says} Wait longer after each attempt.")
+    reason = f"The shops and the ledger sent {count} messages for 2 purchases in 12 s (expected: at most {MESSAGES_MAX} each)."
+    check("retries", count <= 2 * MESSAGES_MAX, f"{reason} Wait longer after each attempt.")
     await judge(purchases + await judge_calm(customers, 2))
     happened(drops=4)

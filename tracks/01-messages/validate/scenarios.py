@@ -31,22 +31,22 @@ async def judge(caller, code, message):
     before, received = await read(caller), len(caller.received())
     caller.send_text("n1", line)
     after = await read(caller)
-    says = f"{caller.name} sent n1 the {'text' if line == message else 'body'} {json.dumps(message)}"
+    reason = f"{caller.name} sent n1 the {'text' if line == message else 'body'} {json.dumps(message)}"
     responses = [m["body"] for m in caller.received()[received:] if m["body"] != after.body]
     right = [body.get("code") for body in responses] == ([] if code is None else [code])
     expected = "no response" if code is None else f"error {code}"
     got = text(responses[0] if responses else None)
-    check("ignores" if code is None else "error-code", right, f"{says} and got {got} (expected: {expected}).", after)
-    if check("serves", after.ok, f"{says}. After that, n1 no longer responded{error_in('n1')}.", after):
+    check("ignores" if code is None else "error-code", right, f"{reason} and got {got} (expected: {expected}).", after)
+    if check("serves", after.ok, f"{reason}. After that, n1 no longer responded{error_in('n1')}.", after):
         same = before.ok and after.body.get("boxes") == before.body.get("boxes")
-        check("no-effect", same, f"{says}. It is invalid, but the boxes changed to {after.body.get('boxes')}.", after)
+        check("no-effect", same, f"{reason}. It is invalid, but the boxes changed to {after.body.get('boxes')}.", after)
     else:
         fault.restart("n1")
 
 
 def error_in(node):
-    errors = [error for error in trace.troubles() if error["process"] == node]
-    return f", because of an error in line {errors[-1]['line']}: {errors[-1]['says']}" if errors else ""
+    errors = [error for error in trace.errors() if error["process"] == node]
+    return f", because of an error in line {errors[-1]['line']}: {errors[-1]['message']}" if errors else ""
 
 
 @scenario("One client sends a good request and three bad messages", checks=CHECKS, seeds=1)
@@ -77,8 +77,8 @@ async def bad_network():
     net.corrupt(1, 5, everywhere=True)
     await open_loop(60, 10, lambda i: callers[i % 3].call(random.choice(nodes), requests[i % 2], timeout=200))
     for node in nodes:
-        says = f"{node} stopped while the network damaged messages{error_in(node)}."
-        check("serves", not trace.deaths(node), says)
+        reason = f"{node} stopped while the network damaged messages{error_in(node)}."
+        check("serves", not trace.crashes(node), reason)
     await heal(200)
     for node in nodes:
         op = await read(callers[0], node)

@@ -1,7 +1,7 @@
 """An online shop keeps all product reviews on each of its servers. Customers post reviews at any server."""
 from lib.evidence import happened
 from lib.requests import ask_all
-from sim import check, client, cluster, constant, fault, heal, moment, net, now, random, scenario, sleep, trace, uniform
+from sim import check, client, cluster, constant, fault, heal, net, now, random, scenario, sleep, trace, uniform, wait_for
 
 # An exchange has at most 5 messages, one after the other: digest, ids, trade, trade, values. 2 ms are to spare.
 EXCHANGE_MS = 5 * 10 + 2
@@ -33,8 +33,8 @@ def size_between_servers(message):
 def judge_sent(missing, why):
     sent = trace.messages(type="values")
     count = sum([len(message["body"]["values"]) for message in sent])
-    says = f"{why}. The servers sent {count:,} reviews to each other (expected: at most {2 * missing:,})."
-    check("reviews-sent", count <= 2 * missing, says, sent[:20])
+    reason = f"{why}. The servers sent {count:,} reviews to each other (expected: at most {2 * missing:,})."
+    check("reviews-sent", count <= 2 * missing, reason, sent[:20])
 
 
 async def judge_reviews(name, caller, nodes, reviews, why):
@@ -59,15 +59,15 @@ async def new_reviews():
         for node in places:
             reviews.append(news.pop(0))
             op = await post(customer, node, reviews[-1])
-        await moment(sent="digest", timeout=1000)
+        await wait_for(sent="digest", timeout=1000)
         why = f"A customer posted {title(reviews[-1])} at {node} at {op.sent_at:,.0f} ms. "
         why += f"The next exchange began at {now():,.0f} ms."
         await sleep(EXCHANGE_MS)
         await judge_reviews("one-exchange", customer, nodes, reviews, why)
     largest = max(trace.messages(src="n1") + trace.messages(src="n2"), key=size_between_servers)
-    says = f"At {largest['sent_at']:,.0f} ms, {largest['src']} sent a message of type `{largest['body']['type']}` and "
-    says += f"{largest['bytes']:,} bytes (expected: at most {MESSAGE_BYTES:,} bytes)."
-    check("message-size", size_between_servers(largest) <= MESSAGE_BYTES, says, largest)
+    reason = f"At {largest['sent_at']:,.0f} ms, {largest['src']} sent a message of type `{largest['body']['type']}` and "
+    reason += f"{largest['bytes']:,} bytes (expected: at most {MESSAGE_BYTES:,} bytes)."
+    check("message-size", size_between_servers(largest) <= MESSAGE_BYTES, reason, largest)
     happened(ok_operations=18)
 
 

@@ -41,9 +41,9 @@ async def judge_reads(user, nodes, changes, since):
         known = read.body["messages"] if read.ok else []
         lacking = [op for op in changes if op.request["message"] not in known]
         op = lacking[0] if lacking else changes[0]
-        says = f"{read.node} didn't have price {op.request['message']} at {read.sent_at:,.0f} ms, {since}. "
-        says += f"A client sent it to {op.node} at {op.sent_at:,.0f} ms."
-        check("everywhere", not lacking, says, [op, read])
+        reason = f"{read.node} didn't have price {op.request['message']} at {read.sent_at:,.0f} ms, {since}. "
+        reason += f"A client sent it to {op.node} at {op.sent_at:,.0f} ms."
+        check("everywhere", not lacking, reason, [op, read])
 
 
 @scenario("25 prices change within 500 ms, and all links work", checks=["everywhere", "cost", "copies", "latency"])
@@ -59,16 +59,16 @@ async def rush():
         return
     await judge_reads(user, nodes, changes, "2.5 s after the last change")
     gossip, each = trace.messages(type="gossip"), measure.messages_per_operation(among="servers")["messages"] / 25
-    says = f"A price change took {each:.1f} messages on average (expected: at most {MESSAGES_MAX}). "
+    reason = f"A price change took {each:.1f} messages on average (expected: at most {MESSAGES_MAX}). "
     values = sum([len(batch_of(message["body"])) for message in gossip])
-    says += f"A gossip message contained {values / max(1, len(gossip)):.1f} values on average."
-    check("cost", each <= MESSAGES_MAX, says, gossip[:20])
-    says = f"Each price was sent {values / 25:.1f} times on average, although no message was lost "
-    check("copies", values <= 25 * COPIES_MAX, f"{says}(expected: at most {COPIES_MAX} times).", gossip[:20])
+    reason += f"A gossip message contained {values / max(1, len(gossip)):.1f} values on average."
+    check("cost", each <= MESSAGES_MAX, reason, gossip[:20])
+    reason = f"Each price was sent {values / 25:.1f} times on average, although no message was lost "
+    check("copies", values <= 25 * COPIES_MAX, f"{reason}(expected: at most {COPIES_MAX} times).", gossip[:20])
     begun = {op.request["message"]: (op.node, op.sent_at) for op in changes}
     took, price, node = worst(arrivals(gossip, begun, batch_of))
-    says = f"Price {price} reached {node} after {took:,.0f} ms (expected: at most {SPREAD_MS:,} ms)."
-    check("latency", took <= SPREAD_MS, says, [message for message in gossip if price in batch_of(message["body"])])
+    reason = f"Price {price} reached {node} after {took:,.0f} ms (expected: at most {SPREAD_MS:,} ms)."
+    check("latency", took <= SPREAD_MS, reason, [message for message in gossip if price in batch_of(message["body"])])
     figure("messages per price change", each, at_most=MESSAGES_MAX)
     figure("slowest price change", took, unit="ms", at_most=SPREAD_MS)
     happened(ok_operations=38)
@@ -97,8 +97,8 @@ async def backlog():
     await sleep(1000)
     for message in trace.messages(type="gossip"):
         batch, where = batch_of(message["body"]), f"{message['src']} to {message['dest']} at {message['sent_at']:,.0f} ms"
-        says = f"The message from {where} contained {len(batch)} values (expected: at most {BATCH_MAX})."
-        check("batch-size", len(batch) <= BATCH_MAX, says, message)
-        says = f"A message from {where} contained price {batch[:1]}, although all links had worked for 5 s."
-        check("stops", message["sent_at"] < since, says, message)
+        reason = f"The message from {where} contained {len(batch)} values (expected: at most {BATCH_MAX})."
+        check("batch-size", len(batch) <= BATCH_MAX, reason, message)
+        reason = f"A message from {where} contained price {batch[:1]}, although all links had worked for 5 s."
+        check("stops", message["sent_at"] < since, reason, message)
     happened(ok_operations=130, drops=1)

@@ -35,8 +35,8 @@ async def spread(broadcasts, lost, of):
         each = measure.messages_per_operation(among="servers")["messages"] / broadcasts
         # One message per node is to spare.
         most = 20 * (needed(20, lost / of) + 1)
-        says = f"A broadcast among 20 nodes took {each:,.0f} messages on average (expected: at most {most})."
-        check("cost", each <= most, says, trace.messages(type="gossip")[:20])
+        reason = f"A broadcast among 20 nodes took {each:,.0f} messages on average (expected: at most {most})."
+        check("cost", each <= most, reason, trace.messages(type="gossip")[:20])
         happened(ok_operations=broadcasts + 40)
 
 
@@ -50,8 +50,8 @@ def judge_reads(reads, broadcasts):
         missing = [read for read in reads if not read.ok or value not in read.body["messages"]]
         complete += not missing
         gaps += [f" For example, {read.node} never got value {value}." for read in missing]
-    says = f"{complete} of {broadcasts} values reached all {len(reads)} nodes (expected: at least {broadcasts - 1})."
-    check("reaches-all", complete >= broadcasts - 1, says + "".join(gaps[:1]))
+    reason = f"{complete} of {broadcasts} values reached all {len(reads)} nodes (expected: at least {broadcasts - 1})."
+    check("reaches-all", complete >= broadcasts - 1, reason + "".join(gaps[:1]))
 
 
 @scenario("8 values spread among 20 nodes", checks=["reaches-all", "cost"])
@@ -66,8 +66,8 @@ async def other_clusters():
         op = await user.call(node, {"type": "plan", "n": n, "loss": loss})
         friends, right = op.body.get("friends") if op.ok else text(op.body), needed(n, loss)
         # One more is allowed, but not more than there are other nodes.
-        says = f"fanout({n}, {loss}) returned {friends} (expected: {right})."
-        check("fan-out", friends in [right, min(right + 1, n - 1)], says, op)
+        reason = f"fanout({n}, {loss}) returned {friends} (expected: {right})."
+        check("fan-out", friends in [right, min(right + 1, n - 1)], reason, op)
     happened(ok_operations=len(PLANS))
 
 

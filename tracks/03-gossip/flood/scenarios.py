@@ -39,15 +39,15 @@ def judge(posts, last_reads):
         check("everywhere", op.ok, f"{describe(op)} got {text(op.body)} (expected: broadcast_ok).", op)
         value = op.request["message"]
         for read in reads + last_reads:
-            says = f"{read.node} didn't return value {value} at {read.sent_at:,.0f} ms. A client sent it to {op.node} "
-            says += f"at {op.sent_at:,.0f} ms, and it must reach every node within {SPREAD_MS} ms."
-            check("everywhere", value in messages(read), says, [op, read])
+            reason = f"{read.node} didn't return value {value} at {read.sent_at:,.0f} ms. A client sent it to {op.node} "
+            reason += f"at {op.sent_at:,.0f} ms, and it must reach every node within {SPREAD_MS} ms."
+            check("everywhere", value in messages(read), reason, [op, read])
             count = messages(read).count(value)
-            says = f"{read.node} returned value {value} {count} times at {read.sent_at:,.0f} ms (expected: once)."
-            check("once", count <= 1, says, read)
+            reason = f"{read.node} returned value {value} {count} times at {read.sent_at:,.0f} ms (expected: once)."
+            check("once", count <= 1, reason, read)
     each = measure.messages_per_operation(among="servers")["messages"] / len(posts)
-    says = f"A broadcast took {each:g} messages between nodes on average (expected: at most {MESSAGES_MAX})."
-    check("cost", each <= MESSAGES_MAX, says, trace.messages(type="gossip")[:20])
+    reason = f"A broadcast took {each:g} messages between nodes on average (expected: at most {MESSAGES_MAX})."
+    check("cost", each <= MESSAGES_MAX, reason, trace.messages(type="gossip")[:20])
 
 
 @scenario("A user posts value 17 at n3", checks=["everywhere", "once", "cost"], seeds=1)

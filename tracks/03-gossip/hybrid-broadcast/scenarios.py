@@ -17,9 +17,9 @@ async def post(user, nodes, node, value, within, check_name):
     check(check_name, op.ok, f"{describe(op)} got {text(op.body)} (expected: broadcast_ok).", op)
     await sleep(within)
     for read in await ask_all(user, nodes, {"type": "read"}):
-        says = f"{read.node} didn't have message {value} at {read.sent_at:,.0f} ms. A user posted it at {node} at "
-        says += f"{op.sent_at:,.0f} ms, and it must arrive within {within} ms."
-        check(check_name, read.ok and value in read.body["messages"], says, [op, read])
+        reason = f"{read.node} didn't have message {value} at {read.sent_at:,.0f} ms. A user posted it at {node} at "
+        reason += f"{op.sent_at:,.0f} ms, and it must arrive within {within} ms."
+        check(check_name, read.ok and value in read.body["messages"], reason, [op, read])
     await sleep(REPAIR_MS)
 
 
@@ -27,15 +27,15 @@ def judge_cost(nodes, links, value):
     """The message was sent once to each other server, and only its id over the links that are not in the tree."""
     copies = [message for message in trace.messages(type="gossip") if message["body"]["message"] == value]
     twice = [found for found in group(copies, lambda copy: copy["dest"]).values() if len(found) > 1]
-    says = f"Message {value} was sent {len(copies)} times between servers (expected: {len(nodes) - 1}). "
+    reason = f"Message {value} was sent {len(copies)} times between servers (expected: {len(nodes) - 1}). "
     for found in twice[:1]:
-        says += f"{found[0]['dest']} got it from {' and from '.join([copy['src'] for copy in found])}."
-    check("cost", len(copies) < len(nodes), says, copies)
+        reason += f"{found[0]['dest']} got it from {' and from '.join([copy['src'] for copy in found])}."
+    check("cost", len(copies) < len(nodes), reason, copies)
     ids = [copy["body"]["id"] for copy in copies]
     haves = [message for message in trace.messages(type="have") if message["body"]["id"] in ids]
     most = 2 * (links - len(nodes) + 1)
-    says = f"The id of message {value} was sent {len(haves)} times (expected: at most {most}, twice per lazy link)."
-    check("cost", len(haves) <= most, says, haves)
+    reason = f"The id of message {value} was sent {len(haves)} times (expected: at most {most}, twice per lazy link)."
+    check("cost", len(haves) <= most, reason, haves)
 
 
 @scenario("Four servers form a square, and users post four messages", checks=["everywhere", "cost"], seeds=1)

@@ -22,8 +22,8 @@ def start_nodes():
 async def send(caller, node, body):
     """Sends a request of a client, which the node must answer on its own."""
     op = await caller.call(node, body)
-    says = f"{describe(op)} got {text(op.body)} after {op.took():.0f} ms (expected: within {LOCAL_MS} ms)."
-    check("works-alone", op.ok and op.took() <= LOCAL_MS + 0.5, says, op)
+    reason = f"{describe(op)} got {text(op.body)} after {op.took():.0f} ms (expected: within {LOCAL_MS} ms)."
+    check("works-alone", op.ok and op.took() <= LOCAL_MS + 0.5, reason, op)
     return op
 
 
@@ -38,8 +38,8 @@ async def judge_value(name, caller, nodes, key, expected, why, witness):
     for node in nodes:
         op = await send(caller, node, {"type": "get", "key": key})
         value = op.body.get("value") if op.ok else "no value"
-        says = f"{why} At {op.sent_at:,.0f} ms {node} returned {json.dumps(value)} (expected {json.dumps(expected)})."
-        check(name, value == expected, says, [witness, op])
+        reason = f"{why} At {op.sent_at:,.0f} ms {node} returned {json.dumps(value)} (expected {json.dumps(expected)})."
+        check(name, value == expected, reason, [witness, op])
 
 
 @scenario(
@@ -97,9 +97,9 @@ async def foreign_node():
         put = await change(caller, node, key, value)
         op = await peer.call(node, {"type": "exchange", "table": {}})
         mine = op.body["table"].get(key) if op.ok else None
-        says = f"{describe(put)} was confirmed. Its entry is {json.dumps(mine)} (expected [ms, {node}, {value}])."
+        reason = f"{describe(put)} was confirmed. Its entry is {json.dumps(mine)} (expected [ms, {node}, {value}])."
         valid = isinstance(mine, list) and mine[1:] == [node, value] and mine[0] >= begun - 1
-        if not check("merge", valid, says, [put, op]):
+        if not check("merge", valid, reason, [put, op]):
             return
         other = [mine[0] + ms, name, 10 + number]
         await exchange(key, other)

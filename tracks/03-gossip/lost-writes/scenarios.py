@@ -37,8 +37,8 @@ class Writes:
                 known.append(value)
             for value in [value for value in self.keys[key] if self.all[value]["op"].ok and value not in known]:
                 op = self.all[value]["op"]
-                says = f"{describe(op)} was confirmed, and nobody replaced it. At {get.sent_at:,.0f} ms, {node} has "
-                check("no-lost-write", False, f"{says}{get.body['values'] if get.ok else 'no response'}.", [op, get])
+                reason = f"{describe(op)} was confirmed, and nobody replaced it. At {get.sent_at:,.0f} ms, {node} has "
+                check("no-lost-write", False, f"{reason}{get.body['values'] if get.ok else 'no response'}.", [op, get])
         check("no-lost-write", True)
 
 
@@ -47,8 +47,8 @@ async def judge_only(name, caller, nodes, op, why):
     for node in nodes:
         get = await caller.call(node, {"type": "get", "key": op.request["key"]})
         values = get.body["values"] if get.ok else "no response"
-        says = f"{describe(op)} {why} At {get.sent_at:,.0f} ms, {node} has {values} (expected: [{op.request['value']}])."
-        check(name, values == [op.request["value"]], says, [op, get])
+        reason = f"{describe(op)} {why} At {get.sent_at:,.0f} ms, {node} has {values} (expected: [{op.request['value']}])."
+        check(name, values == [op.request["value"]], reason, [op, get])
 
 
 @scenario(
@@ -63,7 +63,7 @@ async def partition():
         cut = net.isolate("n3")
         for node in [near, near, far, near]:
             await writes.write(caller, node, "cart")
-        net.mend(cut)
+        net.heal(cut)
         await sleep(SPREAD_MS)
         await writes.judge(caller, nodes)
     op = await writes.write(caller, random.choice(nodes), "cart")

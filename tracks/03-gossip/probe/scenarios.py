@@ -1,7 +1,7 @@
 """Nodes find out which of the others have crashed. Every second, each node pings one of them."""
 from lib.evidence import group, happened, most_within
 from lib.requests import describe, text
-from sim import check, client, cluster, constant, exponential, fault, heal, moment, net, now, random, scenario, sleep
+from sim import check, client, cluster, constant, exponential, fault, heal, net, now, random, scenario, sleep, wait_for
 from sim import trace, view, watch
 
 TURN_MS = 1000
@@ -20,8 +20,8 @@ PINGS_MAX = 12
 
 def judge_rate(nodes):
     rate = 1000 * trace.stats()["sent"] / len(nodes) / now()
-    says = f"Each node sent {rate:.1f} messages a second on average (expected: at most {RATE_MAX})."
-    check("message-rate", rate <= RATE_MAX, says)
+    reason = f"Each node sent {rate:.1f} messages a second on average (expected: at most {RATE_MAX})."
+    check("message-rate", rate <= RATE_MAX, reason)
 
 
 @scenario("Two of eight nodes crash, and restart later", checks=["finds-dead", "comes-back", "helper", "message-rate"])
@@ -31,21 +31,21 @@ async def crashes():
     request = {"type": "ping_req", "target": first}
     await sleep(random.randint(1000, 2000))
     op = await visitor.call(helper, request, timeout=2000)
-    says = f"{describe(op)} got {text(op.body)}. {first} was up, so ping_req_ok was expected within 800 ms."
-    check("helper", op.ok and op.body.get("target") == first and op.took() <= 800, says, op)
+    reason = f"{describe(op)} got {text(op.body)}. {first} was up, so ping_req_ok was expected within 800 ms."
+    check("helper", op.ok and op.body.get("target") == first and op.took() <= 800, reason, op)
     fault.power_cut([first, second])
     found_at = now() + FOUND_MS
-    if await moment(sent="ping_req", timeout=10_000):
+    if await wait_for(sent="ping_req", timeout=10_000):
         asked = trace.messages(type="ping_req")[-1]
         node, target = asked["src"], asked["body"].get("target")
         # Before it asked for help, the node pinged the target itself. That was the beginning of its turn.
         for ping in trace.messages(src=node, dest=target, type="ping")[-1:]:
             await sleep(ping["sent_at"] + TURN_MS + 10 - now())
-            says = f"{target} was down. {node} pinged it at {ping['sent_at']:,.0f} ms, and didn't suspect it 1 s later."
-            check("finds-dead", target in view(node)["suspects"], says, ping)
+            reason = f"{target} was down. {node} pinged it at {ping['sent_at']:,.0f} ms, and didn't suspect it 1 s later."
+            check("finds-dead", target in view(node)["suspects"], reason, ping)
     op = await visitor.call(helper, request, timeout=2000)
-    says = f"{describe(op)} got {text(op.body)}, but {first} was down (expected: no response)."
-    check("helper", op.body is None, says, op)
+    reason = f"{describe(op)} got {text(op.body)}, but {first} was down (expected: no response)."
+    check("helper", op.body is None, reason, op)
     await sleep(found_at - now())
     watch()
     await sleep(7 * TURN_MS)
@@ -65,8 +65,8 @@ async def cut_link():
     check.always("cut-link", field="suspects", one_of=[[]])
     for node, pings in group(trace.messages(type="ping"), lambda ping: ping["dest"]).items():
         most, begin = most_within(TURN_MS, [ping["sent_at"] for ping in pings])
-        says = f"{node} got {most} pings within a second, from {begin:,.0f} ms on (expected: at most {PINGS_MAX})."
-        check("spread-out", most <= PINGS_MAX, says, pings[:20])
+        reason = f"{node} got {most} pings within a second, from {begin:,.0f} ms on (expected: at most {PINGS_MAX})."
+        check("spread-out", most <= PINGS_MAX, reason, pings[:20])
     happened(messages=200, cuts=1)
 
 
@@ -85,10 +85,10 @@ async def lossy():
         false += [f"{node} suspected {name}" for node, name in suspects if name != down and (node, name) not in before]
         before = suspects
         for node in nodes if now() > FOUND_OF_16_MS else []:
-            says = f"{down} crashed at 0 ms, but at {now():,.0f} ms {node} didn't suspect it (expected: after 30 s)."
-            check("finds-dead", (node, down) in suspects, says)
-    says = f"Live nodes were suspected {len(false)} times (expected: at most {FALSE_MAX}). The last: {false[-1:]}."
-    check("false-suspicions", len(false) <= FALSE_MAX, says)
+            reason = f"{down} crashed at 0 ms, but at {now():,.0f} ms {node} didn't suspect it (expected: after 30 s)."
+            check("finds-dead", (node, down) in suspects, reason)
+    reason = f"Live nodes were suspected {len(false)} times (expected: at most {FALSE_MAX}). The last: {false[-1:]}."
+    check("false-suspicions", len(false) <= FALSE_MAX, reason)
     judge_rate(nodes)
     check.load_balance("spread-out", at_most=2)
     happened(messages=500, drops=50)

@@ -32,8 +32,8 @@ async def post(user, node, value):
 
 
 def judge_response(op):
-    says = f"{describe(op)} got {text(op.body)} within {RESPONSE_MS} ms. A node must not wait for its neighbours."
-    check("available", op.ok, says, op)
+    reason = f"{describe(op)} got {text(op.body)} within {RESPONSE_MS} ms. A node must not wait for its neighbours."
+    check("available", op.ok, reason, op)
 
 
 async def judge_reads(user, nodes, values):
@@ -41,9 +41,9 @@ async def judge_reads(user, nodes, values):
     for read in await ask_all(user, nodes, {"type": "read"}, timeout=RESPONSE_MS):
         judge_response(read)
         for value in values if read.ok else []:
-            says = f"{read.node} didn't return value {value} at {read.sent_at:,.0f} ms, although all links had worked "
-            says += f"for {SPREAD_MS:,} ms."
-            check("everywhere", value in read.body["messages"], says, read)
+            reason = f"{read.node} didn't return value {value} at {read.sent_at:,.0f} ms, although all links had worked "
+            reason += f"for {SPREAD_MS:,} ms."
+            check("everywhere", value in read.body["messages"], reason, read)
 
 
 async def judge_silence():
@@ -53,9 +53,9 @@ async def judge_silence():
     await sleep(1000)
     late = [message for message in trace.messages(type="gossip") if message["sent_at"] >= since]
     for message in late[:1]:
-        says = f"{message['src']} still sent value {message['body'].get('message')} to {message['dest']} at "
-        says += f"{message['sent_at']:,.0f} ms. Every value should have been acknowledged by {since:,.0f} ms."
-        check("stops", False, says, message)
+        reason = f"{message['src']} still sent value {message['body'].get('message')} to {message['dest']} at "
+        reason += f"{message['sent_at']:,.0f} ms. Every value should have been acknowledged by {since:,.0f} ms."
+        check("stops", False, reason, message)
     check("stops", not late)
 
 
@@ -76,9 +76,9 @@ async def no_faults():
         await sleep(SPREAD_MS)
         await judge_reads(user, nodes, range(30))
         each = measure.messages_per_operation(among="servers")["messages"] / 30
-        says = f"All links worked, but a broadcast took {each:.1f} messages on average "
-        says += f"(expected: at most {MESSAGES_MAX})."
-        check("cost", each <= MESSAGES_MAX, says, trace.messages(type="gossip")[:20])
+        reason = f"All links worked, but a broadcast took {each:.1f} messages on average "
+        reason += f"(expected: at most {MESSAGES_MAX})."
+        check("cost", each <= MESSAGES_MAX, reason, trace.messages(type="gossip")[:20])
         happened(ok_operations=30)
 
 

@@ -2,7 +2,7 @@
 from lib.evidence import happened, limited, most_within
 from lib.faults import crash
 from lib.requests import ask_all, describe, open_loop, text
-from sim import check, client, cluster, constant, fault, heal, measure, moment, net, now, random, scenario, sleep, trace
+from sim import check, client, cluster, constant, fault, heal, measure, net, now, random, scenario, sleep, trace, wait_for
 
 ROUND_MS = 200
 # With push and pull, 12 servers need 3 rounds on average. In 20,000 simulated runs, none needed more than 6.
@@ -32,16 +32,16 @@ async def judge_reads(user, nodes, changes):
     for read in await ask_all(user, nodes, {"type": "read"}):
         lacking = [op for op in changes if op.request["message"] not in prices(read)]
         op = lacking[0] if lacking else changes[0]
-        says = f"{read.node} didn't have price {op.request['message']} at {read.sent_at:,.0f} ms, although all servers "
-        says += f"had worked for 3 s. A client sent it to {op.node} at {op.sent_at:,.0f} ms."
-        check("everywhere", not lacking, says, [op, read])
+        reason = f"{read.node} didn't have price {op.request['message']} at {read.sent_at:,.0f} ms, although all servers "
+        reason += f"had worked for 3 s. A client sent it to {op.node} at {op.sent_at:,.0f} ms."
+        check("everywhere", not lacking, reason, [op, read])
 
 
 def judge_cost(nodes):
     sent, begun = measure.messages_per_operation(among="servers")["messages"], now() // ROUND_MS + 1
-    says = f"In {begun:.0f} rounds, {len(nodes)} servers sent {sent:,} messages. "
-    says += f"That is {sent / begun / len(nodes):.1f} per server and round (expected: at most 2)."
-    check("cost", sent <= 2 * begun * len(nodes), says, trace.messages(type="offer")[-5:])
+    reason = f"In {begun:.0f} rounds, {len(nodes)} servers sent {sent:,} messages. "
+    reason += f"That is {sent / begun / len(nodes):.1f} per server and round (expected: at most 2)."
+    check("cost", sent <= 2 * begun * len(nodes), reason, trace.messages(type="offer")[-5:])
 
 
 @scenario("n5 is down when a price changes at n1", checks=["everywhere", "cost"], seeds=1)
@@ -79,16 +79,16 @@ async def restarts():
     await judge_reads(user, nodes, changes)
     offers = trace.messages(type="offer")
     most, begin = most_within(TOGETHER_MS, [offer["sent_at"] for offer in offers])
-    says = f"{most} of 12 servers sent an offer between {begin:,.0f} and {begin + TOGETHER_MS:,.0f} ms "
-    check("spread-out", most <= TOGETHER_MAX, f"{says}(expected: at most {TOGETHER_MAX}).", offers[:12])
+    reason = f"{most} of 12 servers sent an offer between {begin:,.0f} and {begin + TOGETHER_MS:,.0f} ms "
+    check("spread-out", most <= TOGETHER_MAX, f"{reason}(expected: at most {TOGETHER_MAX}).", offers[:12])
     for node in random.sample(nodes, 5):
         await crash(node, down_ms=50)  # Responses to its earlier offers are lost.
         restarted_at = now()
-        responded = await moment(delivered="rest", dest=node, timeout=1000)
+        responded = await wait_for(delivered="rest", dest=node, timeout=1000)
         read = await user.call(node, {"type": "read"})
-        says = f"{node} restarted at {restarted_at:,.0f} ms and received {'a' if responded else 'no'} `rest` message. "
-        says += f"At {now():,.0f} ms it had {len(prices(read))} prices (expected: {len(changes)})."
-        check("restart", responded and len(prices(read)) == len(changes), says, read)
+        reason = f"{node} restarted at {restarted_at:,.0f} ms and received {'a' if responded else 'no'} `rest` message. "
+        reason += f"At {now():,.0f} ms it had {len(prices(read))} prices (expected: {len(changes)})."
+        check("restart", responded and len(prices(read)) == len(changes), reason, read)
     judge_cost(nodes)
     happened(restarts=5, ok_operations=22)
 
@@ -99,9 +99,9 @@ async def foreign_server():
     for price in [3, 5]:
         await user.call(node, {"type": "broadcast", "message": price})
     op = await peer.call(node, {"type": "offer", "messages": [3, 8]})
-    says = f"{node} had the prices 3 and 5. {describe(op)} got {text(op.body)} (expected: rest with 5 only)."
-    check("exchange", op.ok and op.body.get("messages") == [5], says, op)
+    reason = f"{node} had the prices 3 and 5. {describe(op)} got {text(op.body)} (expected: rest with 5 only)."
+    check("exchange", op.ok and op.body.get("messages") == [5], reason, op)
     read = await user.call(node, {"type": "read"})
-    says = f"{describe(op)} offered price 8, but {node} didn't have it at {read.sent_at:,.0f} ms."
-    check("exchange", 8 in prices(read), says, [op, read])
+    reason = f"{describe(op)} offered price 8, but {node} didn't have it at {read.sent_at:,.0f} ms."
+    check("exchange", 8 in prices(read), reason, [op, read])
     happened(ok_operations=3)

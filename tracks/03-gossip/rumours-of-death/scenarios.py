@@ -32,9 +32,9 @@ def judge_state(name, nodes, member, expected, why):
     check(name, True)
     for node in nodes:
         found = state(node, member)
-        says = f"{why} At {now():,.0f} ms, {node}'s list said that it is {words(found)}. Expected: {expected}."
+        reason = f"{why} At {now():,.0f} ms, {node}'s list said that it is {words(found)}. Expected: {expected}."
         if found[0] != expected and node != member:
-            check(name, False, says, news_about(member))
+            check(name, False, reason, news_about(member))
 
 
 def news_about(member):
@@ -77,8 +77,8 @@ async def pause():
     await sleep(3 * PERIOD_MS)  # A suspicion that is still there ends within this time.
     for message in trace.messages(type="ping") + trace.messages(type="ping_ok"):
         dead = [update["name"] for update in message["body"]["updates"] if update["state"] == "dead"]
-        says = f"At {message['sent_at']:,.0f} ms, {message['src']} told {message['dest']} that {' and '.join(dead)} "
-        check("false-death", not dead, says + "is dead. But no server had crashed.", message)
+        reason = f"At {message['sent_at']:,.0f} ms, {message['src']} told {message['dest']} that {' and '.join(dead)} "
+        check("false-death", not dead, reason + "is dead. But no server had crashed.", message)
     happened(messages=100, pauses=1)
 
 
@@ -104,15 +104,15 @@ async def wrong_order():
     ]:
         op, before = await tell(member, claim), newest
         newest = claim if newer else newest
-        says = f"{node}'s list said that {member} is {words(before)}. Then it heard: {words(claim)}. "
+        reason = f"{node}'s list said that {member} is {words(before)}. Then it heard: {words(claim)}. "
         known = state(node, member)
-        check("newer-wins", known == newest, f"{says}Now its list says {words(known)}. Expected: {words(newest)}.", op)
+        check("newer-wins", known == newest, f"{reason}Now its list says {words(known)}. Expected: {words(newest)}.", op)
         passed_on = newest in told(op, member)
-        check("newer-wins", passed_on, f"{says}It didn't tell the next node that {member} is {words(newest)}.", op)
+        check("newer-wins", passed_on, f"{reason}It didn't tell the next node that {member} is {words(newest)}.", op)
     for claim in [("suspect", 0), ("dead", 5)]:
         op = await tell(node, claim)
         answer = (told(op, node) or [("nothing", 0)])[0]
-        says = f"{node} heard that it is {words(claim)} itself. It answered: {words(answer)}. "
-        says += f"Expected: alive, with an incarnation above {claim[1]}."
-        check("refutes", answer[0] == "alive" and answer[1] > claim[1], says, op)
+        reason = f"{node} heard that it is {words(claim)} itself. It answered: {words(answer)}. "
+        reason += f"Expected: alive, with an incarnation above {claim[1]}."
+        check("refutes", answer[0] == "alive" and answer[1] > claim[1], reason, op)
     happened(ok_operations=11)

@@ -36,9 +36,9 @@ async def judge_reads(user, nodes, changes, since):
         known = read.body["messages"] if read.ok else []
         lacking = [op for op in changes if op.request["message"] not in known]
         op = lacking[0] if lacking else changes[0]
-        says = f"{read.node} didn't have price {op.request['message']} at {read.sent_at:,.0f} ms, {since}. "
-        says += f"A client sent it to {op.node} at {op.sent_at:,.0f} ms."
-        check("everywhere", not lacking, says, [op, read])
+        reason = f"{read.node} didn't have price {op.request['message']} at {read.sent_at:,.0f} ms, {since}. "
+        reason += f"A client sent it to {op.node} at {op.sent_at:,.0f} ms."
+        check("everywhere", not lacking, reason, [op, read])
 
 
 async def judge_silence():
@@ -47,9 +47,9 @@ async def judge_silence():
     await sleep(1000)
     late = [message for message in trace.messages(type="gossip") if message["sent_at"] >= since]
     for message in late[:1]:
-        says = f"{message['src']} still sent price {message['body'].get('message')} to {message['dest']} at "
-        says += f"{message['sent_at']:,.0f} ms, although all links had worked for 5 s."
-        check("stops", False, says, message)
+        reason = f"{message['src']} still sent price {message['body'].get('message')} to {message['dest']} at "
+        reason += f"{message['sent_at']:,.0f} ms, although all links had worked for 5 s."
+        check("stops", False, reason, message)
     check("stops", not late)
 
 
@@ -77,15 +77,15 @@ async def no_faults():
     await judge_reads(user, nodes, changes, "a second after the last change")
     gossip = trace.messages(type="gossip")
     took, price, node = worst(arrivals(gossip, {op.request["message"]: (op.node, op.sent_at) for op in changes}))
-    says = f"Price {price} reached {node} after {took:.0f} ms (expected: at most {SPREAD_MS} ms)."
-    check("latency", took <= SPREAD_MS, says, [message for message in gossip if message["body"]["message"] == price])
+    reason = f"Price {price} reached {node} after {took:.0f} ms (expected: at most {SPREAD_MS} ms)."
+    check("latency", took <= SPREAD_MS, reason, [message for message in gossip if message["body"]["message"] == price])
     each = measure.messages_per_operation(among="servers")["messages"] / 8
-    says = f"A broadcast took {each:.1f} messages on average, although no message was lost "
-    check("cost", each <= MESSAGES_MAX, f"{says}(expected: at most {MESSAGES_MAX}).", gossip[:20])
+    reason = f"A broadcast took {each:.1f} messages on average, although no message was lost "
+    check("cost", each <= MESSAGES_MAX, f"{reason}(expected: at most {MESSAGES_MAX}).", gossip[:20])
     for copies in group(gossip, lambda message: f"{message['src']} {message['body']['message']}").values():
         count = len(group(copies, lambda message: message["dest"]))
-        says = f"{copies[0]['src']} sent price {copies[0]['body']['message']} to {count} servers "
-        check("fair-load", count <= SENDS_MAX, f"{says}(expected: at most {SENDS_MAX}).", copies)
+        reason = f"{copies[0]['src']} sent price {copies[0]['body']['message']} to {count} servers "
+        check("fair-load", count <= SENDS_MAX, f"{reason}(expected: at most {SENDS_MAX}).", copies)
     figure("messages per broadcast", each, at_most=MESSAGES_MAX)
     figure("slowest price", took, unit="ms", at_most=SPREAD_MS)
     happened(ok_operations=21)

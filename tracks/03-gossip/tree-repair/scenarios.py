@@ -16,17 +16,17 @@ async def change(user, nodes, node, value, within, check_name="everywhere", dead
     check(check_name, op.ok, f"{describe(op)} got {text(op.body)} (expected: broadcast_ok).", op)
     await sleep(op.sent_at + within - now())
     for read in await ask_all(user, [name for name in nodes if name not in dead], {"type": "read"}):
-        says = f"{read.node} didn't have value {value}, which a client had sent to {node} at {op.sent_at:,.0f} ms "
-        says += f"(expected: within {within} ms)." + (f" {' and '.join(dead)} had crashed." if dead else "")
-        check(check_name, read.ok and value in read.body["messages"], says, [op, read])
+        reason = f"{read.node} didn't have value {value}, which a client had sent to {node} at {op.sent_at:,.0f} ms "
+        reason += f"(expected: within {within} ms)." + (f" {' and '.join(dead)} had crashed." if dead else "")
+        check(check_name, read.ok and value in read.body["messages"], reason, [op, read])
 
 
 def judge_once(nodes):
     copies = [copy for copy in trace.messages(type="gossip") if copy["delivered"] and copy["dest"] in nodes]
     for found in group(copies, lambda copy: f"{copy['dest']} {copy['body']['message']}").values():
-        says = f"{found[0]['dest']} got value {found[0]['body']['message']} {len(found)} times: from "
-        says += f"{' and from '.join([copy['src'] for copy in found])} (expected: once)."
-        check("once", len(found) == 1, says, found)
+        reason = f"{found[0]['dest']} got value {found[0]['body']['message']} {len(found)} times: from "
+        reason += f"{' and from '.join([copy['src'] for copy in found])} (expected: once)."
+        check("once", len(found) == 1, reason, found)
 
 
 @scenario("The root of 11 servers crashes, and two prices change", checks=["everywhere", "remembers", "once"], seeds=1)
@@ -59,8 +59,8 @@ async def two_in_a_row():
     await heal(BACK_MS)
     for read in await ask_all(user, dead, {"type": "read"}):
         missing = [value for value in range(1, 5) if not read.ok or value not in read.body["messages"]]
-        says = f"{read.node} restarted {BACK_MS:,} ms before {read.sent_at:,.0f} ms, but lacked the values {missing}."
-        check("catches-up", not missing, says, read)
+        reason = f"{read.node} restarted {BACK_MS:,} ms before {read.sent_at:,.0f} ms, but lacked the values {missing}."
+        check("catches-up", not missing, reason, read)
     for value in range(5, 8):
         await change(user, nodes, random.choice(nodes), value, longest, "catches-up")
     judge_once(nodes)

@@ -27,20 +27,20 @@ async def change(user, nodes, node, value):
     check("everywhere", op.ok, f"{describe(op)} got {text(op.body)} (expected: broadcast_ok).", op)
     await sleep(op.sent_at + SPREAD_MS - op.done_at)
     for read in await ask_all(user, nodes, {"type": "read"}):
-        says = f"{read.node} didn't return value {value} at {read.sent_at:,.0f} ms. A client sent it to {node} at "
-        says += f"{op.sent_at:,.0f} ms, and it must reach every node within {SPREAD_MS} ms."
-        check("everywhere", read.ok and value in read.body["messages"], says, [op, read])
+        reason = f"{read.node} didn't return value {value} at {read.sent_at:,.0f} ms. A client sent it to {node} at "
+        reason += f"{op.sent_at:,.0f} ms, and it must reach every node within {SPREAD_MS} ms."
+        check("everywhere", read.ok and value in read.body["messages"], reason, [op, read])
 
 
 def judge_messages(nodes, broadcasts):
     each, most = measure.messages_per_operation(among="servers")["messages"] / broadcasts, len(nodes) - 1
-    says = f"A broadcast to {most} other nodes took {each:g} messages on average (expected: at most {most})."
-    check("cost", each <= most, says, trace.messages(type="gossip")[:20])
+    reason = f"A broadcast to {most} other nodes took {each:g} messages on average (expected: at most {most})."
+    check("cost", each <= most, reason, trace.messages(type="gossip")[:20])
     sends = group(trace.messages(type="gossip"), lambda message: f"{message['src']} {message['body']['message']}")
     for copies in sends.values():
-        says = f"{copies[0]['src']} sent value {copies[0]['body']['message']} to {len(copies)} nodes "
-        says += f"(expected: at most {SENDS_MAX})."
-        check("fair-load", len(copies) <= SENDS_MAX, says, copies)
+        reason = f"{copies[0]['src']} sent value {copies[0]['body']['message']} to {len(copies)} nodes "
+        reason += f"(expected: at most {SENDS_MAX})."
+        check("fair-load", len(copies) <= SENDS_MAX, reason, copies)
 
 
 @scenario("A price changes, and 11 servers must know it", checks=CHECKS, seeds=1)

@@ -26,8 +26,8 @@ async def change(user, node, kind, token):
 
 
 def judge_response(op):
-    says = f"{describe(op)} got {text(op.body)} after {op.took():.0f} ms (expected: a response within {LOCAL_MS} ms)."
-    check("works-alone", op.ok and op.took() <= LOCAL_MS + 0.5, says, op)
+    reason = f"{describe(op)} got {text(op.body)} after {op.took():.0f} ms (expected: a response within {LOCAL_MS} ms)."
+    check("works-alone", op.ok and op.took() <= LOCAL_MS + 0.5, reason, op)
 
 
 async def judge_reads(user, nodes, changes, names=("keeps-added", "stays-removed")):
@@ -40,9 +40,9 @@ async def judge_reads(user, nodes, changes, names=("keeps-added", "stays-removed
             token, is_add = op.request["element"], op.request["type"] == "add"
             if is_add and token in removed:
                 continue
-            says = f"{describe(op)} was confirmed, but {read.node} {'did not return' if is_add else 'returned'} token "
-            says += f"{token} at {read.sent_at:,.0f} ms."
-            check(names[0] if is_add else names[1], (token in tokens) == is_add, says, [op, read])
+            reason = f"{describe(op)} was confirmed, but {read.node} {'did not return' if is_add else 'returned'} token "
+            reason += f"{token} at {read.sent_at:,.0f} ms."
+            check(names[0] if is_add else names[1], (token in tokens) == is_add, reason, [op, read])
 
 
 @scenario("Token 17 is revoked at n1", checks=["keeps-added", "stays-removed", "works-alone"], seeds=1)

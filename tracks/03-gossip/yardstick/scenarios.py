@@ -19,8 +19,8 @@ async def run_cluster(n, lost, of):
     net.loss(lost, of)
     started = await ask_all(caller, nodes, {"type": "begin", "loss": loss})
     interval = started[0].body.get("period") if started[0].ok else None
-    says = f"period({n}, {loss}) returned {interval} (expected: a number of ms, at least 1)."
-    if not check("fast-enough", isinstance(interval, (int, float)) and interval >= 1, says, started[0]):
+    reason = f"period({n}, {loss}) returned {interval} (expected: a number of ms, at least 1)."
+    if not check("fast-enough", isinstance(interval, (int, float)) and interval >= 1, reason, started[0]):
         return
     await sleep(random.randint(500, 600))
     begun, sent = clock.true_time(), trace.stats()["sent"]
@@ -42,10 +42,10 @@ async def run_cluster(n, lost, of):
     figure("time to reach all nodes, p99", p99, unit="ms", at_most=SPREAD_MS)
     figure("messages per second", per_second, at_most=most)
     network = f"{n} nodes with an interval of {interval} ms and {loss:.0%} loss"
-    says = f"{network}: 1% of the writes needed {p99:,.0f} ms or more to reach all nodes (at most {SPREAD_MS:,} ms)."
-    check("fast-enough", p99 <= SPREAD_MS, says)
-    says = f"{network} sent {per_second:,.0f} messages per second (at most {most:,.0f})."
-    check("few-messages", per_second <= most, says)
+    reason = f"{network}: 1% of the writes needed {p99:,.0f} ms or more to reach all nodes (at most {SPREAD_MS:,} ms)."
+    check("fast-enough", p99 <= SPREAD_MS, reason)
+    reason = f"{network} sent {per_second:,.0f} messages per second (at most {most:,.0f})."
+    check("few-messages", per_second <= most, reason)
     op = await caller.call(nodes[0], {"type": "report", "notes": notes, "at": at})
     for name, expected in [("p50", p50), ("p99", p99)]:
         got = op.body.get(name) if op.ok else None
@@ -53,8 +53,8 @@ async def run_cluster(n, lost, of):
         check("percentiles", right, f"The report says {name} = {got} ms (expected: {expected} ms).", op)
     await heal(SPREAD_MS)
     for get in await ask_all(caller, nodes, {"type": "get", "key": "setting-0"}):
-        says = f"2 s after all messages arrive again, {get.node} returned {text(get.body)} (expected: value 0)."
-        check("fast-enough", get.ok and get.body["value"] == 0, says, get)
+        reason = f"2 s after all messages arrive again, {get.node} returned {text(get.body)} (expected: value 0)."
+        check("fast-enough", get.ok and get.body["value"] == 0, reason, get)
     happened(ok_operations=2 * WRITES)
 
 

@@ -3,7 +3,7 @@
 from sim import net, sleep
 
 
-async def storm():
+async def fault_schedule():
     net.loss(1, 4)
     await sleep(5500)
     net.heal()
