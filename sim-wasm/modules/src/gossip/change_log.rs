@@ -1,6 +1,7 @@
 //! Shared code of the replicated stores: a write-ahead log of local changes, and anti-entropy rounds with a
 //! random peer.
 
+use crate::kit::error_codes::UNAVAILABLE;
 use crate::kit::{Fields, Message, NodeContext};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
@@ -70,7 +71,7 @@ impl PendingChanges {
     /// unavailable).
     pub(super) fn write(&mut self, delta: Value, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if context.append_line(LOG_FILE, &delta.to_json()).is_err() {
-            return context.reply_error(message, 11, "the disk is full");
+            return context.reply_error(message, UNAVAILABLE, "the disk is full");
         }
         self.last_token += 1;
         context.sync(LOG_FILE, self.last_token);

@@ -34,6 +34,7 @@
 //! | client | `read {}` | `read_ok {messages}` |
 
 use super::values::BroadcastValues;
+use crate::kit::error_codes::MALFORMED;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
 use crate::{Module, ModuleRole};
 use std::collections::{BTreeMap, BTreeSet};
@@ -217,7 +218,7 @@ impl Protocol for DigestSync {
                 context.reply(message, "load_ok", []);
             }
             "broadcast" if message.text("message").is_none() => {
-                context.reply_error(message, 12, "a broadcast has a message, which is a text");
+                context.reply_error(message, MALFORMED, "a broadcast has a message, which is a text");
             }
             _ => {
                 let new_index = self.values.handle_client_request(message, context);

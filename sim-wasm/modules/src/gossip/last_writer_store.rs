@@ -19,6 +19,7 @@
 //! Duplicate Databases (RFC 677, 1975), with a Lamport clock (1978).
 
 use super::change_log::{PendingChanges, read_change_log, run_round, start_rounds};
+use crate::kit::error_codes::MALFORMED;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
@@ -98,7 +99,9 @@ impl LastWriterStore {
     /// Assigns a timestamp to a change and logs it. The change is merged once it is durable, and a newer
     /// entry may arrive before that.
     fn write(&mut self, message: &Message<'_>, value: Value, context: &mut NodeContext<'_, '_>) {
-        let Some(key) = message.text("key") else { return context.reply_error(message, 12, "a key is text") };
+        let Some(key) = message.text("key") else {
+            return context.reply_error(message, MALFORMED, "a key is text");
+        };
         let clock_ms = i64::try_from(context.clock_ms()).unwrap_or(i64::MAX);
         self.newest_ms = clock_ms.max(self.newest_ms.saturating_add(1));
         let entry = vec![Value::Int(self.newest_ms), Value::text(context.name(context.me())), value];

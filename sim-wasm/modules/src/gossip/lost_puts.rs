@@ -12,6 +12,7 @@
 //!
 //! A history has the form `{changes: [{read, value, ok}], last: {key: [value]}}`.
 
+use crate::kit::error_codes::MALFORMED;
 use crate::kit::{Message, NodeContext, list};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
@@ -33,7 +34,7 @@ pub(super) fn handle_request(message: &Message<'_>, context: &mut NodeContext<'_
             context.reply(message, "plan_ok", [("plan", plan)]);
         }
         ("audit", Some(history)) => context.reply(message, "audit_ok", [("lost", lost_values(history))]),
-        ("audit", None) => context.reply_error(message, 12, "an audit is made of a history"),
+        ("audit", None) => context.reply_error(message, MALFORMED, "an audit is made of a history"),
         _ => {}
     }
 }

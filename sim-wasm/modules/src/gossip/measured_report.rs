@@ -2,6 +2,7 @@
 
 use super::last_writer_store::LwwTimestamp;
 use super::measured_store::CONVERGENCE_TARGET_MS;
+use crate::kit::error_codes::MALFORMED;
 use crate::kit::{Message, NodeContext};
 use trace::Value;
 
@@ -25,7 +26,7 @@ pub(super) fn handle_request(message: &Message<'_>, context: &mut NodeContext<'_
     let (Some(Value::Map(measurements)), Some(now_ms)) =
         (message.get("notes"), message.get("at").and_then(parse_ms))
     else {
-        return context.reply_error(message, 12, "a report is made of notes, and of the time now");
+        return context.reply_error(message, MALFORMED, "a report is made of notes, and of the time now");
     };
     let nodes: Vec<NodeMeasurements> =
         measurements.iter().map(|(node, value)| parse_measurements(node, value)).collect();

@@ -40,6 +40,7 @@
 use super::fixed_point::{FRACTION_BITS, MILLION, ln, ln_ln, parse_ppm};
 use super::last_writer_store::{KeyUpdate, LastWriterStore, LwwTimestamp};
 use super::measured_report;
+use crate::kit::error_codes::MALFORMED;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
 use crate::{Module, ModuleRole};
 use trace::Value;
@@ -83,7 +84,7 @@ fn period_ms(n: u64, loss_ppm: u64) -> u64 {
 impl MeasuredStore {
     fn on_begin(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(loss_ppm) = message.get("loss").and_then(parse_ppm) else {
-            return context.reply_error(message, 12, "a begin has a loss from 0 to 1");
+            return context.reply_error(message, MALFORMED, "a begin has a loss from 0 to 1");
         };
         self.period_ms = period_ms(context.nodes().len() as u64, loss_ppm);
         let period = Value::Int(self.period_ms.cast_signed());

@@ -19,6 +19,7 @@
 
 use super::fixed_point::{FRACTION_BITS, MILLION, ln, parse_ppm};
 use super::values::BroadcastValues;
+use crate::kit::error_codes::MALFORMED;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use trace::Value;
@@ -66,7 +67,7 @@ impl RandomCast {
                 self.expected_loss_ppm = loss_ppm;
                 context.reply(message, "expect_ok", []);
             }
-            None => context.reply_error(message, 12, "an expect has a loss from 0 to 1"),
+            None => context.reply_error(message, MALFORMED, "an expect has a loss from 0 to 1"),
         }
     }
 }
@@ -75,7 +76,11 @@ impl RandomCast {
 fn on_plan(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
     let n = message.int("n").and_then(|n| u64::try_from(n).ok()).filter(|n| *n > 0);
     let (Some(n), Some(loss_ppm)) = (n, message.get("loss").and_then(parse_ppm)) else {
-        return context.reply_error(message, 12, "a plan has a number of nodes, n, and a loss from 0 to 1");
+        return context.reply_error(
+            message,
+            MALFORMED,
+            "a plan has a number of nodes, n, and a loss from 0 to 1",
+        );
     };
     let count = i64::try_from(fanout(n, loss_ppm)).unwrap_or(i64::MAX);
     context.reply(message, "plan_ok", [("friends", Value::Int(count))]);

@@ -16,6 +16,7 @@
 //! This is the 2P-Set of Shapiro, Preguiça, Baquero and Zawirski, Conflict-free Replicated Data Types (2011).
 
 use super::change_log::{PendingChanges, read_change_log, run_round, start_rounds};
+use crate::kit::error_codes::MALFORMED;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeSet;
@@ -50,7 +51,7 @@ impl TwoPhaseSet {
     /// Logs a change. It is applied and acknowledged once it is durable.
     fn write(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(element) = message.int("element") else {
-            return context.reply_error(message, 12, "an element is a whole number");
+            return context.reply_error(message, MALFORMED, "an element is a whole number");
         };
         let (one, none) = (list([Value::Int(element)]), list([]));
         let (added, removed) = if message.kind == "add" { (one, none) } else { (none, one) };

@@ -10,6 +10,7 @@
 //!
 //! Other requests get error 10 (not supported). A broadcast without a value gets error 12 (malformed).
 
+use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED};
 use crate::kit::{Message, NodeContext, list};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -66,14 +67,16 @@ impl BroadcastValues {
                 context.reply(message, "broadcast_ok", []);
                 return self.insert(value);
             }
-            ("broadcast", None) => context.reply_error(message, 12, "a broadcast has a message"),
+            ("broadcast", None) => context.reply_error(message, MALFORMED, "a broadcast has a message"),
             ("read", _) => context.reply(message, "read_ok", [("messages", self.to_list())]),
             ("topology", _) => context.reply(message, "topology_ok", []),
             ("figures", _) => publish_metrics(message, context),
             _ if message.in_reply_to().is_some() || message.get("msg_id").is_none() => {}
-            (other, _) => {
-                context.reply_error(message, 10, format!("it spreads values, and knows no {other}"))
-            }
+            (other, _) => context.reply_error(
+                message,
+                NOT_SUPPORTED,
+                format!("it spreads values, and knows no {other}"),
+            ),
         }
         None
     }

@@ -32,6 +32,7 @@
 
 use super::change_log::{PendingChanges, read_change_log, run_round, start_rounds};
 use super::lost_puts;
+use crate::kit::error_codes::MALFORMED;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
@@ -136,7 +137,7 @@ impl VersionStore {
     /// Logs a put. It is applied and acknowledged once it is durable.
     fn put(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (Some(key), Some(value)) = (message.text("key"), message.get("value")) else {
-            return context.reply_error(message, 12, "a put has a key, which is text, and a value");
+            return context.reply_error(message, MALFORMED, "a put has a key, which is text, and a value");
         };
         self.last_number += 1;
         let version = DottedVersion {

@@ -3,6 +3,7 @@
 
 mod calls;
 mod context;
+pub mod error_codes;
 mod message;
 mod reply_to;
 

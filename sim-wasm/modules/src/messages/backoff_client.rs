@@ -12,6 +12,7 @@
 //! For each `price {}`, the node sends `work {}` to the service `queue-server`. It then responds with
 //! `price_ok {}`, or forwards the server's `error`.
 
+use crate::kit::error_codes::NOT_SUPPORTED;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
 use rand::Rng;
@@ -90,7 +91,11 @@ impl Protocol for BackoffClient {
                     .insert(self.last_id, BackoffRequest { reply_to: ReplyTo::new(message), failures: 0 });
                 self.send_attempt(self.last_id, context);
             }
-            other => context.reply_error(message, 10, format!("it asks for prices, and knows no {other}")),
+            other => context.reply_error(
+                message,
+                NOT_SUPPORTED,
+                format!("it asks for prices, and knows no {other}"),
+            ),
         }
     }
 

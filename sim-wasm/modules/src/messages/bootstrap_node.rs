@@ -15,6 +15,7 @@
 //!
 //! `init` and the error codes come from Maelstrom. A majority is the smallest number that is more than half.
 
+use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED, UNAVAILABLE};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
 use crate::{Module, ModuleRole};
 use trace::Value;
@@ -73,13 +74,15 @@ impl Protocol for BootstrapNode {
                     self.config = Some(init);
                     context.reply(message, "init_ok", []);
                 }
-                None => {
-                    context.reply_error(message, 12, "an init has a node_id, and it is one of its node_ids")
-                }
+                None => context.reply_error(
+                    message,
+                    MALFORMED,
+                    "an init has a node_id, and it is one of its node_ids",
+                ),
             },
             ("who", Some(init)) => context.reply(message, "who_ok", init.fields()),
-            ("who", None) => context.reply_error(message, 11, "no init has come yet"),
-            (other, _) => context.reply_error(message, 10, format!("this node knows no {other}")),
+            ("who", None) => context.reply_error(message, UNAVAILABLE, "no init has come yet"),
+            (other, _) => context.reply_error(message, NOT_SUPPORTED, format!("this node knows no {other}")),
         }
     }
 

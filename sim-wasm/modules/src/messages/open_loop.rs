@@ -21,6 +21,7 @@
 //! The view is `{"ring": [{time, direction, src, dest, type}]}`, with the last 100 messages, oldest first.
 //! Times are in ms since the node started.
 
+use crate::kit::error_codes::{MALFORMED, NOT_FOUND, NOT_SUPPORTED};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, RpcTable};
 use crate::{Module, ModuleRole};
 use std::collections::{BTreeMap, VecDeque};
@@ -180,7 +181,7 @@ impl OpenLoopNode {
         let Some(load) = LoadTest::parse(message, context) else {
             self.reply_error(
                 message,
-                12,
+                MALFORMED,
                 "a drive has a node to call, a rate, seconds and a timeout in ms",
                 context,
             );
@@ -250,11 +251,11 @@ impl Protocol for OpenLoopNode {
             "drive" => self.start_load(message, context),
             "report" => match self.load.as_ref().map(LoadTest::report) {
                 Some(report) => self.reply(message, "report_ok", vec![("report", report)], context),
-                None => self.reply_error(message, 20, "nothing has been driven", context),
+                None => self.reply_error(message, NOT_FOUND, "nothing has been driven", context),
             },
             // Two nodes that respond to errors with errors would never stop.
             "error" => {}
-            _ => self.reply_error(message, 10, "it drives, reports and is asked", context),
+            _ => self.reply_error(message, NOT_SUPPORTED, "it drives, reports and is asked", context),
         }
     }
 

@@ -1,11 +1,9 @@
 //! Shared code of `rpc-relay`, `sweep-relay` and `scatter-gather`, which relay client requests and quote
 //! prices. A price encodes its node and article, so checks can detect a mismatched response.
 
+use crate::kit::error_codes::{MALFORMED, OUTCOME_UNKNOWN};
 use crate::kit::{Message, NodeContext, ReplyTo};
 use trace::{ProcessId, Value};
-
-/// After a timeout, the request or the response may be lost, or only late.
-const OUTCOME_UNKNOWN: i64 = 0;
 
 /// Returns the destination and body in `relay {to, ask}`. If either is invalid, responds with error 12
 /// (malformed).
@@ -18,7 +16,7 @@ pub(super) fn parse_request<'a>(
     if to.is_none() || request.is_none() {
         context.reply_error(
             message,
-            12,
+            MALFORMED,
             r#"a relay says whom to ask what: {"to": "n2", "ask": {"type": "price", ...}}"#,
         );
     }
@@ -47,6 +45,6 @@ pub(super) fn reply_price(message: &Message<'_>, price_step: i64, context: &mut 
             let price = price(article, price_step, context);
             context.reply(message, "price_ok", [("price", price)]);
         }
-        None => context.reply_error(message, 12, r#"a price is that of an article: {"article": 7}"#),
+        None => context.reply_error(message, MALFORMED, r#"a price is that of an article: {"article": 7}"#),
     }
 }

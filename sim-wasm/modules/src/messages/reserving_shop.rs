@@ -17,6 +17,7 @@
 //! The shop sends `audit {item, buyer}` to the service or actor `auditor`, which responds with `audit_ok
 //! {approved}`. The view is `{"stock": {item: quantity}}`.
 
+use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED, PRECONDITION_FAILED, REFUSED, UNAVAILABLE};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
@@ -34,9 +35,7 @@ pub const MODULE: Module = Module {
 
 const AUDIT_TIMEOUT_MS: u64 = 500;
 
-const UNAVAILABLE: i64 = 11;
-const REFUSED: i64 = 14;
-const OUT_OF_STOCK: i64 = 22;
+const OUT_OF_STOCK: i64 = PRECONDITION_FAILED;
 
 #[derive(Debug, Clone)]
 struct ReservingShop {
@@ -63,7 +62,7 @@ impl ReservingShop {
             _ => None,
         };
         let Some(stock) = stock else {
-            context.reply_error(message, 12, r#"a stock has a number for each item: {"lamp": 5}"#);
+            context.reply_error(message, MALFORMED, r#"a stock has a number for each item: {"lamp": 5}"#);
             return;
         };
         self.stock.extend(stock);
@@ -72,7 +71,7 @@ impl ReservingShop {
 
     fn take(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(item) = message.text("item") else {
-            context.reply_error(message, 12, r#"a take has an item: {"item": "lamp"}"#);
+            context.reply_error(message, MALFORMED, r#"a take has an item: {"item": "lamp"}"#);
             return;
         };
         let Some(available) = self.stock.get_mut(item).filter(|available| **available > 0) else {
@@ -129,7 +128,7 @@ impl Protocol for ReservingShop {
             "take" => self.take(message, context),
             "fill" => self.fill(message, context),
             "ping" => context.reply(message, "pong", []),
-            other => context.reply_error(message, 10, format!("a shop knows no {other}")),
+            other => context.reply_error(message, NOT_SUPPORTED, format!("a shop knows no {other}")),
         }
     }
 

@@ -17,6 +17,7 @@
 //!
 //! The view is `{"open": number of pending attempts}`. A crash loses all pending requests.
 
+use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED, OUTCOME_UNKNOWN, UNAVAILABLE};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
@@ -33,9 +34,6 @@ pub const MODULE: Module = Module {
 };
 
 const RETRY_INTERVAL_MS: u64 = 200;
-const OUTCOME_UNKNOWN: i64 = 0;
-const BUSY: i64 = 11;
-const MALFORMED: i64 = 12;
 
 #[derive(Debug, Clone, Default)]
 struct Retrier {
@@ -97,7 +95,7 @@ impl Retrier {
     fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(id) = self.attempts.complete(message, context) else { return };
         let is_error = message.kind == "error";
-        if is_error && message.int("code") == Some(BUSY) {
+        if is_error && message.int("code") == Some(UNAVAILABLE) {
             return;
         }
         if is_error && self.attempts.states().any(|request_id| *request_id == id) {
@@ -130,7 +128,9 @@ impl Protocol for Retrier {
         match message.kind {
             _ if message.in_reply_to().is_some() => self.on_response(message, context),
             "errand" => self.start_request(message, context),
-            other => context.reply_error(message, 10, format!("it runs errands, and knows no {other}")),
+            other => {
+                context.reply_error(message, NOT_SUPPORTED, format!("it runs errands, and knows no {other}"))
+            }
         }
     }
 

@@ -18,6 +18,7 @@
 //! ms. Every other layer waits for three timeouts of the next layer, plus 50 ms. A final timeout results in
 //! error 0 (outcome unknown).
 
+use crate::kit::error_codes::{NOT_SUPPORTED, OUTCOME_UNKNOWN};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
 use trace::{ProcessId, Value};
@@ -79,7 +80,7 @@ impl RetryLayer {
     /// For a retry, the caller must already have taken a token from the budget.
     fn send_attempt(&mut self, request: ForwardedRequest, context: &mut NodeContext<'_, '_>) {
         let Some((downstream, timeout_ms)) = downstream(context) else {
-            request.reply_to.reply_error(0, "there is nobody below", context);
+            request.reply_to.reply_error(OUTCOME_UNKNOWN, "there is nobody below", context);
             return;
         };
         let work = Value::map([("type", Value::text("work")), ("id", request.id.clone())]);
@@ -128,7 +129,11 @@ impl Protocol for RetryLayer {
                     context,
                 );
             }
-            other => context.reply_error(message, 10, format!("it passes on work, and knows no {other}")),
+            other => context.reply_error(
+                message,
+                NOT_SUPPORTED,
+                format!("it passes on work, and knows no {other}"),
+            ),
         }
     }
 
@@ -137,7 +142,7 @@ impl Protocol for RetryLayer {
         if self.try_reserve_retry(&request) {
             self.send_attempt(request, context);
         } else {
-            request.reply_to.reply_error(0, "there was no answer in time", context);
+            request.reply_to.reply_error(OUTCOME_UNKNOWN, "there was no answer in time", context);
         }
     }
 

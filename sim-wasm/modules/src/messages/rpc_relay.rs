@@ -13,6 +13,7 @@
 //! The view is `{"open": number of pending calls}`.
 
 use super::relaying;
+use crate::kit::error_codes::{MALFORMED, NOT_FOUND, NOT_SUPPORTED};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
@@ -29,8 +30,6 @@ pub const MODULE: Module = Module {
 
 /// This is also the price step between nodes, so that all prices are different.
 const ARTICLE_COUNT: i64 = 100;
-
-const NOT_FOUND: i64 = 20;
 
 /// This bit distinguishes the timers of price lookups from the timeouts of calls.
 const LOOKUP_TIMER_BIT: u64 = 1 << 63;
@@ -50,7 +49,7 @@ impl RpcRelay {
 
     fn relay(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(timeout_ms) = message.int("timeout").and_then(|ms| u64::try_from(ms).ok()) else {
-            context.reply_error(message, 12, r#"a relay has a timeout in ms: {"timeout": 500}"#);
+            context.reply_error(message, MALFORMED, r#"a relay has a timeout in ms: {"timeout": 500}"#);
             return;
         };
         if let Some((to, request)) = relaying::parse_request(message, context) {
@@ -63,7 +62,7 @@ impl RpcRelay {
         let (Some(article), Some(after_ms)) = (message.int("article"), after_ms) else {
             context.reply_error(
                 message,
-                12,
+                MALFORMED,
                 r#"a price is looked up for some ms: {"article": 7, "after": 0}"#,
             );
             return;
@@ -99,7 +98,7 @@ impl Protocol for RpcRelay {
             }
             "relay" => self.relay(message, context),
             "price" => self.price(message, context),
-            other => context.reply_error(message, 10, format!("a relay knows no {other}")),
+            other => context.reply_error(message, NOT_SUPPORTED, format!("a relay knows no {other}")),
         }
     }
 

@@ -15,6 +15,7 @@
 //! The view is `{"open": number of pending calls}`.
 
 use super::relaying;
+use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable, list};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
@@ -85,7 +86,7 @@ impl ScatterGather {
         let Some(comparison) = CompareRequest::parse(message, context) else {
             context.reply_error(
                 message,
-                12,
+                MALFORMED,
                 "a comparison has shops that exist, an article, a need and a deadline in ms",
             );
             return;
@@ -133,7 +134,11 @@ impl Protocol for ScatterGather {
             _ if message.in_reply_to().is_some() => self.on_response(message, context),
             "compare" => self.compare(message, context),
             "price" => relaying::reply_price(message, PRICE_STEP, context),
-            other => context.reply_error(message, 10, format!("it compares prices, and knows no {other}")),
+            other => context.reply_error(
+                message,
+                NOT_SUPPORTED,
+                format!("it compares prices, and knows no {other}"),
+            ),
         }
     }
 

@@ -20,6 +20,7 @@
 //! Every 100 ms the node sends an `add` to each peer, so that it also receives responses. Numbers must fit
 //! into 64 bits, and a request that would overflow a box gets error 12.
 
+use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
@@ -37,9 +38,6 @@ pub const MODULE: Module = Module {
 
 const RESTOCK_INTERVAL_MS: u64 = 100;
 const RESTOCK_TIMER: u64 = 1;
-
-const NOT_SUPPORTED: i64 = 10;
-const MALFORMED: i64 = 12;
 
 #[derive(Debug, Clone, Default)]
 struct StrictBoxes {

@@ -17,6 +17,7 @@
 //! The view is `{"open": number of pending calls}`.
 
 use super::relaying;
+use crate::kit::error_codes::NOT_SUPPORTED;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
 use trace::Value;
@@ -87,7 +88,7 @@ impl Protocol for SweepRelay {
             }
             "relay" => self.relay(message, context),
             "price" => relaying::reply_price(message, PRICE_STEP, context),
-            other => context.reply_error(message, 10, format!("a relay knows no {other}")),
+            other => context.reply_error(message, NOT_SUPPORTED, format!("a relay knows no {other}")),
         }
     }
 

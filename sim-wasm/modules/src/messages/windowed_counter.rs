@@ -25,6 +25,7 @@
 //! See Birrell and Nelson, Implementing Remote Procedure Calls (1984), and Lee and others, Implementing
 //! Linearizability at Large Scale and Low Latency (2015).
 
+use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, list};
 use crate::{Module, ModuleRole};
 use engine::DiskError;
@@ -156,7 +157,11 @@ impl WindowedCounter {
 
     fn on_add(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(add) = AddRequest::parse(message.body) else {
-            context.reply_error(message, 12, "an add has a client, a life, a seq, a done_below and a delta");
+            context.reply_error(
+                message,
+                MALFORMED,
+                "an add has a client, a life, a seq, a done_below and a delta",
+            );
             return;
         };
         let total = match self.windows.entry(add.client.clone()).or_default().advance(&add) {
@@ -197,7 +202,7 @@ impl Protocol for WindowedCounter {
             _ if message.in_reply_to().is_some() || !self.is_disk_healthy => {}
             "add" => self.on_add(message, context),
             "read" => self.on_read(message, context),
-            other => context.reply_error(message, 10, format!("it adds up, and knows no {other}")),
+            other => context.reply_error(message, NOT_SUPPORTED, format!("it adds up, and knows no {other}")),
         }
     }
 

@@ -5,6 +5,7 @@
 //! `refuses_one_in` decisions has exactly one refusal at a random position, so no run avoids refusals by
 //! luck. `approve_all {}` turns refusals off, and gets `approve_all_ok`.
 
+use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use rand::Rng;
@@ -74,7 +75,7 @@ impl Auditor {
         let (Some(item), Some(buyer)) = (message.text("item"), message.text("buyer")) else {
             context.reply_error(
                 message,
-                12,
+                MALFORMED,
                 r#"an audit names an item and a buyer: {"item": "lamp", "buyer": "c1"}"#,
             );
             return;
@@ -111,7 +112,7 @@ impl Protocol for Auditor {
                 context.reply(message, "approve_all_ok", []);
             }
             _ if message.in_reply_to().is_some() => {}
-            other => context.reply_error(message, 10, format!("it audits, and knows no {other}")),
+            other => context.reply_error(message, NOT_SUPPORTED, format!("it audits, and knows no {other}")),
         }
     }
 

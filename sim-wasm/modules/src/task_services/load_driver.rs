@@ -10,6 +10,7 @@
 //! `drive_ok {sent, answered, errors, p50, p99}`. Latencies are in whole ms, and a request that times out
 //! counts as `timeout`.
 
+use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED, UNAVAILABLE};
 use crate::kit::{Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
@@ -160,12 +161,12 @@ impl Protocol for LoadDriver {
                 }
                 None => context.reply_error(
                     message,
-                    12,
+                    MALFORMED,
                     r#"a drive has a dest, a rate a second, ms, a body and a timeout in ms, with 1 to 1,000,000 requests in all"#,
                 ),
             },
-            ("drive", Some(_)) => context.reply_error(message, 11, "it drives already"),
-            (other, _) => context.reply_error(message, 10, format!("it drives, and knows no {other}")),
+            ("drive", Some(_)) => context.reply_error(message, UNAVAILABLE, "it drives already"),
+            (other, _) => context.reply_error(message, NOT_SUPPORTED, format!("it drives, and knows no {other}")),
         }
     }
 

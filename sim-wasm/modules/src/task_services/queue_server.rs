@@ -5,6 +5,7 @@
 //! The response to `work {id?}` is `work_ok {id?, served}`, where `served` counts the finished requests of
 //! all incarnations. A crash empties the queue, and a pause blocks it.
 
+use crate::kit::error_codes::NOT_SUPPORTED;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
@@ -51,7 +52,9 @@ impl Protocol for QueueServer {
                 context.start_work(self.last_token, self.work_ms);
             }
             _ if message.in_reply_to().is_some() => {}
-            other => context.reply_error(message, 10, format!("it does work, and knows no {other}")),
+            other => {
+                context.reply_error(message, NOT_SUPPORTED, format!("it does work, and knows no {other}"))
+            }
         }
     }
 

@@ -15,6 +15,7 @@
 //! All errors mean that the request had no effect: 10 (not supported), 11 (busy), 12 (malformed), 20 (no such
 //! key) and 22 (different version). The entries survive a crash.
 
+use crate::kit::error_codes::{MALFORMED, NOT_FOUND, NOT_SUPPORTED, PRECONDITION_FAILED, UNAVAILABLE};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
@@ -67,7 +68,7 @@ impl VersionedStore {
     }
 
     fn get(&self, key: &str) -> Result<Fields, StoreError> {
-        let cell = self.cells.get(key).ok_or_else(|| (20, format!("no {key}")))?;
+        let cell = self.cells.get(key).ok_or_else(|| (NOT_FOUND, format!("no {key}")))?;
         Ok(vec![
             ("key", Value::text(key)),
             ("value", cell.value.clone()),
@@ -78,10 +79,10 @@ impl VersionedStore {
     fn put(&mut self, key: &str, value: &Value, expected: i64) -> Result<Fields, StoreError> {
         let current = self.cells.get(key).map_or(0, |cell| cell.version);
         if current == 0 && expected > 0 {
-            return Err((20, format!("no {key}")));
+            return Err((NOT_FOUND, format!("no {key}")));
         }
         if current != expected {
-            return Err((22, format!("{key} has version {current}, not {expected}")));
+            return Err((PRECONDITION_FAILED, format!("{key} has version {current}, not {expected}")));
         }
         let version = expected.saturating_add(1);
         self.cells.insert(key.to_owned(), VersionedValue { value: value.clone(), version });
@@ -90,7 +91,7 @@ impl VersionedStore {
 
     fn serve(&mut self, message: &Message<'_>) -> Result<(&'static str, Fields), StoreError> {
         if self.is_busy {
-            return Err((11, "busy: try again later".to_owned()));
+            return Err((UNAVAILABLE, "busy: try again later".to_owned()));
         }
         let version = message.int("version").filter(|version| *version >= 0);
         match (message.kind, message.text("key"), message.get("value"), version) {
@@ -100,9 +101,9 @@ impl VersionedStore {
             }
             ("get" | "put", ..) => {
                 let text = "a get has a key; a put has a key, a value and a version, which is a whole number";
-                Err((12, text.to_owned()))
+                Err((MALFORMED, text.to_owned()))
             }
-            (other, ..) => Err((10, format!("no such type: {other}"))),
+            (other, ..) => Err((NOT_SUPPORTED, format!("no such type: {other}"))),
         }
     }
 }

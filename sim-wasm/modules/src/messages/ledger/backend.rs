@@ -7,6 +7,7 @@
 //! frontends retry.
 
 use super::{BACKEND_TOKEN_BIT, LedgerBug};
+use crate::kit::error_codes::{MALFORMED, PRECONDITION_FAILED, UNAVAILABLE};
 use crate::kit::{Fields, Message, NodeContext, ReplyTo, list};
 use engine::DiskError;
 use std::collections::BTreeMap;
@@ -20,7 +21,7 @@ const BANK_DELAY_MS: u64 = 20;
 const BUGGY_KEYS_MAX: usize = 4;
 
 /// The error code for a key that was already used with a different amount.
-const AMOUNT_MISMATCH: i64 = 22;
+const AMOUNT_MISMATCH: i64 = PRECONDITION_FAILED;
 
 /// The token of the sync that completes the recovery from a failed sync. Charge IDs start at 1, so no charge
 /// uses it.
@@ -110,7 +111,7 @@ impl KeyedBackend {
         let (Some(key), Some(amount)) = (message.text("key"), message.int("amount")) else {
             context.reply_error(
                 message,
-                12,
+                MALFORMED,
                 r#"a charge has a key and an amount: {"key": "n1-83", "amount": 30}"#,
             );
             return;
@@ -202,7 +203,7 @@ impl KeyedBackend {
 
     pub(super) fn statement(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Ok(lines) = context.read_lines(JOURNAL_FILE) else {
-            context.reply_error(message, 11, "the journal cannot be read now");
+            context.reply_error(message, UNAVAILABLE, "the journal cannot be read now");
             return;
         };
         let charges = lines.iter().filter(|line| parse_line(line).is_some());

@@ -2,6 +2,7 @@
 //! customer.
 
 use super::LedgerBug;
+use crate::kit::error_codes::{MALFORMED, OUTCOME_UNKNOWN};
 use crate::kit::{Fields, Message, NodeContext, ReplyTo, list};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
@@ -13,8 +14,6 @@ const ATTEMPTS_MAX: u64 = 50;
 
 /// The limit with [`LedgerBug::GivesUp`].
 const BUGGY_ATTEMPTS_MAX: u64 = 5;
-
-const OUTCOME_UNKNOWN: i64 = 0;
 
 #[derive(Debug, Clone)]
 pub(super) struct KeyedFrontend {
@@ -53,7 +52,11 @@ impl KeyedFrontend {
 
     pub(super) fn buy(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(amount) = message.int("amount") else {
-            context.reply_error(message, 12, r#"a purchase has an amount, a whole number: {"amount": 30}"#);
+            context.reply_error(
+                message,
+                MALFORMED,
+                r#"a purchase has an amount, a whole number: {"amount": 30}"#,
+            );
             return;
         };
         self.last_purchase_id += 1;

@@ -24,6 +24,7 @@
 mod backend;
 mod frontend;
 
+use crate::kit::error_codes::NOT_SUPPORTED;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use backend::KeyedBackend;
@@ -117,7 +118,7 @@ impl Protocol for LedgerNode {
             "buy" => self.frontend.buy(message, context),
             "charge" => self.backend.charge(message, context),
             "statement" => KeyedBackend::statement(message, context),
-            other => context.reply_error(message, 10, format!("a ledger knows no {other}")),
+            other => context.reply_error(message, NOT_SUPPORTED, format!("a ledger knows no {other}")),
         }
     }
 

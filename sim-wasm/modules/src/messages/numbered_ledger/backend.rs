@@ -1,7 +1,8 @@
 //! The numbered ledger's backend: it logs one outcome per purchase, and responds only when that outcome is
 //! durable.
 
-use super::{OUTCOME_UNKNOWN, Purchase, PurchaseId};
+use super::{Purchase, PurchaseId};
+use crate::kit::error_codes::{OUTCOME_UNKNOWN, REFUSED, UNAVAILABLE};
 use crate::kit::{Fields, Message, NodeContext, ReplyTo};
 use engine::DiskError;
 use rand::Rng;
@@ -11,8 +12,6 @@ use trace::Value;
 const JOURNAL_FILE: &str = "journal";
 const BANK_DELAY_MS: u64 = 20;
 const REFUSES_ONE_IN: u64 = 6;
-/// The error code for a purchase that the bank refused.
-const REFUSED: i64 = 14;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct NumberedBackend {
@@ -127,7 +126,7 @@ impl NumberedBackend {
 
     pub(super) fn statement(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(lines) = context.read_lines(JOURNAL_FILE).ok().filter(|_| self.is_disk_healthy) else {
-            context.reply_error(message, 11, "the journal cannot be read now");
+            context.reply_error(message, UNAVAILABLE, "the journal cannot be read now");
             return;
         };
         let is_charge = |line: &&String| matches!(parse_line(line), Some((_, Some(_))));

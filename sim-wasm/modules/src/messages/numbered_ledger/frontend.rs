@@ -1,7 +1,8 @@
 //! The numbered ledger's frontend: it retries each charge for up to 10 s. Duplicate requests for a purchase
 //! share one retry loop.
 
-use super::{OUTCOME_UNKNOWN, Purchase, PurchaseId};
+use super::{Purchase, PurchaseId};
+use crate::kit::error_codes::OUTCOME_UNKNOWN;
 use crate::kit::{Fields, Message, NodeContext, ReplyTo, RpcTable};
 use rand::Rng;
 use std::collections::BTreeMap;

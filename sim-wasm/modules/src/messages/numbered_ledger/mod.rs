@@ -24,6 +24,7 @@
 mod backend;
 mod frontend;
 
+use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use backend::NumberedBackend;
@@ -40,8 +41,6 @@ pub const MODULE: Module = Module {
     settings: &[],
     factory: |_| Box::new(ProtocolProcess(NumberedLedgerNode::default())),
 };
-
-const OUTCOME_UNKNOWN: i64 = 0;
 
 /// The customer's name and sequence number.
 type PurchaseId = (String, i64);
@@ -91,9 +90,9 @@ impl Protocol for NumberedLedgerNode {
             ("charge", Some(purchase)) => self.backend.charge(purchase, message, context),
             ("statement", _) => self.backend.statement(message, context),
             ("buy" | "charge", None) => {
-                context.reply_error(message, 12, "it has a customer, a seq and an amount")
+                context.reply_error(message, MALFORMED, "it has a customer, a seq and an amount")
             }
-            (other, _) => context.reply_error(message, 10, format!("a ledger knows no {other}")),
+            (other, _) => context.reply_error(message, NOT_SUPPORTED, format!("a ledger knows no {other}")),
         }
     }
 
