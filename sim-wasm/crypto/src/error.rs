@@ -60,18 +60,16 @@ impl fmt::Display for CryptoError {
             Self::ZeroSecret => f.write_str(
                 "this public share makes the shared secret all zeros, which anybody can guess: refuse it",
             ),
-            Self::InvalidHex { position: Some(position) } => {
-                write!(f, "this is no hex: character {position} (from 0) is none of 0-9 and a-f")
+            Self::InvalidHex { position: Some(index) } => {
+                write!(f, "this is no hex: character {index} (from 0) is none of 0-9 and a-f")
             }
             Self::InvalidHex { position: None } => {
                 f.write_str("this is no hex: a byte takes two digits, so their number is even")
             }
-            Self::InvalidBase64 { position: Some(position) } => {
-                write!(
-                    f,
-                    "this is no base64: character {position} (from 0) is none of A-Z, a-z, 0-9, +, / and ="
-                )
-            }
+            Self::InvalidBase64 { position: Some(index) } => write!(
+                f,
+                "this is no base64: character {index} (from 0) is none of A-Z, a-z, 0-9, +, / and ="
+            ),
             Self::InvalidBase64 { position: None } => f.write_str(
                 "this is no base64: its length must divide by four, = may stand at its end only, and the \
                  bits that it leaves over must be zero",

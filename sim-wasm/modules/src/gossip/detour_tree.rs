@@ -210,12 +210,12 @@ impl DetourTree {
     fn on_probe_response(
         &mut self,
         node: ProcessId,
-        its_values: &[Value],
+        peer_values: &[Value],
         context: &mut NodeContext<'_, '_>,
     ) {
         self.being_probed.remove(&node);
         if self.suspected.remove(&node) {
-            context.send(node, "missed", [("messages", self.values.without(its_values))]);
+            context.send(node, "missed", [("messages", self.values.without(peer_values))]);
         }
     }
 }

@@ -138,7 +138,7 @@ impl DigestSync {
         let buckets: Vec<Value> =
             (0..BUCKETS).filter(differs).map(|bucket| Value::Int(bucket as i64)).collect();
         if !buckets.is_empty() {
-            let ids = ids(self.ids_in(&buckets));
+            let ids = encode_ids(self.ids_in(&buckets));
             context.reply(message, "ids", [("buckets", Value::List(buckets)), ("ids", ids)]);
         }
     }
@@ -150,7 +150,7 @@ impl DigestSync {
         offer.retain(|id| !remote.contains(id));
         let want = self.mark_requested(remote.into_iter(), context.now_ms());
         if !want.is_empty() || !offer.is_empty() {
-            context.reply(message, "trade", [("want", ids(want)), ("offer", ids(offer))]);
+            context.reply(message, "trade", [("want", encode_ids(want)), ("offer", encode_ids(offer))]);
         }
     }
 
@@ -177,12 +177,12 @@ impl DigestSync {
         }
         let want = self.mark_requested(parse_ids(message.list("offer")).into_iter(), context.now_ms());
         if !want.is_empty() {
-            context.send(message.from, "trade", [("want", ids(want)), ("offer", list([]))]);
+            context.send(message.from, "trade", [("want", encode_ids(want)), ("offer", list([]))]);
         }
     }
 }
 
-fn ids(ids: impl IntoIterator<Item = TextId>) -> Value {
+fn encode_ids(ids: impl IntoIterator<Item = TextId>) -> Value {
     list(ids.into_iter().map(TextId::to_value))
 }
 

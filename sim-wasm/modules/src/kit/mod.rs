@@ -1,16 +1,16 @@
 //! The framework for modules. A [`Protocol`] receives parsed messages and timers, and acts through a
 //! [`NodeContext`]. So the file of a module contains only its protocol logic.
 
-mod calls;
 mod context;
 pub mod error_codes;
 mod message;
 mod reply_to;
+mod rpc_table;
 
-pub use calls::RpcTable;
 pub use context::NodeContext;
 pub use message::{Message, list};
 pub use reply_to::ReplyTo;
+pub use rpc_table::RpcTable;
 
 /// The fields of a message body, in the order in which they are sent.
 pub type Fields = Vec<(&'static str, Value)>;
@@ -27,7 +27,7 @@ pub trait Protocol: Clone + Send + 'static {
     fn on_start(&mut self, _context: &mut NodeContext<'_, '_>) {}
 
     /// Handles a message. Messages without a `type` never reach this handler.
-    fn on_message(&mut self, on_message: &Message<'_>, context: &mut NodeContext<'_, '_>);
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>);
 
     /// If this returns true, all input goes to [`Protocol::on_line`] instead of [`Protocol::on_message`],
     /// including corrupted lines.
@@ -50,7 +50,7 @@ pub trait Protocol: Clone + Send + 'static {
     }
 
     /// Returns the names and values that the inspector shows.
-    fn variables(&self) -> Vec<(&'static str, Value)> {
+    fn variables(&self) -> Fields {
         Vec::new()
     }
 }

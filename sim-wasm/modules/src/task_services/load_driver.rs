@@ -107,8 +107,8 @@ impl LoadJob {
         number * 1_000 / self.rate
     }
 
-    fn on_response(&mut self, number: i64, is_error: bool, now_ms: u64) {
-        let Some(sent_ms) = self.pending.remove(&number) else { return };
+    fn on_response(&mut self, msg_id: i64, is_error: bool, now_ms: u64) {
+        let Some(sent_ms) = self.pending.remove(&msg_id) else { return };
         let latency_ms = now_ms - sent_ms;
         if latency_ms > self.timeout_ms {
             self.latencies_ms.push(self.timeout_ms);
@@ -146,10 +146,10 @@ impl Protocol for LoadDriver {
     }
 
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        if let Some(number) = message.in_reply_to() {
+        if let Some(msg_id) = message.in_reply_to() {
             let now_ms = context.now_ms();
             if let Some(job) = &mut self.job {
-                job.on_response(number, message.kind == "error", now_ms);
+                job.on_response(msg_id, message.kind == "error", now_ms);
             }
             return;
         }

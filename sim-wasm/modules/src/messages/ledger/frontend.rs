@@ -99,10 +99,10 @@ impl KeyedFrontend {
         if Some(message.from) != self.backend {
             return;
         }
-        let request = message.in_reply_to().and_then(|request| self.purchase_ids.get(&request));
+
         let id = match self.bug {
             Some(LedgerBug::RepliesBySender) => self.pending.keys().next(),
-            _ => request,
+            _ => message.in_reply_to().and_then(|msg_id| self.purchase_ids.get(&msg_id)),
         };
         let Some(id) = id.copied() else { return };
         match (message.kind, message.get("receipt")) {

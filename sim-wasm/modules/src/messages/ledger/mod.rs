@@ -41,30 +41,31 @@ pub const MODULE: Module = Module {
            receipt is never lost.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| node(None),
+    factory: |_| new_process(None),
 };
 
 pub const NEW_KEY_PER_TRY: Module =
-    buggy_variant("ledger-new-key-per-try", |_| node(Some(LedgerBug::NewKeyPerTry)));
+    buggy_variant("ledger-new-key-per-try", |_| new_process(Some(LedgerBug::NewKeyPerTry)));
 
 pub const REPLIES_BY_SENDER: Module =
-    buggy_variant("ledger-replies-by-sender", |_| node(Some(LedgerBug::RepliesBySender)));
+    buggy_variant("ledger-replies-by-sender", |_| new_process(Some(LedgerBug::RepliesBySender)));
 
-pub const GIVES_UP: Module = buggy_variant("ledger-gives-up", |_| node(Some(LedgerBug::GivesUp)));
+pub const GIVES_UP: Module = buggy_variant("ledger-gives-up", |_| new_process(Some(LedgerBug::GivesUp)));
 
-pub const FOUR_KEYS: Module = buggy_variant("ledger-four-keys", |_| node(Some(LedgerBug::FourKeys)));
+pub const FOUR_KEYS: Module = buggy_variant("ledger-four-keys", |_| new_process(Some(LedgerBug::FourKeys)));
 
-pub const FORGETS_KEYS: Module = buggy_variant("ledger-forgets-keys", |_| node(Some(LedgerBug::ForgetsKeys)));
+pub const FORGETS_KEYS: Module =
+    buggy_variant("ledger-forgets-keys", |_| new_process(Some(LedgerBug::ForgetsKeys)));
 
 pub const ACKS_BEFORE_SYNC: Module =
-    buggy_variant("ledger-acks-before-sync", |_| node(Some(LedgerBug::AcksBeforeSync)));
+    buggy_variant("ledger-acks-before-sync", |_| new_process(Some(LedgerBug::AcksBeforeSync)));
 
 const fn buggy_variant(name: &'static str, factory: fn(&Settings) -> Box<dyn Process>) -> Module {
     let description = "A `ledger` with one bug, which its name describes. The bug has no effect as long as there are no faults.";
     Module { name, description, factory, ..MODULE }
 }
 
-fn node(bug: Option<LedgerBug>) -> Box<dyn Process> {
+fn new_process(bug: Option<LedgerBug>) -> Box<dyn Process> {
     Box::new(ProtocolProcess(LedgerNode::new(bug)))
 }
 
