@@ -22,54 +22,40 @@ impl EventText<'_> {
     }
 
     fn fault(&self, kind: &FaultKind) -> String {
+        let name = |process: &ProcessId| self.name(*process);
         match kind {
-            FaultKind::Loss { numerator, denominator } => {
-                format!("message loss ({numerator} in {denominator} messages)")
-            }
+            FaultKind::Loss { numerator, denominator } => rate("loss", *numerator, *denominator),
             FaultKind::Duplication { numerator, denominator } => {
-                format!("message duplication ({numerator} in {denominator} messages)")
+                rate("duplication", *numerator, *denominator)
             }
-            FaultKind::Corruption { numerator, denominator } => {
-                format!("message corruption ({numerator} in {denominator} messages)")
-            }
+            FaultKind::Corruption { numerator, denominator } => rate("corruption", *numerator, *denominator),
             FaultKind::Falsification { numerator, denominator } => {
-                format!("undetected message corruption ({numerator} in {denominator} messages)")
+                format!("undetected {}", rate("corruption", *numerator, *denominator))
             }
-            FaultKind::Reordering { numerator, denominator, delay_max } => {
-                format!(
-                    "message reordering ({numerator} in {denominator} messages delayed by up to {delay_max})"
-                )
-            }
+            FaultKind::Reordering { numerator, denominator, delay_max } => format!(
+                "message reordering ({numerator} in {denominator} messages delayed by up to {delay_max})"
+            ),
             FaultKind::Cut { links } => format!("network partition {}", self.links(links)),
-            FaultKind::Down { process } => format!("crash of {}", self.name(*process)),
-            FaultKind::Paused { process } => format!("pause of {}", self.name(*process)),
-            FaultKind::Slow { process, percent } => {
-                format!("slow CPU on {} ({percent}% speed)", self.name(*process))
-            }
-            FaultKind::ClockJump { process, offset_us } => {
-                format!("the clock of {} jumps {}", self.name(*process), clock_offset(*offset_us))
-            }
-            FaultKind::ClockDrift { process, ppm } => {
-                let (name, direction) = (self.name(*process), if *ppm < 0 { "slow" } else { "fast" });
-                format!("clock drift on {name} ({} parts per million too {direction})", ppm.unsigned_abs())
-            }
+            FaultKind::Down { process } => format!("crash of {}", name(process)),
+            FaultKind::Paused { process } => format!("pause of {}", name(process)),
+            FaultKind::Slow { process, percent } => slow_cpu(name(process), *percent),
+            FaultKind::ClockJump { process, offset_us } => clock_jump(name(process), *offset_us),
+            FaultKind::ClockDrift { process, ppm } => clock_drift(name(process), *ppm),
             FaultKind::ClockSmear { process, offset_us, duration } => {
-                let (name, offset) = (self.name(*process), clock_offset(*offset_us));
-                format!("the clock of {name} moves {offset} gradually, over {duration}")
+                clock_smear(name(process), *offset_us, *duration)
             }
-            FaultKind::Disk { process, detail } => disk_fault(self.name(*process), detail),
+            FaultKind::Disk { process, detail } => disk_fault(name(process), detail),
             FaultKind::Byzantine { process } => {
-                format!("Byzantine process {} (it may send false messages)", self.name(*process))
+                format!("Byzantine process {} (it may send false messages)", name(process))
             }
             FaultKind::Unauthenticated => {
                 "senders are not verified (a Byzantine process can pretend to be another one)".to_owned()
             }
             FaultKind::Tap { from, to, by } => {
-                format!("eavesdropping by {} on {} → {}", self.name(*by), self.name(*from), self.name(*to))
+                format!("eavesdropping by {} on {} → {}", name(by), name(from), name(to))
             }
             FaultKind::Interception { from, to, by } => {
-                let (by, from, to) = (self.name(*by), self.name(*from), self.name(*to));
-                format!("man in the middle ({by} intercepts {from} → {to})")
+                format!("man in the middle ({} intercepts {} → {})", name(by), name(from), name(to))
             }
         }
     }
@@ -114,6 +100,14 @@ const fn is_instant(kind: &FaultKind) -> bool {
     }
 }
 
+fn rate(fault: &str, numerator: u32, denominator: u32) -> String {
+    format!("message {fault} ({numerator} in {denominator} messages)")
+}
+
+fn slow_cpu(name: &str, percent: u32) -> String {
+    format!("slow CPU on {name} ({percent}% speed)")
+}
+
 fn disk_fault(name: &str, fault: &DiskFault) -> String {
     match fault {
         DiskFault::Full => format!("full disk on {name}"),
@@ -123,6 +117,19 @@ fn disk_fault(name: &str, fault: &DiskFault) -> String {
         DiskFault::Misdirected => format!("the next disk write on {name} will go to the wrong place"),
         DiskFault::Erased => format!("the disk of {name} is erased"),
     }
+}
+
+fn clock_jump(name: &str, offset_us: i64) -> String {
+    format!("the clock of {name} jumps {}", clock_offset(offset_us))
+}
+
+fn clock_drift(name: &str, ppm: i32) -> String {
+    let direction = if ppm < 0 { "slow" } else { "fast" };
+    format!("clock drift on {name} ({} parts per million too {direction})", ppm.unsigned_abs())
+}
+
+fn clock_smear(name: &str, offset_us: i64, duration: Time) -> String {
+    format!("the clock of {name} moves {} gradually, over {duration}", clock_offset(offset_us))
 }
 
 /// Returns a phrase such as `1.5 ms ahead`.

@@ -35,55 +35,39 @@ struct EventText<'a> {
 
 impl EventText<'_> {
     fn sentence(&self, event: &Event) -> String {
+        let name = |process: &ProcessId| self.name(*process);
         match &event.kind {
-            EventKind::Start { process, incarnation: 1 } => format!("{} starts", self.name(*process)),
-            EventKind::Start { process, incarnation } => {
-                format!("{} restarts (incarnation {incarnation})", self.name(*process))
-            }
-            EventKind::Kill { process } => format!("{} crashes and loses its memory", self.name(*process)),
-            EventKind::Exit { process } => {
-                format!("{} exits by itself and loses its memory", self.name(*process))
-            }
-            EventKind::Leave { process } => {
-                format!("{} leaves the cluster and won't return", self.name(*process))
-            }
-            EventKind::Pause { process } => format!("{} is paused", self.name(*process)),
-            EventKind::Resume { process } => format!("{} resumes", self.name(*process)),
+            EventKind::Start { process, incarnation } => describe_start(name(process), *incarnation),
+            EventKind::Kill { process } => format!("{} crashes and loses its memory", name(process)),
+            EventKind::Exit { process } => format!("{} exits by itself and loses its memory", name(process)),
+            EventKind::Leave { process } => format!("{} leaves the cluster and won't return", name(process)),
+            EventKind::Pause { process } => format!("{} is paused", name(process)),
+            EventKind::Resume { process } => format!("{} resumes", name(process)),
             EventKind::Send { from, to, payload, .. } => self.route(*from, *to, payload),
-            EventKind::Copy { message, copy } => {
-                format!("duplicated by the network (copy {copy}): {}", self.message(*message, event))
-            }
-            EventKind::Deliver { message, altered: None, .. } => {
-                format!("delivered: {}", self.message(*message, event))
-            }
-            EventKind::Deliver { message, altered: Some(text), .. } => {
-                self.corrupted_delivery(*message, text, event)
-            }
+            EventKind::Copy { message, copy } => self.duplicate(*message, *copy, event),
+            EventKind::Deliver { message, altered, .. } => self.delivery(*message, altered.as_deref(), event),
             EventKind::Drop { message, reason, .. } => {
                 format!("{}: {}", self.drop_reason(*reason, *message, event), self.message(*message, event))
             }
-            EventKind::Timer { process } => format!("a timer fires on {}", self.name(*process)),
+            EventKind::Timer { process } => format!("a timer fires on {}", name(process)),
             EventKind::Disk { process, op, file, bytes } => {
-                format!("{} {}", self.name(*process), disk::describe_operation(*op, file, *bytes))
+                format!("{} {}", name(process), disk::describe_operation(*op, file, *bytes))
             }
-            EventKind::Synced { process, file, ok } => disk::describe_sync(self.name(*process), file, *ok),
+            EventKind::Synced { process, file, ok } => disk::describe_sync(name(process), file, *ok),
             EventKind::Stream { connection, detail } => self.stream(*connection, detail),
             EventKind::Invoke { client, node, body, .. } => {
-                format!("request from {} to {}: {}", self.name(*client), self.name(*node), payload_text(body))
+                format!("request from {} to {}: {}", name(client), name(node), payload_text(body))
             }
             EventKind::Return { op, outcome } => self.response(*op, outcome),
             EventKind::FaultStart { kind, .. } => self.fault_start(kind),
             EventKind::FaultEnd { fault } => self.fault_end(*fault),
             EventKind::Phase(phase) => describe_phase(*phase).to_owned(),
-            EventKind::Log { process, text } => format!("{} logs: {text}", self.name(*process)),
-            EventKind::Metric { process, name, value } => {
-                format!("{} reports {name} = {value}", self.name(*process))
+            EventKind::Log { process, text } => format!("{} logs: {text}", name(process)),
+            EventKind::Metric { process, name: metric, value } => {
+                format!("{} reports {metric} = {value}", name(process))
             }
-            EventKind::ProgramError { process, message, line: Some(line) } => {
-                format!("error on {} at line {line}: {message}", self.name(*process))
-            }
-            EventKind::ProgramError { process, message, line: None } => {
-                format!("error on {}: {message}", self.name(*process))
+            EventKind::ProgramError { process, message, line } => {
+                describe_program_error(name(process), message, *line)
             }
             EventKind::Violation { check, reason } => format!("check {check} failed: {reason}"),
         }
@@ -117,18 +101,17 @@ impl EventText<'_> {
         )
     }
 
-    fn corrupted_delivery(&self, message: MessageId, altered: &Payload, event: &Event) -> String {
-        match self.find_send(message, event) {
-            Some((from, to, _)) => {
-                format!(
-                    "delivered, but corrupted: {} → {}: {}",
-                    self.name(from),
-                    self.name(to),
-                    payload_text(altered)
-                )
-            }
-            None => format!("delivered, but corrupted: {}", payload_text(altered)),
-        }
+    fn duplicate(&self, message: MessageId, copy: u32, event: &Event) -> String {
+        format!("duplicated by the network (copy {copy}): {}", self.message(message, event))
+    }
+
+    fn delivery(&self, message: MessageId, altered: Option<&Payload>, event: &Event) -> String {
+        let Some(altered) = altered else { return format!("delivered: {}", self.message(message, event)) };
+        let content = match self.find_send(message, event) {
+            Some((from, to, _)) => self.route(from, to, altered),
+            None => payload_text(altered),
+        };
+        format!("delivered, but corrupted: {content}")
     }
 
     fn drop_reason(&self, reason: DropReason, message: MessageId, event: &Event) -> String {
@@ -160,7 +143,7 @@ impl EventText<'_> {
             OpOutcome::Refused { code, body } => {
                 format!(
                     "error response from {node} to {client}, {}: {}",
-                    describe_error(*code),
+                    describe_error_code(*code),
                     payload_text(body)
                 )
             }
@@ -170,13 +153,28 @@ impl EventText<'_> {
             }
             OpOutcome::Unknown { code } => format!(
                 "error response from {node} to {client}, {}: {node} may or may not have carried out the request",
-                describe_error(*code)
+                describe_error_code(*code)
             ),
         }
     }
 
     fn has_cause(&self) -> bool {
         self.trace.events.get(self.event.index()).is_some_and(|event| event.cause.is_some())
+    }
+}
+
+fn describe_start(name: &str, incarnation: u32) -> String {
+    if incarnation == 1 {
+        format!("{name} starts")
+    } else {
+        format!("{name} restarts (incarnation {incarnation})")
+    }
+}
+
+fn describe_program_error(name: &str, message: &str, line: Option<u32>) -> String {
+    match line {
+        Some(line) => format!("error on {name} at line {line}: {message}"),
+        None => format!("error on {name}: {message}"),
     }
 }
 
@@ -189,7 +187,7 @@ const fn describe_phase(phase: Phase) -> &'static str {
 }
 
 /// Formats an error code of Maelstrom's protocol with its meaning, if it has one.
-fn describe_error(code: i64) -> String {
+fn describe_error_code(code: i64) -> String {
     let meaning = match code {
         0 => "timeout",
         1 => "node not found",
