@@ -2,7 +2,7 @@
 //! The director owns a load and forwards its timers and messages.
 
 use crate::operation::{ClientOperation, LoadCounters, OperationPurpose};
-use crate::pace::{ArrivalProcess, Pace};
+use crate::pace::ArrivalProcess;
 use crate::plan::LoadPlan;
 use crate::timers::{LoadTimers, TimerKey};
 use crate::workload::{ClientInfo, PlannedRequest, Workload};
@@ -55,7 +55,8 @@ pub struct Load {
     phase: LoadPhase,
     /// The time at which the setup ended.
     started_at: Time,
-    gaps: Option<ArrivalProcess>,
+    /// This is `None` in a closed loop.
+    arrivals: Option<ArrivalProcess>,
     /// The time of the last scheduled arrival, relative to `started_at`.
     last_arrival_ns: u64,
     /// The arrival times of the operations that wait for an idle client.
@@ -172,13 +173,8 @@ impl Load {
         let name = |process: &ProcessId| world.directory().name(*process).to_owned();
         let node_names = nodes.iter().map(name).collect();
         let clients = clients.iter().enumerate();
-        let clients: Vec<_> = clients
-            .map(|(client_index, client)| ClientSlot::new(*client, name(client), client_index))
-            .collect();
-        let gaps = match plan.pace {
-            Pace::Open { rate, arrivals, .. } => Some(ArrivalProcess::new(rate, arrivals)),
-            Pace::Closed { .. } => None,
-        };
+        let clients: Vec<_> =
+            clients.map(|(index, client)| ClientSlot::new(*client, name(client), index)).collect();
         let mut load = Self {
             number,
             workload,
@@ -189,7 +185,7 @@ impl Load {
             clients,
             phase: LoadPhase::SettingUp,
             started_at: world.now(),
-            gaps,
+            arrivals: plan.pace.arrival_process(),
             last_arrival_ns: 0,
             waiting: VecDeque::new(),
             next_client: 0,

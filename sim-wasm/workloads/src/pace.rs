@@ -42,6 +42,15 @@ pub enum Pace {
     },
 }
 
+impl Pace {
+    pub(crate) const fn arrival_process(self) -> Option<ArrivalProcess> {
+        match self {
+            Self::Open { rate, arrivals, .. } => Some(ArrivalProcess::new(rate, arrivals)),
+            Self::Closed { .. } => None,
+        }
+    }
+}
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Arrivals {
     /// Gaps are uniform between zero and twice the mean, as in Maelstrom. The first arrival is immediate.
@@ -182,12 +191,12 @@ mod tests {
     /// Returns the arrival times within the first `seconds`, in nanoseconds.
     fn arrivals(arrivals: Arrivals, rate: Rate, seconds: u64) -> Vec<u64> {
         let mut rng = SmallRng::seed_from_u64(5);
-        let mut gaps = ArrivalProcess::new(rate, arrivals);
-        let mut at = gaps.first_ns(&mut rng);
+        let mut process = ArrivalProcess::new(rate, arrivals);
+        let mut at = process.first_ns(&mut rng);
         let mut times = Vec::new();
         while let Some(now) = at.filter(|now| *now < seconds * 1_000_000_000) {
             times.push(now);
-            at = gaps.next_ns(Time(now / 1_000), &mut rng).map(|gap| now + gap);
+            at = process.next_ns(Time(now / 1_000), &mut rng).map(|gap| now + gap);
         }
         times
     }

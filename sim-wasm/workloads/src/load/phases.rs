@@ -46,9 +46,9 @@ impl Load {
         self.phase = LoadPhase::Running;
         self.started_at = world.now();
         self.timers.add(world, self.started_at + self.plan.time_limit, LoadTimer::TimeLimit);
-        match self.gaps.clone() {
-            Some(gaps) => {
-                let first = gaps.first_ns(&mut decision_rng(self.number, world, DrawPurpose::Arrival, 0));
+        match self.arrivals.clone() {
+            Some(arrivals) => {
+                let first = arrivals.first_ns(&mut decision_rng(self.number, world, DrawPurpose::Arrival, 0));
                 self.schedule_arrival(first, world);
             }
             None => (0..self.clients.len())
@@ -69,8 +69,8 @@ impl Load {
     fn schedule_next_arrival(&mut self, world: &mut World) {
         let (number, arrived) = (self.number, self.counts.arrived as usize);
         let elapsed = Time(self.last_arrival_ns / 1_000);
-        let Some(gaps) = &mut self.gaps else { return };
-        let gap = gaps.next_ns(elapsed, &mut decision_rng(number, world, DrawPurpose::Arrival, arrived));
+        let Some(arrivals) = &mut self.arrivals else { return };
+        let gap = arrivals.next_ns(elapsed, &mut decision_rng(number, world, DrawPurpose::Arrival, arrived));
         self.schedule_arrival(gap, world);
     }
 
