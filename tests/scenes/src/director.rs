@@ -44,9 +44,9 @@ impl PlanDirector {
             .extend(plan.processes.iter().enumerate().map(|(index, (at, _))| (*at, PlanAction::Join(index))));
         actions
             .extend(plan.network_settings.iter().map(|(at, setting)| (*at, PlanAction::Configure(*setting))));
-        for (index, span) in plan.faults.iter().enumerate() {
-            actions.push((span.from, PlanAction::StartFault(index)));
-            actions.extend(span.until.map(|until| (until, PlanAction::EndFault(index))));
+        for (index, fault) in plan.faults.iter().enumerate() {
+            actions.push((fault.from, PlanAction::StartFault(index)));
+            actions.extend(fault.until.map(|until| (until, PlanAction::EndFault(index))));
         }
         actions.extend(
             plan.requests.iter().enumerate().map(|(index, (at, ..))| (*at, PlanAction::Request(index))),
@@ -76,8 +76,8 @@ impl PlanDirector {
         }
     }
 
-    fn perform(&mut self, perform: PlanAction, world: &mut World) {
-        match perform {
+    fn perform(&mut self, action: PlanAction, world: &mut World) {
+        match action {
             PlanAction::Join(index) => self.join(index, world),
             PlanAction::Configure(setting) => configure(setting, world),
             PlanAction::StartFault(index) => self.start_fault(index, world),
@@ -125,32 +125,19 @@ impl PlanDirector {
                 world.cut(links)
             }
             PlannedFault::Flapping(links, on, off) => world.cut_flapping(links.clone(), *on, *off),
-            _ => return self.inject(fault, world),
+            _ => {
+                // Each of these ignores the faults of the other two.
+                inject_network_fault(fault, world);
+                inject_hardware_fault(fault, world);
+                self.inject_process_fault(fault, world);
+                return;
+            }
         };
         self.cuts.insert(index, cut);
     }
 
-    fn inject(&self, fault: &PlannedFault, world: &mut World) {
+    fn inject_process_fault(&self, fault: &PlannedFault, world: &mut World) {
         match *fault {
-            PlannedFault::Loss(probability, scope) => world.set_loss(Some((probability, scope))),
-            PlannedFault::Duplication(probability, scope) => {
-                world.set_duplication(Some((probability, scope)))
-            }
-            PlannedFault::Corruption(probability, scope) => world.set_corruption(Some((probability, scope))),
-            PlannedFault::Falsification(probability, scope) => {
-                world.set_falsification(Some((probability, scope)))
-            }
-            PlannedFault::Reordering(probability, scope, by) => {
-                world.set_reordering(Some((probability, scope)), by)
-            }
-            PlannedFault::Tap(from, to, by) => {
-                world.tap(from, to, by);
-            }
-            PlannedFault::Interception(from, to, by) => {
-                world.intercept_link(from, to, by);
-            }
-            PlannedFault::Unauthenticated => world.set_authenticated(false),
-            PlannedFault::Byzantine(process, rules) => world.set_byzantine(process, Some(rules)),
             PlannedFault::Down(process, crash_mode) => world.kill_with(process, crash_mode),
             PlannedFault::Paused(process) => world.pause(process),
             PlannedFault::CrashAtDisk(process, op, nth, after, crash_mode) => {
@@ -173,7 +160,7 @@ impl PlanDirector {
                 world.install(process, Box::new(RandomProcess::new(capabilities, self.plan.has_fork_bug)));
             }
             PlannedFault::Leave(process) => world.leave(process),
-            ref hardware_fault => inject_hardware_fault(hardware_fault, world),
+            _ => {}
         }
     }
 
@@ -215,7 +202,7 @@ impl PlanDirector {
         if !is_running || world.state(node).is_none() {
             return;
         }
-        let body = Arc::new(Payload::Body(Value::map([("type", Value::text("ask"))])));
+        let body = Arc::new(Payload::Body(Value::map([("type", Value::text("request"))])));
         let (op, _) = world.invoke(client, node, Arc::clone(&body));
         world.send(client, node, body);
         self.pending_operations.entry(client).or_default().push(op);
@@ -267,7 +254,7 @@ impl Director for PlanDirector {
             }
             // A message that a client only eavesdrops on or intercepts is not a response.
             DirectorInput::Message { client, to, payload, .. } if to == client => {
-                self.on_response(client, payload, world)
+                self.on_response(client, payload, world);
             }
             DirectorInput::Message { .. } => {}
             DirectorInput::Stream { socket, notice, .. } => self.on_notice(socket, notice, world),
@@ -331,10 +318,37 @@ fn required_processes(fault: &PlannedFault) -> Vec<ProcessId> {
     }
 }
 
+fn inject_network_fault(fault: &PlannedFault, world: &mut World) {
+    match *fault {
+        PlannedFault::Loss(probability, scope) => world.set_loss(Some((probability, scope))),
+        PlannedFault::Duplication(probability, scope) => {
+            world.set_duplication(Some((probability, scope)));
+        }
+        PlannedFault::Corruption(probability, scope) => world.set_corruption(Some((probability, scope))),
+        PlannedFault::Falsification(probability, scope) => {
+            world.set_falsification(Some((probability, scope)));
+        }
+        PlannedFault::Reordering(probability, scope, delay_max) => {
+            world.set_reordering(Some((probability, scope)), delay_max);
+        }
+        PlannedFault::Tap(from, to, by) => {
+            world.tap(from, to, by);
+        }
+        PlannedFault::Interception(from, to, by) => {
+            world.intercept_link(from, to, by);
+        }
+        PlannedFault::Unauthenticated => world.set_authenticated(false),
+        PlannedFault::Byzantine(process, rules) => world.set_byzantine(process, Some(rules)),
+        _ => {}
+    }
+}
+
 fn inject_hardware_fault(fault: &PlannedFault, world: &mut World) {
     match *fault {
-        PlannedFault::ClockJump(process, by) => world.jump_clock(process, by),
-        PlannedFault::ClockSmear(process, by, over) => world.smear_clock(process, by, over),
+        PlannedFault::ClockJump(process, offset_us) => world.jump_clock(process, offset_us),
+        PlannedFault::ClockSmear(process, offset_us, duration) => {
+            world.smear_clock(process, offset_us, duration)
+        }
         PlannedFault::ClockDrift(process, ppm) => world.set_drift(process, ppm),
         PlannedFault::Slow(process, percent) => world.set_speed(process, percent),
         PlannedFault::DiskCrashPolicy(process, crash) => world.set_crash_policy(process, crash),
@@ -342,8 +356,8 @@ fn inject_hardware_fault(fault: &PlannedFault, world: &mut World) {
         PlannedFault::Unreadable(process, file) => {
             world.set_unreadable(process, file, true);
         }
-        PlannedFault::BitRot(process, file, at) => {
-            world.flip_bit(process, file, at, 3);
+        PlannedFault::BitRot(process, file, offset) => {
+            world.flip_bit(process, file, offset, 3);
         }
         PlannedFault::SyncFails(process, file) => world.fail_next_sync(process, file),
         PlannedFault::Misdirected(process, sectors) => world.misdirect_next_write(process, sectors),

@@ -96,55 +96,57 @@ fn printed(output: &CommandOutput) -> String {
     output.stdout.replace(&format!("{}/", folder().display()), "")
 }
 
+/// The arguments, standard output and exit code of each command.
+const EXAMPLES: &[(&str, &str, u8)] = &[
+    ("cas-register etcd.log", "pass          0.00 ms       6 ops  etcd.log\n", 0),
+    (
+        "cas-register etcd-stale.log",
+        "fail          0.00 ms       2 ops  etcd-stale.log: c1 read nothing.\n",
+        1,
+    ),
+    (
+        "cas-register --long etcd-stale.log",
+        "fail          0.00 ms       2 ops  etcd-stale.log\n    c1 read nothing. That was written at 2.\n    It is gone.\n",
+        1,
+    ),
+    (
+        "register etcd-twice.log",
+        "error         0.00 ms       0 ops  etcd-twice.log: line 2: c0 calls `write` before its `write` returned \
+         (detected format: etcd)\n",
+        2,
+    ),
+    ("linearizable kv.txt", "pass          0.00 ms       3 ops  kv.txt\n", 0),
+    ("cas_register lin-kv.edn", "pass          0.00 ms       3 ops  lin-kv.edn\n", 0),
+    (
+        "register truncated.edn --format edn",
+        "error         0.00 ms       0 ops  truncated.edn: line 2: the bracket that opens here has no closing `}` \
+         (format: jepsen)\n",
+        2,
+    ),
+    (
+        "register netsplit.txt",
+        "error         0.00 ms       3 ops  netsplit.txt: line 6: unknown function `jump`; did you mean `read`? It judges read, write and cas.\n",
+        2,
+    ),
+    ("list-append transactions.json", "pass          0.00 ms       2 ops  transactions.json\n", 0),
+    (
+        "list-append cases.jsonl",
+        "pass          0.00 ms       2 ops  cases.jsonl:1 one after the other\n\
+         fail          0.00 ms       2 ops  cases.jsonl:2 from the future: Nobody appended.\n",
+        1,
+    ),
+    (
+        "register etcd.log etcd-stale.log missing.log",
+        "pass          0.00 ms       6 ops  etcd.log\n\
+         fail          0.00 ms       2 ops  etcd-stale.log: c1 read nothing.\n\
+         error         0.00 ms       0 ops  missing.log: can't read this file: No such file or directory (os error 2)\n",
+        2,
+    ),
+];
+
 #[test]
 fn every_format_prints_one_line_per_case() {
-    let table = [
-        ("cas-register etcd.log", "pass          0.00 ms       6 ops  etcd.log\n", 0),
-        (
-            "cas-register etcd-stale.log",
-            "fail          0.00 ms       2 ops  etcd-stale.log: c1 read nothing.\n",
-            1,
-        ),
-        (
-            "cas-register --long etcd-stale.log",
-            "fail          0.00 ms       2 ops  etcd-stale.log\n    c1 read nothing. That was written at 2.\n    It is gone.\n",
-            1,
-        ),
-        (
-            "register etcd-twice.log",
-            "error         0.00 ms       0 ops  etcd-twice.log: line 2: c0 calls `write` before its `write` returned \
-             (detected format: etcd)\n",
-            2,
-        ),
-        ("linearizable kv.txt", "pass          0.00 ms       3 ops  kv.txt\n", 0),
-        ("cas_register lin-kv.edn", "pass          0.00 ms       3 ops  lin-kv.edn\n", 0),
-        (
-            "register truncated.edn --format edn",
-            "error         0.00 ms       0 ops  truncated.edn: line 2: the bracket that opens here has no closing `}` \
-             (format: jepsen)\n",
-            2,
-        ),
-        (
-            "register netsplit.txt",
-            "error         0.00 ms       3 ops  netsplit.txt: line 6: unknown function `jump`; did you mean `read`? It judges read, write and cas.\n",
-            2,
-        ),
-        ("list-append transactions.json", "pass          0.00 ms       2 ops  transactions.json\n", 0),
-        (
-            "list-append cases.jsonl",
-            "pass          0.00 ms       2 ops  cases.jsonl:1 one after the other\n\
-             fail          0.00 ms       2 ops  cases.jsonl:2 from the future: Nobody appended.\n",
-            1,
-        ),
-        (
-            "register etcd.log etcd-stale.log missing.log",
-            "pass          0.00 ms       6 ops  etcd.log\n\
-             fail          0.00 ms       2 ops  etcd-stale.log: c1 read nothing.\n\
-             error         0.00 ms       0 ops  missing.log: can't read this file: No such file or directory (os error 2)\n",
-            2,
-        ),
-    ];
-    for (words, expected, code) in table {
+    for &(words, expected, code) in EXAMPLES {
         let output = check(words);
         assert_eq!(
             (printed(&output).as_str(), output.stderr.as_str(), output.code),
