@@ -3,6 +3,8 @@
 use crate::FILES;
 use crate::random_process::{RandomProcess, diagnostic, report_violation};
 use engine::{Context, Effect, Notice, Socket, StreamRules};
+use rand::Rng;
+use rand::seq::SliceRandom;
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Time, Value};
 
@@ -17,7 +19,7 @@ const RULES: StreamRules = StreamRules { send_buffer: 16, receive_buffer: 12, ch
 
 impl RandomProcess {
     pub(crate) fn random_action(&mut self, context: &mut Context<'_>) {
-        match self.rng.below(24) {
+        match self.rng.gen_range(0..24) {
             0..=7 => self.send(context),
             8 => {
                 let to = self.random_process(context);
@@ -25,7 +27,7 @@ impl RandomProcess {
             }
             9 | 10 => self.set_timer(context),
             11 => {
-                let token = self.rng.below(TIMERS);
+                let token = self.rng.gen_range(0..TIMERS);
                 self.timers.remove(&token);
                 context.effects.push(Effect::CancelTimer { token });
             }
@@ -33,13 +35,14 @@ impl RandomProcess {
             16 => context.effects.push(Effect::Log("a line".to_owned())),
             17 => {
                 let value = Value::Int(i64::from(self.actions_left));
-                context.effects.push(Effect::Metric { name: "deeds".to_owned(), value });
+                context.effects.push(Effect::Metric { name: "actions_left".to_owned(), value });
             }
-            18 => context.effects.push(Effect::ProgramError(diagnostic("a complaint"))),
-            19 if self.rng.once_in(3) => context.effects.push(Effect::Crash(diagnostic("a crash"))),
-            19 if self.rng.once_in(3) => context.effects.push(Effect::Exit),
+            18 => context.effects.push(Effect::ProgramError(diagnostic("an error"))),
+            19 if self.rng.gen_ratio(1, 3) => context.effects.push(Effect::Crash(diagnostic("a crash"))),
+            19 if self.rng.gen_ratio(1, 3) => context.effects.push(Effect::Exit),
             20 => {
-                let (token, cost) = (TIMERS + self.rng.below(3), Time(GRID.0 * self.rng.below(6)));
+                let (token, cost) =
+                    (TIMERS + self.rng.gen_range(0..3), Time(GRID.0 * self.rng.gen_range(0..6)));
                 context.effects.push(Effect::Work { token, cost });
             }
             21 | 22 if self.capabilities.forges_senders => self.send_forged(context),
@@ -48,7 +51,7 @@ impl RandomProcess {
     }
 
     fn set_timer(&mut self, context: &mut Context<'_>) {
-        let (token, after) = (self.rng.below(TIMERS), Time(GRID.0 * self.rng.below(8)));
+        let (token, after) = (self.rng.gen_range(0..TIMERS), Time(GRID.0 * self.rng.gen_range(0..8)));
         self.timers.insert(token, context.now + after);
         context.effects.push(Effect::SetTimer { token, after });
     }
@@ -57,9 +60,9 @@ impl RandomProcess {
         let text = format!("{} says {}", context.me.0, self.actions_left);
         let signature = context.signer.sign(context.me, &text);
         let body = Value::map([
-            ("type", Value::text(if self.rng.once_in(2) { "chat" } else { "talk" })),
-            ("who", Value::Int(i64::from(context.me.0))),
-            ("mark", Value::Int(signature as i64)),
+            ("type", Value::text(if self.rng.gen_ratio(1, 2) { "chat" } else { "talk" })),
+            ("signer", Value::Int(i64::from(context.me.0))),
+            ("signature", Value::Int(signature as i64)),
             ("text", Value::text(&text)),
         ]);
         let to = self.random_process(context);
@@ -69,13 +72,14 @@ impl RandomProcess {
     /// Returns any process, including this one. Some choices go through the run's chooser, to test that too.
     fn random_process(&mut self, context: &mut Context<'_>) -> ProcessId {
         let count = context.directory.names().len() as u64;
-        ProcessId(if self.rng.once_in(4) { context.choose(count) } else { self.rng.below(count) } as u32)
+        ProcessId(if self.rng.gen_ratio(1, 4) { context.choose(count) } else { self.rng.gen_range(0..count) }
+            as u32)
     }
 
     /// Sends with a forged sender, whether or not that is allowed.
     fn send_forged(&mut self, context: &mut Context<'_>) {
         let (from, to) = (self.random_process(context), self.random_process(context));
-        let body = Value::map([("type", Value::text("chat")), ("text", Value::text("it was not me"))]);
+        let body = Value::map([("type", Value::text("chat")), ("text", Value::text("forged"))]);
         context.effects.push(Effect::SendAs { from, to, payload: Arc::new(Payload::Body(body)) });
     }
 
@@ -83,10 +87,10 @@ impl RandomProcess {
 
     fn use_disk(&mut self, context: &mut Context<'_>) {
         let (file, other) = (self.random_file(), self.random_file());
-        let data = vec![b'a' + self.actions_left as u8; 1 + self.rng.below(20) as usize];
-        let offset = self.rng.below(40) as usize;
+        let data = vec![b'a' + self.actions_left as u8; self.rng.gen_range(1..=20_u32) as usize];
+        let offset = self.rng.gen_range(0..40_u32) as usize;
         let (disk, effects) = (&mut *context.disk, &mut *context.effects);
-        let result = match self.rng.below(15) {
+        let result = match self.rng.gen_range(0..15) {
             0..=2 => disk.append(file, &data, effects),
             3 => disk.write(file, &data, effects),
             4 => disk.write_at(file, &data, offset, effects),
@@ -96,7 +100,7 @@ impl RandomProcess {
             8 => disk.rename(file, other, effects),
             9 => disk.delete(file, effects),
             _ => {
-                disk.sync(file, self.rng.below(3), effects);
+                disk.sync(file, self.rng.gen_range(0..3), effects);
                 Ok(())
             }
         };
@@ -107,7 +111,11 @@ impl RandomProcess {
 
     /// Prefers the first file, so that operations often hit the same one.
     fn random_file(&mut self) -> &'static str {
-        if self.rng.once_in(2) { FILES[0] } else { self.rng.pick(&FILES) }
+        if self.rng.gen_ratio(1, 2) {
+            FILES[0]
+        } else {
+            FILES.choose(&mut self.rng).expect("the list is not empty")
+        }
     }
 
     // ---- connections ---------------------------------------------------------------------------
@@ -115,22 +123,22 @@ impl RandomProcess {
     /// Uses an existing connection or opens a new one.
     fn use_random_connection(&mut self, context: &mut Context<'_>) {
         let open = self.connections.sockets();
-        if open.is_empty() || self.rng.once_in(4) {
+        if open.is_empty() || self.rng.gen_ratio(1, 4) {
             let to = self.random_process(context);
             let socket = context.streams.connect(context.me, to, RULES);
             self.connections.insert(socket);
             return self.use_connection(socket, context);
         }
-        let socket = *self.rng.pick(&open);
+        let socket = *open.choose(&mut self.rng).expect("the list is not empty");
         self.use_connection(socket, context);
     }
 
     fn use_connection(&mut self, socket: Socket, context: &mut Context<'_>) {
-        let amount = 1 + self.rng.below(12) as usize;
-        let result = match self.rng.below(8) {
+        let amount = self.rng.gen_range(1..=12_u32) as usize;
+        let result = match self.rng.gen_range(0..8) {
             0..=3 => self.connections.write(socket, amount, context.streams),
             4 => self.connections.end(socket, context.streams),
-            5 if self.rng.once_in(3) => self.connections.reset(socket, context.streams),
+            5 if self.rng.gen_ratio(1, 3) => self.connections.reset(socket, context.streams),
             _ => self.connections.read(socket, amount, context.streams),
         };
         if let Err(message) = result {
@@ -139,14 +147,16 @@ impl RandomProcess {
     }
 
     pub(crate) fn on_notice(&mut self, socket: Socket, notice: Notice, context: &mut Context<'_>) {
-        let amount = 1 + self.rng.below(12) as usize;
+        let amount = self.rng.gen_range(1..=12_u32) as usize;
         let streams = &mut *context.streams;
         let result = match notice {
             Notice::Accepted => {
                 self.connections.insert(socket);
                 self.connections.write(socket, amount, streams)
             }
-            Notice::Opened | Notice::Writable if self.rng.once_in(3) => self.connections.end(socket, streams),
+            Notice::Opened | Notice::Writable if self.rng.gen_ratio(1, 3) => {
+                self.connections.end(socket, streams)
+            }
             Notice::Opened | Notice::Writable => self.connections.write(socket, amount, streams),
             Notice::Readable => self.connections.read(socket, amount, streams),
             Notice::Refused | Notice::Reset => {

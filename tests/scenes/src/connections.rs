@@ -60,7 +60,7 @@ impl CheckedConnections {
         if accepted == room.min(amount) {
             Ok(())
         } else {
-            Err("a write took another part than there was room for")
+            Err("a write did not accept exactly the bytes that fit")
         }
     }
 
@@ -71,7 +71,7 @@ impl CheckedConnections {
         };
         if streams.write(socket, &[END_MARKER]) == Ok(1) {
             (endpoint.written, endpoint.is_closed) = (endpoint.written + 1, true);
-            streams.shutdown(socket).map_err(|_| "what could be written to could not be ended")?;
+            streams.shutdown(socket).map_err(|_| "a writable connection could not be closed")?;
         }
         Ok(())
     }
@@ -109,14 +109,14 @@ impl CheckedConnections {
 impl CheckedEndpoint {
     fn check_byte(&mut self, actual: u8, socket: Socket) -> StreamCheck {
         if self.is_complete {
-            return Err("a connection gave a byte behind the last one");
+            return Err("a connection delivered a byte after the end marker");
         }
         let expected = expected_byte(socket.connection.0, socket.side.other(), self.read);
         (self.read, self.is_complete) = (self.read + 1, actual == END_MARKER);
         if actual == END_MARKER || actual == expected {
             Ok(())
         } else {
-            Err("a connection gave a wrong byte")
+            Err("a connection delivered a wrong byte")
         }
     }
 }

@@ -3,7 +3,6 @@
 
 mod actions;
 mod connections;
-pub mod dice;
 mod director;
 pub mod plan;
 mod random_faults;
@@ -13,6 +12,10 @@ pub mod run;
 
 pub use director::PlanDirector;
 pub use random_process::{RandomProcess, VIOLATION_PREFIX};
+
+/// Unlike `SmallRng`, this generator is the same natively and in WebAssembly. Ranges of `usize` are not, so
+/// don't sample them.
+type PortableRng = rand_xoshiro::Xoshiro256PlusPlus;
 
 /// The files that processes use.
 pub const FILES: [&str; 3] = ["log", "a", "b"];

@@ -1,23 +1,24 @@
 //! A process that performs random actions of every kind. It also checks the engine's guarantees, and reports
 //! early timers, clocks that go back, wrong bytes and forged signatures.
 
+use crate::PortableRng;
 use crate::connections::CheckedConnections;
-use crate::dice::Dice;
 use crate::plan::Capabilities;
 use engine::{Context, Delivery, Effect, Input, Process};
+use rand::{Rng, SeedableRng};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Diagnostic, Origin, Payload, ProcessId, Severity, Time, Value};
 
 /// Diagnostics that report a bug in the engine start with this text.
-pub const VIOLATION_PREFIX: &str = "broken: ";
+pub const VIOLATION_PREFIX: &str = "engine bug: ";
 
 /// The limit per incarnation, which keeps runs small.
 const ACTIONS_MAX: u32 = 20;
 
 #[derive(Debug, Clone)]
 pub struct RandomProcess {
-    pub(crate) rng: Dice,
+    pub(crate) rng: PortableRng,
     pub(crate) actions_left: u32,
     pub(crate) capabilities: Capabilities,
     /// The due time of each timer on the local clock.
@@ -30,9 +31,9 @@ pub struct RandomProcess {
 impl RandomProcess {
     /// With `has_fork_bug`, a fork deliberately loses state, so that tests can prove that they detect it.
     #[must_use]
-    pub const fn new(capabilities: Capabilities, has_fork_bug: bool) -> Self {
+    pub fn new(capabilities: Capabilities, has_fork_bug: bool) -> Self {
         Self {
-            rng: Dice::new(0),
+            rng: PortableRng::seed_from_u64(0),
             actions_left: 0,
             capabilities,
             timers: BTreeMap::new(),
@@ -44,7 +45,7 @@ impl RandomProcess {
 
     fn start(&mut self, context: &Context<'_>) {
         *self = Self::new(self.capabilities, self.has_fork_bug);
-        (self.rng, self.actions_left) = (Dice::new(context.seed), ACTIONS_MAX);
+        (self.rng, self.actions_left) = (PortableRng::seed_from_u64(context.seed), ACTIONS_MAX);
     }
 
     fn check_clock(&mut self, context: &mut Context<'_>) {
@@ -59,28 +60,28 @@ impl RandomProcess {
             return;
         }
         match self.timers.remove(&token) {
-            Some(due) if due > context.now => report_violation(context, "a timer came early"),
+            Some(due) if due > context.now => report_violation(context, "a timer fired early"),
             Some(_) => {}
-            None => report_violation(context, "a timer came that was not set"),
+            None => report_violation(context, "a timer fired that was not set"),
         }
     }
 
     fn check_signature(delivery: Delivery<'_>, context: &mut Context<'_>) {
         let Payload::Body(body) = &**delivery.payload else { return };
         let number = |key| body.get(key).and_then(Value::as_int);
-        let (Some(signer), Some(signature)) = (number("who"), number("mark")) else { return };
+        let (Some(signer), Some(signature)) = (number("signer"), number("signature")) else { return };
         let text = body.get("text").and_then(Value::as_text).unwrap_or_default();
         let owner = ProcessId(u32::try_from(signer).unwrap_or(u32::MAX));
         // A process signs only texts that start with its own number, so any other valid signature is forged.
         if context.signer.verify(owner, text, signature as u64)
             && !text.starts_with(&format!("{signer} says "))
         {
-            report_violation(context, "a mark that its owner did not make");
+            report_violation(context, "a forged signature is valid");
         }
     }
 
     fn on_intercepted(&mut self, delivery: Delivery<'_>, to: ProcessId, context: &mut Context<'_>) {
-        if !self.rng.once_in(3) {
+        if self.rng.gen_ratio(2, 3) {
             let payload = Arc::clone(delivery.payload);
             context.effects.push(Effect::SendAs { from: delivery.from, to, payload });
         }
@@ -100,7 +101,7 @@ impl Process for RandomProcess {
             Input::Stream { socket, notice } => self.on_notice(socket, notice, context),
             _ => {}
         }
-        let actions = (self.rng.below(4) as u32).min(self.actions_left);
+        let actions = self.rng.gen_range(0..4).min(self.actions_left);
         self.actions_left -= actions;
         (0..actions).for_each(|_| self.random_action(context));
     }

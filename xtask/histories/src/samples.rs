@@ -2,13 +2,15 @@
 //! construction.
 
 use checkers::{Completion, History, Location, Operation};
+use rand::{Rng, SeedableRng};
+use rand_xoshiro::SplitMix64;
 use std::collections::{BTreeMap, VecDeque};
 use trace::{Time, Value};
 
 /// The number of concurrent clients.
 const CLIENTS: u32 = 10;
 /// The number of active keys in transactions.
-const KEYS: u64 = 8;
+const KEYS: i64 = 8;
 /// After this many appends, a key is replaced with a new one.
 const APPENDS_MAX: usize = 16;
 const TXN_LENGTH_MAX: u64 = 4;
@@ -26,22 +28,9 @@ pub fn by_name(kind: &str, operations: u32) -> Result<History, String> {
     }
 }
 
-/// SplitMix64 (Steele, Lea, Flood, OOPSLA 2014).
-struct Dice(u64);
-
-impl Dice {
-    fn below(&mut self, sides: u64) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut mixed = self.0;
-        mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (mixed ^ (mixed >> 31)) % sides
-    }
-}
-
 /// A shared object that defines the correct result of each operation.
 trait SequentialObject {
-    fn next_request(&mut self, rng: &mut Dice) -> (&'static str, Vec<(String, Value)>);
+    fn next_request(&mut self, rng: &mut impl Rng) -> (&'static str, Vec<(String, Value)>);
     /// Applies an operation atomically and returns its output.
     fn apply(&mut self, operation: &Operation) -> Value;
 }
@@ -57,7 +46,8 @@ enum SampleClient {
 
 /// In each tick, a random client invokes, applies or completes an operation.
 fn generate(object: &mut impl SequentialObject, operations: u32) -> History {
-    let mut rng = Dice(1);
+    // Unlike `SmallRng`, this generator gives the same history natively and in WebAssembly.
+    let mut rng = SplitMix64::seed_from_u64(1);
     let mut clients = [SampleClient::Idle; CLIENTS as usize];
     let mut history = History {
         processes: (1..=CLIENTS).map(|number| format!("c{number}")).collect(),
@@ -66,7 +56,7 @@ fn generate(object: &mut impl SequentialObject, operations: u32) -> History {
     };
     let mut in_flight = 0;
     for tick in 1.. {
-        let process = u32::try_from(rng.below(u64::from(CLIENTS))).unwrap_or_default();
+        let process = rng.gen_range(0..CLIENTS);
         let client = &mut clients[process as usize];
         let count = history.operations.len();
         match *client {
@@ -125,8 +115,8 @@ impl QueueOrStack {
 }
 
 impl SequentialObject for QueueOrStack {
-    fn next_request(&mut self, rng: &mut Dice) -> (&'static str, Vec<(String, Value)>) {
-        if self.unclaimed > 0 && rng.below(2) == 0 {
+    fn next_request(&mut self, rng: &mut impl Rng) -> (&'static str, Vec<(String, Value)>) {
+        if self.unclaimed > 0 && rng.gen_ratio(1, 2) {
             self.unclaimed -= 1;
             return (if self.is_queue { "dequeue" } else { "pop" }, Vec::new());
         }
@@ -158,10 +148,10 @@ struct AppendLists {
 }
 
 impl AppendLists {
-    fn random_micro_operation(&mut self, rng: &mut Dice) -> Value {
-        let key = self.first_key + rng.below(KEYS).cast_signed();
+    fn random_micro_operation(&mut self, rng: &mut impl Rng) -> Value {
+        let key = self.first_key + rng.gen_range(0..KEYS);
         let appends = self.append_counts.entry(key).or_default();
-        if *appends == APPENDS_MAX || rng.below(2) == 0 {
+        if *appends == APPENDS_MAX || rng.gen_ratio(1, 2) {
             return Value::List(vec![Value::text("r"), Value::Int(key), Value::Null]);
         }
         *appends += 1;
@@ -174,9 +164,9 @@ impl AppendLists {
 }
 
 impl SequentialObject for AppendLists {
-    fn next_request(&mut self, rng: &mut Dice) -> (&'static str, Vec<(String, Value)>) {
+    fn next_request(&mut self, rng: &mut impl Rng) -> (&'static str, Vec<(String, Value)>) {
         let micro_operations =
-            (0..=rng.below(TXN_LENGTH_MAX)).map(|_| self.random_micro_operation(rng)).collect();
+            (0..rng.gen_range(1..=TXN_LENGTH_MAX)).map(|_| self.random_micro_operation(rng)).collect();
         ("txn", vec![("txn".to_owned(), Value::List(micro_operations))])
     }
 
