@@ -15,7 +15,7 @@ use madsim::Config;
 use madsim::net::Endpoint;
 use madsim::runtime::Runtime;
 use madsim::time::{Instant, sleep, sleep_until};
-use scenario::{EVERY_MS, HOP_MS, NODES, REST_MS, Run, Shared, VALUES, address, place};
+use scenario::{HOP_MS, INTERVAL_MS, NODES, Run, SETTLE_MS, SharedNode, VALUES, address, index_of};
 use std::io::Result;
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,18 +28,18 @@ const MESSAGE_BYTES_MAX: usize = 16;
 const ENDPOINTS_MS: u64 = 2;
 
 fn main() {
-    Run::print(&[Run::of("madsim", simulate)]);
+    Run::print(&[Run::measure("madsim", simulate)]);
 }
 
-fn simulate(nodes: &[Shared]) {
+fn simulate(nodes: &[SharedNode]) {
     let hop = Duration::from_millis(HOP_MS - ENDPOINTS_MS);
     let mut config = Config::default();
     config.net.send_latency = hop..hop + Duration::from_nanos(1);
     let runtime = Runtime::with_seed_and_config(1, config);
     let start = runtime.block_on(async { Instant::now() });
-    for (own, node) in nodes.iter().enumerate() {
-        let host = runtime.create_node().ip(address(own).ip()).build();
-        host.spawn(relay(own, Arc::clone(node), start));
+    for (index, node) in nodes.iter().enumerate() {
+        let host = runtime.create_node().ip(address(index).ip()).build();
+        host.spawn(relay(index, Arc::clone(node), start));
     }
     let host = runtime.create_node().ip(address(NODES).ip()).build();
     let client = host.spawn(send(start));
@@ -47,15 +47,15 @@ fn simulate(nodes: &[Shared]) {
 }
 
 /// Receives and forwards the messages of one node for ever.
-async fn relay(own: usize, node: Shared, start: Instant) -> Result<()> {
-    let endpoint = Endpoint::bind(address(own)).await?;
+async fn relay(index: usize, node: SharedNode, start: Instant) -> Result<()> {
+    let endpoint = Endpoint::bind(address(index)).await?;
     let mut buffer = [0; MESSAGE_BYTES_MAX];
     loop {
         let (length, from) = endpoint.recv_from(TAG, &mut buffer).await?;
         let now_ms = start.elapsed().as_millis() as u64;
         let message = &buffer[..length];
         let mut sending = Vec::new();
-        node.lock().expect("one thread runs everything").hear(message, place(from), now_ms, |to| {
+        node.lock().expect("one thread runs everything").receive(message, index_of(from), now_ms, |to| {
             sending.push(endpoint.send_to(address(to), TAG, message));
         });
         // The sends run concurrently, because an endpoint waits before each one.
@@ -66,9 +66,9 @@ async fn relay(own: usize, node: Shared, start: Instant) -> Result<()> {
 async fn send(start: Instant) -> Result<()> {
     let endpoint = Endpoint::bind(address(NODES)).await?;
     for value in 0..VALUES {
-        sleep_until(start + Duration::from_millis(u64::from(value) * EVERY_MS)).await;
+        sleep_until(start + Duration::from_millis(u64::from(value) * INTERVAL_MS)).await;
         endpoint.send_to(address(value as usize % NODES), TAG, value.to_string().as_bytes()).await?;
     }
-    sleep(Duration::from_millis(REST_MS)).await;
+    sleep(Duration::from_millis(SETTLE_MS)).await;
     Ok(())
 }

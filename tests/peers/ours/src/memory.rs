@@ -1,21 +1,21 @@
 //! Measures the memory of a million recorded events. It runs in its own process, because reusing freed memory
 //! would hide part of the cost.
 
-use crate::gossip::circle;
+use crate::gossip::gossip_engine;
 use crate::rows::Row;
-use engine::Ended;
+use engine::StopReason;
 use trace::Time;
 
 const EVENTS: u64 = 1_000_000;
 
 /// Prints no row if the system does not report the memory of a process.
 pub fn print() {
-    let mut engine = circle(Time(u64::MAX), true);
+    let mut engine = gossip_engine(Time(u64::MAX), true);
     let before = resident_kb();
-    assert_eq!(engine.run_to(EVENTS), Ended::Paused);
+    assert_eq!(engine.run_to(EVENTS), StopReason::Paused);
     let after = resident_kb();
-    let kept = engine.world.recorder().log.len();
-    let bytes = before.zip(after).map(|(before, after)| (after - before) * 1_024.0 / kept as f64);
+    let event_count = engine.world.recorder().log.len();
+    let bytes = before.zip(after).map(|(before, after)| (after - before) * 1_024.0 / event_count as f64);
     let rows = bytes.map(|bytes| Row::new("memory of a kept event", bytes, "bytes"));
     Row::print(rows.as_slice());
 }

@@ -21,14 +21,14 @@ impl Row {
 
     /// Prints rows as one line of JSON.
     pub fn print(rows: &[Self]) {
-        let rows: Vec<String> = rows.iter().map(Self::json).collect();
+        let rows: Vec<String> = rows.iter().map(Self::to_json).collect();
         println!("[{}]", rows.join(", "));
     }
 
-    fn json(&self) -> String {
+    fn to_json(&self) -> String {
         let Self { name, value, unit, at_most } = self;
-        let budget = at_most.map_or_else(String::new, |most| {
-            format!(r#", "budget": "{most} at the most", "met": {}"#, *value <= most)
+        let budget = at_most.map_or_else(String::new, |limit| {
+            format!(r#", "budget": "{limit} at the most", "met": {}"#, *value <= limit)
         });
         format!(r#"{{"name": "{name}", "value": {value:.3}, "unit": "{unit}"{budget}}}"#)
     }

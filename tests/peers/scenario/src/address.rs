@@ -10,8 +10,8 @@ pub const PORT: u16 = 9_000;
 /// # Panics
 /// Panics if the index is above 254.
 #[must_use]
-pub fn address(place: usize) -> SocketAddr {
-    let host = u8::try_from(place + 1).expect("the grid is small");
+pub fn address(index: usize) -> SocketAddr {
+    let host = u8::try_from(index + 1).expect("the grid is small");
     (Ipv4Addr::new(10, 0, 0, host), PORT).into()
 }
 
@@ -20,7 +20,7 @@ pub fn address(place: usize) -> SocketAddr {
 /// # Panics
 /// Panics for an IPv6 address.
 #[must_use]
-pub fn place(address: SocketAddr) -> usize {
+pub fn index_of(address: SocketAddr) -> usize {
     match address.ip() {
         IpAddr::V4(ip) => usize::from(ip.octets()[3]) - 1,
         IpAddr::V6(ip) => panic!("no host has the address {ip}"),

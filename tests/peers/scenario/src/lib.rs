@@ -7,8 +7,8 @@ mod address;
 mod node;
 mod run;
 
-pub use address::{PORT, address, place};
-pub use node::{Node, Shared};
+pub use address::{PORT, address, index_of};
+pub use node::{Node, SharedNode};
 pub use run::Run;
 
 /// The number of nodes along one side of the grid.
@@ -24,16 +24,16 @@ pub const LINKS: usize = 2 * SIDE * (SIDE - 1);
 pub const HOP_MS: u64 = 100;
 
 /// The simulated time between two values. Value `i` is sent at `i` times this, to node `i % NODES`.
-pub const EVERY_MS: u64 = 10;
+pub const INTERVAL_MS: u64 = 10;
 
 /// The client sends 100 values per second for 20 simulated seconds.
 pub const VALUES: u32 = 2_000;
 
 /// The run continues for this long after the last value was sent.
-pub const REST_MS: u64 = 10_000;
+pub const SETTLE_MS: u64 = 10_000;
 
 /// The duration of the whole run.
-pub const SIMULATED_MS: u64 = (VALUES as u64 - 1) * EVERY_MS + REST_MS;
+pub const SIMULATED_MS: u64 = (VALUES as u64 - 1) * INTERVAL_MS + SETTLE_MS;
 
 /// The number of messages between nodes, which does not depend on the order of delivery.
 ///

@@ -1,11 +1,11 @@
 //! The logic of a broadcast node, independent of the transport.
 
-use crate::{EVERY_MS, NODES, SIDE};
+use crate::{INTERVAL_MS, NODES, SIDE};
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 
 /// The simulator updates a node, and the report reads it afterwards.
-pub type Shared = Arc<Mutex<Node>>;
+pub type SharedNode = Arc<Mutex<Node>>;
 
 #[derive(Debug, Default)]
 pub struct Node {
@@ -20,14 +20,14 @@ pub struct Node {
 impl Node {
     /// Returns all nodes in the order of their indices.
     #[must_use]
-    pub fn grid() -> Vec<Shared> {
-        (0..NODES).map(|place| Arc::new(Mutex::new(Self::at(place)))).collect()
+    pub fn grid() -> Vec<SharedNode> {
+        (0..NODES).map(|index| Arc::new(Mutex::new(Self::new(index)))).collect()
     }
 
-    fn at(place: usize) -> Self {
-        let (row, column) = (place / SIDE, place % SIDE);
-        let is_next = |other: &usize| (other / SIDE).abs_diff(row) + (other % SIDE).abs_diff(column) == 1;
-        Self { neighbours: (0..NODES).filter(is_next).collect(), ..Self::default() }
+    fn new(index: usize) -> Self {
+        let (row, column) = (index / SIDE, index % SIDE);
+        let is_adjacent = |other: &usize| (other / SIDE).abs_diff(row) + (other % SIDE).abs_diff(column) == 1;
+        Self { neighbours: (0..NODES).filter(is_adjacent).collect(), ..Self::default() }
     }
 
     /// Handles a message that arrives `now_ms` after the start. Calls `forward` with the index of each
@@ -35,16 +35,16 @@ impl Node {
     ///
     /// # Panics
     /// Panics if the message is not a decimal number.
-    pub fn hear(&mut self, message: &[u8], from: usize, now_ms: u64, mut tell: impl FnMut(usize)) {
+    pub fn receive(&mut self, message: &[u8], from: usize, now_ms: u64, mut forward: impl FnMut(usize)) {
         let text = std::str::from_utf8(message).expect("only digits are sent");
         let value: u32 = text.parse().expect("only values are sent");
         if !self.seen.insert(value) {
             return;
         }
-        self.slowest_ms = self.slowest_ms.max(now_ms - u64::from(value) * EVERY_MS);
-        for neighbour in self.neighbours.iter().filter(|place| **place != from) {
+        self.slowest_ms = self.slowest_ms.max(now_ms - u64::from(value) * INTERVAL_MS);
+        for neighbour in self.neighbours.iter().filter(|index| **index != from) {
             self.sent += 1;
-            tell(*neighbour);
+            forward(*neighbour);
         }
     }
 }
@@ -56,17 +56,20 @@ mod tests {
     use std::collections::VecDeque;
 
     #[test]
-    fn a_grid_has_as_many_links_as_its_formula_says() {
+    fn the_number_of_links_matches_its_formula() {
         let ends: usize = Node::grid().iter().map(|node| node.lock().unwrap().neighbours.len()).sum();
         assert_eq!(ends, 2 * LINKS);
     }
 
     #[test]
-    fn a_flood_takes_as_many_messages_and_hops_as_its_formulas_say() {
+    fn messages_and_hops_of_a_flood_match_their_formulas() {
         let grid = Node::grid();
-        let mut wire = VecDeque::from([(NODES, 0, HOP_MS)]);
-        while let Some((from, to, now)) = wire.pop_front() {
-            grid[to].lock().unwrap().hear(b"0", from, now, |next| wire.push_back((to, next, now + HOP_MS)));
+        let mut in_flight = VecDeque::from([(NODES, 0, HOP_MS)]);
+        while let Some((from, to, now)) = in_flight.pop_front() {
+            grid[to]
+                .lock()
+                .unwrap()
+                .receive(b"0", from, now, |next| in_flight.push_back((to, next, now + HOP_MS)));
         }
         let sent: u64 = grid.iter().map(|node| node.lock().unwrap().sent).sum();
         assert_eq!(sent * u64::from(VALUES), MESSAGES);

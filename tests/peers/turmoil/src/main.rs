@@ -5,7 +5,8 @@
 //! constant.
 
 use scenario::{
-    EVERY_MS, FLOOD_MS, HOP_MS, NODES, PORT, REST_MS, Run, SIMULATED_MS, Shared, VALUES, address, place,
+    FLOOD_MS, HOP_MS, INTERVAL_MS, NODES, PORT, Run, SETTLE_MS, SIMULATED_MS, SharedNode, VALUES, address,
+    index_of,
 };
 use std::net::Ipv4Addr;
 use std::sync::Arc;
@@ -15,21 +16,21 @@ use turmoil::net::UdpSocket;
 use turmoil::{Builder, Result};
 
 /// The receive queue of a host must be large enough that no datagram is dropped.
-const WAITING_MAX: usize = 4_096;
+const UDP_CAPACITY: usize = 4_096;
 /// This is enough for the digits of any value.
 const MESSAGE_BYTES_MAX: usize = 16;
 
 fn main() {
-    Run::print(&[run("turmoil, ticks of 1 ms", 1), run("turmoil, ticks of 10 ms", EVERY_MS)]);
+    Run::print(&[run("turmoil, ticks of 1 ms", 1), run("turmoil, ticks of 10 ms", INTERVAL_MS)]);
 }
 
 fn run(name: &str, tick_ms: u64) -> Run {
-    let run = Run::of(name, |nodes| simulate(nodes, tick_ms).expect("no host fails"));
+    let run = Run::measure(name, |nodes| simulate(nodes, tick_ms).expect("no host fails"));
     assert_eq!(run.slowest_ms(), FLOOD_MS, "every hop takes HOP_MS");
     run
 }
 
-fn simulate(nodes: &[Shared], tick_ms: u64) -> Result {
+fn simulate(nodes: &[SharedNode], tick_ms: u64) -> Result {
     let hop = Duration::from_millis(HOP_MS);
     let mut simulation = Builder::new()
         .rng_seed(1)
@@ -37,18 +38,18 @@ fn simulate(nodes: &[Shared], tick_ms: u64) -> Result {
         .simulation_duration(Duration::from_millis(2 * SIMULATED_MS))
         .min_message_latency(hop)
         .max_message_latency(hop)
-        .udp_capacity(WAITING_MAX)
+        .udp_capacity(UDP_CAPACITY)
         .build();
-    for (own, node) in nodes.iter().enumerate() {
+    for (index, node) in nodes.iter().enumerate() {
         let node = Arc::clone(node);
-        simulation.host(address(own).ip(), move || relay(Arc::clone(&node)));
+        simulation.host(address(index).ip(), move || relay(Arc::clone(&node)));
     }
     simulation.client(address(NODES).ip(), send());
     simulation.run()
 }
 
 /// Receives and forwards the messages of one node for ever.
-async fn relay(node: Shared) -> Result {
+async fn relay(node: SharedNode) -> Result {
     let socket = UdpSocket::bind((Ipv4Addr::UNSPECIFIED, PORT)).await?;
     let mut buffer = [0; MESSAGE_BYTES_MAX];
     loop {
@@ -56,7 +57,7 @@ async fn relay(node: Shared) -> Result {
         let now_ms = u64::try_from(turmoil::elapsed().as_millis())?;
         let message = &buffer[..length];
         let mut node = node.lock().expect("one thread runs everything");
-        node.hear(message, place(from), now_ms, |to| {
+        node.receive(message, index_of(from), now_ms, |to| {
             socket.try_send_to(message, address(to)).expect("every node has bound its port");
         });
     }
@@ -66,9 +67,9 @@ async fn send() -> Result {
     let socket = UdpSocket::bind((Ipv4Addr::UNSPECIFIED, PORT)).await?;
     let start = Instant::now();
     for value in 0..VALUES {
-        sleep_until(start + Duration::from_millis(u64::from(value) * EVERY_MS)).await;
+        sleep_until(start + Duration::from_millis(u64::from(value) * INTERVAL_MS)).await;
         socket.send_to(value.to_string().as_bytes(), address(value as usize % NODES)).await?;
     }
-    sleep(Duration::from_millis(REST_MS)).await;
+    sleep(Duration::from_millis(SETTLE_MS)).await;
     Ok(())
 }
