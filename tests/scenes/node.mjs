@@ -1,17 +1,17 @@
-// Prints the digests of the runs of some seeds, played as wasm in Node: `node node.mjs <scenes.wasm> <from> <to>` prints one
-// line a seed, as the native test spells them.
+// Runs random scenarios as WebAssembly. `node node.mjs <scenes.wasm> <from> <to>` prints the digest of each seed's
+// run on one line, in the same format as the native test.
 
 import { readFile } from "node:fs/promises";
 
 const [file, from, to] = process.argv.slice(2);
 const { instance } = await WebAssembly.instantiate(await readFile(file), {});
 
-function half(seed, which) {
-  return BigInt.asUintN(64, instance.exports.digest_half(seed, which)).toString(16).padStart(16, "0");
+function digestHalf(seed, index) {
+  return BigInt.asUintN(64, instance.exports.digest_half(seed, index)).toString(16).padStart(16, "0");
 }
 
 const lines = [];
 for (let seed = Number(from); seed < Number(to); seed += 1) {
-  lines.push(half(seed, 0) + half(seed, 1));
+  lines.push(digestHalf(seed, 0) + digestHalf(seed, 1));
 }
 console.log(lines.join("\n"));

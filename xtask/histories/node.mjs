@@ -1,26 +1,26 @@
-// Answers requests about histories as wasm in Node: `node node.mjs <histories.wasm>` takes a line of JSON a request from
-// standard input, `{"path": file or null, "request": JSON}`, and prints an answer a line, in their order.
+// Checks histories in WebAssembly. `node node.mjs <histories.wasm>` reads one request per line from standard input,
+// as `{"path": file or null, "request": JSON}`, and prints one response per line in the same order.
 
 import { readFile } from "node:fs/promises";
 import { text } from "node:stream/consumers";
 
 const clock = { now: () => performance.now() };
 const { instance } = await WebAssembly.instantiate(await readFile(process.argv[2]), { clock });
-const { memory, reserve, buffer, answer } = instance.exports;
+const { memory, reserve, buffer, respond } = instance.exports;
 
-async function answered({ path, request }) {
-  const asked = Buffer.from(request);
+async function handle({ path, request }) {
+  const requestBytes = Buffer.from(request);
   const file = path === null ? Buffer.alloc(0) : await readFile(path);
-  const at = reserve(asked.length + file.length);
-  new Uint8Array(memory.buffer, at).set(asked);
-  new Uint8Array(memory.buffer, at + asked.length).set(file);
-  const length = answer(asked.length);
-  // The memory may have grown meanwhile, and the old view of it be empty.
+  const address = reserve(requestBytes.length + file.length);
+  new Uint8Array(memory.buffer, address).set(requestBytes);
+  new Uint8Array(memory.buffer, address + requestBytes.length).set(file);
+  const length = respond(requestBytes.length);
+  // Growing the memory detaches earlier views of it, so this needs a new view.
   return Buffer.from(new Uint8Array(memory.buffer, buffer(), length)).toString();
 }
 
-const answers = [];
+const responses = [];
 for (const line of (await text(process.stdin)).split("\n").filter((line) => line !== "")) {
-  answers.push(await answered(JSON.parse(line)));
+  responses.push(await handle(JSON.parse(line)));
 }
-console.log(answers.join("\n"));
+console.log(responses.join("\n"));

@@ -156,7 +156,6 @@ pub enum EventKind {
     },
     /// A check failed at this point of the run.
     Violation {
-        /// The check's name.
         check: String,
         reason: String,
     },

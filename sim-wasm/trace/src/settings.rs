@@ -94,9 +94,9 @@ impl SettingType {
             (Self::Words, Value::List(items)) => (items.iter().all(is_text), "a list of words".to_owned()),
             (Self::Words, _) => (false, "a list of words".to_owned()),
             (Self::NameMap, Value::Map(pairs)) => {
-                (pairs.iter().all(|(_, value)| is_text(value)), "words by word".to_owned())
+                (pairs.iter().all(|(_, value)| is_text(value)), "a dict of strings".to_owned())
             }
-            (Self::NameMap, _) => (false, "words by word, as {\"put\": \"write\"}".to_owned()),
+            (Self::NameMap, _) => (false, "a dict of strings, such as {\"put\": \"write\"}".to_owned()),
             (Self::Any, _) => (true, String::new()),
         };
         (!is_valid).then(|| format!("it takes {expected}"))
@@ -262,7 +262,7 @@ mod tests {
             ("at_most", "-1", "check \"x\": at_most=-1: it takes a number from 0 up"),
             ("at_most", "\"a\"", "check \"x\": at_most=\"a\": it takes a number from 0 up"),
             ("only", "[1]", "check \"x\": only=[1]: it takes a list of words"),
-            ("names", "3", "check \"x\": names=3: it takes words by word, as {\"put\": \"write\"}"),
+            ("names", "3", "check \"x\": names=3: it takes a dict of strings, such as {\"put\": \"write\"}"),
             ("field", "null", "check \"x\": field=null: it takes a word"),
             (
                 "key",

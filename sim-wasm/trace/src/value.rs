@@ -88,19 +88,19 @@ impl Value {
     }
 
     fn from_tree(tree: serde_json::Value, depth: usize) -> Result<Self, ValueError> {
-        use serde_json::Value as Tree;
+        use serde_json::Value as Json;
         if depth > Self::DEPTH_MAX {
             return Err(ValueError(format!("nested deeper than {} levels", Self::DEPTH_MAX)));
         }
         Ok(match tree {
-            Tree::Null => Self::Null,
-            Tree::Bool(bool) => Self::Bool(bool),
-            Tree::Number(number) => Self::from_number(&number)?,
-            Tree::String(text) => Self::Text(text),
-            Tree::Array(items) => Self::List(
+            Json::Null => Self::Null,
+            Json::Bool(bool) => Self::Bool(bool),
+            Json::Number(number) => Self::from_number(&number)?,
+            Json::String(text) => Self::Text(text),
+            Json::Array(items) => Self::List(
                 items.into_iter().map(|item| Self::from_tree(item, depth + 1)).collect::<Result<_, _>>()?,
             ),
-            Tree::Object(pairs) => Self::Map(
+            Json::Object(pairs) => Self::Map(
                 pairs
                     .into_iter()
                     .map(|(key, item)| Ok((key, Self::from_tree(item, depth + 1)?)))

@@ -107,7 +107,7 @@ enum SlotState {
 /// A request that waits for its response or for a retry.
 #[derive(Debug, Clone, Copy)]
 struct InFlightRequest {
-    kind: OperationPurpose,
+    purpose: OperationPurpose,
     /// The index in `operations`, or in `setup_operations` for a setup request.
     index: usize,
     msg_id: i64,

@@ -8,7 +8,7 @@ use trace::Time;
 /// This bit marks the token of a wake-up as belonging to a load.
 const LOAD_TOKEN_BIT: u64 = 1 << 63;
 /// The number of low bits of a token that hold its sequence number.
-const COUNT_BITS: u32 = 40;
+const SEQUENCE_BITS: u32 = 40;
 
 /// The due time of a timer, and a sequence number that breaks ties.
 pub type TimerKey = (Time, u64);
@@ -37,7 +37,7 @@ impl<T> LoadTimers<T> {
 
     /// Returns whether a wake-up with this token belongs to this load.
     pub const fn owns(&self, token: u64) -> bool {
-        token >> COUNT_BITS == (LOAD_TOKEN_BIT | self.load_number << COUNT_BITS) >> COUNT_BITS
+        token >> SEQUENCE_BITS == (LOAD_TOKEN_BIT | self.load_number << SEQUENCE_BITS) >> SEQUENCE_BITS
     }
 
     /// Sets a timer. `at` must not be in the past.
@@ -73,7 +73,7 @@ impl<T> LoadTimers<T> {
         self.wakeup_count += 1;
         world.schedule_wakeup(
             at.since(world.now()),
-            LOAD_TOKEN_BIT | self.load_number << COUNT_BITS | self.wakeup_count,
+            LOAD_TOKEN_BIT | self.load_number << SEQUENCE_BITS | self.wakeup_count,
         );
         self.wakeups.insert(at);
     }

@@ -84,8 +84,8 @@ struct LedgerScenario {
 const CRASH_TOKEN: u64 = 1;
 
 impl Director for LedgerScenario {
-    fn handle(&mut self, cue: DirectorInput<'_>, world: &mut World) -> bool {
-        match cue {
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
+        match input {
             DirectorInput::Stream { .. } => {}
             DirectorInput::Start => {
                 world.set_client_latency(Latency::Constant(Time::from_ms(1)));

@@ -8,8 +8,7 @@ use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use trace::{ProcessId, ProcessKind, Time};
 
-/// Actions happen at multiples of this many microseconds. So many of them coincide, which exposes ordering
-/// bugs.
+/// Actions happen at multiples of this many microseconds. They often coincide, which exposes ordering bugs.
 pub const GRID: u64 = 500;
 
 /// The number of grid points at which an action can start.
@@ -136,19 +135,19 @@ fn random_network_setting(rng: &mut PortableRng, groups: &ProcessGroups) -> Netw
         0 => NetworkSetting::NodeLatency(random_latency(rng)),
         1 => NetworkSetting::ClientLatency(random_latency(rng)),
         2 | 3 => NetworkSetting::LinkLatency(from, to, random_latency(rng)),
-        4 => NetworkSetting::Loss(from, to, (rng.gen_ratio(3, 4)).then(|| random_probability(rng))),
+        4 => NetworkSetting::Loss(from, to, rng.gen_ratio(3, 4).then(|| random_probability(rng))),
         5 | 6 => {
-            let bandwidth = (rng.gen_ratio(3, 4)).then(|| random_bandwidth(rng));
+            let bandwidth = rng.gen_ratio(3, 4).then(|| random_bandwidth(rng));
             NetworkSetting::Bandwidth(
                 from,
                 to,
                 bandwidth,
-                (rng.gen_ratio(2, 3)).then(|| rng.gen_range(20..140)),
+                rng.gen_ratio(2, 3).then(|| rng.gen_range(20..140)),
             )
         }
         7 | 8 => NetworkSetting::Ordered(from, to, rng.gen_ratio(3, 4)),
         9 => NetworkSetting::Reliable(from, to, rng.gen_ratio(3, 4)),
-        10 => NetworkSetting::Uplink(from, (rng.gen_ratio(3, 4)).then(|| random_bandwidth(rng))),
+        10 => NetworkSetting::Uplink(from, rng.gen_ratio(3, 4).then(|| random_bandwidth(rng))),
         _ => {
             let chunk_min = rng.gen_range(1..=4_u32) as usize;
             let (send_buffer, receive_buffer) =

@@ -55,7 +55,7 @@ mod exports {
     /// Handles the request in the first `request` bytes of the buffer. The remaining bytes are the file.
     /// Leaves the response in the buffer and returns its length.
     #[unsafe(no_mangle)]
-    pub extern "C" fn answer(request: u32) -> u32 {
+    pub extern "C" fn respond(request: u32) -> u32 {
         BUFFER.with_borrow_mut(|buffer| {
             // SAFETY: `node.mjs` supplies `now` as a function without arguments that returns a number.
             let clock = || unsafe { now() };

@@ -73,5 +73,5 @@ fn run_command(command: &mut Command, input: &str) -> Result<String, String> {
         written.map_err(run_error)?;
         return Ok(String::from_utf8_lossy(&output.stdout).into_owned());
     }
-    Err(format!("{name} says:\n{}", String::from_utf8_lossy(&output.stderr)))
+    Err(format!("{name} failed:\n{}", String::from_utf8_lossy(&output.stderr)))
 }

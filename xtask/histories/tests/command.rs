@@ -63,7 +63,7 @@ fn lists(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedE
     let appends = evidence.history.operations.iter().filter(|operation| !operation.is_failed());
     let appends = appends.filter(|operation| operation.input.to_json().contains("append")).count();
     let finding = if appends == 0 {
-        Finding::fail("Nobody appended.", Vec::new())
+        Finding::fail("There is no append.", Vec::new())
     } else {
         Finding::new(Verdict::Pass)
     };
@@ -132,7 +132,7 @@ const EXAMPLES: &[(&str, &str, u8)] = &[
     (
         "list-append cases.jsonl",
         "pass          0.00 ms       2 ops  cases.jsonl:1 one after the other\n\
-         fail          0.00 ms       2 ops  cases.jsonl:2 from the future: Nobody appended.\n",
+         fail          0.00 ms       2 ops  cases.jsonl:2 from the future: There is no append.\n",
         1,
     ),
     (

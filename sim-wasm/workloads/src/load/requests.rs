@@ -69,16 +69,12 @@ impl Load {
             outcome: None,
             malformed: None,
         };
-        let list = if purpose == OperationPurpose::Setup {
-            &mut self.setup_operations
-        } else {
-            &mut self.operations
-        };
+        let list = self.operations_mut(purpose);
         let index = list.len();
         list.push(operation);
+        // `send_attempt` replaces this placeholder.
         let timer = (Time::ZERO, 0);
-        let request =
-            InFlightRequest { kind: purpose, index, msg_id: NO_MESSAGE, timer, is_indefinite: false };
+        let request = InFlightRequest { purpose, index, msg_id: NO_MESSAGE, timer, is_indefinite: false };
         self.clients[client].state = SlotState::Waiting(request);
         self.send_attempt(client, world);
     }
@@ -106,7 +102,7 @@ impl Load {
         operation.node = node;
         let (process, is_first) = (operation.client, operation.attempts == 1);
         let payload = Arc::new(Payload::Body(with_envelope(&operation.request, request.msg_id, remaining)));
-        if is_first && request.kind != OperationPurpose::Setup {
+        if is_first && request.purpose != OperationPurpose::Setup {
             let (op, event) = world.invoke(process, node, Arc::clone(&payload));
             operation.op = Some(op);
             operation.invoke_event = Some(event);
@@ -122,23 +118,25 @@ impl Load {
     }
 
     fn operation(&self, request: InFlightRequest) -> &ClientOperation {
-        let list =
-            if request.kind == OperationPurpose::Setup { &self.setup_operations } else { &self.operations };
+        let list = if request.purpose == OperationPurpose::Setup {
+            &self.setup_operations
+        } else {
+            &self.operations
+        };
         &list[request.index]
     }
 
     fn operation_mut(&mut self, request: InFlightRequest) -> &mut ClientOperation {
-        let list = if request.kind == OperationPurpose::Setup {
-            &mut self.setup_operations
-        } else {
-            &mut self.operations
-        };
-        &mut list[request.index]
+        &mut self.operations_mut(request.purpose)[request.index]
+    }
+
+    fn operations_mut(&mut self, purpose: OperationPurpose) -> &mut Vec<ClientOperation> {
+        if purpose == OperationPurpose::Setup { &mut self.setup_operations } else { &mut self.operations }
     }
 
     /// Only regular operations have a deadline. Setup, follow-up and final requests don't.
     fn deadline_of(&self, request: InFlightRequest) -> Option<Time> {
-        let deadline = self.plan.deadline.filter(|_| request.kind == OperationPurpose::Load)?;
+        let deadline = self.plan.deadline.filter(|_| request.purpose == OperationPurpose::Load)?;
         Some(self.operation(request).arrived_at + deadline)
     }
 
@@ -215,7 +213,7 @@ impl Load {
         operation.return_event = operation.op.map(|op| world.complete(op, outcome.clone()));
         operation.outcome = Some(outcome.clone());
         self.clients[client].state = SlotState::Idle;
-        if request.kind == OperationPurpose::Setup {
+        if request.purpose == OperationPurpose::Setup {
             return self.run_if_setup_done(world);
         }
         self.clients[client].session += u32::from(matches!(outcome, OpOutcome::Unknown { .. }));
@@ -230,7 +228,7 @@ impl Load {
                 rng,
             )
         };
-        match (request.kind, follow_up) {
+        match (request.purpose, follow_up) {
             (OperationPurpose::Final, _) => {
                 self.send_next_final(client, world);
                 self.finish_if_idle();
