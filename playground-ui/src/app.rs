@@ -4,16 +4,10 @@ use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_theme_root};
 use crate::pages::{Home, NotFound, TaskPage, TrackPage};
 use crate::route::Route;
+use crate::services::AppServices;
 use crate::supervisor::Supervisor;
 use yew::prelude::*;
 use yew_router::prelude::{HashRouter, Switch};
-
-/// The services that all pages get through a Yew context.
-#[derive(Clone, PartialEq)]
-pub struct AppServices {
-    pub supervisor: Supervisor,
-    pub content: CourseLoader,
-}
 
 #[component]
 pub fn App() -> Html {

@@ -1,7 +1,7 @@
 //! Fetches the site's files by relative URL, so that the site works under any path. Every URL includes the
 //! build ID, so that files of different releases are not mixed unnoticed.
 
-use js_sys::ArrayBuffer;
+use js_sys::{ArrayBuffer, Reflect};
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
@@ -30,7 +30,7 @@ async fn response(name: &str) -> Result<Response, String> {
 }
 
 fn describe_error(name: &str, error: &JsValue) -> String {
-    format!("{name}: {}", crate::supervisor::error_message(error))
+    format!("{name}: {}", error_message(error))
 }
 
 /// Fetches a file without copying it into WebAssembly memory.
@@ -48,4 +48,11 @@ pub async fn text(name: &str) -> Result<String, String> {
     let promise = response(name).await?.text().map_err(|error| describe_error(name, &error))?;
     let text = JsFuture::from(promise).await.map_err(|error| describe_error(name, &error))?;
     text.as_string().ok_or_else(|| format!("{name}: the file is not text"))
+}
+
+/// JavaScript can throw any value, not only an `Error`.
+pub fn error_message(error: &JsValue) -> String {
+    let message =
+        Reflect::get(error, &JsValue::from_str("message")).ok().and_then(|message| message.as_string());
+    message.or_else(|| error.as_string()).unwrap_or_else(|| format!("{error:?}"))
 }

@@ -2,6 +2,9 @@
 //!
 //! Architecture Invariant: the page never runs a learner's code, and depends on neither the engine nor the
 //! interpreter. It sends requests to a worker through the supervisor and shows the responses.
+//!
+//! Dependencies go one way: `pages`, `components`, `hooks`, `state`, then the wrappers of browser APIs.
+//! `tests/page_layers.rs` lists the full order and checks it.
 
 mod app;
 mod components;
@@ -11,9 +14,10 @@ mod editor;
 mod fetch;
 mod highlight;
 mod hooks;
-mod markdown;
 mod pages;
 mod route;
+mod services;
+mod state;
 mod store;
 mod strings;
 mod supervisor;

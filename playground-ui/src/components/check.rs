@@ -2,8 +2,6 @@
 //! that links to the witness events.
 
 use super::icon::{Icon, IconKind};
-use crate::hooks::TaskController;
-use crate::pages::task::{SharedReport, TaskAction};
 use crate::strings::task::results as say;
 use std::rc::Rc;
 use trace::{CheckReport, Outcome};
@@ -17,9 +15,8 @@ const ACTIVITY: &str = "activity";
 pub struct CheckRowProps {
     pub task: Rc<Task>,
     pub check: CheckReport,
-    pub report: SharedReport,
-    pub controller: TaskController,
-    pub on_show: Callback<()>,
+    /// Receives the name of the check.
+    pub on_show_witness: Callback<String>,
 }
 
 #[component]
@@ -65,12 +62,7 @@ fn reason(props: &CheckRowProps) -> Html {
             html! { <p class="check-reason" data-test="reason">{ reason.clone() }</p> }
         }
         Outcome::Fail { reason, .. } => {
-            let (dispatch, report, on_show) =
-                (props.controller.state.dispatcher(), props.report.clone(), props.on_show.clone());
-            let show = Callback::from(move |_: MouseEvent| {
-                dispatch.dispatch(TaskAction::ShowWitness(report.clone(), name.clone()));
-                on_show.emit(());
-            });
+            let show = props.on_show_witness.reform(move |_: MouseEvent| name.clone());
             html! {
                 <button type="button" class="check-reason is-link" data-test="reason" onclick={show}>
                     <span>{ reason.clone() }</span>{ " " }

@@ -2,8 +2,7 @@
 
 use super::code::CodeBlock;
 use crate::describe::{format_bytes, pretty};
-use crate::hooks::TaskController;
-use crate::pages::task::{IndexedRun, Inspection, RunViewAction, TaskAction};
+use crate::state::{IndexedRun, Inspection};
 use crate::strings::task::view as say;
 use trace::{EventId, EventKind, Payload, StreamEvent, Value, Variable};
 use yew::prelude::*;
@@ -14,29 +13,35 @@ const CONSEQUENCES_MAX: usize = 6;
 
 #[derive(Properties, PartialEq, Clone)]
 pub struct EventDetailsProps {
-    pub controller: TaskController,
     pub run: IndexedRun,
+    pub selected: Option<EventId>,
+    pub inspection: Inspection,
+    pub on_select: Callback<EventId>,
+    pub on_inspect: Callback<EventId>,
 }
 
 #[component]
 pub fn EventDetails(props: &EventDetailsProps) -> Html {
-    let run_view = &props.controller.state.run_view;
     let describer = props.run.describer();
-    let Some((id, event)) = run_view.selected.and_then(|id| Some((id, describer.event(id)?))) else {
-        return html! { <section class="details is-empty" data-test="details"><p class="quiet">{ say::DETAILS_EMPTY }</p></section> };
+    let Some((id, event)) = props.selected.and_then(|id| Some((id, describer.event(id)?))) else {
+        return html! {
+            <section class="details is-empty" data-test="details">
+                <p class="quiet">{ say::DETAILS_EMPTY }</p>
+            </section>
+        };
     };
     let summary = describer.summary(id);
     html! {
         <section class="details" aria-label={say::DETAILS} data-test="details">
             <div key="story" class="details-story">
-            <h3>{ summary.description }</h3>
-            <p class="quiet figure">{ event.at.to_string() }{ ", " }{ say::event_number(id.0) }</p>
-            { properties(props, id) }
-            <ul class="details-links">
-                { for event.cause.map(|cause| event_link(props, say::CAUSED_BY, cause)) }
-                { for describer.counterpart(id).map(|other| event_link(props, say::COUNTERPART, other)) }
-                { for consequences(props, id).into_iter().map(|next| event_link(props, say::LEADS_TO, next)) }
-            </ul>
+                <h3>{ summary.description }</h3>
+                <p class="quiet figure">{ event.at.to_string() }{ ", " }{ say::event_number(id.0) }</p>
+                { properties(props, id) }
+                <ul class="details-links">
+                    { for event.cause.map(|cause| event_link(props, say::CAUSED_BY, cause)) }
+                    { for describer.counterpart(id).map(|other| event_link(props, say::COUNTERPART, other)) }
+                    { for consequences(props, id).into_iter().map(|next| event_link(props, say::LEADS_TO, next)) }
+                </ul>
             </div>
             <div key="inside" class="details-inside">
                 { body(props, id) }
@@ -50,10 +55,7 @@ fn event_link(props: &EventDetailsProps, name: &'static str, to: EventId) -> Htm
     let describer = props.run.describer();
     let summary = describer.summary(to);
     let at = describer.event(to).map_or(String::new(), |event| event.at.to_string());
-    let on_click = {
-        let dispatch = props.controller.state.dispatcher();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::RunView(RunViewAction::Select(to))))
-    };
+    let on_click = props.on_select.reform(move |_: MouseEvent| to);
     html! {
         <li key={format!("{name}{}", to.0)}>
             <span class="quiet">{ name }</span>
@@ -107,14 +109,13 @@ fn body(props: &EventDetailsProps, id: EventId) -> Html {
 /// Shows the variables of all nodes immediately after the event.
 #[component]
 fn Variables(props: &EventDetailsProps) -> Html {
-    let run_view = &props.controller.state.run_view;
-    let Some(id) = run_view.selected else { return Html::default() };
+    let Some(id) = props.selected else { return Html::default() };
     let process = props
         .run
         .trace_index
         .process_of(&props.run.report.trace, id)
         .map(|process| props.run.describer().name(process).to_owned());
-    match &run_view.inspection {
+    match &props.inspection {
         Inspection::Pending(at) if *at == id => {
             html! { <p class="quiet" role="status">{ say::VARIABLES_LOADING }</p> }
         }
@@ -135,7 +136,7 @@ fn Variables(props: &EventDetailsProps) -> Html {
         | Inspection::Pending(_)
         | Inspection::Failed(_)
         | Inspection::Loaded(..) => {
-            let on_click = props.controller.inspect.reform(move |_: MouseEvent| id);
+            let on_click = props.on_inspect.reform(move |_: MouseEvent| id);
             html! {
                 <button type="button" class="button is-small" data-test="variables-button" onclick={on_click}>
                     { say::VARIABLES_SHOW }

@@ -2,7 +2,7 @@
 //! accessibility.
 
 use super::icon::{Icon, IconKind};
-use crate::pages::task::{IndexedRun, RunViewAction, ViewportChange};
+use crate::state::{IndexedRun, RunViewAction, ViewportChange};
 use crate::strings::task::view as say;
 use picture::{Axis, DowntimeReason, FaultExtent, TraceIndex};
 use yew::prelude::*;

@@ -4,8 +4,8 @@ use super::editor::Editor;
 use super::functions::FunctionList;
 use super::icon::{Icon, IconKind};
 use crate::editor::{EditorEvent, EditorHandle, EditorMark};
-use crate::hooks::{TaskController, Theme};
-use crate::pages::task::{EditorNotice, TaskAction};
+use crate::hooks::Theme;
+use crate::state::{EditorNotice, TaskAction};
 use crate::strings::task::editor as say;
 use std::rc::Rc;
 use tracks::{Task, source};
@@ -14,34 +14,41 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq, Clone)]
 pub struct EditorPaneProps {
     pub task: Rc<Task>,
-    pub controller: TaskController,
+    pub program: AttrValue,
+    /// The index of the given file to show, or `None` for the learner's program.
+    pub file: Option<usize>,
+    /// The functions that are switched to the reference solution.
+    pub reference: Vec<String>,
+    pub marks: Vec<EditorMark>,
+    pub notice: Option<EditorNotice>,
+    pub saved: bool,
     pub editor: EditorHandle,
+    pub on_action: Callback<TaskAction>,
+    pub on_run: Callback<()>,
 }
 
 #[component]
 pub fn EditorPane(props: &EditorPaneProps) -> Html {
-    let TaskController { state, run, .. } = &props.controller;
     let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
     let given_editor = use_memo((), |()| EditorHandle::default());
-    let marks: Vec<EditorMark> =
-        state.runs.program_diagnostics().into_iter().filter_map(EditorMark::from_diagnostic).collect();
     let on_event = {
-        let (dispatch, run) = (state.dispatcher(), run.clone());
+        let (on_action, on_run) = (props.on_action.clone(), props.on_run.clone());
         Callback::from(move |event| match event {
-            EditorEvent::Edited(text) => dispatch.dispatch(TaskAction::Edited(text)),
-            EditorEvent::Run => run.emit(()),
-            EditorEvent::GoTo => dispatch.dispatch(TaskAction::ShowFile(None)),
+            EditorEvent::Edited(text) => on_action.emit(TaskAction::Edited(text)),
+            EditorEvent::Run => on_run.emit(()),
+            EditorEvent::GoTo => on_action.emit(TaskAction::ShowFile(None)),
             EditorEvent::EditFunction(_) => {}
         })
     };
-    let given = state.file.and_then(|index| props.task.given.get(index));
+    let given = props.file.and_then(|index| props.task.given.get(index));
     html! {
         <section class="pane editor-pane" aria-label={say::TITLE}>
             <EditorBar key="bar" ..props.clone() />
-            <FunctionList key="functions" task={Rc::clone(&props.task)} controller={props.controller.clone()} editor={props.editor.clone()} />
+            <FunctionList key="functions" task={Rc::clone(&props.task)} program={&props.program} reference={props.reference.clone()}
+                on_toggle={props.on_action.reform(TaskAction::ToggleReference)} editor={props.editor.clone()} />
             <div key="program" class="editor-file" hidden={given.is_some()}>
-                <Editor text={state.draft.text.clone()} label={say::LABEL} {dark} {marks} editor={props.editor.clone()}
-                    {on_event} />
+                <Editor text={props.program.clone()} label={say::LABEL} {dark} marks={props.marks.clone()}
+                    editor={props.editor.clone()} {on_event} />
             </div>
             if let Some(file) = given {
                 <div key={file.name.clone()} class="editor-file">
@@ -49,7 +56,7 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
                         marks={Vec::new()} editor={(*given_editor).clone()} on_event={on_given_event(props, &file.text)} />
                 </div>
             }
-            <EditorStatus key="remark" controller={props.controller.clone()} />
+            { status_line(props) }
         </section>
     }
 }
@@ -60,7 +67,7 @@ fn on_given_event(props: &EditorPaneProps, given: &str) -> Callback<EditorEvent>
     let (props, given) = (props.clone(), given.to_owned());
     Callback::from(move |event| match event {
         EditorEvent::EditFunction(name) => {
-            let program = &props.controller.state.draft.text;
+            let program = &props.program;
             let existing = source::function_lines(program, &name);
             let line = if existing.is_empty() {
                 let copy = source::function_text(&given, &name).unwrap_or_default();
@@ -73,23 +80,22 @@ fn on_given_event(props: &EditorPaneProps, given: &str) -> Callback<EditorEvent>
             };
             props.editor.go_to(u32::try_from(line + 1).unwrap_or(1));
         }
-        EditorEvent::Run => props.controller.run.emit(()),
+        EditorEvent::Run => props.on_run.emit(()),
         EditorEvent::Edited(_) | EditorEvent::GoTo => {}
     })
 }
 
 #[component]
 fn EditorBar(props: &EditorPaneProps) -> Html {
-    let state = &props.controller.state;
     let reset = {
-        let (dispatch, editor, starter) =
-            (state.dispatcher(), props.editor.clone(), props.task.starter.clone());
+        let (on_action, editor, starter) =
+            (props.on_action.clone(), props.editor.clone(), props.task.starter.clone());
         Callback::from(move |_: MouseEvent| {
             editor.replace(&starter);
-            dispatch.dispatch(TaskAction::Reset);
+            on_action.emit(TaskAction::Reset);
         })
     };
-    let is_unchanged = state.draft.text == props.task.starter;
+    let is_unchanged = props.program == props.task.starter;
     html! {
         <header class="pane-head">
             if props.task.given.is_empty() {
@@ -108,12 +114,10 @@ fn EditorBar(props: &EditorPaneProps) -> Html {
 
 #[component]
 fn FileTabs(props: &EditorPaneProps) -> Html {
-    let state = &props.controller.state;
     let tab = |file: Option<usize>, name: String, title: &'static str| {
-        let dispatch = state.dispatcher();
-        let on_click = Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::ShowFile(file)));
+        let on_click = props.on_action.reform(move |_: MouseEvent| TaskAction::ShowFile(file));
         html! {
-            <button key={name.clone()} type="button" class="file-tab" {title} aria-pressed={(state.file == file).to_string()}
+            <button key={name.clone()} type="button" class="file-tab" {title} aria-pressed={(props.file == file).to_string()}
                 data-file={name.clone()} onclick={on_click}>{ name }</button>
         }
     };
@@ -126,19 +130,12 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
     }
 }
 
-#[component]
-fn EditorStatus(props: &EditorStatusProps) -> Html {
-    let state = &props.controller.state;
-    let (class, message) = match state.notice {
-        _ if state.file.is_some() => ("editor-remark", say::GIVEN_TITLE),
+fn status_line(props: &EditorPaneProps) -> Html {
+    let (class, message) = match props.notice {
+        _ if props.file.is_some() => ("editor-remark", say::GIVEN_TITLE),
         Some(EditorNotice::Reset) => ("editor-remark", say::RESET_DONE),
-        None if state.saved => ("editor-remark", say::SAVED),
+        None if props.saved => ("editor-remark", say::SAVED),
         None => ("editor-remark is-raised", say::NOT_SAVED),
     };
-    html! { <div {class} role="status" data-test="editor-remark"><span>{ message }</span></div> }
-}
-
-#[derive(Properties, PartialEq)]
-struct EditorStatusProps {
-    controller: TaskController,
+    html! { <div key="status" {class} role="status" data-test="editor-remark"><span>{ message }</span></div> }
 }

@@ -2,71 +2,72 @@
 
 use super::icon::{Icon, IconKind};
 use crate::describe::EventCategory;
-use crate::hooks::TaskController;
-use crate::pages::task::{EventFilter, IndexedRun, RunViewAction, TaskAction};
+use crate::state::EventFilter;
 use crate::strings::task::view as say;
-use trace::ProcessId;
+use trace::{ProcessId, ProcessInfo};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct FilterBarProps {
-    pub controller: TaskController,
-    pub run: IndexedRun,
+    pub filter: EventFilter,
+    pub processes: Vec<ProcessInfo>,
+    pub on_change: Callback<EventFilter>,
 }
 
 #[component]
 pub fn FilterBar(props: &FilterBarProps) -> Html {
-    let filter = &props.controller.state.run_view.filter;
-    let set = {
-        let dispatch = props.controller.state.dispatcher();
-        Callback::from(move |filter| dispatch.dispatch(TaskAction::RunView(RunViewAction::Filter(filter))))
-    };
-    let on_process = {
-        let (set, filter) = (set.clone(), filter.clone());
-        Callback::from(move |event: Event| {
-            let value = event.target_unchecked_into::<HtmlSelectElement>().value();
-            set.emit(EventFilter { process: value.parse().ok().map(ProcessId), ..filter.clone() });
-        })
-    };
-    let on_category = {
-        let (set, filter) = (set.clone(), filter.clone());
-        Callback::from(move |event: Event| {
-            let value = event.target_unchecked_into::<HtmlSelectElement>().value();
-            let category = EventCategory::ALL.into_iter().find(|category| category.slug() == value);
-            set.emit(EventFilter { category, ..filter.clone() });
-        })
-    };
-    let on_text = {
-        let (set, filter) = (set.clone(), filter.clone());
-        Callback::from(move |event: InputEvent| {
-            let text = event.target_unchecked_into::<HtmlInputElement>().value();
-            set.emit(EventFilter { text, ..filter.clone() });
-        })
-    };
-    let on_clear = set.reform(|_: MouseEvent| EventFilter::default());
-    let process_option = |(index, info): (usize, &trace::ProcessInfo)| {
-        let selected = filter.process.is_some_and(|process| process.index() == index);
+    let filter = props.filter.clone();
+    let on_text = props.on_change.reform(move |event: InputEvent| {
+        let text = event.target_unchecked_into::<HtmlInputElement>().value();
+        EventFilter { text, ..filter.clone() }
+    });
+    let on_clear = props.on_change.reform(|_: MouseEvent| EventFilter::default());
+    html! {
+        <div class="event-filter" role="group" aria-label={say::TABLE}>
+            { process_select(props) }
+            { category_select(props) }
+            <input type="search" class="field" aria-label={say::FILTER_TEXT} placeholder={say::FILTER_TEXT}
+                data-test="filter-text" autocomplete="off" value={props.filter.text.clone()} oninput={on_text} />
+            <button type="button" class="button is-quiet is-square" aria-label={say::CLEAR} title={say::CLEAR}
+                disabled={props.filter.is_empty()} onclick={on_clear}><Icon icon={IconKind::Close} /></button>
+        </div>
+    }
+}
+
+fn process_select(props: &FilterBarProps) -> Html {
+    let filter = props.filter.clone();
+    let onchange = props.on_change.reform(move |event: Event| {
+        let value = event.target_unchecked_into::<HtmlSelectElement>().value();
+        EventFilter { process: value.parse().ok().map(ProcessId), ..filter.clone() }
+    });
+    let option = |(index, info): (usize, &ProcessInfo)| {
+        let selected = props.filter.process.is_some_and(|process| process.index() == index);
         html! { <option key={index} value={index.to_string()} {selected}>{ info.name.clone() }</option> }
     };
-    let category_option = |category: EventCategory| {
-        let selected = filter.category == Some(category);
+    html! {
+        <select class="field" aria-label={say::FILTER_PROCESS} data-test="filter-process" {onchange}>
+            <option key="all" value="" selected={props.filter.process.is_none()}>{ say::ALL_PROCESSES }</option>
+            { for props.processes.iter().enumerate().map(option) }
+        </select>
+    }
+}
+
+fn category_select(props: &FilterBarProps) -> Html {
+    let filter = props.filter.clone();
+    let onchange = props.on_change.reform(move |event: Event| {
+        let value = event.target_unchecked_into::<HtmlSelectElement>().value();
+        let category = EventCategory::ALL.into_iter().find(|category| category.slug() == value);
+        EventFilter { category, ..filter.clone() }
+    });
+    let option = |category: EventCategory| {
+        let selected = props.filter.category == Some(category);
         html! { <option key={category.slug()} value={category.slug()} {selected}>{ category.title() }</option> }
     };
     html! {
-        <div class="event-filter" role="group" aria-label={say::TABLE}>
-            <select class="field" aria-label={say::FILTER_PROCESS} data-test="filter-process" onchange={on_process}>
-                <option key="all" value="" selected={filter.process.is_none()}>{ say::ALL_PROCESSES }</option>
-                { for props.run.report.trace.processes.iter().enumerate().map(process_option) }
-            </select>
-            <select class="field" aria-label={say::FILTER_KIND} data-test="filter-kind" onchange={on_category}>
-                <option key="all" value="" selected={filter.category.is_none()}>{ say::ALL_EVENTS }</option>
-                { for EventCategory::ALL.map(category_option) }
-            </select>
-            <input type="search" class="field" aria-label={say::FILTER_TEXT} placeholder={say::FILTER_TEXT}
-                data-test="filter-text" autocomplete="off" value={filter.text.clone()} oninput={on_text} />
-            <button type="button" class="button is-quiet is-square" aria-label={say::CLEAR} title={say::CLEAR}
-                disabled={filter.is_empty()} onclick={on_clear}><Icon icon={IconKind::Close} /></button>
-        </div>
+        <select class="field" aria-label={say::FILTER_KIND} data-test="filter-kind" {onchange}>
+            <option key="all" value="" selected={props.filter.category.is_none()}>{ say::ALL_EVENTS }</option>
+            { for EventCategory::ALL.map(option) }
+        </select>
     }
 }

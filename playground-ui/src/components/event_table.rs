@@ -2,8 +2,7 @@
 //! rows are rendered, so long runs scroll quickly.
 
 use super::event_filter::FilterBar;
-use crate::hooks::TaskController;
-use crate::pages::task::{IndexedRun, RunViewAction, TaskAction};
+use crate::state::{EventFilter, IndexedRun, RunViewAction};
 use crate::strings::task::view as say;
 use std::rc::Rc;
 use trace::{EventId, EventKind, StreamEvent, Time};
@@ -19,8 +18,12 @@ const PAGE_ROWS: i64 = 10;
 
 #[derive(Properties, PartialEq)]
 pub struct EventTableProps {
-    pub controller: TaskController,
     pub run: IndexedRun,
+    pub filter: EventFilter,
+    pub selected: Option<EventId>,
+    /// The events to highlight.
+    pub witness: Option<Rc<[EventId]>>,
+    pub on_action: Callback<RunViewAction>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -31,34 +34,24 @@ struct VisibleRows {
 
 #[component]
 pub fn EventTable(props: &EventTableProps) -> Html {
-    let run_view = &props.controller.state.run_view;
-    let rows = use_memo((props.run.clone(), run_view.filter.clone()), |(run, filter)| filter.rows(run));
+    let rows = use_memo((props.run.clone(), props.filter.clone()), |(run, filter)| filter.rows(run));
     let (frame, canvas, window) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let visible = use_state(|| VisibleRows { first: 0, count: 40 });
-    let on_scroll = {
-        let (visible, frame) = (visible.clone(), frame.clone());
-        Callback::from(move |_: Event| {
-            if let Some(current) = visible_rows(&frame)
-                && current != *visible
-            {
-                visible.set(current);
-            }
-        })
-    };
+    let (visible, on_scroll) = use_visible_rows(&frame);
     let first = visible.first.saturating_sub(OVERSCAN_ROWS).min(rows.len());
     let end = (visible.first + visible.count + OVERSCAN_ROWS).min(rows.len());
     use_layout(&canvas, &window, rows.len(), first);
-    use_scroll_to_selection(&frame, run_view.selected, &rows);
+    use_scroll_to_selection(&frame, props.selected, &rows);
     let total = props.run.report.trace.events.len();
     html! {
         <div class="events" data-test="events">
-            <FilterBar key="filter" controller={props.controller.clone()} run={props.run.clone()} />
+            <FilterBar key="filter" filter={props.filter.clone()} processes={props.run.report.trace.processes.clone()}
+                on_change={props.on_action.reform(RunViewAction::Filter)} />
             <div key="head" class="events-head" aria-hidden="true">
                 <span>{ say::COLUMN_TIME }</span><span>{ say::COLUMN_PROCESS }</span><span>{ say::COLUMN_EVENT }</span>
                 <span class="figure">{ say::event_count(rows.len(), total) }</span>
             </div>
             <div key="frame" ref={frame} class="events-frame" role="grid" tabindex="0" aria-label={say::TABLE}
-                aria-rowcount={rows.len().to_string()} aria-activedescendant={run_view.selected.map(row_id)}
+                aria-rowcount={rows.len().to_string()} aria-activedescendant={props.selected.map(row_id)}
                 onscroll={on_scroll} onkeydown={keys_callback(props, &rows)}>
                 <div ref={canvas} class="events-canvas" role="presentation">
                     <div ref={window} class="events-window" role="rowgroup">
@@ -81,9 +74,8 @@ fn row(props: &EventTableProps, rows: &[EventId], index: usize) -> Html {
     let Some(id) = rows.get(index).copied() else { return Html::default() };
     let describer = props.run.describer();
     let Some(event) = describer.event(id) else { return Html::default() };
-    let run_view = &props.controller.state.run_view;
-    let selected = run_view.selected == Some(id);
-    let witness = run_view.witness.as_ref().is_some_and(|witness| witness.events.contains(&id));
+    let selected = props.selected == Some(id);
+    let witness = props.witness.as_ref().is_some_and(|witness| witness.contains(&id));
     let summary = describer.summary(id);
     let class = classes!(
         "event",
@@ -91,10 +83,7 @@ fn row(props: &EventTableProps, rows: &[EventId], index: usize) -> Html {
         selected.then_some("is-selected"),
         witness.then_some("is-witness"),
     );
-    let select = {
-        let dispatch = props.controller.state.dispatcher();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::RunView(RunViewAction::Select(id))))
-    };
+    let select = props.on_action.reform(move |_: MouseEvent| RunViewAction::Select(id));
     html! {
         <div key={id.0} id={row_id(id)} {class} role="row" aria-rowindex={(index + 1).to_string()}
             aria-selected={selected.to_string()} data-event={id.0.to_string()} data-witness={witness.to_string()}
@@ -143,6 +132,23 @@ const fn kind_class(kind: &EventKind) -> &'static str {
     }
 }
 
+/// Returns the visible rows, and the scroll handler that keeps them up to date.
+#[hook]
+fn use_visible_rows(frame: &NodeRef) -> (VisibleRows, Callback<Event>) {
+    let visible = use_state(|| VisibleRows { first: 0, count: 40 });
+    let on_scroll = {
+        let (visible, frame) = (visible.clone(), frame.clone());
+        Callback::from(move |_: Event| {
+            if let Some(current) = visible_rows(&frame)
+                && current != *visible
+            {
+                visible.set(current);
+            }
+        })
+    };
+    (*visible, on_scroll)
+}
+
 fn visible_rows(frame: &NodeRef) -> Option<VisibleRows> {
     let element = frame.cast::<HtmlElement>()?;
     let first = (f64::from(element.scroll_top()) / ROW_HEIGHT).floor().max(0.0) as usize;
@@ -183,7 +189,7 @@ fn use_scroll_to_selection(frame: &NodeRef, selected: Option<EventId>, rows: &Rc
 }
 
 fn keys_callback(props: &EventTableProps, rows: &Rc<Vec<EventId>>) -> Callback<KeyboardEvent> {
-    let (dispatch, rows) = (props.controller.state.dispatcher(), Rc::clone(rows));
+    let (on_action, rows) = (props.on_action.clone(), Rc::clone(rows));
     Callback::from(move |event: KeyboardEvent| {
         let delta = match event.key().as_str() {
             "ArrowDown" => 1,
@@ -195,6 +201,6 @@ fn keys_callback(props: &EventTableProps, rows: &Rc<Vec<EventId>>) -> Callback<K
             _ => return,
         };
         event.prevent_default();
-        dispatch.dispatch(TaskAction::RunView(RunViewAction::Step(Rc::clone(&rows), delta)));
+        on_action.emit(RunViewAction::Step(Rc::clone(&rows), delta));
     })
 }

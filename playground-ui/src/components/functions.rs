@@ -2,8 +2,6 @@
 //! learner can work on the others first.
 
 use crate::editor::EditorHandle;
-use crate::hooks::TaskController;
-use crate::pages::task::TaskAction;
 use crate::strings::task::editor as say;
 use std::rc::Rc;
 use trace::protocol::Submission;
@@ -13,8 +11,11 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct FunctionListProps {
     pub task: Rc<Task>,
-    pub controller: TaskController,
+    pub program: AttrValue,
+    /// The functions that are switched to the reference solution.
+    pub reference: Vec<String>,
     pub editor: EditorHandle,
+    pub on_toggle: Callback<String>,
 }
 
 /// The switches appear only for node programs with more than one function.
@@ -22,16 +23,13 @@ pub struct FunctionListProps {
 pub fn FunctionList(props: &FunctionListProps) -> Html {
     let can_use_reference = props.task.submission == Submission::Node && props.task.functions.len() > 1;
     let function = |name: &String| {
-        let is_reference = props.controller.state.reference.contains(name);
+        let is_reference = props.reference.contains(name);
         let on_switch = {
-            let (dispatch, name) = (props.controller.state.dispatcher(), name.clone());
-            Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::ToggleReference(name.clone())))
+            let name = name.clone();
+            props.on_toggle.reform(move |_: MouseEvent| name.clone())
         };
         let on_click = {
-            let (editor, line) = (
-                props.editor.clone(),
-                source::function_lines(&props.controller.state.draft.text, name).start,
-            );
+            let (editor, line) = (props.editor.clone(), source::function_lines(&props.program, name).start);
             Callback::from(move |_: MouseEvent| editor.go_to(u32::try_from(line + 1).unwrap_or(1)))
         };
         html! {

@@ -5,10 +5,11 @@ use super::code::CodeBlock;
 use super::copy::CopyButton;
 use super::dialog::Dialog;
 use super::icon::{Icon, IconKind};
+use super::markdown;
 use crate::editor::EditorHandle;
-use crate::hooks::{HEADING_ID, TaskController};
-use crate::markdown;
-use crate::pages::task::{SolutionVisibility, TaskAction};
+use crate::hooks::HEADING_ID;
+use crate::state::{SolutionVisibility, TaskAction};
+use crate::store::TaskProgress;
 use crate::strings::task::lesson as say;
 use crate::strings::{common, home};
 use std::rc::Rc;
@@ -18,8 +19,11 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq, Clone)]
 pub struct LessonProps {
     pub task: Rc<Task>,
-    pub controller: TaskController,
+    pub progress: TaskProgress,
+    pub hints_revealed: usize,
+    pub solution: SolutionVisibility,
     pub editor: EditorHandle,
+    pub on_action: Callback<TaskAction>,
 }
 
 #[component]
@@ -31,9 +35,9 @@ pub fn Lesson(props: &LessonProps) -> Html {
             <p key="meta" class="lesson-meta">
                 <span>{ home::level_short(task.card.level) }</span>
                 <span>{ home::minutes(task.card.minutes) }</span>
-                if props.controller.state.progress.is_solved() {
+                if props.progress.is_solved() {
                     <span class="state is-solved"><Icon icon={IconKind::Pass} />
-                        { home::solved_with(props.controller.state.progress.seeds) }</span>
+                        { home::solved_with(props.progress.seeds) }</span>
                 }
             </p>
             <h1 key="title" tabindex="-1" id={HEADING_ID}>{ task.card.title.clone() }</h1>
@@ -41,8 +45,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 { for task.concepts.iter().map(|concept| html! { <li key={concept.clone()}>{ concept.clone() }</li> }) }
             </ul>
             <div key="text" class="prose">{ (*text).clone() }</div>
-            <Hints key="hints" task={Rc::clone(task)} controller={props.controller.clone()} editor={props.editor.clone()} />
-            <SolutionSection key="solution" task={Rc::clone(task)} controller={props.controller.clone()} editor={props.editor.clone()} />
+            <Hints key="hints" ..props.clone() />
+            <SolutionSection key="solution" ..props.clone() />
             <section key="sources" class="lesson-part" aria-label={say::SOURCES} hidden={task.citations.is_empty()}>
                 <h2>{ say::SOURCES }</h2>
                 <SourceList list={task.citations.clone()} />
@@ -61,14 +65,11 @@ fn without_title(lesson: &str) -> &str {
 
 #[component]
 fn Hints(props: &LessonProps) -> Html {
-    let (hints, revealed) = (&props.task.hints, props.controller.state.hints_revealed);
+    let (hints, revealed) = (&props.task.hints, props.hints_revealed);
     if hints.is_empty() {
         return Html::default();
     }
-    let on_click = {
-        let dispatch = props.controller.state.dispatcher();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::RevealHint))
-    };
+    let on_click = props.on_action.reform(|_: MouseEvent| TaskAction::RevealHint);
     let hint = |(index, text): (usize, &String)| {
         html! {
             <li key={index} data-test="hint">
@@ -92,12 +93,8 @@ fn Hints(props: &LessonProps) -> Html {
 
 #[component]
 fn SolutionSection(props: &LessonProps) -> Html {
-    let solution = props.controller.state.solution;
-    let set = |next: SolutionVisibility| {
-        let dispatch = props.controller.state.dispatcher();
-        Callback::from(move |()| dispatch.dispatch(TaskAction::SetSolution(next)))
-    };
-    let click = |next: SolutionVisibility| set(next).reform(|_: MouseEvent| ());
+    let solution = props.solution;
+    let click = |next| props.on_action.reform(move |_: MouseEvent| TaskAction::SetSolution(next));
     let is_shown = solution == SolutionVisibility::Shown;
     let (label, next) = if is_shown {
         (say::SOLUTION_HIDE, SolutionVisibility::Hidden)
@@ -113,7 +110,7 @@ fn SolutionSection(props: &LessonProps) -> Html {
                 <SolutionText key="text" ..props.clone() />
             }
             <Dialog key="ask" title={say::SOLUTION_CONFIRM_TITLE} open={solution == SolutionVisibility::Confirming} test_id="solution-dialog"
-                on_close={close_callback(&props.controller)}>
+                on_close={close_callback(props)}>
                 <p>{ say::SOLUTION_WARNING }</p>
                 <p class="dialog-buttons">
                     <button type="button" class="button" onclick={click(SolutionVisibility::Hidden)}>{ common::CANCEL }</button>
@@ -126,11 +123,11 @@ fn SolutionSection(props: &LessonProps) -> Html {
 }
 
 /// Dismissing the dialog cancels. The close event also fires after a confirmation, and is then ignored.
-fn close_callback(controller: &TaskController) -> Callback<()> {
-    let (dispatch, solution) = (controller.state.dispatcher(), controller.state.solution);
+fn close_callback(props: &LessonProps) -> Callback<()> {
+    let (on_action, solution) = (props.on_action.clone(), props.solution);
     Callback::from(move |()| {
         if solution == SolutionVisibility::Confirming {
-            dispatch.dispatch(TaskAction::SetSolution(SolutionVisibility::Hidden));
+            on_action.emit(TaskAction::SetSolution(SolutionVisibility::Hidden));
         }
     })
 }
@@ -138,11 +135,11 @@ fn close_callback(controller: &TaskController) -> Callback<()> {
 #[component]
 fn SolutionText(props: &LessonProps) -> Html {
     let on_replace = {
-        let (editor, solution, dispatch) =
-            (props.editor.clone(), props.task.solution.clone(), props.controller.state.dispatcher());
+        let (editor, solution, on_action) =
+            (props.editor.clone(), props.task.solution.clone(), props.on_action.clone());
         Callback::from(move |_: MouseEvent| {
             editor.replace(&solution);
-            dispatch.dispatch(TaskAction::DismissNotice);
+            on_action.emit(TaskAction::DismissNotice);
         })
     };
     html! {

@@ -1,8 +1,6 @@
 //! Selects the program that the nodes run: the learner's, a prebuilt module, or half of each. It appears only
 //! if the task has compatible modules.
 
-use crate::hooks::TaskController;
-use crate::pages::task::TaskAction;
 use crate::strings::task::node_programs as say;
 use trace::protocol::NodePrograms;
 use web_sys::HtmlSelectElement;
@@ -12,7 +10,8 @@ use yew::prelude::*;
 pub struct NodeProgramsSelectProps {
     /// The modules that the task offers.
     pub modules: Vec<String>,
-    pub controller: TaskController,
+    pub selected: NodePrograms,
+    pub on_change: Callback<NodePrograms>,
 }
 
 #[component]
@@ -21,14 +20,13 @@ pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
         return Html::default();
     }
     let choices = choices(&props.modules);
-    let selected_index =
-        choices.iter().position(|choice| *choice == props.controller.state.node_programs).unwrap_or_default();
+    let selected_index = choices.iter().position(|choice| *choice == props.selected).unwrap_or_default();
     let on_select = {
-        let (dispatch, choices) = (props.controller.state.dispatcher(), choices.clone());
-        Callback::from(move |event: Event| {
+        let choices = choices.clone();
+        props.on_change.reform(move |event: Event| {
             let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let choice = usize::try_from(index).ok().and_then(|index| choices.get(index));
-            dispatch.dispatch(TaskAction::SetNodePrograms(choice.cloned().unwrap_or_default()));
+            choice.cloned().unwrap_or_default()
         })
     };
     let option = |(index, choice): (usize, &NodePrograms)| {

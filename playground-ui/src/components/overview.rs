@@ -1,10 +1,12 @@
 //! The minimap above the diagram, which shows the whole run and the current viewport.
 
-use super::diagram::GUTTER_WIDTH;
-use crate::hooks::{TaskController, use_width};
-use crate::pages::task::{RunViewAction, TaskAction, ViewportChange};
+use super::scene::GUTTER_WIDTH;
+use crate::hooks::use_width;
+use crate::state::{IndexedRun, RunViewAction, ViewportChange};
 use crate::strings::task::view as say;
-use picture::{Overview, overview};
+use picture::{Overview, Viewport, overview};
+use std::rc::Rc;
+use trace::EventId;
 use wasm_bindgen::JsCast as _;
 use web_sys::Element;
 use yew::prelude::*;
@@ -14,7 +16,11 @@ const HEIGHT: f64 = 34.0;
 
 #[derive(Properties, PartialEq)]
 pub struct OverviewProps {
-    pub controller: TaskController,
+    pub run: IndexedRun,
+    pub viewport: Option<Viewport>,
+    /// The events to highlight.
+    pub witness: Option<Rc<[EventId]>>,
+    pub on_action: Callback<RunViewAction>,
 }
 
 /// The minimap handles only pointer input. Keyboard users can pan with the diagram's keys and buttons.
@@ -22,24 +28,20 @@ pub struct OverviewProps {
 pub fn OverviewStrip(props: &OverviewProps) -> Html {
     let node = use_node_ref();
     let width = (use_width(&node, 640.0) - GUTTER_WIDTH).max(120.0);
-    let run_view = &props.controller.state.run_view;
-    let witness = run_view.witness.as_ref().map(|witness| witness.events.clone());
-    let dependencies = (run_view.run.clone(), run_view.viewport, witness, width);
+    let dependencies = (props.run.clone(), props.viewport, props.witness.clone(), width);
     let strip = use_memo(dependencies, |(run, viewport, witness, width)| {
-        let (Some(run), Some(viewport)) = (run, viewport) else { return Overview::default() };
+        let Some(viewport) = viewport else { return Overview::default() };
         let witness = witness.as_deref().unwrap_or_default();
         overview(&run.report.trace, &run.trace_index, viewport, witness, (*width, HEIGHT))
     });
     let on_pointer = {
-        let dispatch = props.controller.state.dispatcher();
+        let on_action = props.on_action.clone();
         Callback::from(move |event: PointerEvent| {
             let is_pressed = event.buttons() == 1 || event.type_() == "pointerdown";
             let target = event.current_target().and_then(|target| target.dyn_into::<Element>().ok());
             if let (true, Some(target)) = (is_pressed, target) {
                 let x = f64::from(event.client_x()) - target.get_bounding_client_rect().left() - GUTTER_WIDTH;
-                dispatch.dispatch(TaskAction::RunView(RunViewAction::Move(ViewportChange::Centre(
-                    (x / width).clamp(0.0, 1.0),
-                ))));
+                on_action.emit(RunViewAction::Move(ViewportChange::Centre((x / width).clamp(0.0, 1.0))));
             }
         })
     };

@@ -1,9 +1,7 @@
 //! The toolbar with Run, Stop and the seed, which is always visible.
 
 use super::icon::{Icon, IconKind};
-use super::node_programs::NodeProgramsSelect;
-use crate::hooks::TaskController;
-use crate::pages::task::{RunStatus, ScenarioStatus, TaskAction};
+use crate::state::{RunResults, RunStatus, ScenarioStatus};
 use crate::strings::task::run as say;
 use crate::supervisor::JobOutcome;
 use web_sys::HtmlInputElement;
@@ -11,75 +9,65 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct RunBarProps {
-    pub controller: TaskController,
-    /// The prebuilt modules that nodes can run.
-    pub modules: Vec<String>,
-}
-
-#[derive(Properties, PartialEq)]
-struct PartProps {
-    controller: TaskController,
+    pub busy: bool,
+    pub can_run: bool,
+    pub on_run: Callback<()>,
+    pub on_stop: Callback<()>,
+    /// The controls after the two buttons.
+    pub children: Html,
 }
 
 /// The buttons use `aria-disabled` instead of `disabled`, so that they keep the keyboard focus.
 #[component]
 pub fn RunBar(props: &RunBarProps) -> Html {
-    let TaskController { state, run, stop, .. } = &props.controller;
-    let busy = state.runs.is_busy();
-    let can_run = state.seed().is_some();
+    let RunBarProps { busy, can_run, on_run, on_stop, children } = props;
     html! {
         <div class="run-bar" data-test="run-bar" data-busy={busy.to_string()}>
             <button key="run" type="button" class="button is-primary is-big" data-test="run-button" title={say::RUN_TITLE}
-                aria-disabled={(busy || !can_run).to_string()} onclick={run.reform(|_: MouseEvent| ())}>
+                aria-disabled={(*busy || !can_run).to_string()} onclick={on_run.reform(|_: MouseEvent| ())}>
                 <Icon icon={IconKind::Play} /><span>{ say::RUN }</span>
             </button>
             <button key="stop" type="button" class="button is-stop is-big" data-test="stop-button" title={say::STOP_TITLE}
-                aria-disabled={(!busy).to_string()} onclick={stop.reform(|_: MouseEvent| ())}>
+                aria-disabled={(!busy).to_string()} onclick={on_stop.reform(|_: MouseEvent| ())}>
                 <Icon icon={IconKind::Stop} /><span>{ say::STOP }</span>
             </button>
-            <NodeProgramsSelect key="company" modules={props.modules.clone()} controller={props.controller.clone()} />
-            <SeedField key="seed" controller={props.controller.clone()} />
-            <RunProgress key="meter" controller={props.controller.clone()} />
+            { children.clone() }
         </div>
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub struct SeedFieldProps {
+    pub text: AttrValue,
+    /// This is `None` if `text` is not a valid seed.
+    pub seed: Option<u64>,
+    pub last_seed: Option<u64>,
+    pub on_change: Callback<String>,
+    /// Called when the learner presses Enter in the field.
+    pub on_submit: Callback<()>,
+}
+
 #[component]
-fn SeedField(props: &PartProps) -> Html {
-    let state = &props.controller.state;
-    let is_invalid = state.seed().is_none();
-    let dispatch = state.dispatcher();
-    let on_input = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: InputEvent| {
-            dispatch.dispatch(TaskAction::SetSeed(event.target_unchecked_into::<HtmlInputElement>().value()));
-        })
-    };
-    let on_key_down = {
-        let run = props.controller.run.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Enter" {
-                run.emit(());
-            }
-        })
-    };
-    let on_randomize = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::SetSeed(random_seed().to_string())))
-    };
-    let last_seed = state.runs.config.as_ref().map(|config| config.seed);
-    let restorable = last_seed.filter(|seed| Some(*seed) != state.seed());
-    let on_restore = Callback::from(move |_: MouseEvent| {
-        if let Some(seed) = last_seed {
-            dispatch.dispatch(TaskAction::SetSeed(seed.to_string()));
+pub fn SeedField(props: &SeedFieldProps) -> Html {
+    let SeedFieldProps { on_change, on_submit, .. } = props;
+    let is_invalid = props.seed.is_none();
+    let on_input =
+        on_change.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+    let on_submit = on_submit.clone();
+    let on_key_down = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Enter" {
+            on_submit.emit(());
         }
     });
+    let on_randomize = on_change.reform(|_: MouseEvent| random_seed().to_string());
+    let restorable = props.last_seed.filter(|seed| Some(*seed) != props.seed);
+    let on_restore = restorable.map(|seed| on_change.reform(move |_: MouseEvent| seed.to_string()));
     html! {
         <div class="seed">
             <label for="seed" title={say::SEED_TITLE}>{ say::SEED }</label>
             <input id="seed" type="text" inputmode="numeric" autocomplete="off" class="field" data-test="seed-input"
                 aria-invalid={is_invalid.to_string()} aria-describedby={is_invalid.then_some("seed-wrong")}
-                value={state.seed_text.clone()} oninput={on_input} onkeydown={on_key_down} />
+                value={props.text.clone()} oninput={on_input} onkeydown={on_key_down} />
             <button type="button" class="button is-quiet is-square" data-test="new-seed" aria-label={say::NEW_SEED}
                 title={say::NEW_SEED} onclick={on_randomize}><Icon icon={IconKind::Random} /></button>
             <button type="button" class="button is-quiet is-square" data-test="same-seed" aria-label={say::LAST_SEED}
@@ -103,15 +91,21 @@ fn random_seed() -> u64 {
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub struct RunProgressProps {
+    pub runs: RunResults,
+    /// Whether the program has changed since the last run.
+    pub is_changed: bool,
+}
+
 #[component]
-fn RunProgress(props: &PartProps) -> Html {
-    let runs = &props.controller.state.runs;
-    let changed = props.controller.state.is_changed();
+pub fn RunProgress(props: &RunProgressProps) -> Html {
+    let runs = &props.runs;
     let (class, message) = match &runs.status {
         RunStatus::Idle => ("meter", say::IDLE.to_owned()),
         RunStatus::Requested => ("meter is-busy", say::LOADING.to_owned()),
         RunStatus::Running { done, total } => ("meter is-busy", say::progress(*done, *total)),
-        RunStatus::Finished { .. } if changed => ("meter", say::CHANGED.to_owned()),
+        RunStatus::Finished { .. } if props.is_changed => ("meter", say::CHANGED.to_owned()),
         RunStatus::Finished { outcome: JobOutcome::Completed, passed: true } => {
             ("meter is-passed", say::PASSED.to_owned())
         }

@@ -6,19 +6,22 @@ use super::event_table::EventTable;
 use super::icon::{Icon, IconKind};
 use super::overview::OverviewStrip;
 use super::statistics::StatisticsLine;
-use crate::hooks::TaskController;
-use crate::pages::task::{IndexedRun, RunViewAction, RunViewState, TaskAction, WitnessCursor};
+use crate::state::{RunViewAction, RunViewState, SharedReport, WitnessCursor};
 use crate::strings::task::view as say;
+use std::rc::Rc;
+use trace::{EventId, Outcome};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct RunViewProps {
-    pub controller: TaskController,
+    pub run_view: RunViewState,
+    pub on_action: Callback<RunViewAction>,
+    pub on_inspect: Callback<EventId>,
 }
 
 #[component]
 pub fn RunView(props: &RunViewProps) -> Html {
-    let run_view = &props.controller.state.run_view;
+    let RunViewProps { run_view, on_action, on_inspect } = props;
     let Some(run) = run_view.run.clone() else {
         return html! {
             <section class="pane run-view is-empty" aria-label={say::TITLE} data-test="run-view">
@@ -28,6 +31,7 @@ pub fn RunView(props: &RunViewProps) -> Html {
             </section>
         };
     };
+    let witness = run_view.witness.as_ref().map(|witness| Rc::clone(&witness.events));
     html! {
         <section class="pane run-view" aria-label={say::TITLE} data-test="run-view" data-shortcuts="true">
             <header key="head" class="pane-head">
@@ -35,53 +39,44 @@ pub fn RunView(props: &RunViewProps) -> Html {
                 <p class="pane-note">{ run.report.title.clone() }{ ", " }{ say::SEED }{ " " }
                     <span class="figure">{ run.report.seed }</span></p>
             </header>
-            <div key="bar" class="run-view-bar"><WitnessBar controller={props.controller.clone()} /></div>
+            <div key="bar" class="run-view-bar">
+                { for run_view.witness.iter().map(|cursor| witness_bar(cursor, &run.report, on_action)) }
+            </div>
             <div key="body" class="run-view-body">
                 <div key="picture" class="run-view-picture">
-                    <OverviewStrip key="overview" controller={props.controller.clone()} />
-                    <Diagram key="diagram" controller={props.controller.clone()} />
+                    <OverviewStrip key="overview" run={run.clone()} viewport={run_view.viewport}
+                        witness={witness.clone()} {on_action} />
+                    <Diagram key="diagram" run_view={run_view.clone()} {on_action} />
                 </div>
-                <EventTable key="table" controller={props.controller.clone()} run={run.clone()} />
+                <EventTable key="table" run={run.clone()} filter={run_view.filter.clone()}
+                    selected={run_view.selected} {witness} {on_action} />
             </div>
-            <EventDetails key="details" controller={props.controller.clone()} run={run.clone()} />
+            <EventDetails key="details" run={run.clone()} selected={run_view.selected} {on_inspect}
+                inspection={run_view.inspection.clone()} on_select={on_action.reform(RunViewAction::Select)} />
             <StatisticsLine key="statistics" {run} />
         </section>
     }
 }
 
 /// Steps through the events that show why a check failed.
-#[component]
-fn WitnessBar(props: &RunViewProps) -> Html {
-    let RunViewState {
-        witness: Some(WitnessCursor { check, events, position }),
-        run: Some(IndexedRun { report, .. }),
-        ..
-    } = &props.controller.state.run_view
-    else {
-        return Html::default();
-    };
-    let dispatch = props.controller.state.dispatcher();
-    let on_action = |on_action: RunViewAction| {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::RunView(on_action.clone())))
-    };
-    let reason =
-        report.checks.iter().find(|candidate| candidate.name == *check).and_then(
-            |candidate| match &candidate.outcome {
-                trace::Outcome::Fail { reason, .. } => Some(reason.clone()),
-                trace::Outcome::Pass | trace::Outcome::Unknown { .. } => None,
-            },
-        );
+fn witness_bar(cursor: &WitnessCursor, report: &SharedReport, on_action: &Callback<RunViewAction>) -> Html {
+    let WitnessCursor { check, events, position } = cursor;
+    let emit = |action: RunViewAction| on_action.reform(move |_: MouseEvent| action.clone());
+    let check_report = report.checks.iter().find(|candidate| candidate.name == *check);
+    let reason = check_report.and_then(|check| match &check.outcome {
+        Outcome::Fail { reason, .. } => Some(reason.clone()),
+        Outcome::Pass | Outcome::Unknown { .. } => None,
+    });
     html! {
         <div class="witness-bar" role="group" data-test="witness-bar">
             <Icon icon={IconKind::Pin} />
             <p><code>{ check.clone() }</code>{ " " }{ reason }</p>
             <span class="figure">{ say::witness(position + 1, events.len()) }</span>
             <button type="button" class="button is-small" data-test="witness-previous" disabled={*position == 0}
-                onclick={on_action(RunViewAction::StepWitness(false))}><Icon icon={IconKind::Left} />{ say::WITNESS_PREVIOUS }</button>
+                onclick={emit(RunViewAction::StepWitness(false))}><Icon icon={IconKind::Left} />{ say::WITNESS_PREVIOUS }</button>
             <button type="button" class="button is-small" data-test="witness-next" disabled={position + 1 >= events.len()}
-                onclick={on_action(RunViewAction::StepWitness(true))}>{ say::WITNESS_NEXT }<Icon icon={IconKind::Right} /></button>
-            <button type="button" class="button is-quiet is-small" onclick={on_action(RunViewAction::CloseWitness)}>
+                onclick={emit(RunViewAction::StepWitness(true))}>{ say::WITNESS_NEXT }<Icon icon={IconKind::Right} /></button>
+            <button type="button" class="button is-quiet is-small" onclick={emit(RunViewAction::CloseWitness)}>
                 { say::WITNESS_CLOSE }
             </button>
         </div>

@@ -5,8 +5,7 @@ use super::diagnostics::Diagnostics;
 use super::icon::{Icon, IconKind};
 use super::tradeoff::TradeoffChart;
 use crate::editor::EditorHandle;
-use crate::hooks::TaskController;
-use crate::pages::task::{RunMetrics, ScenarioResult, ScenarioStatus, SharedReport, TaskAction};
+use crate::state::{RunMetrics, ScenarioResult, ScenarioStatus, SharedReport, TaskAction};
 use crate::strings::task::results as say;
 use std::rc::Rc;
 use trace::protocol::ScenarioInfo;
@@ -20,9 +19,11 @@ pub struct ScenarioRowProps {
     pub result: ScenarioResult,
     /// Whether the run view shows this scenario.
     pub selected: bool,
-    pub controller: TaskController,
+    /// The metrics of this scenario's runs, oldest first.
+    pub metrics: Vec<RunMetrics>,
     pub editor: EditorHandle,
-    pub on_show: Callback<()>,
+    /// Receives the actions that open this scenario in the run view.
+    pub on_show: Callback<TaskAction>,
 }
 
 #[component]
@@ -31,16 +32,9 @@ pub fn ScenarioRow(props: &ScenarioRowProps) -> Html {
     let style = status_style(result.status);
     let is_finished = !matches!(result.status, ScenarioStatus::Waiting | ScenarioStatus::Running);
     let report = result.report.as_ref().filter(|_| is_finished);
-    let show = {
-        let (dispatch, report, on_show) =
-            (props.controller.state.dispatcher(), report.cloned(), props.on_show.clone());
-        Callback::from(move |_: MouseEvent| {
-            if let Some(report) = &report {
-                dispatch.dispatch(TaskAction::ShowRun(report.clone()));
-                on_show.emit(());
-            }
-        })
-    };
+    let show = report
+        .cloned()
+        .map(|report| props.on_show.reform(move |_: MouseEvent| TaskAction::ShowRun(report.clone())));
     html! {
         <li class={classes!("scenario", style.class, props.selected.then_some("is-selected"))}
             data-scenario={result.info.name.clone()} data-outcome={style.outcome}
@@ -55,21 +49,26 @@ pub fn ScenarioRow(props: &ScenarioRowProps) -> Html {
             if let Some(report) = report {
                 // Diagnostics come first, because they usually explain the failed checks.
                 <Diagnostics key="diagnostics" list={report.diagnostics.clone()} editor={props.editor.clone()} />
-                <ul key="checks" class="checks" aria-label={checks_label(result)}>
-                    { for checks_by_severity(report).into_iter().map(|check| html! {
-                        <CheckRow key={check.name.clone()} task={Rc::clone(&props.task)} check={check.clone()}
-                            report={report.clone()} controller={props.controller.clone()} on_show={props.on_show.clone()} />
-                    }) }
-                </ul>
-                <TradeoffChart key="trade" runs={scenario_metrics(props)} />
+                { check_list(props, report) }
+                <TradeoffChart key="trade" runs={props.metrics.clone()} />
             }
         </li>
     }
 }
 
-fn scenario_metrics(props: &ScenarioRowProps) -> Vec<RunMetrics> {
-    let all = props.controller.state.runs.metrics.iter();
-    all.filter(|metrics| metrics.scenario == props.result.info.name).cloned().collect()
+fn check_list(props: &ScenarioRowProps, report: &SharedReport) -> Html {
+    let row = |check: &CheckReport| {
+        let report = report.clone();
+        let on_show_witness = props.on_show.reform(move |name| TaskAction::ShowWitness(report.clone(), name));
+        html! {
+            <CheckRow key={check.name.clone()} task={&props.task} check={check.clone()} {on_show_witness} />
+        }
+    };
+    html! {
+        <ul key="checks" class="checks" aria-label={say::checks_of(&props.result.info.title)}>
+            { for checks_by_severity(report).into_iter().map(row) }
+        </ul>
+    }
 }
 
 /// Returns failed checks first, then unknown ones, then passed ones.
@@ -81,10 +80,6 @@ fn checks_by_severity(report: &SharedReport) -> Vec<&CheckReport> {
         Outcome::Pass => 2,
     });
     checks
-}
-
-fn checks_label(result: &ScenarioResult) -> String {
-    say::checks_of(&result.info.title)
 }
 
 fn seeds_label(result: &ScenarioResult) -> String {

@@ -1,7 +1,6 @@
 //! Renders a scene as SVG, with one element for each shape from `picture`.
 
-use super::diagram::GUTTER_WIDTH;
-use crate::pages::task::IndexedRun;
+use crate::state::IndexedRun;
 use crate::strings::events as say;
 use picture::{
     AxisTick, BarKind, BarShape, FaultShape, LabelKind, LaneShape, PhaseShape, Scene, Stroke, StrokeKind,
@@ -9,6 +8,9 @@ use picture::{
 use std::rc::Rc;
 use trace::{FaultKind, Phase, ProcessKind, Time};
 use yew::prelude::*;
+
+/// The width of the column of process names, in pixels.
+pub const GUTTER_WIDTH: f64 = 64.0;
 
 #[derive(Properties, PartialEq)]
 pub struct SceneProps {

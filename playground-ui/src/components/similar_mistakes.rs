@@ -1,7 +1,7 @@
 //! Offers the explanations of known mistakes that fail like the learner's program. They are collapsed, so
 //! learners can try to find the cause first.
 
-use crate::pages::task::{RunResults, RunStatus, SharedReport};
+use crate::state::{RunResults, RunStatus, SharedReport};
 use crate::strings::task::similar_mistakes as say;
 use std::rc::Rc;
 use tracks::{FailureSignature, Task, likely_mistakes};

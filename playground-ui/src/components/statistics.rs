@@ -1,7 +1,7 @@
 //! The footer of the run view, with the statistics and the digest of the run.
 
 use super::copy::CopyButton;
-use crate::pages::task::IndexedRun;
+use crate::state::IndexedRun;
 use crate::strings::task::{statistics as name, view as say};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Plots the first two metrics of a scenario, with one point per run since the page was opened. This shows
 //! the trade-off when the learner tunes a parameter.
 
-use crate::pages::task::RunMetrics;
+use crate::state::RunMetrics;
 use crate::strings::task::tradeoff as say;
 use picture::TradeoffPlot;
 use trace::Figure;

@@ -1,7 +1,7 @@
 //! Hooks that load course content. Each returns the loading state and a callback that retries.
 
-use crate::app::AppServices;
 use crate::content::ContentError;
+use crate::services::AppServices;
 use std::future::Future;
 use std::rc::Rc;
 use tracks::{Course, Track};

@@ -1,12 +1,10 @@
 //! Hooks that pages and components share: the theme, content loading, the page title and element sizes.
 
-mod controller;
 mod load;
 mod page;
 mod theme;
 mod width;
 
-pub use controller::{TaskController, use_task_controller};
 pub use load::{FetchState, use_course, use_track};
 pub use page::{HEADING_ID, use_page};
 pub use theme::{Theme, ThemeChoice, use_theme_root};

@@ -7,7 +7,6 @@ mod core;
 mod worker;
 
 pub use self::core::{JobId, JobOutcome, JobUpdate};
-pub use worker::error_message;
 
 use self::core::{Generation, SupervisorCore, SupervisorEffect, SupervisorInput};
 use crate::fetch;

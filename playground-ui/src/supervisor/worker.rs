@@ -2,8 +2,8 @@
 //! URL, and posts the module to it. This works both over HTTP and in sandboxed frames.
 
 use super::core::{Generation, SupervisorInput};
-use crate::fetch;
-use js_sys::{Array, Reflect, Uint8Array};
+use crate::fetch::{self, error_message};
+use js_sys::{Array, Uint8Array};
 use trace::protocol::Response;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -118,10 +118,4 @@ fn decode_message(generation: Generation, data: &JsValue) -> SupervisorInput {
     let response = postcard::from_bytes(&bytes)
         .unwrap_or_else(|error| Response::InternalError { message: error.to_string() });
     SupervisorInput::Response(generation, Box::new(response))
-}
-
-pub fn error_message(error: &JsValue) -> String {
-    let message =
-        Reflect::get(error, &JsValue::from_str("message")).ok().and_then(|message| message.as_string());
-    message.or_else(|| error.as_string()).unwrap_or_else(|| format!("{error:?}"))
 }

@@ -1,11 +1,13 @@
 //! The layout of the task page. Wide screens show the lesson next to the workspace, and narrow screens show
 //! one panel at a time.
 
-use super::{Panel, TaskAction};
-use crate::components::{EditorPane, Header, Icon, IconKind, Lesson, Results, RunBar, RunView, Splitter};
+use super::controller::{TaskController, use_task_controller};
+use super::navigation::{breadcrumbs, next_link, next_task, tabs};
+use super::panes::Panes;
+use crate::components::{Header, Icon, IconKind, Splitter};
 use crate::editor::EditorHandle;
-use crate::hooks::{TaskController, use_page, use_task_controller};
-use crate::route::Route;
+use crate::hooks::use_page;
+use crate::state::TaskAction;
 use crate::store;
 use crate::strings::task as say;
 use gloo::events::EventListener;
@@ -14,7 +16,6 @@ use tracks::{Task, TrackCard};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, ScrollBehavior, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
-use yew_router::prelude::Link;
 
 const LESSON_HIDDEN_KEY: &str = "lesson-hidden";
 /// Starting a run scrolls to the results if fewer pixels of them are visible.
@@ -32,122 +33,70 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     let controller = use_task_controller(task);
     let editor = use_memo((), |()| EditorHandle::default());
     let (frame, run_view, results) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let hidden = use_state(|| store::read_text(LESSON_HIDDEN_KEY).is_some_and(|text| text == "true"));
+    let (is_hidden, on_toggle) = use_lesson_toggle();
     use_page(&task.card.title);
     use_escape_to_stop(&controller);
     use_scroll_to_results(&controller, &results);
-    let toggle = {
-        let hidden = hidden.clone();
-        Callback::from(move |_: MouseEvent| {
-            // If storage is unavailable, the choice applies until the page is left.
-            store::write_text(LESSON_HIDDEN_KEY, if *hidden { "false" } else { "true" });
-            hidden.set(!*hidden);
-        })
-    };
-    let on_show = {
-        let run_view = run_view.clone();
-        Callback::from(move |()| scroll_into_view(&run_view))
-    };
+    let panes = Panes { track, task, controller: &controller, editor: &editor };
     let panel = controller.state.panel;
+    let class = classes!("bench", is_hidden.then_some("is-lesson-hidden"));
+    let show_lesson = html! {
+        <button type="button" class="button is-quiet lesson-toggle" hidden={!is_hidden} onclick={&on_toggle}>
+            <Icon icon={IconKind::Book} /><span>{ say::lesson::SHOW }</span>
+        </button>
+    };
     html! {
         <>
-            <Header key="header"><Breadcrumbs track={track.clone()} task={Rc::clone(task)} /></Header>
-            <Tabs key="tabs" controller={controller.clone()} />
-            <main key="main" ref={frame.clone()} id="content" class={classes!("bench", hidden.then_some("is-lesson-hidden"))}
-                data-panel={panel.slug()}>
-                <div key="lesson" class="bench-lesson" hidden={*hidden}>
-                    <button type="button" class="button is-quiet is-small lesson-toggle" onclick={toggle.clone()}>
+            <Header key="header">{ breadcrumbs(track, task) }</Header>
+            { tabs(panel, &controller.on_action.reform(TaskAction::ShowPanel)) }
+            <main key="main" ref={&frame} id="content" {class} data-panel={panel.slug()}>
+                <div key="lesson" class="bench-lesson" hidden={is_hidden}>
+                    <button type="button" class="button is-quiet is-small lesson-toggle" onclick={&on_toggle}>
                         <Icon icon={IconKind::Left} /><span>{ say::lesson::HIDE }</span>
                     </button>
-                    <Lesson task={Rc::clone(task)} controller={controller.clone()} editor={(*editor).clone()} />
+                    { panes.lesson() }
                     <nav class="lesson-next" aria-label={say::UP_NEXT}>{ for next_task(track, task).map(next_link) }</nav>
                 </div>
-                <Splitter key="splitter" frame={frame} />
-                <div key="work" class="bench-work">
-                    // On a narrow screen, the lesson's heading is hidden while another panel is shown.
-                    <h1 key="title" class="narrow-title">{ task.card.title.clone() }</h1>
-                    <div key="top" class="bench-top">
-                        <button type="button" class="button is-quiet lesson-toggle" hidden={!*hidden} onclick={toggle}>
-                            <Icon icon={IconKind::Book} /><span>{ say::lesson::SHOW }</span>
-                        </button>
-                        <RunBar controller={controller.clone()} modules={task.modules.clone()} />
-                    </div>
-                    <div key="desk" class="bench-desk">
-                        <EditorPane key="editor" task={Rc::clone(task)} controller={controller.clone()} editor={(*editor).clone()} />
-                        <div key="results" ref={results} class="bench-results">
-                            <Results task={Rc::clone(task)} controller={controller.clone()} editor={(*editor).clone()} {on_show}
-                                next={next_task(track, task)} />
-                        </div>
-                    </div>
-                    <div key="run" ref={run_view} class="bench-run"><RunView controller={controller.clone()} /></div>
-                </div>
+                <Splitter key="splitter" frame={frame.clone()} />
+                { workspace(&panes, show_lesson, &results, &run_view) }
             </main>
         </>
     }
 }
 
-/// The tabs are visible only on narrow screens.
-#[component]
-fn Tabs(props: &TabsProps) -> Html {
-    let state = &props.controller.state;
-    let tab = |(panel, name): (Panel, &'static str)| {
-        let on_click = {
-            let dispatch = state.dispatcher();
-            Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::ShowPanel(panel)))
-        };
-        html! {
-            <button key={panel.slug()} type="button" aria-pressed={(state.panel == panel).to_string()}
-                data-tab={panel.slug()} onclick={on_click}>{ name }</button>
-        }
-    };
-    html! {
-        <nav class="tabs" aria-label={say::TABS_LABEL}>{ for Panel::ALL.into_iter().zip(say::TABS).map(tab) }</nav>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct TabsProps {
-    controller: TaskController,
-}
-
-/// Links to the track and to the previous and next task.
-#[component]
-fn Breadcrumbs(props: &TaskLayoutProps) -> Html {
-    let TaskLayoutProps { track, task } = props;
-    let position = track.tasks.iter().position(|card| card.slug == task.card.slug).unwrap_or_default();
-    let task_link = |index: Option<usize>, name: &'static str, icon: IconKind| {
-        index.and_then(|index| track.tasks.get(index)).map(|card| {
-            let title = format!("{name}: {}", card.title);
-            html! {
-                <Link<Route> key={name} to={Route::task(&track.slug, &card.slug)} classes="button is-quiet is-square neighbour">
-                    <Icon {icon} /><span class="for-ears">{ title }</span>
-                </Link<Route>>
-            }
+fn workspace(panes: &Panes<'_>, show_lesson: Html, results: &NodeRef, run_view: &NodeRef) -> Html {
+    let on_show = {
+        let (on_action, run_view) = (panes.controller.on_action.clone(), run_view.clone());
+        Callback::from(move |action| {
+            on_action.emit(action);
+            scroll_into_view(&run_view);
         })
     };
     html! {
-        <nav class="crumbs" aria-label={track.title.clone()}>
-            <Link<Route> to={Route::track(&track.slug)} classes="crumb-track">{ track.title.clone() }</Link<Route>>
-            { for task_link(position.checked_sub(1), say::PREVIOUS, IconKind::Left) }
-            <span class="crumb-task"><span class="figure">{ position + 1 }{ "/" }{ track.tasks.len() }</span>{ " " }
-                <span class="crumb-title">{ task.card.title.clone() }</span></span>
-            { for task_link(Some(position + 1), say::NEXT, IconKind::Right) }
-        </nav>
+        <div key="workspace" class="bench-work">
+            // On a narrow screen, the lesson's heading is hidden while another panel is shown.
+            <h1 key="title" class="narrow-title">{ panes.task.card.title.clone() }</h1>
+            <div key="toolbar" class="bench-top">{ show_lesson }{ panes.run_bar() }</div>
+            <div key="panes" class="bench-desk">
+                { panes.editor() }
+                <div key="results" ref={results} class="bench-results">{ panes.results(on_show) }</div>
+            </div>
+            <div key="run" ref={run_view} class="bench-run">{ panes.run_view() }</div>
+        </div>
     }
 }
 
-fn next_task(track: &TrackCard, task: &Task) -> Option<(Route, AttrValue)> {
-    let position = track.tasks.iter().position(|card| card.slug == task.card.slug)?;
-    let card = track.tasks.get(position + 1)?;
-    Some((Route::task(&track.slug, &card.slug), card.title.clone().into()))
-}
-
-fn next_link((to, title): (Route, AttrValue)) -> Html {
-    html! {
-        <Link<Route> {to} classes="next-link">
-            <span class="quiet">{ say::UP_NEXT }</span><span>{ title }</span><Icon icon={IconKind::Right} />
-        </Link<Route>>
-    }
+/// Returns whether the lesson is hidden, and a click handler that toggles and saves this setting.
+#[hook]
+fn use_lesson_toggle() -> (bool, Callback<MouseEvent>) {
+    let state = use_state(|| store::read_text(LESSON_HIDDEN_KEY).is_some_and(|text| text == "true"));
+    let is_hidden = *state;
+    let on_toggle = Callback::from(move |_| {
+        // If storage is unavailable, the choice applies until the page is left.
+        store::write_text(LESSON_HIDDEN_KEY, if is_hidden { "false" } else { "true" });
+        state.set(!is_hidden);
+    });
+    (is_hidden, on_toggle)
 }
 
 /// Escape stops a run wherever the focus is.

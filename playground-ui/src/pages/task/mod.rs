@@ -1,23 +1,15 @@
 //! The page of a task, where the learner reads the lesson, writes a program, runs it and inspects the
 //! results.
 
+mod controller;
 mod layout;
-mod report;
-mod run_view;
-mod runs;
-mod state;
-
-pub use report::SharedReport;
-pub use run_view::{
-    EventFilter, IndexedRun, Inspection, RunViewAction, RunViewState, ViewportChange, WitnessCursor,
-};
-pub use runs::{RunConfig, RunMetrics, RunResults, RunStatus, SEEDS_PER_RUN, ScenarioResult, ScenarioStatus};
-pub use state::{EditorNotice, Panel, SolutionVisibility, TaskAction, TaskState};
+mod navigation;
+mod panes;
 
 use super::NotFound;
-use crate::app::AppServices;
 use crate::components::{Header, Notice, NoticeLevel};
 use crate::hooks::{FetchState, use_track};
+use crate::services::AppServices;
 use crate::strings::{common, not_found, task as say};
 use layout::TaskLayout;
 use std::rc::Rc;

@@ -260,5 +260,5 @@ fn has_text(describer: &EventDescriber<'_>, id: EventId, needle: &str) -> bool {
 }
 
 #[cfg(test)]
-#[path = "looking_tests.rs"]
+#[path = "run_view_tests.rs"]
 mod tests;

@@ -1,7 +1,7 @@
 //! The controller of the task page. It connects the page's state to the supervisor and to local storage.
 
-use crate::app::AppServices;
-use crate::pages::task::{Inspection, RunViewAction, SEEDS_PER_RUN, TaskAction, TaskState};
+use crate::services::AppServices;
+use crate::state::{Inspection, RunViewAction, SEEDS_PER_RUN, TaskAction, TaskState};
 use crate::store::{Draft, TaskProgress};
 use crate::supervisor::{JobId, JobUpdate, Supervisor};
 use std::cell::RefCell;
@@ -15,6 +15,9 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq)]
 pub struct TaskController {
     pub state: UseReducerHandle<TaskState>,
+    /// This callback and the next keep their identity, so components with unchanged data skip rendering.
+    pub on_action: Callback<TaskAction>,
+    pub on_view_action: Callback<RunViewAction>,
     /// Runs every scenario.
     pub run: Callback<()>,
     /// Cancels the current run.
@@ -53,7 +56,11 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
         })
     };
     let inspect = inspect_callback(task, supervisor, &state, &jobs);
-    TaskController { state, run, stop, inspect }
+    let on_action = use_callback(state.dispatcher(), |action, dispatcher| dispatcher.dispatch(action));
+    let on_view_action = use_callback(state.dispatcher(), |action, dispatcher| {
+        dispatcher.dispatch(TaskAction::RunView(action))
+    });
+    TaskController { state, on_action, on_view_action, run, stop, inspect }
 }
 
 fn initial_state(task: &Task) -> TaskState {
@@ -92,8 +99,8 @@ fn request_scenario_list(
     spec: TaskSpec,
     dispatch: UseReducerDispatcher<TaskState>,
 ) -> JobId {
-    let update = Callback::from(move |update| dispatch.dispatch(TaskAction::ListUpdate(update)));
-    supervisor.submit(&Request::List { spec }, update)
+    let on_update = Callback::from(move |update| dispatch.dispatch(TaskAction::ListUpdate(update)));
+    supervisor.submit(&Request::List { spec }, on_update)
 }
 
 /// Saves the draft and the progress whenever they change.
@@ -141,13 +148,13 @@ fn run_callback(
         };
         state.dispatch(TaskAction::RunRequested(config));
         let (dispatch, shared_jobs) = (state.dispatcher(), Rc::clone(&jobs));
-        let update = Callback::from(move |update: JobUpdate| {
+        let on_update = Callback::from(move |update: JobUpdate| {
             if matches!(update, JobUpdate::Finished(_)) {
                 shared_jobs.borrow_mut().run = None;
             }
             dispatch.dispatch(TaskAction::RunUpdate(update));
         });
-        let job = supervisor.submit(&request, update);
+        let job = supervisor.submit(&request, on_update);
         jobs.borrow_mut().run = Some(job);
     })
 }
@@ -177,9 +184,9 @@ fn inspect_callback(
             event: event.0,
         };
         let dispatch = state.dispatcher();
-        let update =
+        let on_update =
             Callback::from(move |update| dispatch.dispatch(TaskAction::InspectUpdate(event, update)));
-        let job = supervisor.submit(&request, update);
+        let job = supervisor.submit(&request, on_update);
         jobs.borrow_mut().others.push(job);
     })
 }

@@ -1,4 +1,4 @@
-//! The state of the task page and its reducer. This module uses no browser APIs.
+//! The root of the task page's state, and the reducer that applies actions to it.
 
 use super::report::SharedReport;
 use super::run_view::{Inspection, RunViewAction, RunViewState};
@@ -227,5 +227,5 @@ impl Reducible for TaskState {
 }
 
 #[cfg(test)]
-#[path = "state_tests.rs"]
+#[path = "task_tests.rs"]
 mod tests;

@@ -1,7 +1,7 @@
 //! Renders Markdown as virtual DOM nodes. It drops raw HTML and allows only known URL schemes, so a lesson
 //! can't inject a script.
 
-use crate::components::CodeBlock;
+use super::code::CodeBlock;
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 use yew::prelude::*;
 

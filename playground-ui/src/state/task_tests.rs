@@ -1,7 +1,7 @@
 //! Tests the reducer of the task page.
 
 use super::*;
-use crate::pages::task::ScenarioStatus;
+use crate::state::ScenarioStatus;
 use crate::supervisor::JobOutcome;
 use trace::protocol::ScenarioInfo;
 

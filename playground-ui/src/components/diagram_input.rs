@@ -1,0 +1,182 @@
+//! Translates keyboard, wheel and pointer input on the diagram into actions.
+
+use super::scene::GUTTER_WIDTH;
+use crate::state::{RunViewAction, RunViewState, ViewportChange};
+use gloo::events::{EventListener, EventListenerOptions};
+use picture::Scene;
+use std::cell::RefCell;
+use std::rc::Rc;
+use trace::EventId;
+use wasm_bindgen::JsCast as _;
+use web_sys::{Element, WheelEvent};
+use yew::prelude::*;
+
+/// A click selects a line within this many pixels, which is about half a fingertip.
+const HIT_RADIUS: f64 = 12.0;
+/// A press that moves fewer pixels than this is a click.
+const DRAG_THRESHOLD: f64 = 4.0;
+/// One wheel step or key press scales the viewport by this factor.
+const ZOOM_STEP: f64 = 0.8;
+const PAN_STEP: f64 = 0.2;
+
+/// Ctrl+wheel or a pinch zooms, and Shift+wheel or horizontal scrolling pans. The plain wheel still scrolls
+/// the page, so the diagram doesn't trap it.
+#[hook]
+pub fn use_wheel(node: &NodeRef, width: f64, on_action: &Callback<RunViewAction>) {
+    let (node, on_action) = (node.clone(), on_action.clone());
+    use_effect_with(width.to_bits(), move |_| {
+        let listener = node.cast::<Element>().map(|element| {
+            let container = element.clone();
+            let options = EventListenerOptions::enable_prevent_default();
+            EventListener::new_with_options(&element, "wheel", options, move |event| {
+                let Some(event) = event.dyn_ref::<WheelEvent>() else { return };
+                let x =
+                    f64::from(event.client_x()) - container.get_bounding_client_rect().left() - GUTTER_WIDTH;
+                if let Some(change) = wheel_change(event, (x / width).clamp(0.0, 1.0), width) {
+                    event.prevent_default();
+                    on_action.emit(RunViewAction::Move(change));
+                }
+            })
+        });
+        move || drop(listener)
+    });
+}
+
+fn wheel_change(event: &WheelEvent, fraction: f64, width: f64) -> Option<ViewportChange> {
+    if event.ctrl_key() || event.meta_key() {
+        let factor = if event.delta_y() < 0.0 { ZOOM_STEP } else { 1.0 / ZOOM_STEP };
+        return Some(ViewportChange::Zoom(factor, fraction));
+    }
+    let horizontal =
+        if event.shift_key() && event.delta_x() == 0.0 { event.delta_y() } else { event.delta_x() };
+    (horizontal.abs() > event.delta_y().abs() || event.shift_key())
+        .then(|| ViewportChange::Pan(horizontal / width))
+}
+
+pub fn keys_callback(
+    run_view: &RunViewState,
+    on_action: &Callback<RunViewAction>,
+) -> Callback<KeyboardEvent> {
+    let (run, on_action, filter) = (run_view.run.clone(), on_action.clone(), run_view.filter.clone());
+    Callback::from(move |event: KeyboardEvent| {
+        let Some(run) = &run else { return };
+        let step = |delta| RunViewAction::Step(Rc::new(filter.rows(run)), delta);
+        let action = match event.key().as_str() {
+            "ArrowRight" => step(1),
+            "ArrowLeft" => step(-1),
+            "+" | "=" => RunViewAction::Move(ViewportChange::Zoom(ZOOM_STEP, 0.5)),
+            "-" => RunViewAction::Move(ViewportChange::Zoom(1.0 / ZOOM_STEP, 0.5)),
+            "0" => RunViewAction::Move(ViewportChange::FitAll),
+            "," | "PageUp" => RunViewAction::Move(ViewportChange::Pan(-PAN_STEP)),
+            "." | "PageDown" => RunViewAction::Move(ViewportChange::Pan(PAN_STEP)),
+            "Home" => RunViewAction::Move(ViewportChange::Edge(false)),
+            "End" => RunViewAction::Move(ViewportChange::Edge(true)),
+            _ => return,
+        };
+        if !event.ctrl_key() && !event.meta_key() && !event.alt_key() {
+            event.prevent_default();
+            on_action.emit(action);
+        }
+    })
+}
+
+/// A click selects the nearest event, dragging pans, and hovering describes an event.
+pub struct PointerCallbacks {
+    pub on_down: Callback<PointerEvent>,
+    pub on_move: Callback<PointerEvent>,
+    pub on_up: Callback<PointerEvent>,
+    pub on_leave: Callback<PointerEvent>,
+}
+
+/// Returns the position relative to the lanes, in pixels.
+fn pointer_position(event: &PointerEvent) -> (f64, f64) {
+    let Some(frame) = event.current_target().and_then(|target| target.dyn_into::<Element>().ok()) else {
+        return (0.0, 0.0);
+    };
+    let area = frame.get_bounding_client_rect();
+    let x = f64::from(event.client_x()) - area.left() - GUTTER_WIDTH;
+    (x, f64::from(event.client_y()) - area.top() + f64::from(frame.scroll_top()))
+}
+
+#[hook]
+pub fn use_pointer(
+    width: f64,
+    scene: &Rc<Scene>,
+    on_action: &Callback<RunViewAction>,
+    hovered: &UseStateHandle<Option<EventId>>,
+) -> PointerCallbacks {
+    let drag = use_mut_ref(DragState::default);
+    let handler = Rc::new(PointerHandler {
+        width,
+        scene: Rc::clone(scene),
+        drag,
+        hovered: hovered.clone(),
+        on_action: on_action.clone(),
+    });
+    let bind = |method: fn(&PointerHandler, &PointerEvent)| {
+        let handler = Rc::clone(&handler);
+        Callback::from(move |event| method(&handler, &event))
+    };
+    PointerCallbacks {
+        on_down: bind(PointerHandler::on_down),
+        on_move: bind(PointerHandler::on_move),
+        on_up: bind(PointerHandler::on_up),
+        on_leave: bind(PointerHandler::on_leave),
+    }
+}
+
+#[derive(Debug, Clone, Copy, Default)]
+struct DragState {
+    is_pressed: bool,
+    start_x: f64,
+    last_x: f64,
+    has_moved: bool,
+}
+
+struct PointerHandler {
+    width: f64,
+    scene: Rc<Scene>,
+    drag: Rc<RefCell<DragState>>,
+    hovered: UseStateHandle<Option<EventId>>,
+    on_action: Callback<RunViewAction>,
+}
+
+impl PointerHandler {
+    fn on_down(&self, event: &PointerEvent) {
+        let (x, _) = pointer_position(event);
+        let is_pressed = event.button() == 0;
+        self.drag.replace(DragState { is_pressed, start_x: x, last_x: x, has_moved: false });
+    }
+
+    fn on_move(&self, event: &PointerEvent) {
+        let (x, y) = pointer_position(event);
+        let mut drag = self.drag.borrow_mut();
+        if !drag.is_pressed {
+            let nearest = self.scene.nearest(x, y, HIT_RADIUS);
+            if *self.hovered != nearest {
+                self.hovered.set(nearest);
+            }
+            return;
+        }
+        drag.has_moved |= (x - drag.start_x).abs() > DRAG_THRESHOLD;
+        if drag.has_moved {
+            let delta = (drag.last_x - x) / self.width;
+            drag.last_x = x;
+            self.on_action.emit(RunViewAction::Move(ViewportChange::Pan(delta)));
+        }
+    }
+
+    fn on_up(&self, event: &PointerEvent) {
+        let drag = self.drag.take();
+        let is_click = drag.is_pressed && !drag.has_moved;
+        let (x, y) = pointer_position(event);
+        if is_click && let Some(nearest) = self.scene.nearest(x, y, HIT_RADIUS) {
+            self.on_action.emit(RunViewAction::Select(nearest));
+        }
+    }
+
+    fn on_leave(&self, _: &PointerEvent) {
+        self.drag.take();
+        self.hovered.set(None);
+    }
+}

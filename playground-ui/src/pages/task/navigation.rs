@@ -1,0 +1,61 @@
+//! Navigation on the task page: tabs for the panels, and links to the track and the neighbouring tasks.
+
+use crate::components::{Icon, IconKind};
+use crate::route::Route;
+use crate::state::Panel;
+use crate::strings::task as say;
+use tracks::{Task, TrackCard};
+use yew::prelude::*;
+use yew_router::prelude::Link;
+
+/// The tabs are visible only on narrow screens.
+pub fn tabs(selected: Panel, on_select: &Callback<Panel>) -> Html {
+    let tab = |(panel, name): (Panel, &'static str)| {
+        let on_click = on_select.reform(move |_: MouseEvent| panel);
+        html! {
+            <button key={panel.slug()} type="button" aria-pressed={(selected == panel).to_string()}
+                data-tab={panel.slug()} onclick={on_click}>{ name }</button>
+        }
+    };
+    html! {
+        <nav key="tabs" class="tabs" aria-label={say::TABS_LABEL}>{ for Panel::ALL.into_iter().zip(say::TABS).map(tab) }</nav>
+    }
+}
+
+/// Links to the track and to the previous and next task.
+pub fn breadcrumbs(track: &TrackCard, task: &Task) -> Html {
+    let position = track.tasks.iter().position(|card| card.slug == task.card.slug).unwrap_or_default();
+    let task_link = |index: Option<usize>, name: &'static str, icon: IconKind| {
+        index.and_then(|index| track.tasks.get(index)).map(|card| {
+            let title = format!("{name}: {}", card.title);
+            html! {
+                <Link<Route> key={name} to={Route::task(&track.slug, &card.slug)} classes="button is-quiet is-square neighbour">
+                    <Icon {icon} /><span class="for-ears">{ title }</span>
+                </Link<Route>>
+            }
+        })
+    };
+    html! {
+        <nav class="crumbs" aria-label={track.title.clone()}>
+            <Link<Route> to={Route::track(&track.slug)} classes="crumb-track">{ track.title.clone() }</Link<Route>>
+            { for task_link(position.checked_sub(1), say::PREVIOUS, IconKind::Left) }
+            <span class="crumb-task"><span class="figure">{ position + 1 }{ "/" }{ track.tasks.len() }</span>{ " " }
+                <span class="crumb-title">{ task.card.title.clone() }</span></span>
+            { for task_link(Some(position + 1), say::NEXT, IconKind::Right) }
+        </nav>
+    }
+}
+
+pub fn next_task(track: &TrackCard, task: &Task) -> Option<(Route, AttrValue)> {
+    let position = track.tasks.iter().position(|card| card.slug == task.card.slug)?;
+    let card = track.tasks.get(position + 1)?;
+    Some((Route::task(&track.slug, &card.slug), card.title.clone().into()))
+}
+
+pub fn next_link((to, title): (Route, AttrValue)) -> Html {
+    html! {
+        <Link<Route> {to} classes="next-link">
+            <span class="quiet">{ say::UP_NEXT }</span><span>{ title }</span><Icon icon={IconKind::Right} />
+        </Link<Route>>
+    }
+}

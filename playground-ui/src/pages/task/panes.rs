@@ -1,0 +1,70 @@
+//! Connects the controller to the components. Each pane gets only the state that it shows.
+
+use super::controller::TaskController;
+use super::navigation::next_task;
+use crate::components::{
+    EditorPane, Lesson, NodeProgramsSelect, Results, RunBar, RunProgress, RunView, SeedField,
+};
+use crate::editor::{EditorHandle, EditorMark};
+use crate::state::TaskAction;
+use std::rc::Rc;
+use tracks::{Task, TrackCard};
+use yew::prelude::*;
+
+pub struct Panes<'a> {
+    pub track: &'a TrackCard,
+    pub task: &'a Rc<Task>,
+    pub controller: &'a TaskController,
+    pub editor: &'a EditorHandle,
+}
+
+impl Panes<'_> {
+    pub fn lesson(&self) -> Html {
+        let TaskController { state, on_action, .. } = self.controller;
+        html! {
+            <Lesson task={self.task} progress={state.progress} hints_revealed={state.hints_revealed}
+                solution={state.solution} editor={self.editor.clone()} {on_action} />
+        }
+    }
+
+    pub fn run_bar(&self) -> Html {
+        let TaskController { state, on_action, run, stop, .. } = self.controller;
+        let last_seed = state.runs.config.as_ref().map(|config| config.seed);
+        html! {
+            <RunBar busy={state.runs.is_busy()} can_run={state.seed().is_some()} on_run={run} on_stop={stop}>
+                <NodeProgramsSelect modules={self.task.modules.clone()} selected={state.node_programs.clone()}
+                    on_change={on_action.reform(TaskAction::SetNodePrograms)} />
+                <SeedField text={state.seed_text.clone()} seed={state.seed()} {last_seed}
+                    on_change={on_action.reform(TaskAction::SetSeed)} on_submit={run} />
+                <RunProgress runs={state.runs.clone()} is_changed={state.is_changed()} />
+            </RunBar>
+        }
+    }
+
+    pub fn editor(&self) -> Html {
+        let TaskController { state, on_action, run, .. } = self.controller;
+        let diagnostics = state.runs.program_diagnostics();
+        let marks: Vec<_> = diagnostics.into_iter().filter_map(EditorMark::from_diagnostic).collect();
+        html! {
+            <EditorPane key="editor" task={self.task} program={state.draft.text.clone()} file={state.file}
+                reference={state.reference.clone()} {marks} notice={state.notice} saved={state.saved}
+                editor={self.editor.clone()} {on_action} on_run={run} />
+        }
+    }
+
+    /// `on_show` receives the actions that open a scenario in the run view.
+    pub fn results(&self, on_show: Callback<TaskAction>) -> Html {
+        let TaskController { state, on_action, stop, .. } = self.controller;
+        let selected = state.run_view.run.as_ref().map(|run| run.report.scenario.clone());
+        let on_keep_waiting = on_action.reform(|()| TaskAction::KeepWaiting);
+        html! {
+            <Results task={self.task} runs={state.runs.clone()} {selected} editor={self.editor.clone()}
+                next={next_task(self.track, self.task)} {on_show} on_stop={stop} {on_keep_waiting} />
+        }
+    }
+
+    pub fn run_view(&self) -> Html {
+        let TaskController { state, on_view_action, inspect, .. } = self.controller;
+        html! { <RunView run_view={state.run_view.clone()} on_action={on_view_action} on_inspect={inspect} /> }
+    }
+}

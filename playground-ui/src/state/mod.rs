@@ -1,0 +1,13 @@
+//! The state of the task page, as plain data with reducers. It uses no browser APIs, so it is tested natively.
+
+mod report;
+mod run_view;
+mod runs;
+mod task;
+
+pub use report::SharedReport;
+pub use run_view::{
+    EventFilter, IndexedRun, Inspection, RunViewAction, RunViewState, ViewportChange, WitnessCursor,
+};
+pub use runs::{RunConfig, RunMetrics, RunResults, RunStatus, SEEDS_PER_RUN, ScenarioResult, ScenarioStatus};
+pub use task::{EditorNotice, Panel, SolutionVisibility, TaskAction, TaskState};
