@@ -15,6 +15,21 @@ test("a click on a failed check leads to its witness in the diagram and in the t
   await page.locator("[data-test=events] [data-witness=true]").first().waitFor();
 });
 
+test("a click in the diagram selects the event under the pointer", async ({ page, open }) => {
+  await openTask(page, open, task);
+  await run(page);
+  const diagram = page.locator("[data-test=diagram]");
+  await diagram.press("0");
+  // The start of the last arrow is a send event. `position` is relative to the diagram, and `x` to its lanes.
+  const { x, position } = await diagram.locator(".is-request").evaluate((arrows) => {
+    const [x, y] = arrows.getAttribute("d").split("M").at(-1).split(/[ L]/).map(Number);
+    return { x, position: { x: x + arrows.ownerSVGElement.x.baseVal.value, y } };
+  });
+  await diagram.click({ position });
+  const cursor = Number(await diagram.locator(".cursor").getAttribute("x1"));
+  assert.ok(Math.abs(cursor - x) < 12, `clicked at ${x}, but the cursor is at ${cursor}`);
+});
+
 test("an event of the table shows its body and the node's variables just after it", async ({ page, open }) => {
   await openTask(page, open, task);
   await run(page);

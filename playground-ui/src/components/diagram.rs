@@ -26,7 +26,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let hovered = use_state(|| None::<EventId>);
     use_wheel(&node, width, on_action);
     let on_key_down = keys_callback(run_view, on_action);
-    let pointer = use_pointer(width, &scene, on_action, &hovered);
+    let pointer = use_pointer(&node, width, &scene, on_action, &hovered);
     let readout = match (&run_view.run, hovered.or(run_view.selected)) {
         (Some(run), Some(event)) => describe_event(run, event),
         _ => String::new(),

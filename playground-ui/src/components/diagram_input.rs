@@ -26,12 +26,10 @@ pub fn use_wheel(node: &NodeRef, width: f64, on_action: &Callback<RunViewAction>
     let (node, on_action) = (node.clone(), on_action.clone());
     use_effect_with(width.to_bits(), move |_| {
         let listener = node.cast::<Element>().map(|element| {
-            let container = element.clone();
             let options = EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&element, "wheel", options, move |event| {
                 let Some(event) = event.dyn_ref::<WheelEvent>() else { return };
-                let x =
-                    f64::from(event.client_x()) - container.get_bounding_client_rect().left() - GUTTER_WIDTH;
+                let (x, _) = pointer_position(&node, event);
                 if let Some(change) = wheel_change(event, (x / width).clamp(0.0, 1.0), width) {
                     event.prevent_default();
                     on_action.emit(RunViewAction::Move(change));
@@ -88,11 +86,10 @@ pub struct PointerCallbacks {
     pub on_leave: Callback<PointerEvent>,
 }
 
-/// Returns the position relative to the lanes, in pixels.
-fn pointer_position(event: &PointerEvent) -> (f64, f64) {
-    let Some(frame) = event.current_target().and_then(|target| target.dyn_into::<Element>().ok()) else {
-        return (0.0, 0.0);
-    };
+/// Returns the position relative to the lanes inside `frame`, in pixels. The event's `current_target` can't
+/// replace `frame`, because Yew attaches all listeners to the root of the app.
+pub fn pointer_position(frame: &NodeRef, event: &MouseEvent) -> (f64, f64) {
+    let Some(frame) = frame.cast::<Element>() else { return (0.0, 0.0) };
     let area = frame.get_bounding_client_rect();
     let x = f64::from(event.client_x()) - area.left() - GUTTER_WIDTH;
     (x, f64::from(event.client_y()) - area.top() + f64::from(frame.scroll_top()))
@@ -100,6 +97,7 @@ fn pointer_position(event: &PointerEvent) -> (f64, f64) {
 
 #[hook]
 pub fn use_pointer(
+    frame: &NodeRef,
     width: f64,
     scene: &Rc<Scene>,
     on_action: &Callback<RunViewAction>,
@@ -107,6 +105,7 @@ pub fn use_pointer(
 ) -> PointerCallbacks {
     let drag = use_mut_ref(DragState::default);
     let handler = Rc::new(PointerHandler {
+        frame: frame.clone(),
         width,
         scene: Rc::clone(scene),
         drag,
@@ -134,6 +133,7 @@ struct DragState {
 }
 
 struct PointerHandler {
+    frame: NodeRef,
     width: f64,
     scene: Rc<Scene>,
     drag: Rc<RefCell<DragState>>,
@@ -143,13 +143,13 @@ struct PointerHandler {
 
 impl PointerHandler {
     fn on_down(&self, event: &PointerEvent) {
-        let (x, _) = pointer_position(event);
+        let (x, _) = pointer_position(&self.frame, event);
         let is_pressed = event.button() == 0;
         self.drag.replace(DragState { is_pressed, start_x: x, last_x: x, has_moved: false });
     }
 
     fn on_move(&self, event: &PointerEvent) {
-        let (x, y) = pointer_position(event);
+        let (x, y) = pointer_position(&self.frame, event);
         let mut drag = self.drag.borrow_mut();
         if !drag.is_pressed {
             let nearest = self.scene.nearest(x, y, HIT_RADIUS);
@@ -169,7 +169,7 @@ impl PointerHandler {
     fn on_up(&self, event: &PointerEvent) {
         let drag = self.drag.take();
         let is_click = drag.is_pressed && !drag.has_moved;
-        let (x, y) = pointer_position(event);
+        let (x, y) = pointer_position(&self.frame, event);
         if is_click && let Some(nearest) = self.scene.nearest(x, y, HIT_RADIUS) {
             self.on_action.emit(RunViewAction::Select(nearest));
         }

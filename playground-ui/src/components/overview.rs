@@ -1,5 +1,6 @@
 //! The minimap above the diagram, which shows the whole run and the current viewport.
 
+use super::diagram_input::pointer_position;
 use super::scene::GUTTER_WIDTH;
 use crate::hooks::use_width;
 use crate::state::{IndexedRun, RunViewAction, ViewportChange};
@@ -7,8 +8,6 @@ use crate::strings::task::view as say;
 use picture::{Overview, Viewport, overview};
 use std::rc::Rc;
 use trace::EventId;
-use wasm_bindgen::JsCast as _;
-use web_sys::Element;
 use yew::prelude::*;
 
 /// The strip's height, in pixels.
@@ -35,12 +34,11 @@ pub fn OverviewStrip(props: &OverviewProps) -> Html {
         overview(&run.report.trace, &run.trace_index, viewport, witness, (*width, HEIGHT))
     });
     let on_pointer = {
-        let on_action = props.on_action.clone();
+        let (node, on_action) = (node.clone(), props.on_action.clone());
         Callback::from(move |event: PointerEvent| {
             let is_pressed = event.buttons() == 1 || event.type_() == "pointerdown";
-            let target = event.current_target().and_then(|target| target.dyn_into::<Element>().ok());
-            if let (true, Some(target)) = (is_pressed, target) {
-                let x = f64::from(event.client_x()) - target.get_bounding_client_rect().left() - GUTTER_WIDTH;
+            if is_pressed {
+                let (x, _) = pointer_position(&node, &event);
                 on_action.emit(RunViewAction::Move(ViewportChange::Centre((x / width).clamp(0.0, 1.0))));
             }
         })
