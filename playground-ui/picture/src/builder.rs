@@ -45,12 +45,7 @@ impl<'a> IndexBuilder<'a> {
             }
             EventKind::Copy { message, copy } => self.add_duplicate(id, message.0, *copy),
             EventKind::Deliver { message, copy, altered } => {
-                let outcome = if altered.is_some() {
-                    TransmissionOutcome::Altered
-                } else {
-                    TransmissionOutcome::Delivered
-                };
-                self.end_transmission(id, (message.0, *copy), outcome);
+                self.deliver(id, (message.0, *copy), altered.is_some());
             }
             EventKind::Drop { message, copy, reason } => {
                 self.end_transmission(id, (message.0, *copy), TransmissionOutcome::Dropped(*reason))
@@ -69,9 +64,7 @@ impl<'a> IndexBuilder<'a> {
                 self.end_downtime(id, *process);
                 self.trace_index.point_events.push(id);
             }
-            EventKind::Stream { connection, detail: stream_event } => {
-                self.add_stream_event(id, *connection, stream_event)
-            }
+            EventKind::Stream { connection, detail } => self.add_stream_event(id, *connection, detail),
             EventKind::Disk { .. } | EventKind::Synced { .. } => {
                 self.trace_index.uses_disks = true;
                 self.trace_index.point_events.push(id);
@@ -89,7 +82,7 @@ impl<'a> IndexBuilder<'a> {
         self.trace_index.transmissions.push(transmission);
     }
 
-    fn add_duplicate(&mut self, id: EventId, message: u32, add_duplicate: u32) {
+    fn add_duplicate(&mut self, id: EventId, message: u32, copy: u32) {
         let is_original = |transmission: &Transmission, sent| {
             transmission.kind == TransmissionKind::Message && transmission.sent == sent
         };
@@ -99,10 +92,16 @@ impl<'a> IndexBuilder<'a> {
             self.trace_index.transmissions.iter().rev().find(|transmission| is_original(transmission, sent))
         });
         if let Some(Transmission { from, to, .. }) = original.copied() {
-            self.start_transmission(message, Transmission::new(add_duplicate, from, to, id));
+            self.start_transmission(message, Transmission::new(copy, from, to, id));
         }
     }
 
+    fn deliver(&mut self, id: EventId, key: (u32, u32), is_altered: bool) {
+        let outcome = if is_altered { TransmissionOutcome::Altered } else { TransmissionOutcome::Delivered };
+        self.end_transmission(id, key, outcome);
+    }
+
+    /// `key` is the ID of the message and the number of the copy.
     fn end_transmission(&mut self, id: EventId, key: (u32, u32), outcome: TransmissionOutcome) {
         if let Some(index) = self.in_flight.remove(&key) {
             let transmission = &mut self.trace_index.transmissions[index];

@@ -48,19 +48,7 @@ pub fn Editor(props: &EditorProps) -> Html {
     use_effect_with((props.editor.clone(), props.dark, *bundle), |(editor, dark, _)| editor.set_dark(*dark));
     let marks = (props.editor.clone(), props.marks.clone(), *bundle);
     use_effect_with(marks, |(editor, marks, _)| editor.set_marks(marks));
-    let on_input = {
-        let on_event = on_event.clone();
-        Callback::from(move |event: InputEvent| {
-            let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-            on_event.emit(EditorEvent::Edited(text));
-        })
-    };
-    let on_key_down = Callback::from(move |event: KeyboardEvent| {
-        if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
-            event.prevent_default();
-            on_event.emit(EditorEvent::Run);
-        }
-    });
+    let (on_input, on_key_down) = text_area_callbacks(on_event);
     let state = match *bundle {
         BundleStatus::Loading => "loading",
         BundleStatus::Loaded => "ready",
@@ -75,6 +63,20 @@ pub fn Editor(props: &EditorProps) -> Html {
                 readonly={props.read_only} spellcheck="false" autocomplete="off" oninput={on_input} onkeydown={on_key_down} />
         </div>
     }
+}
+
+/// Returns the input and key handlers that make the fallback report the same events as CodeMirror.
+fn text_area_callbacks(on_event: Callback<EditorEvent>) -> (Callback<InputEvent>, Callback<KeyboardEvent>) {
+    let on_input = on_event.reform(|event: InputEvent| {
+        EditorEvent::Edited(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    let on_key_down = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
+            event.prevent_default();
+            on_event.emit(EditorEvent::Run);
+        }
+    });
+    (on_input, on_key_down)
 }
 
 /// Returns a stable callback that forwards to the most recent `callback`.

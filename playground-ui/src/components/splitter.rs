@@ -6,8 +6,10 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 const STORAGE_KEY: &str = "lesson-width";
-/// The (minimum, default, maximum) width of the lesson, in pixels.
-const WIDTH: (i32, i32, i32) = (280, 420, 720);
+/// All widths are in pixels.
+const WIDTH_DEFAULT: i32 = 420;
+const WIDTH_MIN: i32 = 280;
+const WIDTH_MAX: i32 = 720;
 const STEP: i32 = 24;
 
 #[derive(Properties, PartialEq)]
@@ -18,42 +20,9 @@ pub struct SplitterProps {
 
 #[component]
 pub fn Splitter(props: &SplitterProps) -> Html {
-    let (min, default, max) = WIDTH;
-    let preferred = use_state(|| store::read_text(STORAGE_KEY).and_then(|text| text.parse::<i32>().ok()));
-    let width = preferred.unwrap_or(default).clamp(min, max);
+    let (width, set_width) = use_lesson_width(&props.frame);
     let dragging = use_mut_ref(|| false);
-    {
-        let frame = props.frame.clone();
-        use_effect_with(*preferred, move |preferred| {
-            if let (Some(width), Some(frame)) = (preferred, frame.cast::<HtmlElement>()) {
-                // If this fails, the style sheet's default width applies.
-                let _ =
-                    frame.style().set_property("--lesson-width", &format!("{}px", width.clamp(&min, &max)));
-            }
-        });
-    }
-    let set_width = {
-        let preferred = preferred.clone();
-        move |to: i32| {
-            let to = to.clamp(min, max);
-            // If storage is unavailable, the width applies until the page is left.
-            store::write_text(STORAGE_KEY, &to.to_string());
-            preferred.set(Some(to));
-        }
-    };
-    let on_key_down = {
-        let (set_width, current) = (set_width.clone(), width);
-        Callback::from(move |event: KeyboardEvent| {
-            match event.key().as_str() {
-                "ArrowLeft" => set_width(current - STEP),
-                "ArrowRight" => set_width(current + STEP),
-                "Home" => set_width(min),
-                "End" => set_width(max),
-                _ => return,
-            }
-            event.prevent_default();
-        })
-    };
+    let on_key_down = keys_callback(width, set_width.clone());
     let on_down = {
         let dragging = dragging.clone();
         Callback::from(move |event: PointerEvent| {
@@ -68,14 +37,50 @@ pub fn Splitter(props: &SplitterProps) -> Html {
         let (dragging, frame) = (dragging.clone(), props.frame.clone());
         Callback::from(move |event: PointerEvent| {
             if let (true, Some(frame)) = (*dragging.borrow(), frame.cast::<HtmlElement>()) {
-                set_width(event.client_x() - frame.get_bounding_client_rect().left() as i32);
+                set_width.emit(event.client_x() - frame.get_bounding_client_rect().left() as i32);
             }
         })
     };
     let on_up = Callback::from(move |_: PointerEvent| *dragging.borrow_mut() = false);
     html! {
         <div class="splitter" role="separator" tabindex="0" aria-orientation="vertical" aria-label={say::RESIZE}
-            aria-valuenow={width.to_string()} aria-valuemin={min.to_string()} aria-valuemax={max.to_string()}
+            aria-valuenow={width.to_string()} aria-valuemin={WIDTH_MIN.to_string()} aria-valuemax={WIDTH_MAX.to_string()}
             onkeydown={on_key_down} onpointerdown={on_down} onpointermove={on_move} onpointerup={on_up} />
     }
+}
+
+/// Returns the width and a callback that changes and saves it. A chosen width is applied to `frame`.
+#[hook]
+fn use_lesson_width(frame: &NodeRef) -> (i32, Callback<i32>) {
+    let clamp = |width: i32| width.clamp(WIDTH_MIN, WIDTH_MAX);
+    let preferred = use_state(|| store::read_text(STORAGE_KEY)?.parse().ok().map(clamp));
+    let frame = frame.clone();
+    use_effect_with(*preferred, move |preferred| {
+        if let (Some(width), Some(frame)) = (preferred, frame.cast::<HtmlElement>()) {
+            // If this fails, the style sheet's default width applies.
+            let _ = frame.style().set_property("--lesson-width", &format!("{width}px"));
+        }
+    });
+    let width = preferred.unwrap_or(WIDTH_DEFAULT);
+    let set_width = Callback::from(move |width| {
+        let width = clamp(width);
+        // If storage is unavailable, the width applies until the page is left.
+        store::write_text(STORAGE_KEY, &width.to_string());
+        preferred.set(Some(width));
+    });
+    (width, set_width)
+}
+
+fn keys_callback(width: i32, set_width: Callback<i32>) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        let new_width = match event.key().as_str() {
+            "ArrowLeft" => width - STEP,
+            "ArrowRight" => width + STEP,
+            "Home" => WIDTH_MIN,
+            "End" => WIDTH_MAX,
+            _ => return,
+        };
+        event.prevent_default();
+        set_width.emit(new_width);
+    })
 }
