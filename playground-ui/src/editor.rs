@@ -3,7 +3,8 @@
 
 use crate::fetch;
 use gloo::events::EventListener;
-use js_sys::{Array, Object, Reflect};
+use js_sys::Reflect;
+use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::{Diagnostic, Severity};
@@ -17,7 +18,7 @@ const BUNDLE_PATH: &str = "generated/editor.js";
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = netsplitEditor, js_name = create, catch)]
-    fn create(options: &Object) -> Result<View, JsValue>;
+    fn create(host: &Element, config: &JsValue, on_event: &EditorListener) -> Result<View, JsValue>;
 
     /// The object that `create` in `www/editor/main.js` returns.
     type View;
@@ -26,14 +27,16 @@ extern "C" {
     #[wasm_bindgen(method, catch, js_name = setDark)]
     fn set_dark(this: &View, dark: bool) -> Result<(), JsValue>;
     #[wasm_bindgen(method, catch, js_name = setMarks)]
-    fn set_marks(this: &View, marks: &Array) -> Result<(), JsValue>;
+    fn set_marks(this: &View, marks: &JsValue) -> Result<(), JsValue>;
     #[wasm_bindgen(method, catch, js_name = goTo)]
     fn go_to(this: &View, line: u32) -> Result<(), JsValue>;
     #[wasm_bindgen(method, catch)]
     fn destroy(this: &View) -> Result<(), JsValue>;
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// JavaScript sends these as `{ edited: text }`, `"run"` and `{ editFunction: name }`.
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub enum EditorEvent {
     Edited(String),
     /// The run shortcut was pressed.
@@ -44,6 +47,8 @@ pub enum EditorEvent {
     GoTo,
 }
 
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct EditorConfig<'a> {
     pub text: &'a str,
     /// Given code is read-only.
@@ -53,11 +58,12 @@ pub struct EditorConfig<'a> {
     pub label: &'a str,
     /// The text of the button next to each given function.
     pub edit_label: &'a str,
+    #[serde(skip)]
     pub on_event: Callback<EditorEvent>,
 }
 
 enum EditorBackend {
-    CodeMirror { view: View, on_event: Callback<EditorEvent>, _closures: EditorClosures },
+    CodeMirror { view: View, on_event: Callback<EditorEvent>, _listener: EditorListener },
     TextArea { area: HtmlTextAreaElement, on_event: Callback<EditorEvent> },
 }
 
@@ -68,11 +74,8 @@ impl EditorBackend {
     }
 }
 
-struct EditorClosures {
-    _change: Closure<dyn Fn(String)>,
-    _run: Closure<dyn Fn()>,
-    _edit: Closure<dyn Fn(String)>,
-}
+/// JavaScript can call the closure only as long as Rust keeps it alive.
+type EditorListener = Closure<dyn Fn(JsValue)>;
 
 /// A shared handle to an editor. Commands have no effect until the editor is open.
 #[derive(Clone, Default)]
@@ -118,18 +121,13 @@ fn is_loaded() -> bool {
 impl EditorHandle {
     /// Opens CodeMirror inside `host`, and returns whether that succeeded.
     pub fn open(&self, host: &Element, config: &EditorConfig<'_>) -> bool {
-        let (options, closures) = options(host, config);
-        match create(&options) {
-            Ok(view) => {
-                *self.backend.borrow_mut() = Some(EditorBackend::CodeMirror {
-                    view,
-                    on_event: config.on_event.clone(),
-                    _closures: closures,
-                });
-                true
-            }
-            Err(_) => false,
-        }
+        let listener = event_listener(config.on_event.clone());
+        let Ok(view) = to_js(config).and_then(|config| create(host, &config, &listener)) else {
+            return false;
+        };
+        let on_event = config.on_event.clone();
+        *self.backend.borrow_mut() = Some(EditorBackend::CodeMirror { view, on_event, _listener: listener });
+        true
     }
 
     /// Uses a text area as the editor.
@@ -164,8 +162,7 @@ impl EditorHandle {
     }
 
     pub fn set_marks(&self, marks: &[EditorMark]) {
-        let list: Array = marks.iter().map(EditorMark::to_js).collect();
-        self.with_view(|view| ignore_error(view.set_marks(&list)));
+        self.with_view(|view| ignore_error(to_js(&marks).and_then(|marks| view.set_marks(&marks))));
     }
 
     /// Moves the cursor to a line and the focus into the editor.
@@ -195,36 +192,17 @@ fn ignore_error(result: Result<(), JsValue>) {
     drop(result);
 }
 
-fn options(host: &Element, config: &EditorConfig<'_>) -> (Object, EditorClosures) {
-    let on_event = config.on_event.clone();
-    let change = Closure::<dyn Fn(String)>::new(move |text: String| on_event.emit(EditorEvent::Edited(text)));
-    let on_event = config.on_event.clone();
-    let run = Closure::<dyn Fn()>::new(move || on_event.emit(EditorEvent::Run));
-    let on_event = config.on_event.clone();
-    let edit =
-        Closure::<dyn Fn(String)>::new(move |name: String| on_event.emit(EditorEvent::EditFunction(name)));
-    let options = object(&[
-        ("host", host.into()),
-        ("text", JsValue::from_str(config.text)),
-        ("readOnly", config.read_only.into()),
-        ("dark", config.dark.into()),
-        ("label", JsValue::from_str(config.label)),
-        ("editLabel", JsValue::from_str(config.edit_label)),
-        ("onChange", change.as_ref().clone()),
-        ("onRun", run.as_ref().clone()),
-        ("onEdit", edit.as_ref().clone()),
-    ]);
-    (options, EditorClosures { _change: change, _run: run, _edit: edit })
+fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
+    Ok(serde_wasm_bindgen::to_value(value)?)
 }
 
-fn object(pairs: &[(&str, JsValue)]) -> Object {
-    let object = Object::new();
-    for (key, value) in pairs {
-        // Setting a property of a fresh object cannot fail.
-        let set = Reflect::set(&object, &JsValue::from_str(key), value);
-        debug_assert!(set.is_ok());
-    }
-    object
+fn event_listener(on_event: Callback<EditorEvent>) -> EditorListener {
+    Closure::new(move |value: JsValue| {
+        // Only a bundle from another release can send an unknown event.
+        if let Ok(event) = serde_wasm_bindgen::from_value(value) {
+            on_event.emit(event);
+        }
+    })
 }
 
 /// Returns the offset of a line's first character in UTF-16 code units, which text areas use.
@@ -234,7 +212,8 @@ fn offset_of_line(text: &str, line: u32) -> u32 {
 }
 
 /// A diagnostic that is shown inside the editor.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct EditorMark {
     line: u32,
     column: u32,
@@ -254,15 +233,5 @@ impl EditorMark {
         let advice = diagnostic.advice.as_ref().map_or(String::new(), |advice| format!("\n{advice}"));
         let message = format!("{}{advice}", diagnostic.message);
         Some(Self { line: frame.line, column: frame.column, column_end: frame.column_end, severity, message })
-    }
-
-    fn to_js(&self) -> Object {
-        object(&[
-            ("line", self.line.into()),
-            ("column", self.column.into()),
-            ("columnEnd", self.column_end.into()),
-            ("severity", self.severity.into()),
-            ("message", JsValue::from_str(&self.message)),
-        ])
     }
 }

@@ -3,9 +3,9 @@
 import { Decoration, EditorView, WidgetType } from "@codemirror/view";
 
 class EditButton extends WidgetType {
-  constructor(name, { editLabel, onEdit }) {
+  constructor(name, { editLabel, onEvent }) {
     super();
-    Object.assign(this, { name, editLabel, onEdit });
+    Object.assign(this, { name, editLabel, onEvent });
   }
 
   eq(other) {
@@ -18,7 +18,7 @@ class EditButton extends WidgetType {
     button.className = "cm-edit-function";
     button.textContent = this.editLabel;
     button.setAttribute("aria-label", `${this.editLabel}: ${this.name}`);
-    button.addEventListener("click", () => this.onEdit(this.name));
+    button.addEventListener("click", () => this.onEvent({ editFunction: this.name }));
     return button;
   }
 

@@ -49,8 +49,8 @@ const looks = [
 ];
 
 // Escape, then Tab, leaves the editor: CodeMirror's own way out for those who have no mouse.
-function keys(onRun) {
-  const run = { key: "Mod-Enter", run: () => (onRun(), true) };
+function keyBindings(onEvent) {
+  const run = { key: "Mod-Enter", run: () => (onEvent("run"), true) };
   return [
     Prec.highest(keymap.of([run])),
     keymap.of([
@@ -71,11 +71,11 @@ const readOnly = (options) => [EditorState.readOnly.of(true), functionButtons(op
 
 function extensions(options, dark) {
   const changed = EditorView.updateListener.of((update) => {
-    if (update.docChanged) options.onChange(update.state.doc.toString());
+    if (update.docChanged) options.onEvent({ edited: update.state.doc.toString() });
   });
   return [
     options.readOnly ? readOnly(options) : history(),
-    keys(options.onRun),
+    keyBindings(options.onEvent),
     codeFolding(),
     foldGutter(),
     language,
@@ -87,8 +87,10 @@ function extensions(options, dark) {
   ];
 }
 
-function create(options) {
-  const root = options.host.shadowRoot ?? options.host.attachShadow({ mode: "open" });
+// See `EditorConfig` and `EditorEvent` in playground-ui/src/editor.rs for the shapes of `config` and the events.
+function create(host, config, onEvent) {
+  const options = { ...config, onEvent };
+  const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
   const dark = new Compartment();
   const view = new EditorView({
     state: EditorState.create({ doc: options.text, extensions: extensions(options, dark) }),

@@ -4,6 +4,7 @@
 use super::core::{Generation, SupervisorInput};
 use crate::fetch::{self, error_message};
 use js_sys::{Array, Uint8Array};
+use serde::Deserialize;
 use trace::protocol::Response;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -15,26 +16,33 @@ const GLUE_PATH: &str = "netsplit-worker.js";
 const MODULE_PATH: &str = "netsplit-worker_bg.wasm";
 
 /// This script is appended to the glue script. The first message is the module, and all later ones are
-/// requests. After each request, it posts the memory size. After a trap, it posts the error text, and the
-/// instance is never used again.
+/// requests. It posts a [`WorkerStatus`] after each request. After a crash, the instance is never used again.
 const BOOTSTRAP: &str = r#"
 self.onmessage = async ({ data: module }) => {
-  const died = (error) => self.postMessage(String(error));
+  const reportCrash = (error) => self.postMessage({ crashed: String(error) });
   try {
     const { memory } = await wasm_bindgen({ module_or_path: module });
     self.onmessage = ({ data }) => {
       try {
         wasm_bindgen.answer(data);
-        self.postMessage(memory.buffer.byteLength);
+        self.postMessage({ finished: memory.buffer.byteLength });
       } catch (error) {
-        died(error);
+        reportCrash(error);
       }
     };
   } catch (error) {
-    died(error);
+    reportCrash(error);
   }
 };
 "#;
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+enum WorkerStatus {
+    /// Holds the size of the worker's memory, in bytes.
+    Finished(f64),
+    Crashed(String),
+}
 
 /// The script and the compiled module that all workers share.
 pub struct WorkerCode {
@@ -77,7 +85,7 @@ impl WorkerHandle {
         let on_message = {
             let on_input = on_input.clone();
             Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
-                on_input.emit(decode_message(generation, &event.data()));
+                on_input.emit(decode_message(generation, event.data()));
             })
         };
         let on_error = Closure::<dyn Fn(ErrorEvent)>::new(move |event: ErrorEvent| {
@@ -106,16 +114,17 @@ impl WorkerHandle {
     }
 }
 
-/// A worker posts bytes (a response), a number (its memory size after a request) or a string (a crash).
-fn decode_message(generation: Generation, data: &JsValue) -> SupervisorInput {
-    if let Some(memory) = data.as_f64() {
-        return SupervisorInput::Finished(generation, memory);
+/// A worker posts either a [`WorkerStatus`] or an encoded response. Responses are bytes, so that a large
+/// trace is transferred as one buffer instead of being cloned object by object.
+fn decode_message(generation: Generation, data: JsValue) -> SupervisorInput {
+    if let Some(bytes) = data.dyn_ref::<Uint8Array>() {
+        let response = postcard::from_bytes(&bytes.to_vec())
+            .unwrap_or_else(|error| Response::InternalError { message: error.to_string() });
+        return SupervisorInput::Response(generation, Box::new(response));
     }
-    if let Some(message) = data.as_string() {
-        return SupervisorInput::Crashed(generation, message);
+    match serde_wasm_bindgen::from_value(data) {
+        Ok(WorkerStatus::Finished(memory_bytes)) => SupervisorInput::Finished(generation, memory_bytes),
+        Ok(WorkerStatus::Crashed(message)) => SupervisorInput::Crashed(generation, message),
+        Err(error) => SupervisorInput::Crashed(generation, error.to_string()),
     }
-    let bytes = Uint8Array::new(data).to_vec();
-    let response = postcard::from_bytes(&bytes)
-        .unwrap_or_else(|error| Response::InternalError { message: error.to_string() });
-    SupervisorInput::Response(generation, Box::new(response))
 }
