@@ -1,4 +1,4 @@
-// A button at the end of each top-level function's first line: it copies the function into the learner's program.
+// Adds a button to the first line of each top-level function, which copies the function into the learner's program.
 
 import { Decoration, EditorView, WidgetType } from "@codemirror/view";
 
@@ -27,15 +27,15 @@ class EditButton extends WidgetType {
   }
 }
 
-// Line by line: a function's first line stands at the margin.
+// Top-level functions are not indented, so a regular expression is enough to find them.
 function buttons(state, options) {
-  const found = [];
+  const widgets = [];
   for (let number = 1; number <= state.doc.lines; number += 1) {
     const line = state.doc.line(number);
     const name = /^(?:async\s+)?def\s+(\w+)/.exec(line.text)?.[1];
-    if (name) found.push(Decoration.widget({ widget: new EditButton(name, options), side: 1 }).range(line.to));
+    if (name) widgets.push(Decoration.widget({ widget: new EditButton(name, options), side: 1 }).range(line.to));
   }
-  return Decoration.set(found);
+  return Decoration.set(widgets);
 }
 
 export const functionButtons = (options) =>

@@ -1,6 +1,6 @@
-// The editor: CodeMirror 6 in a shadow root, where its styles are adopted style sheets, which the page's strict
-// policy allows. The page's WebAssembly finds it as `netsplitEditor` and falls back to a plain text area without it.
-// Absent on purpose: storage, running, judging. This only edits, marks and reports.
+// CodeMirror 6 in a shadow root. There it uses adopted style sheets, which the content security policy allows.
+// The Rust code finds it as `netsplitEditor`, and falls back to a plain text area if it is missing.
+// This bundle only edits text and reports events. The Rust code saves and runs the program.
 
 import { autocompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
@@ -35,7 +35,7 @@ const language = [
   nodeNames,
 ];
 
-const looks = [
+const display = [
   lineNumbers(),
   highlightActiveLine(),
   highlightActiveLineGutter(),
@@ -48,7 +48,7 @@ const looks = [
   appearance,
 ];
 
-// Escape, then Tab, leaves the editor: CodeMirror's own way out for those who have no mouse.
+// Tab indents, so keyboard users leave the editor with Escape and then Tab, which CodeMirror supports by default.
 function keyBindings(onEvent) {
   const run = { key: "Mod-Enter", run: () => (onEvent("run"), true) };
   return [
@@ -66,11 +66,11 @@ function keyBindings(onEvent) {
   ];
 }
 
-// Given code is read, searched and folded; a button beside each function copies it into the program.
+// Given code can't be edited, but a button next to each function copies it into the learner's program.
 const readOnly = (options) => [EditorState.readOnly.of(true), functionButtons(options)];
 
 function extensions(options, dark) {
-  const changed = EditorView.updateListener.of((update) => {
+  const changeListener = EditorView.updateListener.of((update) => {
     if (update.docChanged) options.onEvent({ edited: update.state.doc.toString() });
   });
   return [
@@ -79,11 +79,11 @@ function extensions(options, dark) {
     codeFolding(),
     foldGutter(),
     language,
-    looks,
+    display,
     errorMarks,
     dark.of(EditorView.darkTheme.of(options.dark)),
     EditorView.contentAttributes.of({ "aria-label": options.label, tabindex: "0" }),
-    changed,
+    changeListener,
   ];
 }
 
@@ -98,7 +98,7 @@ function create(host, config, onEvent) {
     root,
   });
   return {
-    // The whole text becomes `text`: one step of undo.
+    // Replaces the whole text as a single undo step.
     replace(text) {
       const changes = { from: 0, to: view.state.doc.length, insert: text };
       view.dispatch({ changes, userEvent: "input.replace" });

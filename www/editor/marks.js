@@ -1,11 +1,11 @@
-// Where the last run went wrong: a mark in the gutter, an underline, and the words when they are asked for.
+// Shows the diagnostics of the last run with a gutter marker, an underline and a tooltip.
 
 import { lintGutter, setDiagnostics } from "@codemirror/lint";
 
 export const errorMarks = lintGutter();
 
-// Lines and columns count from 1; a line that has gone since is no longer marked.
-function place(doc, { line: number, column, columnEnd }) {
+// Lines and columns count from 1. If the column range is empty, the whole line is marked.
+function toRange(doc, { line: number, column, columnEnd }) {
   const line = doc.line(number);
   const begin = Math.min(line.from + Math.max(column - 1, 0), line.to);
   const end = Math.min(line.from + Math.max(columnEnd - 1, 0), line.to);
@@ -14,9 +14,10 @@ function place(doc, { line: number, column, columnEnd }) {
 }
 
 export function showMarks(state, marks) {
-  const known = marks.filter(({ line }) => line >= 1 && line <= state.doc.lines);
-  const diagnostics = known.map((mark) => ({
-    ...place(state.doc, mark),
+  // The learner may have deleted lines since the run.
+  const inRange = marks.filter(({ line }) => line >= 1 && line <= state.doc.lines);
+  const diagnostics = inRange.map((mark) => ({
+    ...toRange(state.doc, mark),
     severity: mark.severity,
     message: mark.message,
   }));

@@ -1,11 +1,11 @@
-// The editor's looks, from the page's own custom properties: they reach into the shadow root, so light and dark
-// follow the page by themselves.
+// The editor's theme uses the page's CSS custom properties. The shadow root inherits them, so the editor follows the
+// light or dark theme automatically.
 
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { EditorView } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 
-const frame = {
+const base = {
   "&": { height: "100%", color: "var(--ink)", backgroundColor: "var(--code-surface)", fontSize: "var(--code-size)" },
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "var(--font-mono)", lineHeight: "1.6", overflow: "auto" },
@@ -42,7 +42,7 @@ const gutters = {
   ".cm-gutter-lint .cm-gutterElement": { padding: "0 2px" },
 };
 
-const floats = {
+const tooltips = {
   ".cm-tooltip": {
     border: "1px solid var(--line-strong)",
     borderRadius: "6px",
@@ -106,6 +106,6 @@ const colours = HighlightStyle.define([
 ]);
 
 export const appearance = [
-  EditorView.theme({ ...frame, ...gutters, ...floats, ...panels }),
+  EditorView.theme({ ...base, ...gutters, ...tooltips, ...panels }),
   syntaxHighlighting(colours),
 ];

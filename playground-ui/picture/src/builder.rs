@@ -139,11 +139,11 @@ impl<'a> IndexBuilder<'a> {
         }
     }
 
-    fn start_phase(&mut self, id: EventId, start_phase: Phase) {
+    fn start_phase(&mut self, id: EventId, phase: Phase) {
         if let Some(last) = self.trace_index.phases.last_mut() {
             last.to = Some(id);
         }
-        self.trace_index.phases.push(PhaseSpan { from: id, to: None, phase: start_phase });
+        self.trace_index.phases.push(PhaseSpan { from: id, to: None, phase });
     }
 
     fn start_downtime(&mut self, id: EventId, process: ProcessId, reason: DowntimeReason) {

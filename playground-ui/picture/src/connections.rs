@@ -56,13 +56,8 @@ impl ConnectionInfo {
 }
 
 impl IndexBuilder<'_> {
-    pub(crate) fn add_stream_event(
-        &mut self,
-        id: EventId,
-        connection: ConnectionId,
-        stream_event: &StreamEvent,
-    ) {
-        match stream_event {
+    pub(crate) fn add_stream_event(&mut self, id: EventId, connection: ConnectionId, detail: &StreamEvent) {
+        match detail {
             StreamEvent::Connect { from, to } => self.connect(id, connection, *from, *to),
             StreamEvent::Accept => self.accept(id, connection),
             StreamEvent::Refuse => self.refuse(id, connection),

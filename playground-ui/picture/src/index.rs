@@ -214,9 +214,7 @@ impl TraceIndex {
             EventKind::Deliver { message, .. } | EventKind::Drop { message, .. } => {
                 endpoints(*message).map(|(_, to)| to)
             }
-            EventKind::Stream { connection, detail: stream_event } => {
-                self.process_of_stream_event(*connection, stream_event)
-            }
+            EventKind::Stream { connection, detail } => self.process_of_stream_event(*connection, detail),
             EventKind::Invoke { client, .. } => Some(*client),
             EventKind::Return { op, .. } => self.operations.get(op.index()).map(|operation| operation.client),
             EventKind::FaultStart { kind, .. } => kind.target(),
@@ -225,12 +223,8 @@ impl TraceIndex {
         }
     }
 
-    fn process_of_stream_event(
-        &self,
-        connection: ConnectionId,
-        stream_event: &StreamEvent,
-    ) -> Option<ProcessId> {
-        match stream_event {
+    fn process_of_stream_event(&self, connection: ConnectionId, detail: &StreamEvent) -> Option<ProcessId> {
+        match detail {
             StreamEvent::Connect { from, .. } => Some(*from),
             StreamEvent::Accept | StreamEvent::Refuse => self.connection(connection).map(|info| info.to),
             StreamEvent::Arrive { to, .. } | StreamEvent::End { to } | StreamEvent::Reset { to } => Some(*to),

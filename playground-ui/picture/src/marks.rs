@@ -41,7 +41,7 @@ fn draw_marker(renderer: &mut Renderer<'_>, (x, y): (f64, f64), kind: &EventKind
             ]);
         }
         EventKind::Disk { .. } | EventKind::Synced { .. } => return draw_disk_marker(renderer, (x, y), kind),
-        EventKind::Stream { detail: stream_event, .. } => draw_stream_marker(renderer, (x, y), stream_event),
+        EventKind::Stream { detail, .. } => draw_stream_marker(renderer, (x, y), detail),
         EventKind::Log { .. } | EventKind::Metric { .. } => {
             renderer.path(StrokeKind::Log).diamond((x, y), 3.5)
         }
@@ -80,8 +80,8 @@ fn draw_disk_marker(renderer: &mut Renderer<'_>, (x, y): (f64, f64), kind: &Even
 }
 
 /// Draws a connection event that has no arrow.
-fn draw_stream_marker(renderer: &mut Renderer<'_>, (x, y): (f64, f64), stream_event: &StreamEvent) {
-    match stream_event {
+fn draw_stream_marker(renderer: &mut Renderer<'_>, (x, y): (f64, f64), detail: &StreamEvent) {
+    match detail {
         StreamEvent::Handle { .. } => {
             renderer.path(StrokeKind::Notification).line((x, y - 3.0), (x, y + 3.0))
         }

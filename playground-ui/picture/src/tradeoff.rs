@@ -1,4 +1,4 @@
-//! A scatter plot of two metrics, with one point per run and an optional limit for each metric.
+//! A scatter plot of two figures, with one point per run and an optional limit for each figure.
 
 /// The shapes of the plot in SVG coordinates: x grows to the right and y downwards.
 #[derive(Debug, Clone, PartialEq)]

@@ -2,7 +2,7 @@
 //! that links to the witness events.
 
 use super::icon::{Icon, IconKind};
-use crate::strings::task::results as say;
+use crate::strings::task::results as texts;
 use std::rc::Rc;
 use trace::{CheckReport, Outcome};
 use tracks::Task;
@@ -23,9 +23,9 @@ pub struct CheckRowProps {
 pub fn CheckRow(props: &CheckRowProps) -> Html {
     let CheckReport { name, outcome } = &props.check;
     let (icon, label, class, slug) = match outcome {
-        Outcome::Pass => (IconKind::Pass, say::PASS, "is-pass", "pass"),
-        Outcome::Fail { .. } => (IconKind::Fail, say::FAIL, "is-fail", "fail"),
-        Outcome::Unknown { .. } => (IconKind::Unknown, say::UNKNOWN, "is-unknown", "unknown"),
+        Outcome::Pass => (IconKind::Pass, texts::PASS, "is-pass", "pass"),
+        Outcome::Fail { .. } => (IconKind::Fail, texts::FAIL, "is-fail", "fail"),
+        Outcome::Unknown { .. } => (IconKind::Unknown, texts::UNKNOWN, "is-unknown", "unknown"),
     };
     let description = check_description(&props.task, name);
     html! {
@@ -48,7 +48,7 @@ pub fn CheckRow(props: &CheckRowProps) -> Html {
 fn check_description(task: &Task, name: &str) -> String {
     let listed =
         task.checks.iter().find(|(check, _)| check == name).map(|(_, description)| description.clone());
-    listed.unwrap_or_else(|| if name == ACTIVITY { say::ACTIVITY.to_owned() } else { String::new() })
+    listed.unwrap_or_else(|| if name == ACTIVITY { texts::ACTIVITY.to_owned() } else { String::new() })
 }
 
 fn reason(props: &CheckRowProps) -> Html {
@@ -66,7 +66,7 @@ fn reason(props: &CheckRowProps) -> Html {
             html! {
                 <button type="button" class="check-reason is-link" data-test="reason" onclick={show}>
                     <span>{ reason.clone() }</span>{ " " }
-                    <span class="check-show">{ say::SHOW }<Icon icon={IconKind::Right} /></span>
+                    <span class="check-show">{ texts::SHOW }<Icon icon={IconKind::Right} /></span>
                 </button>
             }
         }

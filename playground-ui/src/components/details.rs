@@ -3,7 +3,7 @@
 use super::code::CodeBlock;
 use crate::describe::{format_bytes, pretty};
 use crate::state::{IndexedRun, Inspection};
-use crate::strings::task::view as say;
+use crate::strings::task::view as texts;
 use trace::{EventId, EventKind, Payload, StreamEvent, Value, Variable};
 use yew::prelude::*;
 
@@ -26,21 +26,21 @@ pub fn EventDetails(props: &EventDetailsProps) -> Html {
     let Some((id, event)) = props.selected.and_then(|id| Some((id, describer.event(id)?))) else {
         return html! {
             <section class="details is-empty" data-test="details">
-                <p class="quiet">{ say::DETAILS_EMPTY }</p>
+                <p class="quiet">{ texts::DETAILS_EMPTY }</p>
             </section>
         };
     };
     let summary = describer.summary(id);
     html! {
-        <section class="details" aria-label={say::DETAILS} data-test="details">
+        <section class="details" aria-label={texts::DETAILS} data-test="details">
             <div key="story" class="details-story">
                 <h3>{ summary.description }</h3>
-                <p class="quiet figure">{ event.at.to_string() }{ ", " }{ say::event_number(id.0) }</p>
+                <p class="quiet figure">{ event.at.to_string() }{ ", " }{ texts::event_number(id.0) }</p>
                 { properties(props, id) }
                 <ul class="details-links">
-                    { for event.cause.map(|cause| event_link(props, say::CAUSED_BY, cause)) }
-                    { for describer.counterpart(id).map(|other| event_link(props, say::COUNTERPART, other)) }
-                    { for consequences(props, id).into_iter().map(|next| event_link(props, say::LEADS_TO, next)) }
+                    { for event.cause.map(|cause| event_link(props, texts::CAUSED_BY, cause)) }
+                    { for describer.counterpart(id).map(|other| event_link(props, texts::COUNTERPART, other)) }
+                    { for consequences(props, id).into_iter().map(|next| event_link(props, texts::LEADS_TO, next)) }
                 </ul>
             </div>
             <div key="inside" class="details-inside">
@@ -117,10 +117,10 @@ fn Variables(props: &EventDetailsProps) -> Html {
         .map(|process| props.run.describer().name(process).to_owned());
     match &props.inspection {
         Inspection::Pending(at) if *at == id => {
-            html! { <p class="quiet" role="status">{ say::VARIABLES_LOADING }</p> }
+            html! { <p class="quiet" role="status">{ texts::VARIABLES_LOADING }</p> }
         }
         Inspection::Failed(at) if *at == id => {
-            html! { <p class="quiet" role="status">{ say::VARIABLES_FAILED }</p> }
+            html! { <p class="quiet" role="status">{ texts::VARIABLES_FAILED }</p> }
         }
         Inspection::Loaded(at, nodes) if *at == id => {
             let (own, others): (Vec<_>, Vec<_>) =
@@ -139,7 +139,7 @@ fn Variables(props: &EventDetailsProps) -> Html {
             let on_click = props.on_inspect.reform(move |_: MouseEvent| id);
             html! {
                 <button type="button" class="button is-small" data-test="variables-button" onclick={on_click}>
-                    { say::VARIABLES_SHOW }
+                    { texts::VARIABLES_SHOW }
                 </button>
             }
         }
@@ -157,9 +157,9 @@ fn node_variables((name, variables): &(String, Vec<Variable>), open: bool) -> Ht
     };
     html! {
         <details key={name.clone()} {open}>
-            <summary>{ say::VARIABLES }{ " " }<span class="event-who">{ name.clone() }</span></summary>
+            <summary>{ texts::VARIABLES }{ " " }<span class="event-who">{ name.clone() }</span></summary>
             if variables.is_empty() {
-                <p class="quiet">{ say::VARIABLES_NONE }</p>
+                <p class="quiet">{ texts::VARIABLES_NONE }</p>
             } else {
                 <table><tbody>{ for variables.iter().map(row) }</tbody></table>
             }

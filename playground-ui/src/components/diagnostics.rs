@@ -1,7 +1,7 @@
 //! Lists a program's diagnostics, each with a link to its line.
 
 use crate::editor::EditorHandle;
-use crate::strings::task::results as say;
+use crate::strings::task::results as texts;
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 use yew::prelude::*;
 
@@ -40,7 +40,7 @@ fn DiagnosticRow(props: &DiagnosticRowProps) -> Html {
         <li {class} data-test="diagnostic" data-severity={slug} data-line={line.map(|line| line.to_string())}>
             <p class="diagnostic-says">{ diagnostic.message.clone() }
                 if diagnostic.count > 1 {
-                    { " " }<span class="quiet">{ format!("({})", say::times(diagnostic.count)) }</span>
+                    { " " }<span class="quiet">{ format!("({})", texts::times(diagnostic.count)) }</span>
                 }
             </p>
             if let Some(advice) = &diagnostic.advice {
@@ -61,7 +61,7 @@ fn given_location(frame: &TracebackFrame) -> Html {
     let file = frame.file.as_deref().unwrap_or_default();
     html! {
         <p class="diagnostic-place" data-test="given-line">
-            <span class="diagnostic-line">{ format!("{file}, {}", say::line(frame.line)) }</span>
+            <span class="diagnostic-line">{ format!("{file}, {}", texts::line(frame.line)) }</span>
             <code>{ frame.code.clone() }</code>
         </p>
     }
@@ -73,9 +73,9 @@ fn program_location(props: &DiagnosticRowProps, line: Option<u32>) -> Html {
     let on_click = Callback::from(move |_: MouseEvent| editor.go_to(line));
     html! {
         <button type="button" class="diagnostic-place" data-test="line-link" onclick={on_click}>
-            <span class="diagnostic-line">{ say::line(line) }</span>
+            <span class="diagnostic-line">{ texts::line(line) }</span>
             if let Some(function) = &frame.function {
-                <span>{ say::in_function(function) }</span>
+                <span>{ texts::in_function(function) }</span>
             }
             <code>{ frame.code.clone() }</code>
         </button>

@@ -5,7 +5,7 @@ use super::diagram_tools::{Legend, Toolbar};
 use super::scene::{GUTTER_WIDTH, SceneView};
 use crate::hooks::use_width;
 use crate::state::{IndexedRun, RunViewAction, RunViewState};
-use crate::strings::task::view as say;
+use crate::strings::task::view as texts;
 use picture::{RenderOptions, Scene, draw};
 use std::rc::Rc;
 use trace::EventId;
@@ -34,7 +34,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     html! {
         <div class="diagram">
             <Toolbar key="tools" axis={run_view.axis} on_action={on_action.clone()} />
-            <div key="frame" ref={node} class="diagram-frame" tabindex="0" role="application" aria-label={say::DIAGRAM}
+            <div key="frame" ref={node} class="diagram-frame" tabindex="0" role="application" aria-label={texts::DIAGRAM}
                 data-test="diagram" onkeydown={on_key_down} onpointerdown={pointer.on_down} onpointermove={pointer.on_move}
                 onpointerup={pointer.on_up} onpointerleave={pointer.on_leave}>
                 if let Some(run) = &run_view.run {
@@ -43,7 +43,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             </div>
             <p key="readout" class="readout" aria-live="polite">{ readout }
                 if scene.hidden_count > 0 {
-                    <span class="quiet">{ say::hidden(scene.hidden_count) }</span>
+                    <span class="quiet">{ texts::hidden(scene.hidden_count) }</span>
                 }
             </p>
             <Legend key="legend" run={run_view.run.clone()} />

@@ -3,7 +3,7 @@
 
 use super::icon::{Icon, IconKind};
 use crate::state::{IndexedRun, RunViewAction, ViewportChange};
-use crate::strings::task::view as say;
+use crate::strings::task::view as texts;
 use picture::{Axis, DowntimeReason, FaultExtent, TraceIndex};
 use yew::prelude::*;
 
@@ -32,15 +32,15 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     html! {
         <div class="diagram-tools">
             <div class="button-row">
-                { tool(say::EARLIER, IconKind::Left, ViewportChange::Pan(-0.5)) }
-                { tool(say::LATER, IconKind::Right, ViewportChange::Pan(0.5)) }
-                { tool(say::ZOOM_IN, IconKind::Plus, ViewportChange::Zoom(0.6, 0.5)) }
-                { tool(say::ZOOM_OUT, IconKind::Minus, ViewportChange::Zoom(1.0 / 0.6, 0.5)) }
-                { tool(say::FIT_ALL, IconKind::FitAll, ViewportChange::FitAll) }
+                { tool(texts::EARLIER, IconKind::Left, ViewportChange::Pan(-0.5)) }
+                { tool(texts::LATER, IconKind::Right, ViewportChange::Pan(0.5)) }
+                { tool(texts::ZOOM_IN, IconKind::Plus, ViewportChange::Zoom(0.6, 0.5)) }
+                { tool(texts::ZOOM_OUT, IconKind::Minus, ViewportChange::Zoom(1.0 / 0.6, 0.5)) }
+                { tool(texts::FIT_ALL, IconKind::FitAll, ViewportChange::FitAll) }
             </div>
-            <div class="switch is-words" role="group" aria-label={say::AXIS}>
-                { axis(say::BY_TIME, Axis::Time) }
-                { axis(say::BY_ORDER, Axis::Order) }
+            <div class="switch is-words" role="group" aria-label={texts::AXIS}>
+                { axis(texts::BY_TIME, Axis::Time) }
+                { axis(texts::BY_ORDER, Axis::Order) }
             </div>
         </div>
     }
@@ -57,18 +57,18 @@ pub fn Legend(props: &LegendProps) -> Html {
     let trace_index = props.run.as_ref().map(|run| &*run.trace_index);
     let has = |predicate: fn(&TraceIndex) -> bool| trace_index.is_some_and(predicate);
     html! {
-        <ul class="legend scene" aria-label={say::LEGEND}>
+        <ul class="legend scene" aria-label={texts::LEGEND}>
             { common_entries() }
             if has(|trace_index| !trace_index.connections.is_empty()) { { connection_entries() } }
             if has(|trace_index| trace_index.uses_disks) { { disk_entries() } }
             if has(|trace_index| trace_index.downtimes.iter().any(|downtime| downtime.reason == DowntimeReason::Left)) {
-                { legend_entry(say::LEGEND_LEFT, stroke("stroke is-leave", "M13 1v10")) }
+                { legend_entry(texts::LEGEND_LEFT, stroke("stroke is-leave", "M13 1v10")) }
             }
             if has(|trace_index| trace_index.faults.iter().any(|fault| fault.extent != FaultExtent::Instant)) {
-                { legend_entry(say::LEGEND_FAULT, html! { <g class="fault is-lane"><rect x="1" y="2" width="24" height="8" /></g> }) }
+                { legend_entry(texts::LEGEND_FAULT, html! { <g class="fault is-lane"><rect x="1" y="2" width="24" height="8" /></g> }) }
             }
             if has(|trace_index| trace_index.faults.iter().any(|fault| fault.extent == FaultExtent::Instant)) {
-                { legend_entry(say::LEGEND_INSTANT_FAULT, stroke("stroke is-strike", "M14.5 0l-5.500 7h3.500l-1 5 5.500-7.500h-3.500z")) }
+                { legend_entry(texts::LEGEND_INSTANT_FAULT, stroke("stroke is-strike", "M14.5 0l-5.500 7h3.500l-1 5 5.500-7.500h-3.500z")) }
             }
         </ul>
     }
@@ -85,18 +85,18 @@ fn stroke(class: &'static str, d: &'static str) -> Html {
 fn common_entries() -> Html {
     html! {
         <>
-            { legend_entry(say::LEGEND_MESSAGE, html! { <>{ stroke("stroke is-message", "M1 6h17") }
+            { legend_entry(texts::LEGEND_MESSAGE, html! { <>{ stroke("stroke is-message", "M1 6h17") }
                 { stroke("stroke is-message-head", "M24 6l-7-3v6z") }</> }) }
-            { legend_entry(say::LEGEND_REQUEST, html! { <>{ stroke("stroke is-request", "M1 6h17") }
+            { legend_entry(texts::LEGEND_REQUEST, html! { <>{ stroke("stroke is-request", "M1 6h17") }
                 { stroke("stroke is-request-head", "M24 6l-7-3v6z") }</> }) }
-            { legend_entry(say::LEGEND_LOST, html! { <>{ stroke("stroke is-lost", "M1 6h18") }
+            { legend_entry(texts::LEGEND_LOST, html! { <>{ stroke("stroke is-lost", "M1 6h18") }
                 { stroke("stroke is-cross", "M16 2l8 8M16 10l8-8") }</> }) }
-            { legend_entry(say::LEGEND_DUPLICATE, stroke("stroke is-copy", "M1 6h24")) }
-            { legend_entry(say::LEGEND_OPERATION, html! { <rect class="bar-shape is-done" x="1" y="4" width="24" height="4" /> }) }
-            { legend_entry(say::LEGEND_UNANSWERED, html! { <rect class="bar-shape is-open" x="1" y="5" width="24" height="1.5" /> }) }
-            { legend_entry(say::LEGEND_DOWN, html! { <rect class="bar-shape is-down" x="1" y="1" width="24" height="10" /> }) }
-            { legend_entry(say::LEGEND_ERROR, stroke("stroke is-trouble", "M13 1l6 10h-12z")) }
-            { legend_entry(say::LEGEND_WITNESS, stroke("stroke is-witness-mark", "M13 1l5 5-5 5-5-5z")) }
+            { legend_entry(texts::LEGEND_DUPLICATE, stroke("stroke is-copy", "M1 6h24")) }
+            { legend_entry(texts::LEGEND_OPERATION, html! { <rect class="bar-shape is-done" x="1" y="4" width="24" height="4" /> }) }
+            { legend_entry(texts::LEGEND_UNANSWERED, html! { <rect class="bar-shape is-open" x="1" y="5" width="24" height="1.5" /> }) }
+            { legend_entry(texts::LEGEND_DOWN, html! { <rect class="bar-shape is-down" x="1" y="1" width="24" height="10" /> }) }
+            { legend_entry(texts::LEGEND_ERROR, stroke("stroke is-trouble", "M13 1l6 10h-12z")) }
+            { legend_entry(texts::LEGEND_WITNESS, stroke("stroke is-witness-mark", "M13 1l5 5-5 5-5-5z")) }
         </>
     }
 }
@@ -104,10 +104,10 @@ fn common_entries() -> Html {
 fn connection_entries() -> Html {
     html! {
         <>
-            { legend_entry(say::LEGEND_SEGMENT, html! { <>{ stroke("stroke is-piece", "M1 6h17") }
+            { legend_entry(texts::LEGEND_SEGMENT, html! { <>{ stroke("stroke is-piece", "M1 6h17") }
                 { stroke("stroke is-piece-head", "M24 6l-7-3v6z") }</> }) }
-            { legend_entry(say::LEGEND_CONNECTED, html! { <rect class="bar-shape is-connected" x="1" y="3" width="24" height="6" /> }) }
-            { legend_entry(say::LEGEND_REFUSED, stroke("stroke is-break", "M9 2l8 8M9 10l8-8")) }
+            { legend_entry(texts::LEGEND_CONNECTED, html! { <rect class="bar-shape is-connected" x="1" y="3" width="24" height="6" /> }) }
+            { legend_entry(texts::LEGEND_REFUSED, stroke("stroke is-break", "M9 2l8 8M9 10l8-8")) }
         </>
     }
 }
@@ -115,8 +115,8 @@ fn connection_entries() -> Html {
 fn disk_entries() -> Html {
     html! {
         <>
-            { legend_entry(say::LEGEND_DISK, html! { <>{ stroke("lane", "M1 3h24") }{ stroke("stroke is-disk", "M13 3v6") }</> }) }
-            { legend_entry(say::LEGEND_SYNCED, html! { <>{ stroke("lane", "M1 2h24") }
+            { legend_entry(texts::LEGEND_DISK, html! { <>{ stroke("lane", "M1 3h24") }{ stroke("stroke is-disk", "M13 3v6") }</> }) }
+            { legend_entry(texts::LEGEND_SYNCED, html! { <>{ stroke("lane", "M1 2h24") }
                 { stroke("stroke is-synced", "M10.500 5h5v5h-5z") }</> }) }
         </>
     }

@@ -2,7 +2,7 @@
 //! CodeMirror keeps its state there.
 
 use crate::editor::{EditorConfig, EditorEvent, EditorHandle, EditorMark, load_bundle};
-use crate::strings::task::editor as say;
+use crate::strings::task::editor as texts;
 use js_sys::Reflect;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlTextAreaElement};
@@ -57,8 +57,8 @@ pub fn Editor(props: &EditorProps) -> Html {
     html! {
         <div ref={frame} class="editor" data-test={if props.read_only { "given-code" } else { "editor" }} data-state={state}>
             <div key="host" ref={host} class="editor-host" hidden={*bundle == BundleStatus::Failed} />
-            <p key="loading" class="editor-note" hidden={*bundle != BundleStatus::Loading} role="status">{ say::LOADING }</p>
-            <p key="plain" class="editor-note" hidden={*bundle != BundleStatus::Failed}>{ say::PLAIN }</p>
+            <p key="loading" class="editor-note" hidden={*bundle != BundleStatus::Loading} role="status">{ texts::LOADING }</p>
+            <p key="plain" class="editor-note" hidden={*bundle != BundleStatus::Failed}>{ texts::PLAIN }</p>
             <textarea key="area" ref={area} class="editor-plain" hidden={*bundle != BundleStatus::Failed} aria-label={props.label.clone()}
                 readonly={props.read_only} spellcheck="false" autocomplete="off" oninput={on_input} onkeydown={on_key_down} />
         </div>
@@ -106,7 +106,7 @@ fn use_open_editor(
     let props = props.clone();
     use_effect_with(bundle, move |bundle| {
         let EditorProps { text, read_only, dark, label, editor, .. } = &props;
-        let edit_label = say::EDIT_FUNCTION;
+        let edit_label = texts::EDIT_FUNCTION;
         let config = EditorConfig { text, read_only: *read_only, dark: *dark, label, edit_label, on_event };
         match bundle {
             BundleStatus::Loading => {}

@@ -6,7 +6,7 @@ use super::icon::{Icon, IconKind};
 use crate::editor::{EditorEvent, EditorHandle, EditorMark};
 use crate::hooks::Theme;
 use crate::state::{EditorNotice, TaskAction};
-use crate::strings::task::editor as say;
+use crate::strings::task::editor as texts;
 use std::rc::Rc;
 use tracks::{Task, source};
 use yew::prelude::*;
@@ -42,17 +42,17 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
     };
     let given = props.file.and_then(|index| props.task.given.get(index));
     html! {
-        <section class="pane editor-pane" aria-label={say::TITLE}>
+        <section class="pane editor-pane" aria-label={texts::TITLE}>
             <EditorBar key="bar" ..props.clone() />
             <FunctionList key="functions" task={Rc::clone(&props.task)} program={&props.program} reference={props.reference.clone()}
                 on_toggle={props.on_action.reform(TaskAction::ToggleReference)} editor={props.editor.clone()} />
             <div key="program" class="editor-file" hidden={given.is_some()}>
-                <Editor text={props.program.clone()} label={say::LABEL} {dark} marks={props.marks.clone()}
+                <Editor text={props.program.clone()} label={texts::LABEL} {dark} marks={props.marks.clone()}
                     editor={props.editor.clone()} {on_event} />
             </div>
             if let Some(file) = given {
                 <div key={file.name.clone()} class="editor-file">
-                    <Editor text={file.text.clone()} read_only=true label={say::given_label(&file.name)} {dark}
+                    <Editor text={file.text.clone()} read_only=true label={texts::given_label(&file.name)} {dark}
                         marks={Vec::new()} editor={(*given_editor).clone()} on_event={on_given_event(props, &file.text)} />
                 </div>
             }
@@ -99,14 +99,14 @@ fn EditorBar(props: &EditorPaneProps) -> Html {
     html! {
         <header class="pane-head">
             if props.task.given.is_empty() {
-                <h2>{ say::TITLE }</h2>
+                <h2>{ texts::TITLE }</h2>
             } else {
                 <FileTabs ..props.clone() />
             }
             <span class="pane-note" />
-            <button type="button" class="button is-quiet is-small" data-test="reset-button" title={say::RESET_TITLE}
+            <button type="button" class="button is-quiet is-small" data-test="reset-button" title={texts::RESET_TITLE}
                 disabled={is_unchanged} onclick={reset}>
-                <Icon icon={IconKind::Reset} /><span>{ say::RESET }</span>
+                <Icon icon={IconKind::Reset} /><span>{ texts::RESET }</span>
             </button>
         </header>
     }
@@ -123,19 +123,19 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
     };
     let given = props.task.given.iter().enumerate();
     html! {
-        <div class="file-tabs" role="group" aria-label={say::FILES}>
-            { tab(None, say::TITLE.to_owned(), say::LABEL) }
-            { for given.map(|(index, file)| tab(Some(index), file.name.clone(), say::GIVEN_TITLE)) }
+        <div class="file-tabs" role="group" aria-label={texts::FILES}>
+            { tab(None, texts::TITLE.to_owned(), texts::LABEL) }
+            { for given.map(|(index, file)| tab(Some(index), file.name.clone(), texts::GIVEN_TITLE)) }
         </div>
     }
 }
 
 fn status_line(props: &EditorPaneProps) -> Html {
     let (class, message) = match props.notice {
-        _ if props.file.is_some() => ("editor-remark", say::GIVEN_TITLE),
-        Some(EditorNotice::Reset) => ("editor-remark", say::RESET_DONE),
-        None if props.saved => ("editor-remark", say::SAVED),
-        None => ("editor-remark is-raised", say::NOT_SAVED),
+        _ if props.file.is_some() => ("editor-remark", texts::GIVEN_TITLE),
+        Some(EditorNotice::Reset) => ("editor-remark", texts::RESET_DONE),
+        None if props.saved => ("editor-remark", texts::SAVED),
+        None => ("editor-remark is-raised", texts::NOT_SAVED),
     };
     html! { <div key="status" {class} role="status" data-test="editor-remark"><span>{ message }</span></div> }
 }

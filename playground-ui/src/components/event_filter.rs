@@ -3,7 +3,7 @@
 use super::icon::{Icon, IconKind};
 use crate::describe::EventCategory;
 use crate::state::EventFilter;
-use crate::strings::task::view as say;
+use crate::strings::task::view as texts;
 use trace::{ProcessId, ProcessInfo};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -24,12 +24,12 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
     });
     let on_clear = props.on_change.reform(|_: MouseEvent| EventFilter::default());
     html! {
-        <div class="event-filter" role="group" aria-label={say::TABLE}>
+        <div class="event-filter" role="group" aria-label={texts::TABLE}>
             { process_select(props) }
             { category_select(props) }
-            <input type="search" class="field" aria-label={say::FILTER_TEXT} placeholder={say::FILTER_TEXT}
+            <input type="search" class="field" aria-label={texts::FILTER_TEXT} placeholder={texts::FILTER_TEXT}
                 data-test="filter-text" autocomplete="off" value={props.filter.text.clone()} oninput={on_text} />
-            <button type="button" class="button is-quiet is-square" aria-label={say::CLEAR} title={say::CLEAR}
+            <button type="button" class="button is-quiet is-square" aria-label={texts::CLEAR} title={texts::CLEAR}
                 disabled={props.filter.is_empty()} onclick={on_clear}><Icon icon={IconKind::Close} /></button>
         </div>
     }
@@ -46,8 +46,8 @@ fn process_select(props: &FilterBarProps) -> Html {
         html! { <option key={index} value={index.to_string()} {selected}>{ info.name.clone() }</option> }
     };
     html! {
-        <select class="field" aria-label={say::FILTER_PROCESS} data-test="filter-process" {onchange}>
-            <option key="all" value="" selected={props.filter.process.is_none()}>{ say::ALL_PROCESSES }</option>
+        <select class="field" aria-label={texts::FILTER_PROCESS} data-test="filter-process" {onchange}>
+            <option key="all" value="" selected={props.filter.process.is_none()}>{ texts::ALL_PROCESSES }</option>
             { for props.processes.iter().enumerate().map(option) }
         </select>
     }
@@ -65,8 +65,8 @@ fn category_select(props: &FilterBarProps) -> Html {
         html! { <option key={category.slug()} value={category.slug()} {selected}>{ category.title() }</option> }
     };
     html! {
-        <select class="field" aria-label={say::FILTER_KIND} data-test="filter-kind" {onchange}>
-            <option key="all" value="" selected={props.filter.category.is_none()}>{ say::ALL_EVENTS }</option>
+        <select class="field" aria-label={texts::FILTER_KIND} data-test="filter-kind" {onchange}>
+            <option key="all" value="" selected={props.filter.category.is_none()}>{ texts::ALL_EVENTS }</option>
             { for EventCategory::ALL.map(option) }
         </select>
     }

@@ -3,7 +3,7 @@
 
 use super::event_filter::FilterBar;
 use crate::state::{EventFilter, IndexedRun, RunViewAction};
-use crate::strings::task::view as say;
+use crate::strings::task::view as texts;
 use std::rc::Rc;
 use trace::{EventId, EventKind, StreamEvent, Time};
 use web_sys::HtmlElement;
@@ -47,10 +47,10 @@ pub fn EventTable(props: &EventTableProps) -> Html {
             <FilterBar key="filter" filter={props.filter.clone()} processes={props.run.report.trace.processes.clone()}
                 on_change={props.on_action.reform(RunViewAction::Filter)} />
             <div key="head" class="events-head" aria-hidden="true">
-                <span>{ say::COLUMN_TIME }</span><span>{ say::COLUMN_PROCESS }</span><span>{ say::COLUMN_EVENT }</span>
-                <span class="figure">{ say::event_count(rows.len(), total) }</span>
+                <span>{ texts::COLUMN_TIME }</span><span>{ texts::COLUMN_PROCESS }</span><span>{ texts::COLUMN_EVENT }</span>
+                <span class="figure">{ texts::event_count(rows.len(), total) }</span>
             </div>
-            <div key="frame" ref={frame} class="events-frame" role="grid" tabindex="0" aria-label={say::TABLE}
+            <div key="frame" ref={frame} class="events-frame" role="grid" tabindex="0" aria-label={texts::TABLE}
                 aria-rowcount={rows.len().to_string()} aria-activedescendant={props.selected.map(row_id)}
                 onscroll={on_scroll} onkeydown={keys_callback(props, &rows)}>
                 <div ref={canvas} class="events-canvas" role="presentation">
@@ -59,7 +59,7 @@ pub fn EventTable(props: &EventTableProps) -> Html {
                     </div>
                 </div>
                 if rows.is_empty() {
-                    <p class="quiet events-none">{ say::NO_MATCH }</p>
+                    <p class="quiet events-none">{ texts::NO_MATCH }</p>
                 }
             </div>
         </div>

@@ -2,7 +2,7 @@
 //! learner can work on the others first.
 
 use crate::editor::EditorHandle;
-use crate::strings::task::editor as say;
+use crate::strings::task::editor as texts;
 use std::rc::Rc;
 use trace::protocol::Submission;
 use tracks::{Task, source};
@@ -34,13 +34,13 @@ pub fn FunctionList(props: &FunctionListProps) -> Html {
         };
         html! {
             <li key={name.clone()}>
-                <button type="button" class="function-name" title={say::GO_TO_FUNCTION} onclick={on_click}>
+                <button type="button" class="function-name" title={texts::GO_TO_FUNCTION} onclick={on_click}>
                     <code>{ format!("{name}()") }</code>
                 </button>
                 if can_use_reference {
-                    <button type="button" class="function-switch" data-reference={name.clone()} title={say::REFERENCE_TITLE}
-                        aria-label={say::use_reference(name)} aria-pressed={is_reference.to_string()} onclick={on_switch}>
-                        { if is_reference { say::REFERENCE } else { say::YOURS } }
+                    <button type="button" class="function-switch" data-reference={name.clone()} title={texts::REFERENCE_TITLE}
+                        aria-label={texts::use_reference(name)} aria-pressed={is_reference.to_string()} onclick={on_switch}>
+                        { if is_reference { texts::REFERENCE } else { texts::YOURS } }
                     </button>
                 }
             </li>
@@ -48,7 +48,7 @@ pub fn FunctionList(props: &FunctionListProps) -> Html {
     };
     html! {
         <div class="functions">
-            <span>{ say::YOU_WRITE }</span>
+            <span>{ texts::YOU_WRITE }</span>
             <ul>{ for props.task.functions.iter().map(function) }</ul>
         </div>
     }

@@ -10,7 +10,7 @@ use crate::editor::EditorHandle;
 use crate::hooks::HEADING_ID;
 use crate::state::{SolutionVisibility, TaskAction};
 use crate::store::TaskProgress;
-use crate::strings::task::lesson as say;
+use crate::strings::task::lesson as texts;
 use crate::strings::{common, home};
 use std::rc::Rc;
 use tracks::Task;
@@ -41,14 +41,14 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 }
             </p>
             <h1 key="title" tabindex="-1" id={HEADING_ID}>{ task.card.title.clone() }</h1>
-            <ul key="concepts" class="concepts" aria-label={say::CONCEPTS}>
+            <ul key="concepts" class="concepts" aria-label={texts::CONCEPTS}>
                 { for task.concepts.iter().map(|concept| html! { <li key={concept.clone()}>{ concept.clone() }</li> }) }
             </ul>
             <div key="text" class="prose">{ (*text).clone() }</div>
             <Hints key="hints" ..props.clone() />
             <SolutionSection key="solution" ..props.clone() />
-            <section key="sources" class="lesson-part" aria-label={say::SOURCES} hidden={task.citations.is_empty()}>
-                <h2>{ say::SOURCES }</h2>
+            <section key="sources" class="lesson-part" aria-label={texts::SOURCES} hidden={task.citations.is_empty()}>
+                <h2>{ texts::SOURCES }</h2>
                 <SourceList list={task.citations.clone()} />
             </section>
         </article>
@@ -73,18 +73,18 @@ fn Hints(props: &LessonProps) -> Html {
     let hint = |(index, text): (usize, &String)| {
         html! {
             <li key={index} data-test="hint">
-                <p class="hint-number">{ say::hint(index + 1, hints.len()) }</p>
+                <p class="hint-number">{ texts::hint(index + 1, hints.len()) }</p>
                 <div class="prose">{ markdown::render(text) }</div>
             </li>
         }
     };
     html! {
-        <section class="lesson-part" aria-label={say::HINTS}>
-            <h2>{ say::HINTS }</h2>
+        <section class="lesson-part" aria-label={texts::HINTS}>
+            <h2>{ texts::HINTS }</h2>
             <ol class="hints" aria-live="polite">{ for hints.iter().enumerate().take(revealed).map(hint) }</ol>
             if revealed < hints.len() {
                 <button type="button" class="button" data-test="hint-button" onclick={on_click}>
-                    { if revealed == 0 { say::HINT_FIRST } else { say::HINT_NEXT } }
+                    { if revealed == 0 { texts::HINT_FIRST } else { texts::HINT_NEXT } }
                 </button>
             }
         </section>
@@ -97,25 +97,25 @@ fn SolutionSection(props: &LessonProps) -> Html {
     let click = |next| props.on_action.reform(move |_: MouseEvent| TaskAction::SetSolution(next));
     let is_shown = solution == SolutionVisibility::Shown;
     let (label, next) = if is_shown {
-        (say::SOLUTION_HIDE, SolutionVisibility::Hidden)
+        (texts::SOLUTION_HIDE, SolutionVisibility::Hidden)
     } else {
-        (say::SOLUTION_SHOW, SolutionVisibility::Confirming)
+        (texts::SOLUTION_SHOW, SolutionVisibility::Confirming)
     };
     html! {
-        <section class="lesson-part" aria-label={say::SOLUTION}>
-            <h2>{ say::SOLUTION }</h2>
+        <section class="lesson-part" aria-label={texts::SOLUTION}>
+            <h2>{ texts::SOLUTION }</h2>
             <button type="button" class="button" data-test="solution-button" aria-expanded={is_shown.to_string()}
                 onclick={click(next)}><Icon icon={IconKind::Eye} /><span>{ label }</span></button>
             if is_shown {
                 <SolutionText key="text" ..props.clone() />
             }
-            <Dialog key="ask" title={say::SOLUTION_CONFIRM_TITLE} open={solution == SolutionVisibility::Confirming} test_id="solution-dialog"
+            <Dialog key="ask" title={texts::SOLUTION_CONFIRM_TITLE} open={solution == SolutionVisibility::Confirming} test_id="solution-dialog"
                 on_close={close_callback(props)}>
-                <p>{ say::SOLUTION_WARNING }</p>
+                <p>{ texts::SOLUTION_WARNING }</p>
                 <p class="dialog-buttons">
                     <button type="button" class="button" onclick={click(SolutionVisibility::Hidden)}>{ common::CANCEL }</button>
                     <button type="button" class="button is-primary" data-test="solution-yes"
-                        onclick={click(SolutionVisibility::Shown)}>{ say::SOLUTION_CONFIRM }</button>
+                        onclick={click(SolutionVisibility::Shown)}>{ texts::SOLUTION_CONFIRM }</button>
                 </p>
             </Dialog>
         </section>
@@ -146,9 +146,9 @@ fn SolutionText(props: &LessonProps) -> Html {
         <div class="solution" data-test="solution">
             <CodeBlock text={props.task.solution.clone()} python=true />
             <p class="solution-buttons">
-                <CopyButton text={props.task.solution.clone()} label={say::COPY} />
+                <CopyButton text={props.task.solution.clone()} label={texts::COPY} />
                 <button type="button" class="button is-small" data-test="solution-take" onclick={on_replace}>
-                    { say::SOLUTION_APPLY }
+                    { texts::SOLUTION_APPLY }
                 </button>
             </p>
         </div>

@@ -35,8 +35,8 @@ struct MarkdownRenderer {
 }
 
 impl MarkdownRenderer {
-    fn handle_event(&mut self, handle_event: Event<'_>) {
-        match handle_event {
+    fn handle_event(&mut self, event: Event<'_>) {
+        match event {
             Event::Start(tag) => self.open(tag.into_static()),
             Event::End(end) => self.close(end),
             Event::Text(text) | Event::InlineMath(text) | Event::DisplayMath(text) => self.push_text(&text),

@@ -1,7 +1,7 @@
 //! Selects the program that the nodes run: the learner's, a prebuilt module, or half of each. It appears only
 //! if the task has compatible modules.
 
-use crate::strings::task::node_programs as say;
+use crate::strings::task::node_programs as texts;
 use trace::protocol::NodePrograms;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -34,7 +34,7 @@ pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
     };
     html! {
         <div class="company">
-            <label for="company" title={say::TITLE}>{ say::LABEL }</label>
+            <label for="company" title={texts::TITLE}>{ texts::LABEL }</label>
             <select id="company" class="field" data-test="company" onchange={on_select}>
                 { for choices.iter().enumerate().map(option) }
             </select>
@@ -50,8 +50,8 @@ fn choices(modules: &[String]) -> Vec<NodePrograms> {
 
 fn option_label(node_programs: &NodePrograms) -> String {
     match node_programs {
-        NodePrograms::Learner => say::LEARNER_ONLY.to_owned(),
-        NodePrograms::Mixed(module) => say::half(module),
-        NodePrograms::Module(module) => say::all(module),
+        NodePrograms::Learner => texts::LEARNER_ONLY.to_owned(),
+        NodePrograms::Mixed(module) => texts::half(module),
+        NodePrograms::Module(module) => texts::all(module),
     }
 }

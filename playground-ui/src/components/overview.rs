@@ -4,7 +4,7 @@ use super::diagram_input::pointer_position;
 use super::scene::GUTTER_WIDTH;
 use crate::hooks::use_width;
 use crate::state::{IndexedRun, RunViewAction, ViewportChange};
-use crate::strings::task::view as say;
+use crate::strings::task::view as texts;
 use picture::{Overview, Viewport, overview};
 use std::rc::Rc;
 use trace::EventId;
@@ -44,7 +44,7 @@ pub fn OverviewStrip(props: &OverviewProps) -> Html {
         })
     };
     html! {
-        <div ref={node} class="overview" title={say::OVERVIEW} onpointerdown={on_pointer.clone()} onpointermove={on_pointer}>
+        <div ref={node} class="overview" title={texts::OVERVIEW} onpointerdown={on_pointer.clone()} onpointermove={on_pointer}>
             <svg width={(GUTTER_WIDTH + width).to_string()} height={HEIGHT.to_string()} aria-hidden="true" focusable="false">
                 <svg x={GUTTER_WIDTH.to_string()} width={width.to_string()} height={HEIGHT.to_string()}>{ shapes(&strip) }</svg>
             </svg>

@@ -7,7 +7,7 @@ use super::scenario::{ScenarioPreview, ScenarioRow};
 use crate::editor::EditorHandle;
 use crate::route::Route;
 use crate::state::{RunResults, RunStatus, ScenarioResult, ScenarioStatus, TaskAction};
-use crate::strings::task::results as say;
+use crate::strings::task::results as texts;
 use crate::supervisor::JobOutcome;
 use std::rc::Rc;
 use trace::protocol::Submission;
@@ -34,12 +34,12 @@ pub fn Results(props: &ResultsProps) -> Html {
     let runs = &props.runs;
     let is_idle = runs.status == RunStatus::Idle;
     html! {
-        <section class="pane results" aria-label={say::TITLE} data-test="results">
+        <section class="pane results" aria-label={texts::TITLE} data-test="results">
             <header key="head" class="pane-head">
-                <h2>{ if is_idle { say::REQUIREMENTS } else { say::TITLE } }</h2>
+                <h2>{ if is_idle { texts::REQUIREMENTS } else { texts::TITLE } }</h2>
                 <StatusCounts runs={runs.clone()} />
             </header>
-            <div key="body" class="results-body" tabindex="0" role="group" aria-label={say::LIST}>
+            <div key="body" class="results-body" tabindex="0" role="group" aria-label={texts::LIST}>
                 <div key="notices" class="results-notices">
                     <RunNotices task={&props.task} runs={runs.clone()} editor={props.editor.clone()}
                         next={props.next.clone()} on_stop={&props.on_stop} on_keep_waiting={&props.on_keep_waiting} />
@@ -58,7 +58,7 @@ pub fn Results(props: &ResultsProps) -> Html {
 fn announcement(runs: &RunResults) -> String {
     match runs.status {
         RunStatus::Finished { outcome: JobOutcome::Completed, .. } if runs.load_errors.is_empty() => {
-            say::announcement(
+            texts::announcement(
                 runs.count(ScenarioStatus::Passed),
                 runs.count(ScenarioStatus::Failed),
                 runs.count(ScenarioStatus::Unknown),
@@ -82,9 +82,9 @@ fn StatusCounts(props: &StatusCountsProps) -> Html {
         })
     };
     let badges = [
-        (ScenarioStatus::Passed, IconKind::Pass, "is-pass", say::PASS),
-        (ScenarioStatus::Failed, IconKind::Fail, "is-fail", say::FAIL),
-        (ScenarioStatus::Unknown, IconKind::Unknown, "is-unknown", say::UNKNOWN),
+        (ScenarioStatus::Passed, IconKind::Pass, "is-pass", texts::PASS),
+        (ScenarioStatus::Failed, IconKind::Fail, "is-fail", texts::FAIL),
+        (ScenarioStatus::Unknown, IconKind::Unknown, "is-unknown", texts::UNKNOWN),
     ];
     html! { <p class="tallies" aria-hidden="true">{ for badges.into_iter().filter_map(badge) }</p> }
 }
@@ -95,16 +95,16 @@ fn Requirements(props: &RequirementsProps) -> Html {
         html! { <li key={name.clone()}><code>{ name.clone() }</code><span>{ description.clone() }</span></li> }
     };
     let introduction = match props.task.submission {
-        Submission::Node => say::PROGRAM_INTRO,
-        Submission::FaultSchedule => say::FAULT_SCHEDULE_INTRO,
+        Submission::Node => texts::PROGRAM_INTRO,
+        Submission::FaultSchedule => texts::FAULT_SCHEDULE_INTRO,
     };
     html! {
         <div class="before">
             <p class="quiet">{ introduction }</p>
             <ul class="demands" data-test="demands">{ for props.task.checks.iter().map(check) }</ul>
-            <h3>{ say::SCENARIOS }</h3>
+            <h3>{ texts::SCENARIOS }</h3>
             if props.runs.scenarios.is_empty() {
-                <p class="quiet">{ say::SCENARIOS_LOADING }</p>
+                <p class="quiet">{ texts::SCENARIOS_LOADING }</p>
             } else {
                 <ol class="scenarios">
                     { for props.runs.scenarios.iter().map(|result| html! {
@@ -127,11 +127,11 @@ fn ScenarioList(props: &ResultsProps) -> Html {
     let row = |result: &ScenarioResult| {
         let name = &result.info.name;
         let selected = props.selected.as_ref() == Some(name);
-        let metrics: Vec<_> =
-            props.runs.metrics.iter().filter(|run| run.scenario == *name).cloned().collect();
+        let figures: Vec<_> =
+            props.runs.figures.iter().filter(|run| run.scenario == *name).cloned().collect();
         html! {
             <ScenarioRow key={result.info.name.clone()} task={Rc::clone(&props.task)} result={result.clone()} {selected}
-                {metrics} editor={props.editor.clone()} on_show={props.on_show.clone()} />
+                {figures} editor={props.editor.clone()} on_show={props.on_show.clone()} />
         }
     };
     html! { <ol class="scenarios">{ for props.runs.scenarios.iter().map(row) }</ol> }

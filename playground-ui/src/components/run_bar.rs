@@ -2,7 +2,7 @@
 
 use super::icon::{Icon, IconKind};
 use crate::state::{RunResults, RunStatus, ScenarioStatus};
-use crate::strings::task::run as say;
+use crate::strings::task::run as texts;
 use crate::supervisor::JobOutcome;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -23,13 +23,13 @@ pub fn RunBar(props: &RunBarProps) -> Html {
     let RunBarProps { busy, can_run, on_run, on_stop, children } = props;
     html! {
         <div class="run-bar" data-test="run-bar" data-busy={busy.to_string()}>
-            <button key="run" type="button" class="button is-primary is-big" data-test="run-button" title={say::RUN_TITLE}
+            <button key="run" type="button" class="button is-primary is-big" data-test="run-button" title={texts::RUN_TITLE}
                 aria-disabled={(*busy || !can_run).to_string()} onclick={on_run.reform(|_: MouseEvent| ())}>
-                <Icon icon={IconKind::Play} /><span>{ say::RUN }</span>
+                <Icon icon={IconKind::Play} /><span>{ texts::RUN }</span>
             </button>
-            <button key="stop" type="button" class="button is-stop is-big" data-test="stop-button" title={say::STOP_TITLE}
+            <button key="stop" type="button" class="button is-stop is-big" data-test="stop-button" title={texts::STOP_TITLE}
                 aria-disabled={(!busy).to_string()} onclick={on_stop.reform(|_: MouseEvent| ())}>
-                <Icon icon={IconKind::Stop} /><span>{ say::STOP }</span>
+                <Icon icon={IconKind::Stop} /><span>{ texts::STOP }</span>
             </button>
             { children.clone() }
         </div>
@@ -64,16 +64,16 @@ pub fn SeedField(props: &SeedFieldProps) -> Html {
     let on_restore = restorable.map(|seed| on_change.reform(move |_: MouseEvent| seed.to_string()));
     html! {
         <div class="seed">
-            <label for="seed" title={say::SEED_TITLE}>{ say::SEED }</label>
+            <label for="seed" title={texts::SEED_TITLE}>{ texts::SEED }</label>
             <input id="seed" type="text" inputmode="numeric" autocomplete="off" class="field" data-test="seed-input"
                 aria-invalid={is_invalid.to_string()} aria-describedby={is_invalid.then_some("seed-wrong")}
                 value={props.text.clone()} oninput={on_input} onkeydown={on_key_down} />
-            <button type="button" class="button is-quiet is-square" data-test="new-seed" aria-label={say::NEW_SEED}
-                title={say::NEW_SEED} onclick={on_randomize}><Icon icon={IconKind::Random} /></button>
-            <button type="button" class="button is-quiet is-square" data-test="same-seed" aria-label={say::LAST_SEED}
-                title={say::LAST_SEED} disabled={restorable.is_none()} onclick={on_restore}><Icon icon={IconKind::Repeat} /></button>
+            <button type="button" class="button is-quiet is-square" data-test="new-seed" aria-label={texts::NEW_SEED}
+                title={texts::NEW_SEED} onclick={on_randomize}><Icon icon={IconKind::Random} /></button>
+            <button type="button" class="button is-quiet is-square" data-test="same-seed" aria-label={texts::LAST_SEED}
+                title={texts::LAST_SEED} disabled={restorable.is_none()} onclick={on_restore}><Icon icon={IconKind::Repeat} /></button>
             if is_invalid {
-                <span id="seed-wrong" class="seed-wrong" role="alert">{ say::SEED_INVALID }</span>
+                <span id="seed-wrong" class="seed-wrong" role="alert">{ texts::SEED_INVALID }</span>
             }
         </div>
     }
@@ -102,17 +102,17 @@ pub struct RunProgressProps {
 pub fn RunProgress(props: &RunProgressProps) -> Html {
     let runs = &props.runs;
     let (class, message) = match &runs.status {
-        RunStatus::Idle => ("meter", say::IDLE.to_owned()),
-        RunStatus::Requested => ("meter is-busy", say::LOADING.to_owned()),
-        RunStatus::Running { done, total } => ("meter is-busy", say::progress(*done, *total)),
-        RunStatus::Finished { .. } if props.is_changed => ("meter", say::CHANGED.to_owned()),
+        RunStatus::Idle => ("meter", texts::IDLE.to_owned()),
+        RunStatus::Requested => ("meter is-busy", texts::LOADING.to_owned()),
+        RunStatus::Running { done, total } => ("meter is-busy", texts::progress(*done, *total)),
+        RunStatus::Finished { .. } if props.is_changed => ("meter", texts::CHANGED.to_owned()),
         RunStatus::Finished { outcome: JobOutcome::Completed, passed: true } => {
-            ("meter is-passed", say::PASSED.to_owned())
+            ("meter is-passed", texts::PASSED.to_owned())
         }
         RunStatus::Finished { .. } => {
             match runs.count(ScenarioStatus::Failed) + runs.count(ScenarioStatus::Unknown) {
                 0 => ("meter", String::new()),
-                count => ("meter is-failed", say::failed(count)),
+                count => ("meter is-failed", texts::failed(count)),
             }
         }
     };
@@ -123,7 +123,7 @@ pub fn RunProgress(props: &RunProgressProps) -> Html {
     html! {
         <div {class} data-test="meter">
             <span>{ message }</span>
-            <progress value={done.to_string()} max={total.to_string()} hidden={!runs.is_busy()} aria-label={say::RUN} />
+            <progress value={done.to_string()} max={total.to_string()} hidden={!runs.is_busy()} aria-label={texts::RUN} />
         </div>
     }
 }

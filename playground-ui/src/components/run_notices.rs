@@ -8,7 +8,7 @@ use crate::editor::EditorHandle;
 use crate::route::Route;
 use crate::state::{RunConfig, RunResults, RunStatus};
 use crate::strings::common;
-use crate::strings::task::{self, node_programs, outcomes, results as say, run};
+use crate::strings::task::{self, node_programs, outcomes, results as texts, run};
 use crate::supervisor::JobOutcome;
 use std::rc::Rc;
 use trace::Origin;
@@ -73,7 +73,7 @@ fn solved_notice(props: &RunNoticesProps) -> Html {
     html! {
         <div key="solved" class="notice is-solved" data-test="solved">
             <Icon icon={IconKind::Pass} />
-            <p><strong>{ say::SOLVED }</strong>{ " " }{ say::SOLVED_DETAIL }</p>
+            <p><strong>{ texts::SOLVED }</strong>{ " " }{ texts::SOLVED_DETAIL }</p>
             if let Some((to, title)) = &props.next {
                 <Link<Route> to={to.clone()} classes="button is-small">
                     { task::NEXT_SHORT }{ ": " }{ title.clone() }<Icon icon={IconKind::Right} />
@@ -91,9 +91,9 @@ fn assisted_pass_message(config: Option<&RunConfig>) -> &'static str {
 
 const fn load_error_title(origin: Origin) -> &'static str {
     match origin {
-        Origin::Program => say::PROGRAM_ERROR,
-        Origin::Scenario => say::SCENARIO_ERROR,
-        Origin::Playground => say::INTERNAL_ERROR,
+        Origin::Program => texts::PROGRAM_ERROR,
+        Origin::Scenario => texts::SCENARIO_ERROR,
+        Origin::Playground => texts::INTERNAL_ERROR,
     }
 }
 

@@ -7,7 +7,7 @@ use super::icon::{Icon, IconKind};
 use super::overview::OverviewStrip;
 use super::statistics::StatisticsLine;
 use crate::state::{RunViewAction, RunViewState, SharedReport, WitnessCursor};
-use crate::strings::task::view as say;
+use crate::strings::task::view as texts;
 use std::rc::Rc;
 use trace::{EventId, Outcome};
 use yew::prelude::*;
@@ -24,19 +24,19 @@ pub fn RunView(props: &RunViewProps) -> Html {
     let RunViewProps { run_view, on_action, on_inspect } = props;
     let Some(run) = run_view.run.clone() else {
         return html! {
-            <section class="pane run-view is-empty" aria-label={say::TITLE} data-test="run-view">
-                <h2>{ say::EMPTY }</h2>
-                <p class="quiet">{ say::EMPTY_HINT }</p>
+            <section class="pane run-view is-empty" aria-label={texts::TITLE} data-test="run-view">
+                <h2>{ texts::EMPTY }</h2>
+                <p class="quiet">{ texts::EMPTY_HINT }</p>
                 <Placeholder />
             </section>
         };
     };
     let witness = run_view.witness.as_ref().map(|witness| Rc::clone(&witness.events));
     html! {
-        <section class="pane run-view" aria-label={say::TITLE} data-test="run-view" data-shortcuts="true">
+        <section class="pane run-view" aria-label={texts::TITLE} data-test="run-view" data-shortcuts="true">
             <header key="head" class="pane-head">
-                <h2>{ say::TITLE }</h2>
-                <p class="pane-note">{ run.report.title.clone() }{ ", " }{ say::SEED }{ " " }
+                <h2>{ texts::TITLE }</h2>
+                <p class="pane-note">{ run.report.title.clone() }{ ", " }{ texts::SEED }{ " " }
                     <span class="figure">{ run.report.seed }</span></p>
             </header>
             <div key="bar" class="run-view-bar">
@@ -71,13 +71,13 @@ fn witness_bar(cursor: &WitnessCursor, report: &SharedReport, on_action: &Callba
         <div class="witness-bar" role="group" data-test="witness-bar">
             <Icon icon={IconKind::Pin} />
             <p><code>{ check.clone() }</code>{ " " }{ reason }</p>
-            <span class="figure">{ say::witness(position + 1, events.len()) }</span>
+            <span class="figure">{ texts::witness(position + 1, events.len()) }</span>
             <button type="button" class="button is-small" data-test="witness-previous" disabled={*position == 0}
-                onclick={emit(RunViewAction::StepWitness(false))}><Icon icon={IconKind::Left} />{ say::WITNESS_PREVIOUS }</button>
+                onclick={emit(RunViewAction::StepWitness(false))}><Icon icon={IconKind::Left} />{ texts::WITNESS_PREVIOUS }</button>
             <button type="button" class="button is-small" data-test="witness-next" disabled={position + 1 >= events.len()}
-                onclick={emit(RunViewAction::StepWitness(true))}>{ say::WITNESS_NEXT }<Icon icon={IconKind::Right} /></button>
+                onclick={emit(RunViewAction::StepWitness(true))}>{ texts::WITNESS_NEXT }<Icon icon={IconKind::Right} /></button>
             <button type="button" class="button is-quiet is-small" onclick={emit(RunViewAction::CloseWitness)}>
-                { say::WITNESS_CLOSE }
+                { texts::WITNESS_CLOSE }
             </button>
         </div>
     }

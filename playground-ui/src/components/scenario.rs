@@ -5,8 +5,8 @@ use super::diagnostics::Diagnostics;
 use super::icon::{Icon, IconKind};
 use super::tradeoff::TradeoffChart;
 use crate::editor::EditorHandle;
-use crate::state::{RunMetrics, ScenarioResult, ScenarioStatus, SharedReport, TaskAction};
-use crate::strings::task::results as say;
+use crate::state::{RunFigures, ScenarioResult, ScenarioStatus, SharedReport, TaskAction};
+use crate::strings::task::results as texts;
 use std::rc::Rc;
 use trace::protocol::ScenarioInfo;
 use trace::{CheckReport, Outcome};
@@ -19,8 +19,8 @@ pub struct ScenarioRowProps {
     pub result: ScenarioResult,
     /// Whether the run view shows this scenario.
     pub selected: bool,
-    /// The metrics of this scenario's runs, oldest first.
-    pub metrics: Vec<RunMetrics>,
+    /// The figures of this scenario's runs, oldest first.
+    pub figures: Vec<RunFigures>,
     pub editor: EditorHandle,
     /// Receives the actions that open this scenario in the run view.
     pub on_show: Callback<TaskAction>,
@@ -41,7 +41,7 @@ pub fn ScenarioRow(props: &ScenarioRowProps) -> Html {
             data-seed={report.map(|report| report.seed.to_string())}
             data-digest={report.map(|report| report.digest.to_string())}>
             <button key="head" type="button" class="scenario-head" aria-disabled={report.is_none().to_string()}
-                aria-pressed={props.selected.to_string()} title={report.map(|_| say::SHOW_RUN)} onclick={show}>
+                aria-pressed={props.selected.to_string()} title={report.map(|_| texts::SHOW_RUN)} onclick={show}>
                 <span class="verdict"><Icon icon={style.icon} /><span>{ style.label }</span></span>
                 <span class="scenario-title">{ result.info.title.clone() }</span>
                 <span class="scenario-seeds">{ seeds_label(result) }</span>
@@ -50,7 +50,7 @@ pub fn ScenarioRow(props: &ScenarioRowProps) -> Html {
                 // Diagnostics come first, because they usually explain the failed checks.
                 <Diagnostics key="diagnostics" list={report.diagnostics.clone()} editor={props.editor.clone()} />
                 { check_list(props, report) }
-                <TradeoffChart key="trade" runs={props.metrics.clone()} />
+                <TradeoffChart key="trade" runs={props.figures.clone()} />
             }
         </li>
     }
@@ -65,7 +65,7 @@ fn check_list(props: &ScenarioRowProps, report: &SharedReport) -> Html {
         }
     };
     html! {
-        <ul key="checks" class="checks" aria-label={say::checks_of(&props.result.info.title)}>
+        <ul key="checks" class="checks" aria-label={texts::checks_of(&props.result.info.title)}>
             { for checks_by_severity(report).into_iter().map(row) }
         </ul>
     }
@@ -85,9 +85,9 @@ fn checks_by_severity(report: &SharedReport) -> Vec<&CheckReport> {
 fn seeds_label(result: &ScenarioResult) -> String {
     match (result.status, &result.report) {
         (ScenarioStatus::Failed | ScenarioStatus::Unknown, Some(report)) => {
-            say::failed_with_seed(report.seed)
+            texts::failed_with_seed(report.seed)
         }
-        (ScenarioStatus::Passed, _) => say::seeds_passed(result.seeds_passed),
+        (ScenarioStatus::Passed, _) => texts::seeds_passed(result.seeds_passed),
         _ => String::new(),
     }
 }
@@ -101,12 +101,12 @@ struct StatusStyle {
 
 const fn status_style(status: ScenarioStatus) -> StatusStyle {
     let (icon, label, class, outcome) = match status {
-        ScenarioStatus::NotRun => (IconKind::Waiting, say::NOT_RUN, "is-waiting", "not-run"),
-        ScenarioStatus::Waiting => (IconKind::Waiting, say::WAITING, "is-waiting", "waiting"),
-        ScenarioStatus::Running => (IconKind::Waiting, say::RUNNING, "is-running", "running"),
-        ScenarioStatus::Passed => (IconKind::Pass, say::PASS, "is-pass", "pass"),
-        ScenarioStatus::Failed => (IconKind::Fail, say::FAIL, "is-fail", "fail"),
-        ScenarioStatus::Unknown => (IconKind::Unknown, say::UNKNOWN, "is-unknown", "unknown"),
+        ScenarioStatus::NotRun => (IconKind::Waiting, texts::NOT_RUN, "is-waiting", "not-run"),
+        ScenarioStatus::Waiting => (IconKind::Waiting, texts::WAITING, "is-waiting", "waiting"),
+        ScenarioStatus::Running => (IconKind::Waiting, texts::RUNNING, "is-running", "running"),
+        ScenarioStatus::Passed => (IconKind::Pass, texts::PASS, "is-pass", "pass"),
+        ScenarioStatus::Failed => (IconKind::Fail, texts::FAIL, "is-fail", "fail"),
+        ScenarioStatus::Unknown => (IconKind::Unknown, texts::UNKNOWN, "is-unknown", "unknown"),
     };
     StatusStyle { icon, label, class, outcome }
 }

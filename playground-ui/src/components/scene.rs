@@ -1,7 +1,7 @@
 //! Renders a scene as SVG, with one element for each shape from `picture`.
 
 use crate::state::IndexedRun;
-use crate::strings::events as say;
+use crate::strings::events as texts;
 use picture::{
     AxisTick, BarKind, BarShape, FaultShape, LabelKind, LaneShape, PhaseShape, Scene, Stroke, StrokeKind,
 };
@@ -86,7 +86,7 @@ fn phase(shape: &PhaseShape) -> Html {
         Phase::Heal => "phase is-heal",
         Phase::Recover => "phase is-recover",
     };
-    labelled_bar(class, shape.area, say::phase(shape.phase).to_owned())
+    labelled_bar(class, shape.area, texts::phase(shape.phase).to_owned())
 }
 
 fn fault(props: &SceneProps, shape: &FaultShape) -> Html {

@@ -2,7 +2,7 @@
 //! learners can try to find the cause first.
 
 use crate::state::{RunResults, RunStatus, SharedReport};
-use crate::strings::task::similar_mistakes as say;
+use crate::strings::task::similar_mistakes as texts;
 use std::rc::Rc;
 use tracks::{FailureSignature, Task, likely_mistakes};
 use yew::prelude::*;
@@ -30,7 +30,7 @@ pub fn SimilarMistakes(props: &SimilarMistakesProps) -> Html {
     let item = |explanation: &String| html! { <li key={explanation.clone()}>{ explanation.clone() }</li> };
     html! {
         <details class="alike" data-test="alike">
-            <summary>{ say::offer(explanations.len()) }</summary>
+            <summary>{ texts::offer(explanations.len()) }</summary>
             <ul>{ for explanations.iter().map(item) }</ul>
         </details>
     }

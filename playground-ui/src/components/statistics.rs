@@ -2,7 +2,7 @@
 
 use super::copy::CopyButton;
 use crate::state::IndexedRun;
-use crate::strings::task::{statistics as name, view as say};
+use crate::strings::task::{statistics as labels, view as texts};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -19,16 +19,16 @@ pub fn StatisticsLine(props: &StatisticsProps) -> Html {
     html! {
         <footer class="statistics" data-test="statistics">
             <dl>
-                { entry(name::DURATION, statistics.duration.to_string()) }
-                { entry(name::EVENTS, group_digits(statistics.events)) }
-                { entry(name::MESSAGES, group_digits(statistics.sent)) }
-                { entry(name::LOST, group_digits(statistics.dropped)) }
-                { entry(name::OPERATIONS, group_digits(statistics.operations)) }
-                { entry(name::SUCCEEDED, group_digits(statistics.succeeded)) }
+                { entry(labels::DURATION, statistics.duration.to_string()) }
+                { entry(labels::EVENTS, group_digits(statistics.events)) }
+                { entry(labels::MESSAGES, group_digits(statistics.sent)) }
+                { entry(labels::LOST, group_digits(statistics.dropped)) }
+                { entry(labels::OPERATIONS, group_digits(statistics.operations)) }
+                { entry(labels::SUCCEEDED, group_digits(statistics.succeeded)) }
             </dl>
-            <p class="digest" title={say::DIGEST_TITLE}>
-                <span>{ say::DIGEST }</span><code data-test="digest">{ digest.clone() }</code>
-                <CopyButton text={digest} label={say::COPY} />
+            <p class="digest" title={texts::DIGEST_TITLE}>
+                <span>{ texts::DIGEST }</span><code data-test="digest">{ digest.clone() }</code>
+                <CopyButton text={digest} label={texts::COPY} />
             </p>
         </footer>
     }

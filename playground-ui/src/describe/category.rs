@@ -1,6 +1,6 @@
 //! The categories by which the event table can be filtered.
 
-use crate::strings::events as say;
+use crate::strings::events as texts;
 use trace::EventKind;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -58,14 +58,14 @@ impl EventCategory {
 
     pub const fn title(self) -> &'static str {
         match self {
-            Self::Message => say::MESSAGES,
-            Self::Connection => say::CONNECTIONS,
-            Self::Operation => say::OPERATIONS,
-            Self::Fault => say::FAULTS,
-            Self::Disk => say::DISKS,
-            Self::Log => say::LOGS,
-            Self::Error => say::ERRORS,
-            Self::Timer => say::TIMERS,
+            Self::Message => texts::MESSAGES,
+            Self::Connection => texts::CONNECTIONS,
+            Self::Operation => texts::OPERATIONS,
+            Self::Fault => texts::FAULTS,
+            Self::Disk => texts::DISKS,
+            Self::Log => texts::LOGS,
+            Self::Error => texts::ERRORS,
+            Self::Timer => texts::TIMERS,
         }
     }
 
@@ -77,8 +77,8 @@ impl EventCategory {
             Self::Operation => "operation",
             Self::Fault => "fault",
             Self::Disk => "disk",
-            Self::Log => "note",
-            Self::Error => "trouble",
+            Self::Log => "log",
+            Self::Error => "error",
             Self::Timer => "timer",
         }
     }

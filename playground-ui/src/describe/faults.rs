@@ -2,7 +2,7 @@
 //! up.
 
 use super::EventDescriber;
-use crate::strings::events as say;
+use crate::strings::events as texts;
 use picture::CutShape;
 use trace::{DiskFault, FaultKind, ProcessId};
 
@@ -10,26 +10,28 @@ impl EventDescriber<'_> {
     /// Most labels omit the process, because the bar is drawn under its lane.
     pub fn fault_label(&self, kind: &FaultKind) -> String {
         match kind {
-            FaultKind::Loss { numerator, denominator } => say::loss(*numerator, *denominator),
-            FaultKind::Duplication { numerator, denominator } => say::duplication(*numerator, *denominator),
-            FaultKind::Corruption { numerator, denominator } => say::corruption(*numerator, *denominator),
+            FaultKind::Loss { numerator, denominator } => texts::loss(*numerator, *denominator),
+            FaultKind::Duplication { numerator, denominator } => texts::duplication(*numerator, *denominator),
+            FaultKind::Corruption { numerator, denominator } => texts::corruption(*numerator, *denominator),
             FaultKind::Falsification { numerator, denominator } => {
-                say::falsification(*numerator, *denominator)
+                texts::falsification(*numerator, *denominator)
             }
-            FaultKind::Reordering { numerator, denominator, .. } => say::reordering(*numerator, *denominator),
+            FaultKind::Reordering { numerator, denominator, .. } => {
+                texts::reordering(*numerator, *denominator)
+            }
             FaultKind::Cut { links } => self.cut_label(links),
-            FaultKind::Down { process } => say::down(self.name(*process)),
-            FaultKind::Paused { process } => say::paused(self.name(*process)),
-            FaultKind::Slow { percent, .. } => say::slow(*percent),
-            FaultKind::ClockJump { offset_us, .. } => say::clock_jump(*offset_us),
-            FaultKind::ClockDrift { ppm, .. } => say::clock_drift(*ppm).to_owned(),
-            FaultKind::ClockSmear { offset_us, .. } => say::clock_smear(*offset_us),
+            FaultKind::Down { process } => texts::down(self.name(*process)),
+            FaultKind::Paused { process } => texts::paused(self.name(*process)),
+            FaultKind::Slow { percent, .. } => texts::slow(*percent),
+            FaultKind::ClockJump { offset_us, .. } => texts::clock_jump(*offset_us),
+            FaultKind::ClockDrift { ppm, .. } => texts::clock_drift(*ppm).to_owned(),
+            FaultKind::ClockSmear { offset_us, .. } => texts::clock_smear(*offset_us),
             FaultKind::Disk { detail, .. } => disk_fault_label(detail),
-            FaultKind::Byzantine { .. } => say::BYZANTINE.to_owned(),
-            FaultKind::Unauthenticated => say::UNAUTHENTICATED.to_owned(),
-            FaultKind::Tap { from, to, by } => say::tap(self.name(*by), &self.link_label(*from, *to)),
+            FaultKind::Byzantine { .. } => texts::BYZANTINE.to_owned(),
+            FaultKind::Unauthenticated => texts::UNAUTHENTICATED.to_owned(),
+            FaultKind::Tap { from, to, by } => texts::tap(self.name(*by), &self.link_label(*from, *to)),
             FaultKind::Interception { from, to, by } => {
-                say::interception(self.name(*by), &self.link_label(*from, *to))
+                texts::interception(self.name(*by), &self.link_label(*from, *to))
             }
         }
     }
@@ -50,18 +52,18 @@ impl EventDescriber<'_> {
                 links.iter().map(|(from, to)| self.link_label(*from, *to)).collect::<Vec<_>>().join(" ")
             }
         };
-        say::cut(&label)
+        texts::cut(&label)
     }
 }
 
 fn disk_fault_label(fault: &DiskFault) -> String {
     match fault {
-        DiskFault::Full => say::DISK_FULL.to_owned(),
-        DiskFault::Unreadable { file } => say::unreadable(file),
-        DiskFault::BitRot { file, .. } => say::bit_rot(file),
-        DiskFault::SyncFails { file } => say::sync_fails(file),
-        DiskFault::Misdirected => say::MISDIRECTED.to_owned(),
-        DiskFault::Erased => say::ERASED.to_owned(),
+        DiskFault::Full => texts::DISK_FULL.to_owned(),
+        DiskFault::Unreadable { file } => texts::unreadable(file),
+        DiskFault::BitRot { file, .. } => texts::bit_rot(file),
+        DiskFault::SyncFails { file } => texts::sync_fails(file),
+        DiskFault::Misdirected => texts::MISDIRECTED.to_owned(),
+        DiskFault::Erased => texts::ERASED.to_owned(),
     }
 }
 

@@ -13,7 +13,7 @@ pub use bytes::format_bytes;
 pub use category::EventCategory;
 pub use pretty::pretty;
 
-use crate::strings::events as say;
+use crate::strings::events as texts;
 use picture::TraceIndex;
 use trace::{Event, EventId, EventKind, MessageId, OpOutcome, Payload, ProcessId, StreamEvent, Trace};
 
@@ -75,9 +75,9 @@ impl<'a> EventDescriber<'a> {
     pub fn summary(&self, id: EventId) -> EventSummary {
         let process = self.trace_index.process_of(self.trace, id).map(|process| self.name(process));
         let process = process.unwrap_or(match self.event(id).map(|event| &event.kind) {
-            Some(EventKind::Phase(_)) => say::SCENARIO,
-            Some(EventKind::Violation { .. }) => say::CHECK,
-            _ => say::NETWORK,
+            Some(EventKind::Phase(_)) => texts::SCENARIO,
+            Some(EventKind::Violation { .. }) => texts::CHECK,
+            _ => texts::NETWORK,
         });
         EventSummary { process: process.to_owned(), description: trace::describe(self.trace, id) }
     }

@@ -1,7 +1,7 @@
 //! Lists the properties of disk, connection and fault events for the details pane.
 
 use super::{EventDescriber, faults};
-use crate::strings::events as say;
+use crate::strings::events as texts;
 use trace::{ConnectionId, DiskOp, EventId, EventKind, FaultId, FaultKind, StreamEvent, Time};
 
 /// A (label, value) pair.
@@ -13,8 +13,8 @@ impl EventDescriber<'_> {
         match self.event(id).map(|event| &event.kind) {
             Some(EventKind::Disk { op, file, bytes, .. }) => disk_properties(*op, file, *bytes),
             Some(EventKind::Synced { file, ok, .. }) => {
-                let durable = if *ok { say::YES } else { say::NO };
-                vec![(say::FILE, file.clone()), (say::DURABLE, durable.to_owned())]
+                let durable = if *ok { texts::YES } else { texts::NO };
+                vec![(texts::FILE, file.clone()), (texts::DURABLE, durable.to_owned())]
             }
             Some(EventKind::Stream { connection, detail }) => self.stream_properties(*connection, detail),
             Some(EventKind::FaultStart { fault, .. } | EventKind::FaultEnd { fault }) => {
@@ -25,22 +25,22 @@ impl EventDescriber<'_> {
     }
 
     fn stream_properties(&self, connection: ConnectionId, event: &StreamEvent) -> Vec<EventProperty> {
-        let mut properties = vec![(say::CONNECTION, connection.0.to_string())];
+        let mut properties = vec![(texts::CONNECTION, connection.0.to_string())];
         if let Some(info) = self.trace_index.connection(connection) {
-            properties.push((say::INITIATOR, self.name(info.from).to_owned()));
-            properties.push((say::RESPONDER, self.name(info.to).to_owned()));
+            properties.push((texts::INITIATOR, self.name(info.from).to_owned()));
+            properties.push((texts::RESPONDER, self.name(info.to).to_owned()));
         }
         if let StreamEvent::Arrive { data, .. } = event {
-            properties.push((say::BYTES, data.len().to_string()));
+            properties.push((texts::BYTES, data.len().to_string()));
         }
         properties
     }
 
     fn fault_properties(&self, fault: FaultId) -> Vec<EventProperty> {
         let Some(kind) = self.trace_index.fault(self.trace, fault) else { return Vec::new() };
-        let mut properties = vec![(say::FAULT_KIND, faults::standard_name(kind).to_owned())];
+        let mut properties = vec![(texts::FAULT_KIND, faults::standard_name(kind).to_owned())];
         properties.extend(self.fault_parameters(kind));
-        properties.push((say::DURATION, self.duration(fault, kind)));
+        properties.push((texts::DURATION, self.duration(fault, kind)));
         properties
     }
 
@@ -50,20 +50,23 @@ impl EventDescriber<'_> {
             | FaultKind::Duplication { numerator, denominator }
             | FaultKind::Corruption { numerator, denominator }
             | FaultKind::Falsification { numerator, denominator } => {
-                vec![(say::PROBABILITY, say::probability(*numerator, *denominator))]
+                vec![(texts::PROBABILITY, texts::probability(*numerator, *denominator))]
             }
             FaultKind::Reordering { numerator, denominator, delay_max } => {
                 vec![
-                    (say::PROBABILITY, say::probability(*numerator, *denominator)),
-                    (say::DELAY_MAX, delay_max.to_string()),
+                    (texts::PROBABILITY, texts::probability(*numerator, *denominator)),
+                    (texts::DELAY_MAX, delay_max.to_string()),
                 ]
             }
             FaultKind::Cut { links } => {
                 let links: Vec<_> = links.iter().map(|(from, to)| self.link_label(*from, *to)).collect();
-                vec![(say::LINKS, links.join(" "))]
+                vec![(texts::LINKS, links.join(" "))]
             }
             FaultKind::Tap { from, to, by } | FaultKind::Interception { from, to, by } => {
-                vec![(say::LINKS, self.link_label(*from, *to)), (say::ATTACKER, self.name(*by).to_owned())]
+                vec![
+                    (texts::LINKS, self.link_label(*from, *to)),
+                    (texts::ATTACKER, self.name(*by).to_owned()),
+                ]
             }
             FaultKind::Down { process }
             | FaultKind::Paused { process }
@@ -72,7 +75,7 @@ impl EventDescriber<'_> {
             | FaultKind::ClockDrift { process, .. }
             | FaultKind::ClockSmear { process, .. }
             | FaultKind::Disk { process, .. }
-            | FaultKind::Byzantine { process } => vec![(say::PROCESS, self.name(*process).to_owned())],
+            | FaultKind::Byzantine { process } => vec![(texts::PROCESS, self.name(*process).to_owned())],
             FaultKind::Unauthenticated => Vec::new(),
         }
     }
@@ -85,18 +88,18 @@ impl EventDescriber<'_> {
             _ => time_of(self.fault_end(fault)),
         };
         match end.map(|end| end - start) {
-            None => say::UNTIL_END.to_owned(),
-            Some(Time::ZERO) => say::INSTANT.to_owned(),
+            None => texts::UNTIL_END.to_owned(),
+            Some(Time::ZERO) => texts::INSTANT.to_owned(),
             Some(span) => span.to_string(),
         }
     }
 }
 
 fn disk_properties(op: DiskOp, file: &str, bytes: u64) -> Vec<EventProperty> {
-    let mut properties = vec![(say::OPERATION, op.name().to_owned()), (say::FILE, file.to_owned())];
+    let mut properties = vec![(texts::OPERATION, op.name().to_owned()), (texts::FILE, file.to_owned())];
     match op {
-        DiskOp::Append | DiskOp::Write | DiskOp::Read => properties.push((say::BYTES, bytes.to_string())),
-        DiskOp::Truncate => properties.push((say::LENGTH, bytes.to_string())),
+        DiskOp::Append | DiskOp::Write | DiskOp::Read => properties.push((texts::BYTES, bytes.to_string())),
+        DiskOp::Truncate => properties.push((texts::LENGTH, bytes.to_string())),
         DiskOp::Rename | DiskOp::Delete | DiskOp::Sync => {}
     }
     properties

@@ -39,7 +39,7 @@ fn a_delivery_belongs_to_the_receiver_and_involves_both_ends() {
     assert_eq!(describer.summary(EventId(0)).process, "c1");
     assert_eq!(describer.summary(EventId(1)).process, "n1");
     assert_eq!(describer.participants(EventId(1)), [C1, N1]);
-    assert_eq!(describer.summary(EventId(2)).process, say::SCENARIO);
+    assert_eq!(describer.summary(EventId(2)).process, texts::SCENARIO);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use crate::components::{Header, Icon, IconKind, Notice, NoticeLevel};
 use crate::hooks::{FetchState, HEADING_ID, use_course, use_page};
 use crate::route::Route;
 use crate::store::{self, TaskProgress};
-use crate::strings::{self, common, home as say};
+use crate::strings::{self, common, home as texts};
 use std::rc::Rc;
 use tracks::{Category, Course, TaskCard, TrackCard};
 use yew::prelude::*;
@@ -20,8 +20,8 @@ pub fn Home() -> Html {
             <Header key="header" />
             <main key="main" class="home" id="content">
                 <section key="hero" class="hero">
-                    <h1 id={HEADING_ID} tabindex="-1">{ say::TITLE }</h1>
-                    <p class="lead">{ say::LEAD }</p>
+                    <h1 id={HEADING_ID} tabindex="-1">{ texts::TITLE }</h1>
+                    <p class="lead">{ texts::LEAD }</p>
                     if let FetchState::Ready(course) = &course {
                         <NextStep course={Rc::clone(course)} />
                     }
@@ -37,9 +37,9 @@ pub fn Home() -> Html {
 
 fn course_list(course: &FetchState<Course>, retry: &Callback<()>) -> Html {
     match course {
-        FetchState::Loading => html! { <p key="loading" class="quiet" role="status">{ say::LOADING }</p> },
+        FetchState::Loading => html! { <p key="loading" class="quiet" role="status">{ texts::LOADING }</p> },
         FetchState::Failed(reason) => html! {
-            <Notice key="failed" level={NoticeLevel::Error} title={say::FAILED} test_id="load-failed">
+            <Notice key="failed" level={NoticeLevel::Error} title={texts::FAILED} test_id="load-failed">
                 <p>{ reason.clone() }</p>
                 <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>{ common::RETRY }</button>
             </Notice>
@@ -51,7 +51,7 @@ fn course_list(course: &FetchState<Course>, retry: &Callback<()>) -> Html {
 }
 
 fn empty_course() -> Html {
-    html! { <p key="empty" class="quiet">{ say::EMPTY }</p> }
+    html! { <p key="empty" class="quiet">{ texts::EMPTY }</p> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -71,12 +71,12 @@ fn NextStep(props: &CourseProps) -> Html {
     let tasks: Vec<_> = tasks.map(|(track, task)| (track, task, progress_of(track, task))).collect();
     let has_started = tasks.iter().any(|(_, _, progress)| progress.tried);
     match tasks.iter().find(|(_, _, progress)| !progress.is_solved()) {
-        None => html! { <p class="lead">{ say::ALL_DONE }</p> },
+        None => html! { <p class="lead">{ texts::ALL_DONE }</p> },
         Some((track, task, _)) => html! {
             <p class="next-step">
                 <Link<Route> to={Route::task(&track.slug, &task.slug)} classes="button is-primary is-big">
                     <Icon icon={IconKind::Play} />
-                    <span data-test="start">{ if has_started { say::CONTINUE } else { say::START } }{ ": " }{ task.title.clone() }</span>
+                    <span data-test="start">{ if has_started { texts::CONTINUE } else { texts::START } }{ ": " }{ task.title.clone() }</span>
                 </Link<Route>>
             </p>
         },
@@ -95,8 +95,8 @@ fn Categories(props: &CourseProps) -> Html {
     }
     let group = |(category, tracks): (Category, Vec<&TrackCard>)| {
         html! {
-            <section key={say::category(category)} class="category">
-                <h2>{ say::category(category) }</h2>
+            <section key={texts::category(category)} class="category">
+                <h2>{ texts::category(category) }</h2>
                 { for tracks.into_iter().map(|track| html! { <TrackRow key={track.slug.clone()} track={track.clone()} /> }) }
             </section>
         }
@@ -118,7 +118,7 @@ fn TrackRow(props: &TrackRowProps) -> Html {
         <article class="track" data-track={track.slug.clone()}>
             <header class="track-head">
                 <h3><Link<Route> to={Route::track(&track.slug)}>{ track.title.clone() }</Link<Route>></h3>
-                <p class="track-progress figure">{ say::progress(solved, track.tasks.len()) }</p>
+                <p class="track-progress figure">{ texts::progress(solved, track.tasks.len()) }</p>
                 <p class="track-blurb">{ track.summary.clone() }</p>
             </header>
             <ol class="tasks">
@@ -145,9 +145,9 @@ pub struct TaskRowProps {
 pub fn TaskRow(props: &TaskRowProps) -> Html {
     let TaskRowProps { number, track, task, progress } = props;
     let (class, label, icon) = match (progress.is_solved(), progress.tried) {
-        (true, _) => ("state is-solved", say::solved_with(progress.seeds), Some(IconKind::Pass)),
-        (false, true) => ("state is-tried", say::STARTED.to_owned(), None),
-        (false, false) => ("state", say::NOT_STARTED.to_owned(), None),
+        (true, _) => ("state is-solved", texts::solved_with(progress.seeds), Some(IconKind::Pass)),
+        (false, true) => ("state is-tried", texts::STARTED.to_owned(), None),
+        (false, false) => ("state", texts::NOT_STARTED.to_owned(), None),
     };
     html! {
         <li class="task" data-task={format!("{track}/{}", task.slug)} data-solved={progress.is_solved().to_string()}>
@@ -156,7 +156,7 @@ pub fn TaskRow(props: &TaskRowProps) -> Html {
                 <span class="task-title">{ task.title.clone() }</span>
                 <span class="task-facts">
                     <Level level={task.level} />
-                    <span class="figure">{ say::minutes(task.minutes) }</span>
+                    <span class="figure">{ texts::minutes(task.minutes) }</span>
                 </span>
                 <span {class}>{ for icon.map(|icon| html! { <Icon {icon} /> }) }<span>{ label }</span></span>
             </Link<Route>>
@@ -178,6 +178,6 @@ fn Level(props: &LevelProps) -> Html {
         width="5" height={(u32::from(step) * 3).to_string()} rx="1" /> }
     };
     html! {
-        <svg class="level" viewBox="0 0 24 13" role="img" aria-label={say::level(props.level)}>{ for (1..=3).map(mark) }</svg>
+        <svg class="level" viewBox="0 0 24 13" role="img" aria-label={texts::level(props.level)}>{ for (1..=3).map(mark) }</svg>
     }
 }

@@ -3,26 +3,26 @@
 use crate::components::Header;
 use crate::hooks::{HEADING_ID, use_page};
 use crate::route::Route;
-use crate::strings::not_found as say;
+use crate::strings::not_found as texts;
 use yew::prelude::*;
 use yew_router::prelude::Link;
 
 #[derive(Properties, PartialEq)]
 pub struct NotFoundProps {
-    #[prop_or(AttrValue::Static(say::MESSAGE))]
+    #[prop_or(AttrValue::Static(texts::MESSAGE))]
     pub message: AttrValue,
 }
 
 #[component]
 pub fn NotFound(props: &NotFoundProps) -> Html {
-    use_page(say::TITLE);
+    use_page(texts::TITLE);
     html! {
         <>
             <Header />
             <main class="missing" id="content" data-test="missing">
-                <h1 id={HEADING_ID} tabindex="-1">{ say::TITLE }</h1>
+                <h1 id={HEADING_ID} tabindex="-1">{ texts::TITLE }</h1>
                 <p>{ props.message.clone() }</p>
-                <p><Link<Route> to={Route::Home} classes="button is-primary">{ say::HOME }</Link<Route>></p>
+                <p><Link<Route> to={Route::Home} classes="button is-primary">{ texts::HOME }</Link<Route>></p>
             </main>
         </>
     }

@@ -7,7 +7,7 @@ use crate::components::{Header, Notice, NoticeLevel, SourceList};
 use crate::hooks::{FetchState, HEADING_ID, use_page, use_track};
 use crate::route::Route;
 use crate::store::TaskProgress;
-use crate::strings::{common, home, not_found, task, track as say};
+use crate::strings::{common, home, not_found, task, track as texts};
 use std::rc::Rc;
 use tracks::{Citation, InterviewQuestion, TaskCard, Track};
 use yew::prelude::*;
@@ -33,7 +33,7 @@ pub fn TrackPage(props: &TrackPageProps) -> Html {
             <>
                 <Header />
                 <main class="missing" id="content">
-                    <Notice level={NoticeLevel::Error} title={say::FAILED} test_id="load-failed">
+                    <Notice level={NoticeLevel::Error} title={texts::FAILED} test_id="load-failed">
                         <p>{ reason }</p>
                         <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>{ common::RETRY }</button>
                     </Notice>
@@ -65,15 +65,15 @@ fn TrackContent(props: &TrackContentProps) -> Html {
                 <p class="track-category"><Link<Route> to={Route::Home}>{ home::category(track.card.category) }</Link<Route>></p>
                 <h1 id={HEADING_ID} tabindex="-1">{ track.card.title.clone() }</h1>
                 <p class="lead">{ track.card.summary.clone() }</p>
-                <p class="quiet">{ say::size(track.card.tasks.len(), minutes) }</p>
+                <p class="quiet">{ texts::size(track.card.tasks.len(), minutes) }</p>
                 <ol class="tasks" data-test="track-tasks">
                     { for track.card.tasks.iter().enumerate().map(|(index, card)| html! {
                         <TaskRow key={card.slug.clone()} number={index + 1} track={track.card.slug.clone()} task={card.clone()}
                             progress={progress(card)} />
                     }) }
                 </ol>
-                { list(say::MISTAKES, say::MISTAKES_INTRO, &track.common_mistakes) }
-                { list(say::COMPARISONS, say::COMPARISONS_INTRO, &track.comparisons) }
+                { list(texts::MISTAKES, texts::MISTAKES_INTRO, &track.common_mistakes) }
+                { list(texts::COMPARISONS, texts::COMPARISONS_INTRO, &track.comparisons) }
                 { questions(&track.questions) }
                 { reading(&track.reading) }
             </main>
@@ -108,8 +108,8 @@ fn questions(questions: &[InterviewQuestion]) -> Html {
     };
     html! {
         <section class="track-part" data-test="track-questions">
-            <h2>{ say::QUESTIONS }</h2>
-            <p class="quiet">{ say::QUESTIONS_INTRO }</p>
+            <h2>{ texts::QUESTIONS }</h2>
+            <p class="quiet">{ texts::QUESTIONS_INTRO }</p>
             { for questions.iter().map(question) }
         </section>
     }
@@ -121,7 +121,7 @@ fn reading(reading: &[Citation]) -> Html {
     }
     html! {
         <section class="track-part">
-            <h2>{ say::READING }</h2>
+            <h2>{ texts::READING }</h2>
             <SourceList list={reading.to_vec()} />
         </section>
     }

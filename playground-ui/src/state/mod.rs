@@ -9,5 +9,5 @@ pub use report::SharedReport;
 pub use run_view::{
     EventFilter, IndexedRun, Inspection, RunViewAction, RunViewState, ViewportChange, WitnessCursor,
 };
-pub use runs::{RunConfig, RunMetrics, RunResults, RunStatus, SEEDS_PER_RUN, ScenarioResult, ScenarioStatus};
+pub use runs::{RunConfig, RunFigures, RunResults, RunStatus, SEEDS_PER_RUN, ScenarioResult, ScenarioStatus};
 pub use task::{EditorNotice, Panel, SolutionVisibility, TaskAction, TaskState};

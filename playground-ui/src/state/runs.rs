@@ -20,8 +20,8 @@ pub struct RunResults {
     /// Errors that prevented loading the program or the scenarios.
     pub load_errors: Vec<Diagnostic>,
     pub config: Option<RunConfig>,
-    /// The metrics of the runs since the page was opened, oldest first.
-    pub metrics: Vec<RunMetrics>,
+    /// The figures of the runs since the page was opened, oldest first.
+    pub figures: Vec<RunFigures>,
     current: Option<CurrentScenario>,
 }
 
@@ -67,13 +67,13 @@ impl RunConfig {
 }
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct RunMetrics {
+pub struct RunFigures {
     pub scenario: String,
     pub figures: Rc<[Figure]>,
 }
 
-impl RunMetrics {
-    /// Returns the first two metrics as (x, y).
+impl RunFigures {
+    /// Returns the first two figures as (x, y).
     pub fn point(&self) -> Option<(f64, f64)> {
         match &*self.figures {
             [x, y, ..] => Some((x.value, y.value)),
@@ -82,8 +82,8 @@ impl RunMetrics {
     }
 }
 
-/// Older metrics are discarded beyond this many runs.
-const METRICS_HISTORY_MAX: usize = 100;
+/// Older figures are discarded beyond this many runs.
+const FIGURES_HISTORY_MAX: usize = 100;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct ScenarioResult {
@@ -243,7 +243,7 @@ impl RunResults {
         if let Some(current) = &mut self.current {
             current.has_report = true;
         }
-        self.record_metrics(&report);
+        self.record_figures(&report);
         let result = self.scenario_mut(&report.scenario);
         result.status = ScenarioStatus::of(&report);
         // A scenario that was missing from the list has only a placeholder title so far.
@@ -252,15 +252,15 @@ impl RunResults {
         result.report = Some(report);
     }
 
-    fn record_metrics(&mut self, report: &SharedReport) {
+    fn record_figures(&mut self, report: &SharedReport) {
         if report.figures.is_empty() {
             return;
         }
-        if self.metrics.len() >= METRICS_HISTORY_MAX {
-            self.metrics.remove(0);
+        if self.figures.len() >= FIGURES_HISTORY_MAX {
+            self.figures.remove(0);
         }
         let figures = report.figures.clone().into();
-        self.metrics.push(RunMetrics { scenario: report.scenario.clone(), figures });
+        self.figures.push(RunFigures { scenario: report.scenario.clone(), figures });
     }
 
     /// Adds an entry if the scenario was never listed, so that its result isn't lost.

@@ -39,8 +39,8 @@ pub const DURATION: &str = "Duration";
 pub const UNTIL_END: &str = "until the end of the run";
 pub const INSTANT: &str = "happens once";
 
-pub fn probability(probability: u32, denominator: u32) -> String {
-    format!("{probability} in {denominator}")
+pub fn probability(numerator: u32, denominator: u32) -> String {
+    format!("{numerator} in {denominator}")
 }
 
 pub fn more_bytes(count: usize) -> String {

@@ -231,36 +231,36 @@ pub mod node_programs {
 pub mod tradeoff {
     use trace::Figure;
 
-    pub fn value(metric: &Figure) -> String {
-        let limit = metric.at_most.map(|limit| format!(" (at most {})", number(limit))).unwrap_or_default();
-        format!("{}{}{limit}", number(metric.value), unit(metric))
+    pub fn value(figure: &Figure) -> String {
+        let limit = figure.at_most.map(|limit| format!(" (at most {})", number(limit))).unwrap_or_default();
+        format!("{}{}{limit}", number(figure.value), unit(figure))
     }
 
-    pub fn y_axis(metric: &Figure) -> String {
-        format!("↑ {}{}", metric.name, unit_of_axis(metric))
+    pub fn y_axis(figure: &Figure) -> String {
+        format!("↑ {}{}", figure.name, unit_of_axis(figure))
     }
 
-    pub fn x_axis(metric: &Figure) -> String {
-        format!("{}{} →", metric.name, unit_of_axis(metric))
+    pub fn x_axis(figure: &Figure) -> String {
+        format!("{}{} →", figure.name, unit_of_axis(figure))
     }
 
-    pub fn label(x_metric: &Figure, y_metric: &Figure, runs: usize) -> String {
+    pub fn label(x_figure: &Figure, y_figure: &Figure, runs: usize) -> String {
         let runs = if runs == 1 { "1 run".to_owned() } else { format!("{runs} runs") };
         format!(
             "{runs} since you opened this page. Horizontal axis: {}. Vertical axis: {}. Latest run: {} and {}.",
-            x_metric.name,
-            y_metric.name,
-            value(x_metric),
-            value(y_metric)
+            x_figure.name,
+            y_figure.name,
+            value(x_figure),
+            value(y_figure)
         )
     }
 
-    fn unit(metric: &Figure) -> String {
-        if metric.unit.is_empty() { String::new() } else { format!(" {}", metric.unit) }
+    fn unit(figure: &Figure) -> String {
+        if figure.unit.is_empty() { String::new() } else { format!(" {}", figure.unit) }
     }
 
-    fn unit_of_axis(metric: &Figure) -> String {
-        if metric.unit.is_empty() { String::new() } else { format!(", {}", metric.unit) }
+    fn unit_of_axis(figure: &Figure) -> String {
+        if figure.unit.is_empty() { String::new() } else { format!(", {}", figure.unit) }
     }
 
     /// Formats a number with one decimal, and omits a trailing ".0".
@@ -274,11 +274,11 @@ pub mod tradeoff {
         use super::*;
 
         #[test]
-        fn a_metric_is_formatted_with_its_unit_and_limit() {
-            let metric =
+        fn a_figure_is_formatted_with_its_unit_and_limit() {
+            let figure =
                 |at_most| Figure { name: "median".to_owned(), value: 391.25, unit: "ms".to_owned(), at_most };
-            assert_eq!(value(&metric(Some(400.0))), "391.2 ms (at most 400)");
-            assert_eq!(value(&metric(None)), "391.2 ms");
+            assert_eq!(value(&figure(Some(400.0))), "391.2 ms (at most 400)");
+            assert_eq!(value(&figure(None)), "391.2 ms");
         }
     }
 }

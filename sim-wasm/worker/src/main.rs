@@ -54,7 +54,7 @@ pub fn answer(request: &[u8]) {
     match postcard::from_bytes(request) {
         Ok(request) => SESSION.with_borrow_mut(|session| session.handle(request, post)),
         Err(error) => {
-            post(Response::InternalError { message: format!("a request that cannot be read: {error}") })
+            post(Response::InternalError { message: format!("couldn't decode the request: {error}") })
         }
     }
 }

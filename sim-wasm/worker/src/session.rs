@@ -63,7 +63,7 @@ fn invalid_recording(message: String) -> Diagnostic {
         process: None,
         event: None,
         message,
-        advice: Some("Export the storm again, or run the scenario with a seed.".to_owned()),
+        advice: Some("Record the run again, or run the scenario with a seed.".to_owned()),
         frames: Vec::new(),
         count: 1,
     }

@@ -18,7 +18,7 @@ async def coin():
     cluster(nodes=1)
     op = await client().call("n1", {"type": "echo", "echo": 5}, timeout=100)
     activity(True, "")
-    check("even", op.ok and random.randint(0, 1) == 0, "the coin says no", witness=op)
+    check("even", op.ok and random.randint(0, 1) == 0, "the random number is odd", witness=op)
     await heal(10)
 "#;
 

@@ -5,8 +5,8 @@ use picture::{BarKind, TransmissionKind};
 use trace::{ConnectionId, StreamEvent};
 
 /// Returns an event of connection 0.
-fn stream_event(kind: StreamEvent) -> EventKind {
-    EventKind::Stream { connection: ConnectionId(0), detail: kind }
+fn stream_event(detail: StreamEvent) -> EventKind {
+    EventKind::Stream { connection: ConnectionId(0), detail }
 }
 
 fn connect() -> EventKind {

@@ -28,7 +28,7 @@ fn lasting_faults() -> Vec<FaultKind> {
 
 fn instant_faults() -> Vec<FaultKind> {
     let file = || "log".to_owned();
-    let disk = |kind| FaultKind::Disk { process: N1, detail: kind };
+    let disk = |detail| FaultKind::Disk { process: N1, detail };
     vec![
         FaultKind::ClockJump { process: N1, offset_us: -5_000 },
         disk(DiskFault::BitRot { file: file(), offset: 3 }),

@@ -2,7 +2,7 @@
 
 mod connections;
 mod faults;
-mod machines;
+mod processes;
 
 use picture::{
     Axis, RenderOptions, Scene, StrokeKind, TraceIndex, TransmissionOutcome, Viewport, draw, overview,

@@ -9,7 +9,7 @@ use crate::editor::EditorHandle;
 use crate::hooks::use_page;
 use crate::state::TaskAction;
 use crate::store;
-use crate::strings::task as say;
+use crate::strings::task as texts;
 use gloo::events::EventListener;
 use std::rc::Rc;
 use tracks::{Task, TrackCard};
@@ -42,7 +42,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     let class = classes!("bench", is_hidden.then_some("is-lesson-hidden"));
     let show_lesson = html! {
         <button type="button" class="button is-quiet lesson-toggle" hidden={!is_hidden} onclick={&on_toggle}>
-            <Icon icon={IconKind::Book} /><span>{ say::lesson::SHOW }</span>
+            <Icon icon={IconKind::Book} /><span>{ texts::lesson::SHOW }</span>
         </button>
     };
     html! {
@@ -52,10 +52,10 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
             <main key="main" ref={&frame} id="content" {class} data-panel={panel.slug()}>
                 <div key="lesson" class="bench-lesson" hidden={is_hidden}>
                     <button type="button" class="button is-quiet is-small lesson-toggle" onclick={&on_toggle}>
-                        <Icon icon={IconKind::Left} /><span>{ say::lesson::HIDE }</span>
+                        <Icon icon={IconKind::Left} /><span>{ texts::lesson::HIDE }</span>
                     </button>
                     { panes.lesson() }
-                    <nav class="lesson-next" aria-label={say::UP_NEXT}>{ for next_task(track, task).map(next_link) }</nav>
+                    <nav class="lesson-next" aria-label={texts::UP_NEXT}>{ for next_task(track, task).map(next_link) }</nav>
                 </div>
                 <Splitter key="splitter" frame={frame.clone()} />
                 { workspace(&panes, show_lesson, &results, &run_view) }

@@ -10,7 +10,7 @@ use super::NotFound;
 use crate::components::{Header, Notice, NoticeLevel};
 use crate::hooks::{FetchState, use_track};
 use crate::services::AppServices;
-use crate::strings::{common, not_found, task as say};
+use crate::strings::{common, not_found, task as texts};
 use layout::TaskLayout;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -36,14 +36,14 @@ pub fn TaskPage(props: &TaskPageProps) -> Html {
         FetchState::Loading => html! {
             <>
                 <Header />
-                <main class="missing" id="content"><p class="quiet" role="status">{ say::LOADING }</p></main>
+                <main class="missing" id="content"><p class="quiet" role="status">{ texts::LOADING }</p></main>
             </>
         },
         FetchState::Failed(reason) => html! {
             <>
                 <Header />
                 <main class="missing" id="content">
-                    <Notice level={NoticeLevel::Error} title={say::FAILED} test_id="load-failed">
+                    <Notice level={NoticeLevel::Error} title={texts::FAILED} test_id="load-failed">
                         <p>{ reason }</p>
                         <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>{ common::RETRY }</button>
                     </Notice>

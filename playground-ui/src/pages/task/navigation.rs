@@ -3,7 +3,7 @@
 use crate::components::{Icon, IconKind};
 use crate::route::Route;
 use crate::state::Panel;
-use crate::strings::task as say;
+use crate::strings::task as texts;
 use tracks::{Task, TrackCard};
 use yew::prelude::*;
 use yew_router::prelude::Link;
@@ -18,7 +18,7 @@ pub fn tabs(selected: Panel, on_select: &Callback<Panel>) -> Html {
         }
     };
     html! {
-        <nav key="tabs" class="tabs" aria-label={say::TABS_LABEL}>{ for Panel::ALL.into_iter().zip(say::TABS).map(tab) }</nav>
+        <nav key="tabs" class="tabs" aria-label={texts::TABS_LABEL}>{ for Panel::ALL.into_iter().zip(texts::TABS).map(tab) }</nav>
     }
 }
 
@@ -38,10 +38,10 @@ pub fn breadcrumbs(track: &TrackCard, task: &Task) -> Html {
     html! {
         <nav class="crumbs" aria-label={track.title.clone()}>
             <Link<Route> to={Route::track(&track.slug)} classes="crumb-track">{ track.title.clone() }</Link<Route>>
-            { for task_link(position.checked_sub(1), say::PREVIOUS, IconKind::Left) }
+            { for task_link(position.checked_sub(1), texts::PREVIOUS, IconKind::Left) }
             <span class="crumb-task"><span class="figure">{ position + 1 }{ "/" }{ track.tasks.len() }</span>{ " " }
                 <span class="crumb-title">{ task.card.title.clone() }</span></span>
-            { for task_link(Some(position + 1), say::NEXT, IconKind::Right) }
+            { for task_link(Some(position + 1), texts::NEXT, IconKind::Right) }
         </nav>
     }
 }
@@ -55,7 +55,7 @@ pub fn next_task(track: &TrackCard, task: &Task) -> Option<(Route, AttrValue)> {
 pub fn next_link((to, title): (Route, AttrValue)) -> Html {
     html! {
         <Link<Route> {to} classes="next-link">
-            <span class="quiet">{ say::UP_NEXT }</span><span>{ title }</span><Icon icon={IconKind::Right} />
+            <span class="quiet">{ texts::UP_NEXT }</span><span>{ title }</span><Icon icon={IconKind::Right} />
         </Link<Route>>
     }
 }
