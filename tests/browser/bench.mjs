@@ -50,7 +50,7 @@ async function timeRunInWorker(page, request) {
     const boot = `onmessage = ({ data }) => {
       if (data instanceof WebAssembly.Module) { wasm_bindgen.initSync({ module: data }); return; }
       const start = performance.now();
-      wasm_bindgen.answer(data);
+      wasm_bindgen.handleRequest(data);
       postMessage((performance.now() - start) / 1000);
     };`;
     const worker = new Worker(URL.createObjectURL(new Blob([glue, boot], { type: "text/javascript" })));

@@ -24,7 +24,7 @@ self.onmessage = async ({ data: module }) => {
     const { memory } = await wasm_bindgen({ module_or_path: module });
     self.onmessage = ({ data }) => {
       try {
-        wasm_bindgen.answer(data);
+        wasm_bindgen.handleRequest(data);
         self.postMessage({ finished: memory.buffer.byteLength });
       } catch (error) {
         reportCrash(error);

@@ -48,8 +48,8 @@ fn main() {
 }
 
 /// Handles one request, and posts each response as soon as it is ready.
-#[wasm_bindgen]
-pub fn answer(request: &[u8]) {
+#[wasm_bindgen(js_name = handleRequest)]
+pub fn handle_request(request: &[u8]) {
     let post: &mut ResponseSink<'_> = &mut |response| post(&response);
     match postcard::from_bytes(request) {
         Ok(request) => SESSION.with_borrow_mut(|session| session.handle(request, post)),
