@@ -34,6 +34,6 @@ fn render_route(route: Route) -> Html {
             let key = format!("{track}/{task}");
             html! { <TaskPage {key} {track} {task} /> }
         }
-        Route::NotFound => html! { <NotFound key="missing" /> },
+        Route::NotFound => html! { <NotFound key="not-found" /> },
     }
 }

@@ -32,7 +32,7 @@ pub fn CheckRow(props: &CheckRowProps) -> Html {
         <li class={classes!("check", class)} data-check={name.clone()} data-outcome={slug}>
             <span class="verdict"><Icon {icon} /><span>{ label }</span></span>
             <div class="check-text">
-                <p class="check-demand" title={description.clone()}><code>{ name.clone() }</code>
+                <p class="check-description" title={description.clone()}><code>{ name.clone() }</code>
                     if matches!(outcome, Outcome::Fail { .. }) {
                         { " " }<span>{ description }</span>
                     }

@@ -33,9 +33,9 @@ pub fn EventDetails(props: &EventDetailsProps) -> Html {
     let summary = describer.summary(id);
     html! {
         <section class="details" aria-label={texts::DETAILS} data-test="details">
-            <div key="story" class="details-story">
+            <div key="summary" class="details-summary">
                 <h3>{ summary.description }</h3>
-                <p class="quiet figure">{ event.at.to_string() }{ ", " }{ texts::event_number(id.0) }</p>
+                <p class="quiet numeric">{ event.at.to_string() }{ ", " }{ texts::event_number(id.0) }</p>
                 { properties(props, id) }
                 <ul class="details-links">
                     { for event.cause.map(|cause| event_link(props, texts::CAUSED_BY, cause)) }
@@ -43,7 +43,7 @@ pub fn EventDetails(props: &EventDetailsProps) -> Html {
                     { for consequences(props, id).into_iter().map(|next| event_link(props, texts::LEADS_TO, next)) }
                 </ul>
             </div>
-            <div key="inside" class="details-inside">
+            <div key="content" class="details-content">
                 { body(props, id) }
                 <Variables key="variables" ..props.clone() />
             </div>
@@ -60,7 +60,7 @@ fn event_link(props: &EventDetailsProps, name: &'static str, to: EventId) -> Htm
         <li key={format!("{name}{}", to.0)}>
             <span class="quiet">{ name }</span>
             <button type="button" class="link" data-event-link={to.0.to_string()} onclick={on_click}>
-                <span class="figure">{ at }</span>{ " " }{ summary.description }
+                <span class="numeric">{ at }</span>{ " " }{ summary.description }
             </button>
         </li>
     }
@@ -75,7 +75,7 @@ fn properties(props: &EventDetailsProps, id: EventId) -> Html {
         html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
     };
     html! {
-        <dl class="details-facts" data-test="event-facts">{ for properties.into_iter().map(property) }</dl>
+        <dl class="details-properties" data-test="event-facts">{ for properties.into_iter().map(property) }</dl>
     }
 }
 
@@ -157,7 +157,7 @@ fn node_variables((name, variables): &(String, Vec<Variable>), open: bool) -> Ht
     };
     html! {
         <details key={name.clone()} {open}>
-            <summary>{ texts::VARIABLES }{ " " }<span class="event-who">{ name.clone() }</span></summary>
+            <summary>{ texts::VARIABLES }{ " " }<span class="event-process">{ name.clone() }</span></summary>
             if variables.is_empty() {
                 <p class="quiet">{ texts::VARIABLES_NONE }</p>
             } else {

@@ -38,7 +38,7 @@ fn DiagnosticRow(props: &DiagnosticRowProps) -> Html {
     let line = diagnostic.line().filter(|_| diagnostic.origin == Origin::Program);
     html! {
         <li {class} data-test="diagnostic" data-severity={slug} data-line={line.map(|line| line.to_string())}>
-            <p class="diagnostic-says">{ diagnostic.message.clone() }
+            <p class="diagnostic-message">{ diagnostic.message.clone() }
                 if diagnostic.count > 1 {
                     { " " }<span class="quiet">{ format!("({})", texts::times(diagnostic.count)) }</span>
                 }
@@ -60,7 +60,7 @@ fn location(props: &DiagnosticRowProps, line: Option<u32>) -> Html {
 fn given_location(frame: &TracebackFrame) -> Html {
     let file = frame.file.as_deref().unwrap_or_default();
     html! {
-        <p class="diagnostic-place" data-test="given-line">
+        <p class="diagnostic-location" data-test="given-line">
             <span class="diagnostic-line">{ format!("{file}, {}", texts::line(frame.line)) }</span>
             <code>{ frame.code.clone() }</code>
         </p>
@@ -72,7 +72,7 @@ fn program_location(props: &DiagnosticRowProps, line: Option<u32>) -> Html {
     let editor = props.editor.clone();
     let on_click = Callback::from(move |_: MouseEvent| editor.go_to(line));
     html! {
-        <button type="button" class="diagnostic-place" data-test="line-link" onclick={on_click}>
+        <button type="button" class="diagnostic-location" data-test="line-link" onclick={on_click}>
             <span class="diagnostic-line">{ texts::line(line) }</span>
             if let Some(function) = &frame.function {
                 <span>{ texts::in_function(function) }</span>

@@ -38,7 +38,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 { tool(texts::ZOOM_OUT, IconKind::Minus, ViewportChange::Zoom(1.0 / 0.6, 0.5)) }
                 { tool(texts::FIT_ALL, IconKind::FitAll, ViewportChange::FitAll) }
             </div>
-            <div class="switch is-words" role="group" aria-label={texts::AXIS}>
+            <div class="switch has-text" role="group" aria-label={texts::AXIS}>
                 { axis(texts::BY_TIME, Axis::Time) }
                 { axis(texts::BY_ORDER, Axis::Order) }
             </div>
@@ -68,7 +68,7 @@ pub fn Legend(props: &LegendProps) -> Html {
                 { legend_entry(texts::LEGEND_FAULT, html! { <g class="fault is-lane"><rect x="1" y="2" width="24" height="8" /></g> }) }
             }
             if has(|trace_index| trace_index.faults.iter().any(|fault| fault.extent == FaultExtent::Instant)) {
-                { legend_entry(texts::LEGEND_INSTANT_FAULT, stroke("stroke is-strike", "M14.5 0l-5.500 7h3.500l-1 5 5.500-7.500h-3.500z")) }
+                { legend_entry(texts::LEGEND_INSTANT_FAULT, stroke("stroke is-instant-fault", "M14.5 0l-5.500 7h3.500l-1 5 5.500-7.500h-3.500z")) }
             }
         </ul>
     }
@@ -91,11 +91,11 @@ fn common_entries() -> Html {
                 { stroke("stroke is-request-head", "M24 6l-7-3v6z") }</> }) }
             { legend_entry(texts::LEGEND_LOST, html! { <>{ stroke("stroke is-lost", "M1 6h18") }
                 { stroke("stroke is-cross", "M16 2l8 8M16 10l8-8") }</> }) }
-            { legend_entry(texts::LEGEND_DUPLICATE, stroke("stroke is-copy", "M1 6h24")) }
+            { legend_entry(texts::LEGEND_DUPLICATE, stroke("stroke is-duplicate", "M1 6h24")) }
             { legend_entry(texts::LEGEND_OPERATION, html! { <rect class="bar-shape is-done" x="1" y="4" width="24" height="4" /> }) }
             { legend_entry(texts::LEGEND_UNANSWERED, html! { <rect class="bar-shape is-open" x="1" y="5" width="24" height="1.5" /> }) }
             { legend_entry(texts::LEGEND_DOWN, html! { <rect class="bar-shape is-down" x="1" y="1" width="24" height="10" /> }) }
-            { legend_entry(texts::LEGEND_ERROR, stroke("stroke is-trouble", "M13 1l6 10h-12z")) }
+            { legend_entry(texts::LEGEND_ERROR, stroke("stroke is-program-error", "M13 1l6 10h-12z")) }
             { legend_entry(texts::LEGEND_WITNESS, stroke("stroke is-witness-mark", "M13 1l5 5-5 5-5-5z")) }
         </>
     }
@@ -104,10 +104,10 @@ fn common_entries() -> Html {
 fn connection_entries() -> Html {
     html! {
         <>
-            { legend_entry(texts::LEGEND_SEGMENT, html! { <>{ stroke("stroke is-piece", "M1 6h17") }
-                { stroke("stroke is-piece-head", "M24 6l-7-3v6z") }</> }) }
+            { legend_entry(texts::LEGEND_SEGMENT, html! { <>{ stroke("stroke is-segment", "M1 6h17") }
+                { stroke("stroke is-segment-head", "M24 6l-7-3v6z") }</> }) }
             { legend_entry(texts::LEGEND_CONNECTED, html! { <rect class="bar-shape is-connected" x="1" y="3" width="24" height="6" /> }) }
-            { legend_entry(texts::LEGEND_REFUSED, stroke("stroke is-break", "M9 2l8 8M9 10l8-8")) }
+            { legend_entry(texts::LEGEND_REFUSED, stroke("stroke is-connection-failure", "M9 2l8 8M9 10l8-8")) }
         </>
     }
 }

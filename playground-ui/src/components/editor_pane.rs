@@ -132,10 +132,10 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
 
 fn status_line(props: &EditorPaneProps) -> Html {
     let (class, message) = match props.notice {
-        _ if props.file.is_some() => ("editor-remark", texts::GIVEN_TITLE),
-        Some(EditorNotice::Reset) => ("editor-remark", texts::RESET_DONE),
-        None if props.saved => ("editor-remark", texts::SAVED),
-        None => ("editor-remark is-raised", texts::NOT_SAVED),
+        _ if props.file.is_some() => ("editor-status", texts::GIVEN_TITLE),
+        Some(EditorNotice::Reset) => ("editor-status", texts::RESET_DONE),
+        None if props.saved => ("editor-status", texts::SAVED),
+        None => ("editor-status is-unsaved", texts::NOT_SAVED),
     };
     html! { <div key="status" {class} role="status" data-test="editor-remark"><span>{ message }</span></div> }
 }

@@ -48,7 +48,7 @@ pub fn EventTable(props: &EventTableProps) -> Html {
                 on_change={props.on_action.reform(RunViewAction::Filter)} />
             <div key="head" class="events-head" aria-hidden="true">
                 <span>{ texts::COLUMN_TIME }</span><span>{ texts::COLUMN_PROCESS }</span><span>{ texts::COLUMN_EVENT }</span>
-                <span class="figure">{ texts::event_count(rows.len(), total) }</span>
+                <span class="numeric">{ texts::event_count(rows.len(), total) }</span>
             </div>
             <div key="frame" ref={frame} class="events-frame" role="grid" tabindex="0" aria-label={texts::TABLE}
                 aria-rowcount={rows.len().to_string()} aria-activedescendant={props.selected.map(row_id)}
@@ -89,8 +89,8 @@ fn row(props: &EventTableProps, rows: &[EventId], index: usize) -> Html {
             aria-selected={selected.to_string()} data-event={id.0.to_string()} data-witness={witness.to_string()}
             onclick={select}>
             <span role="gridcell" class="event-time">{ format_ms(event.at) }</span>
-            <span role="gridcell" class="event-who">{ summary.process }</span>
-            <span role="gridcell" class="event-what">{ summary.description }</span>
+            <span role="gridcell" class="event-process">{ summary.process }</span>
+            <span role="gridcell" class="event-description">{ summary.description }</span>
         </div>
     }
 }

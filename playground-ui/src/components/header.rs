@@ -76,9 +76,9 @@ fn accepts_shortcuts(target: &Element) -> bool {
 #[component]
 fn Logo() -> Html {
     html! {
-        <svg class="mark" viewBox="0 0 32 32" aria-hidden="true" focusable="false">
-            <path class="mark-link" d="M8 8v16M8 8l9 3M8 24l9-3" />
-            <path class="mark-cut" d="M21 3l-4 9 5 4-5 5 3 8" />
+        <svg class="logo" viewBox="0 0 32 32" aria-hidden="true" focusable="false">
+            <path class="logo-link" d="M8 8v16M8 8l9 3M8 24l9-3" />
+            <path class="logo-cut" d="M21 3l-4 9 5 4-5 5 3 8" />
             <circle cx="8" cy="8" r="4" /><circle cx="8" cy="24" r="4" /><circle cx="26" cy="16" r="4" />
         </svg>
     }

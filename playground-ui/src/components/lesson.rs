@@ -109,7 +109,7 @@ fn SolutionSection(props: &LessonProps) -> Html {
             if is_shown {
                 <SolutionText key="text" ..props.clone() />
             }
-            <Dialog key="ask" title={texts::SOLUTION_CONFIRM_TITLE} open={solution == SolutionVisibility::Confirming} test_id="solution-dialog"
+            <Dialog key="confirm" title={texts::SOLUTION_CONFIRM_TITLE} open={solution == SolutionVisibility::Confirming} test_id="solution-dialog"
                 on_close={close_callback(props)}>
                 <p>{ texts::SOLUTION_WARNING }</p>
                 <p class="dialog-buttons">

@@ -33,9 +33,9 @@ pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
         html! { <option key={index} selected={index == selected_index}>{ option_label(choice) }</option> }
     };
     html! {
-        <div class="company">
-            <label for="company" title={texts::TITLE}>{ texts::LABEL }</label>
-            <select id="company" class="field" data-test="company" onchange={on_select}>
+        <div class="node-programs">
+            <label for="node-programs" title={texts::TITLE}>{ texts::LABEL }</label>
+            <select id="node-programs" class="field" data-test="company" onchange={on_select}>
                 { for choices.iter().enumerate().map(option) }
             </select>
         </div>

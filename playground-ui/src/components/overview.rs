@@ -65,9 +65,9 @@ fn shapes(strip: &Overview) -> Html {
         <>
             <g>{ for strip.faults.iter().map(|at| span("overview-fault", *at, 5.0)) }</g>
             <path class="overview-density" d={strip.density.clone()} />
-            <g>{ for strip.errors.iter().map(|x| line("overview-trouble", *x)) }</g>
+            <g>{ for strip.errors.iter().map(|x| line("overview-error", *x)) }</g>
             <g>{ for strip.witness.iter().map(|x| line("overview-witness", *x)) }</g>
-            { span("overview-window", strip.window, HEIGHT) }
+            { span("overview-viewport", strip.window, HEIGHT) }
         </>
     }
 }

@@ -45,12 +45,12 @@ pub fn Results(props: &ResultsProps) -> Html {
                         next={props.next.clone()} on_stop={&props.on_stop} on_keep_waiting={&props.on_keep_waiting} />
                 </div>
                 if is_idle {
-                    <Requirements key="before" task={Rc::clone(&props.task)} runs={runs.clone()} />
+                    <Requirements key="requirements" task={Rc::clone(&props.task)} runs={runs.clone()} />
                 } else {
                     <ScenarioList key="scenarios" ..props.clone() />
                 }
             </div>
-            <p key="live" class="for-ears" role="status">{ announcement(runs) }</p>
+            <p key="live" class="visually-hidden" role="status">{ announcement(runs) }</p>
         </section>
     }
 }
@@ -78,7 +78,7 @@ fn StatusCounts(props: &StatusCountsProps) -> Html {
     let badge = |(status, icon, class, label): (ScenarioStatus, IconKind, &'static str, &'static str)| {
         let count = props.runs.count(status);
         (count > 0).then(|| {
-            html! { <span key={class} class={classes!("tally", class)}><Icon {icon} />{ format!("{count} {label}") }</span> }
+            html! { <span key={class} class={classes!("status-count", class)}><Icon {icon} />{ format!("{count} {label}") }</span> }
         })
     };
     let badges = [
@@ -86,7 +86,7 @@ fn StatusCounts(props: &StatusCountsProps) -> Html {
         (ScenarioStatus::Failed, IconKind::Fail, "is-fail", texts::FAIL),
         (ScenarioStatus::Unknown, IconKind::Unknown, "is-unknown", texts::UNKNOWN),
     ];
-    html! { <p class="tallies" aria-hidden="true">{ for badges.into_iter().filter_map(badge) }</p> }
+    html! { <p class="status-counts" aria-hidden="true">{ for badges.into_iter().filter_map(badge) }</p> }
 }
 
 #[component]
@@ -99,9 +99,9 @@ fn Requirements(props: &RequirementsProps) -> Html {
         Submission::FaultSchedule => texts::FAULT_SCHEDULE_INTRO,
     };
     html! {
-        <div class="before">
+        <div class="requirements">
             <p class="quiet">{ introduction }</p>
-            <ul class="demands" data-test="demands">{ for props.task.checks.iter().map(check) }</ul>
+            <ul class="required-checks" data-test="demands">{ for props.task.checks.iter().map(check) }</ul>
             <h3>{ texts::SCENARIOS }</h3>
             if props.runs.scenarios.is_empty() {
                 <p class="quiet">{ texts::SCENARIOS_LOADING }</p>

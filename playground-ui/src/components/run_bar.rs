@@ -66,14 +66,14 @@ pub fn SeedField(props: &SeedFieldProps) -> Html {
         <div class="seed">
             <label for="seed" title={texts::SEED_TITLE}>{ texts::SEED }</label>
             <input id="seed" type="text" inputmode="numeric" autocomplete="off" class="field" data-test="seed-input"
-                aria-invalid={is_invalid.to_string()} aria-describedby={is_invalid.then_some("seed-wrong")}
+                aria-invalid={is_invalid.to_string()} aria-describedby={is_invalid.then_some("seed-error")}
                 value={props.text.clone()} oninput={on_input} onkeydown={on_key_down} />
             <button type="button" class="button is-quiet is-square" data-test="new-seed" aria-label={texts::NEW_SEED}
                 title={texts::NEW_SEED} onclick={on_randomize}><Icon icon={IconKind::Random} /></button>
             <button type="button" class="button is-quiet is-square" data-test="same-seed" aria-label={texts::LAST_SEED}
                 title={texts::LAST_SEED} disabled={restorable.is_none()} onclick={on_restore}><Icon icon={IconKind::Repeat} /></button>
             if is_invalid {
-                <span id="seed-wrong" class="seed-wrong" role="alert">{ texts::SEED_INVALID }</span>
+                <span id="seed-error" class="seed-error" role="alert">{ texts::SEED_INVALID }</span>
             }
         </div>
     }
@@ -102,17 +102,17 @@ pub struct RunProgressProps {
 pub fn RunProgress(props: &RunProgressProps) -> Html {
     let runs = &props.runs;
     let (class, message) = match &runs.status {
-        RunStatus::Idle => ("meter", texts::IDLE.to_owned()),
-        RunStatus::Requested => ("meter is-busy", texts::LOADING.to_owned()),
-        RunStatus::Running { done, total } => ("meter is-busy", texts::progress(*done, *total)),
-        RunStatus::Finished { .. } if props.is_changed => ("meter", texts::CHANGED.to_owned()),
+        RunStatus::Idle => ("run-progress", texts::IDLE.to_owned()),
+        RunStatus::Requested => ("run-progress is-busy", texts::LOADING.to_owned()),
+        RunStatus::Running { done, total } => ("run-progress is-busy", texts::progress(*done, *total)),
+        RunStatus::Finished { .. } if props.is_changed => ("run-progress", texts::CHANGED.to_owned()),
         RunStatus::Finished { outcome: JobOutcome::Completed, passed: true } => {
-            ("meter is-passed", texts::PASSED.to_owned())
+            ("run-progress is-passed", texts::PASSED.to_owned())
         }
         RunStatus::Finished { .. } => {
             match runs.count(ScenarioStatus::Failed) + runs.count(ScenarioStatus::Unknown) {
-                0 => ("meter", String::new()),
-                count => ("meter is-failed", texts::failed(count)),
+                0 => ("run-progress", String::new()),
+                count => ("run-progress is-failed", texts::failed(count)),
             }
         }
     };

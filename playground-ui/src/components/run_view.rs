@@ -37,13 +37,13 @@ pub fn RunView(props: &RunViewProps) -> Html {
             <header key="head" class="pane-head">
                 <h2>{ texts::TITLE }</h2>
                 <p class="pane-note">{ run.report.title.clone() }{ ", " }{ texts::SEED }{ " " }
-                    <span class="figure">{ run.report.seed }</span></p>
+                    <span class="numeric">{ run.report.seed }</span></p>
             </header>
             <div key="bar" class="run-view-bar">
                 { for run_view.witness.iter().map(|cursor| witness_bar(cursor, &run.report, on_action)) }
             </div>
             <div key="body" class="run-view-body">
-                <div key="picture" class="run-view-picture">
+                <div key="diagram" class="run-view-diagram">
                     <OverviewStrip key="overview" run={run.clone()} viewport={run_view.viewport}
                         witness={witness.clone()} {on_action} />
                     <Diagram key="diagram" run_view={run_view.clone()} {on_action} />
@@ -71,7 +71,7 @@ fn witness_bar(cursor: &WitnessCursor, report: &SharedReport, on_action: &Callba
         <div class="witness-bar" role="group" data-test="witness-bar">
             <Icon icon={IconKind::Pin} />
             <p><code>{ check.clone() }</code>{ " " }{ reason }</p>
-            <span class="figure">{ texts::witness(position + 1, events.len()) }</span>
+            <span class="numeric">{ texts::witness(position + 1, events.len()) }</span>
             <button type="button" class="button is-small" data-test="witness-previous" disabled={*position == 0}
                 onclick={emit(RunViewAction::StepWitness(false))}><Icon icon={IconKind::Left} />{ texts::WITNESS_PREVIOUS }</button>
             <button type="button" class="button is-small" data-test="witness-next" disabled={position + 1 >= events.len()}

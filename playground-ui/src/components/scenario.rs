@@ -121,7 +121,7 @@ pub struct ScenarioPreviewProps {
 pub fn ScenarioPreview(props: &ScenarioPreviewProps) -> Html {
     let check = |name: &String| html! { <li key={name.clone()}><code>{ name.clone() }</code></li> };
     html! {
-        <li class="scenario is-before" data-scenario={props.info.name.clone()} data-outcome="not-run">
+        <li class="scenario is-preview" data-scenario={props.info.name.clone()} data-outcome="not-run">
             <span class="scenario-title">{ props.info.title.clone() }</span>
             <ul class="names">{ for props.info.checks.iter().map(check) }</ul>
         </li>

@@ -29,7 +29,7 @@ pub fn SimilarMistakes(props: &SimilarMistakesProps) -> Html {
     }
     let item = |explanation: &String| html! { <li key={explanation.clone()}>{ explanation.clone() }</li> };
     html! {
-        <details class="alike" data-test="alike">
+        <details class="similar-mistakes" data-test="alike">
             <summary>{ texts::offer(explanations.len()) }</summary>
             <ul>{ for explanations.iter().map(item) }</ul>
         </details>

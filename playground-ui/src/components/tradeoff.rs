@@ -20,7 +20,7 @@ pub fn TradeoffChart(props: &TradeoffChartProps) -> Html {
     let row = |figure: &Figure| {
         let is_within_limit = figure.at_most.is_none_or(|limit| figure.value <= limit);
         html! {
-            <div key={figure.name.clone()} class={classes!("figure-row", (!is_within_limit).then_some("is-over"))}>
+            <div key={figure.name.clone()} class={classes!("figure-row", (!is_within_limit).then_some("is-over-limit"))}>
                 <dt>{ figure.name.clone() }</dt>
                 <dd>{ texts::value(figure) }</dd>
             </div>

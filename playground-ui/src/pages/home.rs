@@ -118,7 +118,7 @@ fn TrackRow(props: &TrackRowProps) -> Html {
         <article class="track" data-track={track.slug.clone()}>
             <header class="track-head">
                 <h3><Link<Route> to={Route::track(&track.slug)}>{ track.title.clone() }</Link<Route>></h3>
-                <p class="track-progress figure">{ texts::progress(solved, track.tasks.len()) }</p>
+                <p class="track-progress numeric">{ texts::progress(solved, track.tasks.len()) }</p>
                 <p class="track-blurb">{ track.summary.clone() }</p>
             </header>
             <ol class="tasks">
@@ -152,11 +152,11 @@ pub fn TaskRow(props: &TaskRowProps) -> Html {
     html! {
         <li class="task" data-task={format!("{track}/{}", task.slug)} data-solved={progress.is_solved().to_string()}>
             <Link<Route> to={Route::task(track, &task.slug)} classes="task-link">
-                <span class="task-number figure">{ *number }</span>
+                <span class="task-number numeric">{ *number }</span>
                 <span class="task-title">{ task.title.clone() }</span>
-                <span class="task-facts">
+                <span class="task-meta">
                     <Level level={task.level} />
-                    <span class="figure">{ texts::minutes(task.minutes) }</span>
+                    <span class="numeric">{ texts::minutes(task.minutes) }</span>
                 </span>
                 <span {class}>{ for icon.map(|icon| html! { <Icon {icon} /> }) }<span>{ label }</span></span>
             </Link<Route>>

@@ -19,7 +19,7 @@ pub fn NotFound(props: &NotFoundProps) -> Html {
     html! {
         <>
             <Header />
-            <main class="missing" id="content" data-test="missing">
+            <main class="status-page" id="content" data-test="missing">
                 <h1 id={HEADING_ID} tabindex="-1">{ texts::TITLE }</h1>
                 <p>{ props.message.clone() }</p>
                 <p><Link<Route> to={Route::Home} classes="button is-primary">{ texts::HOME }</Link<Route>></p>

@@ -26,13 +26,13 @@ pub fn TrackPage(props: &TrackPageProps) -> Html {
         FetchState::Loading => html! {
             <>
                 <Header />
-                <main class="missing" id="content"><p class="quiet" role="status">{ task::LOADING }</p></main>
+                <main class="status-page" id="content"><p class="quiet" role="status">{ task::LOADING }</p></main>
             </>
         },
         FetchState::Failed(reason) => html! {
             <>
                 <Header />
-                <main class="missing" id="content">
+                <main class="status-page" id="content">
                     <Notice level={NoticeLevel::Error} title={texts::FAILED} test_id="load-failed">
                         <p>{ reason }</p>
                         <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>{ common::RETRY }</button>

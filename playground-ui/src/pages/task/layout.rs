@@ -39,7 +39,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     use_scroll_to_results(&controller, &results);
     let panes = Panes { track, task, controller: &controller, editor: &editor };
     let panel = controller.state.panel;
-    let class = classes!("bench", is_hidden.then_some("is-lesson-hidden"));
+    let class = classes!("task-layout", is_hidden.then_some("is-lesson-hidden"));
     let show_lesson = html! {
         <button type="button" class="button is-quiet lesson-toggle" hidden={!is_hidden} onclick={&on_toggle}>
             <Icon icon={IconKind::Book} /><span>{ texts::lesson::SHOW }</span>
@@ -50,7 +50,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
             <Header key="header">{ breadcrumbs(track, task) }</Header>
             { tabs(panel, &controller.on_action.reform(TaskAction::ShowPanel)) }
             <main key="main" ref={&frame} id="content" {class} data-panel={panel.slug()}>
-                <div key="lesson" class="bench-lesson" hidden={is_hidden}>
+                <div key="lesson" class="lesson-column" hidden={is_hidden}>
                     <button type="button" class="button is-quiet is-small lesson-toggle" onclick={&on_toggle}>
                         <Icon icon={IconKind::Left} /><span>{ texts::lesson::HIDE }</span>
                     </button>
@@ -73,15 +73,15 @@ fn workspace(panes: &Panes<'_>, show_lesson: Html, results: &NodeRef, run_view: 
         })
     };
     html! {
-        <div key="workspace" class="bench-work">
+        <div key="workspace" class="workspace">
             // On a narrow screen, the lesson's heading is hidden while another panel is shown.
             <h1 key="title" class="narrow-title">{ panes.task.card.title.clone() }</h1>
-            <div key="toolbar" class="bench-top">{ show_lesson }{ panes.run_bar() }</div>
-            <div key="panes" class="bench-desk">
+            <div key="toolbar" class="workspace-toolbar">{ show_lesson }{ panes.run_bar() }</div>
+            <div key="panes" class="workspace-panes">
                 { panes.editor() }
-                <div key="results" ref={results} class="bench-results">{ panes.results(on_show) }</div>
+                <div key="results" ref={results} class="workspace-results">{ panes.results(on_show) }</div>
             </div>
-            <div key="run" ref={run_view} class="bench-run">{ panes.run_view() }</div>
+            <div key="run" ref={run_view} class="workspace-run">{ panes.run_view() }</div>
         </div>
     }
 }

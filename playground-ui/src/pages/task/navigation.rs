@@ -30,7 +30,7 @@ pub fn breadcrumbs(track: &TrackCard, task: &Task) -> Html {
             let title = format!("{name}: {}", card.title);
             html! {
                 <Link<Route> key={name} to={Route::task(&track.slug, &card.slug)} classes="button is-quiet is-square neighbour">
-                    <Icon {icon} /><span class="for-ears">{ title }</span>
+                    <Icon {icon} /><span class="visually-hidden">{ title }</span>
                 </Link<Route>>
             }
         })
@@ -39,7 +39,7 @@ pub fn breadcrumbs(track: &TrackCard, task: &Task) -> Html {
         <nav class="crumbs" aria-label={track.title.clone()}>
             <Link<Route> to={Route::track(&track.slug)} classes="crumb-track">{ track.title.clone() }</Link<Route>>
             { for task_link(position.checked_sub(1), texts::PREVIOUS, IconKind::Left) }
-            <span class="crumb-task"><span class="figure">{ position + 1 }{ "/" }{ track.tasks.len() }</span>{ " " }
+            <span class="crumb-task"><span class="numeric">{ position + 1 }{ "/" }{ track.tasks.len() }</span>{ " " }
                 <span class="crumb-title">{ task.card.title.clone() }</span></span>
             { for task_link(Some(position + 1), texts::NEXT, IconKind::Right) }
         </nav>
