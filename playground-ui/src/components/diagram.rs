@@ -34,9 +34,10 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     html! {
         <div class="diagram">
             <Toolbar key="tools" axis={run_view.axis} on_action={on_action.clone()} />
-            <div key="frame" ref={node} class="diagram-frame" tabindex="0" role="application" aria-label={texts::DIAGRAM}
-                data-test="diagram" onkeydown={on_key_down} onpointerdown={pointer.on_down} onpointermove={pointer.on_move}
-                onpointerup={pointer.on_up} onpointerleave={pointer.on_leave}>
+            <div key="frame" ref={node} class="diagram-frame" tabindex="0" role="application"
+                aria-label={texts::DIAGRAM} data-test="diagram" onkeydown={on_key_down}
+                onpointerdown={pointer.on_down} onpointermove={pointer.on_move} onpointerup={pointer.on_up}
+                onpointerleave={pointer.on_leave}>
                 if let Some(run) = &run_view.run {
                     <SceneView scene={Rc::clone(&scene)} run={run.clone()} {width} />
                 }

@@ -18,7 +18,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     let tool = |name: &'static str, icon: IconKind, change: ViewportChange| {
         let on_click = props.on_action.reform(move |_: MouseEvent| RunViewAction::Move(change));
         html! {
-            <button key={name} type="button" class="button is-quiet is-square" aria-label={name} title={name} onclick={on_click}>
+            <button key={name} type="button" class="button is-quiet is-square" aria-label={name} title={name}
+                onclick={on_click}>
                 <Icon {icon} />
             </button>
         }
@@ -26,7 +27,9 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     let axis = |name: &'static str, axis: Axis| {
         let on_click = props.on_action.reform(move |_: MouseEvent| RunViewAction::Axis(axis));
         html! {
-            <button key={name} type="button" aria-pressed={(props.axis == axis).to_string()} onclick={on_click}>{ name }</button>
+            <button key={name} type="button" aria-pressed={(props.axis == axis).to_string()} onclick={on_click}>
+                { name }
+            </button>
         }
     };
     html! {
@@ -65,17 +68,21 @@ pub fn Legend(props: &LegendProps) -> Html {
                 { legend_entry(texts::LEGEND_LEFT, stroke("stroke is-leave", "M13 1v10")) }
             }
             if has(|trace_index| trace_index.faults.iter().any(|fault| fault.extent != FaultExtent::Instant)) {
-                { legend_entry(texts::LEGEND_FAULT, html! { <g class="fault is-lane"><rect x="1" y="2" width="24" height="8" /></g> }) }
+                { legend_entry(texts::LEGEND_FAULT,
+                    html! { <g class="fault is-lane"><rect x="1" y="2" width="24" height="8" /></g> }) }
             }
             if has(|trace_index| trace_index.faults.iter().any(|fault| fault.extent == FaultExtent::Instant)) {
-                { legend_entry(texts::LEGEND_INSTANT_FAULT, stroke("stroke is-instant-fault", "M14.5 0l-5.500 7h3.500l-1 5 5.500-7.500h-3.500z")) }
+                { legend_entry(texts::LEGEND_INSTANT_FAULT,
+                    stroke("stroke is-instant-fault", "M14.5 0l-5.500 7h3.500l-1 5 5.500-7.500h-3.500z")) }
             }
         </ul>
     }
 }
 
 fn legend_entry(label: &'static str, content: Html) -> Html {
-    html! { <li key={label}><svg viewBox="0 0 26 12" aria-hidden="true" focusable="false">{ content }</svg>{ label }</li> }
+    html! {
+        <li key={label}><svg viewBox="0 0 26 12" aria-hidden="true" focusable="false">{ content }</svg>{ label }</li>
+    }
 }
 
 fn stroke(class: &'static str, d: &'static str) -> Html {
@@ -92,9 +99,12 @@ fn common_entries() -> Html {
             { legend_entry(texts::LEGEND_LOST, html! { <>{ stroke("stroke is-lost", "M1 6h18") }
                 { stroke("stroke is-cross", "M16 2l8 8M16 10l8-8") }</> }) }
             { legend_entry(texts::LEGEND_DUPLICATE, stroke("stroke is-duplicate", "M1 6h24")) }
-            { legend_entry(texts::LEGEND_OPERATION, html! { <rect class="bar-shape is-done" x="1" y="4" width="24" height="4" /> }) }
-            { legend_entry(texts::LEGEND_UNANSWERED, html! { <rect class="bar-shape is-open" x="1" y="5" width="24" height="1.5" /> }) }
-            { legend_entry(texts::LEGEND_DOWN, html! { <rect class="bar-shape is-down" x="1" y="1" width="24" height="10" /> }) }
+            { legend_entry(texts::LEGEND_OPERATION,
+                html! { <rect class="bar-shape is-done" x="1" y="4" width="24" height="4" /> }) }
+            { legend_entry(texts::LEGEND_UNANSWERED,
+                html! { <rect class="bar-shape is-open" x="1" y="5" width="24" height="1.5" /> }) }
+            { legend_entry(texts::LEGEND_DOWN,
+                html! { <rect class="bar-shape is-down" x="1" y="1" width="24" height="10" /> }) }
             { legend_entry(texts::LEGEND_ERROR, stroke("stroke is-program-error", "M13 1l6 10h-12z")) }
             { legend_entry(texts::LEGEND_WITNESS, stroke("stroke is-witness-mark", "M13 1l5 5-5 5-5-5z")) }
         </>
@@ -106,7 +116,8 @@ fn connection_entries() -> Html {
         <>
             { legend_entry(texts::LEGEND_SEGMENT, html! { <>{ stroke("stroke is-segment", "M1 6h17") }
                 { stroke("stroke is-segment-head", "M24 6l-7-3v6z") }</> }) }
-            { legend_entry(texts::LEGEND_CONNECTED, html! { <rect class="bar-shape is-connected" x="1" y="3" width="24" height="6" /> }) }
+            { legend_entry(texts::LEGEND_CONNECTED,
+                html! { <rect class="bar-shape is-connected" x="1" y="3" width="24" height="6" /> }) }
             { legend_entry(texts::LEGEND_REFUSED, stroke("stroke is-connection-failure", "M9 2l8 8M9 10l8-8")) }
         </>
     }
@@ -115,7 +126,8 @@ fn connection_entries() -> Html {
 fn disk_entries() -> Html {
     html! {
         <>
-            { legend_entry(texts::LEGEND_DISK, html! { <>{ stroke("lane", "M1 3h24") }{ stroke("stroke is-disk", "M13 3v6") }</> }) }
+            { legend_entry(texts::LEGEND_DISK,
+                html! { <>{ stroke("lane", "M1 3h24") }{ stroke("stroke is-disk", "M13 3v6") }</> }) }
             { legend_entry(texts::LEGEND_SYNCED, html! { <>{ stroke("lane", "M1 2h24") }
                 { stroke("stroke is-synced", "M10.500 5h5v5h-5z") }</> }) }
         </>

@@ -35,7 +35,8 @@ pub fn Dialog(props: &DialogProps) -> Html {
     let on_close = props.on_close.reform(|_: Event| ());
     let on_click = props.on_close.reform(|_: MouseEvent| ());
     html! {
-        <dialog ref={node} class="dialog" aria-label={props.title.clone()} onclose={on_close} data-test={props.test_id.clone()}>
+        <dialog ref={node} class="dialog" aria-label={props.title.clone()} onclose={on_close}
+            data-test={props.test_id.clone()}>
             <div class="dialog-head">
                 <h2>{ props.title.clone() }</h2>
                 <button type="button" class="button is-quiet is-square" aria-label={common::CLOSE} onclick={on_click}>

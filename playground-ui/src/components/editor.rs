@@ -55,12 +55,16 @@ pub fn Editor(props: &EditorProps) -> Html {
         BundleStatus::Failed => "plain",
     };
     html! {
-        <div ref={frame} class="editor" data-test={if props.read_only { "given-code" } else { "editor" }} data-state={state}>
+        <div ref={frame} class="editor" data-test={if props.read_only { "given-code" } else { "editor" }}
+            data-state={state}>
             <div key="host" ref={host} class="editor-host" hidden={*bundle == BundleStatus::Failed} />
-            <p key="loading" class="editor-note" hidden={*bundle != BundleStatus::Loading} role="status">{ texts::LOADING }</p>
+            <p key="loading" class="editor-note" hidden={*bundle != BundleStatus::Loading} role="status">
+                { texts::LOADING }
+            </p>
             <p key="plain" class="editor-note" hidden={*bundle != BundleStatus::Failed}>{ texts::PLAIN }</p>
-            <textarea key="area" ref={area} class="editor-plain" hidden={*bundle != BundleStatus::Failed} aria-label={props.label.clone()}
-                readonly={props.read_only} spellcheck="false" autocomplete="off" oninput={on_input} onkeydown={on_key_down} />
+            <textarea key="area" ref={area} class="editor-plain" hidden={*bundle != BundleStatus::Failed}
+                aria-label={props.label.clone()} readonly={props.read_only} spellcheck="false" autocomplete="off"
+                oninput={on_input} onkeydown={on_key_down} />
         </div>
     }
 }

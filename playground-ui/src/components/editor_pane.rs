@@ -44,8 +44,9 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
     html! {
         <section class="pane editor-pane" aria-label={texts::TITLE}>
             <EditorBar key="bar" ..props.clone() />
-            <FunctionList key="functions" task={Rc::clone(&props.task)} program={&props.program} reference={props.reference.clone()}
-                on_toggle={props.on_action.reform(TaskAction::ToggleReference)} editor={props.editor.clone()} />
+            <FunctionList key="functions" task={Rc::clone(&props.task)} program={&props.program}
+                reference={props.reference.clone()} on_toggle={props.on_action.reform(TaskAction::ToggleReference)}
+                editor={props.editor.clone()} />
             <div key="program" class="editor-file" hidden={given.is_some()}>
                 <Editor text={props.program.clone()} label={texts::LABEL} {dark} marks={props.marks.clone()}
                     editor={props.editor.clone()} {on_event} />
@@ -53,7 +54,8 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
             if let Some(file) = given {
                 <div key={file.name.clone()} class="editor-file">
                     <Editor text={file.text.clone()} read_only=true label={texts::given_label(&file.name)} {dark}
-                        marks={Vec::new()} editor={(*given_editor).clone()} on_event={on_given_event(props, &file.text)} />
+                        marks={Vec::new()} editor={(*given_editor).clone()}
+                        on_event={on_given_event(props, &file.text)} />
                 </div>
             }
             { status_line(props) }
@@ -117,7 +119,8 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
     let tab = |file: Option<usize>, name: String, title: &'static str| {
         let on_click = props.on_action.reform(move |_: MouseEvent| TaskAction::ShowFile(file));
         html! {
-            <button key={name.clone()} type="button" class="file-tab" {title} aria-pressed={(props.file == file).to_string()}
+            <button key={name.clone()} type="button" class="file-tab" {title}
+                aria-pressed={(props.file == file).to_string()}
                 data-file={name.clone()} onclick={on_click}>{ name }</button>
         }
     };

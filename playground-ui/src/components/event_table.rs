@@ -47,7 +47,9 @@ pub fn EventTable(props: &EventTableProps) -> Html {
             <FilterBar key="filter" filter={props.filter.clone()} processes={props.run.report.trace.processes.clone()}
                 on_change={props.on_action.reform(RunViewAction::Filter)} />
             <div key="head" class="events-head" aria-hidden="true">
-                <span>{ texts::COLUMN_TIME }</span><span>{ texts::COLUMN_PROCESS }</span><span>{ texts::COLUMN_EVENT }</span>
+                <span>{ texts::COLUMN_TIME }</span>
+                <span>{ texts::COLUMN_PROCESS }</span>
+                <span>{ texts::COLUMN_EVENT }</span>
                 <span class="numeric">{ texts::event_count(rows.len(), total) }</span>
             </div>
             <div key="frame" ref={frame} class="events-frame" role="grid" tabindex="0" aria-label={texts::TABLE}

@@ -38,8 +38,9 @@ pub fn FunctionList(props: &FunctionListProps) -> Html {
                     <code>{ format!("{name}()") }</code>
                 </button>
                 if can_use_reference {
-                    <button type="button" class="function-switch" data-reference={name.clone()} title={texts::REFERENCE_TITLE}
-                        aria-label={texts::use_reference(name)} aria-pressed={is_reference.to_string()} onclick={on_switch}>
+                    <button type="button" class="function-switch" data-reference={name.clone()}
+                        title={texts::REFERENCE_TITLE} aria-label={texts::use_reference(name)}
+                        aria-pressed={is_reference.to_string()} onclick={on_switch}>
                         { if is_reference { texts::REFERENCE } else { texts::YOURS } }
                     </button>
                 }

@@ -109,11 +109,14 @@ fn SolutionSection(props: &LessonProps) -> Html {
             if is_shown {
                 <SolutionText key="text" ..props.clone() />
             }
-            <Dialog key="confirm" title={texts::SOLUTION_CONFIRM_TITLE} open={solution == SolutionVisibility::Confirming} test_id="solution-dialog"
+            <Dialog key="confirm" title={texts::SOLUTION_CONFIRM_TITLE}
+                open={solution == SolutionVisibility::Confirming} test_id="solution-dialog"
                 on_close={close_callback(props)}>
                 <p>{ texts::SOLUTION_WARNING }</p>
                 <p class="dialog-buttons">
-                    <button type="button" class="button" onclick={click(SolutionVisibility::Hidden)}>{ common::CANCEL }</button>
+                    <button type="button" class="button" onclick={click(SolutionVisibility::Hidden)}>
+                        { common::CANCEL }
+                    </button>
                     <button type="button" class="button is-primary" data-test="solution-yes"
                         onclick={click(SolutionVisibility::Shown)}>{ texts::SOLUTION_CONFIRM }</button>
                 </p>

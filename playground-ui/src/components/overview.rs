@@ -44,9 +44,13 @@ pub fn OverviewStrip(props: &OverviewProps) -> Html {
         })
     };
     html! {
-        <div ref={node} class="overview" title={texts::OVERVIEW} onpointerdown={on_pointer.clone()} onpointermove={on_pointer}>
-            <svg width={(GUTTER_WIDTH + width).to_string()} height={HEIGHT.to_string()} aria-hidden="true" focusable="false">
-                <svg x={GUTTER_WIDTH.to_string()} width={width.to_string()} height={HEIGHT.to_string()}>{ shapes(&strip) }</svg>
+        <div ref={node} class="overview" title={texts::OVERVIEW} onpointerdown={on_pointer.clone()}
+            onpointermove={on_pointer}>
+            <svg width={(GUTTER_WIDTH + width).to_string()} height={HEIGHT.to_string()} aria-hidden="true"
+                focusable="false">
+                <svg x={GUTTER_WIDTH.to_string()} width={width.to_string()} height={HEIGHT.to_string()}>
+                    { shapes(&strip) }
+                </svg>
             </svg>
         </div>
     }
@@ -55,7 +59,8 @@ pub fn OverviewStrip(props: &OverviewProps) -> Html {
 fn shapes(strip: &Overview) -> Html {
     let span = |class: &'static str, (left, right): (f64, f64), height: f64| {
         html! {
-            <rect {class} x={left.to_string()} y="0" width={(right - left).max(1.0).to_string()} height={height.to_string()} />
+            <rect {class} x={left.to_string()} y="0" width={(right - left).max(1.0).to_string()}
+                height={height.to_string()} />
         }
     };
     let line = |class: &'static str, x: f64| {

@@ -78,7 +78,11 @@ fn StatusCounts(props: &StatusCountsProps) -> Html {
     let badge = |(status, icon, class, label): (ScenarioStatus, IconKind, &'static str, &'static str)| {
         let count = props.runs.count(status);
         (count > 0).then(|| {
-            html! { <span key={class} class={classes!("status-count", class)}><Icon {icon} />{ format!("{count} {label}") }</span> }
+            html! {
+                <span key={class} class={classes!("status-count", class)}>
+                    <Icon {icon} />{ format!("{count} {label}") }
+                </span>
+            }
         })
     };
     let badges = [

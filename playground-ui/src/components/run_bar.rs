@@ -23,12 +23,14 @@ pub fn RunBar(props: &RunBarProps) -> Html {
     let RunBarProps { busy, can_run, on_run, on_stop, children } = props;
     html! {
         <div class="run-bar" data-test="run-bar" data-busy={busy.to_string()}>
-            <button key="run" type="button" class="button is-primary is-big" data-test="run-button" title={texts::RUN_TITLE}
-                aria-disabled={(*busy || !can_run).to_string()} onclick={on_run.reform(|_: MouseEvent| ())}>
+            <button key="run" type="button" class="button is-primary is-big" data-test="run-button"
+                title={texts::RUN_TITLE} aria-disabled={(*busy || !can_run).to_string()}
+                onclick={on_run.reform(|_: MouseEvent| ())}>
                 <Icon icon={IconKind::Play} /><span>{ texts::RUN }</span>
             </button>
-            <button key="stop" type="button" class="button is-stop is-big" data-test="stop-button" title={texts::STOP_TITLE}
-                aria-disabled={(!busy).to_string()} onclick={on_stop.reform(|_: MouseEvent| ())}>
+            <button key="stop" type="button" class="button is-stop is-big" data-test="stop-button"
+                title={texts::STOP_TITLE} aria-disabled={(!busy).to_string()}
+                onclick={on_stop.reform(|_: MouseEvent| ())}>
                 <Icon icon={IconKind::Stop} /><span>{ texts::STOP }</span>
             </button>
             { children.clone() }
@@ -71,7 +73,9 @@ pub fn SeedField(props: &SeedFieldProps) -> Html {
             <button type="button" class="button is-quiet is-square" data-test="new-seed" aria-label={texts::NEW_SEED}
                 title={texts::NEW_SEED} onclick={on_randomize}><Icon icon={IconKind::Random} /></button>
             <button type="button" class="button is-quiet is-square" data-test="same-seed" aria-label={texts::LAST_SEED}
-                title={texts::LAST_SEED} disabled={restorable.is_none()} onclick={on_restore}><Icon icon={IconKind::Repeat} /></button>
+                title={texts::LAST_SEED} disabled={restorable.is_none()} onclick={on_restore}>
+                <Icon icon={IconKind::Repeat} />
+            </button>
             if is_invalid {
                 <span id="seed-error" class="seed-error" role="alert">{ texts::SEED_INVALID }</span>
             }
@@ -123,7 +127,8 @@ pub fn RunProgress(props: &RunProgressProps) -> Html {
     html! {
         <div {class} data-test="meter">
             <span>{ message }</span>
-            <progress value={done.to_string()} max={total.to_string()} hidden={!runs.is_busy()} aria-label={texts::RUN} />
+            <progress value={done.to_string()} max={total.to_string()} hidden={!runs.is_busy()}
+                aria-label={texts::RUN} />
         </div>
     }
 }

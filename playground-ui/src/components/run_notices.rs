@@ -38,17 +38,20 @@ pub fn RunNotices(props: &RunNoticesProps) -> Html {
                 { slow_notice(props) }
             }
             if let RunStatus::Finished { outcome, .. } = &runs.status {
-                <OutcomeNotice key="outcome" outcome={outcome.clone()} seed={runs.config.as_ref().map_or(0, |config| config.seed)} />
+                <OutcomeNotice key="outcome" outcome={outcome.clone()}
+                    seed={runs.config.as_ref().map_or(0, |config| config.seed)} />
             }
             <SimilarMistakes key="similar-mistakes" task={Rc::clone(&props.task)} runs={runs.clone()} />
             if passed && !is_unassisted {
-                <Notice key="assisted" level={NoticeLevel::Info} title={assisted_pass_message(runs.config.as_ref())} test_id="held-in-company" />
+                <Notice key="assisted" level={NoticeLevel::Info}
+                    title={assisted_pass_message(runs.config.as_ref())} test_id="held-in-company" />
             }
             if passed && is_unassisted {
                 { solved_notice(props) }
             }
             if let Some(first) = runs.load_errors.first() {
-                <Notice key="load-error" level={NoticeLevel::Error} title={load_error_title(first.origin)} test_id="unloadable">
+                <Notice key="load-error" level={NoticeLevel::Error} title={load_error_title(first.origin)}
+                    test_id="unloadable">
                     <Diagnostics list={runs.load_errors.clone()} editor={props.editor.clone()} />
                 </Notice>
             }

@@ -73,9 +73,13 @@ fn witness_bar(cursor: &WitnessCursor, report: &SharedReport, on_action: &Callba
             <p><code>{ check.clone() }</code>{ " " }{ reason }</p>
             <span class="numeric">{ texts::witness(position + 1, events.len()) }</span>
             <button type="button" class="button is-small" data-test="witness-previous" disabled={*position == 0}
-                onclick={emit(RunViewAction::StepWitness(false))}><Icon icon={IconKind::Left} />{ texts::WITNESS_PREVIOUS }</button>
-            <button type="button" class="button is-small" data-test="witness-next" disabled={position + 1 >= events.len()}
-                onclick={emit(RunViewAction::StepWitness(true))}>{ texts::WITNESS_NEXT }<Icon icon={IconKind::Right} /></button>
+                onclick={emit(RunViewAction::StepWitness(false))}>
+                <Icon icon={IconKind::Left} />{ texts::WITNESS_PREVIOUS }
+            </button>
+            <button type="button" class="button is-small" data-test="witness-next"
+                disabled={position + 1 >= events.len()} onclick={emit(RunViewAction::StepWitness(true))}>
+                { texts::WITNESS_NEXT }<Icon icon={IconKind::Right} />
+            </button>
             <button type="button" class="button is-quiet is-small" onclick={emit(RunViewAction::CloseWitness)}>
                 { texts::WITNESS_CLOSE }
             </button>

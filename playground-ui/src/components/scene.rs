@@ -54,7 +54,9 @@ fn lane_name(lane: &LaneShape) -> Html {
         ProcessKind::Client => "lane-name is-client",
         ProcessKind::Service => "lane-name is-service",
     };
-    html! { <text key={lane.process.0} {class} x={px(GUTTER_WIDTH - 12.0)} y={px(lane.y + 4.0)}>{ lane.name.clone() }</text> }
+    html! {
+        <text key={lane.process.0} {class} x={px(GUTTER_WIDTH - 12.0)} y={px(lane.y + 4.0)}>{ lane.name.clone() }</text>
+    }
 }
 
 fn lane_line(lane: &LaneShape, width: f64) -> Html {

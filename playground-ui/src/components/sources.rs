@@ -15,7 +15,9 @@ pub fn SourceList(props: &SourceListProps) -> Html {
         html! {
             <li key={reading.title.clone()}>
                 if has_url {
-                    <a href={reading.url.clone()} target="_blank" rel="noopener noreferrer">{ reading.title.clone() }</a>
+                    <a href={reading.url.clone()} target="_blank" rel="noopener noreferrer">
+                        { reading.title.clone() }
+                    </a>
                 } else {
                     { reading.title.clone() }
                 }

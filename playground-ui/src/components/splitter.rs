@@ -44,8 +44,9 @@ pub fn Splitter(props: &SplitterProps) -> Html {
     let on_up = Callback::from(move |_: PointerEvent| *dragging.borrow_mut() = false);
     html! {
         <div class="splitter" role="separator" tabindex="0" aria-orientation="vertical" aria-label={texts::RESIZE}
-            aria-valuenow={width.to_string()} aria-valuemin={WIDTH_MIN.to_string()} aria-valuemax={WIDTH_MAX.to_string()}
-            onkeydown={on_key_down} onpointerdown={on_down} onpointermove={on_move} onpointerup={on_up} />
+            aria-valuenow={width.to_string()} aria-valuemin={WIDTH_MIN.to_string()}
+            aria-valuemax={WIDTH_MAX.to_string()} onkeydown={on_key_down} onpointerdown={on_down}
+            onpointermove={on_move} onpointerup={on_up} />
     }
 }
 

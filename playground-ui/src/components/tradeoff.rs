@@ -20,7 +20,8 @@ pub fn TradeoffChart(props: &TradeoffChartProps) -> Html {
     let row = |figure: &Figure| {
         let is_within_limit = figure.at_most.is_none_or(|limit| figure.value <= limit);
         html! {
-            <div key={figure.name.clone()} class={classes!("figure-row", (!is_within_limit).then_some("is-over-limit"))}>
+            <div key={figure.name.clone()}
+                class={classes!("figure-row", (!is_within_limit).then_some("is-over-limit"))}>
                 <dt>{ figure.name.clone() }</dt>
                 <dd>{ texts::value(figure) }</dd>
             </div>
@@ -54,14 +55,20 @@ fn Plot(props: &PlotProps) -> Html {
     let last = plot.points.len().saturating_sub(1);
     let point = |(index, (x, y)): (usize, &(f64, f64))| {
         let class = if index == last { "trade-point is-latest" } else { "trade-point" };
-        html! { <circle key={index} {class} cx={x.to_string()} cy={y.to_string()} r={if index == last { "5" } else { "3.5" }} /> }
+        html! {
+            <circle key={index} {class} cx={x.to_string()} cy={y.to_string()}
+                r={if index == last { "5" } else { "3.5" }} />
+        }
     };
     let line = |(x1, y1, x2, y2): (f64, f64, f64, f64)| {
-        html! { <line class="trade-limit" x1={x1.to_string()} y1={y1.to_string()} x2={x2.to_string()} y2={y2.to_string()} /> }
+        html! {
+            <line class="trade-limit" x1={x1.to_string()} y1={y1.to_string()} x2={x2.to_string()} y2={y2.to_string()} />
+        }
     };
     html! {
         <figure class="trade-plot">
-            <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} role="img" aria-label={texts::label(x_figure, y_figure, runs.len())}>
+            <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} role="img"
+                aria-label={texts::label(x_figure, y_figure, runs.len())}>
                 <rect class="trade-allowed" x={plot.allowed.0.to_string()} y={plot.allowed.1.to_string()}
                     width={plot.allowed.2.to_string()} height={plot.allowed.3.to_string()} />
                 { for plot.limits.iter().copied().map(line) }

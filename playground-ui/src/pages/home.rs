@@ -27,7 +27,8 @@ pub fn Home() -> Html {
                     }
                 </section>
                 if !*has_storage {
-                    <Notice key="storage" level={NoticeLevel::Warning} title={common::STORAGE_BLOCKED} test_id="storage-blocked" />
+                    <Notice key="storage" level={NoticeLevel::Warning} title={common::STORAGE_BLOCKED}
+                        test_id="storage-blocked" />
                 }
                 { course_list(&course, &retry) }
             </main>
@@ -41,7 +42,9 @@ fn course_list(course: &FetchState<Course>, retry: &Callback<()>) -> Html {
         FetchState::Failed(reason) => html! {
             <Notice key="failed" level={NoticeLevel::Error} title={texts::FAILED} test_id="load-failed">
                 <p>{ reason.clone() }</p>
-                <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>{ common::RETRY }</button>
+                <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>
+                    { common::RETRY }
+                </button>
             </Notice>
         },
         FetchState::NotFound => empty_course(),
@@ -76,7 +79,9 @@ fn NextStep(props: &CourseProps) -> Html {
             <p class="next-step">
                 <Link<Route> to={Route::task(&track.slug, &task.slug)} classes="button is-primary is-big">
                     <Icon icon={IconKind::Play} />
-                    <span data-test="start">{ if has_started { texts::CONTINUE } else { texts::START } }{ ": " }{ task.title.clone() }</span>
+                    <span data-test="start">
+                        { if has_started { texts::CONTINUE } else { texts::START } }{ ": " }{ task.title.clone() }
+                    </span>
                 </Link<Route>>
             </p>
         },
@@ -97,7 +102,9 @@ fn Categories(props: &CourseProps) -> Html {
         html! {
             <section key={texts::category(category)} class="category">
                 <h2>{ texts::category(category) }</h2>
-                { for tracks.into_iter().map(|track| html! { <TrackRow key={track.slug.clone()} track={track.clone()} /> }) }
+                { for tracks.into_iter().map(|track| html! {
+                    <TrackRow key={track.slug.clone()} track={track.clone()} />
+                }) }
             </section>
         }
     };
@@ -174,10 +181,15 @@ struct LevelProps {
 fn Level(props: &LevelProps) -> Html {
     let mark = |step: u8| {
         let class = if step <= props.level { "level-mark is-filled" } else { "level-mark" };
-        html! { <rect key={step} {class} x={(u32::from(step) * 8 - 7).to_string()} y={(12 - u32::from(step) * 3).to_string()}
-        width="5" height={(u32::from(step) * 3).to_string()} rx="1" /> }
+        let (x, height) = (step * 8 - 7, step * 3);
+        html! {
+            <rect key={step} {class} x={x.to_string()} y={(12 - height).to_string()} width="5"
+                height={height.to_string()} rx="1" />
+        }
     };
     html! {
-        <svg class="level" viewBox="0 0 24 13" role="img" aria-label={texts::level(props.level)}>{ for (1..=3).map(mark) }</svg>
+        <svg class="level" viewBox="0 0 24 13" role="img" aria-label={texts::level(props.level)}>
+            { for (1..=3).map(mark) }
+        </svg>
     }
 }

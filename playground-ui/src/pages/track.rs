@@ -35,7 +35,9 @@ pub fn TrackPage(props: &TrackPageProps) -> Html {
                 <main class="status-page" id="content">
                     <Notice level={NoticeLevel::Error} title={texts::FAILED} test_id="load-failed">
                         <p>{ reason }</p>
-                        <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>{ common::RETRY }</button>
+                        <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>
+                            { common::RETRY }
+                        </button>
                     </Notice>
                 </main>
             </>
@@ -62,14 +64,16 @@ fn TrackContent(props: &TrackContentProps) -> Html {
         <>
             <Header key="header" />
             <main key="main" class="home track-page" id="content">
-                <p class="track-category"><Link<Route> to={Route::Home}>{ home::category(track.card.category) }</Link<Route>></p>
+                <p class="track-category">
+                    <Link<Route> to={Route::Home}>{ home::category(track.card.category) }</Link<Route>>
+                </p>
                 <h1 id={HEADING_ID} tabindex="-1">{ track.card.title.clone() }</h1>
                 <p class="lead">{ track.card.summary.clone() }</p>
                 <p class="quiet">{ texts::size(track.card.tasks.len(), minutes) }</p>
                 <ol class="tasks" data-test="track-tasks">
                     { for track.card.tasks.iter().enumerate().map(|(index, card)| html! {
-                        <TaskRow key={card.slug.clone()} number={index + 1} track={track.card.slug.clone()} task={card.clone()}
-                            progress={progress(card)} />
+                        <TaskRow key={card.slug.clone()} number={index + 1} track={track.card.slug.clone()}
+                            task={card.clone()} progress={progress(card)} />
                     }) }
                 </ol>
                 { list(texts::MISTAKES, texts::MISTAKES_INTRO, &track.common_mistakes) }

@@ -55,7 +55,9 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
                         <Icon icon={IconKind::Left} /><span>{ texts::lesson::HIDE }</span>
                     </button>
                     { panes.lesson() }
-                    <nav class="lesson-next" aria-label={texts::UP_NEXT}>{ for next_task(track, task).map(next_link) }</nav>
+                    <nav class="lesson-next" aria-label={texts::UP_NEXT}>
+                        { for next_task(track, task).map(next_link) }
+                    </nav>
                 </div>
                 <Splitter key="splitter" frame={frame.clone()} />
                 { workspace(&panes, show_lesson, &results, &run_view) }

@@ -45,7 +45,9 @@ pub fn TaskPage(props: &TaskPageProps) -> Html {
                 <main class="status-page" id="content">
                     <Notice level={NoticeLevel::Error} title={texts::FAILED} test_id="load-failed">
                         <p>{ reason }</p>
-                        <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>{ common::RETRY }</button>
+                        <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>
+                            { common::RETRY }
+                        </button>
                     </Notice>
                 </main>
             </>

@@ -18,7 +18,9 @@ pub fn tabs(selected: Panel, on_select: &Callback<Panel>) -> Html {
         }
     };
     html! {
-        <nav key="tabs" class="tabs" aria-label={texts::TABS_LABEL}>{ for Panel::ALL.into_iter().zip(texts::TABS).map(tab) }</nav>
+        <nav key="tabs" class="tabs" aria-label={texts::TABS_LABEL}>
+            { for Panel::ALL.into_iter().zip(texts::TABS).map(tab) }
+        </nav>
     }
 }
 
@@ -29,7 +31,8 @@ pub fn breadcrumbs(track: &TrackCard, task: &Task) -> Html {
         index.and_then(|index| track.tasks.get(index)).map(|card| {
             let title = format!("{name}: {}", card.title);
             html! {
-                <Link<Route> key={name} to={Route::task(&track.slug, &card.slug)} classes="button is-quiet is-square neighbour">
+                <Link<Route> key={name} to={Route::task(&track.slug, &card.slug)}
+                    classes="button is-quiet is-square neighbour">
                     <Icon {icon} /><span class="visually-hidden">{ title }</span>
                 </Link<Route>>
             }
