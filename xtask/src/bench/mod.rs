@@ -106,7 +106,7 @@ mod tests {
         let text = r#"[{"name": "page", "value": 512.25, "unit": "KB", "budget": "600 at the most", "met": true},
             {"name": "engine", "value": 55, "unit": "ns", "beside": {"name": "bare heap", "value": 30.5}}]"#;
         let rows: Vec<BenchRow> = serde_json::from_str(text).unwrap();
-        let output = super::format_table(&rows);
+        let output = format_table(&rows);
         assert!(output.contains("512    KB"), "{output}");
         assert!(output.contains("bare heap 30.5"), "{output}");
     }
