@@ -253,6 +253,20 @@ fn each_bug_violates_a_guarantee_under_specific_faults() {
     }
 }
 
+#[test]
+fn a_restarted_frontend_ignores_responses_to_its_earlier_incarnation() {
+    // n2 gets purchases at 0 and 100 ms, and restarts between them. The ledger's pause delays the first
+    // response until the second purchase is pending.
+    let faults: LedgerFaults = Box::new(|ms, world, processes| match ms {
+        30 => world.pause(processes.ledger),
+        50 => world.kill(processes.frontends[1]),
+        60 => world.restart(processes.frontends[1]),
+        110 => world.resume(processes.ledger),
+        _ => {}
+    });
+    assert_eq!(run_shop("ledger", 1, faults).violations(), [""; 0]);
+}
+
 // ---- random faults ------------------------------------------------------------------------------
 
 /// Injects a random fault every 50 ms with probability 1/3. Half of the fault kinds last until they are

@@ -48,6 +48,8 @@ impl KeyedFrontend {
 
     pub(super) fn start(&mut self, context: &NodeContext<'_, '_>) {
         self.backend = context.nodes().last().copied();
+        // Each incarnation uses its own IDs, so that responses to requests from before a crash never match.
+        self.last_msg_id = i64::from(context.incarnation() - 1) << 32;
     }
 
     pub(super) fn buy(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
