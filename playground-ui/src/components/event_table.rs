@@ -4,6 +4,7 @@
 use super::event_filter::FilterBar;
 use crate::state::{EventFilter, IndexedRun, RunViewAction};
 use crate::strings::task::view as texts;
+use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use trace::{EventId, EventKind, StreamEvent, Time};
 use web_sys::HtmlElement;
@@ -180,14 +181,21 @@ fn use_scroll_to_selection(frame: &NodeRef, selected: Option<EventId>, rows: &Rc
     let frame = frame.clone();
     use_effect_with((selected, Rc::clone(rows)), move |(selected, rows)| {
         let index = selected.and_then(|event| rows.binary_search(&event).ok());
-        if let (Some(element), Some(index)) = (frame.cast::<HtmlElement>(), index) {
-            let (top, height) = (f64::from(element.scroll_top()), f64::from(element.client_height()));
-            let row_top = index as f64 * ROW_HEIGHT;
-            if row_top < top || row_top + ROW_HEIGHT > top + height {
-                element.set_scroll_top((row_top - height / 3.0).max(0.0) as i32);
-            }
-        }
+        // Measuring forces a layout. In a task of its own, it doesn't add to the time that rendering blocks input.
+        let timeout = frame
+            .cast::<HtmlElement>()
+            .zip(index)
+            .map(|(frame, index)| Timeout::new(0, move || scroll_to_row(&frame, index)));
+        move || drop(timeout)
     });
+}
+
+fn scroll_to_row(frame: &HtmlElement, index: usize) {
+    let (top, height) = (f64::from(frame.scroll_top()), f64::from(frame.client_height()));
+    let row_top = index as f64 * ROW_HEIGHT;
+    if row_top < top || row_top + ROW_HEIGHT > top + height {
+        frame.set_scroll_top((row_top - height / 3.0).max(0.0) as i32);
+    }
 }
 
 fn keys_callback(props: &EventTableProps, rows: &Rc<Vec<EventId>>) -> Callback<KeyboardEvent> {

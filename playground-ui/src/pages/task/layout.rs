@@ -123,10 +123,14 @@ fn use_escape_to_stop(controller: &TaskController) {
 fn use_scroll_to_results(controller: &TaskController, results: &NodeRef) {
     let results = results.clone();
     use_effect_with(controller.state.runs.is_busy(), move |busy| {
+        // Measuring forces a layout, which is slow at the end of a run, when the results are new.
+        if !*busy {
+            return;
+        }
         let height =
             web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64()).unwrap_or_default();
         let top = results.cast::<Element>().map_or(0.0, |element| element.get_bounding_client_rect().top());
-        if *busy && top > height - RESULTS_VISIBLE_MIN {
+        if top > height - RESULTS_VISIBLE_MIN {
             scroll_into_view(&results);
         }
     });
