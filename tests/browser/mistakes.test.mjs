@@ -18,7 +18,8 @@ for (const task of tasks) {
       const offer = page.locator("[data-test=alike]");
       await offer.locator("summary").click();
       const offered = await offer.locator("li").allInnerTexts();
-      assert.ok(offered.includes(explanation), `${explanation} is not among ${offered.join(" | ")}`);
+      const rendered = explanation.replaceAll("`", "");
+      assert.ok(offered.includes(rendered), `${rendered} is not among ${offered.join(" | ")}`);
     });
   }
 }

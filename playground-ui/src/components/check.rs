@@ -2,6 +2,7 @@
 //! that links to the witness events.
 
 use super::icon::{Icon, IconKind};
+use super::markdown::render_code_spans;
 use crate::strings::task::results as texts;
 use std::rc::Rc;
 use trace::{CheckReport, Outcome};
@@ -34,7 +35,7 @@ pub fn CheckRow(props: &CheckRowProps) -> Html {
             <div class="check-text">
                 <p class="check-description" title={description.clone()}><code>{ name.clone() }</code>
                     if matches!(outcome, Outcome::Fail { .. }) {
-                        { " " }<span>{ description }</span>
+                        { " " }<span>{ render_code_spans(&description) }</span>
                     }
                 </p>
                 { reason(props) }

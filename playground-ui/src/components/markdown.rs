@@ -13,6 +13,18 @@ pub fn render(text: &str) -> Html {
     renderer.finish()
 }
 
+/// Renders plain text in which only `backticks` have a meaning, such as the description of a check.
+pub fn render_code_spans(text: &str) -> Html {
+    let span = |(index, part): (usize, &str)| {
+        if index % 2 == 1 {
+            html! { <code>{ part }</code> }
+        } else {
+            Html::from(part)
+        }
+    };
+    text.split('`').enumerate().map(span).collect()
+}
+
 enum OpenElement {
     Node(Tag<'static>),
     Code {

@@ -2,6 +2,7 @@
 //! requirements.
 
 use super::icon::{Icon, IconKind};
+use super::markdown::render_code_spans;
 use super::run_notices::RunNotices;
 use super::scenario::{ScenarioPreview, ScenarioRow};
 use crate::editor::EditorHandle;
@@ -96,7 +97,7 @@ fn StatusCounts(props: &StatusCountsProps) -> Html {
 #[component]
 fn Requirements(props: &RequirementsProps) -> Html {
     let check = |(name, description): &(String, String)| {
-        html! { <li key={name.clone()}><code>{ name.clone() }</code><span>{ description.clone() }</span></li> }
+        html! { <li key={name.clone()}><code>{ name.clone() }</code><span>{ render_code_spans(description) }</span></li> }
     };
     let introduction = match props.task.submission {
         Submission::Node => texts::PROGRAM_INTRO,

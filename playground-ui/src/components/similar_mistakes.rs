@@ -1,6 +1,7 @@
 //! Offers the explanations of known mistakes that fail like the learner's program. They are collapsed, so
 //! learners can try to find the cause first.
 
+use super::markdown::render_code_spans;
 use crate::state::{RunResults, RunStatus, SharedReport};
 use crate::strings::task::similar_mistakes as texts;
 use std::rc::Rc;
@@ -27,7 +28,7 @@ pub fn SimilarMistakes(props: &SimilarMistakesProps) -> Html {
     if explanations.is_empty() {
         return Html::default();
     }
-    let item = |explanation: &String| html! { <li key={explanation.clone()}>{ explanation.clone() }</li> };
+    let item = |explanation: &String| html! { <li key={explanation.clone()}>{ render_code_spans(explanation) }</li> };
     html! {
         <details class="similar-mistakes" data-test="alike">
             <summary>{ texts::offer(explanations.len()) }</summary>
