@@ -94,19 +94,19 @@ impl EffectLedger {
         }
     }
 
-    fn handle_http(&mut self, handle_http: &Value, fails: bool) -> Value {
+    fn handle_http(&mut self, request: &Value, fails: bool) -> Value {
         if fails {
             return http_response(503, "as every so many times");
         }
-        let is_post = handle_http.get("method").and_then(Value::as_text) == Some("POST");
-        let header = |name: &str| handle_http.get("headers")?.get(name)?.as_text();
+        let is_post = request.get("method").and_then(Value::as_text) == Some("POST");
+        let header = |name: &str| request.get("headers")?.get(name)?.as_text();
         match header("idempotency-key").or_else(|| header("request-id")).filter(|_| is_post) {
             Some(id) => {
                 let count = self.record_effect(id);
                 http_response(200, &format!("{id} done {count} times"))
             }
             None if is_post => http_response(400, "a POST needs an idempotency-key or a request-id"),
-            None => http_response(200, handle_http.get("path").and_then(Value::as_text).unwrap_or_default()),
+            None => http_response(200, request.get("path").and_then(Value::as_text).unwrap_or_default()),
         }
     }
 

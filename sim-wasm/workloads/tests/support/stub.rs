@@ -58,8 +58,8 @@ fn placeholder(field: &RpcField, request: &Value) -> Value {
     request.get(field.name).cloned().unwrap_or(empty)
 }
 
-fn respond(to: ProcessId, request: &Value, respond: Value, context: &mut Context<'_>) {
-    let Value::Map(mut pairs) = respond else { panic!("a response is a map") };
+fn respond(to: ProcessId, request: &Value, response: Value, context: &mut Context<'_>) {
+    let Value::Map(mut pairs) = response else { panic!("a response is a map") };
     pairs.push(("in_reply_to".to_owned(), request.get("msg_id").expect("a request has an id").clone()));
     context.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(Value::Map(pairs))) });
 }
