@@ -13,9 +13,9 @@ ATTEMPT_MS, ATTEMPTS = 100, 25
 CHECKS = ["applied-once", "applied", "same-response", "memory"]
 
 
-async def add(player, life, seq, done_below, attempts=ATTEMPTS):
+async def add(player, incarnation, seq, done_below, attempts=ATTEMPTS):
     """Sends a request again and again until there is a response. Returns whether there was one."""
-    body = {"type": "add", "client": player.name, "life": life, "seq": seq, "done_below": done_below}
+    body = {"type": "add", "client": player.name, "life": incarnation, "seq": seq, "done_below": done_below}
     body["delta"] = random.randint(1, 9)
     for _ in range(attempts):
         op = await player.call("n1", body, timeout=ATTEMPT_MS)
@@ -26,10 +26,10 @@ async def add(player, life, seq, done_below, attempts=ATTEMPTS):
 
 
 async def play(player):
-    """Two lives with 16 requests each. After a restart, the player counts from 1 again."""
-    for life in [1, 2]:
+    """Two incarnations with 16 requests each. After a restart, the player counts from 1 again."""
+    for incarnation in [1, 2]:
         for first in range(1, 2 * OPEN, OPEN):
-            if not all(await gather(*[add(player, life, first + i, first) for i in range(OPEN)])):
+            if not all(await gather(*[add(player, incarnation, first + i, first) for i in range(OPEN)])):
                 return
 
 
@@ -55,8 +55,8 @@ async def judge():
 
 
 def text_of(run):
-    player, life, seq = run
-    return f"{player}'s request {seq} (life {life})"
+    player, incarnation, seq = run
+    return f"{player}'s request {seq} (incarnation {incarnation})"
 
 
 @scenario("A copy of request 1 arrives late, when Ada has sent request 2", CHECKS[:3], seeds=1)

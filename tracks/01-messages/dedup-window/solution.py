@@ -1,8 +1,8 @@
-def once(client, life, seq, done_below, run):
+def once(client, incarnation, seq, done_below, run):
     window = windows.get(client)
-    if window is None or life > window["life"]:
-        window = windows[client] = {"life": life, "done_below": 1, "answers": {}}
-    if life < window["life"]:
+    if window is None or incarnation > window["incarnation"]:
+        window = windows[client] = {"incarnation": incarnation, "done_below": 1, "answers": {}}
+    if incarnation < window["incarnation"]:
         return None
     if done_below > window["done_below"]:  # A late copy can carry an old, lower value.
         window["done_below"] = done_below

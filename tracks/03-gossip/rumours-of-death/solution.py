@@ -1,23 +1,23 @@
 def accuse(name):
     if members[name]["state"] == "alive":
-        believe(name, "suspect", members[name]["life"])
+        believe(name, "suspect", members[name]["incarnation"])
 
 
 def bury():
     for name, member in list(members.items()):
         if member["state"] == "suspect" and now() - member["since"] >= SUSPICION:
-            believe(name, "dead", member["life"])
+            believe(name, "dead", member["incarnation"])
 
 
 def learn(update):
     known = members[update["name"]]
-    if (update["life"], ORDER[update["state"]]) <= (known["life"], ORDER[known["state"]]):
+    if (update["incarnation"], ORDER[update["state"]]) <= (known["incarnation"], ORDER[known["state"]]):
         return
     if update["name"] == node.id:
         refute(update)
     else:
-        believe(update["name"], update["state"], update["life"])
+        believe(update["name"], update["state"], update["incarnation"])
 
 
 def refute(update):
-    believe(node.id, "alive", update["life"] + 1)
+    believe(node.id, "alive", update["incarnation"] + 1)

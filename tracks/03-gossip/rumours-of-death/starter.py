@@ -10,12 +10,12 @@ def bury():
 
 
 def learn(update):
-    """Handle news from another node, for example {"name": "n3", "state": "suspect", "life": 2}.
+    """Handle news from another node, for example {"name": "n3", "state": "suspect", "incarnation": 2}.
 
-    It is newer than the entry in `members` if its `life` is greater, or if `life` is equal and its state comes later
+    It is newer than the entry in `members` if its `incarnation` is greater, or if `incarnation` is equal and its state comes later
     in ORDER. Ignore it if it isn't newer. Otherwise call `refute` if it is about this node, or else `believe`.
     """
 
 
 def refute(update):
-    """Another node says that this node is suspect or dead. Announce that it is alive, with a greater `life`."""
+    """Another node says that this node is suspect or dead. Announce that it is alive, with a greater `incarnation`."""

@@ -5,7 +5,7 @@ from sim import disk, node, reply
 
 windows = {}  # client -> what `once` remembers of it. It survives a crash, as JSON: all keys come back as text.
 total = 0
-runs = []  # The requests that changed the total: [client, life, seq]
+runs = []  # The requests that changed the total: [client, incarnation, seq]
 
 
 @node.on("add")

@@ -1,10 +1,10 @@
 # fails: applied-once
 # why: Your server accepts a lower `done_below` from a late copy, so requests that are done look new again. Only let it grow.
-def once(client, life, seq, done_below, run):
+def once(client, incarnation, seq, done_below, run):
     window = windows.get(client)
-    if window is None or life > window["life"]:
-        window = windows[client] = {"life": life, "done_below": 1, "answers": {}}
-    if life < window["life"]:
+    if window is None or incarnation > window["incarnation"]:
+        window = windows[client] = {"incarnation": incarnation, "done_below": 1, "answers": {}}
+    if incarnation < window["incarnation"]:
         return None
     if done_below != window["done_below"]:
         window["done_below"] = done_below

@@ -7,15 +7,15 @@ from sim import disk, every, node, now, reply, rpc, sleep
 PERIOD = 500  # every node pings one other node per period
 SUSPICION = 15 * PERIOD  # a suspect is declared dead after so many ms
 ORDER = {"alive": 0, "suspect": 1, "dead": 2}
-# `life` is the incarnation number, and `since` is when the member got its state: the value of now().
-members = {name: {"state": "alive", "life": 0, "since": 0} for name in node.ids}
+# `since` is when the member got its state: the value of now().
+members = {name: {"state": "alive", "incarnation": 0, "since": 0} for name in node.ids}
 rumours = {}  # name of a member that there is news about -> how often this node has sent the news
 turns = []  # the members that this node still has to ping before it starts over
 
 
-def believe(name, state, life):
+def believe(name, state, incarnation):
     """Store what is true about a member from now on, and start to tell the other nodes."""
-    members[name] = {"state": state, "life": life, "since": now()}
+    members[name] = {"state": state, "incarnation": incarnation, "since": now()}
     rumours[name] = 0
 
 
@@ -26,7 +26,12 @@ def tell():
         rumours[name] += 1
         if rumours[name] == 18:
             rumours.pop(name)
-    return [{"name": name, "state": members[name]["state"], "life": members[name]["life"]} for name in names]
+    return [{"name": name, "state": members[name]["state"], "life": members[name]["incarnation"]} for name in names]
+
+
+def decode(update):
+    """Return the news of a message, whose field `life` holds the incarnation number."""
+    return {"name": update["name"], "state": update["state"], "incarnation": update["life"]}
 
 
 async def probe():
@@ -58,7 +63,7 @@ async def answers(target, timeout):
     except TimeoutError:
         return False
     for update in response["updates"]:
-        learn(update)
+        learn(decode(update))
     return True
 
 
@@ -73,7 +78,7 @@ async def helper_reaches(helper, target):
 @node.on("ping")
 def ping(msg):
     for update in msg["body"]["updates"]:
-        learn(update)
+        learn(decode(update))
     reply(msg, {"type": "ping_ok", "updates": tell()})
 
 
@@ -99,4 +104,4 @@ async def start():
 
 @node.view
 def view():
-    return {"members": {name: [member["state"], member["life"]] for name, member in members.items()}}
+    return {"members": {name: [member["state"], member["incarnation"]] for name, member in members.items()}}

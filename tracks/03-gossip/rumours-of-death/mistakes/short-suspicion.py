@@ -3,4 +3,4 @@
 def bury():
     for name, member in list(members.items()):
         if member["state"] == "suspect" and now() - member["since"] >= 2 * PERIOD:
-            believe(name, "dead", member["life"])
+            believe(name, "dead", member["incarnation"])

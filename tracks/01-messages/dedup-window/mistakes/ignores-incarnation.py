@@ -1,9 +1,9 @@
 # fails: applied
-# why: Your server ignores `life`. A restarted client starts at 1 again, so its new requests look like old ones. Start with an empty window for a higher life.
-def once(client, life, seq, done_below, run):
+# why: Your server ignores `incarnation`. A restarted client starts at 1 again, so its new requests look like old ones. Start with an empty window for a higher incarnation.
+def once(client, incarnation, seq, done_below, run):
     window = windows.get(client)
     if window is None:
-        window = windows[client] = {"life": life, "done_below": 1, "answers": {}}
+        window = windows[client] = {"incarnation": incarnation, "done_below": 1, "answers": {}}
     if done_below > window["done_below"]:  # A late copy can carry an old, lower value.
         window["done_below"] = done_below
         window["answers"] = {key: answer for key, answer in window["answers"].items() if int(key) >= done_below}
