@@ -63,7 +63,7 @@ mod tests {
 
     #[test]
     fn a_bridge_is_not_a_complete_partition() {
-        // Node 1 is connected to nodes 0 and 2, which are cut off from each other.
+        // The remaining links form the chain 0, 1, 2, 3.
         let links = both_ways(&[(0, 2), (0, 3), (1, 3)]);
         assert!(matches!(classify_cut(&links), CutShape::Links(_)));
     }

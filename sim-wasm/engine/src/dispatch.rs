@@ -78,7 +78,7 @@ impl World {
         let pauses = std::mem::take(&mut entry.pauses_at_start);
         let event = self.recorder.record(now, || EventKind::Start { process, incarnation });
         self.handle(process, Input::Start, event);
-        self.fire_triggers(Occurrence::Started { process }, false);
+        self.fire_triggers_after(Occurrence::Started { process });
         if pauses {
             self.pause(process);
         }
@@ -113,7 +113,7 @@ impl World {
         let file = sync.file.clone();
         self.recorder.cause = Some(sync.requested_by);
         let event = self.recorder.record(self.now, || EventKind::Synced { process, file, ok });
-        self.fire_triggers(Occurrence::Synced { process, file: &sync.file }, false);
+        self.fire_triggers_after(Occurrence::Synced { process, file: &sync.file });
         let PendingSync { incarnation, token, .. } = sync;
         // A trigger may just have crashed the process.
         if self.processes[process.index()].is_current(incarnation)

@@ -107,7 +107,7 @@ impl World {
             return self.report_error(process, event, program_error(message, advice));
         }
         if !self.triggers.is_empty() {
-            self.fire_triggers(Occurrence::Sent { from, to, payload: &payload }, true);
+            self.fire_triggers_before(Occurrence::Sent { from, to, payload: &payload });
             if !self.processes[process.index()].is_alive() {
                 return;
             }
@@ -157,7 +157,7 @@ impl World {
         let name = (!self.triggers.is_empty()).then(|| file.clone());
         self.recorder.record(self.now, || EventKind::Disk { process, op, file, bytes });
         if let Some(file) = name {
-            self.fire_triggers(Occurrence::Disk { process, op, file: &file }, false);
+            self.fire_triggers_after(Occurrence::Disk { process, op, file: &file });
         }
     }
 
@@ -179,7 +179,7 @@ impl World {
         let line = (!self.triggers.is_empty()).then(|| text.clone());
         self.recorder.record(self.now, || EventKind::Log { process, text });
         if let Some(text) = line {
-            self.fire_triggers(Occurrence::Logged { process, text: &text }, false);
+            self.fire_triggers_after(Occurrence::Logged { process, text: &text });
         }
     }
 

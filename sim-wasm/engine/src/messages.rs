@@ -51,7 +51,7 @@ impl World {
             self.schedule_copies(key, payload, (message, sent, outcome));
         }
         if let Some(payload) = for_triggers {
-            self.fire_triggers(Occurrence::Sent { from, to, payload: &payload }, false);
+            self.fire_triggers_after(Occurrence::Sent { from, to, payload: &payload });
         }
         message
     }
@@ -64,6 +64,7 @@ impl World {
     ) {
         let message = origin.0;
         let copies = self.network.copy_count(key, &mut *self.chooser);
+        // The last copy takes the payload itself, so a message without duplicates needs no clone.
         for copy in 1..copies {
             self.schedule_copy(key, copy - 1, Arc::clone(&payload), origin);
             self.recorder.record_uncaused(self.now, || EventKind::Copy { message, copy });
@@ -86,10 +87,10 @@ impl World {
         (message, sent, default_outcome): (MessageId, EventId, DeliveryOutcome),
     ) {
         let (directory, now) = (&self.directory, self.now);
-        let line = || directory.line(key.from, key.to, &payload);
-        let bytes = || line().len() as u64;
+        let encode = || directory.line(key.from, key.to, &payload);
+        let bytes = || encode().len() as u64;
         let Transit { at, lost, overflows } = self.network.transit(key, copy, now, bytes, &mut *self.chooser);
-        let altered = self.network.altered_payload(key, copy, &payload, line, &mut *self.chooser);
+        let altered = self.network.altered_payload(key, copy, &payload, encode, &mut *self.chooser);
         let outcome = match (lost, overflows) {
             (_, true) => DeliveryOutcome::Overflow,
             (true, _) => DeliveryOutcome::Lost,
@@ -150,7 +151,7 @@ impl World {
         }
         let (from, to) = (arrival.from, arrival.to);
         if !self.triggers.is_empty() {
-            self.fire_triggers(Occurrence::Delivered { from, to, payload: &arrival.payload }, true);
+            self.fire_triggers_before(Occurrence::Delivered { from, to, payload: &arrival.payload });
             if !self.processes[to.index()].is_alive() {
                 self.drop_copy(&arrival, DropReason::ReceiverDown);
                 return None;
@@ -170,11 +171,11 @@ impl World {
         }
         if entry.program.is_none() {
             self.recorder.cause = Some(event);
-            self.fire_triggers(Occurrence::Delivered { from, to, payload: &payload }, false);
+            self.fire_triggers_after(Occurrence::Delivered { from, to, payload: &payload });
             return Some(OwnedDirectorInput::Message { client: to, from, to, message, payload, event });
         }
         self.handle(to, Input::Message(Delivery { from, message, payload: &payload }), event);
-        self.fire_triggers(Occurrence::Delivered { from, to, payload: &payload }, false);
+        self.fire_triggers_after(Occurrence::Delivered { from, to, payload: &payload });
         None
     }
 

@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cancelled_event_never_comes_and_its_slot_is_used_again() {
+    fn a_cancelled_event_is_skipped_and_its_slot_is_reused() {
         let mut queue = EventQueue::default();
         let handle = queue.push(Time(1), "cancelled");
         queue.push(Time(2), "kept");

@@ -164,8 +164,16 @@ impl World {
             .any(|armed| matches!(armed.action, TriggerAction::Kill(target, _) if target == process))
     }
 
-    /// Runs the actions of the triggers that fire. `before` is set if the occurrence is about to happen.
-    pub(crate) fn fire_triggers(&mut self, occurrence: Occurrence<'_>, before: bool) {
+    /// A trigger may crash the process here, so the caller must check that it is still alive.
+    pub(crate) fn fire_triggers_before(&mut self, occurrence: Occurrence<'_>) {
+        self.fire_triggers(occurrence, true);
+    }
+
+    pub(crate) fn fire_triggers_after(&mut self, occurrence: Occurrence<'_>) {
+        self.fire_triggers(occurrence, false);
+    }
+
+    fn fire_triggers(&mut self, occurrence: Occurrence<'_>, before: bool) {
         if self.triggers.is_empty() {
             return;
         }

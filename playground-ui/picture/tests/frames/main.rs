@@ -174,11 +174,8 @@ fn a_crashed_node_is_down_until_it_restarts() {
         (100, EventKind::Timer { process: N1 }),
     ];
     let trace_index = TraceIndex::new(&trace_of(events));
-    let downtimes: Vec<_> = trace_index
-        .downtimes
-        .iter()
-        .map(|downtimes| (downtimes.from.0, downtimes.to.map(|to| to.0)))
-        .collect();
+    let downtimes: Vec<_> =
+        trace_index.downtimes.iter().map(|downtime| (downtime.from.0, downtime.to.map(|to| to.0))).collect();
     assert_eq!(downtimes, [(1, Some(3))]);
     assert_eq!(trace_index.fault_rows, 0, "a crash needs no row among the network faults");
 }

@@ -130,7 +130,7 @@ impl ScriptProcess {
         let (has_dropped_output, has_exited) =
             (std::mem::take(&mut runtime.state.has_dropped_output), runtime.state.has_exited);
         for failure in &failures {
-            let crashes = failure.job > 0 && (self.rules.crash_on_error || is_exit(failure));
+            let crashes = !failure.is_in_view() && (self.rules.crash_on_error || is_exit(failure));
             let diagnostic = Box::new(self.explain(failure, context));
             effects.push(if crashes { Effect::Crash(diagnostic) } else { Effect::ProgramError(diagnostic) });
         }
@@ -218,7 +218,7 @@ impl ScriptProcess {
 
     /// Replays the incarnation until the failing job raises, and explains that exception.
     fn replay_failure(&self, failure: &HandlerFailure, context: &Context<'_>) -> Option<Diagnostic> {
-        let target = if failure.job == 0 { ReplayTarget::View } else { ReplayTarget::Job(failure.job) };
+        let target = if failure.is_in_view() { ReplayTarget::View } else { ReplayTarget::Job(failure.job) };
         let state = &self.runtime.as_ref()?.state;
         let io_logs = (&state.io_log, &state.inspection_io_log);
         let recording = NodeRecording {
@@ -231,7 +231,7 @@ impl ScriptProcess {
         let exception = replayed.err()?;
         // The interpreter qualifies some names with their module, such as `json.JSONDecodeError`.
         let kind = exception.exc_type().to_string();
-        (kind.rsplit('.').next() == Some(failure.exception.0.as_str()))
+        (kind.rsplit('.').next() == Some(failure.exception_type()))
             .then(|| self.diagnostic(&exception, &runtime.script_names, Severity::Error))
     }
 
@@ -245,8 +245,7 @@ impl ScriptProcess {
         context: &Context<'_>,
     ) {
         let Some((runtime, Err(exception))) = recording.replay(true, target, context) else { return };
-        let lines = self.diagnostic(&exception, &runtime.script_names, Severity::Fatal).frames;
-        diagnostic.frames = lines;
+        diagnostic.frames = self.diagnostic(&exception, &runtime.script_names, Severity::Fatal).frames;
         if let Some(location) = runtime.state.last_loop.filter(|_| diagnostic.frames.is_empty()) {
             let code = explain::shorten_line(self.program.line(location.file.as_deref(), location.line));
             diagnostic.frames.push(TracebackFrame { code, ..location.frame() });
@@ -274,7 +273,7 @@ fn add_counts(totals: &mut BTreeMap<&'static str, u64>, counts: &BTreeMap<&'stat
 
 /// Returns whether the exception escapes `except Exception` and therefore ends the process.
 fn is_exit(failure: &HandlerFailure) -> bool {
-    matches!(failure.exception.0.as_str(), "SystemExit" | "KeyboardInterrupt" | "BaseException")
+    matches!(failure.exception_type(), "SystemExit" | "KeyboardInterrupt" | "BaseException")
 }
 
 /// An inspection may only report errors, so a crash or an abort becomes an error too.

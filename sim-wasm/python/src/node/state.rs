@@ -75,6 +75,16 @@ pub struct HandlerFailure {
     pub exception: (String, String),
 }
 
+impl HandlerFailure {
+    pub const fn is_in_view(&self) -> bool {
+        self.job == 0
+    }
+
+    pub fn exception_type(&self) -> &str {
+        &self.exception.0
+    }
+}
+
 #[derive(Debug, Clone, Default)]
 pub struct IncarnationState {
     /// The pending calls of the workers that wait for a job.

@@ -1,4 +1,4 @@
-//! Events as text: one short sentence each, the same on the page, in a terminal and in a report.
+//! Describes each event in one short sentence, for the page, the terminal and reports.
 //!
 //! The time of an event is not part of its sentence. An event may refer to an earlier one, as a delivery refers to the
 //! message that was sent: the sentence then includes the earlier event's content, if the trace has it.
