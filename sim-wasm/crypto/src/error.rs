@@ -61,17 +61,17 @@ impl fmt::Display for CryptoError {
                 "this public share makes the shared secret all zeros, which anybody can guess: refuse it",
             ),
             Self::InvalidHex { position: Some(index) } => {
-                write!(f, "this is no hex: character {index} (from 0) is none of 0-9 and a-f")
+                write!(f, "this is not valid hex: character {index} (from 0) is none of 0-9 and a-f")
             }
             Self::InvalidHex { position: None } => {
-                f.write_str("this is no hex: a byte takes two digits, so their number is even")
+                f.write_str("this is not valid hex: a byte takes two digits, so their number is even")
             }
             Self::InvalidBase64 { position: Some(index) } => write!(
                 f,
-                "this is no base64: character {index} (from 0) is none of A-Z, a-z, 0-9, +, / and ="
+                "this is not valid base64: character {index} (from 0) is none of A-Z, a-z, 0-9, +, / and ="
             ),
             Self::InvalidBase64 { position: None } => f.write_str(
-                "this is no base64: its length must divide by four, = may stand at its end only, and the \
+                "this is not valid base64: its length must be a multiple of four, = may appear only at its end, and the \
                  bits that it leaves over must be zero",
             ),
             Self::Corrupt => f.write_str(

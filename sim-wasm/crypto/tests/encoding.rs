@@ -51,7 +51,7 @@ fn hex_errors_report_the_position() {
         assert_eq!(unhex(text), Err(CryptoError::InvalidHex { position }), "{text}");
     }
     let message = unhex("0g").unwrap_err().to_string();
-    assert_eq!(message, "this is no hex: character 1 (from 0) is none of 0-9 and a-f");
+    assert_eq!(message, "this is not valid hex: character 1 (from 0) is none of 0-9 and a-f");
 }
 
 #[test]

@@ -14,7 +14,7 @@ impl World {
         if effects.len() > limit {
             effects.truncate(limit);
             let message =
-                format!("one step asked for more than {limit} things at once; the rest was not done");
+                format!("one handler did more than {limit} things at once, so the rest was ignored");
             let advice = "Look for an endless loop that sends or logs.";
             let error = Effect::ProgramError(Box::new(program_error(message, advice)));
             effects.push(error);

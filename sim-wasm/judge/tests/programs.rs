@@ -162,7 +162,7 @@ fn floods_and_invalid_values_are_reported() {
     );
     assert!(error_message("    send(\"n1\", {\"v\": 2 ** 80})").contains("more than 64 bits"));
     assert!(error_message("    send(\"n1\", {5: 1})").contains("keys of a message are text"));
-    assert!(error_message("    send(\"n9\", {})").contains("nobody is called"));
+    assert!(error_message("    send(\"n9\", {})").contains("there is no process"));
     assert!(error_message("    import numpy").contains("numpy"));
     assert!(error_message("    def f(n):\n        return f(n + 1)\n    f(0)").contains("RecursionError"));
     assert!(error_message("    import time\n    time.sleep(5)").contains("await sleep"));

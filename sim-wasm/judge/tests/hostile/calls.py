@@ -20,7 +20,7 @@ def add(msg):
     send("n2", "hello")
 
 #### send to an unknown node
-#> nobody is called "n9"; there is n1, n2
+#> there is no process "n9"; the processes are n1, n2
 @node.on("add")
 def add(msg):
     send("n9", {})
@@ -92,7 +92,7 @@ def add(msg):
     every(0, add)
 
 #### every, called at once
-#> every(ms, step) takes a function, its name without brackets, not None
+#> every(ms, handler) takes a function, its name without brackets, not None
 def tick():
     pass
 
@@ -113,7 +113,7 @@ def add(msg):
     now(5)
 
 #### nothing put into a mailbox
-#> put(value) takes what is put into the mailbox
+#> put(value) needs the value to put into the mailbox
 @node.on("add")
 def add(msg):
     mailbox().put()

@@ -2,7 +2,7 @@
 # ../common/cases.rs describes the format.
 
 #### connecting to an unknown node
-#> ValueError: nobody is called "n9"; there is n1, n2
+#> ValueError: there is no process "n9"; the processes are n1, n2
 @node.on("add")
 async def add(msg):
     await connect("n9")

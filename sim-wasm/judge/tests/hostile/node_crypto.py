@@ -165,7 +165,7 @@ def add(msg):
         crypto.random_bytes(65536)
 
 #### invalid hex
-#> ValueError: crypto.unhex: this is no hex: character 1 (from 0) is none of 0-9 and a-f
+#> ValueError: crypto.unhex: this is not valid hex: character 1 (from 0) is none of 0-9 and a-f
 @node.on("add")
 def add(msg):
     crypto.unhex("0x12")

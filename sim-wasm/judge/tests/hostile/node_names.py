@@ -8,7 +8,7 @@ def add(msg):
     send("n2", {"type": "x"}, src="n2")
 
 #### a message from an unknown sender
-#> ValueError: nobody is called "n9"; there is n1, n2
+#> ValueError: there is no process "n9"; the processes are n1, n2
 @node.on("add")
 def add(msg):
     send("n2", {"type": "x"}, src="n9")
@@ -58,7 +58,7 @@ def add(msg):
     sign("n2", {"type": "x"})
 
 #### verifying with swapped arguments
-#> verify: node, the name of who should have signed, is text, not {'a': 1}
+#> verify: node, the signer's name, is text, not {'a': 1}
 @node.on("add")
 def add(msg):
     verify({"a": 1}, "n2", sign({"a": 1}))

@@ -84,7 +84,7 @@ def add(msg):
     send("n2", {"x" * 1000000: 1})
 
 #### a long name
-#> nobody is called "xxx
+#> there is no process "xxx
 @node.on("add")
 def add(msg):
     send("x" * 1000000, {})

@@ -195,7 +195,7 @@ class _SimMailbox:
 
     def put(self, value=_sim_missing):
         if value is _sim_missing:
-            raise _sim_TypeError("put(value) takes what is put into the mailbox")
+            raise _sim_TypeError("put(value) needs the value to put into the mailbox")
         self._values.append(value)
         _sim_wake(self._id)
 
@@ -231,7 +231,7 @@ _sim_callbacks = {}
 # `step` is the old name of `handler`.
 def _sim_every(ms=None, handler=None, *, step=None):
     handler = handler if step is None else step
-    _sim_check_handler(handler, "every(ms, step) takes a function, its name without brackets")
+    _sim_check_handler(handler, "every(ms, handler) takes a function, its name without brackets")
     _sim_callbacks[_sim_timer(ms, True)] = handler
 
 

@@ -65,7 +65,7 @@ impl NodeHost<'_> {
 
     pub(super) fn unknown_process(&self, name: &str) -> String {
         let name: String = name.chars().take(NAME_CHARS_MAX).collect();
-        format!("nobody is called {name:?}; there is {}", self.directory.names().join(", "))
+        format!("there is no process {name:?}; the processes are {}", self.directory.names().join(", "))
     }
 
     /// Sends a line of JSON if it is a valid envelope from this node.

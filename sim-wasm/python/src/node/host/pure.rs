@@ -23,7 +23,7 @@ impl NodeHost<'_> {
     /// An unknown signer or a malformed signature returns `False` instead of raising, because a Byzantine
     /// node may have sent it.
     pub(super) fn verify(&mut self, arguments: &Arguments<'_>) -> HostResult {
-        let node = arguments.labelled_text("node", "node, the name of who should have signed,")?;
+        let node = arguments.labelled_text("node", "node, the signer's name,")?;
         let body = canonical_body(arguments, self.limits)?;
         self.charge_bytes(body.len());
         let signature = arguments.get("signature").and_then(|value| value.as_str());

@@ -42,7 +42,7 @@ impl NodeHost<'_> {
         let after = duration_of(value, "ms")?;
         let repeats = raw_args.arg(1).and_then(|repeats| repeats.as_bool()).unwrap_or_default();
         if repeats && after == Time::ZERO {
-            return Err((ExcType::ValueError, "every(ms, step) needs at least 1 ms".to_owned()));
+            return Err((ExcType::ValueError, "every(ms, handler) needs at least 1 ms".to_owned()));
         }
         self.check_wait_limit(1)?;
         let token = self.set_timer(after, TimerPurpose::Callback { period: repeats.then_some(after) });
