@@ -90,8 +90,14 @@ fn old_programs_pass_the_current_scenarios() {
 }
 
 #[test]
-fn old_programs_pass_the_old_scenarios() {
-    assert_drafts_pass(archived_spec);
+fn old_programs_pass_the_old_scenarios_with_the_current_library() {
+    assert_drafts_pass(|task| {
+        let mut spec = archived_spec(task);
+        for (name, text) in &mut spec.library {
+            *text = read(&format!("../tracks/lib/{name}.py"));
+        }
+        spec
+    });
 }
 
 #[test]

@@ -72,5 +72,5 @@ def complaint(node, at, troubles):
     for trouble in troubles:
         if trouble["process"] == node and trouble["at"] == at:
             where = f" in line {trouble['line']}" if trouble["line"] else ""
-            return f" (while handling it, {node} reported{where}: {trouble['message']})"
+            return f" (while handling it, {node} reported{where}: {trouble['says']})"
     return ""

@@ -2,7 +2,7 @@
 # The broadcast tasks of 03-gossip judge by it. A program is free to store values as it likes; what reached a node, and
 # what was sent for it, nobody can argue about. What clients were told is judged here, too: by each node's last read.
 from lib.answers import shown
-from sim import check, fault, gather, now, trace, wait_for
+from sim import check, fault, gather, moment, now, trace
 
 # Maelstrom's grid of five, as it is told to the nodes, and its links.
 #
@@ -103,7 +103,7 @@ def count(number, thing):
 
 def lost(messages, why):
     """How many copies of these messages were lost for this reason: "loss", "cut"."""
-    return sum([len([drop for drop in message["dropped"] if drop["reason"] == why]) for message in messages])
+    return sum([len([drop for drop in message["dropped"] if drop["why"] == why]) for message in messages])
 
 
 # ---- what clients asked ----
@@ -163,10 +163,10 @@ def judge_answered(name, ops):
     for op in ops:
         wanted = f"{op['type']}_ok"
         got = "got no answer" if op["answer"] is None else f"was answered with {shown(op['answer'])}"
-        reason = f"{op['client']}'s {op['type']} at {op['node']}, at {op['invoked']:.0f} ms, {got}; {wanted} is wanted"
-        reason += ", with a list of messages." if op["type"] == "read" else "."
+        says = f"{op['client']}'s {op['type']} at {op['node']}, at {op['invoked']:.0f} ms, {got}; {wanted} is wanted"
+        says += ", with a list of messages." if op["type"] == "read" else "."
         is_right = op["ok"] and op["answer"].get("type") == wanted
-        check(name, is_right and (op["type"] != "read" or listed(op) is not None), reason, witness=op)
+        check(name, is_right and (op["type"] != "read" or listed(op) is not None), says, witness=op)
 
 
 def judge_everywhere(name, nodes, ops, messages, values_of=gossiped, since=""):
@@ -181,8 +181,8 @@ def judge_everywhere(name, nodes, ops, messages, values_of=gossiped, since=""):
     for node in nodes:
         op = reads.get(node)
         values = None if op is None else listed(op)
-        reason = f"{node} did not give a list of messages when it was last read."
-        if not check(name, values is not None, reason, witness=op):
+        says = f"{node} did not give a list of messages when it was last read."
+        if not check(name, values is not None, says, witness=op):
             continue
         times = {}
         for value in values:
@@ -212,17 +212,17 @@ def repeated(op, value, had):
 def absent(lacking, op, after, since=""):
     """Which value is missing in a read, and why, as far as the wire can tell."""
     first, node = lacking[0], op["node"]
-    reason = f"Value {told(first)} and confirmed there, was missing {last_read(op)}{since}: "
+    says = f"Value {told(first)} and confirmed there, was missing {last_read(op)}{since}: "
     at = None if after is None else first["invoked"] + after
     if node == first["node"]:
-        reason += f"{node} confirmed it and did not keep it."
+        says += f"{node} confirmed it and did not keep it."
     elif at is None:
-        reason += f"no gossip message had brought it to {node}."
+        says += f"no gossip message had brought it to {node}."
     elif at > op["invoked"]:
-        reason += f"a gossip message brought it to {node} only at {at:.0f} ms."
+        says += f"a gossip message brought it to {node} only at {at:.0f} ms."
     else:
-        reason += f"a gossip message had brought it to {node} at {at:.0f} ms, but it was not kept."
-    return reason if len(lacking) == 1 else f"{reason} {node} lacked {len(lacking)} values in all."
+        says += f"a gossip message had brought it to {node} at {at:.0f} ms, but it was not kept."
+    return says if len(lacking) == 1 else f"{says} {node} lacked {len(lacking)} values in all."
 
 
 async def contain(work, nodes, name, loads=(), most=BURST_MAX):
@@ -235,11 +235,11 @@ async def contain(work, nodes, name, loads=(), most=BURST_MAX):
 
     async def watch_out():
         while not run["over"] and not run["burst"]:
-            run["burst"] = await wait_for(sent=True, nth=most, timeout=BURST_MS)
+            run["burst"] = await moment(sent=True, nth=most, timeout=BURST_MS)
         if run["burst"]:
-            reason = (f"{most:,} messages were sent within {BURST_MS} ms, up to {now() / 1000:.1f} s, with no end to it, "
+            says = (f"{most:,} messages were sent within {BURST_MS} ms, up to {now() / 1000:.1f} s, with no end to it, "
                     "so the nodes were stopped. Look for a step that passes on, or sends again, what is old.")
-            check(name, False, reason, witness=between(nodes)[-20:])
+            check(name, False, says, witness=between(nodes)[-20:])
             for w in loads:
                 w.stop()
             for node in nodes:

@@ -4,6 +4,9 @@ use super::{CourseReader, FolderEntry};
 use crate::error::{AuthorError, LintRule};
 use crate::source::{self, LibraryImport};
 
+/// Scenarios that were written for the first release may import these, even if no task of the course does.
+const RELEASED_MODULES: [&str; 3] = ["answers", "spread", "tradeoff"];
+
 impl CourseReader {
     /// Returns the modules that a source imports from `lib`, directly or indirectly. Each module follows its
     /// dependencies.
@@ -57,7 +60,9 @@ impl CourseReader {
             let file = format!("{folder}/{name}");
             match name.strip_suffix(".py").filter(|_| !is_folder) {
                 None => self.report_unexpected_file(&file, "lib/ may contain only Python modules"),
-                Some(module) if !self.modules_used.contains(module) => {
+                Some(module)
+                    if !self.modules_used.contains(module) && !RELEASED_MODULES.contains(&module) =>
+                {
                     self.report_unexpected_file(&file, "no scenario imports this module");
                 }
                 Some(_) => {}
