@@ -27,7 +27,7 @@ test("using functions of the reference solution does not solve the task", async 
   }
   await run(page);
   assert.deepEqual((await checks(page)).filter((row) => row.outcome !== "pass"), []);
-  await page.locator("[data-test=held-in-company]").waitFor();
+  await page.locator("[data-test=assisted-pass]").waitFor();
   assert.equal(await page.locator("[data-test=solved]").count(), 0);
 });
 

@@ -12,10 +12,10 @@ for (const task of tasks) {
   for (const { slug, explanation, text } of chosen) {
     test(`${task}: the page offers the explanation of the mistake ${slug}`, async ({ page, open }) => {
       await openTask(page, open, task);
-      assert.equal(await page.locator("[data-test=alike]").count(), 0, "nothing should be offered before a run");
+      assert.equal(await page.locator("[data-test=similar-mistakes]").count(), 0, "nothing should be offered before a run");
       await setProgram(page, text);
       await run(page);
-      const offer = page.locator("[data-test=alike]");
+      const offer = page.locator("[data-test=similar-mistakes]");
       await offer.locator("summary").click();
       const offered = await offer.locator("li").allInnerTexts();
       const rendered = explanation.replaceAll("`", "");

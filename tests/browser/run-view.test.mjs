@@ -6,6 +6,9 @@ import { test } from "./harness.mjs";
 
 const task = tasks[0];
 
+// Yew may render in a later task than the input event.
+const nextFrame = (page) => page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))));
+
 test("a click on a failed check leads to its witness in the diagram and in the table", async ({ page, open }) => {
   await openTask(page, open, task);
   await run(page);
@@ -20,12 +23,14 @@ test("a click in the diagram selects the event under the pointer", async ({ page
   await run(page);
   const diagram = page.locator("[data-test=diagram]");
   await diagram.press("0");
+  await nextFrame(page);
   // The start of the last arrow is a send event. `position` is relative to the diagram, and `x` to its lanes.
   const { x, position } = await diagram.locator(".is-request").evaluate((arrows) => {
     const [x, y] = arrows.getAttribute("d").split("M").at(-1).split(/[ L]/).map(Number);
     return { x, position: { x: x + arrows.ownerSVGElement.x.baseVal.value, y } };
   });
   await diagram.click({ position });
+  await nextFrame(page);
   const cursor = Number(await diagram.locator(".cursor").getAttribute("x1"));
   assert.ok(Math.abs(cursor - x) < 12, `clicked at ${x}, but the cursor is at ${cursor}`);
 });

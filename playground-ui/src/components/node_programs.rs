@@ -35,7 +35,7 @@ pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
     html! {
         <div class="node-programs">
             <label for="node-programs" title={texts::TITLE}>{ texts::LABEL }</label>
-            <select id="node-programs" class="field" data-test="company" onchange={on_select}>
+            <select id="node-programs" class="field" data-test="node-programs" onchange={on_select}>
                 { for choices.iter().enumerate().map(option) }
             </select>
         </div>

@@ -106,7 +106,7 @@ fn Requirements(props: &RequirementsProps) -> Html {
     html! {
         <div class="requirements">
             <p class="quiet">{ introduction }</p>
-            <ul class="required-checks" data-test="demands">{ for props.task.checks.iter().map(check) }</ul>
+            <ul class="required-checks" data-test="required-checks">{ for props.task.checks.iter().map(check) }</ul>
             <h3>{ texts::SCENARIOS }</h3>
             if props.runs.scenarios.is_empty() {
                 <p class="quiet">{ texts::SCENARIOS_LOADING }</p>

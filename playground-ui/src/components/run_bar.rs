@@ -125,7 +125,7 @@ pub fn RunProgress(props: &RunProgressProps) -> Html {
         RunStatus::Idle | RunStatus::Requested | RunStatus::Finished { .. } => (0, 1),
     };
     html! {
-        <div {class} data-test="meter">
+        <div {class} data-test="run-progress">
             <span>{ message }</span>
             <progress value={done.to_string()} max={total.to_string()} hidden={!runs.is_busy()}
                 aria-label={texts::RUN} />

@@ -44,14 +44,14 @@ pub fn RunNotices(props: &RunNoticesProps) -> Html {
             <SimilarMistakes key="similar-mistakes" task={Rc::clone(&props.task)} runs={runs.clone()} />
             if passed && !is_unassisted {
                 <Notice key="assisted" level={NoticeLevel::Info}
-                    title={assisted_pass_message(runs.config.as_ref())} test_id="held-in-company" />
+                    title={assisted_pass_message(runs.config.as_ref())} test_id="assisted-pass" />
             }
             if passed && is_unassisted {
                 { solved_notice(props) }
             }
             if let Some(first) = runs.load_errors.first() {
                 <Notice key="load-error" level={NoticeLevel::Error} title={load_error_title(first.origin)}
-                    test_id="unloadable">
+                    test_id="load-failed">
                     <Diagnostics list={runs.load_errors.clone()} editor={props.editor.clone()} />
                 </Notice>
             }

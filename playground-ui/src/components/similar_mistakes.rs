@@ -30,7 +30,7 @@ pub fn SimilarMistakes(props: &SimilarMistakesProps) -> Html {
     }
     let item = |explanation: &String| html! { <li key={explanation.clone()}>{ render_code_spans(explanation) }</li> };
     html! {
-        <details class="similar-mistakes" data-test="alike">
+        <details class="similar-mistakes" data-test="similar-mistakes">
             <summary>{ texts::offer(explanations.len()) }</summary>
             <ul>{ for explanations.iter().map(item) }</ul>
         </details>
