@@ -255,7 +255,7 @@ fn an_error_in_a_scenario_is_attributed_to_the_scenario() {
     let report = judge::run(&spec, CORRECT_PROGRAM, "lossy", 1).unwrap();
     let diagnostic =
         report.diagnostics.iter().find(|diagnostic| diagnostic.origin == trace::Origin::Scenario).unwrap();
-    assert!(diagnostic.message.contains("a chance is two whole numbers"), "{diagnostic:?}");
+    assert!(diagnostic.message.contains("a probability is two whole numbers"), "{diagnostic:?}");
     assert_eq!(diagnostic.line(), Some(7));
     assert!(!report.passed());
 }
