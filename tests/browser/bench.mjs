@@ -1,10 +1,12 @@
 // The browser benchmarks of `./dev bench`. Usage: `node bench.mjs <rows.json> <request.postcard>`. They measure
-// compressed download sizes, Python handler calls per second, and page load times with a throttled CPU.
+// compressed download sizes, Python handler calls per second, responsiveness, and page load times with a throttled CPU.
 
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
 import { launch } from "./chromium.mjs";
+import { run } from "./course.mjs";
+import { longestTask } from "./main-thread.mjs";
 import { serve } from "./serve.mjs";
 
 const [rowsFile, requestFile] = process.argv.slice(2);
@@ -103,11 +105,23 @@ async function measureSlowMachine(browser, site) {
   ];
 }
 
+// ---- responsiveness ----
+
+async function measureLongestTask(browser, site) {
+  const page = await browser.newPage();
+  await page.goto(site.url + TASK);
+  await page.locator("[data-test=editor][data-state=ready]").waitFor();
+  const { cpuMs, wallMs } = await longestTask(page, () => run(page));
+  await page.close();
+  return { ...atMost("longest task of the page, first run", wallMs, "ms", 250), beside: { name: "CPU time", value: cpuMs } };
+}
+
 const browser = await launch();
 const site = await serve(dist);
 const rows = measureSizes();
 rows.push(await measurePython(browser, site));
 rows.push(...(await measureSlowMachine(browser, site)));
+rows.push(await measureLongestTask(browser, site));
 await browser.close();
 await site.close();
 writeFileSync(rowsFile, JSON.stringify(rows));

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { checks, waitUntilIdle, openTask, program, run, setProgram, tasks } from "./course.mjs";
 import { test } from "./harness.mjs";
+import { longestTask } from "./main-thread.mjs";
 
 const RESPONSE_MS_MAX = 250;
 const task = tasks[0];
@@ -17,46 +18,15 @@ const HOSTILE_PROGRAMS = [
   ["exhausts memory", programWithHandler("    items = [text]\n    while True:\n        items = items + items"), /ran out of memory/, null],
 ];
 
-// Measures the longest stall of the page's event loop, which is how long a click could wait. An idle worker gives the
-// baseline that is caused by the load on the machine.
-async function startMeasuringStalls(page) {
-  await page.evaluate(() => {
-    const heartbeat = `let longest = 0, last = performance.now();
-      setInterval(() => { const now = performance.now(); longest = Math.max(longest, now - last); last = now; }, 10);`;
-    const report = "onmessage = () => postMessage(longest);";
-    globalThis.idle = new Worker(URL.createObjectURL(new Blob([heartbeat, report], { type: "text/javascript" })));
-    globalThis.longestStall = 0;
-    let last = performance.now();
-    globalThis.heartbeat = setInterval(() => {
-      const now = performance.now();
-      globalThis.longestStall = Math.max(globalThis.longestStall, now - last);
-      last = now;
-    }, 10);
-  });
-}
-
-const longestStalls = (page) =>
-  page.evaluate(async () => {
-    clearInterval(globalThis.heartbeat);
-    const response = new Promise((resolve) => (globalThis.idle.onmessage = ({ data }) => resolve(data)));
-    globalThis.idle.postMessage("report");
-    const baseline = await response;
-    globalThis.idle.terminate();
-    return { page: globalThis.longestStall, baseline };
-  });
-
 for (const [behaviour, text, message, line] of HOSTILE_PROGRAMS) {
   test(`a program that ${behaviour} gets a diagnostic, and the next run works`, async ({ page, open }) => {
     await openTask(page, open, task);
     await setProgram(page, text);
-    await startMeasuringStalls(page);
-    await run(page);
-    const stall = await longestStalls(page);
+    const { cpuMs } = await longestTask(page, () => run(page));
     const results = page.locator("[data-test=results]");
     await results.getByText(message).first().waitFor();
     if (line) assert.ok(await page.locator(`[data-test=diagnostic][data-line="${line}"]`).count(), `expected line ${line}`);
-    const summary = `the page was blocked for ${stall.page.toFixed(0)} ms, an idle worker for ${stall.baseline.toFixed(0)}`;
-    assert.ok(stall.page <= RESPONSE_MS_MAX + stall.baseline, summary);
+    assert.ok(cpuMs <= RESPONSE_MS_MAX, `the page computed for ${cpuMs.toFixed(0)} ms without handling input`);
 
     await setProgram(page, program(task, "solution"));
     await run(page);
