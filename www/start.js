@@ -30,17 +30,10 @@ function failureKind(error) {
   return "bug";
 }
 
-// If a font is still missing when results appear, the layout blocks while the browser looks for system fonts.
-function preloadFonts() {
-  // A font that fails to load needs no message, because the page works with system fonts.
-  document.fonts.forEach((font) => font.load().catch(() => {}));
-}
-
 try {
   const [glue, wasm] = await Promise.all([importGlue(), fetchWasm()]);
   await glue.default({ module_or_path: wasm });
   dispatchEvent(new CustomEvent("netsplit-started"));
-  preloadFonts();
 } catch (error) {
   dispatchEvent(new CustomEvent("netsplit-failed", { detail: { kind: failureKind(error), error } }));
 }
