@@ -1,5 +1,5 @@
-//! Connects the `rand` crate to the draws of a [`Chooser`](crate::Chooser), so that its ranges, samples and
-//! shuffles are recorded and replayed like every other choice of a run.
+//! Connects the `rand` crate to the draws of a [`Chooser`](crate::Chooser). Its ranges, samples and
+//! shuffles are then recorded and replayed like every other choice of a run.
 
 use crate::chooser::Choice;
 use rand::RngCore;
