@@ -1,14 +1,18 @@
 // Tests that the run bar fits on laptops and phones.
 
 import assert from "node:assert/strict";
-import { openTask, run, tasks } from "./course.mjs";
+import { openTask, run, setProgram, tasks } from "./course.mjs";
 import { test } from "./harness.mjs";
 
 test("the editor stays in place when the run status changes", async ({ page, open }) => {
+  // At this width, a short status fits on one line beside the controls, and a long one barely does.
+  await page.setViewportSize({ width: 1440, height: 900 });
   await openTask(page, open, tasks[0]);
   const editorTop = async () => (await page.locator(".editor-pane").boundingBox()).y;
   const before = await editorTop();
   await run(page);
+  await setProgram(page, "# changed\n");
+  await page.getByText("Press Run to test your changes").waitFor();
   assert.equal(await editorTop(), before);
 });
 
