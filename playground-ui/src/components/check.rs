@@ -64,11 +64,14 @@ fn reason(props: &CheckRowProps) -> Html {
         }
         Outcome::Fail { reason, .. } => {
             let show = props.on_show_witness.reform(move |_: MouseEvent| name.clone());
+            // The reason is outside the button, because browsers don't let you select a button's text.
             html! {
-                <button type="button" class="check-reason is-link" data-test="reason" onclick={show}>
-                    <span>{ reason.clone() }</span>{ " " }
-                    <span class="check-show">{ texts::SHOW }<Icon icon={IconKind::Right} /></span>
-                </button>
+                <p class="check-reason">
+                    <span data-test="reason">{ reason.clone() }</span>{ " " }
+                    <button type="button" class="check-show" onclick={show}>
+                        { texts::SHOW }<Icon icon={IconKind::Right} />
+                    </button>
+                </p>
             }
         }
     }

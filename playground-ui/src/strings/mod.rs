@@ -121,7 +121,7 @@ pub mod help {
          program can use. To change a given function, press \"Edit this function\": it is then copied into your program.",
         "Press Run. Each scenario simulates a cluster in which every node runs your program. It runs three times: with the \
          seed that you see next to the Run button, and with two other seeds.",
-        "If a check failed, click the sentence that says why. The diagram and the event table then highlight the events that \
+        "If a check failed, click the link after its reason. The diagram and the event table then highlight the events that \
          show the problem.",
         "The seed decides everything that is random, such as which messages are lost. The same program, scenario and seed \
          always give the same run, so you can look at a failure again or share it with others.",
