@@ -21,6 +21,8 @@ mod format;
 mod lint;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod prose;
+#[cfg(not(target_arch = "wasm32"))]
+mod site;
 
 pub use course::{Category, Citation, Course, InterviewQuestion, Mistake, Task, TaskCard, Track, TrackCard};
 #[cfg(not(target_arch = "wasm32"))]
@@ -31,3 +33,5 @@ pub use folder::{CourseScan, read_course, read_track, scan_course};
 pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug};
 pub use pack::{INDEX_NAME, PackError, decode, encode, pack_name};
 pub use signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE, likely_mistakes};
+#[cfg(not(target_arch = "wasm32"))]
+pub use site::write_packs;

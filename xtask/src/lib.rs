@@ -14,7 +14,6 @@ pub mod files;
 pub mod judging;
 pub mod mutate;
 pub mod new;
-pub mod pack;
 pub mod release1;
 pub mod report;
 pub mod run;

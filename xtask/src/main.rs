@@ -3,7 +3,7 @@
 
 use std::process::ExitCode;
 use xtask::arguments::{DevCommand, USAGE, parse};
-use xtask::{bench, digests, mutate, new, pack, run, tidy, verify};
+use xtask::{bench, digests, mutate, new, run, tidy, verify};
 
 /// This allocator enforces the interpreter's memory limit.
 #[global_allocator]
@@ -40,7 +40,10 @@ fn execute(command: &DevCommand) -> Result<bool, String> {
         DevCommand::Verify(options) => verify::command(options),
         DevCommand::Run(options) => run::command(options),
         DevCommand::Mutate(options) => mutate::command(options),
-        DevCommand::Pack { root, output_folder } => pack::command(root, output_folder),
+        DevCommand::Pack { root, output_folder } => {
+            println!("{}", tracks::write_packs(root, output_folder)?);
+            Ok(true)
+        }
         DevCommand::Digests { root, count, json } => digests::command(root, *count, *json),
         DevCommand::New { root, id } => new::command(root, id),
         DevCommand::Tidy { root } => tidy::command(root),

@@ -3,25 +3,25 @@
 //! Errors in the course don't stop packing, so an author can preview incomplete work. Only `verify` rejects
 //! it.
 
-use crate::files;
+use crate::{Course, INDEX_NAME, Track, encode, pack_name, scan_course};
 use std::path::Path;
-use tracks::{Course, INDEX_NAME, Track, encode, pack_name};
 
-/// Packs the course and prints its errors and the total size. Fails if there is no course or a pack can't be
-/// written.
-pub fn command(root: &Path, output_folder: &Path) -> Result<bool, String> {
-    let scan = files::scan_course(root)?;
-    for error in &scan.errors {
-        eprintln!("{error}");
+/// Packs the course, and returns a report with its errors and the total size. Fails if there is no course or
+/// a pack can't be written.
+pub fn write_packs(root: &Path, output_folder: &Path) -> Result<String, String> {
+    if !root.is_dir() {
+        return Err(format!("{}: there is no such folder", root.display()));
     }
+    let scan = scan_course(root);
     let course = Course { tracks: scan.tracks.iter().map(|track| track.card.clone()).collect() };
     let mut bytes = write(output_folder, INDEX_NAME, &encode(&course))?;
     for track in scan.tracks {
         let name = pack_name(&track.card.slug);
         bytes += write(output_folder, &name, &encode(&without_mistake_programs(track)))?;
     }
-    println!("packed {} tracks, {bytes} bytes", course.tracks.len());
-    Ok(true)
+    let mut report: Vec<String> = scan.errors.iter().map(ToString::to_string).collect();
+    report.push(format!("packed {} tracks, {bytes} bytes", course.tracks.len()));
+    Ok(report.join("\n"))
 }
 
 /// The page shows a mistake's explanation but never its program, so packs omit the program.
@@ -33,6 +33,8 @@ fn without_mistake_programs(mut track: Track) -> Track {
 }
 
 fn write(output_folder: &Path, name: &str, bytes: &[u8]) -> Result<usize, String> {
-    files::write(&output_folder.join(name), bytes)?;
+    let path = output_folder.join(name);
+    let result = std::fs::create_dir_all(output_folder).and_then(|()| std::fs::write(&path, bytes));
+    result.map_err(|error| format!("{}: cannot be written: {error}", path.display()))?;
     Ok(bytes.len())
 }
