@@ -1,14 +1,14 @@
 //! Wraps one interpreter that is suspended between handler calls. The caller feeds it sources in order. It
 //! then runs until all coroutines wait, and resumes when a pending host call is resolved.
 
+use crate::print_buffer::PrintBuffer;
 use crate::resource_limits::{record_exceeded_limit, scale_time_limit};
 use monty::{Dump, MontyRepl, ReplProgress, ReplResolveFutures, ReplStartError, SessionRef};
 use monty_types::{
     CallArgs, CompileOptions, DateTimeSource, ExcType, ExtFunctionResult, MontyException, MontyObject,
-    NameLookupResult, OsFunctionCall, OsPolicy, PrintWriter, PrintWriterCallback, RandomSeed, RandomStart,
-    ResourceLimits, ResourceTracker, SleepMode,
+    NameLookupResult, OsFunctionCall, OsPolicy, PrintWriter, RandomSeed, RandomStart, ResourceLimits,
+    ResourceTracker, SleepMode,
 };
-use std::borrow::Cow;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
@@ -30,9 +30,6 @@ const SCRIPT_NAME: &str = "netsplit";
 
 /// Each Python call uses native stack, and a web worker has little of it.
 const RECURSION_MAX: usize = 200;
-
-/// Output beyond this size between two host calls is dropped.
-const PRINTED_BYTES_MAX: usize = 64 * 1024;
 
 /// Serves the calls that a program makes to the simulation.
 pub trait Host {
@@ -233,8 +230,19 @@ impl Interpreter {
 
     fn drive(
         &mut self,
-        mut progress: ReplResult,
+        progress: ReplResult,
         mut printer: PrintBuffer,
+        host: &mut dyn Host,
+    ) -> Result<(), MontyException> {
+        let result = self.serve_until_blocked(progress, &mut printer, host);
+        printer.finish(host);
+        result
+    }
+
+    fn serve_until_blocked(
+        &mut self,
+        mut progress: ReplResult,
+        printer: &mut PrintBuffer,
         host: &mut dyn Host,
     ) -> Result<(), MontyException> {
         loop {
@@ -253,7 +261,7 @@ impl Interpreter {
             if !host.admit_call() {
                 return Err(abort_with_timeout(request, TOO_MANY_CALLS));
             }
-            progress = serve_request(request, &mut printer, host);
+            progress = serve_request(request, printer, host);
         }
     }
 }
@@ -341,49 +349,5 @@ fn os_call(id: u32, call: &OsFunctionCall, host: &mut dyn Host) -> ExtFunctionRe
             "randomness from the operating system would make runs differ: use `random`",
         ),
         other => ExtFunctionResult::Error(other.on_no_handler()),
-    }
-}
-
-/// Collects printed text into lines.
-#[derive(Debug, Default)]
-struct PrintBuffer {
-    text: String,
-    is_truncated: bool,
-}
-
-impl PrintBuffer {
-    fn writer(&mut self) -> PrintWriter<'_> {
-        PrintWriter::Callback(self)
-    }
-
-    fn flush(&mut self, host: &mut dyn Host) {
-        let Some(end) = self.text.rfind('\n') else { return };
-        self.text[..end].split('\n').for_each(|line| host.print(line.to_owned()));
-        self.text.drain(..=end);
-        if std::mem::take(&mut self.is_truncated) {
-            host.print("… (the rest of the output was cut)".to_owned());
-        }
-    }
-}
-
-impl PrintWriterCallback for PrintBuffer {
-    fn stdout_write(&mut self, output: Cow<'_, str>) -> Result<(), MontyException> {
-        if self.text.len() + output.len() <= PRINTED_BYTES_MAX {
-            self.text.push_str(&output);
-        } else {
-            self.is_truncated = true;
-        }
-        Ok(())
-    }
-
-    fn stdout_push(&mut self, end: char) -> Result<(), MontyException> {
-        if self.text.len() < PRINTED_BYTES_MAX
-            || (self.is_truncated && end == '\n' && !self.text.ends_with('\n'))
-        {
-            self.text.push(end);
-        } else {
-            self.is_truncated = true;
-        }
-        Ok(())
     }
 }

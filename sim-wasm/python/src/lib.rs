@@ -19,6 +19,7 @@ mod interpreter;
 mod mutants;
 mod node;
 mod outline;
+mod print_buffer;
 mod program;
 mod resource_limits;
 mod rewrite;

@@ -8,6 +8,7 @@ mod imports;
 mod machines;
 mod maelstrom;
 mod network;
+mod nodes;
 mod processes;
 mod streams;
 mod support;
