@@ -15,7 +15,7 @@ const LISTED_NAMES_MAX: usize = 10;
 /// The programs that the processes of one task can run.
 #[derive(Clone)]
 pub struct TaskPrograms {
-    /// This is `None` if the learner submits a fault schedule instead of a node's program.
+    /// This is `None` if the learner submits a fault schedule, or lets all nodes run a module.
     submission: Option<Arc<ScriptNodes>>,
     node_programs: NodePrograms,
     /// The task's files from `tracks/lib`, as (name, source).

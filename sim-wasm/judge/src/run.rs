@@ -5,7 +5,7 @@ use crate::outcomes::check_reports;
 use crate::programs::TaskPrograms;
 use engine::{Chooser, Engine, Limits, Random, StopReason, World};
 use python::{NodeProgram, PythonScript, Scenarios, ScriptDirector, ScriptNodes};
-use trace::protocol::{Submission, TaskSpec};
+use trace::protocol::{NodePrograms, Submission, TaskSpec};
 use trace::{Diagnostic, Digest, Origin, ScenarioReport, Severity};
 
 /// Runs a program in a scenario and evaluates the checks.
@@ -38,6 +38,8 @@ pub(crate) fn build_engine(
     let single_error = |error| vec![error];
     let scenarios = Scenarios::parse(&spec.scenarios, &spec.library).map_err(single_error)?;
     let (scenarios, nodes) = match spec.submission {
+        // No node runs the learner's program, so its errors don't matter.
+        Submission::Node if matches!(spec.node_programs, NodePrograms::Module(_)) => (scenarios, None),
         Submission::Node => {
             let program = NodeProgram::new(&spec.given, &spec.replaced, program).map_err(single_error)?;
             (scenarios, Some(ScriptNodes::new(program)))

@@ -1,6 +1,7 @@
 //! Tests what a scenario sees of a node's program, and which rules it can set for the program.
 
 use crate::support::spec;
+use trace::protocol::{NodePrograms, TaskSpec};
 use trace::{EventKind, ScenarioReport};
 
 fn run(program: &str, body: &str) -> ScenarioReport {
@@ -29,4 +30,14 @@ fn text_without_a_newline_is_shown_when_the_handler_ends_or_waits() {
         assert_eq!(lines.collect::<Vec<_>>(), expected, "{rest}");
         assert!(report.diagnostics.iter().any(|note| note.message == "done"));
     }
+}
+
+#[test]
+fn a_syntax_error_matters_only_if_a_node_runs_the_program() {
+    let run_with = |node_programs| {
+        let spec = TaskSpec { node_programs, ..spec("works(len(cluster(nodes=2)) == 2, 'two nodes')") };
+        judge::run(&spec, "def broken(:", "play", 1)
+    };
+    assert!(run_with(NodePrograms::Module("echo".to_owned())).unwrap().passed());
+    assert!(run_with(NodePrograms::Mixed("echo".to_owned())).is_err());
 }
