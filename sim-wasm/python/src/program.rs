@@ -5,7 +5,6 @@
 //! blanked out, so its decorators register nothing.
 
 use crate::api::NODE;
-use crate::api::aliases::contains_name;
 use crate::imports::Imports;
 use crate::outline::Outline;
 use crate::rewrite::{Workarounds, awaitable_names, late_bind_timers};
@@ -52,13 +51,13 @@ impl NodeProgram {
         Ok(Self { files: files.scripts(replaced)? })
     }
 
-    /// Reports the first import of a name in `withheld`.
-    pub(crate) fn find_withheld_import(&self, withheld: &[String]) -> Option<Diagnostic> {
+    /// Reports the first use of a name in `withheld`.
+    pub(crate) fn find_withheld_use(&self, withheld: &[String]) -> Option<Diagnostic> {
         self.files.iter().find_map(|file| {
-            let (name, line) = file.imports.iter().find(|(name, _)| contains_name(withheld, name))?;
+            let (name, line) = crate::withheld::find_use(file, withheld)?;
             let message = format!("`{name}` isn't available in this task");
             let advice = "In this task you build it yourself. Use what the given code imports.".to_owned();
-            Some(file.source().diagnostic(*line, (1, 1), message, Some(advice)))
+            Some(file.source().diagnostic(line, (1, 1), message, Some(advice)))
         })
     }
 

@@ -41,3 +41,59 @@ fn a_syntax_error_matters_only_if_a_node_runs_the_program() {
     assert!(run_with(NodePrograms::Module("echo".to_owned())).unwrap().passed());
     assert!(run_with(NodePrograms::Mixed("echo".to_owned())).is_err());
 }
+
+#[test]
+fn an_internal_name_does_not_reach_a_withheld_function() {
+    let cases = [
+        ("rpc", "_sim_rpc('n1', {})"),
+        ("send", "post = _sim_send"),
+        ("reply", "respond = _sim_reply"),
+        ("mailbox", "box = _SimMailbox()"),
+        ("fold", "_sim_compress(b'')"),
+        ("connect", "_sim_connect('n1')"),
+        ("every", "_sim_timer(5, True)"),
+    ];
+    for (name, line) in cases {
+        let body = format!("cluster(nodes=1, without=['{name}'])\nawait sleep(1)");
+        let report = run(&format!("# {line}\n{line}\n"), &body);
+        let error = report.diagnostics.first().expect(name);
+        assert!(error.message.ends_with(&format!("`{name}` isn't available in this task")), "{error:?}");
+        assert_eq!(error.line(), Some(2), "{name}");
+    }
+}
+
+#[test]
+fn reply_works_when_send_is_withheld() {
+    let program = "from sim import node, reply\nnode.on('go')(lambda msg: reply(msg, {'type': 'go_ok'}))";
+    let body = "cluster(without=['send'])\nworks((await client().call('n1', {'type': 'go'})).ok, 'go')";
+    assert!(run(program, body).passed());
+}
+
+#[test]
+fn a_view_that_acts_is_refused_and_does_not_change_the_run() {
+    let calls = [
+        "send('n1', {})",
+        "emit('{}')",
+        "rpc('n1', {})",
+        "sleep(1)",
+        "work(1)",
+        "after(1, look)",
+        "every(1, look)",
+        "box.put(1)",
+        "node.raw(look)",
+    ];
+    for call in calls {
+        let program = format!(
+            "from sim import node, send, emit, rpc, sleep, work, after, every, mailbox\nbox = mailbox()\n\
+             @node.view\ndef look():\n    result = {call}\n\
+             @node.start\nasync def begin():\n    await sleep(2)\n    await rpc('n1', {{}})\n    \
+             print(await box.take())\n"
+        );
+        let run_with =
+            |line| run(&program, &format!("cluster(nodes=1)\nawait sleep(1)\n{line}\nawait sleep(9)"));
+        let report = run_with("view('n1')");
+        let error = report.diagnostics.first().expect(call);
+        assert!(error.message.ends_with("a view can only read state"), "{error:?}");
+        assert_eq!((error.line(), report.digest), (Some(5), run_with("pass").digest), "{call}");
+    }
+}

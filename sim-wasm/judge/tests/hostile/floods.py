@@ -173,7 +173,7 @@ async def add(msg):
 @node.view
 def look():
     for i in range(100000):
-        send("n2", {"type": "x"})
+        log(i)
 
 #### a billion start handlers
 #- list index out of range

@@ -35,9 +35,9 @@ impl ScriptNodes {
         Self { program: Arc::new(program), cache: DiagnosticCache::default() }
     }
 
-    /// Creates a node, or fails if the program imports a name that the rules withhold.
+    /// Creates a node, or fails if the program uses a name that the rules withhold.
     pub fn node(&self, rules: &NodeRules) -> Result<ScriptProcess, Diagnostic> {
-        match self.program.find_withheld_import(&rules.withheld) {
+        match self.program.find_withheld_use(&rules.withheld) {
             Some(diagnostic) => Err(diagnostic),
             None => Ok(ScriptProcess::new(Arc::clone(&self.program), rules.clone(), Arc::clone(&self.cache))),
         }

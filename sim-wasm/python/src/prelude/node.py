@@ -196,8 +196,9 @@ class _SimMailbox:
     def put(self, value=_sim_missing):
         if value is _sim_missing:
             raise _sim_TypeError("put(value) needs the value to put into the mailbox")
-        self._values.append(value)
+        # The host may refuse the call, so it comes first. The waiter resumes only after this handler.
         _sim_wake(self._id)
+        self._values.append(value)
 
     async def take(self, timeout=None):
         if timeout is not None and not _sim_isinstance(timeout, (_sim_int, _sim_float)):

@@ -1,6 +1,7 @@
 //! The host behind `prelude/node.py`. Its functions turn a program's calls into effects and pending calls,
 //! which [`super::runtime`] resolves later.
 
+mod access;
 mod crypto;
 mod disk;
 mod messages;
@@ -33,27 +34,6 @@ const CALLS_PER_INPUT_MAX: u32 = 200_000;
 const BYTES_PER_CALL: usize = 1024;
 
 const START_HANDLERS_MAX: i64 = 1_000;
-
-/// A view may not call these functions, because inspecting a node must not change the run.
-const MUTATING_FUNCTIONS: &[&str] = &[
-    "node.exit",
-    "disk.append",
-    "disk.write",
-    "disk.truncate",
-    "disk.rename",
-    "disk.delete",
-    "disk.sync",
-    "connect",
-    "conn.read",
-    "conn.write",
-    "conn.writable",
-    "conn.end",
-    "conn.reset",
-    "crypto.random_bytes",
-    "crypto.pbkdf2",
-    "compress",
-    "decompress",
-];
 
 /// The signatures of the public functions, by the names of their host functions.
 static SIGNATURES: LazyLock<BTreeMap<String, PySignature>> = LazyLock::new(|| {
@@ -114,13 +94,7 @@ impl NodeHost<'_> {
     /// Calls a function that the reference page documents.
     fn call_public(&mut self, signature: &PySignature, id: u32, raw_args: &CallArgs) -> HostResult {
         let name = signature.entry.name;
-        // Withheld names without a dot were already rejected at their import.
-        if name.contains('.') && self.state.is_withheld(name) {
-            return Err((ExcType::AttributeError, format!("`{name}` isn't available in this task")));
-        }
-        if self.state.is_inspecting && MUTATING_FUNCTIONS.contains(&name) {
-            return Err((ExcType::RuntimeError, format!("{name}: a view can only read state")));
-        }
+        self.check_access(name)?;
         let arguments = Arguments::bind(signature, raw_args)?;
         match name.split_once('.') {
             Some(("disk", operation)) => self.disk(operation, id, &arguments),

@@ -41,6 +41,7 @@ impl NodeHost<'_> {
             .ok_or_else(|| (ExcType::TypeError, "ms is missing: how many milliseconds?".to_owned()))?;
         let after = duration_of(value, "ms")?;
         let repeats = raw_args.arg(1).and_then(|repeats| repeats.as_bool()).unwrap_or_default();
+        self.check_access(if repeats { "every" } else { "after" })?;
         if repeats && after == Time::ZERO {
             return Err((ExcType::ValueError, "every(ms, handler) needs at least 1 ms".to_owned()));
         }
@@ -99,6 +100,7 @@ impl NodeHost<'_> {
     }
 
     pub(super) fn wake_mailbox_waiter(&mut self, raw_args: &CallArgs) -> HostResult {
+        self.check_access("mailbox.put")?;
         let mailbox = u32::try_from(integer_at(raw_args, 0, "put")?).unwrap_or_default();
         let waiter = self.state.mailbox_waiters.get_mut(&mailbox).and_then(VecDeque::pop_front);
         if let Some((call, token)) = waiter {
