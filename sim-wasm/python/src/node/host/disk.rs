@@ -1,6 +1,6 @@
 //! Implements the `disk` object of a node's program.
 
-use super::NodeHost;
+use super::{NodeHost, unknown_function};
 use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::node::state::TimerPurpose;
@@ -92,7 +92,8 @@ impl NodeHost<'_> {
             "rename" => {
                 self.disk.rename(name, arguments.labelled_text("to", "a file's new name")?, self.effects)
             }
-            _ => self.disk.delete(name, self.effects),
+            "delete" => self.disk.delete(name, self.effects),
+            other => return Err(unknown_function(&format!("disk.{other}"))),
         };
         result.map(|()| HostResponse::none()).map_err(disk_error)
     }
