@@ -52,6 +52,7 @@ impl World {
                 self.recorder.record(self.now, || EventKind::Metric { process, name, value });
             }
             Effect::ProgramError(diagnostic) => self.report_error(process, event, *diagnostic),
+            Effect::Note(diagnostic) => self.report_diagnostic(process, event, *diagnostic),
             Effect::Halt(mode) => self.kill_with(process, mode),
             Effect::Exit => self.exit(process),
             Effect::Crash(diagnostic) => {

@@ -145,6 +145,8 @@ pub enum Effect {
     },
     /// Reports an error. The process keeps running.
     ProgramError(Box<Diagnostic>),
+    /// Adds a diagnostic to the report. It is not an event, so checks and digests don't see it.
+    Note(Box<Diagnostic>),
     /// Reports an error and crashes the process.
     Crash(Box<Diagnostic>),
     /// Ends the whole run, because the program is in an endless loop or out of memory.

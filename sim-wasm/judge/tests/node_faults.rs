@@ -174,7 +174,9 @@ def report(msg):
 "#;
     let delay_seconds = |workers| {
         let rules = NodeRules { workers, ..NodeRules::default() };
-        run_with_rules(&rules, program, &[(0, send_go), (10_000, |_| {})]).log_lines().join(" ")
+        let output = run_with_rules(&rules, program, &[(0, send_go), (10_000, |_| {})]);
+        assert_eq!(output.diagnostics.len(), usize::from(workers < 300), "a note says that messages queue");
+        output.log_lines.join(" ")
     };
     assert_eq!(delay_seconds(512), "0");
     assert_eq!(delay_seconds(10_000), "0", "the worker count is capped at the maximum");

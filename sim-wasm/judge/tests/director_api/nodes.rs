@@ -1,6 +1,6 @@
 //! Tests what a scenario sees of a node's program, and which rules it can set for the program.
 
-use crate::support::spec;
+use crate::support::{assert_passes, spec};
 use trace::protocol::{NodePrograms, TaskSpec};
 use trace::{EventKind, ScenarioReport};
 
@@ -96,4 +96,30 @@ fn a_view_that_acts_is_refused_and_does_not_change_the_run() {
         assert!(error.message.ends_with("a view can only read state"), "{error:?}");
         assert_eq!((error.line(), report.digest), (Some(5), run_with("pass").digest), "{call}");
     }
+}
+
+#[test]
+fn the_report_says_once_that_messages_queue_for_a_handler() {
+    let notes = |requests: u32| {
+        let body = format!(
+            "cluster(nodes=1)\nc = client()\n\
+             await gather(*[c.call('n1', {{'type': 'nap', 'ms': 9}}) for _ in range({requests})])\n\
+             works(trace.errors() == [], 'queueing is not an error')"
+        );
+        assert_passes(&body).diagnostics
+    };
+    assert_eq!(notes(64), []);
+    let [note] = &notes(70)[..] else { panic!("expected one note") };
+    assert_eq!(note.message, "64 handlers are waiting, so new messages and timers queue");
+    assert!(note.advice.as_ref().unwrap().contains("`cluster(workers=64)`"));
+    assert!(note.count == 1 && note.process.is_some() && note.event.is_some(), "{note:?}");
+}
+
+#[test]
+fn a_start_handler_runs_up_to_its_first_await_before_any_message() {
+    let program = "from sim import node, reply, sleep\nsteps = []\n\
+        @node.start\nasync def begin():\n    steps.append(1)\n    await sleep(5)\n    steps.append(2)\n\
+        @node.on('go')\ndef go(msg):\n    reply(msg, {'steps': steps})\n";
+    let body = "cluster(nodes=1)\nworks((await client().rpc('n1', {'type': 'go'}))['steps'] == [1], 'steps')";
+    assert!(run(program, body).passed());
 }

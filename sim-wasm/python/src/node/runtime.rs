@@ -218,6 +218,9 @@ impl NodeRuntime {
             {
                 (self.state.idle_workers.pop_front().unwrap_or_default(), self.assign_job(&job))
             } else {
+                if !self.state.backlog.is_empty() {
+                    host(&mut self.state, context).report_backlog(self.workers);
+                }
                 return Ok(());
             };
             (self.state.iterations, self.state.last_loop) = (0, None);

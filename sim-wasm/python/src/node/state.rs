@@ -134,6 +134,7 @@ pub struct IncarnationState {
     /// The seed of `crypto.random_bytes`, and the number of blocks generated.
     pub random: (u64, u64),
     pub has_reported_return: bool,
+    pub has_reported_backlog: bool,
     /// The lines that were already reported for a missing `await`.
     pub unawaited: BTreeSet<SourceLine>,
     pub withheld: Vec<String>,

@@ -106,17 +106,35 @@ impl NodeHost<'_> {
     }
 
     pub(super) fn report(&mut self, severity: Severity, message: String, advice: Option<String>) {
-        self.effects.push(Effect::ProgramError(Box::new(Diagnostic {
-            severity,
-            origin: Origin::Program,
-            process: None,
-            event: None,
-            message,
-            advice,
-            frames: Vec::new(),
-            count: 1,
-        })));
+        self.effects.push(Effect::ProgramError(program_diagnostic(severity, message, advice)));
     }
+
+    /// Reports once per incarnation that a job found no free worker, because the delay looks like a bug.
+    pub fn report_backlog(&mut self, workers: usize) {
+        if std::mem::replace(&mut self.state.has_reported_backlog, true) {
+            return;
+        }
+        let subject = if workers == 1 { "handler is" } else { "handlers are" };
+        let message = format!("{workers} {subject} waiting, so new messages and timers queue");
+        let advice = format!(
+            "Look for an `await` that takes long or never ends. The scenario sets this limit with \
+             `cluster(workers={workers})`."
+        );
+        self.effects.push(Effect::Note(program_diagnostic(Severity::Note, message, Some(advice))));
+    }
+}
+
+fn program_diagnostic(severity: Severity, message: String, advice: Option<String>) -> Box<Diagnostic> {
+    Box::new(Diagnostic {
+        severity,
+        origin: Origin::Program,
+        process: None,
+        event: None,
+        message,
+        advice,
+        frames: Vec::new(),
+        count: 1,
+    })
 }
 
 /// Reads a line number and an optional file name, starting at argument `first`.
