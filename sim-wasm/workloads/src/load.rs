@@ -16,7 +16,7 @@ mod requests;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LoadPhase {
-    /// Every client sends its setup request.
+    /// Every node receives a setup request.
     SettingUp,
     /// Clients start operations.
     Running,
@@ -153,7 +153,7 @@ const DRAW_BITS: u32 = 16;
 const PURPOSE_SHIFT: u32 = 56;
 
 impl Load {
-    /// Starts a load. Every client sends its setup request, and operations start when all of those have
+    /// Starts a load. Every node receives a setup request, and operations start when all of those have
     /// completed. `number` must be unique among the loads of a run.
     ///
     /// The clients must have joined without a program and belong to this load only. The nodes should have

@@ -43,7 +43,7 @@ pub trait Workload: Send + std::fmt::Debug {
     /// Returns the schemas against which responses are validated.
     fn rpcs(&self) -> &'static [Rpc];
 
-    /// Returns the request that each client sends to its node before the load starts.
+    /// Returns the request that clients send to every node before the load starts.
     fn setup_request(&self, _client: &ClientInfo<'_>) -> Option<Value> {
         None
     }

@@ -152,3 +152,18 @@ works(len(late) > 40 and all(op["ok"] for op in late), f"{late[:3]}")
 "#,
     );
 }
+
+#[test]
+fn every_node_gets_the_topology_even_with_fewer_clients() {
+    assert_passes(
+        r#"
+nodes = cluster(nodes=5)
+fault.kill("n4")
+w = workload.broadcast(clients=2, ops_max=10, timeout=50, retries=1, elsewhere=True)
+await w.run()
+receivers = [m["dest"] for m in trace.messages(type="topology")]
+works(receivers == nodes + ["n4"], f"a retry goes to the same node: {receivers}")
+works(len([op for op in w.ops() if op["invoked"] == 100]) == 2, f"two clients start: {w.ops()}")
+"#,
+    );
+}

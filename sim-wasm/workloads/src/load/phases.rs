@@ -30,7 +30,11 @@ impl Load {
         }
     }
 
+    /// Slot `i` sets up node `i`. If there are more nodes than clients, extra slots exist until the setup ends.
     pub(super) fn start_setup(&mut self, world: &mut World) {
+        for slot in self.client_count..self.nodes.len() {
+            self.clients.push(self.clients[slot % self.client_count].clone());
+        }
         for client in 0..self.clients.len() {
             if let Some(body) = self.workload.setup_request(&self.client_info(client, world.now())) {
                 self.invoke(client, OperationPurpose::Setup, body, world.now(), world);
@@ -43,6 +47,7 @@ impl Load {
         if self.phase != LoadPhase::SettingUp || !self.clients.iter().all(ClientSlot::is_idle) {
             return;
         }
+        self.clients.truncate(self.client_count);
         self.phase = LoadPhase::Running;
         self.started_at = world.now();
         self.timers.add(world, self.started_at + self.plan.time_limit, LoadTimer::TimeLimit);

@@ -112,6 +112,9 @@ impl Load {
 
     /// Returns the receiver of the next attempt.
     fn node_for(&self, client: usize, request: InFlightRequest) -> ProcessId {
+        if request.purpose == OperationPurpose::Setup {
+            return self.nodes[client % self.nodes.len()];
+        }
         let attempts = self.operation(request).attempts as usize;
         let offset = if self.plan.retries.switches_node { attempts } else { 0 };
         self.nodes[(self.clients[client].client_index + offset) % self.nodes.len()]

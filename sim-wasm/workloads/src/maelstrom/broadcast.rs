@@ -10,7 +10,7 @@ use trace::{Setting, SettingType};
 
 pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "broadcast",
-    description: "Every client first sends the topology to its node. Then half of the operations broadcast the \
+    description: "The clients first send the topology to every node. Then half of the operations broadcast the \
            numbers 0, 1, 2, ..., and half read the values of a node. At the end every client reads once more.",
     settings: &[Setting {
         name: "topology",
