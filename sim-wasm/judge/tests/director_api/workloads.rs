@@ -167,3 +167,15 @@ works(len([op for op in w.ops() if op["invoked"] == 100]) == 2, f"two clients st
 "#,
     );
 }
+
+#[test]
+fn a_workload_ends_after_ten_seconds_even_if_ops_max_allows_more() {
+    assert_passes(
+        r#"
+cluster(nodes=1)
+w = workload.echo(rate=1, arrivals="every", ops_max=1000)
+await w.run()
+works(now() == 10000 and len(w.ops()) == 10, f"{len(w.ops())} at {now()}")
+"#,
+    );
+}

@@ -53,7 +53,7 @@ const LOADS_MAX: usize = 64;
 
 const CLIENTS_MAX: u32 = 100;
 
-/// The default matches Maelstrom's time limit.
+/// This is shorter than Maelstrom's 60 s, because a learner waits for the run.
 const DEFAULT_DURATION: Time = Time::from_ms(10_000);
 
 impl DirectorHost<'_> {

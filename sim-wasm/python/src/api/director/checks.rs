@@ -19,7 +19,8 @@ pub const LOAD: ApiSection = ApiSection {
              `poisson`, `every`, `bursts` of `burst` operations, or a `ramp` to `to_rate` within `over` ms. \
              `busy` decides what happens if all clients are waiting for responses: `wait`, `queue`, `skip`, \
              or `overlap`. With `overlap`, a client sends its next request anyway (an open loop), so a slow \
-             cluster gets more and more work. New operations start for `until` ms, up to `ops_max`. A \
+             cluster gets more and more work. New operations start for `until` ms (10 s by default; Maelstrom \
+             runs for 60 s). `ops_max` can only end them earlier, so raise `until` for a large `ops_max`. A \
              client waits `timeout` ms for a response and sends the request up to `retries` more times, \
              after a `pause` in ms that `doubles` each time if you like, and to another node with \
              `elsewhere`. After `deadline` ms an operation is given up. `maelstrom=True` works like \
