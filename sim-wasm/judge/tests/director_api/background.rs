@@ -1,18 +1,6 @@
 //! Tests background tasks in scenarios: `load = start(...)`, then faults, then `await load`.
 
-use crate::support::{NODE, assert_passes, spec};
-use trace::{Diagnostic, Severity};
-
-fn fatal_error_and_line(body: &str) -> (Diagnostic, String) {
-    let spec = spec(body);
-    let report = judge::run(&spec, NODE, "play", 1).expect("the scenario loads");
-    assert!(!report.passed());
-    let diagnostic = report.diagnostics.into_iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
-    let diagnostic = diagnostic.expect("the run has a fatal error");
-    let line = diagnostic.line().and_then(|line| spec.scenarios.lines().nth(line as usize - 1));
-    let line = line.unwrap_or_default().trim().to_owned();
-    (diagnostic, line)
-}
+use crate::support::{assert_passes, fatal_error_and_line};
 
 #[test]
 fn a_background_task_runs_concurrently_and_returns_its_result() {

@@ -1,5 +1,6 @@
 //! Tests the scenario API one function at a time. Most tests run the program in `node.py`.
 
+mod actors;
 mod background;
 mod checks;
 mod cluster;

@@ -1,7 +1,7 @@
 //! Runs a snippet of Python as a scenario, with the nodes running `node.py`.
 
 use trace::protocol::TaskSpec;
-use trace::{EventKind, FaultKind, ScenarioReport, Severity};
+use trace::{Diagnostic, EventKind, FaultKind, ScenarioReport, Severity};
 
 /// A node with one request type for each action that the tests need.
 pub const NODE: &str = include_str!("node.py");
@@ -57,4 +57,17 @@ pub fn assert_faults_ended(report: &ScenarioReport) {
     }
     assert!(started > 0, "no fault began");
     assert!(active.is_empty(), "these faults are still active: {active:?}");
+}
+
+/// Returns the error that ended the run, and the text of its line.
+#[allow(dead_code, reason = "not every test file needs it")]
+pub fn fatal_error_and_line(body: &str) -> (Diagnostic, String) {
+    let spec = spec(body);
+    let report = judge::run(&spec, NODE, "play", 1).expect("the scenario loads");
+    assert!(!report.passed());
+    let diagnostic = report.diagnostics.into_iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
+    let diagnostic = diagnostic.expect("the run has a fatal error");
+    let line = diagnostic.line().and_then(|line| spec.scenarios.lines().nth(line as usize - 1));
+    let line = line.unwrap_or_default().trim().to_owned();
+    (diagnostic, line)
 }

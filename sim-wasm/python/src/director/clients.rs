@@ -1,6 +1,6 @@
 //! The clients and actors of a scenario: their requests, responses and one-way messages.
 
-use super::host::{DirectorHost, event_to_python, required_text, time_to_python};
+use super::host::{DirectorHost, event_to_python, time_to_python};
 use super::messages;
 use super::state::PendingWait;
 use crate::arguments::Arguments;
@@ -174,29 +174,6 @@ impl DirectorHost<'_> {
         Ok(HostResponse::none())
     }
 
-    /// Sends a message from an actor or a client, or forwards an intercepted one.
-    pub(super) fn actor_send(&mut self, arguments: &Arguments<'_>) -> HostResult {
-        let (from, to) =
-            (self.process_argument(arguments, "src")?, self.process_argument(arguments, "dest")?);
-        let payload = match arguments.get("body").and_then(|body| body.as_str()) {
-            Some(text) => Payload::Text(text.to_owned()),
-            None => Payload::Body(arguments.body("body", self.world.limits())?),
-        };
-        let payload = Arc::new(payload);
-        let is_scripted =
-            self.state.participants.is_actor(from) || self.world.kind(from) == Some(ProcessKind::Client);
-        if self.world.forward(from, to, Arc::clone(&payload)).is_some() {
-            return Ok(HostResponse::none());
-        }
-        if !is_scripted && !self.state.participants.intercepted_links.contains(&(from, to)) {
-            let message =
-                "is not an actor: you can only forward its messages on an intercepted link (net.through)";
-            return Err(arguments.value_error(format!("{} {message}", arguments.text("src")?)));
-        }
-        self.world.send(from, to, payload);
-        Ok(HostResponse::none())
-    }
-
     pub(super) fn received(&self, arguments: &Arguments<'_>) -> HostResult {
         let process = self.calling_client(arguments)?;
         let all = self.state.requests.received.get(&process).cloned().unwrap_or_default();
@@ -212,15 +189,6 @@ impl DirectorHost<'_> {
             Some(_) => Ok(HostResponse::Value(MontyObject::string(name))),
             None => Err(arguments.value_error(self.join_error(&name))),
         }
-    }
-
-    pub(super) fn join_actor(&mut self, raw_args: &CallArgs) -> HostResult {
-        let name = required_text(raw_args.arg(0), "an actor's name")?;
-        let joined = self.world.join(&name, ProcessKind::Service, None);
-        let actor =
-            joined.ok_or_else(|| (ExcType::ValueError, format!("actor: {}", self.join_error(&name))))?;
-        self.state.participants.add_actor(actor);
-        Ok(HostResponse::Value(MontyObject::string(name)))
     }
 
     /// Explains why a process of this name could not be added.

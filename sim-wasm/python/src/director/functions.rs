@@ -62,6 +62,7 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("conn.reset", |host, _, arguments| host.reset_stream(arguments)),
     ("streams.open", |host, _, arguments| host.open_streams(arguments)),
     ("actor_send", |host, _, arguments| host.actor_send(arguments)),
+    ("actor_reply", |host, _, arguments| host.actor_reply(arguments)),
     // Network faults
     ("net.loss", |host, _, arguments| host.set_random_fault(arguments, World::set_loss)),
     ("net.duplicate", |host, _, arguments| host.set_random_fault(arguments, World::set_duplication)),
@@ -224,7 +225,7 @@ mod tests {
     use super::*;
     use crate::api::ApiEntry;
 
-    const DEFINED_IN_PRELUDE: [&str; 15] = [
+    const DEFINED_IN_PRELUDE: [&str; 14] = [
         "scenario",
         "constant",
         "uniform",
@@ -235,7 +236,6 @@ mod tests {
         "c.name",
         "c.rpc",
         "actor",
-        "actor_reply",
         "check",
         "activity",
         "heal",

@@ -3,6 +3,7 @@
 //! `functions` lists what a scenario may call, `host` dispatches calls and engine inputs, and `script`
 //! suspends and resumes the scenario.
 
+mod actors;
 mod checks;
 mod clients;
 mod cluster;

@@ -219,13 +219,6 @@ async def _sim_heal_and_settle(*args, **kwargs):
     _sim_recover()
 
 
-def _sim_actor_reply(msg, body):
-    response = dict(body)
-    if "msg_id" in msg["body"]:
-        response["in_reply_to"] = msg["body"]["msg_id"]
-    _sim_actor_send(msg["dest"], msg["src"], response)
-
-
 # `says` is the old name of `reason`.
 def _sim_activity(ok, reason="", *, says=None):
     _sim_record_check("activity", bool(ok), reason if says is None else says, None if ok else [])

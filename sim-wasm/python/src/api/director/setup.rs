@@ -210,7 +210,7 @@ pub const ACTORS: ApiSection = ApiSection {
             "(name, handler)",
             "Creates a service that the scenario plays. `handler(msg)`, a plain or `async` function, gets \
              every message that is sent to it, and those that `net.tap` or `net.through` bring. For these, \
-             `msg[\"dest\"]` is the original receiver.",
+             `msg[\"dest\"]` is the original receiver. Any number of handlers can wait at the same time.",
             "actor(\"auditor\", on_message)",
         ),
         function(
@@ -223,7 +223,8 @@ pub const ACTORS: ApiSection = ApiSection {
         function(
             "actor_reply",
             "(msg, body)",
-            "Replies to a message, as the process that the message was sent to.",
+            "Replies to a message, as the process that the message was sent to. To reply as a node, use \
+             `net.through` without `one_way=True`, which leaves the way back out.",
             "actor_reply(msg, {\"type\": \"audit_ok\"})",
         ),
     ],
