@@ -123,3 +123,19 @@ fn a_start_handler_runs_up_to_its_first_await_before_any_message() {
     let body = "cluster(nodes=1)\nworks((await client().rpc('n1', {'type': 'go'}))['steps'] == [1], 'steps')";
     assert!(run(program, body).passed());
 }
+
+#[test]
+fn a_restart_is_listed_before_the_scenario_waits() {
+    assert_passes(
+        r#"
+cluster(nodes=1)
+await sleep(5)
+fault.kill("n1")
+fault.restart("n1")
+before = trace.starts("n1")
+await sleep(5)
+works(before == trace.starts("n1") == [0, 5], before)
+works(trace.starts(client().name) == [], "a client has no program to start")
+"#,
+    );
+}

@@ -7,6 +7,7 @@ use crate::api::aliases::old_result_key;
 use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult};
 use crate::values::to_python;
+use engine::ProcessState;
 use monty_types::MontyObject;
 use std::collections::BTreeMap;
 use trace::{ConnectionId, Event, EventId, EventKind, Payload, ProcessId, StreamEvent, Time, Value};
@@ -78,32 +79,26 @@ impl DirectorHost<'_> {
     }
 
     pub(super) fn starts(&self, arguments: &Arguments<'_>) -> HostResult {
-        self.event_times(
-            arguments,
-            |target, kind| matches!(kind, EventKind::Start { process, .. } if *process == target),
-        )
+        let target = self.process_argument(arguments, "name")?;
+        let past =
+            self.event_times(|kind| matches!(kind, EventKind::Start { process, .. } if *process == target));
+        // A start is due at once, but its event follows only when the scenario waits.
+        let is_due = self.world.state(target) == Some(ProcessState::Starting);
+        list_response(past.chain(is_due.then(|| time_to_python(self.world.now()))))
     }
 
     pub(super) fn crashes(&self, arguments: &Arguments<'_>) -> HostResult {
-        let is_crash = |target: ProcessId, kind: &EventKind| match kind {
+        let target = self.process_argument(arguments, "name")?;
+        list_response(self.event_times(|kind| match kind {
             EventKind::Kill { process } | EventKind::Exit { process } => *process == target,
             _ => false,
-        };
-        self.event_times(arguments, is_crash)
+        }))
     }
 
-    /// Returns the times of the matching events for the process in the argument `name`.
-    fn event_times(
-        &self,
-        arguments: &Arguments<'_>,
-        predicate: impl Fn(ProcessId, &EventKind) -> bool,
-    ) -> HostResult {
-        let process = self.process_argument(arguments, "name")?;
-        list_response(
-            self.events()
-                .filter(|(_, event)| predicate(process, &event.kind))
-                .map(|(_, event)| time_to_python(event.at)),
-        )
+    fn event_times(&self, predicate: impl Fn(&EventKind) -> bool) -> impl Iterator<Item = MontyObject> {
+        self.events()
+            .filter(move |(_, event)| predicate(&event.kind))
+            .map(|(_, event)| time_to_python(event.at))
     }
 
     pub(super) fn disk_ops(&self, arguments: &Arguments<'_>) -> HostResult {
