@@ -88,10 +88,12 @@ fn early_stop_message(stop_reason: &StopReason, director: &ScriptDirector) -> Op
     const FLOOD_ADVICE: &str =
         "Look for messages that cause more and more messages, or for timers that never stop.";
     const TRIGGER_ADVICE: &str = "The scenario waits for something that may never happen. `wait_for(..., timeout=1000)` stops waiting after 1000 ms.";
+    const POLLING_ADVICE: &str = "The scenario may wait for something that never happens. Give its loop a deadline, or use `wait_for(..., timeout=1000)`.";
     const VIEWS_ADVICE: &str = "Choose the fields that the checks need, `watch(fields=[\"role\", \"term\"])`, or return less in `@node.view`.";
     let advice = match stop_reason {
         StopReason::Limit(limit) if limit.contains("watch()") => VIEWS_ADVICE,
         _ if director.is_waiting_for_trigger() => TRIGGER_ADVICE,
+        _ if director.blocked_at().is_some() => POLLING_ADVICE,
         _ => FLOOD_ADVICE,
     };
     let location = director.blocked_at().map_or(String::new(), |line| format!(" in {line}"));

@@ -1,6 +1,6 @@
 //! Tests background tasks in scenarios: `load = start(...)`, then faults, then `await load`.
 
-use crate::support::{assert_passes, fatal_error_and_line};
+use crate::support::{assert_passes, fatal_error_and_line, spec};
 
 #[test]
 fn a_background_task_runs_concurrently_and_returns_its_result() {
@@ -113,4 +113,24 @@ fn an_endless_scenario_is_reported_with_the_line_where_it_waits() {
 fn the_advice_for_asyncio_create_task_suggests_start() {
     let (error, _) = fatal_error_and_line("import asyncio\nasyncio.create_task(sleep(1))");
     assert!(error.advice.as_deref().unwrap_or_default().contains("`start(...)`"), "{error:?}");
+}
+
+#[test]
+fn endless_polling_is_blamed_on_the_scenario_whichever_limit_ends_it() {
+    let spec = spec("cluster(nodes=1)\nwhile view('n1') is None:\n    await sleep(1000)");
+    let heartbeats = "from sim import every, send\nevery(5000, lambda: send('n1', {'pad': 'x' * 200000}))";
+    for (program, limit) in [("", "simulated time"), (heartbeats, "large messages")] {
+        let error = &judge::run(&spec, program, "play", 1).unwrap().diagnostics[0];
+        let expected = format!("{limit}, while the scenario was waiting in line 12: `await sleep(1000)`");
+        assert!(error.message.ends_with(&expected), "{error:?}");
+        assert!(error.advice.as_ref().unwrap().contains("Give its loop a deadline"), "{error:?}");
+    }
+}
+
+#[test]
+fn the_advice_for_a_time_with_a_fraction_suggests_int() {
+    for call in ["random.randint(now(), 20)", "range(now())"] {
+        let (error, _) = fatal_error_and_line(&format!("await sleep(9.255)\n{call}"));
+        assert!(error.advice.as_deref().unwrap_or_default().contains("`int(now())`"), "{error:?}");
+    }
 }

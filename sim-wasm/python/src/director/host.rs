@@ -38,7 +38,7 @@ impl Host for DirectorHost<'_> {
             && self.caller == HostCaller::Scenario
             && name != "_sim_next"
         {
-            self.state.add_pending(id);
+            self.state.add_pending(id, name == "_sim_sleep");
         }
         response.unwrap_or_else(|(kind, message)| HostResponse::Raise(kind, message))
     }

@@ -86,7 +86,7 @@ impl ScriptDirector {
         self.state.waits.values().any(|wait| matches!(wait, PendingWait::Trigger { .. }))
     }
 
-    /// Returns the line at which the scenario was waiting when the run ran out of events or time.
+    /// Returns the line at which the scenario was waiting, if that wait is the likely cause of an early stop.
     #[must_use]
     pub fn blocked_at(&self) -> Option<&str> {
         self.blocked_at.as_deref()
@@ -230,7 +230,10 @@ impl Director for ScriptDirector {
                 },
                 world,
             );
-        } else if *stop_reason == StopReason::Idle || world.now() >= world.limits().time_max {
+        } else if *stop_reason == StopReason::Idle
+            || world.now() >= world.limits().time_max
+            || self.state.is_polling()
+        {
             self.blocked_at = frames.last().map(|frame| format!("line {}: `{}`", frame.line, frame.code));
         }
     }

@@ -48,6 +48,8 @@ pub struct ScenarioState {
     pub figures: Vec<Figure>,
     call_count: u32,
     wakeups: u32,
+    /// The number of sleeps since the scenario last waited for anything else.
+    consecutive_sleeps: u32,
     last_wakeup: Time,
     wakeups_this_instant: u32,
 }
@@ -72,8 +74,14 @@ impl ScenarioState {
         self.idle_workers.push_back(worker);
     }
 
-    pub(super) fn add_pending(&mut self, call: u32) {
+    pub(super) fn add_pending(&mut self, call: u32, is_sleep: bool) {
         self.pending.insert(call);
+        self.consecutive_sleeps = if is_sleep { self.consecutive_sleeps.saturating_add(1) } else { 0 };
+    }
+
+    /// Returns whether the scenario appears to sleep in a loop until some condition holds.
+    pub(super) const fn is_polling(&self) -> bool {
+        self.consecutive_sleeps >= POLLING_SLEEPS_MIN
     }
 
     pub(super) fn await_task(&mut self, task: i64, call: u32) {
@@ -145,3 +153,6 @@ const CALLS_PER_INPUT_MAX: u32 = 2_000_000;
 
 const WAKEUPS_MAX: u32 = 1_000_000;
 const WAKEUPS_PER_INSTANT_MAX: u32 = 50_000;
+
+/// If a run reaches a limit after this many consecutive sleeps, the report names the line of the last one.
+const POLLING_SLEEPS_MIN: u32 = 1_000;
