@@ -10,6 +10,7 @@ use crate::stream::{Notice, Socket, Streams};
 use crate::triggers::CrashMode;
 use crate::views::ViewUpdate;
 use rand::RngCore;
+use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Diagnostic, DiskOp, MessageId, Payload, ProcessId, Time, Value, Variable};
@@ -38,6 +39,11 @@ pub trait Process: Send {
     /// Returns the variables for the inspector. This must not affect the run.
     fn variables(&mut self, _context: &mut Context<'_>) -> Vec<Variable> {
         Vec::new()
+    }
+
+    /// Returns the variables in the types of the program's own language, for a director that knows them.
+    fn native_variables(&mut self, _context: &mut Context<'_>) -> Option<Box<dyn Any>> {
+        None
     }
 
     /// Returns the state that the process exposes to checks, if any.

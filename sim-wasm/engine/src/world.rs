@@ -199,7 +199,7 @@ impl World {
     }
 
     /// Calls into a live process and discards all resulting effects except errors.
-    pub(crate) fn inspect<T>(
+    pub fn inspect<T>(
         &mut self,
         process: ProcessId,
         call: impl FnOnce(&mut dyn Process, &mut Context<'_>) -> T,

@@ -25,6 +25,7 @@ mod resource_limits;
 mod rewrite;
 mod source;
 mod values;
+mod variables;
 mod withheld;
 
 pub use api::reference;

@@ -52,7 +52,7 @@ pub fn from_python(object: ObjectRef<'_>, limits: &Limits) -> Result<Value, Stri
 /// Views and inspected variables may be larger than messages, because they are never sent.
 const VIEW_VALUES_MAX: usize = 200_000;
 
-const VIEW_BYTES_MAX: usize = 4 * 1024 * 1024;
+pub const VIEW_BYTES_MAX: usize = 4 * 1024 * 1024;
 
 /// Works like [`from_python`], with the larger limits for views and facts.
 pub fn view_from_python(object: ObjectRef<'_>) -> Result<Value, String> {

@@ -139,3 +139,22 @@ works(trace.starts(client().name) == [], "a client has no program to start")
 "#,
     );
 }
+
+#[test]
+fn stolen_variables_keep_their_types_on_request() {
+    let program = "key = b'\\x00\\xff'\nseen = {(1, 'a'): {2**70}}\nmixed = [b'k', lambda: 1]\n\
+        cycle = []\ncycle.append(cycle)\nhuge = ['x' * 100000] * 50\n";
+    let body = r#"
+cluster(nodes=2, programs={"n2": "flood"})
+await sleep(1)
+found = fault.steal("n1", json=False)["variables"]
+works(found["key"] == b"\x00\xff" and found["seen"] == {(1, "a"): {2**70}} and found["mixed"][0] == b"k", found)
+works(all([isinstance(text, str) for text in [found["mixed"][1], found["cycle"][0], found["huge"]]]), found)
+works(all([isinstance(text, str) for text in fault.steal("n1")["variables"].values()]), "JSON by default")
+works(fault.steal("n2", json=False) == fault.steal("n2"), "a module has only JSON")
+fault.kill("n1")
+works(fault.steal("n1", json=False)["variables"] == {}, "a crashed node has no variables")
+"#;
+    let report = run(program, body);
+    assert!(report.passed(), "{:?} {:?}", report.checks, report.diagnostics);
+}

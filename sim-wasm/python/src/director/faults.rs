@@ -5,6 +5,7 @@ use super::queries::{dict, files_to_python};
 use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::values::to_python;
+use crate::variables::PythonVariables;
 use engine::{ByzantineRules, CrashMode, Trigger, TriggerAction, World};
 use monty_types::MontyObject;
 use trace::{DiskOp, ProcessId};
@@ -155,10 +156,21 @@ impl DirectorHost<'_> {
         let disk = self.world.disk(process).map_or_else(MontyObject::none, |disk| {
             files_to_python(disk.list().map(|name| (name, disk.content(name))))
         });
-        let variables = self.world.variables(process).into_iter();
+        let native = if arguments.flag("json", true)? { None } else { self.python_variables(process) };
+        let variables = native.unwrap_or_else(|| {
+            let variables = self.world.variables(process).into_iter();
+            MontyObject::dict(
+                variables.map(|variable| (MontyObject::string(variable.name), to_python(&variable.value))),
+            )
+        });
+        Ok(HostResponse::Value(dict([("disk", disk), ("variables", variables)])))
+    }
+
+    /// Returns `None` unless the process is alive and runs Python.
+    fn python_variables(&mut self, process: ProcessId) -> Option<MontyObject> {
         let variables =
-            variables.map(|variable| (MontyObject::string(variable.name), to_python(&variable.value)));
-        Ok(HostResponse::Value(dict([("disk", disk), ("variables", MontyObject::dict(variables))])))
+            self.world.inspect(process, |program, context| program.native_variables(context))??;
+        variables.downcast_ref().map(PythonVariables::to_dict)
     }
 }
 

@@ -76,6 +76,10 @@ impl Process for LibraryProcess {
         self.node.variables(context)
     }
 
+    fn native_variables(&mut self, context: &mut Context<'_>) -> Option<Box<dyn std::any::Any>> {
+        self.node.native_variables(context)
+    }
+
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
         let view = self.node.view(context);
         self.reattribute_errors(context);

@@ -366,11 +366,11 @@ impl Process for ScriptProcess {
     }
 
     fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {
-        let Some(runtime) = &mut self.runtime else { return Vec::new() };
-        runtime.state.variables.clear();
-        // A failed inspection still returns the variables collected so far.
-        let _ = runtime.inspect("variables", context);
-        std::mem::take(&mut runtime.state.variables)
+        self.runtime.as_mut().map(|runtime| runtime.variables(context).into_json()).unwrap_or_default()
+    }
+
+    fn native_variables(&mut self, context: &mut Context<'_>) -> Option<Box<dyn std::any::Any>> {
+        Some(Box::new(self.runtime.as_mut()?.variables(context)))
     }
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {

@@ -10,6 +10,7 @@ use crate::api::aliases::method_aliases;
 use crate::interpreter::{HostResponse, Interpreter, PyError, TimeLimit};
 use crate::program::NodeProgram;
 use crate::values::to_python;
+use crate::variables::PythonVariables;
 use engine::{Context, Delivery, Effect, Input, Notice, Socket};
 use monty_types::{ExcType, MontyException, MontyObject};
 use std::fmt::Write as _;
@@ -263,6 +264,12 @@ impl NodeRuntime {
             self.state.inspection_io_log = IoLog::default();
         }
         self.resume_inspector(MontyObject::string(request), context)
+    }
+
+    pub fn variables(&mut self, context: &mut Context<'_>) -> PythonVariables {
+        // A failed inspection still returns the variables collected so far.
+        let _ = self.inspect("variables", context);
+        std::mem::take(&mut self.state.variables)
     }
 
     /// Makes the inspector report how these fields of the view changed since the last inspection.

@@ -5,8 +5,9 @@ use super::NodeRules;
 use super::io_log::IoLog;
 use crate::api::aliases::contains_name;
 use crate::interpreter::HostResponse;
+use crate::variables::PythonVariables;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use trace::{Time, TracebackFrame, Value, Variable};
+use trace::{Time, TracebackFrame, Value};
 
 /// The action to take when a timer fires, or CPU work or a sync completes.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -117,7 +118,7 @@ pub struct IncarnationState {
     /// The exceptions that have not been reported yet.
     pub failures: Vec<HandlerFailure>,
     /// The variables that the last inspection reported.
-    pub variables: Vec<Variable>,
+    pub variables: PythonVariables,
     /// The loop iterations since a handler last resumed. Only instrumented sources count them.
     pub iterations: u32,
     /// The loop that counted the latest iteration.

@@ -212,9 +212,11 @@ pub const PROCESSES: ApiSection = ApiSection {
         function("fault.honest", "(name)", "Ends the Byzantine behaviour of a node.", "fault.honest(\"n2\")"),
         function(
             "fault.steal",
-            "(name)",
+            "(name, json=True)",
             "Returns what an attacker finds on a node: `{\"disk\": {file: text or bytes}, \"variables\": \
-             {name: value}}`. A crashed node has no variables.",
+             {name: value}}`. A crashed node has no variables. A variable that JSON can't hold is its printed \
+             text. With `json=False`, bytes, sets, tuples, large integers and the keys of dicts keep their \
+             types. Other objects, and variables of more than 4 MB, are always text.",
             "loot = fault.steal(\"n2\")",
         ),
     ],

@@ -4,10 +4,10 @@ use super::NodeHost;
 use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult};
 use crate::node::state::{HandlerFailure, SourceLine};
-use crate::values::{self, describe_value, from_python, to_display_value, view_from_python};
+use crate::values::{self, describe_value, from_python, view_from_python};
 use engine::Effect;
 use monty_types::{CallArgs, ExcType};
-use trace::{Diagnostic, Origin, Severity, Value, Variable};
+use trace::{Diagnostic, Origin, Severity, Value};
 
 /// The engine truncates log lines further.
 const LINE_CHARS_MAX: usize = 4_000;
@@ -84,7 +84,7 @@ impl NodeHost<'_> {
 
     pub(super) fn record_variable(&mut self, raw_args: &CallArgs) -> HostResponse {
         if let (Some(name), Some(value)) = (raw_args.arg(0).and_then(|name| name.as_str()), raw_args.arg(1)) {
-            self.state.variables.push(Variable { name: name.to_owned(), value: to_display_value(value) });
+            self.state.variables.push(name, value);
         }
         HostResponse::none()
     }

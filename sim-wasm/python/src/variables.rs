@@ -1,0 +1,61 @@
+//! The top-level variables of a Python node, as JSON for the inspector or as Python values for a scenario.
+
+use crate::values::{VIEW_BYTES_MAX, data_of, to_display_value, to_python};
+use monty_types::{MontyObject, ObjectRef};
+use trace::{Value, Variable};
+
+/// Each copied value counts as this many bytes, in addition to its text.
+const BYTES_PER_VALUE: usize = 20;
+
+#[derive(Debug, Clone, Default)]
+pub struct PythonVariables(Vec<(String, MontyObject)>);
+
+impl PythonVariables {
+    pub fn push(&mut self, name: &str, value: ObjectRef<'_>) {
+        self.0.push((name.to_owned(), value.to_owned()));
+    }
+
+    pub fn into_json(self) -> Vec<Variable> {
+        self.0
+            .into_iter()
+            .map(|(name, value)| Variable { name, value: to_display_value(value.as_ref()) })
+            .collect()
+    }
+
+    /// Returns a dict that another interpreter can load.
+    pub fn to_dict(&self) -> MontyObject {
+        MontyObject::dict(self.0.iter().map(|(name, value)| {
+            let mut budget = VIEW_BYTES_MAX;
+            let copy = copy_data(value.as_ref(), 0, &mut budget).unwrap_or_else(|| displayed(value.as_ref()));
+            (MontyObject::string(name.as_str()), copy)
+        }))
+    }
+}
+
+/// Copies plain data, or returns `None` if it is too large or too deep. Functions and instances belong to
+/// their interpreter, so they become text.
+fn copy_data(object: ObjectRef<'_>, depth: usize, budget: &mut usize) -> Option<MontyObject> {
+    if depth > Value::DEPTH_MAX {
+        return None;
+    }
+    let mut copy = |item| copy_data(item, depth + 1, budget);
+    let mut items = || object.items()?.into_iter().map(&mut copy).collect::<Option<Vec<_>>>();
+    let result = match object.type_name() {
+        "NoneType" | "bool" | "int" | "float" | "str" | "bytes" => object.to_owned(),
+        "list" => MontyObject::list(items()?),
+        "tuple" => MontyObject::tuple(items()?),
+        "set" => MontyObject::set(items()?),
+        "frozenset" => MontyObject::frozenset(items()?),
+        "dict" => {
+            let pairs = object.pairs()?.into_iter().map(|(key, value)| Some((copy(key)?, copy(value)?)));
+            MontyObject::dict(pairs.collect::<Option<Vec<_>>>()?)
+        }
+        _ => displayed(object),
+    };
+    *budget = budget.checked_sub(BYTES_PER_VALUE + data_of(result.as_ref()).map_or(0, <[u8]>::len))?;
+    Some(result)
+}
+
+fn displayed(object: ObjectRef<'_>) -> MontyObject {
+    to_python(&to_display_value(object))
+}
