@@ -97,12 +97,13 @@ fn a_scenario_that_crashes_with_one_mistake_is_rejected() {
 #[test]
 fn a_scenario_that_waits_forever_aborts_verification() {
     let course = CanaryCourse::valid("forever");
-    let endless_requests = "while not (await client(\"c9\").call(\"n1\", {\"type\": \"double\", \"value\": 1})).ok:\n        pass";
+    let endless_requests = "c = client()\n    while not (await c.call(\"n1\", {\"type\": \"double\", \"value\": 1})).ok:\n        pass";
     course.write_scenario("cluster(nodes=2)", endless_requests);
     let report = course.verify(1);
     let problems = &report.tasks[0].problems;
     assert_eq!(stopped_scenarios(problems).len(), problems.len(), "{problems:?}");
-    assert!(!problems.is_empty() && report.tasks[0].runs <= 4, "{} runs: {problems:?}", report.tasks[0].runs);
+    assert!(problems[0].message(TASK).contains("sends requests without end"), "{problems:?}");
+    assert!(report.tasks[0].runs <= 4, "{} runs: {problems:?}", report.tasks[0].runs);
 }
 
 // ---- solutions and modules ---------------------------------------------------------------------
