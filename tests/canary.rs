@@ -33,6 +33,7 @@ fn a_task_that_the_empty_program_passes_is_rejected() {
 fn client_latency_link_loss_and_clock_skew_count_as_difficult_conditions() {
     let cases = [
         ("clients", "cluster(nodes=2, clients=exponential(5))", ""),
+        ("one-node", "cluster(nodes=1, clients=exponential(5))", ""),
         ("service", "cluster(nodes=1); service(\"lin-kv\")", "net.link(\"c1\", \"n1\", loss=(1, 2))"),
         ("skew", "cluster(nodes=2)", "clock.skew(\"n2\", -300)"),
     ];

@@ -9,7 +9,7 @@ use trace::{
 /// The conditions that occurred in the solution's run of a scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct ScenarioCoverage {
-    /// At least two processes besides clients ran, or one crashed.
+    /// At least two processes ran, or one crashed. Clients count, because their network can fail too.
     pub is_distributed: bool,
     /// A fault affected the network, a machine or a clock.
     pub has_faults: bool,
@@ -26,9 +26,8 @@ impl ScenarioCoverage {
     pub fn from_report(report: &ScenarioReport) -> Self {
         let trace = &report.trace;
         let has = |kind: fn(&EventKind) -> bool| trace.events.iter().any(|event| kind(&event.kind));
-        let servers = trace.processes.iter().filter(|process| process.kind != ProcessKind::Client).count();
         Self {
-            is_distributed: servers > 1 || has(|kind| matches!(kind, EventKind::Kill { .. })),
+            is_distributed: trace.processes.len() > 1 || has(|kind| matches!(kind, EventKind::Kill { .. })),
             // A link with `loss` drops messages without a `FaultStart` event.
             has_faults: has(|kind| {
                 matches!(
