@@ -158,3 +158,12 @@ works(fault.steal("n1", json=False)["variables"] == {}, "a crashed node has no v
     let report = run(program, body);
     assert!(report.passed(), "{:?} {:?}", report.checks, report.diagnostics);
 }
+
+#[test]
+fn views_that_fill_the_memory_are_named_as_the_cause() {
+    let program = "from sim import every, node, now\nevery(1, lambda: None)\n\
+        node.view(lambda: {'text': str(now()) + 'x' * 2000000})";
+    let error = &run(program, "cluster(nodes=1)\nwatch()\nawait sleep(100)").diagnostics[0];
+    assert!(error.message.ends_with("views, which watch() keeps"), "{error:?}");
+    assert!(error.advice.as_ref().unwrap().contains("watch(fields="), "{error:?}");
+}
