@@ -1,10 +1,19 @@
 //! File access with error messages that include the path.
 
 use std::path::Path;
+use trace::{EncodingError, decode_text};
 use tracks::{CourseScan, Task};
 
+/// Reads a text file in UTF-8 or UTF-16.
 pub fn read(path: &Path) -> Result<String, String> {
-    std::fs::read_to_string(path).map_err(|error| format!("{}: cannot be read: {error}", path.display()))
+    let name = path.display();
+    let bytes = std::fs::read(path).map_err(|error| format!("{name}: cannot be read: {error}"))?;
+    decode_text(&bytes).map(String::from).map_err(|error| match error {
+        EncodingError::Binary => format!("{name}: this is not a text file. Save it as plain text in UTF-8."),
+        EncodingError::NotUnicode { line } => {
+            format!("{name}: line {line} uses another encoding, such as Latin-1. Save the file as UTF-8.")
+        }
+    })
 }
 
 /// Writes a file and creates its parent folders.

@@ -7,6 +7,7 @@
 mod describe;
 mod digest;
 mod disk;
+mod encoding;
 mod event;
 mod fault;
 mod id;
@@ -22,6 +23,7 @@ mod value;
 pub use describe::{describe, describe_payload};
 pub use digest::Digest;
 pub use disk::DiskOp;
+pub use encoding::{EncodingError, decode_text};
 pub use event::{
     DiskFault, DropReason, Event, EventKind, FaultId, FaultKind, OpOutcome, Payload, Phase, ProcessInfo,
     ProcessKind, StreamEvent, Trace,
