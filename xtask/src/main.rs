@@ -10,6 +10,7 @@ use xtask::{bench, digests, mutate, new, run, tidy, verify};
 static ALLOCATOR: monty_alloc::LimitedAllocator = monty_alloc::LimitedAllocator;
 
 fn main() -> ExitCode {
+    exit_quietly_on_closed_pipe();
     if let Err(message) = monty_alloc::set_hard_limit(None) {
         eprintln!("memory will not be limited: {message}");
     }
@@ -28,6 +29,20 @@ fn main() -> ExitCode {
             ExitCode::from(2)
         }
     }
+}
+
+/// Ends the process like other Unix tools when its reader stops early, as in `./dev run ... | head`. Rust
+/// ignores SIGPIPE, so `println!` panics instead, and restoring the signal would need unsafe code.
+fn exit_quietly_on_closed_pipe() {
+    const KILLED_BY_SIGPIPE: i32 = 141;
+    let report = std::panic::take_hook();
+    std::panic::set_hook(Box::new(move |panic| {
+        let message = panic.payload_as_str().unwrap_or_default();
+        if message.starts_with("failed printing to") && message.contains("Broken pipe") {
+            std::process::exit(KILLED_BY_SIGPIPE);
+        }
+        report(panic);
+    }));
 }
 
 /// Returns whether the command's checks passed, or an error if it couldn't run.

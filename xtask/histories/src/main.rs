@@ -3,6 +3,7 @@
 
 #![allow(clippy::disallowed_types, reason = "the wall clock only times checks and can't affect a verdict")]
 
+use std::io::{ErrorKind, Write, stderr, stdout};
 use std::process::ExitCode;
 use std::time::Instant;
 
@@ -10,7 +11,12 @@ fn main() -> ExitCode {
     let start = Instant::now();
     let clock = || start.elapsed().as_secs_f64() * 1_000.0;
     let output = histories::command::run(std::env::args_os().skip(1), checkers::FAMILIES, &clock);
-    print!("{}", output.stdout);
-    eprint!("{}", output.stderr);
-    ExitCode::from(output.code)
+    match write!(stdout(), "{}", output.stdout).and(write!(stderr(), "{}", output.stderr)) {
+        // A reader that stops early, such as `head`, doesn't change the verdict.
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => {
+            _ = writeln!(stderr(), "can't print the results: {error}");
+            ExitCode::from(2)
+        }
+        _ => ExitCode::from(output.code),
+    }
 }
