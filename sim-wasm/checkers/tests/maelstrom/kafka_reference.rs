@@ -285,10 +285,11 @@ impl<'a> KafkaReference<'a> {
             sent.into_iter().filter_map(|sent| self.offset_of(key, sent, operation)).collect()
         };
         let Some(first) = offsets(operation).first().copied() else { return };
-        let mut before = self.history.operations[..index].iter().rev();
+        let before = self.history.operations[..index].iter().rev();
         let last = before
-            .find(|other| other.process == operation.process && !offsets(other).is_empty())
-            .and_then(|other| offsets(other).last().copied());
+            .filter(|other| other.process == operation.process)
+            .take_while(|other| other.function != "assign" || !Self::resets_position(other, key))
+            .find_map(|other| offsets(other).last().copied());
         let is_nonmonotonic = last.is_some_and(|last| first <= last);
         *counts.entry("nonmonotonic-send").or_default() += usize::from(is_nonmonotonic);
     }
@@ -378,11 +379,12 @@ fn kafka_matches_the_reference_model() {
             })
             .collect();
         assert_eq!(actual, counts, "{}", describe_history(&history));
-        let expected = match counts.keys().any(|kind| *kind != "int-send-skip") {
-            true => "fail",
-            false if reference.polls.is_empty() => "unknown",
-            false => "pass",
-        };
+        let expected =
+            match counts.keys().any(|kind| !["int-send-skip", "committed-offset-lost"].contains(kind)) {
+                true => "fail",
+                false if reference.polls.is_empty() => "unknown",
+                false => "pass",
+            };
         assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));
         let lag = result(&finding, "worst_realtime_lag").get("lag").and_then(Value::as_int);
         assert_eq!(lag, reference.worst_lag().map(|lag| lag as i64), "{}", describe_history(&history));

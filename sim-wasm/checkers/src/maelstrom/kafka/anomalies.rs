@@ -58,9 +58,15 @@ pub(super) type AnomalyExample = (String, Vec<Location>);
 pub(super) struct KafkaAnomalies {
     /// The count and the first examples of each kind.
     by_kind: [(usize, Vec<AnomalyExample>); KINDS.len()],
+    /// Whether a lost commit fails the check.
+    durable_commits: bool,
 }
 
 impl KafkaAnomalies {
+    pub(super) fn new(durable_commits: bool) -> Self {
+        Self { durable_commits, ..Self::default() }
+    }
+
     /// Counts an anomaly. Calls `example` only if the example will be kept.
     pub(super) fn record(&mut self, kind: KafkaAnomaly, example: impl FnOnce() -> AnomalyExample) {
         let (count, examples) = &mut self.by_kind[kind as usize];
@@ -77,11 +83,15 @@ impl KafkaAnomalies {
     }
 
     fn failing(&self) -> impl Iterator<Item = (&'static str, usize, &[AnomalyExample])> {
-        let kinds = self.kinds().filter(|(kind, ..)| *kind != KafkaAnomaly::InternalSendSkip);
+        let kinds = self.kinds().filter(|(kind, ..)| match kind {
+            KafkaAnomaly::InternalSendSkip => false,
+            KafkaAnomaly::CommittedOffsetLost => self.durable_commits,
+            _ => true,
+        });
         kinds.map(|(_, name, count, examples)| (name, count, examples))
     }
 
-    /// Returns a failure if any anomaly other than `int-send-skip` occurred.
+    /// Returns a failure if a forbidden anomaly occurred.
     pub(super) fn failure(&self) -> Option<Finding> {
         let anomalies: Vec<Anomaly> = self
             .failing()

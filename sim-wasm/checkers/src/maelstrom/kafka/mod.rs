@@ -21,11 +21,16 @@ use crate::verdict::Finding;
 use anomalies::KafkaAnomalies;
 use logs::KafkaLogs;
 use operations::KafkaOps;
+use trace::{Setting, SettingType};
 
 pub(super) const KAFKA: Check = Check {
     name: "kafka",
     needs: EvidenceKind::History,
-    settings: &[],
+    settings: &[Setting {
+        name: "durable_commits",
+        value_type: SettingType::Flag { default: false },
+        description: "Whether `committed-offset-lost` fails the check.",
+    }],
     description: "Each key has a log of messages, and each message has one offset in it.\n\n\
            Functions:\n\n\
            - `send` {key, msg} -> {offset}. All messages of a key must differ, but a client may repeat a send that failed.\n\
@@ -33,7 +38,7 @@ pub(super) const KAFKA: Check = Check {
            [offset, message] for each key.\n\
            - `commit_offsets` {offsets}: for each key, the last offset that the client has processed.\n\
            - `list_committed_offsets` {keys} -> {offsets}.\n\
-           - `assign` {keys}: the client will poll only these keys. It sends no request. `keys` may be missing.\n\
+           - `assign` or `subscribe` {keys}: the client will poll only these keys. It sends no request. `keys` may be missing.\n\
            - `txn` {txn}: a list of [\"send\", key, message] and [\"poll\"]. The response has the same list, with [offset, \
            message] for each send and the messages of each poll.\n\n\
            The check builds each log from the sends that succeeded and from the polls. Offsets may have gaps. These \
@@ -52,11 +57,13 @@ pub(super) const KAFKA: Check = Check {
            none, it starts after the last message of the key that its process polled. A process forgets that place when it \
            assigns itself other keys, or lists the committed offsets of others.\n\
            - `int-nonmonotonic-send`, `nonmonotonic-send`: a later message got no higher offset than an earlier one of the same \
-           key, within one transaction or from one operation of a process to the next.\n\
+           key, within one transaction or from one operation of a process to the next, unless an `assign` dropped the key \
+           in between.\n\
            - `unseen`: no poll ever returned a message that was sent successfully, not even a final poll that started at or \
            before its offset.\n\
            - `committed-offset-lost`: a list of committed offsets misses a commit that was acknowledged before, and no \
-           later commit explains that.\n\
+           later commit explains that. Maelstrom allows this, because clients only process messages again. So it is only \
+           reported, unless you set `durable_commits`.\n\
            - `committed-offset-ahead`: a list of committed offsets contains a higher offset than any client had committed by \
            then.\n\n\
            `int-send-skip` is only reported: within one transaction, other messages are stored between two sends. That \
@@ -73,10 +80,10 @@ pub(super) const KAFKA: Check = Check {
            this check compares a poll with the offset that it asks for. They also look for cycles, but ignore committed \
            offsets.",
     is_measurement: false,
-    run: |evidence, _| {
+    run: |evidence, settings| {
         let ops = KafkaOps::read(&evidence.history)?;
         let logs = KafkaLogs::reconstruct(&ops)?;
-        let mut anomalies = KafkaAnomalies::default();
+        let mut anomalies = KafkaAnomalies::new(settings.flag("durable_commits"));
         integrity::judge(&ops, &logs, &mut anomalies);
         order::judge(&ops, &logs, &mut anomalies);
         committed::judge(&ops, &mut anomalies);

@@ -10,7 +10,8 @@ use rustc_hash::FxBuildHasher;
 use std::collections::BTreeSet;
 use trace::Value;
 
-const FUNCTIONS: [&str; 6] = ["send", "poll", "txn", "commit_offsets", "list_committed_offsets", "assign"];
+const FUNCTIONS: [&str; 7] =
+    ["send", "poll", "txn", "commit_offsets", "list_committed_offsets", "assign", "subscribe"];
 
 /// An interned key.
 pub(super) type KeyIndex = u32;
@@ -107,6 +108,7 @@ impl<'a> KafkaOps<'a> {
             action: ConsumerAction::None,
         };
         match operation.function.as_str() {
+            "send" | "poll" if operation.argument("txn").is_some() => self.parse_transaction(&mut op)?,
             "send" => op.sends.push(self.parse_send(operation)?),
             "poll" => self.parse_poll(&mut op)?,
             "txn" => self.parse_transaction(&mut op)?,
@@ -115,7 +117,7 @@ impl<'a> KafkaOps<'a> {
                 op.action = ConsumerAction::Commit(self.parse_offsets(offsets, operation.called)?);
             }
             "list_committed_offsets" => op.action = self.parse_offset_listing(operation)?,
-            "assign" => {
+            "assign" | "subscribe" => {
                 let keys = operation.argument("keys").filter(|keys| **keys != Value::Null);
                 op.action = ConsumerAction::Assign(
                     keys.map(|keys| self.parse_keys(keys, operation.called)).transpose()?,

@@ -25,10 +25,12 @@ pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaA
         check_within_poll(ops, logs, op, anomalies);
         check_within_sends(ops, logs, op, anomalies);
         match &op.action {
-            ConsumerAction::Assign(keys) if !op.operation.is_failed() => match keys {
-                Some(keys) => position.polled.retain(|key, _| keys.binary_search(key).is_ok()),
-                None => position.polled.clear(),
-            },
+            ConsumerAction::Assign(keys) if !op.operation.is_failed() => {
+                let is_kept =
+                    |key: &KeyIndex| keys.as_ref().is_some_and(|keys| keys.binary_search(key).is_ok());
+                position.polled.retain(|key, _| is_kept(key));
+                position.sent.retain(|key, _| is_kept(key));
+            }
             ConsumerAction::List(keys, _) if op.operation.is_ok() => {
                 position.polled.retain(|key, _| keys.binary_search(key).is_ok());
             }
