@@ -1,10 +1,10 @@
 //! The checks `g_counter` and `pn_counter`: every final read must return the sum of all adds. The sum may
 //! include any subset of the adds with an unknown outcome.
 
+use super::independent::judge_objects;
 use super::values::{require_int, response_location};
 use crate::budget::{Budget, BudgetExhausted};
 use crate::check::{Check, EvidenceKind};
-use crate::evidence::Evidence;
 use crate::history::{History, Operation};
 use crate::phrases::{join_or, pluralize};
 use crate::verdict::{Finding, MalformedEvidence};
@@ -33,7 +33,7 @@ pub(super) const G_COUNTER: Check = Check {
            scenario.\n\n\
            Source: Maelstrom's workload `g-counter`.",
     is_measurement: false,
-    run: |evidence, settings| judge(evidence, settings, false),
+    run: |evidence, settings| judge_objects(&evidence.history, &|history| judge(history, settings, false)),
 };
 
 pub(super) const PN_COUNTER: Check = Check {
@@ -50,7 +50,7 @@ pub(super) const PN_COUNTER: Check = Check {
            - `acceptable`: the correct sums as ranges [lowest, highest], up to 256 of them.\n\n\
            Source: Maelstrom's workload `pn-counter`.",
     is_measurement: false,
-    run: |evidence, settings| judge(evidence, settings, true),
+    run: |evidence, settings| judge_objects(&evidence.history, &|history| judge(history, settings, true)),
 };
 
 /// Acceptable sums as sorted inclusive ranges that neither touch nor overlap.
@@ -65,11 +65,11 @@ struct CounterHistory<'a> {
 }
 
 fn judge(
-    evidence: &Evidence,
+    history: &History,
     settings: &Settings,
     allows_decrement: bool,
 ) -> Result<Finding, MalformedEvidence> {
-    let counter = CounterHistory::read(&evidence.history, allows_decrement)?;
+    let counter = CounterHistory::read(history, allows_decrement)?;
     let final_reads = counter.reads.iter().map(|(_, value)| Value::Int(*value)).collect();
     let ranges = match counter.acceptable_sums(&mut Budget::new(settings.count("budget"))) {
         Ok(ranges) => ranges,
@@ -81,7 +81,7 @@ fn judge(
         counter.reads.iter().filter(|(_, value)| !contains(&ranges, i128::from(*value))).collect();
     let finding = match invalid_reads.first() {
         Some((read, value)) => Finding::fail(
-            counter.describe_invalid_read(&evidence.history, read, *value, &ranges),
+            counter.describe_invalid_read(history, read, *value, &ranges),
             read.locations().collect(),
         ),
         None if counter.reads.is_empty() => Finding::unknown(
@@ -93,7 +93,7 @@ fn judge(
         None => Finding::pass(),
     };
     let errors = invalid_reads.iter().map(|(read, value)| {
-        Value::map([("process", Value::text(evidence.history.process(read))), ("value", Value::Int(*value))])
+        Value::map([("process", Value::text(history.process(read))), ("value", Value::Int(*value))])
     });
     Ok(finding
         .with("errors", Value::List(errors.collect()))

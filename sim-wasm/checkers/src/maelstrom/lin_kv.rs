@@ -1,11 +1,11 @@
 //! The check `lin_kv`: each key must be a linearizable register with compare-and-set.
 
+use super::independent::judge_keys;
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::history::{History, Operation};
-use crate::intern::Interner;
+use crate::history::{Completion, History, Operation};
 use crate::linear::LINEARIZABLE;
-use crate::verdict::{Finding, MalformedEvidence, Verdict};
+use crate::verdict::{Finding, MalformedEvidence};
 use trace::{Setting, Settings, Value};
 
 pub(super) const LIN_KV: Check = Check {
@@ -15,7 +15,7 @@ pub(super) const LIN_KV: Check = Check {
     description: "Each key is a linearizable register with `read` {key} -> {value}, `write` {key, value} and `cas` {key, from, to}. \
            See `linearizable` with the model `cas-register`. A key that no client has written holds null. Unlike \
            Maelstrom's checker, this one also judges a history whose first operation failed, and it judges every \
-           key to its end.\n\n\
+           key to its end. It also counts a read that gets error 20 (key does not exist) as a read of null.\n\n\
            Results: `failures` lists the keys that aren't linearizable, and the message explains the first of them. \
            `unknown` lists the keys without a verdict.\n\n\
            Source: Maelstrom's workload `lin-kv`.",
@@ -30,30 +30,13 @@ const BUDGET: Setting = Setting {
 };
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
-    let (mut failures, mut unknown, mut reported) = (Vec::new(), Vec::new(), None);
-    let keys = split_by_key(&evidence.history)?;
-    if keys.is_empty() {
-        return Ok(Finding::unknown("no operation succeeded, so there is nothing to judge"));
-    }
-    for (key, history) in keys {
-        let finding = check_register(history, settings)?;
-        let key_list = match &finding.verdict {
-            Verdict::Pass => continue,
-            Verdict::Unknown { .. } => &mut unknown,
-            Verdict::Fail(_) => &mut failures,
-        };
-        // Report the first failure or, if there is none, the first unknown verdict.
-        let has_no_failure = reported.as_ref().is_none_or(|previous: &Finding| previous.failure().is_none());
-        if has_no_failure && (reported.is_none() || finding.failure().is_some()) {
-            reported = Some(Finding::new(finding.verdict.clone()));
-        }
-        key_list.push(key);
-    }
-    let finding = reported.unwrap_or_else(Finding::pass);
-    Ok(finding.with("failures", Value::List(failures)).with("unknown", Value::List(unknown)))
+    judge_keys(&evidence.history, &|history| check_register(history, settings))
 }
 
-fn check_register(history: History, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+fn check_register(mut history: History, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    for read in history.operations.iter_mut().filter(|operation| is_read_of_missing_key(operation)) {
+        read.completion = Completion::Ok(Value::map([("value", Value::Null)]));
+    }
     let options = [
         ("model".to_owned(), Value::text("cas-register")),
         ("budget".to_owned(), settings.value("budget").clone()),
@@ -63,21 +46,12 @@ fn check_register(history: History, settings: &Settings) -> Result<Finding, Malf
     (LINEARIZABLE.run)(&Evidence { history, ..Evidence::default() }, &settings)
 }
 
-/// Returns the history of each key that has a successful operation, in order of first appearance.
-fn split_by_key(history: &History) -> Result<Vec<(Value, History)>, MalformedEvidence> {
-    let mut keys = Interner::default();
-    let mut parts: Vec<History> = Vec::new();
-    for operation in &history.operations {
-        let key = keys.intern(operation.required_argument("key")?) as usize;
-        if key == parts.len() {
-            parts.push(History {
-                operations: Vec::new(),
-                processes: history.processes.clone(),
-                is_timed: history.is_timed,
-            });
-        }
-        parts[key].operations.push(operation.clone());
-    }
-    let parts = (0..).zip(parts).filter(|(_, part)| part.operations.iter().any(Operation::is_ok));
-    Ok(parts.map(|(key, part)| (keys.value(key).clone(), part)).collect())
+/// A response has the error's code. Maelstrom's histories have its name, followed by a text.
+fn is_read_of_missing_key(operation: &Operation) -> bool {
+    const KEY_DOES_NOT_EXIST: i64 = 20;
+    let Completion::Fail { error } = &operation.completion else { return false };
+    let name = if let Value::List(parts) = error { parts.first() } else { Some(error) };
+    operation.function == "read"
+        && (error.get("code") == Some(&Value::Int(KEY_DOES_NOT_EXIST))
+            || name.and_then(Value::as_text) == Some("key-does-not-exist"))
 }

@@ -3,6 +3,7 @@
 
 mod counter;
 mod echo;
+mod independent;
 mod kafka;
 mod lin_kv;
 mod set_full;
@@ -13,7 +14,12 @@ mod values;
 
 use crate::check::{Check, Family};
 
-pub const FAMILY: Family = Family { name: "Maelstrom's workloads", description: "", checks: CHECKS };
+pub const FAMILY: Family = Family {
+    name: "Maelstrom's workloads",
+    description: "If every operation has a `key`, the checks of sets and counters judge each key on its own. Their results are \
+           then those of `lin_kv`.",
+    checks: CHECKS,
+};
 
 pub const CHECKS: &[Check] = &[
     echo::ECHO,

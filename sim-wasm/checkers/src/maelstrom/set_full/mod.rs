@@ -4,6 +4,7 @@
 mod analysis;
 mod report;
 
+use super::independent::judge_objects;
 use super::values::{require_list, response_location};
 use crate::check::{Check, EvidenceKind};
 use crate::history::{History, Operation};
@@ -108,9 +109,11 @@ struct SetElement<'a> {
 }
 
 fn judge(history: &History, names: &'static SetVocabulary) -> Result<Finding, MalformedEvidence> {
-    let set = SetHistory::read(history, names)?;
-    let analysis = SetAnalysis::new(&set);
-    Ok(report::finding(&set, &analysis))
+    judge_objects(history, &|history| {
+        let set = SetHistory::read(history, names)?;
+        let analysis = SetAnalysis::new(&set);
+        Ok(report::finding(&set, &analysis))
+    })
 }
 
 impl<'a> SetHistory<'a> {
