@@ -65,16 +65,16 @@ impl Measurement {
         let max = settings.limit("at_most").filter(|max| self.value > *max);
         let min = settings.limit("at_least").filter(|min| self.value < *min);
         let finding = match (max, min) {
-            (Some(max), _) => self.failure("at most", max, |displayed| displayed > max),
-            (None, Some(min)) => self.failure("at least", min, |displayed| displayed < min),
+            (Some(max), _) => self.failure("at most", max),
+            (None, Some(min)) => self.failure("at least", min),
             (None, None) => Finding::pass(),
         };
         finding.with("value", number_value(self.value))
     }
 
-    fn failure(&self, bound: &str, limit: f64, is_beyond: impl Fn(f64) -> bool) -> Finding {
+    fn failure(&self, bound: &str, limit: f64) -> Finding {
         let Self { subject, value, unit, detail, witness } = self;
-        let value = format_beyond_limit(*value, is_beyond);
+        let [value, limit] = format_apart([*value, limit]);
         let reason = format!("{subject} was {value}{unit} (expected {bound} {limit}{unit}). {detail}");
         let mut witness = witness.clone();
         witness.sort_unstable();
@@ -93,10 +93,14 @@ pub fn number_value(value: f64) -> Value {
     }
 }
 
-/// Formats with three decimals, or with more if rounding would hide that the value is beyond its limit.
-fn format_beyond_limit(value: f64, is_beyond: impl Fn(f64) -> bool) -> String {
-    let mut candidates = [3, 6, 9].iter().map(|decimals| format_decimal(value, *decimals));
-    candidates.find(|text| text.parse().is_ok_and(&is_beyond)).unwrap_or_else(|| value.to_string())
+/// Formats with three decimals, or with more if rounding would make the numbers equal or turn one into 0.
+fn format_apart(numbers: [f64; 2]) -> [String; 2] {
+    let is_faithful = |texts: &[String; 2]| {
+        texts[0] != texts[1] && texts.iter().zip(numbers).all(|(text, number)| text != "0" || number == 0.0)
+    };
+    let mut candidates =
+        [3, 6, 9].into_iter().map(|decimals| numbers.map(|number| format_decimal(number, decimals)));
+    candidates.find(is_faithful).unwrap_or_else(|| numbers.map(|number| number.to_string()))
 }
 
 /// Formats with at most three decimals.
@@ -149,13 +153,12 @@ mod tests {
 
     #[test]
     fn a_number_gets_enough_decimals_to_differ_from_its_limit() {
-        assert_eq!(format_beyond_limit(0.9996, |displayed| displayed < 1.0), "0.9996");
-        assert_eq!(format_beyond_limit(2.0 / 3.0, |displayed| displayed < 0.9), "0.667");
-        assert_eq!(format_beyond_limit(12.0, |displayed| displayed > 3.0), "12");
-        assert_eq!(
-            format_beyond_limit(1.0 + f64::EPSILON, |displayed| displayed > 1.0),
-            "1.0000000000000002"
-        );
+        assert_eq!(format_apart([0.9996, 1.0]), ["0.9996", "1"]);
+        assert_eq!(format_apart([2.0 / 3.0, 0.9]), ["0.667", "0.9"]);
+        assert_eq!(format_apart([12.0, 3.0]), ["12", "3"]);
+        assert_eq!(format_apart([0.5, 1.0 / 3.0]), ["0.5", "0.333"]);
+        assert_eq!(format_apart([0.5, 0.0001]), ["0.5", "0.0001"]);
+        assert_eq!(format_apart([1.0 + f64::EPSILON, 1.0]), ["1.0000000000000002", "1"]);
     }
 
     #[test]
