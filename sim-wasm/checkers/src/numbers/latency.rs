@@ -1,4 +1,4 @@
-//! Measures the latency of successful calls.
+//! Measures the latency of calls.
 
 use super::calls::locations;
 use super::measure::{
@@ -11,15 +11,21 @@ use crate::history::Operation;
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use trace::{Settings, Time};
+use trace::{Setting, SettingType, Settings, Time};
+
+const FAILED_MS: Setting = Setting {
+    name: "failed_ms",
+    value_type: SettingType::Limit,
+    description: "The latency in ms that counts for a call that failed or got no response. Without it, such calls are left out.",
+};
 
 pub const LATENCY: Check = Check {
     name: "latency",
     needs: EvidenceKind::History,
-    settings: &[AT_MOST, AT_LEAST, QUANTILE],
+    settings: &[AT_MOST, AT_LEAST, QUANTILE, FAILED_MS],
     description: "The **latency** of successful calls: the time from the call to its response, in milliseconds of simulated time. \
            `quantile` says which of the latencies to judge.\n\n\
-           The verdict is unknown if no call succeeded.\n\n\
+           The verdict is unknown if no call counts.\n\n\
            Results: `value` is the latency, `ok` the number of calls that succeeded.",
     is_measurement: true,
     run,
@@ -28,8 +34,9 @@ pub const LATENCY: Check = Check {
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let quantile = quantile(settings)?;
     let history = &evidence.history;
-    let mut latencies: Vec<(Time, &Operation)> =
-        history.operations.iter().filter_map(|operation| Some((latency_of(operation)?, operation))).collect();
+    let penalty = settings.limit("failed_ms").map(|ms| Time((ms * 1_000.0).round() as u64));
+    let with_latency = |operation| Some((latency_of(operation, penalty)?, operation));
+    let mut latencies: Vec<(Time, &Operation)> = history.operations.iter().filter_map(with_latency).collect();
     latencies.sort_by_key(|(duration, _)| *duration);
     let Some((latency, operation)) = latencies.get(quantile_index(quantile, latencies.len())) else {
         return Ok(Finding::unknown("no call succeeded, so there is no latency"));
@@ -40,17 +47,18 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         value: Ratio::ms(*latency).value(),
         unit: " ms",
         detail: format!(
-            "{} took that long. Of {}, {} took longer.",
+            "{} {}. Of {}, {} took longer.",
             history.describe(operation),
-            pluralize(latencies.len(), "successful call"),
+            if operation.is_ok() { "took that long" } else { "didn't succeed, so it counts as that slow" },
+            pluralize(latencies.len(), if penalty.is_some() { "call" } else { "successful call" }),
             count_or_none(longer)
         ),
         witness: locations([*operation]),
     };
-    Ok(measurement.judge(settings).with("ok", int_value(latencies.len())))
+    let ok = latencies.iter().filter(|(_, operation)| operation.is_ok()).count();
+    Ok(measurement.judge(settings).with("ok", int_value(ok)))
 }
 
-fn latency_of(operation: &Operation) -> Option<Time> {
-    let returned_at = operation.returned_at.filter(|_| operation.is_ok())?;
-    Some(returned_at.since(operation.called_at))
+fn latency_of(operation: &Operation, penalty: Option<Time>) -> Option<Time> {
+    if operation.is_ok() { Some(operation.returned_at?.since(operation.called_at)) } else { penalty }
 }
