@@ -2,6 +2,7 @@
 //! cycles.
 
 mod anomalies;
+mod bank;
 mod checker;
 pub mod component;
 mod cycle_kinds;
@@ -10,6 +11,7 @@ mod declared_versions;
 pub mod graph;
 mod list_append;
 mod list_orders;
+mod long_fork;
 pub mod models;
 mod parse;
 mod requirements;
@@ -20,7 +22,7 @@ use crate::check::{Check, Family};
 
 pub const FAMILY: Family = Family { name: "Transactions", description: "", checks: CHECKS };
 
-pub const CHECKS: &[Check] = &[LIST_APPEND, RW_REGISTER];
+pub const CHECKS: &[Check] = &[LIST_APPEND, RW_REGISTER, bank::CHECK, long_fork::CHECK];
 
 pub(crate) const LIST_APPEND: Check = list_append::CHECK;
 

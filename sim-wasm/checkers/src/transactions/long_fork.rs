@@ -1,0 +1,90 @@
+//! The check `long_fork`: all reads of a group of keys see the writes in one order.
+
+use crate::check::{Check, EvidenceKind};
+use crate::evidence::Evidence;
+use crate::history::{History, Operation};
+use crate::verdict::{Finding, MalformedEvidence};
+use std::collections::{BTreeMap, BTreeSet};
+use trace::{Settings, Value};
+
+pub const CHECK: Check = Check {
+    name: "long_fork",
+    needs: EvidenceKind::History,
+    settings: &[],
+    description: "No two reads see two writes in opposite orders. That anomaly is a **long fork**, and snapshot isolation forbids \
+           it. The function is `txn` as in `rw_register`, but clients write each key only once. The check compares \
+           read-only transactions that read the same keys.\n\n\
+           The verdict is unknown if there are no two such transactions.\n\n\
+           Source: Jepsen's workload `long-fork`.",
+    is_measurement: false,
+    run,
+};
+
+/// A read-only transaction, and the keys for which it saw a value.
+type GroupRead<'a> = (&'a Operation, BTreeSet<String>);
+
+fn run(evidence: &Evidence, _: &Settings) -> Result<Finding, MalformedEvidence> {
+    let history = &evidence.history;
+    let mut finding =
+        Finding::unknown("no two transactions read the same keys, so there is nothing to compare");
+    for mut reads in reads_by_group(history)?.into_values() {
+        // Without a fork, each read contains all smaller ones. So it is enough to compare neighbours.
+        reads.sort_by_key(|(_, seen)| seen.len());
+        for ((first, smaller), (second, larger)) in reads.iter().zip(&reads[1..]) {
+            if let Some((one, other)) = smaller.difference(larger).zip(larger.difference(smaller)).next() {
+                let reason = format!(
+                    "{} saw the write of key {one} without that of key {other}, but {} saw the opposite.",
+                    history.describe_as(first, "transaction"),
+                    history.describe_as(second, "transaction")
+                );
+                let mut witness: Vec<_> = first.locations().chain(second.locations()).collect();
+                witness.sort_unstable();
+                return Ok(Finding::fail(reason, witness));
+            }
+            finding = Finding::pass();
+        }
+    }
+    Ok(finding)
+}
+
+fn reads_by_group(
+    history: &History,
+) -> Result<BTreeMap<BTreeSet<String>, Vec<GroupRead<'_>>>, MalformedEvidence> {
+    let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    let mut written = BTreeSet::new();
+    for operation in history.operations.iter().filter(|operation| !operation.is_failed()) {
+        let steps = parse_steps(operation)?;
+        if let Some((_, key, _)) =
+            steps.iter().find(|(kind, key, _)| *kind == "w" && !written.insert(key.to_json()))
+        {
+            let message = format!("key {key} is written twice; use `rw_register` for such a history");
+            return Err(MalformedEvidence::at(operation.called, message));
+        }
+        if operation.is_ok() && steps.iter().all(|(kind, ..)| *kind == "r") {
+            let key = |(_, key, _): &(&str, &Value, &Value)| key.to_json();
+            let seen = steps.iter().filter(|(.., value)| **value != Value::Null).map(key).collect();
+            groups.entry(steps.iter().map(key).collect()).or_default().push((operation, seen));
+        }
+    }
+    Ok(groups)
+}
+
+/// Returns the kind, key and value of each step, from the response if there is one.
+fn parse_steps(operation: &Operation) -> Result<Vec<(&str, &Value, &Value)>, MalformedEvidence> {
+    if operation.function != "txn" {
+        return Err(operation.unknown_function(&["txn"]));
+    }
+    let txn = operation.response_field("txn")?.map_or_else(|| operation.required_argument("txn"), Ok)?;
+    let steps = if let Value::List(steps) = txn { steps.iter().map(parse_step).collect() } else { None };
+    steps.ok_or_else(|| {
+        let message =
+            format!("`txn` must be a list of [\"r\", key, value] and [\"w\", key, value], not {txn}");
+        MalformedEvidence::at(operation.called, message)
+    })
+}
+
+fn parse_step(step: &Value) -> Option<(&str, &Value, &Value)> {
+    let Value::List(parts) = step else { return None };
+    let [Value::Text(kind), key, value] = parts.as_slice() else { return None };
+    (kind == "r" || kind == "w").then_some((kind, key, value))
+}
