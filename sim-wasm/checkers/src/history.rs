@@ -3,7 +3,7 @@
 //! The call and the return of an operation are [`Location`]s in the input. Only these locations define the
 //! real-time order; timestamps don't.
 
-use crate::phrases::join_and;
+use crate::phrases::{join_and, likely_typo_of};
 use crate::verdict::{Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -119,10 +119,11 @@ impl Operation {
     /// Builds the error for an operation whose function isn't among the `known` functions of a check.
     #[must_use]
     pub fn unknown_function(&self, known: &[&str]) -> MalformedEvidence {
-        let suggestion = trace::nearest(&self.function, known.iter().copied());
+        let suggestion = likely_typo_of(&self.function, known.iter().copied());
+        let suggestion =
+            suggestion.map_or("; the check".to_owned(), |name| format!("; did you mean `{name}`? It"));
         let message = format!(
-            "unknown function `{}`; did you mean `{suggestion}`? It judges {}. If yours has another name, set \
-             `functions`",
+            "unknown function `{}`{suggestion} judges {}. If yours has another name, set `functions`",
             self.function,
             join_and(known, "nothing")
         );

@@ -35,6 +35,7 @@ pub use check::{
 pub use evidence::{Evidence, Record, list_delta};
 pub use history::{Completion, History, Operation};
 pub use intern::Interner;
+pub use phrases::likely_typo_of;
 pub use verdict::{
     Anomaly, Failure, Finding, HistoryDiagram, Interval, Location, MalformedEvidence, Verdict,
 };

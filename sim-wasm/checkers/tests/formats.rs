@@ -1,7 +1,7 @@
 //! Tests the properties that all formats share. Each format is detected from its content and rejects
 //! inconsistent histories. Corrupt input gives a history or an error with a valid line, never a panic.
 
-use checkers::formats::{Format, FormatError, HistoryCase, decode_utf8};
+use checkers::formats::{Format, FormatError, HistoryCase, decode};
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
@@ -71,7 +71,7 @@ r 1 1
 w 2 3
 ";
 
-const SAMPLES: [(Format, &str); 7] = [
+const SAMPLES: [(Format, &str); 8] = [
     (Format::Netsplit, NETSPLIT),
     (Format::Jepsen, JEPSEN),
     (Format::Elle, ELLE),
@@ -79,12 +79,13 @@ const SAMPLES: [(Format, &str); 7] = [
     (Format::Etcd, ETCD),
     (Format::Kv, KV),
     (Format::Awdit, AWDIT),
+    (Format::Plume, "w(1,1,0,0)\nr(2,0,0,0)\nw(2,5,1,-1)\nr(1,1,1,1)\n"),
 ];
 
 const MUTANTS_PER_SAMPLE: u64 = 1_000;
 
 fn read(format: Format, bytes: &[u8]) -> Result<Vec<HistoryCase>, FormatError> {
-    format.read(decode_utf8(bytes)?)
+    format.read(&decode(bytes)?)
 }
 
 fn lines(bytes: &[u8]) -> Vec<Vec<u8>> {
@@ -191,7 +192,7 @@ fn inconsistent_histories_are_rejected() {
             ("a call twice", edit_lines(&plain, |lines| lines.insert(call, lines[call]))),
             ("a completion twice", edit_lines(&plain, |lines| lines.insert(completion, lines[completion]))),
             ("a completion before its call", edit_lines(&plain, |lines| lines.swap(call, completion))),
-            ("half a line", plain[..plain.trim_end().len() - 8].to_owned()),
+            ("half a line", plain[..plain.trim_end().len() - 12].to_owned()),
             ("a number beyond 64 bits", plain.replacen('3', "99999999999999999999", 9)),
             ("deep nesting", plain.replacen("3", &"[".repeat(5_000), 9)),
         ];
@@ -212,9 +213,15 @@ fn without_index(line: &str) -> String {
 }
 
 #[test]
-fn invalid_utf8_is_reported_with_its_line() {
-    let error = decode_utf8(b"one\ntwo\xff\n").unwrap_err().to_string();
-    assert_eq!(error, "line 2: this line is not valid UTF-8 text");
+fn common_encodings_are_decoded() {
+    for text in ["one\ntwö", "\u{feff}one\ntwö"] {
+        let utf16 = |bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect::<Vec<u8>>();
+        for bytes in [text.into(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes), b"one\rtw\xf6".into()] {
+            assert_eq!(decode(&bytes).unwrap(), "one\ntwö");
+        }
+    }
+    assert!(decode(b"\x1f\x8b\x08\0").unwrap_err().message.contains("compressed"));
+    assert!(decode(b"JEPSEN\0\0\0\x01").unwrap_err().message.contains("use its history.edn"));
 }
 
 #[test]

@@ -78,6 +78,12 @@ fn check_natively(
 }
 
 fn unreadable(path: &Path, error: &std::io::Error) -> CaseReport {
+    if path.is_dir() {
+        return CaseReport::error(
+            &display_name(path),
+            "this is a folder; name a file, such as its history.edn",
+        );
+    }
     CaseReport::error(&display_name(path), format!("can't read this file: {error}"))
 }
 
@@ -94,7 +100,7 @@ fn check_in_wasm(arguments: &CheckArguments) -> Result<Vec<CaseReport>, String> 
         (Some(path.clone()), request)
     };
     // Only readable files go to Node. The others get their error report here.
-    let open_error = |path: &PathBuf| fs::File::open(path).err().map(|error| unreadable(path, &error));
+    let open_error = |path: &PathBuf| fs::read(path).err().map(|error| unreadable(path, &error));
     let files: Vec<(&PathBuf, Option<CaseReport>)> =
         arguments.files.iter().map(|path| (path, open_error(path))).collect();
     let readable = files.iter().filter(|(_, open_error)| open_error.is_none());

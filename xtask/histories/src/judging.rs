@@ -1,9 +1,9 @@
 //! Checks a file and returns one report for each case in it.
 
 use crate::{CheckFamilies, SelectedCheck, WallClock};
-use checkers::formats::{Format, HistoryCase, decode_utf8};
+use checkers::formats::{Format, HistoryCase, decode};
 use checkers::{Check, CheckError, FAMILIES, Verdict};
-use trace::Value;
+use trace::{Time, Value};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum CaseVerdict {
@@ -82,7 +82,7 @@ pub fn judge_with(
     (format, name, bytes): (Option<Format>, &str, &[u8]),
     clock: WallClock<'_>,
 ) -> Vec<CaseReport> {
-    let cases = match read_cases(format, name, bytes) {
+    let cases = match read_cases(format, name, bytes, options) {
         Ok(cases) => cases,
         Err(reason) => return vec![CaseReport::error(name, reason)],
     };
@@ -98,11 +98,21 @@ pub(crate) fn read_cases(
     format: Option<Format>,
     name: &str,
     bytes: &[u8],
+    options: &[(String, Value)],
 ) -> Result<Vec<HistoryCase>, String> {
-    let text = decode_utf8(bytes).map_err(|error| error.to_string())?;
-    let chosen = format.unwrap_or_else(|| Format::detect(name, text));
+    let text = decode(bytes).map_err(|error| error.message)?;
+    if text.trim().is_empty() {
+        return Err("this file is empty".to_owned());
+    }
+    let chosen = format.unwrap_or_else(|| Format::detect(name, &text));
     let label = if format.is_none() { "detected format" } else { "format" };
-    chosen.read(text).map_err(|error| format!("{error} ({label}: {})", chosen.name()))
+    let functions = match options.iter().rfind(|(name, _)| name == "functions") {
+        Some((_, Value::Map(names))) => {
+            names.iter().filter_map(|(from, to)| Some((from.as_str(), to.as_text()?))).collect()
+        }
+        _ => Vec::new(),
+    };
+    chosen.read_as(&text, &functions).map_err(|error| format!("{error} ({label}: {})", chosen.name()))
 }
 
 /// Combines the options in a case with the user's, which take precedence. If the check accepts none of the
@@ -119,6 +129,14 @@ pub(crate) fn merge_settings(
     from_case.chain(overrides).cloned().collect()
 }
 
+/// Without times, every duration would be 0 and pass any limit. Netsplit's own files have a trace with times.
+fn lacks_times(check: &Check, HistoryCase { evidence, .. }: &HistoryCase) -> bool {
+    let mut times = evidence.history.operations.iter().filter_map(|operation| operation.returned_at);
+    ["latency", "staleness"].contains(&check.name)
+        && evidence.trace.events.is_empty()
+        && times.all(|time| time == Time::ZERO)
+}
+
 fn judge_case(
     check: &Check,
     options: &[(String, Value)],
@@ -126,6 +144,12 @@ fn judge_case(
     case: &HistoryCase,
     clock: WallClock<'_>,
 ) -> CaseReport {
+    if lacks_times(check, case) {
+        return CaseReport::error(
+            file,
+            "this check needs times, but no operation has a number as its `time`",
+        );
+    }
     let settings = merge_settings(check, case, options);
     let start = clock();
     let result = check.judge(&case.evidence, &settings);

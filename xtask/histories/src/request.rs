@@ -100,7 +100,7 @@ fn benchmark(
 ) -> Result<Value, String> {
     let SelectedCheck { check, options } = SelectedCheck::resolve(checks, &request.check, &request.options)?;
     let case = match sample {
-        None => read_cases(request.format, &request.name, file)?.into_iter().next(),
+        None => read_cases(request.format, &request.name, file, &options)?.into_iter().next(),
         Some((kind, operations)) => {
             let evidence = Evidence { history: samples::by_name(kind, *operations)?, ..Evidence::default() };
             Some(HistoryCase { name: String::new(), line: 1, options: Vec::new(), evidence, expected: None })

@@ -2,9 +2,9 @@
 //! either.
 
 use crate::CheckFamilies;
-use checkers::Check;
 use checkers::formats::Format;
-use trace::{SettingType, Value, nearest};
+use checkers::{Check, likely_typo_of};
+use trace::{SettingType, Value};
 
 #[derive(Debug, Clone)]
 pub struct SelectedCheck<'a> {
@@ -14,6 +14,10 @@ pub struct SelectedCheck<'a> {
 
 /// The models of this check can be named in place of a check.
 const LINEARIZABLE: &str = "linearizable";
+
+/// Names of Jepsen and Knossos, and what they mean here. Anyone may release Knossos's mutex, so it is a
+/// semaphore with one permit and not a `lock`.
+const ALIASES: [(&str, &str); 3] = [("set-full", "g_set"), ("mutex", "semaphore"), ("fifo-queue", "queue")];
 
 impl<'a> SelectedCheck<'a> {
     /// Finds the check or model called `word`.
@@ -25,6 +29,8 @@ impl<'a> SelectedCheck<'a> {
         word: &str,
         options: &[(String, Value)],
     ) -> Result<Self, String> {
+        let alias = ALIASES.iter().find(|(alias, _)| *alias == word.replace('_', "-"));
+        let word = alias.map_or(word, |(_, name)| name);
         // Maelstrom's names contain dashes, which Python names can't.
         let spellings = [word.to_owned(), word.replace('-', "_")];
         if let Some(check) = spellings.iter().find_map(|name| find(checks, name)) {
@@ -38,10 +44,9 @@ impl<'a> SelectedCheck<'a> {
             return Ok(Self { check, options: [model].into_iter().chain(options.iter().cloned()).collect() });
         }
         let names = checks.iter().flat_map(|family| family.checks).map(|check| check.name);
-        let suggestion = nearest(word, names.chain(models));
-        Err(format!(
-            "there is no check or model \"{word}\"; did you mean \"{suggestion}\"? --help lists them"
-        ))
+        let suggestion = likely_typo_of(word, names.chain(models).chain(ALIASES.map(|(alias, _)| alias)));
+        let suggestion = suggestion.map_or(String::new(), |name| format!(" did you mean \"{name}\"?"));
+        Err(format!("there is no check or model \"{word}\";{suggestion} --help lists them"))
     }
 }
 
@@ -67,6 +72,8 @@ pub fn list_checks(checks: CheckFamilies<'_>) -> String {
         lines.push(format!("    {}: {}", family.name, names.join(", ")));
     }
     lines.push(format!("Models of {LINEARIZABLE}:\n    {}", models(checks).join(", ")));
+    let aliases = ALIASES.map(|(alias, name)| format!("{alias} ({name})"));
+    lines.push(format!("Other names:\n    {}", aliases.join(", ")));
     lines.push("Formats:".to_owned());
     let formats = Format::ALL.map(|format| format!("    {:<9} {}", format.name(), format.description()));
     lines.extend(formats);

@@ -125,7 +125,7 @@ const EXAMPLES: &[(&str, &str, u8)] = &[
     ),
     (
         "register netsplit.txt",
-        "error         0.00 ms       3 ops  netsplit.txt: line 6: unknown function `jump`; did you mean `read`? It judges read, write and cas.\n",
+        "error         0.00 ms       3 ops  netsplit.txt: line 6: unknown function `jump`; the check judges read, write and cas.\n",
         2,
     ),
     ("list-append transactions.json", "pass          0.00 ms       2 ops  transactions.json\n", 0),

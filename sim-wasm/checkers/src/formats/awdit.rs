@@ -6,7 +6,7 @@
 //! within a session is known. There is no initial state: every value that is read must be written in the
 //! file.
 
-use super::FormatError;
+use super::{FormatError, content_lines};
 use crate::evidence::Evidence;
 use crate::history::{Completion, History, Operation};
 use crate::verdict::Location;
@@ -17,91 +17,82 @@ use trace::{Time, Value};
 /// # Errors
 /// Reports the first line that is neither a read, a write nor a divider.
 pub fn read(text: &str) -> Result<Evidence, FormatError> {
-    let mut parser = AwditParser { sessions: 1, ..AwditParser::default() };
-    for (index, line) in text.lines().enumerate() {
-        parser.line = u32::try_from(index + 1).unwrap_or(u32::MAX);
-        parser.parse_line(line.trim()).map_err(|message| FormatError { line: parser.line, message })?;
+    let (mut history, mut steps, mut session) = (History::default(), Vec::new(), 1);
+    for (line, text) in content_lines(text) {
+        if is_divider(text, '-') || is_divider(text, '=') {
+            add_transaction(&mut history, &format!("s{session}"), &steps);
+            steps.clear();
+            session += u32::from(is_divider(text, '='));
+        } else {
+            steps.push(parse_step(line, text).map_err(|message| FormatError { line, message })?);
+        }
     }
-    parser.end_transaction();
-    Ok(Evidence { history: parser.history, ..Evidence::default() })
+    add_transaction(&mut history, &format!("s{session}"), &steps);
+    Ok(Evidence { history, ..Evidence::default() })
 }
 
-#[derive(Default)]
-struct AwditParser {
-    line: u32,
-    /// The number of sessions so far, including the current one.
-    sessions: u32,
-    /// The first and last line of the current transaction, or `None` while it is empty.
-    span: Option<(Location, Location)>,
-    request: Vec<Value>,
-    response: Vec<Value>,
-    history: History,
+fn parse_step(line: u32, text: &str) -> Result<SessionStep, String> {
+    let words: Vec<&str> = text.split_whitespace().collect();
+    let words = words.try_into().map_err(|_| {
+        format!("`{text}` is not a step; a line must be `r key value`, `w key value`, `-----` or `=====`")
+    })?;
+    SessionStep::parse(line, words)
 }
 
-impl AwditParser {
-    fn parse_line(&mut self, line: &str) -> Result<(), String> {
-        if line.is_empty() {
-            return Ok(());
+/// A read or a write within a transaction.
+pub struct SessionStep {
+    pub line: u32,
+    pub is_write: bool,
+    pub key: i64,
+    pub value: i64,
+}
+
+impl SessionStep {
+    pub fn parse(line: u32, [function, key, value]: [&str; 3]) -> Result<Self, String> {
+        if !matches!(function, "r" | "w") {
+            return Err(format!("`{function}` is not a step; use r or w"));
         }
-        if is_divider(line, '-') {
-            self.end_transaction();
-            return Ok(());
-        }
-        if is_divider(line, '=') {
-            self.end_transaction();
-            self.sessions += 1;
-            return Ok(());
-        }
-        self.parse_micro_op(line)
+        Ok(Self { line, is_write: function == "w", key: parse_int(key)?, value: parse_int(value)? })
     }
 
-    fn parse_micro_op(&mut self, line: &str) -> Result<(), String> {
-        let words: Vec<&str> = line.split_whitespace().collect();
-        let [function, key, value] = words.as_slice() else {
-            return Err(format!(
-                "`{line}` is not a step; a line must be `r key value`, `w key value`, `-----` or `=====`"
-            ));
-        };
-        let (key, value) = (parse_int(key)?, parse_int(value)?);
-        let request_value = match *function {
-            "r" => Value::Null,
-            "w" => value.clone(),
-            _ => return Err(format!("`{function}` is not a step; use r or w")),
-        };
-        let micro_op = |value| Value::List(vec![Value::text(*function), key.clone(), value]);
-        self.request.push(micro_op(request_value));
-        self.response.push(micro_op(value));
-        let location = Location(self.line);
-        self.span = Some((self.span.map_or(location, |(first, _)| first), location));
-        Ok(())
+    fn micro_op(&self, is_response: bool) -> Value {
+        let value = if self.is_write || is_response { Value::Int(self.value) } else { Value::Null };
+        Value::List(vec![Value::text(if self.is_write { "w" } else { "r" }), Value::Int(self.key), value])
     }
+}
 
-    fn end_transaction(&mut self) {
-        let Some((called, returned)) = self.span.take() else { return };
-        let process = self.history.intern_process(&format!("s{}", self.sessions));
-        let body = |micro_ops| Value::map([("txn", Value::List(micro_ops))]);
-        self.history.operations.push(Operation {
-            node: None,
-            process,
-            function: "txn".to_owned(),
-            input: body(std::mem::take(&mut self.request)),
-            completion: Completion::Ok(body(std::mem::take(&mut self.response))),
-            called,
-            returned: Some(returned),
-            called_at: Time::ZERO,
-            returned_at: None,
-            is_final: false,
-        });
-    }
+/// Adds a committed transaction to a session and returns it, unless it has no steps.
+pub fn add_transaction<'a>(
+    history: &'a mut History,
+    session: &str,
+    steps: &[SessionStep],
+) -> Option<&'a mut Operation> {
+    let (first, last) = (steps.first()?, steps.last()?);
+    let process = history.intern_process(session);
+    let body = |is_response| {
+        Value::map([("txn", Value::List(steps.iter().map(|step| step.micro_op(is_response)).collect()))])
+    };
+    history.operations.push(Operation {
+        node: None,
+        process,
+        function: "txn".to_owned(),
+        input: body(false),
+        completion: Completion::Ok(body(true)),
+        called: Location(first.line),
+        returned: Some(Location(last.line)),
+        called_at: Time::ZERO,
+        returned_at: None,
+        is_final: false,
+    });
+    history.operations.last_mut()
 }
 
 fn is_divider(line: &str, symbol: char) -> bool {
     line.len() >= 3 && line.chars().all(|found| found == symbol)
 }
 
-fn parse_int(word: &str) -> Result<Value, String> {
-    let number = word.parse::<i64>();
-    number.map(Value::Int).map_err(|_| format!("`{word}` is not a whole number of at most 64 bits"))
+pub fn parse_int(word: &str) -> Result<i64, String> {
+    word.parse().map_err(|_| format!("`{word}` is not a whole number of at most 64 bits"))
 }
 
 #[cfg(test)]

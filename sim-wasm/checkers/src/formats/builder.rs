@@ -1,6 +1,9 @@
 //! Pairs invocations with their completions to build a history. The formats of other tools share this code
 //! and its validation.
 
+use super::FormatError;
+use super::normalize::RawEntry;
+use crate::evidence::Evidence;
 use crate::history::{Completion, History, Operation};
 use crate::verdict::Location;
 use std::collections::BTreeMap;
@@ -31,26 +34,31 @@ pub enum HistoryEntryKind {
 pub trait Dialect {
     fn input(&self, entry: &HistoryEntry) -> Result<Vec<(String, Value)>, String>;
     fn output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String>;
-    /// Returns whether the entry leaves the outcome of its call unknown.
-    fn is_open(&self, entry: &HistoryEntry, _call: &Operation) -> Result<bool, String> {
-        Ok(entry.kind == HistoryEntryKind::Info)
-    }
 }
 
-/// Jepsen's fault injector. It isn't a client, so its entries are skipped.
-const NEMESIS: &str = "nemesis";
+/// Builds a history. The order of the entries is the order in real time, whatever their `time` says.
+pub fn build(entries: Vec<RawEntry>, dialect: &impl Dialect) -> Result<Evidence, FormatError> {
+    let mut builder = HistoryBuilder::default();
+    for RawEntry { line, location, map } in entries {
+        let result = HistoryEntry::parse(map).and_then(|entry| builder.push(&entry, location, dialect));
+        result.map_err(|message| FormatError { line, message })?;
+    }
+    Ok(Evidence { history: History { is_timed: true, ..builder.history }, ..Evidence::default() })
+}
 
 /// Converts a file's process to a name: Jepsen's process 3 becomes `c3`.
 pub fn process_name(raw: &Value) -> Result<String, String> {
     match raw {
         Value::Int(number) if *number >= 0 => Ok(format!("c{number}")),
+        // Data frames export whole numbers as floats.
+        Value::Float(number) if *number >= 0.0 && number.fract() == 0.0 => Ok(format!("c{number}")),
         Value::Text(name) if !name.is_empty() => Ok(name.clone()),
         other => Err(format!("{other} is not a process; use a number from 0 up, or a name")),
     }
 }
 
 impl HistoryEntryKind {
-    pub fn by_name(name: &str) -> Result<Self, String> {
+    fn by_name(name: &str) -> Result<Self, String> {
         match name {
             "invoke" => Ok(Self::Invoke),
             "ok" => Ok(Self::Ok),
@@ -63,9 +71,17 @@ impl HistoryEntryKind {
 
 impl HistoryEntry {
     /// Parses one of Jepsen's operation maps.
-    pub fn parse(raw: Value) -> Result<Self, String> {
+    fn parse(raw: Value) -> Result<Self, String> {
         if !matches!(raw, Value::Map(_)) {
             return Err(format!("an operation must be a map, not {raw}"));
+        }
+        if raw.get("valid?").is_some() && raw.get("f").is_none() {
+            return Err("these are the results of a test; its history is in history.edn".to_owned());
+        }
+        if raw.get("src").is_some() && raw.get("body").is_some() && raw.get("f").is_none() {
+            return Err(
+                "this is a message between nodes; Maelstrom writes the history to history.edn".to_owned()
+            );
         }
         let field = |name: &str| raw.get(name).ok_or_else(|| format!("this operation has no `{name}`"));
         let text_field = |name: &str| {
@@ -81,7 +97,7 @@ impl HistoryEntry {
 }
 
 #[derive(Default)]
-pub struct HistoryBuilder {
+struct HistoryBuilder {
     history: History,
     /// The index of each process's pending operation.
     open: BTreeMap<String, usize>,
@@ -89,61 +105,28 @@ pub struct HistoryBuilder {
     /// new process after an unknown outcome.
     clients: BTreeMap<String, (Option<u32>, u32)>,
     now_ns: i64,
-    last_index: Option<i64>,
 }
 
 impl HistoryBuilder {
-    pub fn push(
+    fn push(
         &mut self,
         entry: &HistoryEntry,
         location: Location,
         dialect: &impl Dialect,
     ) -> Result<(), String> {
-        self.check_order(&entry.raw)?;
-        if entry.process == NEMESIS {
-            return Ok(());
-        }
+        // Jepsen's threads read the clock before they append to the history, so times can step back.
+        self.now_ns = self.now_ns.max(entry.raw.get("time").and_then(Value::as_int).unwrap_or_default());
         let at = Time(u64::try_from(self.now_ns / 1_000).unwrap_or_default());
         if entry.kind == HistoryEntryKind::Invoke {
             return self.invoke(entry, dialect.input(entry)?, (location, at));
         }
         let call = self.open_call(entry)?;
-        let is_open = dialect.is_open(entry, call)?;
         let completion = match entry.kind {
-            _ if is_open => Completion::Info,
+            HistoryEntryKind::Info => Completion::Info,
             HistoryEntryKind::Ok => Completion::Ok(dialect.output(entry, call)?),
             _ => Completion::Fail { error: entry.raw.get("error").cloned().unwrap_or(Value::Null) },
         };
         self.complete(&entry.process, completion, (location, at));
-        Ok(())
-    }
-
-    pub fn finish(self) -> History {
-        History { is_timed: true, ..self.history }
-    }
-
-    /// Checks that `time` (in nanoseconds) never decreases and that `index` increases.
-    fn check_order(&mut self, raw: &Value) -> Result<(), String> {
-        let number = |name: &str| match raw.get(name) {
-            None | Some(Value::Null) => Ok(None),
-            Some(Value::Int(int)) if *int >= 0 => Ok(Some(*int)),
-            Some(other) => Err(format!("`{name}` must be a whole number from 0 up, not {other}")),
-        };
-        if let Some(time) = number("time")? {
-            if time < self.now_ns {
-                return Err(format!("time goes back from {} ns to {time} ns", self.now_ns));
-            }
-            self.now_ns = time;
-        }
-        if let Some(index) = number("index")? {
-            if let Some(last) = self.last_index.filter(|last| index <= *last) {
-                return Err(format!("index {index} must be higher than the index before it, {last}"));
-            }
-            if u32::try_from(index).is_err() {
-                return Err(format!("index {index} is too high for a history"));
-            }
-            self.last_index = Some(index);
-        }
         Ok(())
     }
 
@@ -187,8 +170,9 @@ impl HistoryBuilder {
 
     fn open_call(&self, entry: &HistoryEntry) -> Result<&Operation, String> {
         let open = self.open.get(&entry.process).and_then(|index| self.history.operations.get(*index));
-        let call =
-            open.ok_or_else(|| format!("{} has no open call of `{}`", entry.process, entry.function))?;
+        let call = open.ok_or_else(|| {
+            format!("{} has no open call of `{}`, so its `invoke` is missing", entry.process, entry.function)
+        })?;
         if call.function == entry.function {
             Ok(call)
         } else {

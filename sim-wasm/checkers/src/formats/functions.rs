@@ -1,99 +1,126 @@
 //! Translates the `:value` of a Jepsen operation into the named fields of Maelstrom's messages, which the
 //! checks read.
 
+use super::FunctionRenames;
 use super::builder::{Dialect, HistoryEntry};
+use super::fields::{is_call, rewinds, text_of, value_of};
+use super::normalize::RawEntry;
 use crate::history::Operation;
 use trace::Value;
 
-pub struct JepsenDialect {
-    /// Whether all reads, writes and compare-and-sets have a `[key value]` pair as their value.
-    is_keyed: bool,
+pub struct JepsenDialect<'a> {
+    functions: FunctionRenames<'a>,
+    keys: KeyNotation,
 }
+
+/// How an operation says which of several independent objects it uses.
+#[derive(Clone, Copy, PartialEq)]
+enum KeyNotation {
+    None,
+    /// The value is `[key value]`, as `jepsen.independent` writes it.
+    Pair,
+    /// The operation has a field `key`.
+    Field,
+}
+
+/// If all calls of these functions have pairs as values, the first item is a key.
+const ACCESSES: [&str; 6] = ["read", "write", "cas", "dequeue", "acquire", "release"];
+
+/// These functions can have keys too. Their pairs alone prove nothing, because an element may be a pair.
+const INSERTIONS: [&str; 3] = ["add", "enqueue", "broadcast"];
 
 type RequestFields = Vec<(String, Value)>;
 
-impl JepsenDialect {
-    /// Detects whether the registers have keys, which requires the whole history.
-    pub fn detect(operations: &[(u32, Value)]) -> Self {
-        let text = |operation: &Value, name: &str| operation.get(name)?.as_text().map(str::to_owned);
-        let mut has_register_calls = false;
-        let mut all_keyed = true;
-        for (_, operation) in operations {
-            let function = text(operation, "f").unwrap_or_default();
-            let is_call = text(operation, "type").as_deref() == Some("invoke");
-            if is_call && ["read", "write", "cas"].contains(&function.as_str()) {
-                has_register_calls = true;
-                all_keyed &= is_keyed(&function, operation.get("value").unwrap_or(&Value::Null));
-            }
-        }
-        Self { is_keyed: has_register_calls && all_keyed }
+impl<'a> JepsenDialect<'a> {
+    /// Detects whether the objects have keys, which requires the whole history.
+    pub fn detect(entries: &[RawEntry], functions: FunctionRenames<'a>) -> Self {
+        let plain = Self { functions, keys: KeyNotation::None };
+        let calls = entries.iter().map(|entry| &entry.map).filter(|map| is_call(map));
+        let calls = calls.map(|call| (plain.name_in_check(text_of(call, "f")), call));
+        let keys = if calls.clone().all(|(_, call)| call.get("key").is_some()) {
+            KeyNotation::Field
+        } else if calls.clone().any(|(function, _)| ACCESSES.contains(&function))
+            && calls
+                .clone()
+                .all(|(function, call)| !can_have_key(function) || is_keyed(function, value_of(call)))
+        {
+            KeyNotation::Pair
+        } else {
+            KeyNotation::None
+        };
+        Self { functions, keys }
     }
 
-    fn register_input(&self, entry: &HistoryEntry) -> Result<RequestFields, String> {
-        let (key, value) = if self.is_keyed {
-            let [key, value] = value_pair(entry, "a key and a value")?;
-            (Some(("key".to_owned(), key.clone())), value)
-        } else {
-            (None, &entry.value)
-        };
-        let fields = match (entry.function.as_str(), value) {
-            ("read", Value::Null) => Vec::new(),
-            ("cas", Value::List(items)) if items.len() == 2 => {
-                vec![("from".to_owned(), items[0].clone()), ("to".to_owned(), items[1].clone())]
-            }
-            ("cas", other) => return Err(format!("the value of a `cas` must be [from to], not {other}")),
-            (_, value) => single_field("value", value),
-        };
-        Ok(key.into_iter().chain(fields).collect())
+    fn name_in_check<'s>(&'s self, function: &'s str) -> &'s str {
+        self.functions.iter().find(|(from, _)| *from == function).map_or(function, |(_, to)| to)
+    }
+
+    fn key_and_value<'e>(&self, entry: &'e HistoryEntry) -> Result<(Option<&'e Value>, &'e Value), String> {
+        match self.keys {
+            KeyNotation::Pair if can_have_key(self.name_in_check(&entry.function)) => match &entry.value {
+                Value::List(pair) if pair.len() == 2 => Ok((Some(&pair[0]), &pair[1])),
+                other => Err(format!(
+                    "the value of this `{}` must be a key and a value, not {other}",
+                    entry.function
+                )),
+            },
+            KeyNotation::Field => Ok((entry.raw.get("key"), &entry.value)),
+            _ => Ok((None, &entry.value)),
+        }
     }
 
     fn read_output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String> {
-        let value = if self.is_keyed {
-            let [key, value] = value_pair(entry, "a key and a value")?;
-            if call.argument("key") != Some(key) {
-                let requested = call.argument("key").unwrap_or(&Value::Null);
-                return Err(format!("the call reads key {requested}, but its response is about key {key}"));
-            }
-            value
-        } else {
-            &entry.value
-        };
+        let (key, value) = self.key_and_value(entry)?;
+        if let Some((requested, key)) =
+            call.argument("key").zip(key).filter(|(requested, key)| requested != key)
+        {
+            return Err(format!("the call reads key {requested}, but its response is about key {key}"));
+        }
         let messages = matches!(value, Value::List(_)).then(|| ("messages", value.clone()));
         Ok(Value::map([("value", value.clone())].into_iter().chain(messages)))
     }
 }
 
-impl Dialect for JepsenDialect {
+impl Dialect for JepsenDialect<'_> {
     fn input(&self, entry: &HistoryEntry) -> Result<RequestFields, String> {
-        let value = &entry.value;
-        Ok(match entry.function.as_str() {
-            "read" | "write" | "cas" => self.register_input(entry)?,
-            "enqueue" => single_field("value", value),
-            "add" => vec![("element".to_owned(), value.clone()), ("delta".to_owned(), value.clone())],
-            "broadcast" => single_field("message", value),
-            "echo" => single_field("echo", value),
-            "txn" => single_field("txn", &pad_reads(value)),
-            "send" => parse_send(value).map_or_else(
+        let (key, value) = self.key_and_value(entry)?;
+        let fields = match (self.name_in_check(&entry.function), value) {
+            ("cas", Value::List(pair)) if pair.len() == 2 => {
+                vec![("from".to_owned(), pair[0].clone()), ("to".to_owned(), pair[1].clone())]
+            }
+            ("cas", _) => return Err(format!("the value of a `cas` must be [from to], not {value}")),
+            ("write" | "enqueue", _) => single_field("value", value),
+            ("add", _) => vec![("element".to_owned(), value.clone()), ("delta".to_owned(), value.clone())],
+            ("remove", _) => single_field("element", value),
+            ("broadcast", _) => single_field("message", value),
+            ("echo", _) => single_field("echo", value),
+            ("txn", _) => single_field("txn", &without_read_results(value)),
+            ("send", _) => parse_send(value).map_or_else(
                 || single_field("txn", value),
                 |(key, message)| vec![("key".to_owned(), key), ("msg".to_owned(), message.clone())],
             ),
-            "poll" => Vec::new(),
-            _ if *value == Value::Null => Vec::new(),
+            ("poll", Value::List(polls)) if polls.len() > 1 => single_field("txn", value),
+            // Without `keys`, the client forgets all its positions.
+            ("assign", _) if rewinds(&entry.raw) => Vec::new(),
+            ("assign" | "subscribe", _) => single_field("keys", value),
+            ("poll", _) | (_, Value::Null) => Vec::new(),
             _ => single_field("value", value),
-        })
+        };
+        Ok(key.map(|key| ("key".to_owned(), key.clone())).into_iter().chain(fields).collect())
     }
 
     fn output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String> {
         let value = &entry.value;
         let response = |name: &str| Value::Map(single_field(name, value));
-        Ok(match entry.function.as_str() {
-            "read" => self.read_output(entry, call)?,
-            "write" | "cas" | "add" | "broadcast" | "enqueue" => Value::Null,
-            "dequeue" => response("value"),
+        Ok(match self.name_in_check(&entry.function) {
+            _ if call.argument("txn").is_some() => response("txn"),
+            "read" | "dequeue" | "get" | "pop" | "take" => self.read_output(entry, call)?,
+            "write" | "cas" | "add" | "remove" | "broadcast" | "enqueue" | "assign" | "subscribe" => {
+                Value::Null
+            }
             "generate" => response("id"),
             "echo" if matches!(value, Value::Map(_)) => value.clone(),
             "echo" => response("echo"),
-            "txn" => response("txn"),
             "send" => Value::map([("offset", send_offset(value))]),
             "poll" => {
                 parse_poll(value).map_or_else(|| response("txn"), |messages| Value::map([("msgs", messages)]))
@@ -108,34 +135,31 @@ fn single_field(name: &str, value: &Value) -> RequestFields {
     vec![(name.to_owned(), value.clone())]
 }
 
+fn can_have_key(function: &str) -> bool {
+    ACCESSES.contains(&function) || INSERTIONS.contains(&function)
+}
+
 fn is_keyed(function: &str, value: &Value) -> bool {
-    match value {
-        Value::List(pair) if pair.len() == 2 => match function {
-            "read" => pair[1] == Value::Null,
-            "cas" => matches!(&pair[1], Value::List(change) if change.len() == 2),
-            _ => true,
-        },
-        _ => false,
-    }
+    let Value::List(pair) = value else { return false };
+    pair.len() == 2 && (function != "cas" || matches!(&pair[1], Value::List(change) if change.len() == 2))
 }
 
-fn value_pair<'a>(entry: &'a HistoryEntry, expected: &str) -> Result<[&'a Value; 2], String> {
-    match &entry.value {
-        Value::List(items) if items.len() == 2 => Ok([&items[0], &items[1]]),
-        other => Err(format!("the value of this `{}` must be {expected}, not {other}", entry.function)),
-    }
+/// Returns whether the value is a list of Elle's micro-operations, such as `[[:r 1 nil] [:append 1 2]]`.
+pub fn is_transaction(value: &Value) -> bool {
+    let is_micro_op = |item: &Value| matches!(item, Value::List(parts) if parts.len() > 1 && matches!(parts[0].as_text(), Some("r" | "w" | "append")));
+    matches!(value, Value::List(items) if !items.is_empty() && items.iter().all(is_micro_op))
 }
 
-/// Adds a placeholder for the result to each read of a transaction: `["r", k]` becomes `["r", k, null]`.
-pub fn pad_reads(transaction: &Value) -> Value {
+/// Returns a transaction as it was requested: each read becomes `["r", key, null]`.
+pub fn without_read_results(transaction: &Value) -> Value {
     let Value::List(micro_ops) = transaction else { return transaction.clone() };
-    let pad = |micro_op: &Value| match micro_op {
-        Value::List(parts) if parts.len() == 2 && parts[0].as_text() == Some("r") => {
-            Value::List(parts.iter().cloned().chain([Value::Null]).collect())
+    let clear = |micro_op: &Value| match micro_op {
+        Value::List(parts) if matches!(parts.len(), 2 | 3) && parts[0].as_text() == Some("r") => {
+            Value::List(parts[..2].iter().cloned().chain([Value::Null]).collect())
         }
         other => other.clone(),
     };
-    Value::List(micro_ops.iter().map(pad).collect())
+    Value::List(micro_ops.iter().map(clear).collect())
 }
 
 /// Returns the arguments if the transaction consists of one micro-operation called `name`, as in

@@ -1,36 +1,25 @@
 //! Parses the `history.edn` of Jepsen and Maelstrom: one map per operation, line by line or in one vector.
 //! Locations are lines if no two operations share a line, and the operations' indices otherwise.
 
-use super::builder::{HistoryBuilder, HistoryEntry};
+use super::builder::build;
 use super::functions::JepsenDialect;
-use super::{FormatError, edn, locations};
+use super::normalize::{RawEntry, by_line, normalize, with_calls};
+use super::{FormatError, FunctionRenames, edn};
 use crate::evidence::Evidence;
-use crate::history::History;
-use crate::verdict::Location;
-use trace::Value;
 
 /// Parses a history.
 ///
 /// # Errors
 /// Reports the first line that is invalid or inconsistent with earlier lines.
-pub fn read(text: &str) -> Result<Evidence, FormatError> {
-    let operations = edn::parse_forms(text)?;
-    let locations = locations(&operations);
-    Ok(Evidence { history: build_history(operations, &locations)?, ..Evidence::default() })
+pub fn read(text: &str, functions: FunctionRenames<'_>) -> Result<Evidence, FormatError> {
+    read_entries(by_line(edn::parse_forms(text)?), functions)
 }
 
-/// Builds a history from Jepsen's operation maps, each with its line and its location.
-pub(super) fn build_history(
-    operations: Vec<(u32, Value)>,
-    locations: &[Location],
-) -> Result<History, FormatError> {
-    let dialect = JepsenDialect::detect(&operations);
-    let mut builder = HistoryBuilder::default();
-    for ((line, raw), location) in operations.into_iter().zip(locations) {
-        let result = HistoryEntry::parse(raw).and_then(|entry| builder.push(&entry, *location, &dialect));
-        result.map_err(|message| FormatError { line, message })?;
-    }
-    Ok(builder.finish())
+/// Builds a history from Jepsen's operation maps.
+pub fn read_entries(entries: Vec<RawEntry>, functions: FunctionRenames<'_>) -> Result<Evidence, FormatError> {
+    let entries = with_calls(normalize(entries));
+    let dialect = JepsenDialect::detect(&entries, functions);
+    build(entries, &dialect)
 }
 
 #[cfg(test)]
@@ -51,7 +40,7 @@ mod tests {
     }
 
     fn summarize_all(text: &str) -> Vec<String> {
-        let history = read(text).unwrap().history;
+        let history = read(text, &[]).unwrap().history;
         history.operations.iter().map(|operation| summarize(history.process(operation), operation)).collect()
     }
 
@@ -92,7 +81,7 @@ mod tests {
             r#"{"type": "send", "key": "8", "msg": 5} ok {"offset": 0}"#,
         ),
         (":poll", "[[:poll]]", "[[:poll {8 [[0 5]]}]]", r#"{"type": "poll"} ok {"msgs": {"8": [[0, 5]]}}"#),
-        (":assign", "[1 2]", "[1 2]", r#"{"type": "assign", "value": [1, 2]} ok {"value": [1, 2]}"#),
+        (":assign", "[1 2]", "[1 2]", r#"{"type": "assign", "keys": [1, 2]} ok null"#),
     ];
 
     #[test]
@@ -118,7 +107,7 @@ mod tests {
                 r#"c1/2 {"type": "read"} open 6-"#,
             ]
         );
-        let history = read(text).unwrap().history;
+        let history = read(text, &[]).unwrap().history;
         let [first, write, last] = history.operations.as_slice() else { panic!("three operations") };
         assert_eq!((first.called_at.0, first.returned_at.unwrap().0), (1, 9));
         assert_eq!((write.returned_at.unwrap().0, write.is_final, last.is_final), (9, false, true));
@@ -127,13 +116,13 @@ mod tests {
     #[test]
     fn operations_that_share_a_line_use_their_index_as_location() {
         let text = "[{:index 4 :process 0 :type :invoke :f :read} {:index 7 :process 0 :type :ok :f :read}]";
-        let history = read(text).unwrap().history;
+        let history = read(text, &[]).unwrap().history;
         assert_eq!(
             (history.operations[0].called, history.operations[0].returned),
             (Location(4), Some(Location(7)))
         );
         let text = text.replace(":index 4", "").replace(":index 7", "");
-        let history = read(&text).unwrap().history;
+        let history = read(&text, &[]).unwrap().history;
         assert_eq!(
             (history.operations[0].called, history.operations[0].returned),
             (Location(0), Some(Location(1)))
@@ -152,23 +141,6 @@ mod tests {
             "{:process 0 :type :ok :f :cas}",
             "line 2: c0 called `read`, but this is the response to a `cas`",
         ),
-        (CALL, "{:process 0 :type :ok :f :read :time 4}", "line 2: time goes back from 5 ns to 4 ns"),
-        (
-            CALL,
-            "{:process 0 :type :ok :f :read :time -1}",
-            "line 2: `time` must be a whole number from 0 up, not -1",
-        ),
-        (
-            CALL,
-            "{:process 0 :type :ok :f :read :time 1.5}",
-            "line 2: `time` must be a whole number from 0 up, not 1.5",
-        ),
-        (
-            CALL,
-            "{:process 0 :type :ok :f :read :index 3}",
-            "line 2: index 3 must be higher than the index before it, 3",
-        ),
-        (CALL, "{:process 0 :type :ok :f :read :index 99999999999}", "line 2: index 99999999999 is too high"),
         (CALL, "{:process 0 :type :yes :f :read}", "line 2: `yes` is not a type of operation"),
         (CALL, "{:process -1 :type :ok :f :read}", "line 2: -1 is not a process"),
         (CALL, "{:type :ok :f :read}", "line 2: this operation has no `process`"),
@@ -196,7 +168,7 @@ mod tests {
     #[test]
     fn errors_name_their_line() {
         for (before, line, expected) in ERROR_CASES {
-            let error = read(&format!("{before}{line}")).unwrap_err().to_string();
+            let error = read(&format!("{before}{line}"), &[]).unwrap_err().to_string();
             assert!(error.starts_with(expected), "{line}: {error}");
         }
     }

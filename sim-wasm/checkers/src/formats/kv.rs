@@ -1,8 +1,9 @@
 //! Parses the key-value histories of Porcupine's tests. Each line is a map with a `get`, `put` or `append` of
 //! a string. A missing key reads as "". Locations are lines.
 
-use super::builder::{Dialect, HistoryBuilder, HistoryEntry};
-use super::{FormatError, edn, locations};
+use super::builder::{Dialect, HistoryEntry, build};
+use super::normalize::{by_line, normalize};
+use super::{FormatError, edn};
 use crate::evidence::Evidence;
 use crate::history::Operation;
 use trace::Value;
@@ -12,14 +13,7 @@ use trace::Value;
 /// # Errors
 /// Reports the first line that is invalid or inconsistent with earlier lines.
 pub fn read(text: &str) -> Result<Evidence, FormatError> {
-    let operations = edn::parse_forms(text)?;
-    let locations = locations(&operations);
-    let mut builder = HistoryBuilder::default();
-    for ((line, raw), location) in operations.into_iter().zip(locations) {
-        let result = HistoryEntry::parse(raw).and_then(|entry| builder.push(&entry, location, &KvDialect));
-        result.map_err(|message| FormatError { line, message })?;
-    }
-    Ok(Evidence { history: builder.finish(), ..Evidence::default() })
+    build(normalize(by_line(edn::parse_forms(text)?)), &KvDialect)
 }
 
 struct KvDialect;

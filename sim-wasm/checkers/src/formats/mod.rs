@@ -1,18 +1,24 @@
 //! Parses evidence from files, with one module per format. An invalid file gives an error with a line number,
 //! never a verdict.
 
-pub mod awdit;
+mod awdit;
 mod builder;
-pub mod edn;
-pub mod elle;
-pub mod etcd;
+mod detect;
+mod edn;
+mod elle;
+mod fields;
 mod functions;
-pub mod jepsen;
-pub mod kv;
+mod jepsen;
+mod json;
+mod kv;
+mod log;
 pub mod netsplit;
+mod normalize;
+mod plume;
+
+pub use detect::decode;
 
 use crate::evidence::Evidence;
-use crate::verdict::Location;
 use trace::{Value, nearest};
 
 /// A syntax or consistency error in a history file.
@@ -52,16 +58,19 @@ pub enum Format {
     Netsplit,
     Jepsen,
     Elle,
+    /// Jepsen's log lines, named after the best-known set of such files. The module is `log`.
     Etcd,
     Kv,
     Awdit,
+    Plume,
 }
 
-/// Format detection reads at most this many bytes.
-const DETECTION_BYTES_MAX: usize = 4_096;
+/// The setting `functions`: the name of a function in the file, and its name in the check.
+pub type FunctionRenames<'a> = &'a [(&'a str, &'a str)];
 
 impl Format {
-    pub const ALL: [Self; 6] = [Self::Netsplit, Self::Jepsen, Self::Elle, Self::Etcd, Self::Kv, Self::Awdit];
+    pub const ALL: [Self; 7] =
+        [Self::Netsplit, Self::Jepsen, Self::Elle, Self::Etcd, Self::Kv, Self::Awdit, Self::Plume];
 
     #[must_use]
     pub const fn name(self) -> &'static str {
@@ -72,6 +81,7 @@ impl Format {
             Self::Etcd => "etcd",
             Self::Kv => "kv",
             Self::Awdit => "awdit",
+            Self::Plume => "plume",
         }
     }
 
@@ -81,11 +91,12 @@ impl Format {
             Self::Netsplit => "Netsplit's own lines: @12 c1 calls write {\"value\": 3}",
             Self::Jepsen => "history.edn of Jepsen or Maelstrom: {:process 0, :type :invoke, :f :read}",
             Self::Elle => "JSON: an operation per line, one array, or a case with options per line",
-            Self::Etcd => "logs of Jepsen's etcd test: INFO jepsen.util - 0 :invoke :cas [1 2]",
+            Self::Etcd => "history.txt or jepsen.log of any Jepsen or Maelstrom test: 0 :invoke :cas [1 2]",
             Self::Kv => {
                 "Porcupine's key-value lines: {:process 0, :type :ok, :f :get, :key \"a\", :value \"b\"}"
             }
             Self::Awdit => "AWDIT's text: w K V, r K V, ----- and ===== between transactions and sessions",
+            Self::Plume => "the text of Plume, PolySI and AWDIT: w(key,value,session,transaction)",
         }
     }
 
@@ -97,6 +108,7 @@ impl Format {
         let canonical = match name {
             "edn" | "maelstrom" => "jepsen",
             "json" | "jsonl" => "elle",
+            "log" => "etcd",
             other => other,
         };
         Self::ALL.into_iter().find(|format| format.name() == canonical).ok_or_else(|| {
@@ -109,51 +121,29 @@ impl Format {
         })
     }
 
-    /// Detects the format from the start of the text, then from the file extension. The default is Netsplit's
-    /// own format.
-    #[must_use]
-    pub fn detect(name: &str, text: &str) -> Self {
-        let text = text.trim_start_matches('\u{feff}').trim_start();
-        let text = &text[..text.floor_char_boundary(DETECTION_BYTES_MAX)];
-        let first_line = text.lines().next().unwrap_or_default();
-        let after_brackets =
-            text.trim_start_matches(|character: char| character.is_whitespace() || "[({".contains(character));
-        let has_bracket = text.starts_with(['[', '{', '(']);
-        let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
-        if first_line.starts_with("INFO") && first_line.contains("jepsen") {
-            Self::Etcd
-        } else if has_bracket && after_brackets.starts_with('"') {
-            Self::Elle
-        } else if has_bracket && after_brackets.starts_with(':') && first_line.contains(":key ") {
-            Self::Kv
-        } else if (has_bracket && after_brackets.starts_with([':', '#'])) || is_edn(text) {
-            Self::Jepsen
-        } else if first_line.starts_with("-----") || first_line.starts_with("=====") || is_awdit(first_line) {
-            Self::Awdit
-        } else {
-            match extension {
-                "edn" => Self::Jepsen,
-                "json" | "jsonl" => Self::Elle,
-                "log" => Self::Etcd,
-                _ => Self::Netsplit,
-            }
-        }
-    }
-
     /// Parses all cases of a file.
     ///
     /// # Errors
     /// Reports the first line that is invalid or inconsistent with earlier lines.
     pub fn read(self, text: &str) -> Result<Vec<HistoryCase>, FormatError> {
+        self.read_as(text, &[])
+    }
+
+    /// Works like [`Self::read`], but gives each function the fields that belong to its name in the check.
+    pub fn read_as(
+        self,
+        text: &str,
+        functions: FunctionRenames<'_>,
+    ) -> Result<Vec<HistoryCase>, FormatError> {
         let text = text.trim_start_matches('\u{feff}');
         let single_case = |evidence: Result<Evidence, FormatError>| {
             evidence.map(|evidence| vec![HistoryCase::unnamed(evidence)])
         };
         match self {
             Self::Netsplit => single_case(netsplit::read(text)),
-            Self::Jepsen => single_case(jepsen::read(text)),
-            Self::Elle => elle::read(text),
-            Self::Etcd => single_case(etcd::read(text)),
+            Self::Jepsen => single_case(jepsen::read(text, functions)),
+            Self::Elle => elle::read(text, functions),
+            Self::Etcd => single_case(log::read(text, functions)),
             Self::Kv => {
                 let absent = ("absent".to_owned(), Value::text(""));
                 kv::read(text).map(|evidence| {
@@ -161,6 +151,7 @@ impl Format {
                 })
             }
             Self::Awdit => single_case(awdit::read(text)),
+            Self::Plume => single_case(plume::read(text)),
         }
     }
 }
@@ -171,44 +162,11 @@ impl HistoryCase {
     }
 }
 
-/// Returns whether the text starts with an EDN comment, tag or discard. A plain `# ` starts a comment in
-/// Netsplit's format.
-fn is_edn(text: &str) -> bool {
-    text.starts_with(';') || text.starts_with("#jepsen") || text.starts_with("#_")
-}
-
-fn is_awdit(line: &str) -> bool {
-    let words: Vec<&str> = line.split_whitespace().collect();
-    matches!(words.as_slice(), ["w" | "r", key, _] if key.bytes().all(|byte| byte.is_ascii_digit()))
-}
-
-/// Decodes a file's bytes. An error names the line of the first invalid byte.
-pub fn decode_utf8(bytes: &[u8]) -> Result<&str, FormatError> {
-    str::from_utf8(bytes).map_err(|error| {
-        let before = bytes.get(..error.valid_up_to()).unwrap_or_default();
-        let line = before.iter().filter(|byte| **byte == b'\n').count() + 1;
-        let message = "this line is not valid UTF-8 text".to_owned();
-        FormatError { line: line_number(line), message }
-    })
+/// Returns the trimmed lines that are neither empty nor `#` comments, with their numbers.
+fn content_lines(text: &str) -> impl Iterator<Item = (u32, &str)> {
+    (1..).zip(text.lines().map(str::trim)).filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
 }
 
 fn line_number(line: usize) -> u32 {
     u32::try_from(line).unwrap_or(u32::MAX)
-}
-
-/// Assigns a location to each operation: its line if no two share a line, else its `index`, else its position
-/// in the list.
-fn locations(operations: &[(u32, Value)]) -> Vec<Location> {
-    if operations.windows(2).all(|pair| pair[0].0 < pair[1].0) {
-        return operations.iter().map(|(line, _)| Location(*line)).collect();
-    }
-    let index = |operation: &Value| operation.get("index").and_then(Value::as_int);
-    let location = |position: usize, operation: &Value| {
-        index(operation).and_then(|index| u32::try_from(index).ok()).unwrap_or(line_number(position))
-    };
-    operations
-        .iter()
-        .enumerate()
-        .map(|(position, (_, operation))| Location(location(position, operation)))
-        .collect()
 }

@@ -2,7 +2,9 @@
 //!
 //! Types that JSON lacks are approximated. Keywords, symbols and characters become strings, sets become
 //! lists, and tagged values lose their tag. Ratios, numbers beyond 64 bits and infinities are rejected,
-//! because converting them would lose information.
+//! because converting them would lose information. `recovery` skips them in fields that no check reads.
+
+mod recovery;
 
 use super::FormatError;
 use std::collections::BTreeSet;
@@ -22,7 +24,9 @@ pub fn parse_forms(text: &str) -> Result<Vec<(u32, Value)>, FormatError> {
     if let Some(close) = close {
         let start_line = parser.line;
         parser.advance();
-        parser.parse_until(close, start_line, 0, |line, value| forms.push((line, value)))?;
+        parser.parse_until(close, start_line, 0, EdnParser::parse_operation, |line, value| {
+            forms.push((line, value))
+        })?;
         parser.skip_ignored(0)?;
         return match parser.peek() {
             None => Ok(forms),
@@ -31,12 +35,19 @@ pub fn parse_forms(text: &str) -> Result<Vec<(u32, Value)>, FormatError> {
     }
     while parser.peek().is_some() {
         let line = parser.line;
-        forms.push((line, parser.parse_form(0)?));
+        forms.push((line, parser.parse_operation(0)?));
         parser.skip_ignored(0)?;
     }
     Ok(forms)
 }
 
+/// Parses the value at the start of a text, and returns it with the rest of the text.
+pub(super) fn parse_first(text: &str) -> Result<(Value, &str), FormatError> {
+    let mut parser = EdnParser { rest: text, line: 1 };
+    Ok((parser.parse_form(0)?, parser.rest))
+}
+
+#[derive(Clone, Copy)]
 struct EdnParser<'a> {
     rest: &'a str,
     line: u32,
@@ -109,6 +120,7 @@ impl<'a> EdnParser<'a> {
         close: char,
         start_line: u32,
         depth: usize,
+        parse: fn(&mut Self, usize) -> EdnResult<Value>,
         mut visit: impl FnMut(u32, Value),
     ) -> EdnResult<()> {
         loop {
@@ -124,7 +136,7 @@ impl<'a> EdnParser<'a> {
                 }
                 Some(_) => {
                     let line = self.line;
-                    visit(line, self.parse_form(depth + 1)?);
+                    visit(line, parse(self, depth + 1)?);
                 }
             }
         }
@@ -133,7 +145,7 @@ impl<'a> EdnParser<'a> {
     fn parse_list(&mut self, close: char, start_line: u32, depth: usize) -> EdnResult<Value> {
         self.advance();
         let mut items = Vec::new();
-        self.parse_until(close, start_line, depth, |_, value| items.push(value))?;
+        self.parse_until(close, start_line, depth, Self::parse_form, |_, value| items.push(value))?;
         Ok(Value::List(items))
     }
 
@@ -141,7 +153,7 @@ impl<'a> EdnParser<'a> {
         self.advance();
         let mut keys = Vec::new();
         let mut values = Vec::new();
-        self.parse_until('}', start_line, depth, |_, value| {
+        self.parse_until('}', start_line, depth, Self::parse_form, |_, value| {
             if keys.len() == values.len() { keys.push(map_key(value)) } else { values.push(value) }
         })?;
         let fail = |message: String| Err(FormatError { line: start_line, message });
@@ -158,10 +170,7 @@ impl<'a> EdnParser<'a> {
     fn parse_tagged(&mut self, start_line: u32, depth: usize) -> EdnResult<Value> {
         self.advance();
         if self.peek() == Some('{') {
-            self.advance();
-            let mut items = Vec::new();
-            self.parse_until('}', start_line, depth, |_, value| items.push(value))?;
-            return Ok(Value::List(items));
+            return self.parse_list('}', start_line, depth);
         }
         let tag = self.next_token();
         if !tag.starts_with(|first: char| first.is_alphabetic() || first == ':') {
