@@ -1,0 +1,124 @@
+//! Runs `./dev` on simulated machines, whose PATH holds only basic utilities and small stand-in scripts.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+const UTILITIES: &str =
+    "awk basename bash cat chmod cmp cp dirname find grep gzip head mkdir mktemp mv rm sed tar tee tr";
+
+struct FakeMachine {
+    root: PathBuf,
+}
+
+impl FakeMachine {
+    fn fresh(name: &str, kernel: &str, os_release: &str) -> Self {
+        let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join("setup").join(name);
+        let _ = fs::remove_dir_all(&root);
+        fs::create_dir_all(&root).unwrap();
+        let machine = Self { root };
+        machine.shell(&format!(
+            r#"mkdir bin xtask node_modules; project="{}/.."
+            for file in dev xtask/setup.sh rust-toolchain.toml; do cp "$project/$file" $file; done
+            for name in {UTILITIES}; do ln -s "$(command -v $name)" bin/$name; done
+            echo 'trunk-version = "=1.2.3"' >Trunk.toml; echo 'wasm-bindgen = "=4.5.6"' >Cargo.toml
+            touch package-lock.json; echo '{os_release}' >os-release"#,
+            env!("CARGO_MANIFEST_DIR")
+        ));
+        machine.install("uname", &format!("[ $1 = -s ] && echo {kernel} || echo {kernel} x86_64"));
+        machine
+    }
+
+    fn equipped(name: &str, os_release: &str) -> Self {
+        let machine = Self::fresh(name, "Linux", os_release);
+        for program in ["rustup", "cc", "npm", "cargo"] {
+            machine.install(program, &format!("echo {program} $*"));
+        }
+        machine.install("node", "echo v20.0.0; echo $CHROMIUM");
+        machine.install("trunk", "echo trunk 1.2.3");
+        machine.install("wasm-bindgen", "echo wasm-bindgen 4.5.6");
+        machine
+    }
+
+    /// A child process writes all scripts, because Linux can't run a file that another test's fork holds open.
+    fn shell(&self, script: &str) {
+        assert!(Command::new("sh").args(["-ec", script]).current_dir(&self.root).status().unwrap().success());
+    }
+
+    fn install(&self, name: &str, script: &str) {
+        self.shell(&format!("cat >bin/{name} <<'END'\n#!/bin/sh\n{script}\nEND\nchmod +x bin/{name}"));
+    }
+
+    /// Runs a command, checks its exit code and some of its output, and returns all output.
+    fn expect(&self, command: &str, code: i32, parts: &[&str]) -> String {
+        let output = Command::new(self.root.join("dev"))
+            .arg(command)
+            .env_clear()
+            .envs([("PATH", self.root.join("bin")), ("OS_RELEASE", self.root.join("os-release"))])
+            .env("HOME", &self.root)
+            .output()
+            .unwrap();
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert_eq!(output.status.code(), Some(code), "{text}");
+        for part in parts {
+            assert!(text.contains(part), "{part:?} is missing from:\n{text}");
+        }
+        text
+    }
+}
+
+#[test]
+fn a_fresh_system_is_told_all_missing_packages_at_once() {
+    for (kernel, os_release, compiler, node) in [
+        ("Linux", "ID=debian", "apt install build-essential", "apt install nodejs npm"),
+        ("Linux", "ID=ubuntu\nID_LIKE=debian", "apt install build-essential", "snap install node"),
+        ("Linux", "ID=fedora", "dnf install gcc", "dnf install nodejs npm"),
+        ("Darwin", "", "xcode-select --install", "brew install node"),
+        ("Linux", "ID=arch", "install gcc or clang", "https://nodejs.org"),
+    ] {
+        FakeMachine::fresh("fresh", kernel, os_release).expect("serve", 1, &["rustup.rs", compiler, node]);
+    }
+}
+
+#[test]
+fn an_old_node_without_npm_and_a_placeholder_compiler_are_reported() {
+    let machine = FakeMachine::equipped("incomplete", "ID=debian");
+    machine.shell("rm bin/npm");
+    machine.install("node", "echo v18.19.0");
+    machine.install("cc", "exit 1");
+    machine.expect("build", 1, &["Node 18.19.0 is older", "apt install npm", "build-essential"]);
+}
+
+#[test]
+fn tools_on_the_path_are_used_only_in_the_pinned_version() {
+    let machine = FakeMachine::equipped("versions", "ID=debian");
+    machine.install("curl", "exit 6");
+    assert!(!machine.expect("build", 0, &["built dist/"]).contains("cargo install"));
+    machine.install("trunk", "echo trunk 1.2.30");
+    assert!(!machine.expect("build", 0, &["trunk --version =1.2.3 "]).contains("wasm-bindgen-cli"));
+}
+
+#[test]
+fn a_released_binary_is_downloaded_once_instead_of_being_built() {
+    let machine = FakeMachine::equipped("download", "ID=fedora");
+    machine.shell("mkdir release; mv bin/trunk release");
+    machine.install("curl", "tar -czf - release");
+    let url = "v1.2.3/trunk-x86_64-unknown-linux-musl.tar.gz";
+    assert!(!machine.expect("build", 0, &[url]).contains("cargo install"));
+    assert!(!machine.expect("build", 0, &[]).contains(url));
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn the_browser_has_another_name_on_ubuntu() {
+    let machine = FakeMachine::equipped("browser", "ID=ubuntu\nID_LIKE=debian");
+    machine.expect("browser", 1, &["apt install chromium-browser"]);
+    machine.install("chromium-browser", "true");
+    machine.expect("browser", 0, &["bin/chromium-browser"]);
+}
+
+#[test]
+fn all_stages_run_and_a_failed_one_fails_the_command() {
+    let machine = FakeMachine::equipped("stages", "ID=fedora");
+    machine.expect("test", 1, &["--- fmt", "--- unit", "--- browser", "4 passed, 4 failed"]);
+}
