@@ -1,7 +1,7 @@
 //! Fetches the site's files by relative URL, so that the site works under any path. Every URL includes the
 //! build ID, so that files of different releases are not mixed unnoticed.
 
-use js_sys::{ArrayBuffer, Reflect};
+use js_sys::{Promise, Reflect, Uint8Array, WebAssembly};
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
@@ -33,15 +33,25 @@ fn describe_error(name: &str, error: &JsValue) -> String {
     format!("{name}: {}", error_message(error))
 }
 
-/// Fetches a file without copying it into WebAssembly memory.
-pub async fn buffer(name: &str) -> Result<ArrayBuffer, String> {
-    let promise = response(name).await?.array_buffer().map_err(|error| describe_error(name, &error))?;
-    let buffer = JsFuture::from(promise).await.map_err(|error| describe_error(name, &error))?;
-    Ok(buffer.unchecked_into())
+async fn buffer(name: &str, response: &Response) -> Result<JsValue, String> {
+    let promise = response.array_buffer().map_err(|error| describe_error(name, &error))?;
+    JsFuture::from(promise).await.map_err(|error| describe_error(name, &error))
+}
+
+/// Compiles a module while it downloads, which also lets the browser keep the compiled code.
+pub async fn module(name: &str) -> Result<WebAssembly::Module, String> {
+    let response = response(name).await?;
+    let streaming = WebAssembly::compile_streaming(&Promise::resolve(&JsValue::from(&response)));
+    let mut module = JsFuture::from(streaming).await;
+    // If the host sends the wrong content type, browsers refuse to stream and leave the body unread.
+    if module.is_err() && !response.body_used() {
+        module = JsFuture::from(WebAssembly::compile(&buffer(name, &response).await?)).await;
+    }
+    module.map(JsValue::unchecked_into).map_err(|error| describe_error(name, &error))
 }
 
 pub async fn bytes(name: &str) -> Result<Vec<u8>, String> {
-    Ok(js_sys::Uint8Array::new(&buffer(name).await?.into()).to_vec())
+    Ok(Uint8Array::new(&buffer(name, &response(name).await?).await?).to_vec())
 }
 
 pub async fn text(name: &str) -> Result<String, String> {

@@ -6,13 +6,13 @@ import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
 import { launch } from "./chromium.mjs";
 import { run } from "./course.mjs";
+import { measureVisits } from "./first-run.mjs";
 import { longestTask } from "./main-thread.mjs";
 import { serve } from "./serve.mjs";
 
 const [rowsFile, requestFile] = process.argv.slice(2);
 const dist = fileURLToPath(new URL("../../dist/", import.meta.url));
 const TASK = "#/01-messages/echo";
-const CPU_SLOWDOWN = 4;
 const ROUNDS = 3;
 // The benchmark runs for 30 simulated seconds, with one delivery per millisecond.
 const HANDLER_CALLS = 30_000;
@@ -78,30 +78,14 @@ async function measurePython(browser, site) {
 
 // ---- the page on a slow machine ----
 
-async function measurePageLoad(browser, site) {
-  const context = await browser.newContext();
-  const page = await context.newPage();
-  const devtools = await context.newCDPSession(page);
-  await devtools.send("Emulation.setCPUThrottlingRate", { rate: CPU_SLOWDOWN });
-  await page.goto(site.url + TASK, { waitUntil: "commit" });
-  await page.locator("[data-test=editor][data-state=ready]").waitFor({ timeout: 60_000 });
-  await page.locator("[data-test=run-button][aria-disabled=false]").click();
-  await page.locator("[data-scenario][data-digest]").first().waitFor({ timeout: 60_000 });
-  const timings = await page.evaluate(() => ({
-    paint: performance.getEntriesByName("first-contentful-paint")[0].startTime / 1000,
-    run: performance.now() / 1000,
-  }));
-  await context.close();
-  return timings;
-}
-
-async function measureSlowMachine(browser, site) {
-  const visits = [];
-  for (let round = 0; round < ROUNDS; round += 1) visits.push(await measurePageLoad(browser, site));
-  const best = (key) => Math.min(...visits.map((timings) => timings[key]));
+async function measureSlowMachine(site) {
+  const rounds = [];
+  for (let round = 0; round < ROUNDS; round += 1) rounds.push(await measureVisits(site));
+  const best = (visit, key) => Math.min(...rounds.map((round) => round[visit][key])) / 1000;
   return [
-    atMost("first paint, CPU 4x slower", best("paint"), "s", 1.0),
-    atMost("first finished run, CPU 4x slower", best("run"), "s", 2.5),
+    atMost("first paint, CPU 4x slower", best("first", "paint"), "s", 1),
+    atMost("first finished run, CPU 4x slower", best("first", "run"), "s", 2),
+    atMost("the same on a second visit", best("second", "run"), "s", 1),
   ];
 }
 
@@ -120,7 +104,7 @@ const browser = await launch();
 const site = await serve(dist);
 const rows = measureSizes();
 rows.push(await measurePython(browser, site));
-rows.push(...(await measureSlowMachine(browser, site)));
+rows.push(...(await measureSlowMachine(site)));
 rows.push(await measureLongestTask(browser, site));
 await browser.close();
 await site.close();

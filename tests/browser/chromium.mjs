@@ -13,6 +13,9 @@ const ARGS = [
   "--disable-sync",
 ];
 
-export function launch() {
-  return chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ARGS });
-}
+const OPTIONS = { executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ARGS };
+
+export const launch = () => chromium.launch(OPTIONS);
+
+// Unlike a test's context, a profile keeps downloads and compiled code on disk.
+export const launchWithProfile = (folder) => chromium.launchPersistentContext(folder, OPTIONS);

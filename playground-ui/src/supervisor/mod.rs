@@ -74,7 +74,7 @@ impl Supervisor {
         drop(state);
         let this = self.clone();
         wasm_bindgen_futures::spawn_local(async move {
-            let loaded = WorkerCode::load().await;
+            let loaded = WorkerCode::load("netsplit-worker").await;
             this.state.borrow_mut().is_loading = false;
             match loaded {
                 Ok(code) => {

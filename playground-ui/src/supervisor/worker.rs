@@ -7,13 +7,9 @@ use js_sys::{Array, Uint8Array};
 use serde::Deserialize;
 use trace::protocol::Response;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use web_sys::{Blob, BlobPropertyBag, ErrorEvent, MessageEvent, Url, Worker};
 use yew::Callback;
-
-/// The wasm-bindgen glue script. Both paths are relative to the page.
-const GLUE_PATH: &str = "netsplit-worker.js";
-const MODULE_PATH: &str = "netsplit-worker_bg.wasm";
 
 /// This script is appended to the glue script. The first message is the module, and all later ones are
 /// requests. It posts a [`WorkerStatus`] after each request. After a crash, the instance is never used again.
@@ -51,20 +47,21 @@ pub struct WorkerCode {
 }
 
 impl WorkerCode {
-    /// Fetches the script and the module, and compiles the module.
-    pub async fn load() -> Result<Self, String> {
-        let bytes = fetch::buffer(MODULE_PATH).await?;
-        let glue = fetch::text(GLUE_PATH).await?;
-        let module = JsFuture::from(js_sys::WebAssembly::compile(&bytes))
-            .await
-            .map_err(|error| error_message(&error))?;
-        let parts = Array::of2(&JsValue::from_str(&glue), &JsValue::from_str(BOOTSTRAP));
+    /// Fetches the wasm-bindgen glue script and the module of the worker binary `name`.
+    pub async fn load(name: &str) -> Result<Self, String> {
+        let (glue_path, module_path) = (format!("{name}.js"), format!("{name}_bg.wasm"));
+        // A promise runs on its own, so both files download at the same time.
+        let glue = future_to_promise(async move { Ok(fetch::text(&glue_path).await?.into()) });
+        let glue = JsFuture::from(glue);
+        let module = fetch::module(&module_path).await?;
+        let glue = glue.await.map_err(|error| error_message(&error))?;
+        let parts = Array::of2(&glue, &JsValue::from_str(BOOTSTRAP));
         let options = BlobPropertyBag::new();
         options.set_type("text/javascript");
         let blob = Blob::new_with_str_sequence_and_options(&parts, &options)
             .map_err(|error| error_message(&error))?;
         let script_url = Url::create_object_url_with_blob(&blob).map_err(|error| error_message(&error))?;
-        Ok(Self { script_url, module: module.unchecked_into() })
+        Ok(Self { script_url, module })
     }
 }
 
