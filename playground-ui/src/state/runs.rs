@@ -228,6 +228,8 @@ impl RunResults {
             | Response::Recorded { .. }
             | Response::Listed { .. }
             | Response::Inspected { .. }
+            | Response::Slice(_)
+            | Response::Catalog(_)
             | Response::InternalError { .. } => {}
         }
     }

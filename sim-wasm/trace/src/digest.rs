@@ -1,6 +1,6 @@
 //! A short hash that identifies a trace or a text.
 
-use crate::Trace;
+use crate::{Event, Trace};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::fmt;
@@ -22,6 +22,12 @@ impl Digest {
         let bytes =
             postcard::to_allocvec(trace).expect("a trace is plain data, which postcard always encodes");
         Self::of_bytes(&bytes)
+    }
+
+    /// Returns the next link of a hash chain, so that a growing trace is hashed only once.
+    pub(crate) fn chained(previous: Option<&Self>, events: &[Event]) -> Self {
+        let bytes = postcard::to_allocvec(&(previous, events));
+        Self::of_bytes(&bytes.expect("events are plain data, which postcard always encodes"))
     }
 
     fn of_bytes(bytes: &[u8]) -> Self {

@@ -12,6 +12,7 @@ mod event;
 mod fault;
 mod id;
 mod line;
+pub mod live;
 mod nearest;
 mod outcome;
 pub mod protocol;
@@ -19,6 +20,7 @@ mod report;
 pub mod settings;
 mod time;
 mod value;
+mod view;
 
 pub use describe::{describe, describe_payload};
 pub use digest::Digest;
@@ -37,3 +39,4 @@ pub use report::{
 pub use settings::{Setting, SettingType, Settings, count};
 pub use time::Time;
 pub use value::{Value, ValueError};
+pub use view::{CurrentViews, FieldChange, ViewChange, ViewSnapshot};

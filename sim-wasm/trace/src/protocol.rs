@@ -3,6 +3,7 @@
 //! A worker handles requests in order. It posts [`Response::Progress`] and each report as soon as they are
 //! ready. So the page keeps the finished results if it terminates the worker.
 
+use crate::live::{Catalog, LiveSlice, SliceRequest};
 use crate::{Diagnostic, ScenarioReport, Variable};
 use serde::{Deserialize, Serialize};
 
@@ -109,6 +110,10 @@ pub enum Request {
         /// The index of the event in the trace.
         event: u32,
     },
+    /// Simulates the next part of a live session. The response is [`Response::Slice`].
+    Slice(Box<SliceRequest>),
+    /// Lists the choices for the setup of a live session. The response is [`Response::Catalog`].
+    Catalog,
 }
 
 /// A message from the worker to the page.
@@ -153,6 +158,8 @@ pub enum Response {
     InternalError {
         message: String,
     },
+    Slice(Box<LiveSlice>),
+    Catalog(Catalog),
 }
 
 /// The description of a scenario, which is available without running it.

@@ -1,0 +1,58 @@
+//! Everything that is needed to replay a live session.
+
+use super::{ACTIONS_MAX, LiveSetup, Place, PlacedAction, TooManyActions};
+use serde::{Deserialize, Serialize};
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SessionRecord {
+    pub setup: LiveSetup,
+    /// The actions are sorted by place.
+    pub actions: Vec<PlacedAction>,
+    /// The guided steps of a demo that the viewer has started. They don't affect the run.
+    pub steps: Vec<StepStart>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StepStart {
+    pub place: Place,
+    /// The indices of the step's own actions.
+    pub actions: std::ops::Range<usize>,
+}
+
+impl SessionRecord {
+    #[must_use]
+    pub const fn new(setup: LiveSetup) -> Self {
+        Self { setup, actions: Vec::new(), steps: Vec::new() }
+    }
+
+    /// Forgets the actions and steps after `place`.
+    pub fn truncate(&mut self, place: Place) {
+        self.actions.retain(|action| action.place <= place);
+        self.steps.retain(|step| step.place <= place);
+        self.steps.iter_mut().for_each(|step| step.actions.end = step.actions.end.min(self.actions.len()));
+    }
+
+    /// Returns the number of leading actions that two records share, and the place of the first other action.
+    /// Returns `None` if their actions are equal.
+    #[must_use]
+    pub fn first_difference(&self, other: &Self) -> Option<(usize, Place)> {
+        let shared = self.actions.iter().zip(&other.actions).take_while(|(one, other)| one == other).count();
+        let differing = self.actions.get(shared).into_iter().chain(other.actions.get(shared));
+        Some((shared, differing.map(|action| action.place).min()?))
+    }
+
+    /// # Errors
+    /// Returns a sentence for the viewer if the record exceeds a limit or is inconsistent.
+    pub fn validate(&self) -> Result<(), String> {
+        if self.actions.len() > ACTIONS_MAX {
+            return Err(TooManyActions.to_string());
+        }
+        let is_consistent = self.actions.is_sorted_by_key(|action| action.place)
+            && self.steps.is_sorted_by_key(|step| step.place)
+            && self.steps.iter().all(|step| self.actions.get(step.actions.clone()).is_some());
+        if !is_consistent {
+            return Err("The actions of this session are out of order.".to_owned());
+        }
+        self.setup.validate()
+    }
+}
