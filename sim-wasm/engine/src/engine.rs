@@ -3,6 +3,7 @@
 
 use crate::director_input::DirectorInput;
 use crate::world::World;
+use trace::Time;
 
 /// Drives a scenario: creates the cluster, acts as its clients, injects faults and evaluates checks.
 pub trait Director: Send {
@@ -70,12 +71,37 @@ impl<D: Director> Engine<D> {
                 return StopReason::Paused;
             }
             if let Some(reason) = self.step() {
-                if reason != StopReason::Done {
-                    self.director.on_early_stop(&reason, &mut self.world);
-                }
-                return reason;
+                return self.stop(reason);
             }
         }
+    }
+
+    /// Handles everything that is due up to and including `time`, leaves the clock there, and returns
+    /// [`StopReason::Idle`]. If the trace reaches `events` events first, it returns [`StopReason::Paused`] with
+    /// the clock at the next due event. The run can continue in both cases.
+    pub fn run_until(&mut self, time: Time, events: u64) -> StopReason {
+        // This starts the director without handling an event.
+        if self.run_to(0) == StopReason::Done {
+            return StopReason::Done;
+        }
+        while let Some(due) = self.world.queue.next_due(time) {
+            self.world.now = due;
+            if self.world.recorder.statistics.events >= events {
+                return StopReason::Paused;
+            }
+            if let Some(reason) = self.step() {
+                return self.stop(reason);
+            }
+        }
+        self.world.now = self.world.now.max(time);
+        StopReason::Idle
+    }
+
+    fn stop(&mut self, reason: StopReason) -> StopReason {
+        if reason != StopReason::Done {
+            self.director.on_early_stop(&reason, &mut self.world);
+        }
+        reason
     }
 
     /// Dispatches one scheduled event. Returns `Some` if the run stops.

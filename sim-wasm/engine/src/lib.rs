@@ -21,6 +21,7 @@ mod engine;
 mod falsify;
 mod faults;
 mod hardware;
+mod in_flight;
 mod inbox;
 mod latency;
 mod limits;
@@ -65,6 +66,7 @@ pub use stream::{
     FlowCounters, Notice, ReadResult, ReceiverState, Segment, SegmentKind, Side, Socket, StreamError,
     StreamRules, Streams,
 };
+pub use trace::{CurrentViews, FieldChange, ViewChange, ViewSnapshot};
 pub use triggers::{CrashMode, Trigger, TriggerAction};
-pub use views::{CurrentViews, FieldChange, ViewChange, ViewSnapshot, ViewUpdate};
+pub use views::ViewUpdate;
 pub use world::World;

@@ -136,7 +136,7 @@ impl World {
                 .is_some_and(|program| !program.reads_text())
     }
 
-    fn drop_copy(&mut self, arrival: &InFlightMessage, reason: DropReason) -> EventId {
+    pub(crate) fn drop_copy(&mut self, arrival: &InFlightMessage, reason: DropReason) -> EventId {
         self.recorder.statistics.dropped += 1;
         let (message, copy) = (arrival.message, u32::from(arrival.copy));
         self.recorder.cause = Some(arrival.sent);

@@ -77,12 +77,35 @@ impl<T> EventQueue<T> {
         None
     }
 
+    #[inline(always)]
     fn pop_entry(&mut self) -> Option<QueueEntry> {
         match (self.fifo.front(), self.heap.peek()) {
             (Some(fifo), Some(Reverse(heap))) if heap < fifo => self.heap.pop().map(|Reverse(entry)| entry),
             (Some(_), _) => self.fifo.pop_front(),
             (None, _) => self.heap.pop().map(|Reverse(entry)| entry),
         }
+    }
+
+    /// Returns the time of the next event, unless it is later than `limit`.
+    pub fn next_due(&mut self, limit: Time) -> Option<Time> {
+        loop {
+            let heads = self.fifo.front().into_iter().chain(self.heap.peek().map(|Reverse(entry)| entry));
+            let &(at, _, slot) = heads.min().filter(|(at, ..)| *at <= limit)?;
+            if self.slab[slot as usize].is_some() {
+                return Some(at);
+            }
+            self.pop_entry();
+            self.free.push(slot);
+        }
+    }
+
+    /// Removes the earliest event that matches, and returns it with its due time. This takes linear time.
+    pub fn remove_first(&mut self, matches: impl Fn(&T) -> bool) -> Option<(Time, T)> {
+        let entries = self.fifo.iter().chain(self.heap.iter().map(|Reverse(entry)| entry));
+        let &(at, _, slot) =
+            entries.filter(|(.., slot)| self.slab[*slot as usize].as_ref().is_some_and(&matches)).min()?;
+        self.len -= 1;
+        Some((at, self.slab[slot as usize].take()?))
     }
 
     /// Cancels an event. The handle is valid only until the event is due, because its slot is then reused.
