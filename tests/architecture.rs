@@ -5,23 +5,24 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
 
 /// Each workspace crate with the workspace crates that it may use.
-const ALLOWED_DEPENDENCIES: [(&str, &[&str]); 17] = [
+const ALLOWED_DEPENDENCIES: [(&str, &[&str]); 18] = [
     ("trace", &[]),
     ("crypto", &[]),
     ("engine", &["trace"]),
     ("checkers", &["trace"]),
     ("modules", &["engine", "trace"]),
     ("workloads", &["engine", "trace"]),
+    ("live", &["engine", "modules", "trace", "workloads"]),
     ("python", &["checkers", "crypto", "engine", "trace", "workloads"]),
-    ("judge", &["checkers", "engine", "modules", "python", "trace", "tracks"]),
-    ("worker", &["judge", "trace", "tracks"]),
+    ("judge", &["checkers", "engine", "live", "modules", "python", "trace", "tracks"]),
+    ("worker", &["judge", "live", "trace", "tracks"]),
     ("tracks", &["trace"]),
     ("picture", &["trace"]),
     ("playground-ui", &["picture", "trace", "tracks"]),
     ("histories", &["checkers", "trace"]),
     ("kernels", &["engine", "trace"]),
     ("scenes", &["engine", "trace"]),
-    ("xtask", &["judge", "python", "trace", "tracks"]),
+    ("xtask", &["judge", "live", "python", "trace", "tracks"]),
     ("tests", &["engine", "judge", "picture", "python", "trace", "tracks", "xtask"]),
 ];
 

@@ -6,6 +6,7 @@
 
 mod inspector;
 mod list;
+mod live_programs;
 mod outcomes;
 mod programs;
 mod recording;
@@ -13,6 +14,7 @@ mod run;
 
 pub use inspector::{NodeVariables, RunInspector};
 pub use list::list;
+pub use live_programs::live_simulator;
 pub use recording::{RecordedRun, record, replay};
 pub use run::run;
 

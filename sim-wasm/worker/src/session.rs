@@ -1,6 +1,7 @@
 //! Handles the page's requests. It uses no browser APIs, so it can be tested natively.
 
 use judge::RunInspector;
+use live::LiveSimulator;
 use trace::protocol::{Request, Response, ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
@@ -11,6 +12,7 @@ pub type ResponseSink<'a> = dyn FnMut(Response) + 'a;
 pub struct WorkerSession {
     /// The most recently inspected run is cached, because the next inspection usually concerns the same run.
     inspector: Option<RunInspector>,
+    simulator: Option<LiveSimulator>,
 }
 
 impl WorkerSession {
@@ -20,9 +22,15 @@ impl WorkerSession {
         }
     }
 
+    fn simulator(&mut self) -> &mut LiveSimulator {
+        self.simulator.get_or_insert_with(judge::live_simulator)
+    }
+
     fn try_handle(&mut self, request: Request, post: &mut ResponseSink<'_>) -> Result<(), Vec<Diagnostic>> {
         match request {
             Request::List { spec } => post(Response::Listed { scenarios: judge::list(&spec)? }),
+            Request::Catalog => post(Response::Catalog(live::catalog())),
+            Request::Slice(request) => post(Response::Slice(Box::new(self.simulator().slice(*request)))),
             Request::Judge { spec, program, scenarios, seed, seeds } => {
                 judge_all(&JudgeJob { spec, program, seed, seeds }, &scenarios, post);
             }

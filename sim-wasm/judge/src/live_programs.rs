@@ -1,0 +1,17 @@
+//! Lets live sessions run a learner's Python.
+
+use engine::Process;
+use live::LiveSimulator;
+use python::{NodeProgram, NodeRules, ScriptNodes};
+use trace::Diagnostic;
+
+/// Returns a simulator that runs both modules and Python.
+#[must_use]
+pub const fn live_simulator() -> LiveSimulator {
+    LiveSimulator::with_loader(load_nodes)
+}
+
+fn load_nodes(source: &str, count: usize) -> Result<Vec<Box<dyn Process>>, Diagnostic> {
+    let nodes = ScriptNodes::new(NodeProgram::new(&[], &[], source)?);
+    (0..count).map(|_| Ok(Box::new(nodes.node(&NodeRules::default())?) as Box<dyn Process>)).collect()
+}

@@ -1,0 +1,92 @@
+//! Performs the viewer's actions. The world trusts its caller, so every ID and number is checked here.
+
+use crate::clients::LiveClients;
+use engine::ProcessState::{Dead, Paused, Running, Starting};
+use engine::{Engine, Latency, LinkScope, Links, Probability, ProcessState, World, links_between};
+use std::collections::BTreeSet;
+use trace::live::LiveAction;
+use trace::{FaultId, ProcessId, ProcessKind, Time};
+
+/// All links that the viewer has cut. They form one fault, which is replaced whenever they change.
+#[derive(Debug, Clone, Default)]
+pub struct ViewerCuts {
+    links: Links,
+    fault: Option<FaultId>,
+}
+
+/// Returns `false` and changes nothing if the action is impossible.
+pub fn perform(action: &LiveAction, engine: &mut Engine<LiveClients>, cuts: &mut ViewerCuts) -> bool {
+    let world = &mut engine.world;
+    match *action {
+        LiveAction::Crash(process) if is_in(world, process, &[Starting, Running, Paused]) => {
+            world.kill(process)
+        }
+        LiveAction::Restart(process) if is_in(world, process, &[Dead]) => world.restart(process),
+        LiveAction::Pause(process) if is_in(world, process, &[Starting, Running]) => world.pause(process),
+        LiveAction::Resume(process) if is_in(world, process, &[Starting, Paused]) => world.resume(process),
+        LiveAction::CutLink(one, other) => return cuts.split(world, &[vec![one], vec![other]]),
+        LiveAction::Split(ref groups) => return cuts.split(world, groups),
+        LiveAction::HealLink(one, other) => {
+            cuts.replace(world, &cuts.links - &Links::from([(one, other), (other, one)]));
+        }
+        LiveAction::HealNetwork => cuts.replace(world, Links::new()),
+        LiveAction::Drop(message) => return world.drop_message(message),
+        LiveAction::Delay { message, ms } => return world.delay_message(message, Time::from_ms(ms.into())),
+        LiveAction::Request { client, node, ref body } if is_server(world, node) => {
+            return engine.director.request(client, node, body, world);
+        }
+        LiveAction::SetLoss { percent: percent @ 0..=100 } => {
+            let probability = Probability { numerator: percent.into(), denominator: 100 };
+            world.set_loss((percent > 0).then_some((probability, LinkScope::Nodes)));
+        }
+        LiveAction::SetLatency { min_ms, max_ms } if min_ms <= max_ms => set_latency(world, (min_ms, max_ms)),
+        LiveAction::SetClockSkew { process, ms } => return set_clock_skew(world, process, ms),
+        _ => return false,
+    }
+    true
+}
+
+fn is_server(world: &World, process: ProcessId) -> bool {
+    world.kind(process).is_some_and(|kind| kind != ProcessKind::Client)
+}
+
+fn is_in(world: &World, process: ProcessId, states: &[ProcessState]) -> bool {
+    is_server(world, process) && world.state(process).is_some_and(|state| states.contains(&state))
+}
+
+/// Clients get the same latency as nodes, so that the viewer sees requests travel.
+pub fn set_latency(world: &mut World, (min_ms, max_ms): (u32, u32)) {
+    let latency = Latency::Uniform(Time::from_ms(min_ms.into()), Time::from_ms(max_ms.into()));
+    world.set_latency(latency);
+    world.set_client_latency(latency);
+}
+
+fn set_clock_skew(world: &mut World, process: ProcessId, ms: i32) -> bool {
+    let Some(clock) = world.wall_clock(process) else { return false };
+    let skew_us = clock.0.cast_signed() - (world.epoch() + world.now()).0.cast_signed();
+    world.jump_clock(process, i64::from(ms) * 1_000 - skew_us);
+    true
+}
+
+impl ViewerCuts {
+    fn split(&mut self, world: &mut World, groups: &[Vec<ProcessId>]) -> bool {
+        let mut seen = BTreeSet::new();
+        let is_valid = groups.iter().all(|group| !group.is_empty())
+            && groups.iter().flatten().all(|process| world.kind(*process).is_some() && seen.insert(process));
+        if is_valid {
+            self.replace(world, &self.links | &links_between(groups));
+        }
+        is_valid
+    }
+
+    fn replace(&mut self, world: &mut World, links: Links) {
+        if links == self.links {
+            return;
+        }
+        if let Some(fault) = self.fault {
+            world.heal_fault(fault);
+        }
+        self.fault = (!links.is_empty()).then(|| world.cut(links.clone()));
+        self.links = links;
+    }
+}

@@ -1,0 +1,116 @@
+//! Builds the world of a live session from a valid setup.
+
+use crate::actions::set_latency;
+use crate::clients::LiveClients;
+use engine::{Engine, Limits, Process, Random, World};
+use modules::{ModuleRole, module, modules};
+use trace::live::{EVENTS_MAX, LiveSetup, LoadSetup, ProcessSetup, TIME_MAX};
+use trace::{Diagnostic, ProcessId, ProcessInfo, Time, Value, nearest};
+use workloads::{FinishMode, Load, LoadPlan, Rate, Topology, build_workload};
+
+/// Creates this many processes that run a learner's source.
+pub type ProgramLoader = fn(&str, usize) -> Result<Vec<Box<dyn Process>>, Diagnostic>;
+
+#[derive(Debug)]
+pub enum StartError {
+    Setup(String),
+    Program(Box<Diagnostic>),
+}
+
+impl From<String> for StartError {
+    fn from(message: String) -> Self {
+        Self::Setup(message)
+    }
+}
+
+pub fn build(setup: &LiveSetup, loader: Option<ProgramLoader>) -> Result<Engine<LiveClients>, StartError> {
+    // The simulator enforces the time limit itself, because a silent cluster never reaches the engine's.
+    let limits = Limits { events_max: EVENTS_MAX, time_max: Time(u64::MAX), ..Limits::default() };
+    let mut world = World::new(Box::new(Random { seed: setup.seed }), limits);
+    set_latency(&mut world, setup.latency_ms);
+    world.record_views(&[], &[]);
+    let mut programs = programs(setup, loader)?.into_iter();
+    let join = |ProcessInfo { name, kind }| {
+        world.join(&name, kind, programs.next()).ok_or_else(|| format!("{name} can't join the cluster."))
+    };
+    let processes = setup.processes().into_iter().map(join).collect::<Result<Vec<_>, _>>()?;
+    for (id, process) in processes.iter().zip(setup.nodes.iter().chain(&setup.services)) {
+        world.skew_clock(*id, i64::from(process.clock_skew_ms) * 1_000);
+    }
+    if let Some(name) = &setup.topology {
+        set_topology(&mut world, name)?;
+    }
+    let clients = &processes[setup.nodes.len() + setup.services.len()..];
+    let (viewer_clients, load_clients) = clients.split_at(setup.clients.into());
+    let timeout = Time::from_ms(setup.timeout_ms.into());
+    let load =
+        setup.load.as_ref().map(|load| start_load(&mut world, setup, load, load_clients)).transpose()?;
+    Ok(Engine::new(world, LiveClients::new(viewer_clients.to_vec(), timeout, load)))
+}
+
+/// Returns the programs of the nodes, followed by those of the services.
+fn programs(setup: &LiveSetup, loader: Option<ProgramLoader>) -> Result<Vec<Box<dyn Process>>, StartError> {
+    let mut edited = match (&setup.program, loader) {
+        (Some(source), Some(load)) => load(source, setup.nodes.iter().filter(|node| node.is_edited).count())
+            .map_err(|diagnostic| StartError::Program(Box::new(diagnostic)))?,
+        (Some(_), None) => return Err("This simulator can't run Python.".to_owned().into()),
+        (None, _) => Vec::new(),
+    };
+    let nodes = setup.nodes.iter().map(|node| match edited.pop_if(|_| node.is_edited) {
+        Some(program) => Ok(program),
+        None => module_process(ModuleRole::Node, node),
+    });
+    let services = setup.services.iter().map(|service| module_process(ModuleRole::Service, service));
+    Ok(nodes.chain(services).collect::<Result<_, _>>()?)
+}
+
+fn module_process(role: ModuleRole, setup: &ProcessSetup) -> Result<Box<dyn Process>, String> {
+    let Some(module) = module(role, &setup.module) else {
+        let suggestion = nearest(&setup.module, modules(role).map(|module| module.name));
+        return Err(format!(
+            "There is no module {:?} for {}. Did you mean {suggestion:?}?",
+            setup.module, setup.name
+        ));
+    };
+    let process = module.create_process(&parse_options(&setup.options)?);
+    process.map_err(|reason| format!("{} can't start: {reason}", setup.name))
+}
+
+fn parse_options(json: &str) -> Result<Vec<(String, Value)>, String> {
+    match Value::from_json(json) {
+        Ok(Value::Map(options)) => Ok(options),
+        _ if json.trim().is_empty() => Ok(Vec::new()),
+        _ => Err(r#"Options must be a JSON object, such as {"fanout": 2}."#.to_owned()),
+    }
+}
+
+fn set_topology(world: &mut World, name: &str) -> Result<(), String> {
+    let topology = Topology::from_name(name).ok_or_else(|| format!("There is no topology {name:?}."))?;
+    let nodes = world.directory().nodes.clone();
+    for (node, neighbours) in nodes.iter().zip(topology.neighbours(nodes.len())) {
+        world.set_neighbours(*node, neighbours.into_iter().map(|index| nodes[index]).collect());
+    }
+    Ok(())
+}
+
+fn start_load(
+    world: &mut World,
+    setup: &LiveSetup,
+    load: &LoadSetup,
+    clients: &[ProcessId],
+) -> Result<Load, String> {
+    let mut options = parse_options(&load.options)?;
+    if load.workload == "broadcast" {
+        // This workload sends a topology to the nodes, which by default must be the one that the viewer sees.
+        options.insert(0, ("topology".to_owned(), Value::text(setup.topology.as_deref().unwrap_or("total"))));
+    }
+    let workload = build_workload(&load.workload, &options)
+        .map_err(|reason| format!("The load can't start: {reason}"))?;
+    let plan = LoadPlan {
+        timeout: Some(Time::from_ms(setup.timeout_ms.into())),
+        finish_mode: FinishMode::Manual,
+        ..LoadPlan::maelstrom(Rate::per_second(load.rate.into()), TIME_MAX)
+    };
+    let nodes = world.directory().nodes.clone();
+    Ok(Load::start(world, 0, workload, plan, clients.to_vec(), nodes))
+}

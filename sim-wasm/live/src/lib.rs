@@ -1,0 +1,19 @@
+//! The worker's side of live sessions: simulates a cluster slice by slice while a viewer acts on it.
+//! [`trace::live`] has the data and the page's side.
+//!
+//! `cluster` builds a world from a setup, `actions` changes it, and `playback` performs each action at its
+//! place. [`LiveSimulator`] keeps snapshots, and goes back to one when the viewer changes the past.
+//!
+//! Architecture Invariant: a run depends only on its record, never on slices, snapshots or undone actions.
+//! Records come from links, so no record may cause a panic. This crate doesn't depend on Python.
+
+mod actions;
+mod catalog;
+mod clients;
+mod cluster;
+mod playback;
+mod simulator;
+
+pub use catalog::catalog;
+pub use cluster::ProgramLoader;
+pub use simulator::LiveSimulator;

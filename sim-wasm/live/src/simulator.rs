@@ -1,0 +1,145 @@
+//! Responds to requests for slices. If the record has changed since the last request, the simulator restores
+//! the last snapshot before the first difference, and replays from there. If a program can't be copied, there
+//! are no snapshots, and the replay begins at the start.
+
+use crate::cluster::{ProgramLoader, StartError, build};
+use crate::playback::{LivePlayback, limit_message};
+use trace::Time;
+use trace::live::{LiveRun, LiveSlice, Place, SLICE_EVENTS_MAX, SessionRecord, SliceRequest, TIME_MAX};
+
+/// Snapshots are at least this many events apart.
+const SNAPSHOT_INTERVAL_MIN: u64 = 200;
+/// The limit is small, because a snapshot copies the interpreter of every node.
+const SNAPSHOTS_MAX: usize = 12;
+
+/// The default simulator runs only modules.
+#[derive(Debug, Default)]
+pub struct LiveSimulator {
+    loader: Option<ProgramLoader>,
+    session: Option<OpenSession>,
+}
+
+/// Between requests, the page has exactly the events and views of `playback`.
+#[derive(Debug)]
+struct OpenSession {
+    record: SessionRecord,
+    playback: LivePlayback,
+    snapshots: Vec<LivePlayback>,
+}
+
+impl LiveSimulator {
+    #[must_use]
+    pub const fn with_loader(loader: ProgramLoader) -> Self {
+        Self { loader: Some(loader), session: None }
+    }
+
+    /// Simulates the next slice. A session that can't start gives a slice without events that says why.
+    pub fn slice(&mut self, request: SliceRequest) -> LiveSlice {
+        let revision = request.revision;
+        let (end, diagnostics) = match self.try_slice(request) {
+            Ok(slice) => return slice,
+            Err(StartError::Setup(message)) => (message, Vec::new()),
+            Err(StartError::Program(diagnostic)) => {
+                ("Your program couldn't be loaded.".to_owned(), vec![*diagnostic])
+            }
+        };
+        LiveSlice { revision, diagnostics, end: Some(end), ..LiveSlice::default() }
+    }
+
+    /// Feeds slices to a run in the same process, until the run is known up to `until` or has ended.
+    pub fn advance(&mut self, run: &mut LiveRun, until: Time) {
+        while let Some(request) = run.request(until) {
+            run.apply(self.slice(request));
+        }
+    }
+
+    fn try_slice(&mut self, request: SliceRequest) -> Result<LiveSlice, StartError> {
+        let SliceRequest { record, revision, known_events, until } = request;
+        let previous = self.session.take().filter(|session| {
+            session.record.setup == record.setup && session.playback.event_count() == known_events as u64
+        });
+        record.validate()?;
+        let (session, kept) = if let Some(mut session) = previous {
+            session.switch_to(record, self.loader)?;
+            let world = session.playback.world();
+            let kept = (world.recorder().log.len(), world.views().count());
+            // A replay gets further than the original only if a handler was stopped for taking too long.
+            (session, if kept.0 <= known_events { kept } else { (0, 0) })
+        } else {
+            let playback = LivePlayback::new(build(&record.setup, self.loader)?);
+            (OpenSession { record, playback, snapshots: Vec::new() }, (0, 0))
+        };
+        let session = self.session.insert(session);
+        let known_until = session.advance(until);
+        Ok(LiveSlice { revision, known_until, ..session.slice_after(kept) })
+    }
+}
+
+impl OpenSession {
+    /// Goes back to the first place at which the new record differs, if the run may have passed it.
+    fn switch_to(&mut self, record: SessionRecord, loader: Option<ProgramLoader>) -> Result<(), StartError> {
+        if let Some((shared, place)) = self.record.first_difference(&record)
+            && place.at <= self.playback.world().now()
+        {
+            let known_events = self.playback.event_count();
+            self.snapshots.retain(|snapshot| snapshot.world().now() < place.at);
+            self.playback = match self.snapshots.last().and_then(LivePlayback::fork) {
+                Some(playback) => playback,
+                None => LivePlayback::new(build(&record.setup, loader)?),
+            };
+            self.playback.play(&record.actions[..shared], place, known_events);
+        }
+        self.record = record;
+        Ok(())
+    }
+
+    /// Returns the time up to which the run is complete.
+    fn advance(&mut self, until: Time) -> Time {
+        self.take_snapshot();
+        let playback = &mut self.playback;
+        let at = until.max(playback.world().now()).min(TIME_MAX);
+        let events_max = playback.event_count() + SLICE_EVENTS_MAX;
+        let is_complete = playback.play(&self.record.actions, Place { at, offset: u32::MAX }, events_max);
+        if is_complete && at == TIME_MAX {
+            playback.end = Some(limit_message("the run was ended after an hour of simulated time"));
+        }
+        let now = playback.world().now();
+        if is_complete || playback.end.is_some() { now } else { now - Time(1) }
+    }
+
+    /// Viewers mostly act near the present. So the gaps between snapshots may grow with their age.
+    fn take_snapshot(&mut self) {
+        let count = self.playback.event_count();
+        if count < self.snapshots.last().map_or(0, LivePlayback::event_count) + SNAPSHOT_INTERVAL_MIN {
+            return;
+        }
+        self.snapshots.extend(self.playback.fork());
+        let counts: Vec<u64> =
+            std::iter::once(0).chain(self.snapshots.iter().map(LivePlayback::event_count)).collect();
+        // The gap that the removal of a snapshot would leave, in thousandths of its age.
+        let relative_gap =
+            |index: &usize| (counts[index + 2] - counts[*index]) * 1_000 / (count - counts[*index]);
+        if self.snapshots.len() > SNAPSHOTS_MAX
+            && let Some(index) = (0..SNAPSHOTS_MAX).min_by_key(relative_gap)
+        {
+            self.snapshots.remove(index);
+        }
+    }
+
+    fn slice_after(&self, (kept_events, kept_views): (usize, usize)) -> LiveSlice {
+        let world = self.playback.world();
+        let neighbours = world.directory().neighbours.iter();
+        let links = neighbours.flat_map(|(node, others)| others.iter().map(|other| (*node, *other)));
+        LiveSlice {
+            kept_events,
+            events: world.recorder().log.iter_from(kept_events).cloned().collect(),
+            kept_views,
+            views: world.views().skip(kept_views).cloned().collect(),
+            links: links.filter(|(node, other)| node < other).collect(),
+            results: self.playback.results.clone(),
+            diagnostics: world.recorder().diagnostics.clone(),
+            end: self.playback.end.clone(),
+            ..LiveSlice::default()
+        }
+    }
+}
