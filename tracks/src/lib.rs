@@ -7,6 +7,7 @@
 //! task's files are complete and well formed.
 
 mod course;
+pub mod demo;
 mod pack;
 mod signature;
 pub mod source;
@@ -28,7 +29,7 @@ pub use course::{Category, Citation, Course, InterviewQuestion, Mistake, Task, T
 #[cfg(not(target_arch = "wasm32"))]
 pub use error::{AuthorError, LintRule};
 #[cfg(not(target_arch = "wasm32"))]
-pub use folder::{CourseScan, read_course, read_track, scan_course};
+pub use folder::{CourseScan, read_course, read_track, scan_course, scan_demos};
 #[cfg(not(target_arch = "wasm32"))]
 pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug};
 pub use pack::{INDEX_NAME, PackError, decode, encode, pack_name};

@@ -1,9 +1,10 @@
-//! Writes the files that the page fetches: one pack for the course index and one per track.
+//! Writes the files that the page fetches: one pack per track and per demo, and an index of each kind.
 //!
 //! Errors in the course don't stop packing, so an author can preview incomplete work. Only `verify` rejects
 //! it.
 
-use crate::{Course, INDEX_NAME, Track, encode, pack_name, scan_course};
+use crate::demo::{DEMO_INDEX_NAME, demo_pack_name};
+use crate::{Course, INDEX_NAME, Track, encode, pack_name, scan_course, scan_demos};
 use std::path::Path;
 
 /// Packs the course, and returns a report with its errors and the total size. Fails if there is no course or
@@ -19,8 +20,14 @@ pub fn write_packs(root: &Path, output_folder: &Path) -> Result<String, String> 
         let name = pack_name(&track.card.slug);
         bytes += write(output_folder, &name, &encode(&without_mistake_programs(track)))?;
     }
-    let mut report: Vec<String> = scan.errors.iter().map(ToString::to_string).collect();
-    report.push(format!("packed {} tracks, {bytes} bytes", course.tracks.len()));
+    let (demos, demo_errors) = scan_demos(root);
+    let cards: Vec<_> = demos.iter().map(|demo| &demo.card).collect();
+    bytes += write(output_folder, DEMO_INDEX_NAME, &encode(&cards))?;
+    for demo in &demos {
+        bytes += write(output_folder, &demo_pack_name(&demo.card.slug), &encode(demo))?;
+    }
+    let mut report: Vec<String> = scan.errors.iter().chain(&demo_errors).map(ToString::to_string).collect();
+    report.push(format!("packed {} tracks and {} demos, {bytes} bytes", course.tracks.len(), demos.len()));
     Ok(report.join("\n"))
 }
 

@@ -2,8 +2,12 @@
 //!
 //! Reading continues after an error, so an author can work on one task while another is incomplete.
 
+mod demo_file;
+mod demos;
 mod library;
 mod task;
+
+pub use demos::scan_demos;
 
 use crate::course::{Task, Track, TrackCard};
 use crate::error::{AuthorError, LintRule};
@@ -14,7 +18,7 @@ use std::path::{Path, PathBuf};
 
 const FILE_BYTES_MAX: usize = 64 * 1024;
 
-const NON_TRACK_ENTRIES: [&str; 4] = ["Cargo.toml", "README.md", "lib", "src"];
+const NON_TRACK_ENTRIES: [&str; 5] = ["Cargo.toml", "README.md", "demos", "lib", "src"];
 
 /// The folder of a track or a task with the code that learners read and do not write.
 const GIVEN_FOLDER: &str = "given";
@@ -91,7 +95,7 @@ impl CourseReader {
             } else {
                 self.report_unexpected_file(
                     &format!("{course}/{name}"),
-                    "a course's folder may contain only tracks, lib and README.md",
+                    "a course's folder may contain only tracks, demos, lib and README.md",
                 );
             }
         }

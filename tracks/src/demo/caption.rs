@@ -1,0 +1,47 @@
+//! Captions for key moments. They depend on one change of one view, so the page can find them as slices arrive.
+
+use super::facts::DemoFacts;
+use super::scope::{DemoScope, SelectedItem};
+use super::template::{fill, in_words};
+use super::{Demo, Selector};
+use serde::{Deserialize, Serialize};
+use trace::Trace;
+use trace::live::ViewTransition;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DemoCaption {
+    pub when: Selector,
+    pub changes: Option<String>,
+    pub title: String,
+    #[serde(default)]
+    pub text: String,
+}
+
+impl DemoCaption {
+    /// Returns the title and the text if the caption is about this change.
+    #[must_use]
+    pub fn describe(&self, trace: &Trace, change: &ViewTransition) -> Option<(String, String)> {
+        let [before, after] = [&change.before, &change.after]
+            .map(|view| SelectedItem::with_view(change.process, view.as_ref()));
+        let facts = DemoFacts::default();
+        let scope =
+            DemoScope { processes: &trace.processes, facts: &facts, names: vec![("node", vec![after])] };
+        let passes =
+            |item: SelectedItem<'_>| item.value.is_some() && !scope.filter(&self.when, vec![item]).is_empty();
+        let is_new = || match &self.changes {
+            Some(path) => before.value.is_some() && before.field(path) != after.field(path),
+            None => !passes(before),
+        };
+        let lookup = |path: &str| after.field(path).as_deref().or(scope.lookup(path).as_ref()).map(in_words);
+        (passes(after) && is_new()).then(|| (fill(&self.title, &lookup), fill(&self.text, &lookup)))
+    }
+}
+
+impl Demo {
+    /// Returns the title and the text of the first caption that is about this change.
+    #[must_use]
+    pub fn caption(&self, trace: &Trace, change: &ViewTransition) -> Option<(String, String)> {
+        self.captions.iter().find_map(|caption| caption.describe(trace, change))
+    }
+}

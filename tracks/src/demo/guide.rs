@@ -1,0 +1,193 @@
+//! Plays a demo on a live run: fills in texts, presses buttons, starts steps and finds where they end.
+//!
+//! The progress through the steps is part of the session's record. A guide only caches what it has read from
+//! the run, so links, undo and edited code need no care here.
+
+use super::action::resolve;
+use super::facts::DemoFacts;
+use super::scope::{DemoScope, SelectedItem};
+use super::{Demo, DemoButton, DemoStep};
+use std::rc::Rc;
+use trace::live::{LiveRun, Place, StepStart, TooManyActions};
+use trace::{ProcessId, Time, Value};
+
+/// Each run needs a guide of its own.
+#[derive(Debug)]
+pub struct Guide {
+    demo: Rc<Demo>,
+    rewinds: u32,
+    cursor: DemoFacts,
+    started: Vec<StartedStep>,
+}
+
+#[derive(Debug)]
+struct StartedStep {
+    place: Place,
+    facts: DemoFacts,
+    /// One selection for each name in the step's `remember`.
+    remembered: Vec<Vec<(ProcessId, Option<Value>)>>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum StepOutcome {
+    /// The step hasn't started, or the run isn't known far enough.
+    Pending,
+    Reached {
+        place: Place,
+        result: String,
+    },
+    /// The step's time ran out at this place, or the run ended.
+    Missed {
+        place: Place,
+    },
+}
+
+impl Guide {
+    #[must_use]
+    pub fn new(demo: Rc<Demo>) -> Self {
+        Self { demo, rewinds: 0, cursor: DemoFacts::default(), started: Vec::new() }
+    }
+
+    /// Fills in the placeholders of a text.
+    pub fn text(&mut self, run: &LiveRun, place: Place, template: &str) -> String {
+        self.scope_at(run, place).text(template)
+    }
+
+    pub fn is_enabled(&mut self, run: &LiveRun, place: Place, button: &DemoButton) -> bool {
+        !resolve(&button.actions, &self.scope_at(run, place), place).is_empty()
+    }
+
+    /// Performs the actions of a button, and forgets everything after `place`.
+    pub fn press(
+        &mut self,
+        run: &mut LiveRun,
+        place: Place,
+        button: &DemoButton,
+    ) -> Result<(), TooManyActions> {
+        let actions = resolve(&button.actions, &self.scope_at(run, place), place);
+        run.edit(place, |record| {
+            record.truncate(place);
+            record.actions.extend(actions);
+        })
+    }
+
+    /// Starts the first step that hasn't started by `place`, and forgets everything after `place`.
+    pub fn start_step(&mut self, run: &mut LiveRun, place: Place) -> Result<(), TooManyActions> {
+        let demo = Rc::clone(&self.demo);
+        let index = run.record().steps.partition_point(|step| step.place <= place);
+        let Some(step) = demo.steps.get(index) else { return Ok(()) };
+        let mut scope = self.scope_at(run, place);
+        scope.define(&step.remember);
+        let actions = resolve(&step.actions, &scope, place);
+        run.edit(place, |record| {
+            record.truncate(place);
+            let first = record.actions.len();
+            record.actions.extend(actions);
+            record.steps.push(StepStart { place, actions: first..record.actions.len() });
+        })
+    }
+
+    /// Forgets a step and everything after it. Returns the place at which it had started.
+    pub fn return_to_step(&self, run: &mut LiveRun, index: usize) -> Option<Place> {
+        let StepStart { place, actions } = run.record().steps.get(index)?.clone();
+        let edited = run.edit(place, |record| {
+            record.actions.truncate(actions.start);
+            record.steps.truncate(index);
+        });
+        edited.ok().map(|()| place)
+    }
+
+    /// Reads the run from the start of a step to its end.
+    pub fn outcome(&mut self, run: &LiveRun, index: usize) -> StepOutcome {
+        self.refresh(run);
+        let has_ended = run.end.is_some() && index < run.record().steps.len();
+        match self.search_goal(run, index) {
+            Some(outcome) => outcome,
+            None if has_ended => StepOutcome::Missed { place: Place::after(&run.trace, run.known_until()) },
+            None => StepOutcome::Pending,
+        }
+    }
+
+    /// Tests the conditions after each handler. Returns `None` if the known part of the run doesn't decide.
+    fn search_goal(&self, run: &LiveRun, index: usize) -> Option<StepOutcome> {
+        let (started, step) = (self.started.get(index)?, self.demo.steps.get(index)?);
+        let last_action = run.record().steps.get(index)?.actions.clone().next_back();
+        let first = last_action.map_or(Some(started.place), |last| run.place_after_action(last))?;
+        let deadline = first.at + Time::from_ms(step.within_ms.into());
+        let mut facts = DemoFacts::clone(&started.facts);
+        facts.seek(run, first.event_count(&run.trace));
+        let (mut now, mut goal_at) = (first.at, None);
+        loop {
+            let scope = self.scope(run, &facts, index + 1);
+            let holds = step.until.iter().all(|condition| condition.holds(&scope));
+            goal_at = holds.then(|| goal_at.unwrap_or(now + Time::from_ms(step.for_ms.into())));
+            let next = run.trace.events.get(facts.event_count).map(|event| event.at);
+            let next = next.filter(|at| *at <= run.known_until());
+            let end = goal_at.unwrap_or(deadline.max(now));
+            if end <= next.unwrap_or(run.known_until()) {
+                let place = Place::new(&run.trace, end, facts.event_count);
+                let result = holds.then(|| result_text(step, scope, end - started.place.at));
+                return Some(
+                    result.map_or(StepOutcome::Missed { place }, |result| StepOutcome::Reached {
+                        place,
+                        result,
+                    }),
+                );
+            }
+            now = next?;
+            facts.seek(run, facts.event_count + 1);
+        }
+    }
+
+    fn scope_at<'a>(&'a mut self, run: &'a LiveRun, place: Place) -> DemoScope<'a> {
+        self.refresh(run);
+        self.cursor.seek(run, place.event_count(&run.trace));
+        self.scope(run, &self.cursor, self.started.partition_point(|step| step.place <= place))
+    }
+
+    /// Returns a scope with the demo's names, and with the names that the first `steps` steps remember.
+    fn scope<'a>(&'a self, run: &'a LiveRun, facts: &'a DemoFacts, steps: usize) -> DemoScope<'a> {
+        let mut scope = DemoScope { processes: &run.trace.processes, facts, names: Vec::new() };
+        scope.define(&self.demo.names);
+        for (step, started) in self.demo.steps.iter().zip(&self.started).take(steps) {
+            for ((name, _), nodes) in step.remember.iter().zip(&started.remembered) {
+                let items =
+                    nodes.iter().map(|(process, view)| SelectedItem::with_view(*process, view.as_ref()));
+                scope.names.push((name, items.collect()));
+            }
+        }
+        scope
+    }
+
+    /// Brings the cache in line with the run and its record.
+    fn refresh(&mut self, run: &LiveRun) {
+        if self.rewinds != run.rewinds() {
+            *self = Self { rewinds: run.rewinds(), ..Self::new(Rc::clone(&self.demo)) };
+        }
+        let starts = &run.record().steps;
+        let valid =
+            self.started.iter().zip(starts).take_while(|(cached, start)| cached.place == start.place).count();
+        self.started.truncate(valid);
+        let missing = starts.iter().zip(&self.demo.steps).skip(valid);
+        for (start, step) in missing.take_while(|(start, _)| start.place.at <= run.known_until()) {
+            let mut facts = self.started.last().map(|previous| previous.facts.clone()).unwrap_or_default();
+            facts.seek(run, start.place.event_count(&run.trace));
+            // The conditions of a step count only the responses since its start.
+            facts.responses.clear();
+            let mut scope = self.scope(run, &facts, self.started.len());
+            let known = scope.names.len();
+            scope.define(&step.remember);
+            let own = |item: &SelectedItem<'_>| (item.process, item.value.cloned());
+            let remembered =
+                scope.names[known..].iter().map(|(_, items)| items.iter().map(own).collect()).collect();
+            self.started.push(StartedStep { place: start.place, facts, remembered });
+        }
+    }
+}
+
+fn result_text(step: &DemoStep, mut scope: DemoScope<'_>, elapsed: Time) -> String {
+    let conditions = step.until.iter().filter(|condition| condition.responses.is_some());
+    let response = conditions.flat_map(|condition| condition.matches(&scope)).next_back();
+    scope.names.push(("response", response.into_iter().collect()));
+    scope.text(&step.result.replace("{elapsed}", &format!("{} ms", elapsed.as_ms())))
+}

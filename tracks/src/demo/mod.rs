@@ -1,0 +1,117 @@
+//! Demos: live clusters with buttons, captions and guided steps. `tracks/demos/README.md` describes each field.
+//!
+//! Selectors, conditions and texts are pure functions of a run. So the page and `verify` share one [`Guide`],
+//! and the steps still work after the viewer has acted by hand or edited the code.
+
+mod action;
+mod caption;
+mod condition;
+mod facts;
+mod guide;
+mod scope;
+mod selector;
+pub(crate) mod tables;
+mod template;
+
+pub use action::{DemoAction, MessageSelector};
+pub use caption::DemoCaption;
+pub use condition::StepCondition;
+pub use guide::{Guide, StepOutcome};
+pub use selector::Selector;
+pub use template::UNKNOWN_VALUE;
+
+use serde::{Deserialize, Serialize};
+use trace::live::LiveSetup;
+
+/// The folder of the demos, inside the course's folder.
+pub const DEMOS_FOLDER: &str = "demos";
+/// The file name of the pack that lists all [`DemoCard`]s.
+pub const DEMO_INDEX_NAME: &str = "demos.pack";
+
+/// Each demo has its own pack, so that it loads without the course.
+#[must_use]
+pub fn demo_pack_name(slug: &str) -> String {
+    format!("demo-{slug}.pack")
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DemoCard {
+    pub slug: String,
+    pub title: String,
+    pub summary: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Demo {
+    pub card: DemoCard,
+    /// The ID of the task in which learners build this.
+    pub task: Option<String>,
+    pub setup: LiveSetup,
+    /// The demo plays this many times slower than real time.
+    pub slowdown: u32,
+    pub badges: Vec<String>,
+    /// The Python program that behaves like the demo's module.
+    pub starter: String,
+    /// The names of the nodes on which the starter can run.
+    pub editable: Vec<String>,
+    pub names: Vec<(String, Selector)>,
+    pub buttons: Vec<DemoButton>,
+    pub captions: Vec<DemoCaption>,
+    pub steps: Vec<DemoStep>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DemoButton {
+    pub label: String,
+    #[serde(rename = "do")]
+    pub actions: Vec<DemoAction>,
+}
+
+impl DemoButton {
+    /// Returns whether the button breaks something.
+    #[must_use]
+    pub fn is_fault(&self) -> bool {
+        self.actions.iter().any(DemoAction::is_fault)
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct DemoStep {
+    /// The page shows this before the step starts.
+    pub text: String,
+    pub question: Option<String>,
+    pub choices: Vec<String>,
+    /// The right one of `choices`.
+    pub answer: Option<String>,
+    /// The label of the button that starts the step.
+    pub button: String,
+    #[serde(deserialize_with = "tables::selectors")]
+    pub remember: Vec<(String, Selector)>,
+    #[serde(rename = "do")]
+    pub actions: Vec<DemoAction>,
+    pub until: Vec<StepCondition>,
+    pub for_ms: u32,
+    pub within_ms: u32,
+    /// The page shows this when the goal is reached.
+    pub result: String,
+}
+
+impl Default for DemoStep {
+    fn default() -> Self {
+        Self {
+            text: String::new(),
+            question: None,
+            choices: Vec::new(),
+            answer: None,
+            button: "Continue".to_owned(),
+            remember: Vec::new(),
+            actions: Vec::new(),
+            until: Vec::new(),
+            for_ms: 0,
+            within_ms: 5_000,
+            result: String::new(),
+        }
+    }
+}
