@@ -18,6 +18,7 @@ mod member_list;
 mod overlay;
 mod probe_node;
 mod probing;
+mod push_gossip;
 mod push_pull;
 mod random_cast;
 mod stubborn_flood;
@@ -37,6 +38,7 @@ pub const MODULES: &[Module] = &[
     stubborn_tree::MODULE,
     batch_cast::MODULE,
     random_cast::MODULE,
+    push_gossip::MODULE,
     push_pull::MODULE,
     digest_sync::MODULE,
     detour_tree::MODULE,
