@@ -13,6 +13,7 @@ pub const USAGE: &str = "\
 verify [track[/task]] [--sample N] [--shard i/n] [--seeds N] [--changed] [--solutions] [--bless]
        [--json FILE] [--table FILE]
     Verify tasks: programs that do nothing fail, the solution passes, every mistake fails its check.
+    It also plays the steps of all demos. `verify demos/SLUG` prints the texts and views of each step.
     --sample N    verify the tasks that changed since the last release, and N others; the sample differs per commit
     --shard i/n   verify one part of n, for several machines
     --seeds N     run the solution on seeds 1 to N (default: 3)
@@ -32,8 +33,9 @@ mutate <track[/task]>
     Change one thing at a time in solutions, and list the changes that no scenario notices.
 pack <folder>
     Write the packs that the page fetches.
-digests [--count N] [--json]
+digests [--count N] [--json] [--live]
     Print the digests of the solutions' traces, to compare them with another machine's.
+    --live        print the requests and responses of random live sessions instead
 tidy [folder]
     Check the rules of CONTRIBUTING.md that a program can check.
 bench [--json FILE]
@@ -51,6 +53,7 @@ pub enum DevCommand {
     Mutate(MutateOptions),
     Pack { root: PathBuf, output_folder: PathBuf },
     Digests { root: PathBuf, count: usize, json: bool },
+    RandomSessions { count: usize },
     New { root: PathBuf, id: String },
     Tidy { root: PathBuf },
     Bench { json: Option<PathBuf> },
@@ -74,6 +77,7 @@ struct ParsedOptions {
     changed: bool,
     solutions: bool,
     bless: bool,
+    live: bool,
     trace: bool,
     json: bool,
 }
@@ -89,7 +93,7 @@ const COMMANDS: [(&str, &[&str], std::ops::RangeInclusive<usize>); 8] = [
     ("new", &["root"], 1..=1),
     ("mutate", &["root"], 1..=1),
     ("pack", &["root"], 1..=1),
-    ("digests", &["root", "count", "json"], 0..=0),
+    ("digests", &["root", "count", "json", "live"], 0..=0),
     ("tidy", &[], 0..=1),
     ("bench", &["json"], 0..=0),
 ];
@@ -152,6 +156,7 @@ impl ParsedOptions {
         match option {
             "changed" => self.changed = true,
             "solutions" => self.solutions = true,
+            "live" => self.live = true,
             "bless" => self.bless = true,
             "trace" => self.trace = true,
             "json" if command == "digests" => self.json = true,
@@ -209,6 +214,7 @@ fn build_command(name: &str, parsed: ParsedOptions) -> DevCommand {
         "mutate" => DevCommand::Mutate(MutateOptions { root, filter }),
         "new" => DevCommand::New { root, id: first },
         "pack" => DevCommand::Pack { root, output_folder: first.into() },
+        "digests" if parsed.live => DevCommand::RandomSessions { count: parsed.count.unwrap_or(100) },
         "digests" => DevCommand::Digests { root, count: parsed.count.unwrap_or(100), json: parsed.json },
         "tidy" => DevCommand::Tidy { root: if first.is_empty() { ".".into() } else { first.into() } },
         _ => DevCommand::Bench { json: parsed.json_file },

@@ -14,6 +14,7 @@ pub mod files;
 pub mod judging;
 pub mod mutate;
 pub mod new;
+pub mod random_sessions;
 pub mod release1;
 pub mod report;
 pub mod run;

@@ -3,7 +3,7 @@
 
 use std::process::ExitCode;
 use xtask::arguments::{DevCommand, USAGE, parse};
-use xtask::{bench, digests, mutate, new, run, tidy, verify};
+use xtask::{bench, digests, mutate, new, random_sessions, run, tidy, verify};
 
 /// This allocator enforces the interpreter's memory limit.
 #[global_allocator]
@@ -60,6 +60,7 @@ fn execute(command: &DevCommand) -> Result<bool, String> {
             Ok(true)
         }
         DevCommand::Digests { root, count, json } => digests::command(root, *count, *json),
+        DevCommand::RandomSessions { count } => random_sessions::command(*count),
         DevCommand::New { root, id } => new::command(root, id),
         DevCommand::Tidy { root } => tidy::command(root),
         DevCommand::Bench { json } => bench::command(json.as_deref()),

@@ -6,6 +6,7 @@
 
 pub mod changed;
 pub mod coverage;
+pub mod demos;
 pub mod messages;
 pub mod probe;
 pub mod problem;
@@ -43,7 +44,7 @@ const MISTAKE_SEEDS_MIN: u64 = 10;
 pub struct VerifyOptions {
     /// The folder of the course.
     pub root: PathBuf,
-    /// The ID of a track or a task, or `None` for the whole course.
+    /// The ID of a track, a task or a demo, or `None` for the whole course.
     pub filter: Option<String>,
     /// The number of unchanged tasks to sample, or `None` for all.
     pub sample: Option<usize>,
@@ -82,10 +83,11 @@ pub fn command(options: &VerifyOptions) -> Result<bool, String> {
 /// Verifies the selected tasks. Fails if the course or task doesn't exist, or if git can't list the changes.
 pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
     let scan = files::scan_course(&options.root)?;
-    let prepared = prepare(&scan, options)?;
+    let demos = demos::verify(options)?;
+    let prepared = if demos::selects_only_demos(options) { Vec::new() } else { prepare(&scan, options)? };
     let mut reports = run_probes(&prepared);
     let course_errors = assign_file_errors(&scan, options, &mut reports);
-    Ok(CourseReport { course_errors, tasks: reports })
+    Ok(CourseReport { course_errors, tasks: reports, demos })
 }
 
 /// Loads the scenarios of the selected tasks. A task comes with a problem if loading fails.

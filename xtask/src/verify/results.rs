@@ -1,6 +1,7 @@
 //! Combines the results of all probes into one report per task.
 
 use crate::verify::coverage::ScenarioCoverage;
+use crate::verify::demos::DemoReport;
 use crate::verify::probe::{ProbeResult, TaskContext, TimedRun};
 use crate::verify::problem::{CheckProblem, Problem};
 use crate::verify::signatures;
@@ -16,19 +17,21 @@ pub struct CourseReport {
     /// File errors that belong to no readable task.
     pub course_errors: Vec<AuthorError>,
     pub tasks: Vec<TaskReport>,
+    pub demos: Vec<DemoReport>,
 }
 
 impl CourseReport {
-    /// Returns the number of valid tasks. The course's own files count as one more task.
+    /// Returns the number of valid tasks and demos. The course's own files count as one more task.
     #[must_use]
     pub fn passed(&self) -> usize {
-        self.tasks.len() + 1 - self.failed()
+        self.tasks.len() + self.demos.len() + 1 - self.failed()
     }
 
     #[must_use]
     pub fn failed(&self) -> usize {
         let tasks = self.tasks.iter().filter(|task| !task.problems.is_empty()).count();
-        tasks + usize::from(!self.course_errors.is_empty())
+        let demos = self.demos.iter().filter(|demo| !demo.problems.is_empty()).count();
+        tasks + demos + usize::from(!self.course_errors.is_empty())
     }
 }
 

@@ -2,6 +2,7 @@
 
 use crate::stopwatch;
 use crate::table::table;
+use crate::verify::demos::DemoReport;
 use crate::verify::results::{CourseReport, TaskReport};
 use serde::Serialize;
 use std::fmt::Write as _;
@@ -19,6 +20,10 @@ pub fn text(report: &CourseReport) -> String {
     for task in &report.tasks {
         let heading = format!("{} could read more easily (this is advice, not a failure):", task.id);
         write_list(&mut out, &heading, &advice(task));
+    }
+    for demo in &report.demos {
+        out += &demo.transcript;
+        write_list(&mut out, &format!("{} has problems:", demo.id), &demo.problems);
     }
     out + &results_table(report)
 }
@@ -43,6 +48,12 @@ fn advice(task: &TaskReport) -> Vec<String> {
 }
 
 fn results_table(report: &CourseReport) -> String {
+    let totals = format!("{} passed, {} failed\n", report.passed(), report.failed());
+    let demos: Vec<&str> = report.demos.iter().map(|demo| demo.id.as_str()).collect();
+    let totals = if demos.is_empty() { totals } else { format!("played {}\n{totals}", demos.join(", ")) };
+    if report.tasks.is_empty() {
+        return totals;
+    }
     let heading = ["task", "scenarios", "seeds", "mistakes", "runs", "CPU time", "slowest run", "problems"];
     let mut rows = vec![heading.map(str::to_owned).to_vec()];
     rows.extend(report.tasks.iter().map(row));
@@ -50,12 +61,10 @@ fn results_table(report: &CourseReport) -> String {
     let runs: u32 = report.tasks.iter().map(|task| task.runs).sum();
     let per_task = cpu_time / u32::try_from(report.tasks.len()).unwrap_or(u32::MAX).max(1);
     format!(
-        "{}{runs} runs took {} of CPU time, {} per task\n{} passed, {} failed\n",
+        "{}{runs} runs took {} of CPU time, {} per task\n{totals}",
         table(&rows),
         stopwatch::format_duration(cpu_time),
         stopwatch::format_duration(per_task),
-        report.passed(),
-        report.failed()
     )
 }
 
@@ -81,6 +90,7 @@ struct JsonCourseReport {
     failed: usize,
     course: Vec<String>,
     tasks: Vec<JsonTask>,
+    demos: Vec<DemoReport>,
 }
 
 #[derive(Serialize)]
@@ -124,6 +134,7 @@ pub fn json(report: &CourseReport) -> String {
         failed: report.failed(),
         course: report.course_errors.iter().map(ToString::to_string).collect(),
         tasks: report.tasks.iter().map(json_task).collect(),
+        demos: report.demos.clone(),
     };
     serde_json::to_string_pretty(&report).unwrap_or_default() + "\n"
 }

@@ -1,0 +1,82 @@
+//! Tests that `verify` rejects broken demos, and that demos survive packing.
+
+use crate::viewer::STARTER;
+use std::path::{Path, PathBuf};
+use trace::Digest;
+use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, demo_pack_name};
+use xtask::verify::{VerifyOptions, verify};
+
+const HEADER: &str = "title = 'T'\nsummary = 'S'\nmodule = 'push-gossip'\nnodes = 3\nlatency_ms = [10, 10]\ntimeout_ms = 100\n";
+pub const SPREAD: &str = "{ request = { to = 'n1', body = { type = 'spread', rumor = '{n}' } } }";
+
+pub fn step(fields: &str) -> String {
+    format!(
+        "[[steps]]\ntext = 'T'\n{}{fields}\n",
+        if fields.contains("result =") { "" } else { "result = 'R'\n" }
+    )
+}
+
+/// Calls `test` with a temporary course whose only content is one demo.
+pub fn with_course<T>(body: &str, starter: &str, test: impl FnOnce(&Path) -> T) -> T {
+    let name = Digest::of_text(&format!("{:?}", (std::process::id(), std::thread::current().id())));
+    let root = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name.to_string());
+    std::fs::create_dir_all(root.join("demos")).unwrap();
+    std::fs::write(root.join("demos/test.toml"), format!("{HEADER}{body}")).unwrap();
+    std::fs::write(root.join("demos/test.py"), starter).unwrap();
+    let result = test(&root);
+    std::fs::remove_dir_all(root).unwrap();
+    result
+}
+
+fn problems(body: &str, starter: &str) -> String {
+    with_course(body, starter, |root| {
+        let report = verify(&VerifyOptions { root: root.to_owned(), ..VerifyOptions::default() }).unwrap();
+        assert_eq!(report.failed(), usize::from(!report.demos[0].problems.is_empty()));
+        report.demos[0].problems.join("\n")
+    })
+}
+
+#[test]
+fn the_starter_must_reach_the_goals_too() {
+    let body = step(&format!("do = [{SPREAD}]\nuntil = [{{ nodes = 'rumor = 1', count = 3 }}]"));
+    assert_eq!(problems(&body, STARTER), "");
+    let problems = problems(&body, &STARTER.replace("min(fanout,", "min(1 // 0,"));
+    assert!(problems.starts_with("With the starter on all nodes: step 1 hasn't reached"), "{problems}");
+    assert!(problems.contains("ZeroDivisionError"), "{problems}");
+}
+
+#[test]
+fn mistakes_in_a_demo_are_reported() {
+    for (fields, expected) in [
+        ("", "a step needs"),
+        ("until = [{ nodes = 'rumor == 1' }]", "test.toml:10: \"rumor == 1\" is not a filter"),
+        ("until = [{ nodes = 'leeder', count = 0 }]", "step 1: the name leeder is not defined"),
+        ("until = [{ nodes = 'rumor > {old.rumor}', count = 0 }]", "the name old is not defined"),
+        ("until = [{ count = 0 }]", "a condition has either"),
+        ("until = [{ nodes = 'crashed' }]", "step 1 hasn't reached its goal by 5000 ms"),
+        ("for_ms = 1\nquestion = 'Q'\nchoices = ['a', 'b']\nanswer = 'c'", "one of them as `answer`"),
+        ("for_ms = 1\nresult = '{n1.term}'", "a placeholder names nothing"),
+        ("for_ms = 1\ndo = [{ restart = 'n1' }]", "the actions of step 1 do nothing"),
+        ("for_ms = 1\ndo = [{ crash = 'c1' }]", "is impossible"),
+        ("for_ms = 1\n[[buttons]]\nlabel = 'B'\ndo = ['heal']", "the button \"B\" is never enabled"),
+        ("for_ms = 1\n[[captions]]\ntitle = 'C'\nwhen = 'rumor = 7'", "the caption \"C\" never appears"),
+    ] {
+        let problems = problems(&step(fields), STARTER);
+        assert!(problems.contains(expected), "{fields}: {problems}");
+    }
+}
+
+#[test]
+fn a_packed_demo_equals_its_files() {
+    with_course(
+        &step(&format!("remember = {{ b = 'n1', a = 'b' }}\ndo = [{SPREAD}]\nfor_ms = 1")),
+        STARTER,
+        |root| {
+            let demo = tracks::scan_demos(root).0.remove(0);
+            tracks::write_packs(root, root).unwrap();
+            let read = |name: &str| std::fs::read(root.join(name)).unwrap();
+            assert_eq!(tracks::decode::<Vec<DemoCard>>(&read(DEMO_INDEX_NAME)), Ok(vec![demo.card.clone()]));
+            assert_eq!(tracks::decode::<Demo>(&read(&demo_pack_name("test"))), Ok(demo));
+        },
+    );
+}

@@ -1,0 +1,134 @@
+//! Tests selectors, actions, conditions and captions of demos on real runs.
+
+use crate::demos::{SPREAD, step, with_course};
+use crate::viewer::*;
+use std::rc::Rc;
+use trace::live::{LiveAction, ViewTransition};
+use trace::{EventId, Value};
+use tracks::demo::{Demo, Guide, StepOutcome};
+
+fn demo(body: &str) -> Rc<Demo> {
+    let (mut demos, errors) = with_course(body, STARTER, tracks::scan_demos);
+    assert_eq!(errors, []);
+    Rc::new(demos.remove(0))
+}
+
+fn start(body: &str) -> (TestViewer, Guide) {
+    let (mut viewer, mut guide) = (TestViewer::new(gossip()), Guide::new(demo(body)));
+    let place = viewer.watch(0);
+    guide.start_step(&mut viewer.run, place).unwrap();
+    (viewer, guide)
+}
+
+fn outcome(viewer: &mut TestViewer, guide: &mut Guide, index: usize) -> String {
+    viewer.watch(6_000);
+    match guide.outcome(&viewer.run, index) {
+        StepOutcome::Reached { place, result } => format!("{}: {result}", place.at),
+        StepOutcome::Missed { place } => format!("missed at {}", place.at),
+        StepOutcome::Pending => "pending".to_owned(),
+    }
+}
+
+#[test]
+fn selectors_apply_their_filters_in_order() {
+    let mut viewer =
+        TestViewer::after([(0, LiveAction::Pause(N2)), (0, LiveAction::Crash(N3)), (0, spread(5))]);
+    let place = viewer.watch(50);
+    for (selector, expected) in [
+        ("all", "n1, n2 and n3"),
+        ("c1 n2", "n2 and c1"),
+        ("not running, first 1", "n2"),
+        ("not crashed, last 1", "n2"),
+        ("paused", "n2"),
+        ("rumor != 5", "n2"),
+        ("not rumor = 5", "n2 and n3"),
+        ("rumor < {n1.rumor}", "n2"),
+        ("rumor != {n3.rumor}", "(unknown)"),
+        ("highest rumor", "n1"),
+        ("lowest fanout", "n1 and n2"),
+        ("highlight = spreads the rumor, source = {c1}", "n1"),
+    ] {
+        let mut guide = Guide::new(demo(&format!("names = {{ it = '{selector}' }}\n{}", step("for_ms = 1"))));
+        assert_eq!(guide.text(&viewer.run, place, "{it}"), expected, "{selector}");
+    }
+}
+
+#[test]
+fn a_step_ends_when_its_conditions_hold() {
+    for (fields, expected) in [
+        ("until = [{ nodes = 'rumor = 1' }]\nresult = '{elapsed}'", "10 ms: 10 ms"),
+        ("until = [{ nodes = 'all', different = 'rumor' }]", "10 ms: R"),
+        ("until = [{ nodes = 'all', same = 'rumor' }]\nfor_ms = 9", "9 ms: R"),
+        ("until = [{ nodes = 'all', same = 'missing' }]", "missed at 5000 ms"),
+        ("until = [{ nodes = 'rumor = 1', at_most = 1 }]\nfor_ms = 31\nwithin_ms = 99", "missed at 99 ms"),
+        ("until = [{ nodes = 'n1, highlight = null' }]\nfor_ms = 50", "290 ms: R"),
+        ("until = [{ responses = 'all', to = 'c1' }]\nresult = '{response.type}'", "20 ms: spread_ok"),
+        ("until = [{ responses = 'all', from = 'n2' }]", "missed at 5000 ms"),
+        ("until = [{ messages = 'type = gossip', from = 'not n1' }]", "40 ms: R"),
+    ] {
+        let (mut viewer, mut guide) = start(&step(&format!("do = [{SPREAD}]\n{fields}")));
+        assert_eq!(guide.outcome(&viewer.run, 0), StepOutcome::Pending);
+        assert_eq!(outcome(&mut viewer, &mut guide, 0), expected, "{fields}");
+    }
+}
+
+#[test]
+fn the_actions_of_a_step_reach_the_cluster() {
+    for (actions, expected) in [
+        ("{ drop = { messages = 'type = spread' } }", "100 ms: timeout"),
+        ("{ delay = [{ messages = 'all', to = 'n1' }, 30] }", "50 ms: spread_ok"),
+        ("{ pause = 'n1' }, { wait_ms = 40 }, { resume = 'all' }", "55 ms: spread_ok"),
+        ("{ crash = 'n1' }, { wait_ms = 1 }, { restart = 'n1' }", "20 ms: spread_ok"),
+        ("{ cut = ['c1', 'all'] }", "100 ms: timeout"),
+        ("{ cut = ['c1', 'all'] }, { heal_link = ['n1', 'c1'] }", "20 ms: spread_ok"),
+        ("{ cut = ['c1', 'all'] }, 'heal', { split = 'n1' }", "20 ms: spread_ok"),
+        ("{ latency_ms = [2, 2] }, { clock_skew_ms = ['n2', -300] }", "12 ms: spread_ok"),
+    ] {
+        let second = step(&format!(
+            "do = [{actions}]\nuntil = [{{ responses = 'all' }}]\nresult = '{{response.type}}'"
+        ));
+        let (mut viewer, mut guide) = start(&(step(&format!("do = [{SPREAD}]\nfor_ms = 5")) + &second));
+        let place = viewer.watch(5);
+        guide.start_step(&mut viewer.run, place).unwrap();
+        assert_eq!(outcome(&mut viewer, &mut guide, 1), expected, "{actions}");
+    }
+}
+
+#[test]
+fn a_step_follows_the_viewers_actions_undo_and_links() {
+    let goal = "until = [{ nodes = 'rumor > {old.rumor}' }]\nresult = '{old.rumor} to {n1.rumor}'";
+    let body = step(&format!("remember = {{ old = 'n1' }}\ndo = [{SPREAD}]\n{goal}"));
+    let (mut viewer, mut guide) = start(&body);
+    assert_eq!(outcome(&mut viewer, &mut guide, 0), "10 ms: 0 to 1");
+    viewer.act(5, LiveAction::Drop(FIRST_REQUEST));
+    viewer.act(70, spread(9));
+    assert_eq!(outcome(&mut viewer, &mut guide, 0), "80 ms: 0 to 9");
+    let mut visitor = TestViewer::open(viewer.run.record().clone());
+    assert_eq!(outcome(&mut visitor, &mut Guide::new(demo(&body)), 0), "80 ms: 0 to 9");
+    viewer.run.undo();
+    assert_eq!(outcome(&mut viewer, &mut guide, 0), "missed at 5000 ms");
+    guide.return_to_step(&mut viewer.run, 0).unwrap();
+    assert_eq!(outcome(&mut viewer, &mut guide, 0), "pending");
+    assert_eq!(viewer.run.record().actions, []);
+}
+
+#[test]
+fn a_caption_appears_when_a_view_begins_to_match_or_a_field_changes() {
+    let captions = r#"captions = [
+        { when = 'items = ["a", "b"], items.0 = a', title = '{node} has {items}.' },
+        { when = 'items has b', changes = 'items.length', title = '{"size": {items.length}}' },
+    ]
+    "#;
+    let (demo, trace) =
+        (demo(&(captions.to_owned() + &step("for_ms = 1"))), TestViewer::new(gossip()).run.trace);
+    let title = |before: &str, after: &str| {
+        let [before, after] =
+            [before, after].map(|items| Value::from_json(&format!(r#"{{"items": {items}}}"#)).ok());
+        demo.caption(&trace, &ViewTransition { event: EventId(0), process: N2, before, after })
+            .map(|(title, _)| title)
+    };
+    assert_eq!(title("[]", r#"["a", "b"]"#).unwrap(), "n2 has a and b.");
+    assert_eq!(title("[]", r#"["b"]"#).unwrap(), r#"{"size": 1}"#);
+    assert_eq!(title(r#"["a", "b"]"#, r#"["a", "b"]"#), None);
+    assert_eq!(title("[]", r#"["c"]"#), None);
+}

@@ -1,0 +1,10 @@
+//! Tests live sessions from the page's side: a `LiveRun` that a simulator feeds, as a worker would.
+
+mod actions;
+mod demos;
+mod guide;
+mod limits;
+mod links;
+mod programs;
+mod replay;
+mod viewer;
