@@ -11,6 +11,7 @@
 
 mod api;
 mod arguments;
+mod bindings;
 mod depth;
 mod director;
 mod explain;

@@ -6,11 +6,12 @@
 //!
 //! The first class of each name stays unmangled, because printing an instance shows its class name.
 
+use crate::bindings::{ScopeBindings, bound_name, captured_name, exception_name};
 use crate::rewrite::{TextEdit, apply};
 use ruff_python_ast::visitor::{Visitor, walk_except_handler, walk_expr, walk_pattern, walk_stmt};
 use ruff_python_ast::{
-    Alias, Comprehension, ExceptHandler, Expr, ExprContext, Identifier, ModModule, Parameters, Pattern, Stmt,
-    StmtClassDef, StmtFunctionDef,
+    Alias, ExceptHandler, Expr, ExprContext, Identifier, ModModule, Parameters, Pattern, Stmt, StmtClassDef,
+    StmtFunctionDef,
 };
 use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
@@ -44,8 +45,7 @@ impl FileNamespace {
     /// Collects a file's top-level names. `classes` accumulates the unmangled class names of all files so
     /// far.
     pub fn of(module: &ModModule, file_index: usize, classes: &mut BTreeSet<String>) -> Self {
-        let mut top = TopLevelBindings::default();
-        top.visit_body(&module.body);
+        let mut top = ScopeBindings::of(&module.body);
         top.bound.append(&mut top.globals);
         let unmangled_classes = top.classes.into_iter().filter(|name| classes.insert(name.clone())).collect();
         Self { marker_count: file_index + 1, bound: top.bound, unmangled_classes }
@@ -99,102 +99,6 @@ pub fn mangle<'a>(
         Some(missing) => Err(missing),
         None => Ok(apply(text, mangler.edits)),
     }
-}
-
-/// Collects the names that are bound at the top level or declared `global` in functions.
-#[derive(Default)]
-struct TopLevelBindings {
-    bound: BTreeSet<String>,
-    classes: BTreeSet<String>,
-    globals: BTreeSet<String>,
-    /// The number of enclosing functions and classes.
-    depth: usize,
-}
-
-impl TopLevelBindings {
-    fn bind(&mut self, name: &str) {
-        // All files share the prelude's names.
-        if self.depth == 0 && !name.starts_with("_sim_") {
-            self.bound.insert(name.to_owned());
-        }
-    }
-
-    fn visit_nested(&mut self, body: &[Stmt]) {
-        self.depth += 1;
-        for stmt in body {
-            self.visit_stmt(stmt);
-        }
-        self.depth -= 1;
-    }
-}
-
-impl<'a> Visitor<'a> for TopLevelBindings {
-    fn visit_stmt(&mut self, stmt: &'a Stmt) {
-        match stmt {
-            Stmt::FunctionDef(function) => {
-                self.bind(&function.name);
-                self.visit_nested(&function.body);
-            }
-            Stmt::ClassDef(class) => {
-                self.bind(&class.name);
-                if self.depth == 0 {
-                    self.classes.insert(class.name.to_string());
-                }
-                self.visit_nested(&class.body);
-            }
-            Stmt::Global(global) => self.globals.extend(global.names.iter().map(ToString::to_string)),
-            _ => walk_stmt(self, stmt),
-        }
-    }
-
-    fn visit_annotation(&mut self, _: &'a Expr) {}
-
-    fn visit_expr(&mut self, expr: &'a Expr) {
-        match expr {
-            Expr::Name(name) if name.ctx == ExprContext::Store => self.bind(&name.id),
-            Expr::Lambda(_) => {}
-            _ => walk_expr(self, expr),
-        }
-    }
-
-    fn visit_comprehension(&mut self, comprehension: &'a Comprehension) {
-        self.visit_expr(&comprehension.iter);
-        comprehension.ifs.iter().for_each(|test| self.visit_expr(test));
-    }
-
-    fn visit_except_handler(&mut self, handler: &'a ExceptHandler) {
-        exception_name(handler).into_iter().for_each(|name| self.bind(name));
-        walk_except_handler(self, handler);
-    }
-
-    fn visit_pattern(&mut self, pattern: &'a Pattern) {
-        captured_name(pattern).into_iter().for_each(|name| self.bind(name));
-        walk_pattern(self, pattern);
-    }
-
-    fn visit_alias(&mut self, alias: &'a Alias) {
-        bound_name(alias).into_iter().for_each(|name| self.bind(name));
-    }
-}
-
-const fn exception_name(handler: &ExceptHandler) -> Option<&Identifier> {
-    let ExceptHandler::ExceptHandler(handler) = handler;
-    handler.name.as_ref()
-}
-
-/// Returns the name that the pattern itself binds, ignoring its subpatterns.
-const fn captured_name(pattern: &Pattern) -> Option<&Identifier> {
-    match pattern {
-        Pattern::MatchAs(capture) => capture.name.as_ref(),
-        Pattern::MatchStar(rest) => rest.name.as_ref(),
-        Pattern::MatchMapping(mapping) => mapping.rest.as_ref(),
-        _ => None,
-    }
-}
-
-/// Returns the name that an import binds. `import a.b` can't be renamed with `as`, so it returns `None`.
-fn bound_name(alias: &Alias) -> Option<&Identifier> {
-    alias.asname.as_ref().or_else(|| Some(&alias.name).filter(|name| !name.contains(['.', '*'])))
 }
 
 /// Mangles every use of a file's top-level names. Local variables of the same name are mangled too, which is
@@ -258,7 +162,7 @@ impl<'a, 'n, F: Fn(&str) -> Option<&'n FileNamespace>> Mangler<'a, F> {
         let outer = self.members.replace(BTreeSet::new());
         for stmt in &class.body {
             self.visit_stmt(stmt);
-            let mut bound = TopLevelBindings::default();
+            let mut bound = ScopeBindings::default();
             bound.visit_stmt(stmt);
             self.members.get_or_insert_default().append(&mut bound.bound);
         }
