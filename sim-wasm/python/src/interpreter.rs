@@ -7,7 +7,7 @@ use monty::{Dump, MontyRepl, ReplProgress, ReplResolveFutures, ReplStartError, S
 use monty_types::{
     CallArgs, CompileOptions, DateTimeSource, ExcType, ExtFunctionResult, MontyException, MontyObject,
     NameLookupResult, OsFunctionCall, OsPolicy, PrintWriter, RandomSeed, RandomStart, ResourceLimits,
-    ResourceTracker, SleepMode,
+    ResourceTracker, SleepMode, TimeCaller,
 };
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -38,6 +38,9 @@ pub trait Host {
 
     /// Returns the wall clock time in microseconds since 1970.
     fn wall_clock(&self) -> u64;
+
+    /// Returns the time behind `now()` in microseconds. It never jumps.
+    fn monotonic_clock(&self) -> u64;
 
     fn print(&mut self, line: String);
 
@@ -323,13 +326,18 @@ fn look_up_name(name: &str) -> NameLookupResult {
     }
 }
 
+fn read_seconds(caller: TimeCaller, host: &dyn Host) -> MontyObject {
+    use TimeCaller::{Monotonic, MonotonicNs, PerfCounter, PerfCounterNs};
+    let is_monotonic = matches!(caller, Monotonic | MonotonicNs | PerfCounter | PerfCounterNs);
+    let microseconds = if is_monotonic { host.monotonic_clock() } else { host.wall_clock() };
+    MontyObject::float(microseconds as f64 / 1_000_000.0)
+}
+
 fn os_call(id: u32, call: &OsFunctionCall, host: &mut dyn Host) -> ExtFunctionResult {
     let raise =
         |kind, message: &str| ExtFunctionResult::Error(MontyException::new(kind, Some(message.to_owned())));
     match call {
-        OsFunctionCall::Time(_) => {
-            ExtFunctionResult::Return(MontyObject::float(host.wall_clock() as f64 / 1_000_000.0))
-        }
+        OsFunctionCall::Time(caller) => ExtFunctionResult::Return(read_seconds(*caller, host)),
         OsFunctionCall::AsyncSleep(duration) => {
             let ms = u64::try_from(duration.as_millis()).unwrap_or(u64::MAX).min(1 << 40);
             let mut args = CallArgs::new();

@@ -43,6 +43,10 @@ impl Host for DirectorHost<'_> {
         response.unwrap_or_else(|(kind, message)| HostResponse::Raise(kind, message))
     }
 
+    fn monotonic_clock(&self) -> u64 {
+        self.world.now().0
+    }
+
     fn wall_clock(&self) -> u64 {
         (self.world.epoch() + self.world.now()).0
     }

@@ -72,6 +72,10 @@ impl Host for NodeHost<'_> {
         result.unwrap_or_else(|(kind, message)| HostResponse::Raise(kind, message))
     }
 
+    fn monotonic_clock(&self) -> u64 {
+        self.now.0
+    }
+
     fn wall_clock(&self) -> u64 {
         self.clock.0
     }
