@@ -5,7 +5,7 @@
 
 use engine::Limits;
 use monty_types::unstable::{MontyNode, node};
-use monty_types::{MontyObject, ObjectRef};
+use monty_types::{ExcType, MontyObject, ObjectRef};
 use std::fmt::{self, Write as _};
 use trace::Value;
 
@@ -167,6 +167,14 @@ pub fn to_text(object: ObjectRef<'_>, chars_max: usize) -> String {
         None => text + "…",
         Some((end, _)) => format!("{}…", &text[..end]),
     }
+}
+
+/// Works like [`to_text`], but shows only the message of an exception, as `print` does.
+pub fn to_printed_text(object: ObjectRef<'_>, chars_max: usize) -> String {
+    let MontyNode::Exception { exc_type, arg } = node(object) else { return to_text(object, chars_max) };
+    let message = MontyObject::string(arg.as_deref().unwrap_or_default());
+    let text = to_text(message.as_ref(), chars_max);
+    if *exc_type == ExcType::KeyError && arg.is_some() { format!("'{text}'") } else { text }
 }
 
 /// A string whose writes fail once it reaches `bytes_max`.

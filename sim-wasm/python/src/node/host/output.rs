@@ -27,7 +27,7 @@ impl NodeHost<'_> {
         for part in raw_args.args().take(LINE_CHARS_MAX) {
             let remaining = LINE_CHARS_MAX.saturating_sub(line.len());
             line.push_str(if line.is_empty() { "" } else { " " });
-            line.push_str(&values::to_text(part, remaining));
+            line.push_str(&values::to_printed_text(part, remaining));
         }
         self.effects.push(Effect::Log(line));
         Ok(HostResponse::none())
