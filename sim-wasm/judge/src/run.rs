@@ -37,11 +37,13 @@ pub(crate) fn build_engine(
 ) -> Result<Engine<ScriptDirector>, Vec<Diagnostic>> {
     let single_error = |error| vec![error];
     let scenarios = Scenarios::parse(&spec.scenarios, &spec.library).map_err(single_error)?;
+    let mut world = World::new(chooser, Limits::default());
     let (scenarios, nodes) = match spec.submission {
         // No node runs the learner's program, so its errors don't matter.
         Submission::Node if matches!(spec.node_programs, NodePrograms::Module(_)) => (scenarios, None),
         Submission::Node => {
             let program = NodeProgram::new(&spec.given, &spec.replaced, program).map_err(single_error)?;
+            program.ignored_methods().for_each(|note| world.diagnose(note));
             (scenarios, Some(ScriptNodes::new(program)))
         }
         Submission::FaultSchedule => (
@@ -51,7 +53,7 @@ pub(crate) fn build_engine(
     };
     let programs = Box::new(TaskPrograms::new(nodes, spec));
     let director = ScriptDirector::new(scenarios, scenario, programs);
-    Ok(Engine::new(World::new(chooser, Limits::default()), director))
+    Ok(Engine::new(world, director))
 }
 
 pub(crate) fn build_report(

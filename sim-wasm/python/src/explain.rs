@@ -180,7 +180,7 @@ fn advice(exception: &MontyException, origin: Origin, given_file: Option<&str>) 
 }
 
 fn modules() -> Vec<&'static str> {
-    monty::builtin_module_names().to_vec()
+    crate::polyfill::module_names()
 }
 
 /// Returns advice for common mistakes with `await`, views and limits.

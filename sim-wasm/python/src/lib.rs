@@ -3,6 +3,7 @@
 //!
 //! - `program` combines the files of a node's program.
 //! - `source` parses and rewrites a file before it runs.
+//! - `polyfill` supplies parts of Python that the interpreter lacks.
 //! - `interpreter` suspends and resumes an interpreter.
 //! - `node` and `director` are the hosts for the two kinds of programs.
 //!
@@ -20,6 +21,7 @@ mod interpreter;
 mod mutants;
 mod node;
 mod outline;
+mod polyfill;
 mod print_buffer;
 mod program;
 mod resource_limits;

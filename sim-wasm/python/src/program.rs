@@ -7,6 +7,7 @@
 use crate::api::NODE;
 use crate::imports::Imports;
 use crate::outline::Outline;
+use crate::polyfill::{ProgramFacts, SpecialMethods};
 use crate::rewrite::{Workarounds, awaitable_names, late_bind_timers};
 use crate::source::{PythonScript, SourceText};
 use ruff_python_ast::ModModule;
@@ -67,6 +68,11 @@ impl NodeProgram {
         self.files.iter().find(|script| script.file.as_deref() == file).map_or("", |script| script.line(line))
     }
 
+    /// Returns notes about special methods that the program defines but the interpreter never calls.
+    pub fn ignored_methods(&self) -> impl Iterator<Item = Diagnostic> {
+        self.files.iter().flat_map(|file| file.notes.iter().cloned())
+    }
+
     /// Returns the top-level variables of all files.
     pub(crate) fn variables(&self) -> BTreeSet<&str> {
         self.files.iter().flat_map(|file| &file.variables).map(String::as_str).collect()
@@ -87,6 +93,8 @@ impl ParsedFiles<'_> {
         let local_names: Vec<_> =
             imports.iter().flat_map(|imports| imports.local_names.iter().cloned()).collect();
         let awaited = awaitable_names(self.modules.iter().map(|module| module.body.as_slice()), &local_names);
+        let special_methods = SpecialMethods::find(self.sources.iter().map(|source| source.text));
+        let facts = ProgramFacts::of(self.modules, special_methods);
         let with_edits = imports.into_iter().enumerate().map(|(index, imports)| {
             let (source, module) = (self.sources[index], &self.modules[index]);
             let mut edits = imports.edits.clone();
@@ -97,6 +105,7 @@ impl ParsedFiles<'_> {
             PythonScript::with_edits(
                 source,
                 module,
+                &facts,
                 imports,
                 edits,
                 &self.overridden_functions(index, replaced),

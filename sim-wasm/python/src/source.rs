@@ -5,6 +5,7 @@
 use crate::api::{self, Export};
 use crate::imports::Imports;
 use crate::outline::assigned_names;
+use crate::polyfill::{self, LibraryFiles, ProgramFacts, SpecialMethods};
 use crate::rewrite::{LoopInstrumenter, TextEdit, Workarounds, apply, awaitable_names, blank_out};
 use ruff_python_ast::visitor::Visitor;
 use ruff_python_ast::{ModModule, Stmt};
@@ -113,21 +114,32 @@ pub struct PythonScript {
     pub(crate) imports: Vec<(String, u32)>,
     /// The imported modules of `lib`.
     pub(crate) library: BTreeSet<String>,
+    pub(crate) polyfills: LibraryFiles,
+    /// Notes about special methods that never run.
+    pub(crate) notes: Vec<Diagnostic>,
     pub(crate) origin: Origin,
 }
 
 impl PythonScript {
     /// Parses a scenario file or a library module.
-    pub fn scenarios(source: &str) -> Result<Self, Diagnostic> {
-        Self::parse(SourceText::new(source, Origin::Scenario), api::DIRECTOR)
+    pub(crate) fn scenarios(source: &str, special_methods: SpecialMethods) -> Result<Self, Diagnostic> {
+        Self::parse(SourceText::new(source, Origin::Scenario), api::DIRECTOR, special_methods)
     }
 
     /// Parses a learner's fault schedule.
     pub fn fault_schedule(source: &str) -> Result<Self, Diagnostic> {
-        Self::parse(SourceText::new(source, Origin::Program), api::FAULT_SCHEDULE)
+        Self::parse(
+            SourceText::new(source, Origin::Program),
+            api::FAULT_SCHEDULE,
+            SpecialMethods::find([source]),
+        )
     }
 
-    fn parse(source: SourceText<'_>, table: &'static [Export]) -> Result<Self, Diagnostic> {
+    fn parse(
+        source: SourceText<'_>,
+        table: &'static [Export],
+        special_methods: SpecialMethods,
+    ) -> Result<Self, Diagnostic> {
         let module = source.parse()?;
         let imports = Imports::collect(source, table, &module)?;
         let mut edits = imports.edits.clone();
@@ -135,26 +147,33 @@ impl PythonScript {
             let awaitables = awaitable_names([module.body.as_slice()], &imports.local_names);
             edits.append(&mut Workarounds::collect(source, &module.body, &awaitables));
         }
-        Ok(Self::with_edits(source, &module, imports, edits, &[]))
+        let facts = ProgramFacts::of(std::slice::from_ref(&module), special_methods);
+        Ok(Self::with_edits(source, &module, &facts, imports, edits, &[]))
     }
 
-    /// Applies the edits to a source, and blanks out the `omitted` ranges.
+    /// Applies the edits and the polyfills to a source, and blanks out the `omitted` ranges.
     pub(crate) fn with_edits(
         source: SourceText<'_>,
         module: &ModModule,
+        facts: &ProgramFacts,
         imports: Imports<'_>,
-        edits: Vec<TextEdit>,
+        mut edits: Vec<TextEdit>,
         omitted: &[TextRange],
     ) -> Self {
         let imported: BTreeSet<&str> = imports.names.iter().map(|(name, _)| name.as_str()).collect();
         let mut variables: Vec<String> = assigned_names(&module.body).into_iter().collect();
         variables.retain(|name| !imported.contains(name.as_str()));
+        let (polyfill_edits, notes) = polyfill::collect(source, module, facts);
+        edits.extend(polyfill_edits);
         let mut instrumenter = LoopInstrumenter::new(source);
         instrumenter.visit_body(&module.body);
         instrumenter.edits.extend(edits.iter().cloned());
+        let text = apply(source.text, blank_out(source.text, omitted, edits));
         Self {
             file: source.file.map(Into::into),
-            text: apply(source.text, blank_out(source.text, omitted, edits)).into(),
+            polyfills: LibraryFiles::used_by(&text),
+            notes,
+            text: text.into(),
             instrumented_text: apply(source.text, blank_out(source.text, omitted, instrumenter.edits)).into(),
             original: source.text.into(),
             variables,

@@ -191,6 +191,8 @@ pub fn start(
 ) -> Result<(Interpreter, String), (MontyException, String)> {
     let mut interpreter = Interpreter::new(seed, TimeLimit::LEARNER_CODE);
     let mut file = String::new();
+    script.notes.iter().for_each(|note| host.world.diagnose(note.clone()));
+    crate::polyfill::load([script], &mut interpreter, host).map_err(|exception| (exception, file.clone()))?;
     let sources = [PRELUDE, generated_prelude(), &script.text];
     for text in sources {
         file = interpreter.next_script_name();

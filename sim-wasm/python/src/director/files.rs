@@ -4,6 +4,7 @@
 use super::mangling::{self, FileNamespace, MissingName, demangle, markers_before};
 use super::script::explain_exception;
 use crate::explain::shorten_line;
+use crate::polyfill::SpecialMethods;
 use crate::source::{PythonScript, SourceText};
 use monty_types::MontyException;
 use std::collections::BTreeSet;
@@ -23,15 +24,18 @@ struct ScenarioFile {
 impl ScenarioFiles {
     /// Parses the source and its imports. `library` holds the name and text of each importable module.
     pub fn parse(source: &str, library: &[(String, String)]) -> Result<Self, Diagnostic> {
-        let mut resolver = ImportResolver { library, files: Vec::new(), import_stack: Vec::new() };
+        let special_methods =
+            SpecialMethods::find(library.iter().map(|(_, text)| text.as_str()).chain([source]));
+        let mut resolver =
+            ImportResolver { library, special_methods, files: Vec::new(), import_stack: Vec::new() };
         resolver.add(None, source)?;
         mangle_files(&mut resolver.files)?;
         Ok(Self(resolver.files))
     }
 
-    /// Returns the rewritten texts in load order.
-    pub fn texts(&self) -> impl Iterator<Item = &str> {
-        self.0.iter().map(|file| &*file.script.text)
+    /// Returns the scripts in load order.
+    pub fn scripts(&self) -> impl Iterator<Item = &PythonScript> {
+        self.0.iter().map(|file| &file.script)
     }
 
     /// Converts an exception to a diagnostic. `script_names` holds the traceback names of the files loaded so
@@ -93,6 +97,7 @@ fn import_frame(module: &str, script: &PythonScript) -> Option<TracebackFrame> {
 
 struct ImportResolver<'a> {
     library: &'a [(String, String)],
+    special_methods: SpecialMethods,
     files: Vec<ScenarioFile>,
     /// The modules that are being resolved, each imported by the previous one. A repeat means an import
     /// cycle.
@@ -101,7 +106,8 @@ struct ImportResolver<'a> {
 
 impl ImportResolver<'_> {
     fn add(&mut self, module: Option<&str>, text: &str) -> Result<(), Diagnostic> {
-        let script = PythonScript::scenarios(text).map_err(|error| locate_in_module(error, module))?;
+        let script = PythonScript::scenarios(text, self.special_methods)
+            .map_err(|error| locate_in_module(error, module))?;
         for name in &script.library {
             self.import(name).map_err(|mut error| {
                 // The outermost import wins, so the diagnostic shows the scenario's own line.

@@ -71,9 +71,11 @@ impl Scenarios {
     ) -> Result<(), MontyException> {
         interpreter.feed(PRELUDE, host)?;
         interpreter.feed(generated_prelude(), host)?;
-        self.files.texts().try_for_each(|text| {
+        crate::polyfill::load(self.files.scripts(), interpreter, host)?;
+        self.files.scripts().try_for_each(|script| {
+            script.notes.iter().for_each(|note| host.world.diagnose(note.clone()));
             script_names.push(interpreter.next_script_name());
-            interpreter.feed(text, host)
+            interpreter.feed(&script.text, host)
         })
     }
 }

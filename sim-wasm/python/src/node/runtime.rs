@@ -57,6 +57,7 @@ impl NodeRuntime {
         context: &mut Context<'_>,
     ) -> Result<(), MontyException> {
         self.feed(&PRELUDE, context)?;
+        crate::polyfill::load(&program.files, &mut self.interpreter, &mut host(&mut self.state, context))?;
         for file in &program.files {
             let name = self.interpreter.next_script_name();
             self.script_names.push(name.clone());

@@ -69,6 +69,7 @@ const fn may_follow_semicolon(stmt: &Stmt) -> bool {
             | Stmt::AugAssign(_)
             | Stmt::AnnAssign(_)
             | Stmt::Return(_)
+            | Stmt::Delete(_)
             | Stmt::Pass(_)
             | Stmt::Break(_)
             | Stmt::Continue(_)

@@ -159,13 +159,5 @@ pub const OUTPUT: ApiSection = ApiSection {
     ],
 };
 
-pub const PYTHON: ApiSection = ApiSection {
-    title: "Python's own modules",
-    description: "You can `import` `random`, `hashlib`, `base64`, `json`, `math`, `bisect`, `collections`, `itertools` and \
-           others. Of `asyncio` there is only `gather`, without keyword arguments; it raises as soon as one of its calls \
-           raises. `random` has its own seed in each incarnation of a node, and the same run draws the same numbers. `hash` \
-           of text, bytes and tuples of them differs between incarnations, as in real Python. If nodes must agree on a \
-           hash, or if it must outlive a crash, use `hashlib` or `crypto.sha256`. `math` uses the machine's floats, whose \
-           last digit can differ between machines, so don't base messages or decisions on it.",
-    entries: &[],
-};
+pub const PYTHON: ApiSection =
+    ApiSection { title: "Python", description: include_str!("python.md").trim_ascii_end(), entries: &[] };

@@ -1,0 +1,90 @@
+//! Redirects a built-in function to the library, but only where the interpreter's own version falls short.
+//! The library's version has the same name with a trailing underscore.
+
+use super::Polyfiller;
+use super::library::PREFIX;
+use ruff_python_ast::helpers::any_over_expr;
+use ruff_python_ast::{Arguments, Expr};
+use ruff_text_size::Ranged;
+
+/// These return an iterator in CPython, but a list in the interpreter.
+const EAGER_BUILTINS: [&str; 5] = ["enumerate", "filter", "map", "reversed", "zip"];
+
+/// Built-ins that are common in keys and never call the host.
+const SELF_CONTAINED_BUILTINS: [&str; 9] =
+    ["abs", "float", "int", "len", "list", "repr", "str", "sum", "tuple"];
+
+const BUILTIN_NAMES: &str = "abs all any bin bool bytes chr complex dict divmod enumerate eval exec filter float \
+    format frozenset getattr hasattr hash hex id int isinstance iter len list locals map max min next object \
+    oct open ord pow print property range repr reversed round set setattr slice sorted str sum tuple type zip";
+
+impl Polyfiller<'_> {
+    /// `arguments` is set if the name is called.
+    pub(super) fn redirect_builtin(&mut self, expr: &Expr, arguments: Option<&Arguments>) {
+        let Some(name) = self.builtin_name(expr) else { return self.protect_loop_variable(expr) };
+        if let Some(file) = self.file_for_name(name).or_else(|| self.file_for_call(name, arguments?)) {
+            self.edits.replace(expr.range(), &format!("{PREFIX}{file}.{name}_"));
+        }
+    }
+
+    /// In `{id: 0 for id in peers}` at the top level, the interpreter would read the built-in `id`. Inside a
+    /// function it finds the variable.
+    fn protect_loop_variable(&mut self, expr: &Expr) {
+        if let Expr::Name(name) = expr
+            && name.ctx.is_load()
+            && self.scopes.is_top_level()
+            && self.scopes.binds(&name.id)
+            && BUILTIN_NAMES.split(' ').any(|builtin| name.id == builtin)
+        {
+            self.edits.replace(name.range, &format!("(lambda:{})()", name.id));
+        }
+    }
+
+    fn file_for_name(&self, name: &str) -> Option<&'static str> {
+        let special = self.facts.special_methods;
+        match name {
+            "callable" => Some("builtins"),
+            "len" if special.has_truth || special.has_enums => Some("truth"),
+            "any" | "all" | "filter" if special.has_truth => Some("truth"),
+            "sorted" | "min" | "max" if special.has_order => Some("sorting"),
+            "isinstance" if special.has_enums => Some("enum"),
+            _ => None,
+        }
+    }
+
+    fn file_for_call(&self, name: &str, arguments: &Arguments) -> Option<&'static str> {
+        match (name, &*arguments.args) {
+            ("object", []) => Some("builtins"),
+            ("round", _) if arguments.len() == 2 => Some("builtins"),
+            ("bytes", [source]) if arguments.len() == 1 && !source.is_literal_expr() => Some("builtins"),
+            ("bool", _) if self.facts.special_methods.has_truth => Some("truth"),
+            ("next", [items, ..]) if self.is_eager_iterator(items) => Some("search"),
+            ("sorted" | "min" | "max", _) if self.key_may_call_host(arguments) => Some("callbacks"),
+            ("map" | "filter", [function, _, ..]) if self.may_call_host(function) => Some("callbacks"),
+            _ => None,
+        }
+    }
+
+    fn is_eager_iterator(&self, expr: &Expr) -> bool {
+        let function = expr.as_call_expr().and_then(|call| self.builtin_name(&call.func));
+        expr.is_generator_expr() || function.is_some_and(|name| EAGER_BUILTINS.contains(&name))
+    }
+
+    pub(super) fn key_may_call_host(&self, arguments: &Arguments) -> bool {
+        arguments.find_keyword("key").is_some_and(|key| self.may_call_host(&key.value))
+    }
+
+    fn may_call_host(&self, function: &Expr) -> bool {
+        match function {
+            Expr::NoneLiteral(_) => false,
+            Expr::Lambda(lambda) => any_over_expr(&lambda.body, |part| {
+                part.as_call_expr().is_some_and(|call| !self.is_self_contained(&call.func))
+            }),
+            _ => !self.is_self_contained(function),
+        }
+    }
+
+    fn is_self_contained(&self, function: &Expr) -> bool {
+        self.builtin_name(function).is_some_and(|name| SELF_CONTAINED_BUILTINS.contains(&name))
+    }
+}

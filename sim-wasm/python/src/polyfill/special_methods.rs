@@ -1,0 +1,122 @@
+//! The interpreter ignores some special methods. If a program defines its own truth or order, its conditions
+//! or comparisons go through the library. The other ignored methods get a note.
+
+use super::Polyfiller;
+use super::scopes::for_clauses;
+use ruff_python_ast::{BoolOp, CmpOp, Expr, ExprBoolOp, ExprCompare, Stmt, StmtClassDef, UnaryOp};
+use ruff_text_size::Ranged;
+use trace::{Diagnostic, Severity};
+
+/// Special methods that never run, without their underscores, and what to do instead.
+const IGNORED_METHODS: &[(&str, &str)] = &[
+    ("ne", "Define `__eq__`: `!=` returns its opposite."),
+    ("new", "Use `__init__`, or a function that creates the object."),
+    ("format", "Define `__str__` instead."),
+    (
+        "del delattr delete get getattr getattribute reversed set set_name setattr iadd iand ifloordiv ilshift \
+         imatmul imod imul ior ipow irshift isub itruediv ixor",
+        "Give the method an ordinary name, and call it yourself.",
+    ),
+];
+
+/// The kinds of objects in a program that need help from the library.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct SpecialMethods {
+    pub(super) has_truth: bool,
+    pub(super) has_order: bool,
+    pub(super) has_enums: bool,
+}
+
+impl SpecialMethods {
+    /// Searches all files that can pass objects to each other. A mention in a comment only costs speed.
+    pub fn find<'a>(texts: impl IntoIterator<Item = &'a str>) -> Self {
+        let mut found = Self::default();
+        for text in texts {
+            let mentions = |words: &[&str]| words.iter().any(|word| text.contains(word));
+            found.has_truth |= mentions(&["__len__", "__bool__"]);
+            found.has_order |= mentions(&["__lt__", "__le__", "__gt__", "__ge__", "cmp_to_key"]);
+            found.has_enums |= mentions(&["import enum", "enum import", "enum.Enum"]);
+        }
+        found
+    }
+}
+
+impl Polyfiller<'_> {
+    pub(super) fn redirect_condition(&mut self, condition: &Expr) {
+        if self.facts.special_methods.has_truth && !condition.is_compare_expr() {
+            self.edits.wrap(condition, "truth.bool_");
+        }
+    }
+
+    pub(super) fn redirect_conditions(&mut self, stmt: &Stmt) {
+        match stmt {
+            Stmt::If(block) => {
+                self.redirect_condition(&block.test);
+                let conditions = block.elif_else_clauses.iter().filter_map(|clause| clause.test.as_ref());
+                conditions.for_each(|condition| self.redirect_condition(condition));
+            }
+            Stmt::While(block) => self.redirect_condition(&block.test),
+            Stmt::Assert(assertion) => self.redirect_condition(&assertion.test),
+            Stmt::Match(block) => {
+                let guards = block.cases.iter().filter_map(|case| case.guard.as_deref());
+                guards.for_each(|guard| self.redirect_condition(guard));
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn redirect_operators(&mut self, expr: &Expr) {
+        let special = self.facts.special_methods;
+        match expr {
+            Expr::If(choice) => self.redirect_condition(&choice.test),
+            Expr::UnaryOp(unary) if unary.op == UnaryOp::Not => self.redirect_condition(&unary.operand),
+            Expr::BoolOp(operation) if special.has_truth => self.redirect_and_or(operation),
+            Expr::Compare(comparison) if special.has_order => self.redirect_comparison(comparison),
+            _ => {
+                let conditions = for_clauses(expr).iter().flat_map(|clause| &clause.ifs);
+                conditions.for_each(|condition| self.redirect_condition(condition));
+            }
+        }
+    }
+
+    fn redirect_and_or(&mut self, operation: &ExprBoolOp) {
+        if operation.op == BoolOp::And {
+            self.edits.wrap(operation, "truth.and_result");
+        }
+        for operand in operation.values.iter().rev().skip(1) {
+            self.edits.wrap(operand, &format!("truth.{}_operand", operation.op));
+        }
+    }
+
+    /// A chain such as `a < b < c` stays as it is, and raises `TypeError` for objects.
+    fn redirect_comparison(&mut self, comparison: &ExprCompare) {
+        let ([operator], [left, _]) = (&*comparison.ops, &*comparison.operands) else { return };
+        let function = match operator {
+            CmpOp::Lt => "comparisons.lt",
+            CmpOp::LtE => "comparisons.le",
+            CmpOp::Gt => "comparisons.gt",
+            CmpOp::GtE => "comparisons.ge",
+            _ => return,
+        };
+        self.edits.wrap(comparison, function);
+        self.edits.replace_with_comma(left, operator.as_str());
+    }
+
+    /// The program still runs, because it may never need the method.
+    pub(super) fn note_ignored_methods(&mut self, class: &StmtClassDef) {
+        for method in class.body.iter().filter_map(Stmt::as_function_def_stmt) {
+            let Some(advice) = advice_if_ignored(&method.name) else { continue };
+            let (line, start) = self.source.position(method.name.start().to_usize());
+            let columns = (start, start + method.name.range().len().to_u32());
+            let message = format!("this playground's Python never calls `{}`", method.name);
+            let diagnostic = self.source.diagnostic(line, columns, message, Some(advice.to_owned()));
+            self.notes.push(Diagnostic { severity: Severity::Note, ..diagnostic });
+        }
+    }
+}
+
+fn advice_if_ignored(method: &str) -> Option<&'static str> {
+    let name = method.strip_prefix("__")?.strip_suffix("__")?;
+    let row = IGNORED_METHODS.iter().find(|(names, _)| names.split(' ').any(|ignored| ignored == name));
+    row.map(|(_, advice)| *advice)
+}
