@@ -38,6 +38,8 @@ pub const DIRECTOR: &[Export] = &[
     name("trace", "_sim_trace_object"),
     name("gather", "_sim_gather"),
     name("start", "_sim_start"),
+    name("pack", "_sim_py_numbers.pack"),
+    name("unpack", "_sim_py_numbers.unpack"),
     name("random", "_sim_random"),
     name("constant", "_sim_constant"),
     name("uniform", "_sim_uniform"),

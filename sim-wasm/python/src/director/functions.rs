@@ -225,13 +225,15 @@ mod tests {
     use super::*;
     use crate::api::ApiEntry;
 
-    const DEFINED_IN_PRELUDE: [&str; 14] = [
+    const DEFINED_IN_PRELUDE: &[&str] = &[
         "scenario",
         "constant",
         "uniform",
         "exponential",
         "gather",
         "start",
+        "pack",
+        "unpack",
         "random",
         "c.name",
         "c.rpc",

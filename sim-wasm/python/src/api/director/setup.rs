@@ -70,6 +70,18 @@ pub const SCENARIO: ApiSection = ApiSection {
             "now()",
         ),
         function(
+            "pack",
+            "(number, width)",
+            "A whole number from 0 on as `width` bytes (1 to 8), as in a node's program.",
+            "pack(len(data), 4)",
+        ),
+        function(
+            "unpack",
+            "(data)",
+            "The number that `pack` stored in these 1 to 8 bytes.",
+            "unpack(data[:4])",
+        ),
+        function(
             "gather",
             "await (*coroutines)",
             "Runs several coroutines at the same time, waits for all of them, and returns a list of their \
