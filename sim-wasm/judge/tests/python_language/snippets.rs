@@ -1,0 +1,102 @@
+//! Runs the snippets in the Python files beside this one. `## ` starts a snippet, and its `#> ` lines hold
+//! what CPython 3.14 prints. `attempt(f)` returns the result of `f()`, or the name of the exception.
+
+use crate::common::{format_diagnostics, spec};
+use trace::protocol::{GivenFile, Submission, TaskSpec};
+
+const TABLES: [&str; 3] =
+    [include_str!("language.py"), include_str!("classes.py"), include_str!("modules.py")];
+
+const HELPERS: &str = r#"
+printed = []
+def print(*values):
+    printed.append(" ".join([f"{value}" for value in values]))
+def attempt(function):
+    try:
+        return function()
+    except Exception as error:
+        return f"{error!r}".split("(")[0]
+"#;
+
+const SCENARIOS: &str = r#"
+from sim import activity, cluster, scenario, schedule, sleep
+
+@scenario("A node starts")
+async def starts():
+    cluster(nodes=1)
+    await sleep(1)
+    activity(True)
+
+@scenario("The fault schedule runs")
+async def schedules():
+    cluster(nodes=1, program="echo")
+    await schedule.run(until=10)
+    activity(True)
+"#;
+
+/// Returns a source that raises unless the snippet prints what is expected.
+fn with_assertions(snippet: &str) -> String {
+    let expected: Vec<&str> = snippet.lines().filter_map(|line| line.strip_prefix("#> ")).collect();
+    assert!(!expected.is_empty(), "{snippet}");
+    format!(
+        "{HELPERS}# {snippet}\nfor expected in {expected:?}:\n    actual = printed.pop(0)\n    \
+         assert actual == expected, f'{{actual}}, expected {{expected}}'\nassert not printed\n"
+    )
+}
+
+/// `place` returns the task and the learner's program for a source.
+fn assert_snippets_pass(scenario: &str, place: fn(String) -> (TaskSpec, String)) {
+    let failure = |snippet: &str| {
+        let (spec, program) = place(with_assertions(snippet));
+        let problem = match judge::run(&spec, &program, scenario, 1) {
+            Ok(report) if report.passed() && report.diagnostics.is_empty() => return None,
+            Ok(report) => format_diagnostics(&report.diagnostics),
+            Err(error) => format!("{error:?}\n"),
+        };
+        Some(format!("{}\n{problem}", snippet.lines().next().unwrap_or_default()))
+    };
+    let failures: String =
+        TABLES.iter().flat_map(|table| table.split("\n## ").skip(1)).filter_map(failure).collect();
+    assert!(failures.is_empty(), "{failures}");
+}
+
+#[test]
+fn in_a_node() {
+    assert_snippets_pass("starts", |source| (spec(SCENARIOS), source));
+}
+
+#[test]
+fn with_windows_line_endings() {
+    assert_snippets_pass("starts", |source| (spec(SCENARIOS), source.replace('\n', "\r\n")));
+}
+
+#[test]
+fn in_given_code() {
+    assert_snippets_pass("starts", |text| {
+        (
+            TaskSpec { given: vec![GivenFile { name: "given.py".into(), text }], ..spec(SCENARIOS) },
+            "pass".into(),
+        )
+    });
+}
+
+#[test]
+fn in_a_scenario() {
+    assert_snippets_pass("starts", |source| (spec(&(source + SCENARIOS)), "pass".into()));
+}
+
+#[test]
+fn in_a_module_of_lib() {
+    assert_snippets_pass("starts", |source| {
+        let scenarios = format!("from lib.snippet import printed{SCENARIOS}");
+        (TaskSpec { library: vec![("snippet".into(), source)], ..spec(&scenarios) }, "pass".into())
+    });
+}
+
+#[test]
+fn in_a_fault_schedule() {
+    assert_snippets_pass("schedules", |source| {
+        let spec = TaskSpec { submission: Submission::FaultSchedule, ..spec(SCENARIOS) };
+        (spec, source + "async def fault_schedule():\n    pass\n")
+    });
+}
