@@ -1,12 +1,30 @@
 //! A button that copies text to the clipboard and briefly confirms it.
+//!
+//! The clipboard API is missing on plain HTTP and denied in most frames. There the button selects the nearest
+//! `<code>` element, which must show the same text, and tries the older copy command.
 
 use super::icon::{Icon, IconKind};
 use crate::strings::task::lesson;
 use gloo::timers::callback::Timeout;
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen::prelude::*;
+use web_sys::Element;
 use yew::prelude::*;
 
 const CONFIRMATION_MS: u32 = 1_600;
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(catch, js_namespace = ["navigator", "clipboard"], js_name = writeText)]
+    fn write_clipboard(text: &str) -> Result<js_sys::Promise, JsValue>;
+    #[wasm_bindgen(js_namespace = document, js_name = execCommand)]
+    fn exec_command(command: &str) -> bool;
+    #[wasm_bindgen(js_namespace = document, js_name = getSelection)]
+    fn selection() -> Option<TextSelection>;
+
+    type TextSelection;
+    #[wasm_bindgen(method, js_name = selectAllChildren)]
+    fn select_all_children(this: &TextSelection, element: &Element);
+}
 
 #[derive(Properties, PartialEq)]
 pub struct CopyButtonProps {
@@ -17,25 +35,33 @@ pub struct CopyButtonProps {
 
 #[component]
 pub fn CopyButton(props: &CopyButtonProps) -> Html {
-    let copied = use_state(|| false);
-    let copy = {
-        let (copied, text) = (copied.clone(), props.text.clone());
-        Callback::from(move |_: MouseEvent| {
-            let (copied, text) = (copied.clone(), text.clone());
+    let caption = use_state(|| lesson::COPY);
+    let on_click =
+        use_callback((caption.setter(), props.text.clone()), |event: MouseEvent, (caption, text)| {
+            let (caption, text, button) = (caption.clone(), text.clone(), event.target_dyn_into());
             wasm_bindgen_futures::spawn_local(async move {
-                let Some(window) = web_sys::window() else { return };
-                // If the browser denies clipboard access, the user can still select the text.
-                if JsFuture::from(window.navigator().clipboard().write_text(&text)).await.is_ok() {
-                    copied.set(true);
-                    Timeout::new(CONFIRMATION_MS, move || copied.set(false)).forget();
-                }
+                caption.set(if copy(&text, button).await { lesson::COPIED } else { lesson::COPY_BY_HAND });
+                Timeout::new(CONFIRMATION_MS, move || caption.set(lesson::COPY)).forget();
             });
-        })
-    };
-    let caption = if *copied { lesson::COPIED } else { lesson::COPY };
+        });
+    let icon = if *caption == lesson::COPIED { IconKind::Pass } else { IconKind::Copy };
     html! {
-        <button type="button" class="button is-quiet is-small" aria-label={props.label.clone()} onclick={copy}>
-            <Icon icon={if *copied { IconKind::Pass } else { IconKind::Copy }} /><span>{ caption }</span>
+        <button type="button" class="button is-quiet is-small" aria-label={props.label.clone()} onclick={on_click}>
+            <Icon {icon} /><span>{ *caption }</span>
         </button>
     }
+}
+
+/// Returns whether the text is on the clipboard.
+async fn copy(text: &str, button: Option<Element>) -> bool {
+    if let Ok(promise) = write_clipboard(text)
+        && wasm_bindgen_futures::JsFuture::from(promise).await.is_ok()
+    {
+        return true;
+    }
+    let mut ancestors = std::iter::successors(button, |element| element.parent_element());
+    let code = ancestors.find_map(|element| element.query_selector("code").ok().flatten());
+    let (Some(selection), Some(code)) = (selection(), code) else { return false };
+    selection.select_all_children(&code);
+    exec_command("copy")
 }

@@ -29,6 +29,7 @@ pub mod lesson {
     pub const SOLUTION_CONFIRM: &str = "Show the solution";
     pub const SOLUTION_APPLY: &str = "Replace my code with this solution";
     pub const COPIED: &str = "Copied";
+    pub const COPY_BY_HAND: &str = "Press Ctrl+C";
     pub const COPY: &str = "Copy";
 
     pub fn hint(number: usize, total: usize) -> String {
@@ -55,8 +56,9 @@ pub mod editor {
     pub const RESET_TITLE: &str = "Replace your code with the starter code. You can undo this.";
     pub const RESET_DONE: &str =
         "Your code was replaced with the starter code. Press Ctrl+Z in the editor to get it back.";
-    pub const SAVED: &str = "Saved in this browser";
-    pub const NOT_SAVED: &str = "Couldn't save your code in this browser. Copy it before you close the page.";
+    pub const SAVED: &str = "Saved in this browser only";
+    pub const NOT_SAVED: &str = "Couldn't save your code, because this browser's storage is full or blocked. \
+        Save it to a file or copy it before you close the page.";
 
     pub fn given_label(file: &str) -> String {
         format!("{file}, given code. Press Escape and then Tab to leave the editor.")
