@@ -1,7 +1,7 @@
 //! The root component, which provides the shared services and the router.
 
 use crate::content::CourseLoader;
-use crate::hooks::{Theme, use_theme_root};
+use crate::hooks::{Theme, use_theme_root, use_unload_warning};
 use crate::pages::{Home, NotFound, TaskPage, TrackPage};
 use crate::route::Route;
 use crate::services::AppServices;
@@ -14,6 +14,7 @@ pub fn App() -> Html {
     let services =
         use_memo((), |()| AppServices { supervisor: Supervisor::new(), content: CourseLoader::default() });
     let theme = use_theme_root();
+    use_unload_warning();
     html! {
         <ContextProvider<AppServices> context={(*services).clone()}>
             <ContextProvider<Theme> context={theme}>

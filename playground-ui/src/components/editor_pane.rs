@@ -1,8 +1,10 @@
 //! The editor pane, with a tab for the learner's program and one for each given file.
 
+use super::backup::BackupLink;
 use super::editor::Editor;
 use super::functions::FunctionList;
 use super::icon::{Icon, IconKind};
+use super::versions::SavedVersions;
 use crate::editor::{EditorEvent, EditorHandle, EditorMark};
 use crate::hooks::Theme;
 use crate::state::{EditorNotice, TaskAction};
@@ -58,7 +60,7 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
                         on_event={on_given_event(props, &file.text)} />
                 </div>
             }
-            { status_line(props) }
+            <EditorFooter key="footer" ..props.clone() />
         </section>
     }
 }
@@ -133,12 +135,24 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
     }
 }
 
-fn status_line(props: &EditorPaneProps) -> Html {
-    let (class, message) = match props.notice {
-        _ if props.file.is_some() => ("editor-status", texts::GIVEN_TITLE),
-        Some(EditorNotice::Reset) => ("editor-status", texts::RESET_DONE),
-        None if props.saved => ("editor-status", texts::SAVED),
-        None => ("editor-status is-unsaved", texts::NOT_SAVED),
+#[component]
+fn EditorFooter(props: &EditorPaneProps) -> Html {
+    let EditorPaneProps { task, program, editor, on_action, .. } = props;
+    let message = match props.notice {
+        _ if !props.saved => texts::NOT_SAVED,
+        _ if props.file.is_some() => texts::GIVEN_TITLE,
+        Some(EditorNotice::Reset) => texts::RESET_DONE,
+        None => texts::SAVED,
     };
-    html! { <div key="status" {class} role="status" data-test="editor-remark"><span>{ message }</span></div> }
+    html! {
+        <>
+            <SavedVersions {task} {program} editor={editor.clone()} {on_action} />
+            <div class={classes!("editor-status", (!props.saved).then_some("is-unsaved"))}>
+                <span role="status" data-test="editor-remark">{ message }</span>
+                <BackupLink />
+            </div>
+            // The editor renders only the visible lines, so the print styles show this copy instead.
+            <div class="printed-program" data-title={texts::TITLE} data-text={program} />
+        </>
+    }
 }

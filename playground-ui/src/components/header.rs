@@ -1,5 +1,6 @@
-//! The header of every page, with navigation, the theme switch and help.
+//! The header of every page, with navigation, the theme switch, backups and help.
 
+use super::backup::BackupMenu;
 use super::help::Help;
 use super::icon::{Icon, IconKind};
 use crate::hooks::{Theme, ThemeChoice};
@@ -38,6 +39,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             </Link<Route>>
             <div class="bar-middle">{ props.children.clone() }</div>
             <ThemeSwitch />
+            <BackupMenu />
             <button type="button" class="button is-quiet is-square" aria-label={common::HELP} title={common::HELP}
                 data-test="help-button" onclick={open}>
                 <Icon icon={IconKind::Help} />

@@ -26,6 +26,7 @@ pub enum IconKind {
     Book,
     Reset,
     Copy,
+    Download,
     Eye,
     Pin,
 }
@@ -62,6 +63,7 @@ impl IconKind {
             }
             Self::Reset => "M3.500 8a4.500 4.500 0 1 0 1.400-3.300M3.500 2.500v3h3",
             Self::Copy => "M5.500 5.500h7v8h-7zM3.500 10.500v-8h7",
+            Self::Download => "M8 2.5v7.5M5 7l3 3 3-3M2.5 10.5v3h11v-3",
             Self::Eye => {
                 "M1.800 8S4 3.800 8 3.800 14.200 8 14.200 8 12 12.200 8 12.200 1.800 8 1.800 8zM8 6.300a1.700 1.700 0 1 0 0 3.400 1.700 1.700 0 0 0 0-3.400"
             }

@@ -1,6 +1,7 @@
 //! The components that pages are built from. They render their properties and report input through callbacks.
 //! They never fetch content or start runs, and they get only the part of the page's state that they show.
 
+mod backup;
 mod check;
 mod code;
 mod copy;
@@ -34,6 +35,7 @@ mod sources;
 mod splitter;
 mod statistics;
 mod tradeoff;
+mod versions;
 
 pub use editor_pane::EditorPane;
 pub use header::Header;

@@ -1,7 +1,7 @@
 //! The home page, which lists all tasks with the learner's progress.
 
 use crate::components::{Header, Icon, IconKind, Notice, NoticeLevel};
-use crate::hooks::{FetchState, HEADING_ID, use_course, use_page};
+use crate::hooks::{FetchState, HEADING_ID, use_course, use_page, use_storage_revision};
 use crate::route::Route;
 use crate::store::{self, TaskProgress};
 use crate::strings::{self, common, home as texts};
@@ -69,6 +69,7 @@ fn progress_of(track: &TrackCard, task: &TaskCard) -> TaskProgress {
 /// Links to the first unsolved task.
 #[component]
 fn NextStep(props: &CourseProps) -> Html {
+    use_storage_revision();
     let tasks =
         props.course.tracks.iter().flat_map(|track| track.tasks.iter().map(move |task| (track, task)));
     let tasks: Vec<_> = tasks.map(|(track, task)| (track, task, progress_of(track, task))).collect();
@@ -118,6 +119,7 @@ struct TrackRowProps {
 
 #[component]
 fn TrackRow(props: &TrackRowProps) -> Html {
+    use_storage_revision();
     let track = &props.track;
     let progress: Vec<TaskProgress> = track.tasks.iter().map(|task| progress_of(track, task)).collect();
     let solved = progress.iter().filter(|progress| progress.is_solved()).count();

@@ -4,7 +4,7 @@
 use super::NotFound;
 use super::home::TaskRow;
 use crate::components::{Header, Notice, NoticeLevel, SourceList};
-use crate::hooks::{FetchState, HEADING_ID, use_page, use_track};
+use crate::hooks::{FetchState, HEADING_ID, use_page, use_storage_revision, use_track};
 use crate::route::Route;
 use crate::store::TaskProgress;
 use crate::strings::{common, home, not_found, task, track as texts};
@@ -54,6 +54,7 @@ struct TrackContentProps {
 
 #[component]
 fn TrackContent(props: &TrackContentProps) -> Html {
+    use_storage_revision();
     let track = &props.track;
     use_page(&track.card.title);
     let progress = |card: &TaskCard| {

@@ -1,5 +1,6 @@
 //! The records in local storage. Their field names are part of the saved JSON format.
 
+use super::local;
 use serde::{Deserialize, Serialize};
 
 /// A learner's program for a task.
@@ -9,6 +10,16 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Draft {
     pub text: String,
+}
+
+impl Draft {
+    pub(super) fn key(task: &str) -> String {
+        format!("draft:{task}")
+    }
+
+    pub fn load(task: &str) -> Option<Self> {
+        local::read(&Self::key(task))
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -23,6 +34,26 @@ pub struct TaskProgress {
 }
 
 impl TaskProgress {
+    fn key(task: &str) -> String {
+        format!("progress:{task}")
+    }
+
+    pub fn load(task: &str) -> Option<Self> {
+        let key = Self::key(task);
+        local::read(&key).into_iter().chain(local::read_shadowed(&key)).reduce(Self::merge)
+    }
+
+    /// Adds to the stored progress, because another tab may have got further.
+    pub fn save(self, task: &str) {
+        if self != Self::default() {
+            local::write(&Self::key(task), &self.merge(Self::load(task).unwrap_or_default()));
+        }
+    }
+
+    fn merge(self, other: Self) -> Self {
+        Self { seeds: self.seeds.max(other.seeds), tried: self.tried || other.tried }
+    }
+
     pub const fn is_solved(self) -> bool {
         self.seeds > 0
     }

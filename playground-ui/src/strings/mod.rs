@@ -2,6 +2,7 @@
 //! thing: node, client, message, request, response, function, scenario, check, seed, run.
 
 pub mod events;
+pub mod saving;
 pub mod task;
 
 pub const NAME: &str = "Netsplit";
@@ -19,7 +20,7 @@ pub mod common {
     pub const RETRY: &str = "Try again";
     pub const RELOAD: &str = "Reload the page";
     pub const STORAGE_BLOCKED: &str = "This browser doesn't let the page save anything. Your programs and \
-        your progress are lost when you close the page, so copy the code that you want to keep.";
+        your progress are lost when you close the page, so save them to a file with the button at the top.";
 }
 
 pub mod home {

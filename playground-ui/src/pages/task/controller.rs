@@ -1,5 +1,6 @@
 //! The controller of the task page. It connects the page's state to the supervisor and to local storage.
 
+use crate::hooks::use_storage_revision;
 use crate::services::AppServices;
 use crate::state::{Inspection, RunViewAction, SEEDS_PER_RUN, TaskAction, TaskState};
 use crate::store::{Draft, TaskProgress};
@@ -44,7 +45,7 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
     };
     let jobs = use_mut_ref(SubmittedJobs::default);
     use_scenario_list(task, supervisor.clone(), state.dispatcher(), Rc::clone(&jobs));
-    use_autosave(task, &state);
+    use_saved_progress(task, state.progress);
     let run = run_callback(task, supervisor.clone(), &state, &jobs);
     let stop = {
         let (supervisor, jobs) = (supervisor.clone(), Rc::clone(&jobs));
@@ -103,23 +104,11 @@ fn request_scenario_list(
     supervisor.submit(&Request::List { spec }, on_update)
 }
 
-/// Saves the draft and the progress whenever they change.
+/// Saves the progress when it changes, and again if the storage was cleared. The editor pane saves the program.
 #[hook]
-fn use_autosave(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
-    let (id, dispatch) = (task.id.clone(), state.dispatcher());
-    let is_first_render = use_mut_ref(|| true);
-    use_effect_with(state.draft.clone(), move |draft| {
-        // The initial draft was just loaded, so it doesn't need saving.
-        if !is_first_render.replace(false) {
-            dispatch.dispatch(TaskAction::Saved(draft.save(&id)));
-        }
-    });
-    let id = task.id.clone();
-    use_effect_with(state.progress, move |progress| {
-        if *progress != TaskProgress::default() {
-            progress.save(&id);
-        }
-    });
+fn use_saved_progress(task: &Task, progress: TaskProgress) {
+    let (id, revision) = (task.id.clone(), use_storage_revision());
+    use_effect_with((progress, revision), move |(progress, _)| progress.save(&id));
 }
 
 fn run_callback(

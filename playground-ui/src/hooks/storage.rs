@@ -1,0 +1,61 @@
+//! Tells components when the stored work may have changed, and warns before unsaved work is lost.
+
+use crate::store;
+use gloo::events::{EventListener, EventListenerOptions};
+use yew::prelude::*;
+
+const IMPORT_EVENT: &str = "netsplit-imported";
+
+/// Tells the components of this tab that a backup was imported. The browser tells only the other tabs.
+pub fn announce_import() {
+    if let (Some(window), Ok(event)) = (web_sys::window(), Event::new(IMPORT_EVENT)) {
+        // If this fails, the imported work appears after the next navigation.
+        let _ = window.dispatch_event(&event);
+    }
+}
+
+/// Returns a number that grows whenever the stored work may have changed from outside. Clearing the site's
+/// data fires no event, but the window gets the focus back afterwards.
+#[hook]
+pub fn use_storage_revision() -> u32 {
+    use_event_count(&["storage", "focus", IMPORT_EVENT])
+}
+
+#[hook]
+pub fn use_import_count() -> u32 {
+    use_event_count(&[IMPORT_EVENT])
+}
+
+#[hook]
+fn use_event_count(events: &'static [&'static str]) -> u32 {
+    let (count, render) = (use_mut_ref(|| 0), use_force_update());
+    let current = *count.borrow();
+    use_effect_with((), move |()| {
+        let listen = |event: &&'static str| {
+            let (count, render, window) = (count.clone(), render.clone(), web_sys::window()?);
+            Some(EventListener::new(&window, *event, move |_| {
+                *count.borrow_mut() += 1;
+                render.force_update();
+            }))
+        };
+        let listeners: Vec<_> = events.iter().map(listen).collect();
+        move || drop(listeners)
+    });
+    current
+}
+
+/// Makes the browser ask before it closes a page whose work exists only in memory.
+#[hook]
+pub fn use_unload_warning() {
+    use_effect_with((), |()| {
+        let options = EventListenerOptions::enable_prevent_default();
+        let listener = web_sys::window().map(|window| {
+            EventListener::new_with_options(&window, "beforeunload", options, |event| {
+                if store::has_unsaved_work() {
+                    event.prevent_default();
+                }
+            })
+        });
+        move || drop(listener)
+    });
+}

@@ -1,0 +1,93 @@
+//! A JSON file with all programs and progress. Importing it only adds to what the browser has.
+
+use super::{DraftVersions, TaskProgress, local};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+const FORMAT: &str = "netsplit-backup";
+/// Increase this if an older page would lose something when it reads the new format.
+const VERSION: u32 = 1;
+
+#[derive(Serialize, Deserialize)]
+pub struct Backup {
+    format: String,
+    version: u32,
+    /// Tasks that this site doesn't have are kept too, because another copy of Netsplit may have them.
+    tasks: BTreeMap<String, TaskBackup>,
+}
+
+/// The fields that every version of the format has.
+#[derive(Deserialize)]
+struct BackupHeader {
+    format: String,
+    version: u32,
+}
+
+#[derive(PartialEq, Default, Serialize, Deserialize)]
+#[serde(default)]
+struct TaskBackup {
+    program: DraftVersions,
+    progress: TaskProgress,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum BackupError {
+    Unreadable,
+    WrongFormat,
+    NewerVersion,
+    Damaged { line: usize },
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct ImportSummary {
+    /// The number of tasks for which the file had something new.
+    pub changed: usize,
+    /// The tasks whose program got another version.
+    pub conflicts: Vec<String>,
+}
+
+impl TaskBackup {
+    fn load(task: &str) -> Self {
+        Self { program: DraftVersions::load(task), progress: TaskProgress::load(task).unwrap_or_default() }
+    }
+}
+
+impl Backup {
+    /// Returns the text of the file, which the caller must hand to the learner.
+    pub fn export() -> String {
+        let tasks = local::tasks().into_iter().map(|task| (task.clone(), TaskBackup::load(&task)));
+        let tasks = tasks.filter(|(_, backup)| *backup != TaskBackup::default()).collect();
+        local::mark_backed_up();
+        let backup = Self { format: FORMAT.to_owned(), version: VERSION, tasks };
+        serde_json::to_string_pretty(&backup).unwrap_or_default() + "\n"
+    }
+
+    pub fn parse(text: &str) -> Result<Self, BackupError> {
+        let damaged = |error: serde_json::Error| BackupError::Damaged { line: error.line() };
+        match serde_json::from_str::<BackupHeader>(text) {
+            Ok(header) if header.format != FORMAT => Err(BackupError::WrongFormat),
+            Ok(header) if header.version > VERSION => Err(BackupError::NewerVersion),
+            Ok(_) => serde_json::from_str(text).map_err(damaged),
+            Err(error) if text.contains(FORMAT) => Err(damaged(error)),
+            Err(_) => Err(BackupError::WrongFormat),
+        }
+    }
+
+    pub fn import(&self) -> ImportSummary {
+        let mut summary = ImportSummary::default();
+        for (task, backup) in &self.tasks {
+            let before = TaskBackup::load(task);
+            DraftVersions::update(task, |versions| {
+                // The editor converts line endings, which would make the same program look like another one.
+                backup.program.iter().for_each(|text| versions.keep(&text.replace("\r\n", "\n")));
+            });
+            backup.progress.save(task);
+            let after = TaskBackup::load(task);
+            summary.changed += usize::from(after != before);
+            if after.program.others != before.program.others {
+                summary.conflicts.push(task.clone());
+            }
+        }
+        summary
+    }
+}

@@ -1,0 +1,106 @@
+//! The browser's local storage, which can be blocked, full or corrupt.
+//!
+//! A record that can't be stored stays in memory, so that the learner can still change tasks and save a
+//! backup. An unreadable record is moved to another key instead of being overwritten.
+
+use serde::{Serialize, de::DeserializeOwned};
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use web_sys::Storage;
+
+/// Increase the version when a record format changes, so that old records keep their keys. The prefix is
+/// needed because all sites on one origin share the storage.
+const NAMESPACE: &str = "netsplit:1:";
+
+#[derive(Clone)]
+struct UnsavedRecord {
+    text: String,
+    /// What the storage held when the write failed.
+    stored: Option<String>,
+    is_backed_up: bool,
+}
+
+thread_local! {
+    static UNSAVED: RefCell<BTreeMap<String, UnsavedRecord>> = RefCell::default();
+}
+
+fn storage() -> Option<Storage> {
+    web_sys::window()?.local_storage().ok().flatten()
+}
+
+fn unsaved(key: &str) -> Option<UnsavedRecord> {
+    UNSAVED.with_borrow(|records| records.get(key).cloned())
+}
+
+pub fn read_text(key: &str) -> Option<String> {
+    storage()?.get_item(&format!("{NAMESPACE}{key}")).ok().flatten()
+}
+
+/// Returns whether the text was stored.
+pub fn write_text(key: &str, text: &str) -> bool {
+    storage().is_some_and(|storage| storage.set_item(&format!("{NAMESPACE}{key}"), text).is_ok())
+}
+
+pub fn is_available() -> bool {
+    write_text("probe", "1")
+}
+
+pub fn read<T: DeserializeOwned>(key: &str) -> Option<T> {
+    let text = unsaved(key).map(|record| record.text).or_else(|| read_text(key))?;
+    serde_json::from_str(&text).inspect_err(|_| set_aside(key, &text)).ok()
+}
+
+/// Returns what another tab has stored since a write of this tab failed. [`read`] doesn't see that record.
+pub fn read_shadowed<T: DeserializeOwned>(key: &str) -> Option<T> {
+    let before = unsaved(key)?.stored;
+    serde_json::from_str(&read_text(key).filter(|text| Some(text) != before.as_ref())?).ok()
+}
+
+/// Stores a record, or keeps it in memory if that fails.
+pub fn write<T: Serialize>(key: &str, record: &T) {
+    if serde_json::to_string(record).is_ok_and(|text| write_text(key, &text)) {
+        UNSAVED.with_borrow_mut(|records| records.remove(key));
+    } else {
+        keep_in_memory(key, record);
+    }
+}
+
+pub fn keep_in_memory<T: Serialize>(key: &str, record: &T) {
+    let Ok(text) = serde_json::to_string(record) else { return };
+    let is_backed_up = unsaved(key).is_some_and(|before| before.is_backed_up && before.text == text);
+    let record = UnsavedRecord { text, stored: read_text(key), is_backed_up };
+    UNSAVED.with_borrow_mut(|records| records.insert(key.to_owned(), record));
+}
+
+pub fn is_in_memory(key: &str) -> bool {
+    UNSAVED.with_borrow(|records| records.contains_key(key))
+}
+
+/// Returns whether closing the page would lose a record that is neither stored nor in a backup.
+pub fn has_unsaved_work() -> bool {
+    UNSAVED.with_borrow(|records| records.values().any(|record| !record.is_backed_up))
+}
+
+pub fn mark_backed_up() {
+    UNSAVED.with_borrow_mut(|records| records.values_mut().for_each(|record| record.is_backed_up = true));
+}
+
+/// Returns the tasks that have any record. The key of such a record is `KIND:TASK`.
+pub fn tasks() -> BTreeSet<String> {
+    let mut keys: Vec<String> = UNSAVED.with_borrow(|records| records.keys().cloned().collect());
+    if let Some(storage) = storage() {
+        let stored = (0..).map_while(|index| storage.key(index).ok().flatten());
+        keys.extend(stored.filter_map(|key| Some(key.strip_prefix(NAMESPACE)?.to_owned())));
+    }
+    keys.iter().filter_map(|key| Some(key.split_once(':')?.1.to_owned())).collect()
+}
+
+/// An unreadable record may still contain a learner's work.
+fn set_aside(key: &str, text: &str) {
+    if let Some(storage) = storage()
+        && storage.set_item(&format!("netsplit:aside:{key}"), text).is_ok()
+    {
+        // If the removal fails, the next visit tries again.
+        let _ = storage.remove_item(&format!("{NAMESPACE}{key}"));
+    }
+}
