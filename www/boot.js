@@ -6,7 +6,7 @@
 
   var SLOW_AFTER_MS = 10000;
 
-  var UPGRADE_ADVICE = "Use a newer browser: Firefox, Chrome or Edge from version 108, or Safari from version 16.4.";
+  var UPGRADE_ADVICE = "Use a newer browser: at least Firefox 110, Chrome or Edge 108, or Safari 16.4.";
 
   var REASONS = {
     file: {
@@ -28,6 +28,14 @@
       title: "Couldn't load part of Netsplit",
       message: "The connection failed, something blocked the request, or the site was updated a moment ago.",
       advice: ["Check your connection and reload the page.", "If this happens again, turn off content blockers for this site."]
+    },
+    type: {
+      title: "The web server sends scripts with the wrong type",
+      message: "Browsers run Netsplit's .js files only if the server sends them as text/javascript.",
+      advice: [
+        "If this is your server, set the type of .js files to text/javascript. Otherwise, send its owner the text below.",
+        "Python's http.server often has this problem on Windows. Use another server there, such as npx http-server."
+      ]
     },
     bug: {
       title: "Netsplit couldn't start",
@@ -108,11 +116,27 @@
     }, SLOW_AFTER_MS);
   }
 
+  // The error event of a script gives no reason, so this function requests the script again.
+  function explainLoadError(url) {
+    fetch(url, { cache: "reload" }).then(function (response) {
+      var type = response.headers.get("Content-Type") || "no type";
+      // HTML is a page that was sent instead of the script, such as the login page of a Wi-Fi network.
+      if (response.ok && !/(java|ecma)script|html/i.test(type)) fail("type", url + ": " + type);
+      else fail("fetch", url);
+    }, function () { fail("fetch", url); });
+  }
+
+  // The router throws unless the fragment starts with exactly one slash.
+  function normalizeAddress() {
+    var hash = location.hash.replace(/^#?[\/\\]*/, "#/");
+    if (hash !== location.hash) history.replaceState(history.state, "", location.href.split("#")[0] + hash);
+  }
+
   function load() {
     var module = document.createElement("script");
     module.type = "module";
     module.src = script.getAttribute("data-start");
-    module.onerror = function () { fail("fetch", module.src); };
+    module.onerror = function () { explainLoadError(module.src); };
     document.head.appendChild(module);
   }
 
@@ -128,6 +152,9 @@
   else if (typeof WebAssembly !== "object") fail("wasm");
   else if (!("noModule" in script)) fail("old");
   else {
+    normalizeAddress();
+    // This listener is added before the router's, so it runs first.
+    window.addEventListener("popstate", normalizeAddress);
     scheduleSlowNotice();
     load();
   }

@@ -21,6 +21,7 @@ test("a browser without modules gets an explanation", async ({ page, open }) => 
   await page.addInitScript(() => delete HTMLScriptElement.prototype.noModule);
   await open();
   await assertFailure(page, "This browser can't start Netsplit");
+  await page.getByText("Firefox 110").waitFor();
 });
 
 test("a WebAssembly compile error is reported as an unsupported browser", async ({ page, open }) => {
@@ -44,6 +45,14 @@ test("a lost connection is reported as a loading error", async ({ page, open, ex
   await page.route(/start\.js/, (route) => route.abort());
   await open();
   await assertFailure(page, "Couldn't load part of Netsplit");
+});
+
+test("a server that sends scripts as plain text is named as the cause", async ({ page, open, expectProblem }) => {
+  expectProblem(/MIME type/);
+  await page.route(/\.js\b/, async (route) => route.fulfill({ response: await route.fetch(), contentType: "text/plain" }));
+  await open();
+  await assertFailure(page, "The web server sends scripts with the wrong type");
+  assert.match(await page.locator("pre").innerText(), /start\.js.*text\/plain/);
 });
 
 test("a browser without JavaScript shows what the page needs", async ({ page, open }) => {
