@@ -21,7 +21,7 @@ test("all controls of the run bar fit on a phone", async ({ page, open }) => {
   await openTask(page, open, tasks[0]);
   await page.setViewportSize({ width, height: 800 });
   await page.getByRole("button", { name: "Code", exact: true }).click();
-  for (const control of ["select", "[data-test=run-button]", "[data-test=new-seed]"]) {
+  for (const control of ["select", "[data-test=run-button]", "[data-test=seed-input]", "[data-test=new-seed]"]) {
     const locator = page.locator(`[data-test=run-bar] ${control}`);
     await locator.waitFor();
     const box = await locator.boundingBox();

@@ -1,0 +1,66 @@
+// Tests what people do with any web page: type an address, select, copy and print.
+
+import assert from "node:assert/strict";
+import { openTask, program, run, setProgram } from "./course.mjs";
+import { test } from "./harness.mjs";
+import { ECHO, press } from "./work.mjs";
+
+const selectedText = (page) => page.evaluate(() => getSelection().toString().trim());
+
+test("an address without its slash works in a new page and in an open one", async ({ page, open }) => {
+  for (const [address, selector] of [
+    [`#${ECHO}`, "[data-test=lesson]"],
+    ["#03-gossip", ".track-page"],
+    ["#", "[data-test=start]"],
+    ["#//01-messages", ".track-page"],
+  ]) {
+    await open(address);
+    await page.locator(selector).waitFor();
+  }
+  await page.goBack();
+  await page.locator("[data-test=start]").waitFor();
+});
+
+test("the reason of a failed check can be selected", async ({ page, open }) => {
+  await openTask(page, open, ECHO);
+  await run(page);
+  const reason = page.locator("[data-check][data-outcome=fail]:has(button) [data-test=reason]").first();
+  await reason.click({ clickCount: 3, position: { x: 5, y: 5 } });
+  assert.ok((await selectedText(page)).includes(await reason.innerText()));
+});
+
+test("copying works without the APIs that plain HTTP lacks", async ({ page, open }) => {
+  await page.addInitScript(() => {
+    for (const name of ["clipboard", "serviceWorker"]) delete Navigator.prototype[name];
+    delete globalThis.caches;
+  });
+  await openTask(page, open, ECHO);
+  await page.locator("[data-test=solution-button]").click();
+  await page.locator("[data-test=solution-yes]").click();
+  await press(page.locator("[data-test=solution]"), "Copy");
+  await page.getByText("Copied", { exact: true }).waitFor();
+  assert.equal(await selectedText(page), program(ECHO, "solution").trim());
+});
+
+test("portrait paper gets the lesson, the whole program and the results, in light colours", async ({ page, open }) => {
+  const lines = 300;
+  await openTask(page, open, ECHO);
+  await setProgram(page, program(ECHO, "starter") + "# more\n".repeat(lines));
+  await run(page);
+  await page.setViewportSize({ width: 720, height: 1000 });
+  await page.emulateMedia({ media: "print" });
+  const parts = ["[data-test=lesson]", ".printed-program", "[data-test=results]"];
+  const [lesson, code, results] = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));
+  assert.ok(lesson.y + lesson.height <= code.y && code.y + code.height <= results.y);
+  assert.ok(code.height > lines * 12, `the program is ${code.height} px high`);
+  await page.evaluate(() => addEventListener("beforeprint", () => (window.printed = document.documentElement.dataset.theme)));
+  await page.pdf();
+  assert.deepEqual(await page.evaluate(() => [window.printed, document.documentElement.dataset.theme]), ["light", "dark"]);
+}, { colorScheme: "dark" });
+
+test("the editor's help says that disk.append adds data, not a line", async ({ page, open }) => {
+  await openTask(page, open, ECHO);
+  await setProgram(page, "");
+  await page.locator("[data-test=editor] .cm-content").pressSequentially("disk.app");
+  await page.getByText("Adds data at the end of a file").waitFor();
+});
