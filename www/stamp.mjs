@@ -1,24 +1,24 @@
 // Computes the build ID, a hash of all served files, and writes it into index.html and the worker's glue script. A page
-// that stays open across a release can then detect that its worker is from another build. Trunk runs this script after
-// staging, before it replaces dist/.
+// that stays open across a release can then detect that its worker is from another build. It also writes files.json,
+// the list of files for browser/offline.js. Trunk runs this script after staging, before it replaces dist/.
 
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { join, sep } from "node:path";
 
 const staging = process.env.TRUNK_STAGING_DIR;
 if (!staging) throw new Error("www/stamp.mjs is run by Trunk, see Trunk.toml");
 
-const files = readdirSync(staging, { recursive: true, withFileTypes: true })
-  .filter((entry) => entry.isFile())
-  .map((entry) => join(entry.parentPath, entry.name))
+const files = readdirSync(staging, { recursive: true })
+  .filter((name) => statSync(join(staging, name)).isFile())
+  .map((name) => name.replaceAll(sep, "/"))
   .sort();
 
 function buildId() {
   const hash = createHash("sha256");
   for (const file of files) {
-    const bytes = readFileSync(file);
-    hash.update(`${file.slice(staging.length)}\n${bytes.length}\n`).update(bytes);
+    const bytes = readFileSync(join(staging, file));
+    hash.update(`${file}\n${bytes.length}\n`).update(bytes);
   }
   return hash.digest("hex").slice(0, 12);
 }
@@ -28,6 +28,15 @@ function rewrite(name, change) {
   writeFileSync(file, change(readFileSync(file, "utf8")));
 }
 
+function writeManifest(build) {
+  const hashOf = (name) => createHash("sha256").update(readFileSync(join(staging, name))).digest("base64");
+  // Many hosts don't serve hidden files.
+  const listed = files.filter((name) => !/(^|\/)\.|^(index\.html|service-worker\.js|files\.json)$/.test(name));
+  const manifest = { build, files: Object.fromEntries(listed.map((name) => [name, hashOf(name)])) };
+  writeFileSync(join(staging, "files.json"), JSON.stringify(manifest));
+}
+
 const id = buildId();
 rewrite("index.html", (html) => html.replaceAll("{build}", id));
 rewrite("netsplit-worker.js", (glue) => `self.netsplitBuild = "${id}";\n${glue}`);
+writeManifest(id);

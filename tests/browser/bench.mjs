@@ -29,9 +29,7 @@ function brotliKb(names) {
 }
 
 function measureSizes() {
-  const files = readdirSync(dist, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && /\.(html|js|wasm|css|pack|svg)$/.test(entry.name))
-    .map((entry) => `${entry.parentPath}/${entry.name}`.slice(dist.length).replace(/^\/+/, ""));
+  const files = readdirSync(dist, { recursive: true }).filter((name) => /\.(html|js|wasm|css|pack|svg)$/.test(name));
   const worker = files.filter((name) => name.startsWith("netsplit-worker"));
   const page = files.filter((name) => !worker.includes(name));
   return [

@@ -71,8 +71,8 @@ async function createEnvironment(browser, dist, options) {
   await collectProblems(context, origins, problems);
   const page = await context.newPage();
 
-  async function serveSite(serveOptions) {
-    const site = await serve(dist, serveOptions);
+  async function serveSite({ root = dist, ...serveOptions } = {}) {
+    const site = await serve(root, serveOptions);
     sites.push(site);
     origins.add(site.origin);
     return site;

@@ -44,8 +44,10 @@ async function responseFor({ root, base, pages }, path) {
 // Serves `root` under `base` ("/" or "/some/sub/path/"). `pages` maps further paths to HTML.
 export async function serve(root, { base = "/", pages = new Map() } = {}) {
   const site = { root: normalize(root).replace(/[/\\]$/, ""), base, pages };
+  const requests = [];
   const server = createServer((request, response) => {
     const path = new URL(request.url, "http://localhost").pathname;
+    requests.push(path);
     responseFor(site, path)
       .catch((error) => ({ status: 400, type: MIME[".txt"], body: `${error.message}\n` }))
       .then(({ status, type, body }) => response.writeHead(status, { ...HEADERS, "Content-Type": type }).end(body));
@@ -55,6 +57,7 @@ export async function serve(root, { base = "/", pages = new Map() } = {}) {
   return {
     origin,
     url: origin + base,
+    requests,
     pages,
     close() {
       server.closeAllConnections();

@@ -1,0 +1,116 @@
+// Saves a copy of the site, from which service-worker.js responds when there is no network.
+//
+// Each build has its own cache, and a file enters it only if its hash matches files.json. The start page is saved last,
+// so a copy is never used before it is complete. The page does this work instead of the service worker, because on a
+// first visit only the page sees the simulator arrive. The service worker would have to download it again.
+
+// Saving starts this long after the last download, so that it doesn't compete with the first run.
+const QUIET_MS = 1_500;
+// The simulator is large, so it is saved only when a task loads it.
+const ON_DEMAND = ["netsplit-worker_bg.wasm"];
+
+const root = new URL("./", location.href).href;
+const build = document.querySelector("meta[name=netsplit-build]").content;
+const cachePrefix = `netsplit ${root} `;
+const cacheName = cachePrefix + build;
+const nativeFetch = globalThis.fetch;
+
+// The files that the page has fetched and that are not saved yet: path -> { response, body }.
+const downloads = new Map();
+let queue = Promise.resolve();
+let timer;
+
+const pathOf = (url) => url.split("?")[0].slice(root.length);
+const isSaved = (path) => caches.match(root + path, { cacheName, ignoreVary: true }).then(Boolean);
+const withBody = (response) => ({ response, body: response.clone().blob().catch(() => new Blob()) });
+
+// The caller gets the original response, because browsers keep compiled WebAssembly only for those.
+async function fetchAndRemember(...request) {
+  const response = await nativeFetch(...request);
+  const path = pathOf(response.url);
+  if (response.ok && response.url.startsWith(root) && !(await isSaved(path).catch(() => true))) {
+    downloads.set(path, withBody(response.clone()));
+    downloads.get(path).body.then(scheduleSave);
+  }
+  return response;
+}
+
+async function saveIfIntact(cache, path, hash, { response, body }) {
+  const digest = await crypto.subtle.digest("SHA-256", await (await body).arrayBuffer());
+  const isIntact = btoa(String.fromCharCode(...new Uint8Array(digest))) === hash;
+  if (isIntact) await cache.put(root + path, response);
+  return isIntact;
+}
+
+// With the URL that the page has used, the file usually comes from the HTTP cache.
+async function fetchAndSave(cache, path, hash) {
+  const used = performance.getEntriesByType("resource").find(({ name }) => pathOf(name) === path);
+  for (const mode of ["force-cache", "reload"]) {
+    const response = await nativeFetch(used?.name ?? `${path}?v=${build}`, { cache: mode, priority: "low" });
+    if (await saveIfIntact(cache, path, hash, withBody(response))) return;
+  }
+  throw new Error(`${path} is not from build ${build}`);
+}
+
+// Some hosts add to HTML files, so the start page is recognised by its build ID instead of a hash.
+async function saveStartPage(cache) {
+  const response = await nativeFetch(location.pathname, { cache: "no-cache", redirect: "error" });
+  if (!(await response.clone().text()).includes(build)) throw new Error("the site has been updated");
+  await cache.put(root, response);
+}
+
+// The last complete build keeps its files for tabs that are still open, but no new tab starts with it.
+async function retireOtherBuilds() {
+  for (const name of await caches.keys()) {
+    if (!name.startsWith(cachePrefix) || name === cacheName) continue;
+    const wasComplete = await (await caches.open(name)).delete(root, { ignoreVary: true });
+    if (!wasComplete) await caches.delete(name);
+  }
+}
+
+async function saveFiles() {
+  const manifest = await (await nativeFetch(`files.json?v=${build}`, { cache: "no-cache" })).json();
+  if (manifest.build !== build) throw new Error("the site has been updated");
+  const cache = await caches.open(cacheName);
+  for (const [path, download] of downloads) {
+    downloads.delete(path);
+    await saveIfIntact(cache, path, manifest.files[path], download);
+  }
+  if (await isSaved("")) return;
+  for (const [path, hash] of Object.entries(manifest.files)) {
+    if (!ON_DEMAND.includes(path) && !(await isSaved(path))) await fetchAndSave(cache, path, hash);
+  }
+  await saveStartPage(cache);
+  await retireOtherBuilds();
+}
+
+async function save() {
+  await Promise.all([...downloads.values()].map(({ body }) => body));
+  if (document.querySelector(".boot-failed")) return;
+  if (document.querySelector(".boot, [data-busy=true]")) return scheduleSave();
+  if (downloads.size || !(await isSaved(""))) await saveFiles();
+  await navigator.serviceWorker.register("service-worker.js");
+}
+
+function scheduleSave() {
+  clearTimeout(timer);
+  timer = setTimeout(() => {
+    // The page works without a copy, and the next visit tries again.
+    queue = queue.then(save).catch((error) => console.warn(`Netsplit couldn't save an offline copy: ${error.message}`));
+  }, QUIET_MS);
+}
+
+// Both APIs are missing on plain HTTP. In a sandboxed frame, reading them throws.
+function isSupported() {
+  try {
+    return Boolean(navigator.serviceWorker && globalThis.caches);
+  } catch {
+    return false;
+  }
+}
+
+if (isSupported()) {
+  globalThis.fetch = fetchAndRemember;
+  addEventListener("netsplit-started", scheduleSave);
+  addEventListener("online", scheduleSave);
+}
