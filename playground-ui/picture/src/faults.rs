@@ -40,6 +40,10 @@ impl IndexBuilder<'_> {
         if matches!(kind, FaultKind::Down { .. } | FaultKind::Paused { .. }) {
             return;
         }
+        if let Some(links) = crate::network_shape(self.trace, id) {
+            self.trace_index.links = links;
+            return;
+        }
         self.active_faults.insert(fault, self.trace_index.faults.len());
         let (kind, lane) = (kind.clone(), kind.target());
         self.trace_index.faults.push(FaultSpan {

@@ -21,6 +21,8 @@ pub struct TraceIndex {
     pub operations: Vec<OperationSpan>,
     /// The faults, ordered by their start. Crashes and pauses are in `downtimes` instead.
     pub faults: Vec<FaultSpan>,
+    /// The links of the network's shape, or none if every node can reach every other node.
+    pub links: Vec<(ProcessId, ProcessId)>,
     pub downtimes: Vec<Downtime>,
     pub phases: Vec<PhaseSpan>,
     /// Events without a duration: log lines, timers, errors, starts, disk operations and notifications from

@@ -1,5 +1,5 @@
-//! Computes the geometry of a space-time diagram: turns a trace into lines, bars and labels with coordinates.
-//! The page renders them as SVG, and tests read them as text.
+//! Computes the geometry of the space-time diagram and the cluster view: turns a trace into shapes with
+//! coordinates. The page renders them as SVG, and tests read them as text.
 //!
 //! Architecture Invariant: this crate contains no DOM, colours or user-facing text. The style sheet and the
 //! page choose those from this crate's enums. Only the viewport is drawn, so the size of a frame does not
@@ -8,6 +8,7 @@
 mod axis;
 mod builder;
 mod bytes;
+mod cluster;
 mod connections;
 mod cut;
 mod faults;
@@ -20,12 +21,14 @@ mod overview;
 mod path;
 mod renderer;
 mod scene;
+mod shape;
 mod tradeoff;
 mod transmissions;
 mod viewport;
 
 pub use axis::Axis;
 pub use bytes::{printable_text, to_hex};
+pub use cluster::*;
 pub use connections::ConnectionInfo;
 pub use cut::{CutShape, classify_cut};
 pub use faults::{FaultExtent, FaultSpan};
@@ -39,5 +42,6 @@ pub use scene::{
     AxisTick, BarKind, BarShape, FaultShape, LaneShape, PhaseShape, RenderOptions, Scene, Stroke, StrokeKind,
     draw,
 };
+pub use shape::network_shape;
 pub use tradeoff::TradeoffPlot;
 pub use viewport::Viewport;

@@ -42,6 +42,15 @@ impl SvgPath {
         self.line((x - radius, y + radius), (x + radius, y - radius));
     }
 
+    pub fn circle(&mut self, (x, y): (f64, f64), radius: f64) {
+        self.command('M', x - radius, y);
+        for width in [2.0 * radius, -2.0 * radius] {
+            self.command('a', radius, radius);
+            self.0.push_str(" 0 1 0");
+            self.command(' ', width, 0.0);
+        }
+    }
+
     pub fn diamond(&mut self, (x, y): (f64, f64), radius: f64) {
         self.polygon(&[(x, y - radius), (x + radius, y), (x, y + radius), (x - radius, y)]);
     }

@@ -1,8 +1,10 @@
 //! Draws small traces and checks the resulting shapes.
 
+mod cluster;
 mod connections;
 mod faults;
 mod processes;
+mod stage;
 
 use picture::{
     Axis, RenderOptions, Scene, StrokeKind, TraceIndex, TransmissionOutcome, Viewport, draw, overview,

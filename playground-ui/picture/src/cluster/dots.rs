@@ -1,0 +1,182 @@
+//! Places the messages of one frame. They are drawn as a few paths, however many there are.
+
+use super::{ClusterIndex, ClusterLayout, Flight, Playhead, ROW_HEIGHT, StagePoint};
+use crate::path::SvgPath;
+use trace::{DropReason, EventId, EventKind, Payload, Time, Trace, Value};
+
+/// More dots can't be told apart, and would slow down the frame.
+const DOTS_MAX: usize = 400;
+/// With more dots than this, the dots are small, have short tails and no labels.
+const CROWD: usize = 24;
+/// Messages keep to the right of their link, so that the two directions don't collide.
+const LANE_OFFSET: f64 = 4.0;
+const RESPONSE_SUFFIXES: [&str; 5] = ["_ok", "_res", "_response", "_reply", "_ack"];
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct MessageDot {
+    pub flight: Flight,
+    pub from: StagePoint,
+    pub to: StagePoint,
+    pub at: StagePoint,
+    pub is_response: bool,
+    /// The message was dropped here a moment ago.
+    pub is_lost: bool,
+    /// The clock stands at the event that sent or ended the message.
+    pub is_current: bool,
+}
+
+/// Returns the messages under way and those just lost. If `is_still`, messages wait halfway.
+#[must_use]
+pub fn message_dots(
+    trace: &Trace,
+    index: &ClusterIndex,
+    layout: &ClusterLayout,
+    playhead: Playhead,
+    is_still: bool,
+) -> Vec<MessageDot> {
+    let (hop, cursor) = (index.hop(), playhead.cursor);
+    let current = current_event(trace, playhead);
+    let dot = |flight: &Flight| {
+        let is_lost = flight.has_ended(cursor) && flight.end.is_some_and(|end| end.dropped.is_some());
+        // The message of the current event stays in sight, so that a step shows what has arrived.
+        let has_just_ended = flight.end.is_some_and(|end| Some(end.event) == current);
+        let progress = if is_lost || has_just_ended { 1.0 } else { progress(flight, playhead, hop)? };
+        let is_current = has_just_ended || Some(flight.sent) == current;
+        let (from, to) = route(layout, flight);
+        let fraction = if is_still && !is_lost { 0.5 } else { progress * reach(flight, layout, hop) };
+        let (at, is_response) = (from.towards(to, fraction), is_response(trace, flight));
+        Some(MessageDot { flight: *flight, from, to, at, is_response, is_lost, is_current })
+    };
+    index.flights.recent(cursor, cursor.at - hop).filter_map(dot).take(DOTS_MAX).collect()
+}
+
+/// The return of an operation counts as the delivery of its response.
+fn current_event(trace: &Trace, playhead: Playhead) -> Option<EventId> {
+    let id = playhead.cursor.last_event().filter(|_| playhead.wave == 0.0)?;
+    let event = trace.events.get(id.index()).filter(|event| event.at == playhead.cursor.at)?;
+    if matches!(event.kind, EventKind::Return { .. }) { event.cause } else { Some(id) }
+}
+
+/// Returns the share of its travel time that a message has behind it, or `None` once it has arrived.
+fn progress(flight: &Flight, playhead: Playhead, hop: Time) -> Option<f64> {
+    let age = (playhead.cursor.at - flight.sent_at).0 as f64;
+    match flight.end {
+        // Without a known end, the message slows down and never quite arrives.
+        None => Some(age / (age + hop.0 as f64)),
+        Some(_) if flight.has_ended(playhead.cursor) => None,
+        Some(_) if flight.is_instant() => Some(if playhead.wave > 0.0 { playhead.wave } else { 0.5 }),
+        Some(end) => Some(age / (end.at - flight.sent_at).0 as f64),
+    }
+}
+
+/// Returns the share of its route that a message covers.
+fn reach(flight: &Flight, layout: &ClusterLayout, hop: Time) -> f64 {
+    let Some(end) = flight.end else { return 1.0 };
+    match end.dropped {
+        None | Some(DropReason::ReceiverDown | DropReason::Corrupted) => 1.0,
+        Some(DropReason::Cut) => {
+            let (from, to) = route(layout, flight);
+            let crossings = layout.walls.iter().map(|(wall, _)| (wall.x - from.x) / (to.x - from.x));
+            crossings.filter(|fraction| (0.0..1.0).contains(fraction)).reduce(f64::min).unwrap_or(0.5)
+        }
+        Some(_) => ((end.at - flight.sent_at).0 as f64 / hop.0 as f64).clamp(0.1, 0.6),
+    }
+}
+
+/// Returns the line from the edge of the sender to the edge of the receiver.
+fn route(layout: &ClusterLayout, flight: &Flight) -> (StagePoint, StagePoint) {
+    let (from, to) = (layout.seat(flight.from), layout.seat(flight.to));
+    let length = from.centre.distance(to.centre);
+    if length < 1.0 {
+        let above = |side: f64| {
+            StagePoint::new(from.centre.x + side * from.radius, from.centre.y - from.radius - 8.0)
+        };
+        return (above(-1.0), above(1.0));
+    }
+    let (dx, dy) = ((to.centre.x - from.centre.x) / length, (to.centre.y - from.centre.y) / length);
+    let along = |distance: f64| {
+        StagePoint::new(
+            from.centre.x + dx * distance - dy * LANE_OFFSET,
+            from.centre.y + dy * distance + dx * LANE_OFFSET,
+        )
+    };
+    (
+        along((from.extent_towards(to.centre) + 6.0).min(length * 0.4)),
+        along((length - to.extent_towards(from.centre) - 6.0).max(length * 0.6)),
+    )
+}
+
+fn is_response(trace: &Trace, flight: &Flight) -> bool {
+    let EventKind::Send { payload, .. } = &trace.events[flight.content.index()].kind else { return false };
+    match &**payload {
+        Payload::Text(text) => text.contains("\"in_reply_to\""),
+        Payload::Body(body) => {
+            let kind = body.get("type").and_then(Value::as_text).unwrap_or_default();
+            body.get("in_reply_to").is_some()
+                || kind == "ack"
+                || RESPONSE_SUFFIXES.iter().any(|suffix| kind.ends_with(suffix))
+        }
+    }
+}
+
+/// Labels the oldest dots whose labels cover neither a process nor another label.
+#[must_use]
+pub fn readable_labels(
+    dots: &[MessageDot],
+    layout: &ClusterLayout,
+    label: impl Fn(&MessageDot) -> String,
+) -> Vec<(StagePoint, String)> {
+    let half_width = |text: &str| text.chars().count() as f64 * 3.0 + 2.0;
+    let mut labels: Vec<(StagePoint, String)> = Vec::new();
+    for dot in dots.iter().filter(|_| dots.len() <= CROWD) {
+        let (at, text) = (StagePoint::new(dot.at.x, dot.at.y - 13.0), label(dot));
+        let is_near = |x: f64, room: f64| (x - at.x).abs() < room + half_width(&text);
+        let covers_label = labels
+            .iter()
+            .any(|(other, text)| is_near(other.x, half_width(text)) && (other.y - at.y).abs() < ROW_HEIGHT);
+        let covers_process = layout.seats.iter().any(|seat| {
+            let below = seat.radius + (seat.rows + 1) as f64 * ROW_HEIGHT;
+            is_near(seat.centre.x, seat.half_width) && (-seat.radius..below).contains(&(at.y - seat.centre.y))
+        });
+        if !covers_label && !covers_process {
+            labels.push((at, text));
+        }
+    }
+    labels
+}
+
+/// The SVG path data of all dots.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DotPaths {
+    pub tails: String,
+    pub arrowheads: String,
+    pub requests: String,
+    pub responses: String,
+    pub lost: String,
+}
+
+impl DotPaths {
+    /// If `is_still`, whole arrows show the direction that motion would show.
+    #[must_use]
+    pub fn new(dots: &[MessageDot], is_still: bool) -> Self {
+        let [mut tails, mut arrowheads, mut requests, mut responses, mut lost] = <[SvgPath; 5]>::default();
+        let (radius, tail_max) = if dots.len() > CROWD { (3.5, 18.0) } else { (5.0, f64::MAX) };
+        for dot in dots {
+            if is_still && !dot.is_lost {
+                tails.line(dot.from.pair(), dot.to.pair());
+                arrowheads.arrowhead(dot.from.pair(), dot.to.pair());
+            } else {
+                let tail = dot.at.towards(dot.from, (tail_max / dot.at.distance(dot.from)).min(1.0));
+                tails.line(tail.pair(), dot.at.pair());
+            }
+            match dot {
+                MessageDot { is_lost: true, .. } => lost.cross(dot.at.pair(), radius),
+                MessageDot { is_response: true, .. } => responses.circle(dot.at.pair(), radius),
+                _ => requests.circle(dot.at.pair(), radius),
+            }
+        }
+        let [tails, arrowheads, requests, responses, lost] =
+            [tails, arrowheads, requests, responses, lost].map(SvgPath::into_data);
+        Self { tails, arrowheads, requests, responses, lost }
+    }
+}

@@ -1,0 +1,267 @@
+//! An index of a run for the cluster view. Adding events and cutting them back costs time in proportion to
+//! the change, so a live session can do both between two frames.
+
+use super::flights::{Flight, FlightEnd, FlightKey, FlightTable};
+use super::series::EventSeries;
+use super::views::LookTable;
+use super::{MomentKind, RunCursor};
+use crate::{DowntimeReason, network_shape};
+use std::collections::BTreeMap;
+use trace::{
+    ConnectionId, DropReason, EventId, EventKind, FaultId, FaultKind, MessageId, ProcessId, ProcessKind,
+    StreamEvent, Time, Trace, ViewSnapshot,
+};
+
+/// The assumed duration of a hop until a message has arrived.
+const DEFAULT_HOP: Time = Time::from_ms(10);
+
+#[derive(Debug, Clone, Default)]
+pub struct ClusterIndex {
+    /// The links of the network, or none if every node can reach every other node.
+    pub links: Vec<(ProcessId, ProcessId)>,
+    events: usize,
+    hop: Option<Time>,
+    sends: EventSeries<(ProcessId, ProcessId)>,
+    invocations: EventSeries<ProcessId>,
+    first_error: Option<EventId>,
+    moments: EventSeries<MomentKind>,
+    pub(super) flights: FlightTable,
+    pub(super) looks: LookTable,
+    /// The events that change the picture, with their times.
+    pub(super) steps: EventSeries<Time>,
+    pub(super) downtimes: BTreeMap<ProcessId, EventSeries<Option<DowntimeReason>>>,
+    pub(super) calls: BTreeMap<ProcessId, EventSeries<ClientCall>>,
+    /// The active faults with the events that started them.
+    pub(super) faults: EventSeries<Vec<(FaultId, EventId)>>,
+    pub(super) connections: BTreeMap<ConnectionId, ConnectionHistory>,
+}
+
+/// The request that a client last sent or got a response to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ClientCall {
+    pub invoked: EventId,
+    pub returned: Option<EventId>,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct ConnectionHistory {
+    pub ends: (ProcessId, ProcessId),
+    pub open_directions: EventSeries<u8>,
+}
+
+impl ClusterIndex {
+    /// Returns the number of events that are indexed.
+    #[must_use]
+    pub const fn events(&self) -> usize {
+        self.events
+    }
+
+    /// Returns how long a message typically travels.
+    #[must_use]
+    pub fn hop(&self) -> Time {
+        self.hop.unwrap_or(DEFAULT_HOP)
+    }
+
+    #[must_use]
+    pub fn moments(&self) -> &[(EventId, MomentKind)] {
+        self.moments.entries()
+    }
+
+    pub fn in_flight(&self, cursor: RunCursor) -> impl Iterator<Item = &Flight> {
+        self.flights.recent(cursor, cursor.at).filter(move |flight| !flight.has_ended(cursor))
+    }
+
+    /// Chooses the fields that the views added from now on show as badges.
+    pub fn set_badges(&mut self, badges: Vec<String>) {
+        self.looks.badges = badges;
+    }
+
+    pub fn add_view(&mut self, change: ViewSnapshot) {
+        let (event, process) = (change.event, change.process);
+        if self.looks.add(change) {
+            self.moments.insert(event, MomentKind::Elected(process));
+        }
+    }
+
+    /// Indexes up to `events_max` further events of the trace.
+    pub fn extend(&mut self, trace: &Trace, events_max: usize) {
+        let end = trace.events.len().min(self.events.saturating_add(events_max));
+        (self.events..end).for_each(|index| self.add_event(trace, EventId(index as u32)));
+        self.events = end;
+        // Clients often have faster links, and the traffic between servers is what viewers follow.
+        let is_server = |process: ProcessId| {
+            trace.processes.get(process.index()).is_some_and(|info| info.kind != ProcessKind::Client)
+        };
+        let hop = self.flights.typical_duration(|flight| is_server(flight.from) && is_server(flight.to));
+        self.hop = hop.or_else(|| self.flights.typical_duration(|_| true));
+    }
+
+    /// Forgets the events that were removed from the end of the trace.
+    pub fn truncate(&mut self, trace: &Trace) {
+        let events = trace.events.len();
+        self.events = self.events.min(events);
+        self.first_error = self.first_error.filter(|event| event.index() < events);
+        self.flights.truncate(RunCursor::after(trace, events));
+        self.looks.truncate(events);
+        self.sends.truncate(events);
+        self.invocations.truncate(events);
+        self.moments.truncate(events);
+        self.steps.truncate(events);
+        self.faults.truncate(events);
+        self.downtimes.values_mut().for_each(|series| series.truncate(events));
+        self.calls.values_mut().for_each(|series| series.truncate(events));
+        self.connections.values_mut().for_each(|history| history.open_directions.truncate(events));
+    }
+
+    fn add_event(&mut self, trace: &Trace, id: EventId) {
+        let event = &trace.events[id.index()];
+        let moments = self.moments().len();
+        if let Some(moment) = MomentKind::of(event) {
+            self.add_moment(id, moment);
+        }
+        match &event.kind {
+            EventKind::Invoke { client, .. } => {
+                self.invocations.insert(id, *client);
+                self.calls.entry(*client).or_default().insert(id, ClientCall { invoked: id, returned: None });
+            }
+            EventKind::Return { op, .. } => {
+                if let Some(&(invoked, client)) = self.invocations.entries().get(op.index()) {
+                    self.calls
+                        .entry(client)
+                        .or_default()
+                        .insert(id, ClientCall { invoked, returned: Some(id) });
+                }
+            }
+            EventKind::FaultStart { kind: FaultKind::Down { .. } | FaultKind::Paused { .. }, .. } => {}
+            EventKind::FaultStart { fault, .. } => self.start_fault(trace, id, *fault),
+            EventKind::FaultEnd { fault } => self.end_fault(trace, id, *fault),
+            EventKind::ProgramError { process, .. } if self.first_error.is_none() => {
+                self.first_error = Some(id);
+                self.add_moment(id, MomentKind::FirstError(*process));
+            }
+            _ => {}
+        }
+        let is_traffic = self.add_traffic(trace, id);
+        if is_traffic || self.moments().len() > moments || matches!(event.kind, EventKind::Return { .. }) {
+            self.steps.insert(id, event.at);
+        }
+    }
+
+    fn add_moment(&mut self, id: EventId, moment: MomentKind) {
+        self.moments.insert(id, moment);
+        let (process, downtime) = match moment {
+            MomentKind::Down(process, reason) => (process, Some(reason)),
+            MomentKind::Restarted(process) | MomentKind::Resumed(process) => (process, None),
+            _ => return,
+        };
+        self.downtimes.entry(process).or_default().insert(id, downtime);
+        if downtime.is_some_and(|reason| reason != DowntimeReason::Paused) {
+            let own = self
+                .connections
+                .values_mut()
+                .filter(|history| history.ends.0 == process || history.ends.1 == process);
+            own.for_each(|history| history.open_directions.insert(id, 0));
+        }
+    }
+
+    fn start_fault(&mut self, trace: &Trace, id: EventId, fault: FaultId) {
+        if let Some(links) = network_shape(trace, id) {
+            self.links = links;
+            return;
+        }
+        let mut active = self.faults.last().cloned().unwrap_or_default();
+        active.push((fault, id));
+        self.faults.insert(id, active);
+    }
+
+    fn end_fault(&mut self, trace: &Trace, id: EventId, fault: FaultId) {
+        let mut active = self.faults.last().cloned().unwrap_or_default();
+        let Some(position) = active.iter().position(|(other, _)| *other == fault) else { return };
+        let (_, start) = active.remove(position);
+        self.faults.insert(id, active);
+        if matches!(
+            trace.events[start.index()].kind,
+            EventKind::FaultStart { kind: FaultKind::Cut { .. }, .. }
+        ) {
+            self.add_moment(id, MomentKind::Healed);
+        }
+    }
+
+    /// Returns whether the event starts or ends a flight.
+    fn add_traffic(&mut self, trace: &Trace, id: EventId) -> bool {
+        let event = &trace.events[id.index()];
+        let end = |dropped| FlightEnd { event: id, at: event.at, dropped };
+        match &event.kind {
+            EventKind::Send { message, from, to, .. } => {
+                self.sends.insert(id, (*from, *to));
+                self.start_copy(id, event.at, *message, 0);
+            }
+            EventKind::Copy { message, copy } => self.start_copy(id, event.at, *message, *copy),
+            EventKind::Deliver { message, copy, .. } => {
+                self.flights.end(FlightKey::Message(*message, *copy), end(None))
+            }
+            EventKind::Drop { message, copy, reason } => {
+                self.flights.end(FlightKey::Message(*message, *copy), end(Some(*reason)));
+            }
+            EventKind::Stream { detail: StreamEvent::Handle { .. }, .. } => return false,
+            EventKind::Stream { connection, detail } => {
+                self.add_stream_event(trace, end(None), *connection, detail)
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    fn start_copy(&mut self, sent: EventId, sent_at: Time, message: MessageId, copy: u32) {
+        if let Some(&(content, (from, to))) = self.sends.entries().get(message.index()) {
+            let key = FlightKey::Message(message, copy);
+            self.flights.start(Flight { from, to, sent, sent_at, content, end: None, key });
+        }
+    }
+
+    fn add_stream_event(
+        &mut self,
+        trace: &Trace,
+        end: FlightEnd,
+        connection: ConnectionId,
+        detail: &StreamEvent,
+    ) {
+        let (id, key) = (end.event, FlightKey::Connect(connection));
+        if let StreamEvent::Connect { from, to } = *detail {
+            let history = ConnectionHistory { ends: (from, to), open_directions: EventSeries::default() };
+            self.connections.insert(connection, history);
+            self.flights.start(Flight { from, to, sent: id, sent_at: end.at, content: id, end: None, key });
+        }
+        let Some(ConnectionHistory { ends, open_directions }) = self.connections.get_mut(&connection) else {
+            return;
+        };
+        match *detail {
+            StreamEvent::Accept => {
+                open_directions.insert(id, 2);
+                self.flights.end(key, end);
+            }
+            StreamEvent::Refuse | StreamEvent::Reset { .. } => {
+                open_directions.insert(id, 0);
+                self.flights.end(key, FlightEnd { dropped: Some(DropReason::ReceiverDown), ..end });
+            }
+            StreamEvent::Arrive { to, .. } | StreamEvent::End { to } => {
+                if matches!(detail, StreamEvent::End { .. }) {
+                    open_directions
+                        .insert(id, open_directions.last().map_or(0, |open| open.saturating_sub(1)));
+                }
+                let from = if to == ends.1 { ends.0 } else { ends.1 };
+                self.add_segment(trace, from, to, end);
+            }
+            StreamEvent::Connect { .. } | StreamEvent::Handle { .. } => {}
+        }
+    }
+
+    /// A trace records only the arrival of a segment. Its cause is the event that the sender was handling.
+    fn add_segment(&mut self, trace: &Trace, from: ProcessId, to: ProcessId, end: FlightEnd) {
+        let content = end.event;
+        let sent = trace.events[content.index()].cause.map_or(content, |cause| cause.min(content));
+        let (sent_at, key) = (trace.events[sent.index()].at, FlightKey::Segment(content));
+        self.flights.start(Flight { from, to, sent, sent_at, content, end: None, key });
+        self.flights.end(key, end);
+    }
+}

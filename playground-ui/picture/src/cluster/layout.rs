@@ -1,0 +1,260 @@
+//! Gives every process a seat: nodes on a circle or in their grid, clients before them and services after
+//! them. In a partition, each side gets a circle of its own.
+
+use super::{ClusterIndex, StagePoint};
+use crate::shape::{pairs, processes_of};
+use trace::{ProcessId, ProcessKind, Trace};
+
+/// The height of one row of text under a process.
+pub const ROW_HEIGHT: f64 = 14.0;
+const ROW_WIDTH: f64 = 92.0;
+/// A narrower stage has its clients above the nodes instead of beside them.
+const WIDE_MIN: f64 = 460.0;
+/// The stage's top edge has room for the names of active faults.
+const TOP_MARGIN: f64 = 18.0;
+/// The room around a node for its timer and its votes.
+const HALO: f64 = 12.0;
+/// A circle is stretched to an ellipse by at most this factor.
+const STRETCH_MAX: f64 = 1.9;
+const SIDES_MAX: usize = 4;
+
+/// The size of the stage in its own units. A large stage magnifies them, so that text grows with it.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct StageSize {
+    pub width: f64,
+    pub height: f64,
+    /// Pixels per unit.
+    pub scale: f64,
+}
+
+impl StageSize {
+    #[must_use]
+    pub fn from_pixels(width: f64, height: f64) -> Self {
+        let scale = (width / 620.0).min(height / 370.0).max(1.0);
+        Self { width: width / scale, height: height / scale, scale }
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Default)]
+pub struct Seat {
+    pub centre: StagePoint,
+    pub radius: f64,
+    /// Clients and services are wider than high, to hold their names.
+    pub half_width: f64,
+    /// The number of rows of text that fit under the process.
+    pub rows: usize,
+}
+
+impl Seat {
+    /// Returns about how far the edge is from the centre, in the direction of a point.
+    pub(super) fn extent_towards(&self, point: StagePoint) -> f64 {
+        let sideways = (point.x - self.centre.x) / self.centre.distance(point).max(1.0);
+        self.radius + (self.half_width - self.radius) * sideways * sideways
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct ClusterLayout {
+    /// The seats, indexed by process ID.
+    pub seats: Vec<Seat>,
+    /// The lines between the sides of a partition, from top to bottom.
+    pub walls: Vec<(StagePoint, StagePoint)>,
+}
+
+#[derive(Debug, Clone, Copy)]
+struct StageArea {
+    left: f64,
+    top: f64,
+    width: f64,
+    height: f64,
+}
+
+impl ClusterLayout {
+    #[must_use]
+    pub fn new(trace: &Trace, index: &ClusterIndex, groups: &[Vec<ProcessId>], size: StageSize) -> Self {
+        let mut layout = Self { seats: vec![Seat::default(); trace.processes.len()], walls: Vec::new() };
+        let mut area = StageArea {
+            left: 6.0,
+            top: TOP_MARGIN,
+            width: size.width - 12.0,
+            height: size.height - TOP_MARGIN - 4.0,
+        };
+        for kind in [ProcessKind::Client, ProcessKind::Service] {
+            let (processes, is_wide) = (processes_of(trace, kind), size.width >= WIDE_MIN);
+            if !processes.is_empty() {
+                layout.seat_in_strip(
+                    trace,
+                    &processes,
+                    area.take_strip(is_wide, kind == ProcessKind::Client),
+                    is_wide,
+                );
+            }
+        }
+        let nodes = processes_of(trace, ProcessKind::Node);
+        let (grid, rows) = (grid(&nodes, &index.links), index.looks.rows.max(1));
+        let is_split = grid.is_none() && (2..=SIDES_MAX).contains(&groups.len());
+        layout.seat_nodes(&[(&nodes, grid.unwrap_or_else(|| circle(nodes.len())), area)], rows);
+        if is_split {
+            layout.seat_sides(groups, area, rows);
+        }
+        layout
+    }
+
+    #[must_use]
+    pub fn seat(&self, process: ProcessId) -> Seat {
+        self.seats.get(process.index()).copied().unwrap_or_default()
+    }
+
+    /// Returns a layout on the way from `earlier` (0) to this one (1).
+    #[must_use]
+    pub fn blended(&self, earlier: &Self, progress: f64) -> Self {
+        let eased = progress * progress * (3.0 - 2.0 * progress);
+        let mut layout = self.clone();
+        for (seat, old) in layout.seats.iter_mut().zip(&earlier.seats) {
+            seat.centre = old.centre.towards(seat.centre, eased);
+        }
+        layout
+    }
+
+    fn seat_in_strip(&mut self, trace: &Trace, processes: &[ProcessId], strip: StageArea, is_column: bool) {
+        let (length, depth) =
+            if is_column { (strip.height, strip.width) } else { (strip.width, strip.height) };
+        let count = processes.len() as f64;
+        let lines = (count * depth / length).sqrt().floor().max(1.0);
+        let per_line = (count / lines).ceil();
+        let pitch = (length / per_line).min(110.0);
+        let rows = if pitch >= if is_column { 62.0 } else { ROW_WIDTH } { 2 } else { 0 };
+        let radius = (pitch.min(depth / lines) * 0.4).min(if pitch >= 70.0 { 17.0 } else { 14.0 });
+        for (position, process) in (0..).map(f64::from).zip(processes) {
+            let along = length / 2.0 + (position % per_line - (per_line - 1.0) / 2.0) * pitch;
+            let across = ((position / per_line).floor() + 0.5) * depth / lines;
+            let (x, y) = if is_column { (across, along) } else { (along, across) };
+            let centre = StagePoint::new(strip.left + x, strip.top + y - rows as f64 * ROW_HEIGHT / 2.0);
+            let name_width = trace.processes[process.index()].name.len() as f64 * 6.5 + 20.0;
+            let room = if is_column { depth / lines } else { pitch };
+            let half_width = (name_width / 2.0).max(radius * 1.4).min(room * 0.46);
+            self.seats[process.index()] = Seat { centre, radius, half_width, rows };
+        }
+    }
+
+    /// The sides keep their order from left to right, so that the nodes move as little as possible.
+    fn seat_sides(&mut self, groups: &[Vec<ProcessId>], area: StageArea, rows: usize) {
+        let mut groups: Vec<&[ProcessId]> = groups.iter().map(Vec::as_slice).collect();
+        groups.sort_by_key(|group| {
+            group.iter().map(|node| self.seat(*node).centre.x as usize).sum::<usize>() / group.len()
+        });
+        let weight = |group: &[ProcessId]| if group.len() <= 2 { 1.0 } else { (group.len() as f64).sqrt() };
+        let total: f64 = groups.iter().map(|group| weight(group)).sum();
+        let (mut left, mut sides) = (area.left, Vec::new());
+        for group in groups {
+            if !sides.is_empty() {
+                self.walls.push((
+                    StagePoint::new(left, area.top + 6.0),
+                    StagePoint::new(left, area.top + area.height),
+                ));
+            }
+            let width = area.width * weight(group) / total;
+            sides.push((group, circle(group.len()), StageArea { left, width, ..area }));
+            left += width;
+        }
+        self.seat_nodes(&sides, rows);
+    }
+
+    /// Takes the largest nodes with the most rows of text that don't overlap.
+    fn seat_nodes(&mut self, sides: &[(&[ProcessId], Vec<StagePoint>, StageArea)], rows: usize) {
+        let with_text = (1..=rows).rev().flat_map(|rows| [(30.0, rows), (27.0, rows), (24.0, rows)]);
+        let bare = (3..=26).rev().map(|radius| (f64::from(radius), 0));
+        for (radius, rows) in with_text.chain(bare) {
+            let mut fits = true;
+            for (nodes, pattern, area) in sides {
+                let centres = area.inset(radius, rows).fit(pattern);
+                fits &= pairs(&centres).all(|(one, other)| are_apart(one, other, radius, rows));
+                for (node, centre) in nodes.iter().zip(centres) {
+                    self.seats[node.index()] = Seat { centre, radius, half_width: radius, rows };
+                }
+            }
+            if fits {
+                return;
+            }
+        }
+    }
+}
+
+fn are_apart(one: StagePoint, other: StagePoint, radius: f64, rows: usize) -> bool {
+    if rows == 0 {
+        return one.distance(other) >= radius * 2.15;
+    }
+    (one.x - other.x).abs() >= ROW_WIDTH
+        || (one.y - other.y).abs() >= radius * 2.0 + rows as f64 * ROW_HEIGHT + 8.0
+}
+
+impl StageArea {
+    /// Removes a column or a row from the start or the end of the area, and returns it.
+    fn take_strip(&mut self, is_column: bool, at_start: bool) -> Self {
+        let mut strip = *self;
+        let (depth, start, length, strip_start, strip_length) = if is_column {
+            (104.0, &mut self.left, &mut self.width, &mut strip.left, &mut strip.width)
+        } else {
+            (72.0, &mut self.top, &mut self.height, &mut strip.top, &mut strip.height)
+        };
+        (*length, *strip_length) = (*length - depth, depth);
+        if at_start {
+            *start += depth;
+        } else {
+            *strip_start += *length;
+        }
+        strip
+    }
+
+    /// Returns the area in which the centres of such nodes may lie.
+    fn inset(self, radius: f64, rows: usize) -> Self {
+        let (side, above) =
+            if rows == 0 { (radius + 6.0, radius + 6.0) } else { (ROW_WIDTH / 2.0 + 6.0, radius + HALO) };
+        let below = radius + 8.0 + rows as f64 * ROW_HEIGHT;
+        Self {
+            left: self.left + side,
+            top: self.top + above,
+            width: self.width - 2.0 * side,
+            height: self.height - above - below,
+        }
+    }
+
+    /// Scales a pattern to fill the area, and centres it.
+    fn fit(self, pattern: &[StagePoint]) -> Vec<StagePoint> {
+        let extent = |coordinate: fn(&StagePoint) -> f64| {
+            let low = pattern.iter().map(coordinate).fold(f64::MAX, f64::min);
+            let high = pattern.iter().map(coordinate).fold(f64::MIN, f64::max);
+            ((low + high) / 2.0, (high - low).max(0.001))
+        };
+        let ((middle_x, width), (middle_y, height)) = (extent(|point| point.x), extent(|point| point.y));
+        let (scale_x, scale_y) = (self.width.max(1.0) / width, self.height.max(1.0) / height);
+        let (scale_x, scale_y) =
+            (scale_x.min(scale_y * STRETCH_MAX), scale_y.min(scale_x * STRETCH_MAX.sqrt()));
+        let (x, y) = (self.left + self.width / 2.0, self.top + self.height / 2.0);
+        let place = |point: &StagePoint| {
+            StagePoint::new(x + (point.x - middle_x) * scale_x, y + (point.y - middle_y) * scale_y)
+        };
+        pattern.iter().map(place).collect()
+    }
+}
+
+fn circle(count: usize) -> Vec<StagePoint> {
+    // Without the turn, one node would hide another from a client at the side.
+    let turn = if count.is_multiple_of(4) { -0.5 } else { 0.0 };
+    (0..count).map(|position| StagePoint::on_circle((position as f64 + turn) / count as f64, 1.0)).collect()
+}
+
+/// Returns rows and columns in which every link joins two adjacent nodes, if there are any.
+fn grid(nodes: &[ProcessId], links: &[(ProcessId, ProcessId)]) -> Option<Vec<StagePoint>> {
+    const COLUMNS_MAX: usize = 8;
+    let with_columns = |columns: usize| -> Vec<StagePoint> {
+        (0..nodes.len())
+            .map(|index| StagePoint::new((index % columns) as f64, (index / columns) as f64))
+            .collect()
+    };
+    (2..=COLUMNS_MAX).map(with_columns).find(|points| {
+        let point = |node| nodes.binary_search(node).ok().map(|index| points[index]);
+        let mut ends = links.iter().map(|(one, other)| point(one).zip(point(other)));
+        !links.is_empty() && ends.all(|ends| ends.is_some_and(|(one, other)| one.distance(other) < 1.1))
+    })
+}

@@ -1,0 +1,180 @@
+//! Reads how a node should look from the fields of its view.
+
+use trace::{Time, Value};
+
+/// These fields have a shape of their own, so they never become badges.
+const DRAWN_FIELDS: [&str; 7] = ["role", "deadline", "timeout", "votes", "log", "highlight", "neighbours"];
+const BADGES_MAX: usize = 3;
+const VALUE_CHARS_MAX: usize = 12;
+/// A badge of this length fits inside a node.
+const INNER_CHARS_MAX: usize = 9;
+const LOG_CELLS_MAX: usize = 8;
+
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct NodeLook {
+    pub role: Option<String>,
+    pub badges: Vec<Badge>,
+    pub timer: Option<TimerRing>,
+    pub votes: usize,
+    /// The last entries of the log, or `None` if the node has no log.
+    pub log: Option<Vec<LogCell>>,
+    /// The reason why the node stands out, which may be empty.
+    pub highlight: Option<String>,
+    pub neighbours: Vec<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Badge {
+    pub name: String,
+    pub value: String,
+    /// The value of an integer, or the size of a collection.
+    pub number: Option<i64>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct TimerRing {
+    pub set_at: Time,
+    pub length: Time,
+    /// The deadline by the node's own clock. The ring starts again when it changes.
+    deadline: Time,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct LogCell {
+    /// Entries are counted from 1.
+    pub index: usize,
+    pub term: Option<i64>,
+    pub is_committed: bool,
+}
+
+impl TimerRing {
+    /// Returns the share of the timer that is left, from 1 down to 0.
+    #[must_use]
+    pub fn remaining(&self, now: Time) -> f64 {
+        (self.length - (now - self.set_at)).0 as f64 / self.length.0.max(1) as f64
+    }
+
+    fn read(view: &Value, at: Time, previous: Option<Self>) -> Option<Self> {
+        let deadline = milliseconds(view.get("deadline")?)?;
+        let length = view.get("timeout").and_then(milliseconds).unwrap_or(deadline - at);
+        previous.filter(|timer| timer.deadline == deadline).or(Some(Self { set_at: at, length, deadline }))
+    }
+}
+
+impl NodeLook {
+    /// If `badges` is empty, the first fields of the view become badges.
+    pub(super) fn read(view: &Value, badges: &[String], at: Time, previous: Option<&Self>) -> Self {
+        let role = view.get("role").and_then(Value::as_text);
+        let votes = view.get("votes").filter(|_| role != Some("follower")).and_then(number);
+        let neighbours = items(view, "neighbours").unwrap_or_default();
+        Self {
+            role: role.map(str::to_owned),
+            badges: read_badges(view, badges),
+            timer: TimerRing::read(view, at, previous.and_then(|look| look.timer)),
+            votes: votes.and_then(|votes| usize::try_from(votes).ok()).unwrap_or(0),
+            log: read_log(view),
+            highlight: match view.get("highlight") {
+                Some(Value::Bool(true)) => Some(String::new()),
+                Some(Value::Text(text)) if !text.is_empty() => Some(text.clone()),
+                _ => None,
+            },
+            neighbours: neighbours.iter().filter_map(Value::as_text).map(str::to_owned).collect(),
+        }
+    }
+
+    #[must_use]
+    pub fn leads(&self) -> bool {
+        self.is_elected() || self.role.as_deref() == Some("coordinator")
+    }
+
+    pub(super) fn is_elected(&self) -> bool {
+        matches!(self.role.as_deref(), Some("leader" | "primary"))
+    }
+
+    /// Returns the badge inside the node, and the badges under it.
+    #[must_use]
+    pub fn split_badges(&self) -> (Option<&Badge>, &[Badge]) {
+        match self.badges.split_first() {
+            Some((first, rest)) if first.name.len() + first.value.len() < INNER_CHARS_MAX => {
+                (Some(first), rest)
+            }
+            _ => (None, &self.badges),
+        }
+    }
+
+    /// Returns the number of rows under the node.
+    pub(super) fn rows(&self) -> usize {
+        usize::from(self.role.is_some()) + usize::from(self.log.is_some()) + self.split_badges().1.len()
+    }
+}
+
+fn read_badges(view: &Value, chosen: &[String]) -> Vec<Badge> {
+    let Value::Map(fields) = view else { return Vec::new() };
+    let all = fields.iter().map(|(name, _)| name).filter(|_| chosen.is_empty());
+    let names = chosen.iter().chain(all).filter(|name| !DRAWN_FIELDS.contains(&name.as_str()));
+    let badge = |name: &String| {
+        let value = view.get(name).filter(|value| **value != Value::Null)?;
+        Some(Badge { name: name.clone(), value: badge_text(value), number: number(value) })
+    };
+    names
+        .filter_map(badge)
+        .filter(|badge| !badge.value.is_empty())
+        .take(BADGES_MAX.max(chosen.len()))
+        .collect()
+}
+
+fn badge_text(value: &Value) -> String {
+    match value {
+        Value::Text(text) => text.clone(),
+        Value::Float(float) => ((float * 100.0).round() / 100.0).to_string(),
+        Value::List(items) => {
+            let texts: Vec<String> = items.iter().take(VALUE_CHARS_MAX).map(badge_text).collect();
+            let whole = format!("[{}]", texts.join(" "));
+            if whole.len() <= VALUE_CHARS_MAX { whole } else { items.len().to_string() }
+        }
+        Value::Map(fields) => {
+            let field = |(name, value): &(String, Value)| format!("{name}={}", badge_text(value));
+            let whole = fields.iter().take(VALUE_CHARS_MAX).map(field).collect::<Vec<_>>().join(" ");
+            if whole.len() <= VALUE_CHARS_MAX { whole } else { fields.len().to_string() }
+        }
+        Value::Null | Value::Bool(_) | Value::Int(_) => value.to_json(),
+    }
+}
+
+fn read_log(view: &Value) -> Option<Vec<LogCell>> {
+    let entries = items(view, "log")?;
+    let commit = view.get("commit").or_else(|| view.get("commit_index")).and_then(Value::as_int);
+    let cell = |(position, entry): (usize, &Value)| {
+        let term = match entry {
+            Value::List(parts) => parts.first(),
+            Value::Map(_) => entry.get("term"),
+            _ => Some(entry),
+        };
+        let is_committed = commit.is_none_or(|commit| (position as i64) < commit);
+        LogCell { index: position + 1, term: term.and_then(Value::as_int), is_committed }
+    };
+    Some(entries.iter().enumerate().skip(entries.len().saturating_sub(LOG_CELLS_MAX)).map(cell).collect())
+}
+
+fn items<'a>(view: &'a Value, field: &str) -> Option<&'a [Value]> {
+    match view.get(field)? {
+        Value::List(items) => Some(items),
+        _ => None,
+    }
+}
+
+fn number(value: &Value) -> Option<i64> {
+    match value {
+        Value::List(items) => i64::try_from(items.len()).ok(),
+        Value::Map(fields) => i64::try_from(fields.len()).ok(),
+        _ => value.as_int(),
+    }
+}
+
+fn milliseconds(value: &Value) -> Option<Time> {
+    match value {
+        Value::Int(ms) => u64::try_from(*ms).ok().map(Time::from_ms),
+        Value::Float(ms) => Some(Time((ms * 1_000.0) as u64)),
+        _ => None,
+    }
+}

@@ -1,0 +1,28 @@
+//! The cluster view: a run at one moment, with the nodes on a circle and the messages between them.
+//!
+//! [`ClusterIndex`] follows a trace that grows and is cut back. A [`Playhead`] moves a cursor through it. For a
+//! cursor, [`ClusterState`] says what to show, [`ClusterLayout`] where, and [`MessageDot`]s what moves.
+
+mod dots;
+mod flights;
+mod index;
+mod layout;
+mod look;
+mod moments;
+mod pick;
+mod playhead;
+mod point;
+mod series;
+mod state;
+mod views;
+
+pub use dots::{DotPaths, MessageDot, message_dots, readable_labels};
+pub use flights::{Flight, FlightEnd};
+pub use index::{ClientCall, ClusterIndex};
+pub use layout::{ClusterLayout, ROW_HEIGHT, Seat, StageSize};
+pub use look::{Badge, LogCell, NodeLook, TimerRing};
+pub use moments::MomentKind;
+pub use pick::ClusterTarget;
+pub use playhead::{Playhead, RunCursor, SLOWDOWNS};
+pub use point::StagePoint;
+pub use state::{ClusterState, CutLink, ProcessPicture};

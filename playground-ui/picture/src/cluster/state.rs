@@ -1,0 +1,133 @@
+//! The state of a cluster after an event: everything in the picture that doesn't move between events.
+
+use super::{ClientCall, ClusterIndex, NodeLook};
+use crate::DowntimeReason;
+use crate::shape::{connected_groups, pairs, processes_of};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+use trace::{EventId, EventKind, FaultKind, ProcessId, ProcessKind, Trace};
+
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct ClusterState {
+    /// The processes, indexed by their ID.
+    pub processes: Vec<ProcessPicture>,
+    /// The sides of a partition. Without a partition, all nodes form one group.
+    pub groups: Vec<Vec<ProcessId>>,
+    pub cuts: Vec<CutLink>,
+    /// The links of the network's shape, and those that nodes name as their neighbours.
+    pub links: BTreeSet<(ProcessId, ProcessId)>,
+    pub connections: BTreeSet<(ProcessId, ProcessId)>,
+    /// The events that started the active faults, except for crashes, pauses and cuts.
+    pub faults: Vec<EventId>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ProcessPicture {
+    pub id: ProcessId,
+    pub name: String,
+    pub kind: ProcessKind,
+    /// This is `None` while the process runs.
+    pub status: Option<DowntimeReason>,
+    pub look: Rc<NodeLook>,
+    pub call: Option<ClientCall>,
+    /// The node's first badge is the highest, and that of another node is lower. This shows news spreading.
+    pub is_ahead: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct CutLink {
+    pub from: ProcessId,
+    pub to: ProcessId,
+    pub is_one_way: bool,
+}
+
+impl ClusterIndex {
+    /// Returns the state after the first `events` events.
+    #[must_use]
+    pub fn state(&self, trace: &Trace, events: usize) -> ClusterState {
+        let mut state = ClusterState { processes: self.processes(trace, events), ..ClusterState::default() };
+        let mut cut = BTreeSet::new();
+        for (_, start) in self.faults.after(events).into_iter().flatten() {
+            match &trace.events[start.index()].kind {
+                EventKind::FaultStart { kind: FaultKind::Cut { links }, .. } => {
+                    cut.extend(links.iter().copied())
+                }
+                _ => state.faults.push(*start),
+            }
+        }
+        let is_linked = |one, other| !cut.contains(&(one, other)) || !cut.contains(&(other, one));
+        state.groups = connected_groups(&processes_of(trace, ProcessKind::Node), is_linked);
+        let cuts = cut.iter().map(|&(from, to)| CutLink { from, to, is_one_way: is_linked(from, to) });
+        state.cuts = cuts.filter(|link| link.is_one_way || link.from < link.to).collect();
+        let open =
+            self.connections.values().filter(|history| history.open_directions.after(events) > Some(&0));
+        state.connections = open.map(|history| ordered(history.ends)).collect();
+        state.links = self.links.iter().copied().chain(state.neighbour_links()).map(ordered).collect();
+        state.mark_nodes_ahead();
+        state
+    }
+
+    fn processes(&self, trace: &Trace, events: usize) -> Vec<ProcessPicture> {
+        let blank = Rc::default();
+        let processes = (0..).map(ProcessId).zip(&trace.processes).map(|(id, info)| {
+            let status = self.downtimes.get(&id).and_then(|series| *series.after(events)?);
+            let has_memory = matches!(status, None | Some(DowntimeReason::Paused));
+            let look = Rc::clone(self.looks.after(id, events).filter(|_| has_memory).unwrap_or(&blank));
+            let call = self.calls.get(&id).and_then(|series| series.after(events)).copied();
+            ProcessPicture {
+                id,
+                name: info.name.clone(),
+                kind: info.kind,
+                status,
+                look,
+                call,
+                is_ahead: false,
+            }
+        });
+        processes.collect()
+    }
+}
+
+impl ClusterState {
+    pub fn nodes(&self) -> impl Iterator<Item = &ProcessPicture> {
+        self.processes.iter().filter(|process| process.kind == ProcessKind::Node)
+    }
+
+    /// Returns whether the nodes are on different sides of a partition.
+    #[must_use]
+    pub fn separates(&self, one: ProcessId, other: ProcessId) -> bool {
+        let side = |node| self.groups.iter().position(|group| group.contains(&node));
+        side(one).zip(side(other)).is_some_and(|(one, other)| one != other)
+    }
+
+    /// Links all nodes of a small network that has no shape, so that a viewer can pick any link.
+    pub fn show_all_links(&mut self) {
+        const NODES_MAX: usize = 9;
+        if self.links.is_empty() && self.nodes().count() <= NODES_MAX {
+            self.links = self.groups.iter().flat_map(|group| pairs(group)).collect();
+        }
+    }
+
+    fn neighbour_links(&self) -> impl Iterator<Item = (ProcessId, ProcessId)> {
+        self.nodes().flat_map(move |node| {
+            let neighbours = self.nodes().filter(|other| node.look.neighbours.contains(&other.name));
+            neighbours.map(|other| (node.id, other.id))
+        })
+    }
+
+    fn mark_nodes_ahead(&mut self) {
+        let has_own_marks =
+            self.nodes().any(|node| node.look.role.is_some() || node.look.highlight.is_some());
+        let Some(first) = self.nodes().find_map(|node| node.look.badges.first()).cloned() else { return };
+        let number =
+            |node: &ProcessPicture| node.look.badges.first().filter(|badge| badge.name == first.name)?.number;
+        let highest = self.nodes().filter_map(number).max();
+        if !has_own_marks && highest != self.nodes().filter_map(number).min() {
+            self.processes.iter_mut().for_each(|node| node.is_ahead = number(node) == highest);
+        }
+    }
+}
+
+fn ordered((one, other): (ProcessId, ProcessId)) -> (ProcessId, ProcessId) {
+    (one.min(other), one.max(other))
+}
