@@ -225,6 +225,8 @@ impl RunResults {
             }
             Response::LoadFailed { diagnostics } => self.load_errors = diagnostics,
             Response::Ready { .. }
+            | Response::Events(_)
+            | Response::Badges(_)
             | Response::Recorded { .. }
             | Response::Listed { .. }
             | Response::Inspected { .. }

@@ -4,6 +4,7 @@
 //! Architecture Invariant: judging never fails. Any input from a learner or an author results in a report or
 //! a diagnostic, so a panic is a bug in Netsplit. This crate renders nothing and measures no time.
 
+mod badges;
 mod inspector;
 mod list;
 mod live_programs;
@@ -12,6 +13,7 @@ mod programs;
 mod recording;
 mod run;
 
+pub use badges::badges;
 pub use inspector::{NodeVariables, RunInspector};
 pub use list::list;
 pub use live_programs::live_simulator;

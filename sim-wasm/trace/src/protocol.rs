@@ -4,7 +4,7 @@
 //! ready. So the page keeps the finished results if it terminates the worker.
 
 use crate::live::{Catalog, LiveSlice, SliceRequest};
-use crate::{Diagnostic, ScenarioReport, Variable};
+use crate::{Diagnostic, Event, ProcessId, ScenarioReport, Variable, ViewSnapshot};
 use serde::{Deserialize, Serialize};
 
 /// The parts of a task that the worker needs to judge a program. Lessons and hints are not included.
@@ -100,6 +100,8 @@ pub enum Request {
         /// The text of an earlier [`Response::Recorded`].
         recorded_run: String,
     },
+    /// Repeats a run of `events` events to read the state of its nodes. The response is [`Response::Badges`].
+    Badges { spec: TaskSpec, program: String, scenario: String, seed: u64, events: u64 },
     /// Reads the top-level variables of every node just after an event. The response is
     /// [`Response::Inspected`].
     Inspect {
@@ -137,6 +139,10 @@ pub enum Response {
         total: u32,
     },
     Report(Box<ScenarioReport>),
+    /// A part of the next report's events. A long trace travels in parts, because decoding it at once would
+    /// block the page.
+    Events(Vec<Event>),
+    Badges(RunBadges),
     /// A recorded run as text, which can be saved, shared and replayed.
     Recorded {
         text: String,
@@ -160,6 +166,16 @@ pub enum Response {
     },
     Slice(Box<LiveSlice>),
     Catalog(Catalog),
+}
+
+/// The state of the nodes throughout a run, for the cluster view. It is no part of the trace or its digest.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct RunBadges {
+    /// The fields of `views` that are worth showing.
+    pub names: Vec<String>,
+    /// The neighbours that the scenario gave to the nodes.
+    pub links: Vec<(ProcessId, ProcessId)>,
+    pub views: Vec<ViewSnapshot>,
 }
 
 /// The description of a scenario, which is available without running it.

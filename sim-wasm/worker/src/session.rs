@@ -47,6 +47,9 @@ impl WorkerSession {
                 post(Response::Report(Box::new(report)));
                 post(Response::Judged { passed });
             }
+            Request::Badges { spec, program, scenario, seed, events } => {
+                post(Response::Badges(judge::badges(&spec, &program, &scenario, seed, events)?));
+            }
             Request::Inspect { spec, program, scenario, seed, event } => {
                 let inspector = self
                     .inspector
@@ -136,7 +139,7 @@ fn run_scenario(
         Ok(report) => {
             let passed = ScenarioReport::passed(&report);
             if always_report || !passed {
-                post(Response::Report(Box::new(report)));
+                post_in_parts(report, post);
             }
             Some(passed)
         }
@@ -145,6 +148,16 @@ fn run_scenario(
             None
         }
     }
+}
+
+fn post_in_parts(mut report: ScenarioReport, post: &mut ResponseSink<'_>) {
+    const PART_EVENTS: usize = 5_000;
+    let mut events = std::mem::take(&mut report.trace.events).into_iter();
+    while events.len() > PART_EVENTS {
+        post(Response::Events(events.by_ref().take(PART_EVENTS).collect()));
+    }
+    report.trace.events = events.collect();
+    post(Response::Report(Box::new(report)));
 }
 
 #[cfg(test)]

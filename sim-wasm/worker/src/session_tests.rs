@@ -60,6 +60,18 @@ fn summarize(responses: &[Response]) -> Vec<String> {
 }
 
 #[test]
+fn badges_show_the_size_of_a_variable_that_changes() {
+    let program = format!("LIMIT = 3\nidle = 0\nseen = set()\n{SOLUTION}    seen.add((1, 2))\n");
+    let request =
+        Request::Badges { spec: spec(), program, scenario: "calm".to_owned(), seed: 1, events: 100 };
+    let [Response::Badges(badges)] = &responses_to(request)[..] else { panic!("expected badges") };
+    assert_eq!(badges.names, ["seen"]);
+    let view = |seen| trace::Value::map([("idle", trace::Value::Int(0)), ("seen", trace::Value::Int(seen))]);
+    let changes: Vec<_> = badges.views.iter().map(|view| view.change.clone()).collect();
+    assert_eq!(changes, [0, 1].map(view).map(trace::ViewChange::Whole));
+}
+
+#[test]
 fn only_first_seeds_and_failures_are_reported() {
     let expected = ["calm 1, 0 of 3", "calm 1: pass", "calm 2, 1 of 3", "calm 3, 2 of 3", "passed: true"];
     assert_eq!(summarize(&judge(SOLUTION, &["calm"], 3)), expected);

@@ -1,0 +1,135 @@
+//! Finds what the cluster view shows on the nodes of a judged run. Most programs define no view, so the run
+//! is repeated and their variables are read after each handler. Judging itself pays nothing for this.
+
+use crate::run::build_engine;
+use engine::{Random, StopReason, World};
+use std::collections::{BTreeMap, BTreeSet};
+use trace::protocol::{RunBadges, TaskSpec};
+use trace::{Diagnostic, Event, EventId, EventKind, ProcessId, StreamEvent, Value, ViewChange, ViewSnapshot};
+
+/// All reads of a run may copy about this many bytes. A run that would need more is read less often.
+const BUDGET_BYTES: u64 = 64 << 20;
+/// Every read counts as at least this many bytes, which limits the number of reads.
+const READ_BYTES_MIN: u64 = 16 << 10;
+const BADGES_MAX: usize = 3;
+/// Larger numbers are IDs or timestamps, which say nothing at a glance.
+const NUMBER_MAX: f64 = 1e7;
+const TEXT_BYTES_MAX: usize = 16;
+/// The cluster view draws this field as links.
+const NEIGHBOURS: &str = "neighbours";
+
+/// Repeats a run that has `events` events. Fails like [`crate::run`].
+pub fn badges(
+    spec: &TaskSpec,
+    program: &str,
+    scenario: &str,
+    seed: u64,
+    events: u64,
+) -> Result<RunBadges, Vec<Diagnostic>> {
+    let mut engine = build_engine(spec, program, scenario, Box::new(Random { seed }))?;
+    let mut sampler = BadgeSampler::default();
+    let (mut seen, mut is_over) = (0, false);
+    while !is_over {
+        let reason = engine.run_to(seen as u64 + 1);
+        let (world, first) = (&mut engine.world, EventId(seen as u32));
+        world.recorder().log.iter_from(seen).for_each(|event| sampler.note(event));
+        seen = world.recorder().log.len();
+        is_over = reason != StopReason::Paused || seen as u64 >= events;
+        if is_over || sampler.spent <= BUDGET_BYTES / 4 + BUDGET_BYTES * seen as u64 / events {
+            std::mem::take(&mut sampler.stale)
+                .into_iter()
+                .for_each(|process| sampler.read(world, process, first));
+        }
+    }
+    let neighbours = engine.world.directory().neighbours.iter();
+    let links = neighbours.flat_map(|(node, others)| others.iter().map(|other| (*node, *other))).collect();
+    Ok(RunBadges { names: sampler.names(), links, views: sampler.views })
+}
+
+#[derive(Default)]
+struct BadgeSampler {
+    /// The receiver of each message.
+    receivers: Vec<ProcessId>,
+    /// The processes that have handled something since they were last read.
+    stale: BTreeSet<ProcessId>,
+    spent: u64,
+    latest: BTreeMap<ProcessId, Value>,
+    /// The fields in the order of their first appearance, and whether each has ever changed.
+    fields: Vec<(String, bool)>,
+    views: Vec<ViewSnapshot>,
+}
+
+impl BadgeSampler {
+    fn note(&mut self, event: &Event) {
+        match event.kind {
+            EventKind::Send { to, .. } => self.receivers.push(to),
+            EventKind::Deliver { message, .. } => self.stale.extend(self.receivers.get(message.index())),
+            EventKind::Start { process, .. }
+            | EventKind::Timer { process }
+            | EventKind::Synced { process, .. }
+            | EventKind::Stream { detail: StreamEvent::Handle { by: process }, .. } => {
+                _ = self.stale.insert(process)
+            }
+            _ => {}
+        }
+    }
+
+    fn read(&mut self, world: &mut World, process: ProcessId, event: EventId) {
+        if world.kind(process) != Some(trace::ProcessKind::Node) {
+            return;
+        }
+        let fields = state_of(world, process);
+        self.spent += READ_BYTES_MIN.max(fields.iter().map(|(_, value)| value.footprint() as u64).sum());
+        let fields: Vec<_> = fields.into_iter().filter_map(summarise).collect();
+        let previous = self.latest.get(&process);
+        for (name, value) in &fields {
+            let has_changed = previous.and_then(|view| view.get(name)).is_some_and(|old| old != value);
+            match self.fields.iter_mut().find(|(known, _)| known == name) {
+                Some((_, changes)) => *changes |= has_changed,
+                None => self.fields.push((name.clone(), has_changed)),
+            }
+        }
+        let view = Value::Map(fields);
+        if previous != Some(&view) {
+            self.latest.insert(process, view.clone());
+            self.views.push(ViewSnapshot {
+                event,
+                at: world.now(),
+                process,
+                change: ViewChange::Whole(view),
+            });
+        }
+    }
+
+    /// Chooses fields that change. If there are none, the first field shows that nothing happens.
+    fn names(&self) -> Vec<String> {
+        let fields = self.fields.iter().filter(|(name, _)| name != NEIGHBOURS);
+        let mut chosen: Vec<_> = fields.clone().filter(|(_, changes)| *changes).take(BADGES_MAX).collect();
+        chosen.extend(fields.take(usize::from(chosen.is_empty())));
+        chosen.into_iter().map(|(name, _)| name.clone()).collect()
+    }
+}
+
+/// A module has no variables, but it may have a view.
+fn state_of(world: &mut World, process: ProcessId) -> Vec<(String, Value)> {
+    let variables = world.variables(process);
+    match variables.is_empty().then(|| world.view(process)) {
+        Some(Some(Value::Map(fields))) => fields,
+        _ => variables.into_iter().map(|variable| (variable.name, variable.value)).collect(),
+    }
+}
+
+/// Replaces a collection with its size, and drops constants and values that don't fit on a badge.
+fn summarise((name, value): (String, Value)) -> Option<(String, Value)> {
+    let summary = match value {
+        _ if !name.starts_with(char::is_lowercase) => return None,
+        Value::List(_) if name == NEIGHBOURS => value,
+        Value::List(items) => Value::Int(items.len() as i64),
+        Value::Map(pairs) => Value::Int(pairs.len() as i64),
+        Value::Int(number) if (number as f64).abs() > NUMBER_MAX => return None,
+        Value::Float(number) if number.abs() > NUMBER_MAX => return None,
+        Value::Text(text) if text.len() > TEXT_BYTES_MAX => return None,
+        other => other,
+    };
+    Some((name, summary))
+}
