@@ -4,12 +4,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// A module may use only the modules that come after it.
-const LAYERS: [&str; 16] = [
+const LAYERS: [&str; 17] = [
     "main",
     "app",
     "pages",
     "components",
     "hooks",
+    "player",
     "state",
     "services",
     "supervisor",

@@ -15,6 +15,7 @@ mod fetch;
 mod highlight;
 mod hooks;
 mod pages;
+mod player;
 mod route;
 mod services;
 mod state;

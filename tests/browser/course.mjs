@@ -59,6 +59,9 @@ export async function run(page) {
   await waitUntilIdle(page);
 }
 
+export const showTab = (page, name) =>
+  page.locator("[data-test=run-view] .pane-head").getByRole("button", { name, exact: true }).click();
+
 // Returns all checks on the page as [{ check, outcome, reason }].
 export const checks = (page) =>
   page.locator("[data-test=results] [data-check]").evaluateAll((rows) =>

@@ -1,7 +1,7 @@
 // Tests navigation from a failed check to its events in the diagram and the table, and the saving of drafts.
 
 import assert from "node:assert/strict";
-import { openTask, run, setProgram, tasks } from "./course.mjs";
+import { openTask, run, setProgram, showTab, tasks } from "./course.mjs";
 import { test } from "./harness.mjs";
 
 const task = tasks[0];
@@ -14,13 +14,16 @@ test("a click on a failed check leads to its witness in the diagram and in the t
   await run(page);
   await page.locator("[data-check][data-outcome=fail] button").first().click();
   await page.locator("[data-test=witness-bar]").waitFor();
+  await showTab(page, "Timeline");
   await page.locator("[data-test=diagram] .is-witness-mark, [data-test=diagram] .is-witness").first().waitFor();
+  await showTab(page, "Events");
   await page.locator("[data-test=events] [data-witness=true]").first().waitFor();
 });
 
 test("a click in the diagram selects the event under the pointer", async ({ page, open }) => {
   await openTask(page, open, task);
   await run(page);
+  await showTab(page, "Timeline");
   const diagram = page.locator("[data-test=diagram]");
   await diagram.press("0");
   await nextFrame(page);
@@ -39,6 +42,7 @@ test("an event of the table shows its body and the node's variables just after i
   await openTask(page, open, task);
   await run(page);
   await page.locator("[data-scenario] button").first().click();
+  await showTab(page, "Events");
   await page.locator("[data-test=events] [data-event]").nth(4).click();
   await page.locator("[data-test=details]").first().waitFor();
   await page.locator("[data-test=variables-button]").first().click();

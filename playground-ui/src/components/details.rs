@@ -4,7 +4,7 @@ use super::code::CodeBlock;
 use crate::describe::{format_bytes, pretty};
 use crate::state::{IndexedRun, Inspection};
 use crate::strings::task::view as texts;
-use trace::{EventId, EventKind, Payload, StreamEvent, Value, Variable};
+use trace::{EventId, EventKind, Payload, ProcessId, StreamEvent, Value, Variable};
 use yew::prelude::*;
 
 /// Longer payloads and values are truncated.
@@ -15,6 +15,8 @@ const CONSEQUENCES_MAX: usize = 6;
 pub struct EventDetailsProps {
     pub run: IndexedRun,
     pub selected: Option<EventId>,
+    /// If a node is given, only variables are shown, and its own come first.
+    pub node: Option<ProcessId>,
     pub inspection: Inspection,
     pub on_select: Callback<EventId>,
     pub on_inspect: Callback<EventId>,
@@ -30,6 +32,9 @@ pub fn EventDetails(props: &EventDetailsProps) -> Html {
             </section>
         };
     };
+    if props.node.is_some() {
+        return html! { <section class="details" data-test="details"><Variables ..props.clone() /></section> };
+    }
     let summary = describer.summary(id);
     html! {
         <section class="details" aria-label={texts::DETAILS} data-test="details">
@@ -111,9 +116,8 @@ fn body(props: &EventDetailsProps, id: EventId) -> Html {
 fn Variables(props: &EventDetailsProps) -> Html {
     let Some(id) = props.selected else { return Html::default() };
     let process = props
-        .run
-        .trace_index
-        .process_of(&props.run.report.trace, id)
+        .node
+        .or_else(|| props.run.trace_index.process_of(&props.run.report.trace, id))
         .map(|process| props.run.describer().name(process).to_owned());
     match &props.inspection {
         Inspection::Pending(at) if *at == id => {

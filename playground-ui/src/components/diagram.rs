@@ -3,6 +3,7 @@
 use super::diagram_input::{keys_callback, use_pointer, use_wheel};
 use super::diagram_tools::{Legend, Toolbar};
 use super::scene::{GUTTER_WIDTH, SceneView};
+use crate::describe::shape_sentence;
 use crate::hooks::use_width;
 use crate::state::{IndexedRun, RunViewAction, RunViewState};
 use crate::strings::task::view as texts;
@@ -47,9 +48,15 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     <span class="quiet">{ texts::hidden(scene.hidden_count) }</span>
                 }
             </p>
+            { for run_view.run.as_ref().and_then(shape_note) }
             <Legend key="legend" run={run_view.run.clone()} />
         </div>
     }
+}
+
+fn shape_note(run: &IndexedRun) -> Option<Html> {
+    let links = Some(&run.trace_index.links).filter(|links| !links.is_empty())?;
+    Some(html! { <p class="shape-note" data-test="shape">{ shape_sentence(&run.report.trace, links) }</p> })
 }
 
 fn describe_event(run: &IndexedRun, event: EventId) -> String {

@@ -57,7 +57,7 @@ pub struct LegendProps {
 
 #[component]
 pub fn Legend(props: &LegendProps) -> Html {
-    let trace_index = props.run.as_ref().map(|run| &*run.trace_index);
+    let trace_index = props.run.as_ref().map(|run| &**run.trace_index);
     let has = |predicate: fn(&TraceIndex) -> bool| trace_index.is_some_and(predicate);
     html! {
         <ul class="legend scene" aria-label={texts::LEGEND}>

@@ -6,6 +6,9 @@ use yew::prelude::*;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum IconKind {
     Play,
+    Pause,
+    StepBack,
+    StepForward,
     Stop,
     Random,
     Repeat,
@@ -28,18 +31,20 @@ pub enum IconKind {
     Copy,
     Download,
     Eye,
-    Pin,
 }
 
 impl IconKind {
     const fn path(self) -> &'static str {
         match self {
             Self::Play => "M5 3.2v9.6L12.5 8z",
+            Self::Pause => "M4.500 3.500h1.500v9H4.500zM10 3.500h1.500v9H10z",
+            Self::StepBack => "M12 4v8L6.500 8zM3.500 4v8",
+            Self::StepForward => "M4 4v8l5.500-4zM12.500 4v8",
             Self::Stop => "M4.5 4.5h7v7h-7z",
             Self::Random => "M3 5l5-2.5L13 5v6l-5 2.5L3 11zM3 5l5 2.5L13 5M8 7.5v6",
             Self::Repeat => "M12.5 8a4.5 4.5 0 1 1-1.4-3.3M12.5 2.5v3h-3",
             Self::Pass => "M3.5 8.5l3 3 6-7",
-            Self::Fail => "M4 4l8 8M12 4l-8 8",
+            Self::Fail | Self::Close => "M4 4l8 8M12 4l-8 8",
             Self::Unknown => "M5.8 6a2.2 2.2 0 1 1 3.3 2c-.8.5-1.1.9-1.1 1.8M8 12.4v.1",
             Self::Waiting => "M4 8h.1M8 8h.1M12 8h.1",
             Self::Left => "M10 3.5L5.5 8l4.5 4.5",
@@ -49,7 +54,6 @@ impl IconKind {
             Self::FitAll => {
                 "M2.500 4v8M13.500 4v8M5 8h6M6.5 6.2L4.700 8l1.8 1.800M9.5 6.2L11.300 8l-1.8 1.800"
             }
-            Self::Close => "M4 4l8 8M12 4l-8 8",
             Self::Help => {
                 "M8 1.800a6.200 6.200 0 1 0 0 12.400a6.200 6.200 0 0 0 0-12.400M6.300 6.300a1.700 1.700 0 1 1 2.600 1.500c-.6.400-.9.700-.9 1.300M8 11.300v.1"
             }
@@ -67,12 +71,11 @@ impl IconKind {
             Self::Eye => {
                 "M1.800 8S4 3.800 8 3.800 14.200 8 14.200 8 12 12.200 8 12.200 1.800 8 1.800 8zM8 6.300a1.700 1.700 0 1 0 0 3.400 1.700 1.700 0 0 0 0-3.400"
             }
-            Self::Pin => "M8 2.500l4 5.500-4 5.500L4 8z",
         }
     }
 
     const fn is_filled(self) -> bool {
-        matches!(self, Self::Play | Self::Stop)
+        matches!(self, Self::Play | Self::Pause | Self::StepBack | Self::StepForward | Self::Stop)
     }
 }
 

@@ -3,6 +3,7 @@
 
 mod backup;
 mod check;
+mod cluster;
 mod code;
 mod copy;
 mod details;
@@ -27,6 +28,7 @@ mod overview;
 mod results;
 mod run_bar;
 mod run_notices;
+mod run_player;
 mod run_view;
 mod scenario;
 mod scene;
@@ -37,6 +39,7 @@ mod statistics;
 mod tradeoff;
 mod versions;
 
+pub use cluster::{ClusterPick, ClusterView};
 pub use editor_pane::EditorPane;
 pub use header::Header;
 pub use icon::{Icon, IconKind};

@@ -43,7 +43,7 @@ pub fn SceneView(props: &SceneProps) -> Html {
 }
 
 /// Formats a coordinate with at most one decimal.
-fn px(value: f64) -> String {
+pub fn px(value: f64) -> String {
     let rounded = (value * 10.0).round() / 10.0;
     rounded.to_string()
 }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 const STORAGE_KEY: &str = "lesson-width";
 /// All widths are in pixels.
-const WIDTH_DEFAULT: i32 = 420;
+const WIDTH_DEFAULT: i32 = 360;
 const WIDTH_MIN: i32 = 280;
 const WIDTH_MAX: i32 = 720;
 const STEP: i32 = 24;

@@ -35,7 +35,7 @@ pub fn StatisticsLine(props: &StatisticsProps) -> Html {
 }
 
 /// Separates thousands with narrow spaces.
-fn group_digits(number: u64) -> String {
+pub fn group_digits(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
     for (index, digit) in digits.chars().enumerate() {

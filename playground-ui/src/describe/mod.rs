@@ -3,6 +3,7 @@
 
 mod bytes;
 mod category;
+pub mod cluster;
 mod counterpart;
 mod faults;
 mod participants;
@@ -79,8 +80,21 @@ impl<'a> EventDescriber<'a> {
             Some(EventKind::Violation { .. }) => texts::CHECK,
             _ => texts::NETWORK,
         });
-        EventSummary { process: process.to_owned(), description: trace::describe(self.trace, id) }
+        EventSummary { process: process.to_owned(), description: sentence(self.trace, id) }
     }
+}
+
+/// Describes an event. A cut that gives the network its shape is not called a fault.
+pub fn sentence(trace: &Trace, event: EventId) -> String {
+    picture::network_shape(trace, event)
+        .map_or_else(|| trace::describe(trace, event), |links| shape_sentence(trace, &links))
+}
+
+pub fn shape_sentence(trace: &Trace, links: &[(ProcessId, ProcessId)]) -> String {
+    let name = |process: &ProcessId| cluster::process_name(trace, *process);
+    let links: Vec<String> =
+        links.iter().map(|(one, other)| format!("{}–{}", name(one), name(other))).collect();
+    crate::strings::cluster::network_shape(&links.join(", "))
 }
 
 #[cfg(test)]

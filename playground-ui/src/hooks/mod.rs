@@ -3,13 +3,16 @@
 mod autosave;
 mod load;
 mod page;
+mod player;
+mod size;
 mod storage;
 mod theme;
-mod width;
+mod visibility;
 
 pub use autosave::use_autosave;
 pub use load::{FetchState, use_course, use_track};
 pub use page::{HEADING_ID, use_page};
+pub use player::{prefers_reduced_motion, use_clock, use_frames, use_player};
+pub use size::{use_size, use_width};
 pub use storage::{announce_import, use_import_count, use_storage_revision, use_unload_warning};
 pub use theme::{Theme, ThemeChoice, use_theme_root};
-pub use width::use_width;

@@ -5,9 +5,10 @@ mod run_view;
 mod runs;
 mod task;
 
-pub use report::SharedReport;
+pub use report::{SharedReport, join_report_parts};
 pub use run_view::{
-    EventFilter, IndexedRun, Inspection, RunViewAction, RunViewState, ViewportChange, WitnessCursor,
+    EventFilter, IndexedRun, Inspection, RunViewAction, RunViewState, RunViewTab, ViewportChange,
+    WitnessCursor, failure_event,
 };
 pub use runs::{RunConfig, RunFigures, RunResults, RunStatus, SEEDS_PER_RUN, ScenarioResult, ScenarioStatus};
 pub use task::{EditorNotice, Panel, SolutionVisibility, TaskAction, TaskState};

@@ -3,7 +3,8 @@
 
 use std::ops::Deref;
 use std::rc::Rc;
-use trace::ScenarioReport;
+use trace::protocol::Response;
+use trace::{Event, ScenarioReport};
 
 #[derive(Debug, Clone)]
 pub struct SharedReport(Rc<ScenarioReport>);
@@ -25,5 +26,17 @@ impl Deref for SharedReport {
 
     fn deref(&self) -> &ScenarioReport {
         &self.0
+    }
+}
+
+/// Collects the events that arrive ahead of their report in `early`, and moves them into that report.
+pub fn join_report_parts(early: &mut Vec<Event>, response: &mut Response) {
+    match response {
+        Response::Events(events) => early.append(events),
+        Response::Report(report) => {
+            early.append(&mut report.trace.events);
+            report.trace.events = std::mem::take(early);
+        }
+        _ => {}
     }
 }

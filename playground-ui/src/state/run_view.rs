@@ -1,10 +1,12 @@
-//! The state of the run view: the displayed run, the selected event, the viewport and the filter. The diagram
-//! and the table share this state, so their selections always agree.
+//! The state of the run view: the displayed run, the selected event, the viewport and the filter. The cluster
+//! view, the diagram and the table share this state, so their selections always agree.
 
 use super::report::SharedReport;
 use crate::describe::{EventCategory, EventDescriber};
 use picture::{Axis, TraceIndex, Viewport};
+use std::cell::LazyCell;
 use std::rc::Rc;
+use trace::protocol::RunBadges;
 use trace::{CheckReport, EventId, Outcome, ProcessId, Variable};
 
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -17,12 +19,32 @@ pub struct RunViewState {
     pub axis: Axis,
     pub filter: EventFilter,
     pub inspection: Inspection,
+    pub tab: RunViewTab,
+    /// Counts the selections to which the cluster view must jump.
+    pub seeks: u32,
+    pub badges: Option<Rc<RunBadges>>,
 }
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum RunViewTab {
+    #[default]
+    Cluster,
+    Timeline,
+    Events,
+    Details,
+}
+
+impl RunViewTab {
+    pub const ALL: [Self; 4] = [Self::Cluster, Self::Timeline, Self::Events, Self::Details];
+}
+
+/// The cluster view doesn't need this index, so a long run opens without waiting for it.
+type LazyTraceIndex = LazyCell<TraceIndex, Box<dyn FnOnce() -> TraceIndex>>;
 
 #[derive(Debug, Clone)]
 pub struct IndexedRun {
     pub report: SharedReport,
-    pub trace_index: Rc<TraceIndex>,
+    pub trace_index: Rc<LazyTraceIndex>,
 }
 
 impl PartialEq for IndexedRun {
@@ -33,7 +55,8 @@ impl PartialEq for IndexedRun {
 
 impl IndexedRun {
     pub fn new(report: SharedReport) -> Self {
-        let trace_index = Rc::new(TraceIndex::new(&report.trace));
+        let source = report.clone();
+        let trace_index = Rc::new(LazyTraceIndex::new(Box::new(move || TraceIndex::new(&source.trace))));
         Self { report, trace_index }
     }
 
@@ -90,6 +113,10 @@ pub enum RunViewAction {
     StepWitness(bool),
     CloseWitness,
     Select(EventId),
+    /// Selects an event from the cluster view, which stays where it is.
+    Follow(EventId),
+    Tab(RunViewTab),
+    Badges(SharedReport, Rc<RunBadges>),
     /// Moves the selection by an offset within these rows.
     Step(Rc<Vec<EventId>>, i64),
     /// Records that the variables after this event were requested.
@@ -105,6 +132,13 @@ impl RunViewState {
             RunViewAction::StepWitness(forward) => self.step_witness(forward),
             RunViewAction::CloseWitness => self.witness = None,
             RunViewAction::Select(event) => self.select(event),
+            RunViewAction::Follow(event) => self.follow(event),
+            RunViewAction::Tab(tab) => self.tab = tab,
+            RunViewAction::Badges(report, badges) => {
+                if self.run.as_ref().is_some_and(|run| run.report == report) {
+                    self.badges = Some(badges);
+                }
+            }
             RunViewAction::Step(rows, delta) => self.step(&rows, delta),
             RunViewAction::Inspect(event) => self.inspection = Inspection::Pending(event),
             RunViewAction::Move(change) => self.move_viewport(change),
@@ -113,7 +147,7 @@ impl RunViewState {
         }
     }
 
-    /// Opens a run at its first witness event, or at its start if there is none. The filter is kept if the
+    /// Opens a run where its first check failed, or at its start if there is none. The filter is kept if the
     /// scenario is the same.
     pub fn show(&mut self, report: &SharedReport) {
         if self.run.as_ref().is_some_and(|run| run.report == *report) {
@@ -124,19 +158,26 @@ impl RunViewState {
         let filter = if is_same_scenario { std::mem::take(&mut self.filter) } else { EventFilter::default() };
         let witness = first_witness(report);
         let viewport = Viewport::fit_events(&report.trace, self.axis, witness);
-        let selected = witness.first().copied();
+        let selected = failure_event(witness);
+        let viewport = selected.map_or(viewport, |event| viewport.scrolled_to(&report.trace, event));
         *self = Self {
             run: Some(run),
             selected,
             viewport: Some(viewport),
             axis: self.axis,
+            tab: self.tab,
             filter,
             ..Self::default()
         };
     }
 
-    /// Selects an event and scrolls the diagram to it.
     fn select(&mut self, event: EventId) {
+        self.seeks += 1;
+        self.follow(event);
+    }
+
+    /// Selects an event and scrolls the diagram to it.
+    fn follow(&mut self, event: EventId) {
         let Some(run) = &self.run else { return };
         if event.index() >= run.report.trace.events.len() {
             return;
@@ -153,10 +194,11 @@ impl RunViewState {
         let events = self.run.as_ref().and_then(|run| witness_of(&run.report.checks, check));
         let (Some(events), Some(run)) = (events, &self.run) else { return };
         self.viewport = Some(Viewport::fit_events(&run.report.trace, self.axis, &events));
-        let first = events.first().copied();
-        self.witness = Some(WitnessCursor { check: check.to_owned(), events, position: 0 });
+        let failure = failure_event(&events);
+        let position = events.iter().position(|event| Some(*event) == failure).unwrap_or(0);
+        self.witness = Some(WitnessCursor { check: check.to_owned(), events, position });
         self.filter = EventFilter::default();
-        if let Some(event) = first {
+        if let Some(event) = failure {
             self.select(event);
         }
     }
@@ -207,6 +249,11 @@ impl RunViewState {
             self.viewport = Some(viewport.with_axis(&run.report.trace, axis));
         }
     }
+}
+
+/// Returns the moment that a failure is about: the event that completes its witness.
+pub fn failure_event(witness: &[EventId]) -> Option<EventId> {
+    witness.iter().max().copied()
 }
 
 fn witness_of(checks: &[CheckReport], name: &str) -> Option<Rc<[EventId]>> {

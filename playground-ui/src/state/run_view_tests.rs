@@ -45,9 +45,9 @@ fn is_visible(run_view: &RunViewState, event: u32) -> bool {
 }
 
 #[test]
-fn a_failed_run_opens_at_its_first_witness() {
+fn a_failed_run_opens_at_the_end_of_its_witness() {
     let failed = run_view(vec![300, 500]);
-    assert!(failed.selected == Some(EventId(300)) && is_visible(&failed, 300));
+    assert!(failed.selected == Some(EventId(500)) && is_visible(&failed, 500));
     let passed = run_view(Vec::new());
     assert!(passed.selected.is_none() && is_visible(&passed, 0));
 }
@@ -61,10 +61,10 @@ fn stepping_through_a_witness_keeps_the_selection_visible() {
         let event = run_view.selected.unwrap();
         assert!(is_visible(&run_view, event.0));
         visited.push(event.0);
-        run_view.apply(RunViewAction::StepWitness(true));
+        run_view.apply(RunViewAction::StepWitness(false));
     }
-    assert_eq!(visited, [10, 300, 590, 590]);
-    run_view.apply(RunViewAction::StepWitness(false));
+    assert_eq!(visited, [590, 300, 10, 10]);
+    run_view.apply(RunViewAction::StepWitness(true));
     assert_eq!(run_view.selected, Some(EventId(300)));
 }
 

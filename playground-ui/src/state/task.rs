@@ -38,12 +38,11 @@ pub enum Panel {
     Lesson,
     Code,
     Results,
-    Run,
 }
 
 impl Panel {
     /// The tabs show the panels in this order.
-    pub const ALL: [Self; 4] = [Self::Lesson, Self::Code, Self::Results, Self::Run];
+    pub const ALL: [Self; 3] = [Self::Lesson, Self::Code, Self::Results];
 
     /// Returns the identifier for HTML attributes.
     pub const fn slug(self) -> &'static str {
@@ -51,7 +50,6 @@ impl Panel {
             Self::Lesson => "lesson",
             Self::Code => "code",
             Self::Results => "results",
-            Self::Run => "run",
         }
     }
 }
@@ -165,12 +163,12 @@ impl TaskState {
             TaskAction::SetSolution(solution) => self.solution = solution,
             TaskAction::ShowRun(report) => {
                 self.run_view.show(&report);
-                self.panel = Panel::Run;
+                self.panel = Panel::Results;
             }
             TaskAction::ShowWitness(report, check) => {
                 self.run_view.show(&report);
                 self.run_view.show_witness(&check);
-                self.panel = Panel::Run;
+                self.panel = Panel::Results;
             }
             TaskAction::RunView(action) => self.run_view.apply(action),
         }

@@ -1,6 +1,7 @@
 //! All texts of the page, in one place, so that they can be read together and translated. They use one word for each
 //! thing: node, client, message, request, response, function, scenario, check, seed, run.
 
+pub mod cluster;
 pub mod events;
 pub mod saving;
 pub mod task;
@@ -122,20 +123,22 @@ pub mod help {
          program can use. To change a given function, press \"Edit this function\": it is then copied into your program.",
         "Press Run. Each scenario simulates a cluster in which every node runs your program. It runs three times: with the \
          seed that you see next to the Run button, and with two other seeds.",
-        "If a check failed, click the link after its reason. The diagram and the event table then highlight the events that \
-         show the problem.",
+        "If a check failed, click the link after its reason. The cluster then shows that moment, and the timeline and the \
+         event table highlight the events that led to it.",
         "The seed decides everything that is random, such as which messages are lost. The same program, scenario and seed \
          always give the same run, so you can look at a failure again or share it with others.",
     ];
     pub const SHORTCUTS: &str = "Keyboard shortcuts";
     /// Each entry is (keys, description). A plus joins keys that are pressed together.
-    pub const KEYS: [(&str, &str); 9] = [
+    pub const KEYS: [(&str, &str); 11] = [
         ("Ctrl+Enter", "Run your program (on a Mac also Cmd+Enter)"),
         ("Esc", "Stop the run"),
         ("Esc, then Tab", "Leave the editor"),
         ("Ctrl+F", "Search in the editor"),
-        ("?", "In the timeline: open this help"),
-        ("← →", "In the diagram: select the previous or next event"),
+        ("?", "In the run: open this help"),
+        ("Space", "In the cluster: play or pause"),
+        ("PgUp PgDn", "In the cluster: go to the previous or next key moment"),
+        ("← →", "In the cluster and the diagram: select the previous or next event"),
         ("+ −", "In the diagram: zoom in and out"),
         (", .", "In the diagram: move to an earlier or later time"),
         ("↑ ↓ Home End", "In the event table: select another event"),

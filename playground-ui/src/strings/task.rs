@@ -8,7 +8,7 @@ pub const UP_NEXT: &str = "Next task";
 pub const NEXT_SHORT: &str = "Next";
 
 /// The tab labels on a narrow screen, in the order of `Panel::ALL`.
-pub const TABS: [&str; 4] = ["Lesson", "Code", "Results", "Timeline"];
+pub const TABS: [&str; 3] = ["Lesson", "Code", "Results"];
 pub const TABS_LABEL: &str = "Parts of the task";
 
 pub mod lesson {
@@ -149,7 +149,7 @@ pub mod results {
         must pass:";
     pub const SCENARIOS: &str = "Scenarios";
     pub const SCENARIOS_LOADING: &str = "Loading the scenarios…";
-    pub const SHOW: &str = "Show the events";
+    pub const SHOW: &str = "Show this moment";
     pub const WAITING: &str = "waiting";
     pub const RUNNING: &str = "running";
     pub const PASS: &str = "Passed";
@@ -162,7 +162,7 @@ pub mod results {
         "This task can't run because of an error in its scenarios. Your program is not the cause";
     pub const INTERNAL_ERROR: &str =
         "This task can't run because of a bug in Netsplit. Your program is not the cause";
-    pub const SHOW_RUN: &str = "Show this run in the timeline";
+    pub const SHOW_RUN: &str = "Watch this run";
     pub const SOLVED: &str = "Task solved.";
     pub const SOLVED_DETAIL: &str = "All checks passed in all scenarios.";
 
@@ -287,10 +287,14 @@ pub mod tradeoff {
 
 /// The timeline and the events of a run.
 pub mod view {
-    pub const TITLE: &str = "Timeline";
-    pub const EMPTY: &str = "No run yet";
-    pub const EMPTY_HINT: &str = "Press Run. You can then see here which messages were sent, which ones were \
-        lost, and where a check failed.";
+    pub const TITLE: &str = "The run";
+    /// The labels are in the order of `RunViewTab::ALL`.
+    pub const TABS: [&str; 4] = ["Cluster", "Timeline", "Events", "Details"];
+    pub const TABS_LABEL: &str = "How to show the run";
+    pub const WITNESS_REPLAY: &str = "Replay";
+    pub const WITNESS_REPLAY_TITLE: &str = "Play the moments before this event";
+    pub const EMPTY: &str = "Press Run to watch your cluster";
+    pub const EMPTY_HINT: &str = "You will see each message travel, and the moment at which a check fails.";
     pub const DIAGRAM: &str = "Space-time diagram with one line per process. Time goes to the right, and \
         each arrow is a message. Use the arrow keys to select events, plus and minus to zoom, comma and full \
         stop to move. The event table lists the same events in words.";

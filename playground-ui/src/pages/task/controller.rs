@@ -1,8 +1,9 @@
 //! The controller of the task page. It connects the page's state to the supervisor and to local storage.
 
+use super::badges::use_badges;
 use crate::hooks::use_storage_revision;
 use crate::services::AppServices;
-use crate::state::{Inspection, RunViewAction, SEEDS_PER_RUN, TaskAction, TaskState};
+use crate::state::{Inspection, RunViewAction, SEEDS_PER_RUN, TaskAction, TaskState, join_report_parts};
 use crate::store::{Draft, TaskProgress};
 use crate::supervisor::{JobId, JobUpdate, Supervisor};
 use std::cell::RefCell;
@@ -56,6 +57,7 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
             }
         })
     };
+    use_badges(task, supervisor.clone(), &state);
     let inspect = inspect_callback(task, supervisor, &state, &jobs);
     let on_action = use_callback(state.dispatcher(), |action, dispatcher| dispatcher.dispatch(action));
     let on_view_action = use_callback(state.dispatcher(), |action, dispatcher| {
@@ -136,15 +138,23 @@ fn run_callback(
             seeds: SEEDS_PER_RUN,
         };
         state.dispatch(TaskAction::RunRequested(config));
-        let (dispatch, shared_jobs) = (state.dispatcher(), Rc::clone(&jobs));
-        let on_update = Callback::from(move |update: JobUpdate| {
-            if matches!(update, JobUpdate::Finished(_)) {
-                shared_jobs.borrow_mut().run = None;
-            }
-            dispatch.dispatch(TaskAction::RunUpdate(update));
-        });
-        let job = supervisor.submit(&request, on_update);
+        let job = supervisor.submit(&request, on_run_update(state.dispatcher(), Rc::clone(&jobs)));
         jobs.borrow_mut().run = Some(job);
+    })
+}
+
+fn on_run_update(
+    dispatch: UseReducerDispatcher<TaskState>,
+    jobs: Rc<RefCell<SubmittedJobs>>,
+) -> Callback<JobUpdate> {
+    let early_events = RefCell::default();
+    Callback::from(move |mut update: JobUpdate| {
+        match &mut update {
+            JobUpdate::Response(response) => join_report_parts(&mut early_events.borrow_mut(), response),
+            JobUpdate::Finished(_) => jobs.borrow_mut().run = None,
+            _ => {}
+        }
+        dispatch.dispatch(TaskAction::RunUpdate(update));
     })
 }
 

@@ -1,12 +1,12 @@
-//! The layout of the task page. Wide screens show the lesson next to the workspace, and narrow screens show
-//! one panel at a time.
+//! The layout of the task page. Wide screens show the lesson, the program and the run side by side, and
+//! narrow screens show one panel at a time.
 
 use super::controller::{TaskController, use_task_controller};
 use super::navigation::{breadcrumbs, next_link, next_task, tabs};
 use super::panes::Panes;
 use crate::components::{Header, Icon, IconKind, Splitter};
 use crate::editor::EditorHandle;
-use crate::hooks::use_page;
+use crate::hooks::{prefers_reduced_motion, use_page};
 use crate::state::TaskAction;
 use crate::store;
 use crate::strings::task as texts;
@@ -18,8 +18,6 @@ use web_sys::{Element, ScrollBehavior, ScrollIntoViewOptions, ScrollLogicalPosit
 use yew::prelude::*;
 
 const LESSON_HIDDEN_KEY: &str = "lesson-hidden";
-/// Starting a run scrolls to the results if fewer pixels of them are visible.
-const RESULTS_VISIBLE_MIN: f64 = 160.0;
 
 #[derive(Properties, PartialEq)]
 pub struct TaskLayoutProps {
@@ -32,11 +30,11 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     let TaskLayoutProps { track, task } = props;
     let controller = use_task_controller(task);
     let editor = use_memo((), |()| EditorHandle::default());
-    let (frame, run_view, results) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let (frame, run_view) = (use_node_ref(), use_node_ref());
     let (is_hidden, on_toggle) = use_lesson_toggle();
     use_page(&task.card.title);
     use_escape_to_stop(&controller);
-    use_scroll_to_results(&controller, &results);
+    use_scroll_to_run(&controller, &run_view);
     let panes = Panes { track, task, controller: &controller, editor: &editor };
     let panel = controller.state.panel;
     let class = classes!("task-layout", is_hidden.then_some("is-lesson-hidden"));
@@ -60,13 +58,13 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
                     </nav>
                 </div>
                 <Splitter key="splitter" frame={frame.clone()} />
-                { workspace(&panes, show_lesson, &results, &run_view) }
+                { workspace(&panes, show_lesson, &run_view) }
             </main>
         </>
     }
 }
 
-fn workspace(panes: &Panes<'_>, show_lesson: Html, results: &NodeRef, run_view: &NodeRef) -> Html {
+fn workspace(panes: &Panes<'_>, show_lesson: Html, run_view: &NodeRef) -> Html {
     let on_show = {
         let (on_action, run_view) = (panes.controller.on_action.clone(), run_view.clone());
         Callback::from(move |action| {
@@ -78,12 +76,14 @@ fn workspace(panes: &Panes<'_>, show_lesson: Html, results: &NodeRef, run_view: 
         <div key="workspace" class="workspace">
             // On a narrow screen, the lesson's heading is hidden while another panel is shown.
             <h1 key="title" class="narrow-title">{ panes.task.card.title.clone() }</h1>
-            <div key="toolbar" class="workspace-toolbar">{ show_lesson }{ panes.run_bar() }</div>
             <div key="panes" class="workspace-panes">
+                <div key="toolbar" class="workspace-toolbar">{ show_lesson }{ panes.run_bar() }</div>
                 { panes.editor() }
-                <div key="results" ref={results} class="workspace-results">{ panes.results(on_show) }</div>
+                <div key="results" class="workspace-results">
+                    <div ref={run_view} class="workspace-run">{ panes.run_view() }</div>
+                    { panes.results(on_show) }
+                </div>
             </div>
-            <div key="run" ref={run_view} class="workspace-run">{ panes.run_view() }</div>
         </div>
     }
 }
@@ -118,31 +118,20 @@ fn use_escape_to_stop(controller: &TaskController) {
     });
 }
 
-/// Scrolls to the results when a run starts, if they are below the visible area.
+/// Scrolls to the run view when a run starts.
 #[hook]
-fn use_scroll_to_results(controller: &TaskController, results: &NodeRef) {
-    let results = results.clone();
-    use_effect_with(controller.state.runs.is_busy(), move |busy| {
-        // Measuring forces a layout, which is slow at the end of a run, when the results are new.
-        if !*busy {
-            return;
-        }
-        let height =
-            web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64()).unwrap_or_default();
-        let top = results.cast::<Element>().map_or(0.0, |element| element.get_bounding_client_rect().top());
-        if top > height - RESULTS_VISIBLE_MIN {
-            scroll_into_view(&results);
+fn use_scroll_to_run(controller: &TaskController, run_view: &NodeRef) {
+    use_effect_with((controller.state.runs.is_busy(), run_view.clone()), |(busy, run_view)| {
+        if *busy {
+            scroll_into_view(run_view);
         }
     });
 }
 
 fn scroll_into_view(node: &NodeRef) {
-    let prefers_reduced_motion = web_sys::window()
-        .and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok().flatten())
-        .is_some_and(|query| query.matches());
     if let Some(element) = node.cast::<Element>() {
         let options = ScrollIntoViewOptions::new();
-        options.set_behavior(if prefers_reduced_motion {
+        options.set_behavior(if prefers_reduced_motion() {
             ScrollBehavior::Auto
         } else {
             ScrollBehavior::Smooth

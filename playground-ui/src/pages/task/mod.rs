@@ -1,6 +1,7 @@
 //! The page of a task, where the learner reads the lesson, writes a program, runs it and inspects the
 //! results.
 
+mod badges;
 mod controller;
 mod layout;
 mod navigation;

@@ -1,22 +1,22 @@
-//! Tracks the width of an element with a `ResizeObserver`.
+//! Tracks the size of an element with a `ResizeObserver`.
 
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
-/// Returns the width of `node` in pixels, or `fallback` until it has been measured.
+/// Returns the width and height of `node` in pixels, or `fallback` until it has been measured.
 #[hook]
-pub fn use_width(node: &NodeRef, fallback: f64) -> f64 {
-    let width = use_state(|| fallback);
+pub fn use_size(node: &NodeRef, fallback: (f64, f64)) -> (f64, f64) {
+    let size = use_state(|| fallback);
     {
-        let (width, node) = (width.clone(), node.clone());
+        let (size, node) = (size.clone(), node.clone());
         use_effect_with((), move |()| {
             let subscription = node.cast::<Element>().and_then(|element| {
                 let target = element.clone();
                 let measure = Closure::<dyn Fn()>::new(move || {
-                    let current = f64::from(target.client_width());
-                    if current > 0.0 {
-                        width.set(current);
+                    let current = (f64::from(target.client_width()), f64::from(target.client_height()));
+                    if current.0 > 0.0 {
+                        size.set(current);
                     }
                 });
                 let observer = ResizeObserver::new(measure.as_ref().unchecked_ref()).ok()?;
@@ -30,5 +30,10 @@ pub fn use_width(node: &NodeRef, fallback: f64) -> f64 {
             }
         });
     }
-    *width
+    *size
+}
+
+#[hook]
+pub fn use_width(node: &NodeRef, fallback: f64) -> f64 {
+    use_size(node, (fallback, 0.0)).0
 }

@@ -1,0 +1,38 @@
+//! The sentence under the stage. It explains a key moment, or describes the event at which the clock stands.
+
+use super::PlayerProps;
+use crate::describe;
+use crate::hooks::use_player;
+use crate::player::Player;
+use crate::strings::cluster as texts;
+use picture::RunCursor;
+use yew::prelude::*;
+
+/// While the clock runs, the caption of a key moment stays for this many hops.
+const MOMENT_HOPS: u64 = 8;
+
+#[component]
+pub fn ClusterCaption(props: &PlayerProps) -> Html {
+    let (subject, _) = use_player(&props.player, |player| (subject(player), player.playback().revision));
+    let playback = props.player.playback();
+    let moment = subject.and_then(|cursor| playback.moment_at(cursor));
+    let class = classes!("cluster-caption", moment.as_ref().map(|moment| moment.tone.class()));
+    let sentence = match (moment, subject.map(RunCursor::last_event)) {
+        (Some(moment), _) => html! { <p><strong>{ moment.title }</strong>{ " " }{ moment.text }</p> },
+        (None, None) => html! { <p class="quiet">{ texts::WHILE_PLAYING }</p> },
+        (None, Some(None)) => html! { <p class="quiet">{ texts::AT_START }</p> },
+        (None, Some(_)) if playback.has_ended() => html! { <p>{ texts::AT_END }</p> },
+        (None, Some(Some(event))) => html! { <p>{ describe::sentence(playback.trace(), event) }</p> },
+    };
+    html! { <div {class} data-test="caption" data-clamped="true" aria-live="polite">{ sentence }</div> }
+}
+
+/// Returns the place that the caption is about. Events pass too quickly to read while the clock runs.
+fn subject(player: &Player) -> Option<RunCursor> {
+    let (playback, now) = (player.playback(), player.cursor());
+    if !playback.is_playing {
+        return Some(now);
+    }
+    let latest = playback.moment_marks().map(|(cursor, _)| cursor).filter(|cursor| *cursor <= now).max();
+    latest.filter(|cursor| (now.at - cursor.at).0 / MOMENT_HOPS < playback.index.hop().0)
+}

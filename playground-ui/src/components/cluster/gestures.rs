@@ -1,0 +1,97 @@
+//! Pointer input on the stage, by mouse, pen or finger: a tap picks something, and a drag draws a line.
+
+use super::ClusterViewProps;
+use super::stage::StageContent;
+use picture::{ClusterTarget, StagePoint};
+use web_sys::Element;
+use yew::prelude::*;
+
+/// A pointer that moves less than this is tapping.
+const DRAG_MIN: f64 = 24.0;
+const MOUSE_REACH: f64 = 14.0;
+const FINGER_REACH: f64 = 24.0;
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct ClusterPick {
+    /// This is `None` for the background.
+    pub target: Option<ClusterTarget>,
+    /// The position in CSS pixels from the top left corner of the stage.
+    pub x: f64,
+    pub y: f64,
+}
+
+pub struct StageGestures {
+    /// Handles every kind of pointer event.
+    pub on_event: Callback<PointerEvent>,
+    /// The line that the viewer is drawing.
+    pub line: Option<(StagePoint, StagePoint)>,
+}
+
+#[derive(Clone, Copy)]
+struct PointerPress {
+    from: StagePoint,
+    to: StagePoint,
+    /// The target is chosen when the pointer goes down, because a message moves on before it is released.
+    target: Option<ClusterTarget>,
+}
+
+impl PointerPress {
+    fn is_drag(&self) -> bool {
+        self.from.distance(self.to) >= DRAG_MIN
+    }
+}
+
+#[hook]
+pub fn use_gestures(node: &NodeRef, content: &StageContent, props: &ClusterViewProps) -> StageGestures {
+    let (press, update) = (use_mut_ref(|| None::<PointerPress>), use_force_update());
+    let on_event = {
+        let (node, content, props, press) = (node.clone(), content.clone(), props.clone(), press.clone());
+        Callback::from(move |event: PointerEvent| {
+            let Some(stage) = node.cast::<Element>().filter(|_| event.is_primary()) else { return };
+            let before = press.take();
+            let moved = before.map(|press| PointerPress { to: position(&stage, &content, &event), ..press });
+            match (event.type_().as_str(), moved) {
+                ("pointerdown", _) if event.button() == 0 => {
+                    _ = press.replace(Some(begin(&stage, &content, &event)))
+                }
+                ("pointermove", _) => _ = press.replace(moved),
+                ("pointerup", Some(press)) => finish(press, &content, &props),
+                _ => {}
+            }
+            if before.is_some() {
+                update.force_update();
+            }
+        })
+    };
+    let drag = press.borrow().filter(|press| press.is_drag() && props.on_split.is_some());
+    StageGestures { on_event, line: drag.map(|press| (press.from, press.to)) }
+}
+
+fn position(stage: &Element, content: &StageContent, event: &PointerEvent) -> StagePoint {
+    let (bounds, scale) = (stage.get_bounding_client_rect(), content.size.scale);
+    StagePoint::new(
+        (f64::from(event.client_x()) - bounds.left()) / scale,
+        (f64::from(event.client_y()) - bounds.top()) / scale,
+    )
+}
+
+fn begin(stage: &Element, content: &StageContent, event: &PointerEvent) -> PointerPress {
+    // If the capture fails, a line ends at the edge of the stage, which is harmless.
+    let _ = stage.set_pointer_capture(event.pointer_id());
+    let from = position(stage, content, event);
+    let reach = if event.pointer_type() == "touch" { FINGER_REACH } else { MOUSE_REACH };
+    PointerPress { from, to: from, target: content.layout.pick(&content.state, &content.dots(), from, reach) }
+}
+
+fn finish(press: PointerPress, content: &StageContent, props: &ClusterViewProps) {
+    let PointerPress { from, to, target } = press;
+    if press.is_drag() {
+        if let (Some(on_split), Some(sides)) =
+            (&props.on_split, content.layout.split(&content.state, from, to))
+        {
+            on_split.emit(sides);
+        }
+    } else if let Some(on_pick) = &props.on_pick {
+        on_pick.emit(ClusterPick { target, x: from.x * content.size.scale, y: from.y * content.size.scale });
+    }
+}

@@ -1,0 +1,128 @@
+//! The cluster view: a stage with nodes and moving messages, a caption, and the controls of a [`Player`]. It
+//! shows recorded runs and live sessions alike.
+
+mod caption;
+mod gestures;
+mod legend;
+mod motion;
+mod network;
+mod process;
+mod stage;
+mod text;
+mod transport;
+
+pub use gestures::ClusterPick;
+
+use crate::hooks::{use_clock, use_player};
+use crate::player::Player;
+use crate::strings::cluster as texts;
+use caption::ClusterCaption;
+use legend::ClusterLegend;
+use picture::ClusterTarget;
+use stage::ClusterStage;
+use text::ClusterText;
+use trace::{ProcessId, Time};
+use transport::TransportBar;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq, Clone)]
+pub struct ClusterViewProps {
+    pub player: Player,
+    /// Replaces the sentence about the current key moment or event.
+    #[prop_or_default]
+    pub caption: Option<Html>,
+    /// Buttons between the caption and the controls.
+    #[prop_or_default]
+    pub actions: Html,
+    /// Content on top of the stage, such as a menu.
+    #[prop_or_default]
+    pub overlay: Html,
+    #[prop_or_default]
+    pub marked: Vec<ClusterTarget>,
+    #[prop_or_default]
+    pub on_pick: Option<Callback<ClusterPick>>,
+    /// Receives the nodes on either side of a line that the viewer drew.
+    #[prop_or_default]
+    pub on_split: Option<Callback<[Vec<ProcessId>; 2]>>,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct PlayerProps {
+    player: Player,
+}
+
+#[component]
+pub fn ClusterView(props: &ClusterViewProps) -> Html {
+    let (player, node) = (&props.player, use_node_ref());
+    use_clock(player, &node);
+    let is_playing = use_player(player, Player::is_playing);
+    html! {
+        <div ref={node} class="cluster" data-test="cluster" data-playing={is_playing.to_string()}
+            onkeydown={player.callback(handle_key)}>
+            <div class="cluster-frame">
+                <ClusterStage ..props.clone() />
+                { props.overlay.clone() }
+            </div>
+            if let Some(caption) = &props.caption {
+                <div class="cluster-caption" data-test="caption" aria-live="polite">{ caption.clone() }</div>
+            } else {
+                <ClusterCaption player={player.clone()} />
+            }
+            <div class="cluster-actions">{ props.actions.clone() }</div>
+            <TransportBar player={player.clone()} />
+            <ClusterFooter ..props.clone() />
+        </div>
+    }
+}
+
+#[component]
+fn ClusterFooter(props: &ClusterViewProps) -> Html {
+    let player = &props.player;
+    let stops = use_player(player, |player| player.playback().stops_at_moments);
+    let (has_legend, has_text) = (use_state(|| false), use_state(|| false));
+    let toggle = |label: &'static str, is_open: UseStateHandle<bool>| {
+        let expanded = is_open.to_string();
+        html! {
+            <button type="button" class="button is-quiet is-small" aria-expanded={expanded}
+                onclick={move |_| is_open.set(!*is_open)}>{ label }</button>
+        }
+    };
+    let on_change = player.callback(move |player, _| player.set_stops_at_moments(!stops));
+    html! {
+        <>
+            <div class="cluster-options">
+                <label><input type="checkbox" checked={stops} onchange={on_change} />{ texts::STOP_AT_MOMENTS }</label>
+                { toggle(texts::LEGEND, has_legend.clone()) }
+                { toggle(texts::AS_TEXT, has_text.clone()) }
+            </div>
+            if *has_legend { <ClusterLegend player={player.clone()} /> }
+            if *has_text { <ClusterText ..props.clone() /> }
+        </>
+    }
+}
+
+/// The full stop, Page Up and Page Down are what a presenter's remote control sends.
+fn handle_key(player: &Player, event: KeyboardEvent) {
+    let is_in = |selector| {
+        event
+            .target_dyn_into::<Element>()
+            .is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
+    };
+    let has_own_keys = is_in("select, textarea, [role=menu], input:not(.scrubber-input, [type=checkbox])");
+    if has_own_keys || event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
+        return;
+    }
+    match event.key().as_str() {
+        " " if is_in("button, summary, [type=checkbox]") => return,
+        " " | "." => player.toggle(),
+        key @ ("ArrowLeft" | "ArrowRight") => player.step(key == "ArrowRight"),
+        key @ ("PageUp" | "PageDown") => player.jump(key == "PageDown"),
+        key @ ("Home" | "End") => {
+            player.seek(if key == "End" { Time(u64::MAX) } else { Time::ZERO });
+            player.pause();
+        }
+        _ => return,
+    }
+    event.prevent_default();
+}

@@ -1,0 +1,131 @@
+//! The stage has two layers. The network and the processes render when an event changes them, and only the
+//! layer with the messages and timers renders in every frame.
+
+use super::ClusterViewProps;
+use super::gestures::use_gestures;
+use super::motion::MotionLayer;
+use super::network::{line, network};
+use super::process::ProcessGlyph;
+use crate::describe::cluster::{call_summary, fault_name};
+use crate::hooks::{prefers_reduced_motion, use_frames, use_player, use_size};
+use crate::player::Player;
+use crate::strings::cluster as texts;
+use picture::{
+    ClusterLayout, ClusterState, ClusterTarget, MessageDot, ProcessPicture, StageSize, message_dots,
+};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Nodes take this long to move to the sides of a partition and back.
+const GLIDE_MS: f64 = 450.0;
+
+/// Everything that the layers and the gestures need.
+#[derive(Clone, PartialEq)]
+pub struct StageContent {
+    pub player: Player,
+    pub state: Rc<ClusterState>,
+    pub layout: Rc<ClusterLayout>,
+    pub size: StageSize,
+    pub marked: Vec<ClusterTarget>,
+    pub is_still: bool,
+}
+
+impl StageContent {
+    pub fn dots(&self) -> Vec<MessageDot> {
+        self.player.read(|trace, index| {
+            message_dots(trace, index, &self.layout, self.player.playback().playhead, self.is_still)
+        })
+    }
+
+    pub fn view_box(&self) -> String {
+        format!("0 0 {} {}", self.size.width, self.size.height)
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct StageLayerProps {
+    pub content: StageContent,
+}
+
+#[component]
+pub fn ClusterStage(props: &ClusterViewProps) -> Html {
+    let (player, node) = (&props.player, use_node_ref());
+    let (width, height) = use_size(&node, (560.0, 340.0));
+    let (size, is_still) = (StageSize::from_pixels(width, height), prefers_reduced_motion());
+    let (revision, _) = use_player(player, |player| (player.playback().revision, player.cursor().events));
+    let mut state = player.state();
+    if props.on_split.is_some() {
+        state.show_all_links();
+    }
+    let layout =
+        use_memo((player.clone(), revision, state.groups.clone(), size), |(player, _, groups, size)| {
+            player.read(|trace, index| ClusterLayout::new(trace, index, groups, *size))
+        });
+    let layout = use_glide(layout, is_still);
+    let (state, marked) = (Rc::new(state), props.marked.clone());
+    let content = StageContent { player: player.clone(), state, layout, size, marked, is_still };
+    let gestures = use_gestures(&node, &content, props);
+    let class = classes!(
+        "stage",
+        props.on_pick.is_some().then_some("can-pick"),
+        props.on_split.is_some().then_some("can-split")
+    );
+    html! {
+        <div ref={node} {class} tabindex="0" role="application" aria-label={texts::STAGE} data-test="stage"
+            onpointerdown={&gestures.on_event} onpointermove={&gestures.on_event} onpointerup={&gestures.on_event}
+            onpointercancel={&gestures.on_event}>
+            <StateLayer content={content.clone()} />
+            <MotionLayer content={content.clone()} />
+            if let Some((from, to)) = gestures.line {
+                <svg viewBox={content.view_box()} aria-hidden="true">{ line("stage-wall", from, to) }</svg>
+            }
+        </div>
+    }
+}
+
+#[component]
+fn StateLayer(props: &StageLayerProps) -> Html {
+    let StageContent { player, state, layout, marked, .. } = &props.content;
+    let (playback, voters) = (player.playback(), state.nodes().count());
+    let glyph = |process: &ProcessPicture| {
+        html! {
+            <ProcessGlyph key={process.id.0} process={process.clone()} seat={layout.seat(process.id)} {voters}
+                call={process.call.and_then(|call| call_summary(playback.trace(), call))}
+                is_marked={marked.contains(&ClusterTarget::Process(process.id))} />
+        }
+    };
+    let mut faults: Vec<String> =
+        state.faults.iter().map(|start| fault_name(playback.trace(), *start)).collect();
+    faults.dedup();
+    faults.extend((state.groups.len() > 1 && layout.walls.is_empty()).then(|| texts::PARTITION.to_owned()));
+    let unnamed_badge =
+        state.nodes().filter(|node| layout.seat(node.id).rows == 0).find_map(|node| node.look.badges.first());
+    html! {
+        <>
+            <svg viewBox={props.content.view_box()} aria-hidden="true">
+                { network(&props.content) }
+                <g>{ for state.processes.iter().map(glyph) }</g>
+            </svg>
+            <p class="stage-faults">{ for faults.into_iter().map(|name| html! { <span>{ name }</span> }) }</p>
+            <p class="stage-note">{ unnamed_badge.map(|badge| texts::numbers_show(&badge.name)) }</p>
+        </>
+    }
+}
+
+/// Returns a layout that glides to `target` when a partition begins or ends.
+#[hook]
+fn use_glide(target: Rc<ClusterLayout>, is_still: bool) -> Rc<ClusterLayout> {
+    let update = use_force_update();
+    let glide = use_mut_ref(|| (Rc::clone(&target), Rc::clone(&target), 1.0));
+    let (mut from, previous, mut progress) = glide.borrow().clone();
+    if previous != target && !is_still && !(previous.walls.is_empty() && target.walls.is_empty()) {
+        (from, progress) = (Rc::new(previous.blended(&from, progress)), 0.0);
+    }
+    glide.replace((Rc::clone(&from), Rc::clone(&target), progress));
+    let on_frame = Callback::from(move |ms: f64| {
+        glide.borrow_mut().2 = (progress + ms / GLIDE_MS).min(1.0);
+        update.force_update();
+    });
+    use_frames(progress < 1.0, on_frame);
+    if progress < 1.0 { Rc::new(target.blended(&from, progress)) } else { target }
+}

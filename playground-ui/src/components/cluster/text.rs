@@ -1,0 +1,75 @@
+//! The stage in words: a table of the processes and a list of the messages under way. Its buttons let a
+//! keyboard pick what a pointer can pick on the stage.
+
+use super::{ClusterPick, ClusterViewProps};
+use crate::describe::cluster::{call_summary, flight_label, process_name};
+use crate::hooks::use_player;
+use crate::strings::cluster as texts;
+use picture::{ClusterState, ClusterTarget, Flight, ProcessPicture};
+use trace::Trace;
+use yew::prelude::*;
+
+const MESSAGES_MAX: usize = 100;
+
+#[component]
+pub fn ClusterText(props: &ClusterViewProps) -> Html {
+    let player = &props.player;
+    use_player(player, |player| (player.playback().revision, player.cursor().events));
+    let (state, flights, playback) = (player.state(), player.in_flight(), player.playback());
+    let trace = playback.trace();
+    let row = |process: &ProcessPicture| {
+        html! {
+            <tr key={process.id.0}>
+                <th scope="row">{ pickable(props, ClusterTarget::Process(process.id), process.name.clone()) }</th>
+                <td>{ facts(trace, &state, process).join(", ") }</td>
+            </tr>
+        }
+    };
+    let item = |flight: &Flight| {
+        let (from, to) = (process_name(trace, flight.from), process_name(trace, flight.to));
+        let label = format!("{from} → {to}: {}", flight_label(trace, flight));
+        html! { <li key={flight.sent.max(flight.content).0}>{ pickable(props, ClusterTarget::Message(*flight), label) }</li> }
+    };
+    html! {
+        <div class="cluster-text" data-test="cluster-text">
+            <table>
+                <thead><tr><th scope="col">{ texts::PROCESS }</th><th scope="col">{ texts::STATE }</th></tr></thead>
+                <tbody>{ for state.processes.iter().map(row) }</tbody>
+            </table>
+            <p>{ texts::under_way(flights.len()) }</p>
+            <ul>{ for flights.iter().take(MESSAGES_MAX).map(item) }</ul>
+        </div>
+    }
+}
+
+fn pickable(props: &ClusterViewProps, target: ClusterTarget, label: String) -> Html {
+    let Some(on_pick) = &props.on_pick else { return label.into() };
+    let on_click = on_pick.reform(move |_| ClusterPick { target: Some(target), x: 0.0, y: 0.0 });
+    html! { <button type="button" class="link" onclick={on_click}>{ label }</button> }
+}
+
+fn facts(trace: &Trace, state: &ClusterState, process: &ProcessPicture) -> Vec<String> {
+    let look = &process.look;
+    let mut facts = vec![process.status.map_or(texts::RUNNING, texts::status).to_owned()];
+    facts.extend(look.role.clone());
+    facts.extend(look.highlight.as_deref().map(|reason| texts::highlight(reason).to_owned()));
+    facts.extend(look.badges.iter().map(|badge| format!("{} {}", badge.name, badge.value)));
+    facts.extend((look.votes > 0).then(|| texts::votes(look.votes)));
+    facts.extend(look.timer.map(|timer| texts::timeout_at((timer.set_at + timer.length).as_ms())));
+    facts.extend(
+        look.log.iter().flatten().map(|cell| texts::log_entry(cell.index, cell.term, cell.is_committed)),
+    );
+    let call = process.call.and_then(|call| call_summary(trace, call));
+    facts.extend(call.map(|call| format!("{}: {}", call.request, call.response)));
+    let peer = |from, to, is_one_way: bool| match process.id {
+        id if id == from => Some(process_name(trace, to)),
+        id if id == to && !is_one_way => Some(process_name(trace, from)),
+        _ => None,
+    };
+    let linked: Vec<_> = state.links.iter().filter_map(|(from, to)| peer(*from, *to, false)).collect();
+    let cut_off: Vec<_> =
+        state.cuts.iter().filter_map(|cut| peer(cut.from, cut.to, cut.is_one_way)).collect();
+    facts.extend((!linked.is_empty()).then(|| texts::linked_to(&linked)));
+    facts.extend((!cut_off.is_empty()).then(|| texts::cannot_reach(&cut_off)));
+    facts
+}

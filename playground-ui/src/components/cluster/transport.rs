@@ -1,0 +1,123 @@
+//! The controls of the clock: play, step, a slider through time with the key moments, and the speed.
+
+use super::PlayerProps;
+use crate::components::icon::{Icon, IconKind};
+use crate::components::statistics::group_digits;
+use crate::hooks::use_player;
+use crate::player::{MomentTone, Player};
+use crate::strings::cluster as texts;
+use picture::SLOWDOWNS;
+use std::collections::BTreeSet;
+use trace::Time;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+const SLIDER_STEPS: u64 = 1_000;
+
+#[component]
+pub fn TransportBar(props: &PlayerProps) -> Html {
+    let player = &props.player;
+    let (icon, label) =
+        use_player(player, |player| match (player.is_playing(), player.playback().has_ended()) {
+            (true, _) => (IconKind::Pause, texts::PAUSE),
+            (false, true) => (IconKind::Reset, texts::REPLAY),
+            (false, false) => (IconKind::Play, texts::PLAY),
+        });
+    let button = |class: &'static str, icon: IconKind, label: &'static str, action: fn(&Player)| {
+        html! {
+            <button type="button" class={classes!("button", "is-square", class)} aria-label={label} title={label}
+                onclick={player.callback(move |player, _| action(player))}><Icon {icon} /></button>
+        }
+    };
+    html! {
+        <div class="transport">
+            { button("is-primary", icon, label, Player::toggle) }
+            { button("is-quiet", IconKind::StepBack, texts::STEP_BACK, |player| player.step(false)) }
+            { button("is-quiet", IconKind::StepForward, texts::STEP_FORWARD, |player| player.step(true)) }
+            <Scrubber player={player.clone()} />
+            <SpeedSelect player={player.clone()} />
+        </div>
+    }
+}
+
+fn slider_position(player: &Player, at: Time) -> u64 {
+    at.0.saturating_mul(SLIDER_STEPS) / player.playback().limit.0.max(1)
+}
+
+fn percent(position: u64) -> String {
+    format!("{}%", position as f64 * 100.0 / SLIDER_STEPS as f64)
+}
+
+#[component]
+fn Scrubber(props: &PlayerProps) -> Html {
+    let player = &props.player;
+    let (position, ms) = use_player(player, |player| {
+        let at = player.cursor().at;
+        (slider_position(player, at), at.as_ms())
+    });
+    let on_input = player.callback(|player, event: InputEvent| {
+        let position = event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64;
+        let limit = player.playback().limit;
+        player.seek(Time(limit.0.saturating_mul(position) / SLIDER_STEPS));
+        if player.is_playing() {
+            player.pause();
+        }
+    });
+    let time = format!("{} ms", group_digits(ms));
+    html! {
+        <>
+            <div class="scrubber">
+                <svg aria-hidden="true">
+                    <rect class="scrubber-track" y="14" width="100%" height="4" rx="2" />
+                    <rect class="scrubber-past" y="14" width={percent(position)} height="4" rx="2" />
+                    <MomentMarks player={player.clone()} />
+                </svg>
+                <input class="scrubber-input" type="range" max={SLIDER_STEPS.to_string()} value={position.to_string()}
+                    aria-label={texts::TIME} aria-valuetext={time.clone()} oninput={on_input}
+                    onchange={player.callback(|player, _| player.pause())} />
+            </div>
+            <span class="transport-time numeric" data-test="clock" data-ms={ms.to_string()}>{ time }</span>
+        </>
+    }
+}
+
+#[component]
+fn MomentMarks(props: &PlayerProps) -> Html {
+    let player = &props.player;
+    use_player(player, |player| player.playback().revision);
+    let playback = player.playback();
+    let marks: BTreeSet<_> =
+        playback.moment_marks().map(|(cursor, tone)| (tone, slider_position(player, cursor.at))).collect();
+    let mark = |(tone, position): (MomentTone, u64)| {
+        let (y1, y2) = if tone == MomentTone::Failure { ("5", "27") } else { ("11", "21") };
+        html! { <line class={tone.class()} x1={percent(position)} x2={percent(position)} {y1} {y2} /> }
+    };
+    html! { <g>{ for marks.into_iter().map(mark) }</g> }
+}
+
+#[component]
+fn SpeedSelect(props: &PlayerProps) -> Html {
+    let current = use_player(&props.player, |player| {
+        player.read(|_, index| player.playback().playhead.slowdown(index))
+    });
+    let node = use_node_ref();
+    // Once the viewer has chosen an option, browsers ignore the attribute `selected`.
+    use_effect_with((node.clone(), current), |(node, current)| {
+        if let Some(select) = node.cast::<HtmlSelectElement>() {
+            select.set_value(&current.to_string());
+        }
+    });
+    let on_change = props.player.callback(|player, event: Event| {
+        if let Ok(slowdown) = event.target_unchecked_into::<HtmlSelectElement>().value().parse() {
+            player.set_slowdown(slowdown);
+        }
+    });
+    let factors: BTreeSet<u32> = SLOWDOWNS.into_iter().chain([current]).collect();
+    let option =
+        |factor: u32| html! { <option value={factor.to_string()}>{ texts::slowdown(factor) }</option> };
+    html! {
+        <select ref={node} class="field" aria-label={texts::SPEED} onchange={on_change}>
+            { for factors.into_iter().map(option) }
+        </select>
+    }
+}

@@ -1,0 +1,123 @@
+//! The words in the cluster view: labels of messages and clients, and the sentences of key moments.
+
+use super::EventDescriber;
+use crate::strings::cluster as texts;
+use picture::{ClientCall, CutShape, Flight, MomentKind, TraceIndex, classify_cut};
+use trace::{EventId, EventKind, FaultKind, OpOutcome, Payload, ProcessId, StreamEvent, Trace, Value};
+
+/// These fields say nothing about what a request or a response means.
+const ENVELOPE_FIELDS: [&str; 3] = ["type", "msg_id", "in_reply_to"];
+
+pub fn process_name(trace: &Trace, process: ProcessId) -> &str {
+    trace.processes.get(process.index()).map_or("?", |info| &info.name)
+}
+
+pub fn shorten(text: &str, chars_max: usize) -> String {
+    if text.chars().nth(chars_max).is_none() {
+        return text.to_owned();
+    }
+    text.chars().take(chars_max.saturating_sub(1)).chain(['…']).collect()
+}
+
+pub fn flight_label(trace: &Trace, flight: &Flight) -> String {
+    match kind_of(trace, flight.content) {
+        Some(EventKind::Send { payload, .. }) => shorten(&with_body(payload, message_type), 20),
+        Some(EventKind::Stream { detail: StreamEvent::Arrive { data, .. }, .. }) => texts::bytes(data.len()),
+        Some(EventKind::Stream { detail: StreamEvent::Connect { .. }, .. }) => texts::CONNECT.to_owned(),
+        _ => texts::CLOSE.to_owned(),
+    }
+}
+
+/// A client's request and its response in a few words.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct CallSummary {
+    pub request: String,
+    pub response: String,
+    /// This is `None` while the client waits.
+    pub succeeded: Option<bool>,
+}
+
+pub fn call_summary(trace: &Trace, call: ClientCall) -> Option<CallSummary> {
+    let EventKind::Invoke { body, .. } = kind_of(trace, call.invoked)? else { return None };
+    let request = with_body(body, |body| format!("{} {}", message_type(body), field_values(body)));
+    let (response, succeeded) = match call.returned.and_then(|event| kind_of(trace, event)) {
+        Some(EventKind::Return { outcome, .. }) => match outcome {
+            OpOutcome::Ok(body) => (texts::response(&with_body(body, field_values)), Some(true)),
+            OpOutcome::Unknown { code: 0 } => (texts::NO_RESPONSE.to_owned(), Some(false)),
+            OpOutcome::Refused { code, .. } | OpOutcome::Unknown { code } => {
+                (texts::error(*code), Some(false))
+            }
+        },
+        _ => (texts::WAITING.to_owned(), None),
+    };
+    Some(CallSummary { request, response, succeeded })
+}
+
+/// Returns a short name for the fault that starts at an event.
+pub fn fault_name(trace: &Trace, start: EventId) -> String {
+    let Some(EventKind::FaultStart { kind, .. }) = kind_of(trace, start) else { return String::new() };
+    let label = EventDescriber { trace, trace_index: &TraceIndex::default() }.fault_label(kind);
+    kind.target().map_or(label.clone(), |process| format!("{}: {label}", process_name(trace, process)))
+}
+
+/// Returns a sentence that says what happened, and one that says what it means.
+pub fn moment_sentences(trace: &Trace, event: EventId, moment: MomentKind) -> (String, String) {
+    let name = |process| process_name(trace, process);
+    match (moment, kind_of(trace, event)) {
+        (MomentKind::Down(process, reason), _) => texts::went_down(name(process), reason),
+        (MomentKind::Restarted(process), _) => texts::restarted(name(process)),
+        (MomentKind::Resumed(process), _) => texts::resumed(name(process)),
+        (MomentKind::Elected(process), _) => texts::elected(name(process)),
+        (MomentKind::Healed, _) => texts::healed(),
+        (MomentKind::FirstError(process), Some(EventKind::ProgramError { message, .. })) => {
+            (texts::handler_failed(name(process)), message.clone())
+        }
+        (_, Some(EventKind::FaultStart { kind: FaultKind::Cut { links }, .. })) => {
+            cut_sentences(trace, links)
+        }
+        _ => texts::fault_began(&fault_name(trace, event)),
+    }
+}
+
+fn cut_sentences(trace: &Trace, links: &[(ProcessId, ProcessId)]) -> (String, String) {
+    let name = |process: &ProcessId| process_name(trace, *process);
+    match (links, classify_cut(links)) {
+        ([(from, to)], _) => texts::cut_one_way(name(from), name(to)),
+        ([(from, to), _], CutShape::Groups(_)) => texts::cut_link(name(from), name(to)),
+        (_, CutShape::Groups(groups)) => {
+            let smallest = groups.iter().min_by_key(|group| group.len()).into_iter().flatten();
+            texts::partitioned(&smallest.map(name).collect::<Vec<_>>(), groups.len())
+        }
+        (_, CutShape::Links(_)) => texts::cut_links(),
+    }
+}
+
+fn kind_of(trace: &Trace, event: EventId) -> Option<&EventKind> {
+    trace.events.get(event.index()).map(|event| &event.kind)
+}
+
+fn with_body(payload: &Payload, describe: impl Fn(&Value) -> String) -> String {
+    match payload {
+        Payload::Body(body) => describe(body),
+        Payload::Text(text) => match Value::from_json(text) {
+            Ok(line) => describe(line.get("body").unwrap_or(&line)),
+            Err(_) => shorten(text, 40),
+        },
+    }
+}
+
+fn message_type(body: &Value) -> String {
+    body.get("type").and_then(Value::as_text).unwrap_or(texts::MESSAGE).to_owned()
+}
+
+fn field_values(body: &Value) -> String {
+    let Value::Map(fields) = body else { return String::new() };
+    let fields = fields.iter().filter(|(name, _)| !ENVELOPE_FIELDS.contains(&name.as_str()));
+    let values = fields.take(3).map(|(_, value)| match value {
+        Value::Text(text) => shorten(text, 40),
+        Value::List(items) if items.is_empty() || items.len() > 4 => texts::items(items.len()),
+        Value::Map(_) => "{…}".to_owned(),
+        _ => shorten(&value.to_json(), 40),
+    });
+    values.collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,82 @@
+//! Connects a [`Player`] to components and to the browser's frames.
+
+use super::visibility::use_is_on_screen;
+use crate::player::Player;
+use gloo::render::{AnimationFrame, request_animation_frame};
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+use yew::prelude::*;
+
+/// A longer gap between frames means that the tab was hidden or busy. That time is not played.
+const FRAME_MS_MAX: f64 = 100.0;
+
+/// Returns a value of the player, and renders the component again only when that value changes.
+#[hook]
+pub fn use_player<T, F>(player: &Player, select: F) -> T
+where
+    T: PartialEq + Clone + 'static,
+    F: Fn(&Player) -> T + 'static,
+{
+    let (value, update) = (select(player), use_force_update());
+    let rendered = use_mut_ref(|| None);
+    rendered.replace(Some((value.clone(), select)));
+    use_effect_with(player.clone(), move |player| {
+        let compare = player.callback(move |player, ()| {
+            let is_stale = rendered.borrow().as_ref().is_some_and(|(value, select)| select(player) != *value);
+            if is_stale {
+                update.force_update();
+            }
+        });
+        // Another effect may have changed the player since this component rendered.
+        compare.emit(());
+        let subscription = player.subscribe(compare.reform(|_| ()));
+        move || drop(subscription)
+    });
+    value
+}
+
+/// Runs the player's clock while `node` is on screen.
+#[hook]
+pub fn use_clock(player: &Player, node: &NodeRef) {
+    let has_work = use_player(player, |player| player.is_playing() || !player.playback().is_indexed());
+    let is_on_screen = use_is_on_screen(node);
+    let in_steps = prefers_reduced_motion();
+    use_frames(has_work && is_on_screen, player.callback(move |player, ms| player.tick(ms, in_steps)));
+}
+
+/// While `is_active`, calls `on_frame` before each frame with the milliseconds since the previous one.
+#[hook]
+pub fn use_frames(is_active: bool, on_frame: Callback<f64>) {
+    let latest = use_mut_ref(Callback::noop);
+    latest.replace(on_frame);
+    use_effect_with(is_active, move |is_active| {
+        let request = Rc::default();
+        if *is_active {
+            let on_frame = Callback::from(move |ms| {
+                let on_frame = latest.borrow().clone();
+                on_frame.emit(ms);
+            });
+            request_frames(Rc::downgrade(&request), None, on_frame);
+        }
+        move || drop(request)
+    });
+}
+
+/// The frames end when the owner of `request` drops it.
+fn request_frames(
+    request: Weak<RefCell<Option<AnimationFrame>>>,
+    previous: Option<f64>,
+    on_frame: Callback<f64>,
+) {
+    let Some(slot) = request.upgrade() else { return };
+    slot.replace(Some(request_animation_frame(move |now| {
+        on_frame.emit(previous.map_or(0.0, |previous| (now - previous).min(FRAME_MS_MAX)));
+        request_frames(request, Some(now), on_frame);
+    })));
+}
+
+pub fn prefers_reduced_motion() -> bool {
+    web_sys::window()
+        .and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok().flatten())
+        .is_some_and(|query| query.matches())
+}

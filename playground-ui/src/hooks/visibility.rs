@@ -1,0 +1,40 @@
+//! Tracks whether an element is on screen, with an `IntersectionObserver`.
+
+use wasm_bindgen::prelude::*;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[wasm_bindgen]
+extern "C" {
+    type IntersectionObserver;
+    #[wasm_bindgen(constructor)]
+    fn new(callback: &JsValue) -> IntersectionObserver;
+    #[wasm_bindgen(method)]
+    fn observe(this: &IntersectionObserver, element: &Element);
+    #[wasm_bindgen(method)]
+    fn disconnect(this: &IntersectionObserver);
+
+    type IntersectionObserverEntry;
+    #[wasm_bindgen(method, getter, js_name = isIntersecting)]
+    fn is_intersecting(this: &IntersectionObserverEntry) -> bool;
+}
+
+#[hook]
+pub fn use_is_on_screen(node: &NodeRef) -> bool {
+    let is_on_screen = use_state_eq(|| false);
+    let setter = is_on_screen.setter();
+    use_effect_with(node.clone(), move |node| {
+        let on_change = Closure::<dyn Fn(js_sys::Array)>::new(move |entries: js_sys::Array| {
+            setter.set(entries.at(-1).unchecked_into::<IntersectionObserverEntry>().is_intersecting());
+        });
+        let observer = IntersectionObserver::new(on_change.as_ref());
+        if let Some(element) = node.cast::<Element>() {
+            observer.observe(&element);
+        }
+        move || {
+            observer.disconnect();
+            drop(on_change);
+        }
+    });
+    *is_on_screen
+}

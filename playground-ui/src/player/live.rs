@@ -1,0 +1,49 @@
+//! The part of the player for live sessions, whose trace grows by slices and is cut back by actions.
+#![allow(dead_code, reason = "no page plays a live session yet")]
+
+use super::Player;
+use super::playback::Playback;
+use picture::RunCursor;
+use trace::{Event, ProcessInfo, Time};
+
+impl Player {
+    pub fn live() -> Self {
+        Self::new(Playback::default())
+    }
+
+    /// Appends events. `processes` lists all processes, or none if they are unchanged.
+    pub fn extend(&self, processes: Vec<ProcessInfo>, events: Vec<Event>) {
+        self.change_run(|Playback { live_trace, index, limit, .. }| {
+            if !processes.is_empty() {
+                live_trace.processes = processes;
+            }
+            *limit = events.last().map_or(*limit, |event| event.at.max(*limit));
+            live_trace.events.extend(events);
+            index.extend(live_trace, usize::MAX);
+        });
+    }
+
+    /// Keeps the first `events` events. The clock then waits for [`Self::extend`] or [`Self::set_limit`].
+    pub fn truncate(&self, events: usize) {
+        self.change_run(|playback| {
+            playback.live_trace.events.truncate(events);
+            playback.index.truncate(&playback.live_trace);
+            playback.added_moments.retain(|moment| moment.cursor.events <= events);
+            let last = RunCursor::after(&playback.live_trace, events);
+            if playback.playhead.cursor.events > events {
+                playback.playhead.cursor = last;
+            }
+            (playback.limit, playback.is_final) = (last.at.max(playback.playhead.cursor.at), false);
+        });
+    }
+
+    /// Says up to which time the run is known. The clock waits there, or ends there if `is_final`.
+    pub fn set_limit(&self, limit: Time, is_final: bool) {
+        self.change_run(|playback| (playback.limit, playback.is_final) = (limit, is_final));
+    }
+
+    /// Makes the clock pause once, after the events of this time.
+    pub fn stop_at(&self, at: Option<Time>) {
+        self.change(|playback| playback.stop_at = at);
+    }
+}

@@ -1,0 +1,185 @@
+//! Plays a run. The clock changes 60 times a second, so it lives outside the reducers of the pages, and
+//! components subscribe to the part that they show. It uses no browser APIs.
+
+mod live;
+mod moments;
+mod playback;
+
+pub use moments::{KeyMoment, MomentTone};
+
+use crate::state::SharedReport;
+use picture::{ClusterIndex, ClusterState, Flight, RunCursor};
+use playback::Playback;
+use std::cell::{Ref, RefCell};
+use std::rc::{Rc, Weak};
+use trace::{EventId, ProcessId, Time, Trace, ViewSnapshot};
+use yew::Callback;
+
+/// A handle that is cheap to clone and compared by pointer.
+#[derive(Clone)]
+pub struct Player {
+    playback: Rc<RefCell<Playback>>,
+    subscribers: Rc<RefCell<Vec<Weak<Callback<PlayerEvent>>>>>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PlayerEvent {
+    Changed,
+    /// The cursor came to rest: after a pause or a step, at a stop, or at the end.
+    Stopped,
+}
+
+/// The callback gets events until this is dropped.
+pub type PlayerSubscription = Rc<Callback<PlayerEvent>>;
+
+impl PartialEq for Player {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.playback, &other.playback)
+    }
+}
+
+impl Player {
+    pub fn recorded(report: SharedReport) -> Self {
+        Self::new(Playback::recorded(report))
+    }
+
+    fn new(playback: Playback) -> Self {
+        Self { playback: Rc::new(RefCell::new(playback)), subscribers: Rc::default() }
+    }
+
+    #[must_use]
+    pub fn subscribe(&self, callback: Callback<PlayerEvent>) -> PlayerSubscription {
+        let subscription = Rc::new(callback);
+        self.subscribers.borrow_mut().push(Rc::downgrade(&subscription));
+        subscription
+    }
+
+    /// Returns an event handler that calls the player.
+    pub fn callback<T>(&self, handle: impl Fn(&Self, T) + 'static) -> Callback<T> {
+        let player = self.clone();
+        Callback::from(move |input| handle(&player, input))
+    }
+
+    /// The player must not be changed while the result is held.
+    pub fn playback(&self) -> Ref<'_, Playback> {
+        self.playback.borrow()
+    }
+
+    pub fn read<T>(&self, read: impl FnOnce(&Trace, &ClusterIndex) -> T) -> T {
+        let playback = self.playback();
+        read(playback.trace(), &playback.index)
+    }
+
+    pub fn cursor(&self) -> RunCursor {
+        self.playback().playhead.cursor
+    }
+
+    pub fn is_playing(&self) -> bool {
+        self.playback().is_playing
+    }
+
+    pub fn state(&self) -> ClusterState {
+        self.read(|trace, index| index.state(trace, self.cursor().events))
+    }
+
+    pub fn in_flight(&self) -> Vec<Flight> {
+        self.read(|_, index| index.in_flight(self.cursor()).copied().collect())
+    }
+
+    pub fn add_views(&self, views: Vec<ViewSnapshot>) {
+        self.change_run(|playback| views.into_iter().for_each(|view| playback.index.add_view(view)));
+    }
+
+    pub fn set_badges(&self, badges: Vec<String>) {
+        self.change_run(|playback| playback.index.set_badges(badges));
+    }
+
+    pub fn set_links(&self, links: Vec<(ProcessId, ProcessId)>) {
+        self.change_run(|playback| playback.index.links = links);
+    }
+
+    /// Replaces the key moments that the page adds to those of the trace.
+    pub fn set_moments(&self, moments: Vec<KeyMoment>) {
+        self.change_run(|playback| playback.added_moments = moments);
+    }
+
+    pub fn set_slowdown(&self, slowdown: u32) {
+        self.change(|playback| playback.playhead.chosen_slowdown = Some(slowdown));
+    }
+
+    pub fn set_stops_at_moments(&self, stops: bool) {
+        self.change(|playback| playback.stops_at_moments = stops);
+    }
+
+    pub fn play(&self) {
+        self.change(Playback::play);
+    }
+
+    /// Plays the last few hops before an event, and stops nowhere else.
+    pub fn play_up_to(&self, event: EventId) {
+        self.change(|playback| playback.play_up_to(RunCursor::after(playback.trace(), event.index() + 1)));
+    }
+
+    pub fn pause(&self) {
+        self.change(|playback| playback.is_playing = false);
+        self.notify(PlayerEvent::Stopped);
+    }
+
+    pub fn toggle(&self) {
+        if self.is_playing() { self.pause() } else { self.play() }
+    }
+
+    /// Goes to the place after the events of this time. Time zero means the start, before any event.
+    pub fn seek(&self, at: Time) {
+        let cursor = self.read(|trace, _| (at > Time::ZERO).then(|| RunCursor::at_time(trace, at)));
+        self.change(|playback| playback.seek_or_edge(cursor, false));
+    }
+
+    pub fn seek_event(&self, event: EventId) {
+        self.change(|playback| playback.seek(RunCursor::after(playback.trace(), event.index() + 1)));
+    }
+
+    /// Pauses at the next or the previous event that changes the picture.
+    pub fn step(&self, forward: bool) {
+        self.change(|playback| {
+            playback.seek_or_edge(playback.playhead.neighbour(&playback.index, forward), forward)
+        });
+        self.pause();
+    }
+
+    /// Pauses at the next or the previous key moment.
+    pub fn jump(&self, forward: bool) {
+        self.change(|playback| playback.seek_or_edge(playback.neighbouring_moment(forward), forward));
+        self.pause();
+    }
+
+    /// Handles one frame. If `in_steps`, the cursor jumps from event to event instead of gliding.
+    pub fn tick(&self, elapsed_ms: f64, in_steps: bool) {
+        if self.change(|playback| playback.tick(elapsed_ms, in_steps)) {
+            self.pause();
+        }
+    }
+
+    fn change_run(&self, change: impl FnOnce(&mut Playback)) {
+        self.change(|playback| {
+            change(playback);
+            playback.revision += 1;
+        });
+    }
+
+    fn change<T>(&self, change: impl FnOnce(&mut Playback) -> T) -> T {
+        let result = change(&mut self.playback.borrow_mut());
+        self.notify(PlayerEvent::Changed);
+        result
+    }
+
+    /// Nothing is borrowed during the calls, so a subscriber may use the player.
+    fn notify(&self, event: PlayerEvent) {
+        self.subscribers.borrow_mut().retain(|subscriber| subscriber.strong_count() > 0);
+        let subscribers = self.subscribers.borrow().clone();
+        subscribers.iter().filter_map(Weak::upgrade).for_each(|subscriber| subscriber.emit(event));
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,128 @@
+//! The state of a player, and the rules for where its clock stops.
+
+use super::{KeyMoment, MomentTone};
+use crate::state::SharedReport;
+use picture::{ClusterIndex, Playhead, RunCursor};
+use trace::{Time, Trace};
+
+/// A long run is indexed over several frames, so that the page keeps responding.
+const EVENTS_PER_FRAME: usize = 10_000;
+/// With reduced motion, each step is shown this long.
+const STEP_MS: f64 = 900.0;
+
+#[derive(Default)]
+pub struct Playback {
+    pub index: ClusterIndex,
+    pub playhead: Playhead,
+    pub is_playing: bool,
+    pub stops_at_moments: bool,
+    /// The run is known up to this time.
+    pub limit: Time,
+    /// Counts the changes of the run, so that components know when to read it again.
+    pub revision: u32,
+    pub(super) is_final: bool,
+    pub(super) live_trace: Trace,
+    pub(super) added_moments: Vec<KeyMoment>,
+    pub(super) stop_at: Option<Time>,
+    report: Option<SharedReport>,
+    /// The end of the lead-up that is playing.
+    target: Option<RunCursor>,
+    since_step_ms: f64,
+}
+
+impl Playback {
+    pub(super) fn recorded(report: SharedReport) -> Self {
+        let limit = RunCursor::after(&report.trace, usize::MAX).at;
+        let mut playback =
+            Self { report: Some(report), limit, is_final: true, stops_at_moments: true, ..Self::default() };
+        playback.index_more();
+        playback
+    }
+
+    pub fn trace(&self) -> &Trace {
+        self.report.as_ref().map_or(&self.live_trace, |report| &report.trace)
+    }
+
+    pub fn is_indexed(&self) -> bool {
+        self.index.events() == self.trace().events.len()
+    }
+
+    pub fn has_ended(&self) -> bool {
+        self.is_final && self.playhead.cursor >= self.end()
+    }
+
+    fn end(&self) -> RunCursor {
+        RunCursor::at_time(self.trace(), self.limit)
+    }
+
+    pub(super) fn play(&mut self) {
+        if self.has_ended() {
+            self.seek(RunCursor::default());
+        }
+        self.is_playing = true;
+    }
+
+    pub(super) fn play_up_to(&mut self, target: RunCursor) {
+        self.seek(if self.is_indexed() {
+            Playhead::lead_up(self.trace(), &self.index, target)
+        } else {
+            target
+        });
+        (self.target, self.is_playing) = (Some(target), true);
+    }
+
+    pub(super) fn seek(&mut self, cursor: RunCursor) {
+        (self.playhead.cursor, self.playhead.wave, self.target) = (cursor.min(self.end()), 0.0, None);
+    }
+
+    pub(super) fn seek_or_edge(&mut self, cursor: Option<RunCursor>, forward: bool) {
+        self.seek(cursor.unwrap_or(if forward { self.end() } else { RunCursor::default() }));
+    }
+
+    /// Returns whether the clock has reached a place where it stops.
+    pub(super) fn tick(&mut self, elapsed_ms: f64, in_steps: bool) -> bool {
+        if !self.is_indexed() {
+            self.index_more();
+            // The start of a lead-up is known only once the run is indexed.
+            if let Some(target) = self.target.filter(|_| self.is_playing) {
+                self.play_up_to(target);
+            }
+            return false;
+        }
+        if !self.is_playing {
+            return false;
+        }
+        let stop = self.next_stop();
+        let bound = stop.map_or(self.end(), |stop| stop.min(self.end()));
+        let mut playhead = self.playhead;
+        self.since_step_ms += elapsed_ms;
+        if !in_steps {
+            playhead.advance(self.trace(), &self.index, elapsed_ms, bound);
+        } else if self.since_step_ms >= STEP_MS {
+            let next = playhead.neighbour(&self.index, true).unwrap_or(bound);
+            playhead.cursor = next.min(bound).max(playhead.cursor);
+            self.since_step_ms = 0.0;
+        }
+        self.playhead = playhead;
+        let has_stopped = stop.is_some_and(|stop| playhead.cursor >= stop);
+        if has_stopped {
+            (self.target, self.stop_at) = (None, self.stop_at.filter(|at| *at > playhead.cursor.at));
+        }
+        has_stopped || self.has_ended()
+    }
+
+    fn next_stop(&self) -> Option<RunCursor> {
+        let moment = self.stops_at_moments.then(|| self.neighbouring_moment(true)).flatten();
+        let failures = self.added_moments.iter().filter(|moment| moment.tone == MomentTone::Failure);
+        let failures = failures.map(|moment| moment.cursor).filter(|cursor| *cursor > self.playhead.cursor);
+        let requested = self.stop_at.map(|at| RunCursor::at_time(self.trace(), at));
+        self.target.or_else(|| failures.chain(moment).chain(requested).min())
+    }
+
+    fn index_more(&mut self) {
+        if let Some(report) = &self.report {
+            self.index.extend(&report.trace, EVENTS_PER_FRAME);
+            self.revision += 1;
+        }
+    }
+}

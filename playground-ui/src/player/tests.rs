@@ -1,0 +1,62 @@
+//! Tests where the clock of a player stops and waits.
+
+use super::*;
+use trace::{Event, EventKind, ProcessInfo, ProcessKind};
+
+/// n1 and n2 crash at 10 ms, and n3 at 50 ms. The run is known up to 100 ms.
+fn crashing_cluster() -> Player {
+    let player = Player::live();
+    let node = |name: &str| ProcessInfo { name: name.to_owned(), kind: ProcessKind::Node };
+    let crash = |(ms, node)| Event {
+        at: Time::from_ms(ms),
+        cause: None,
+        kind: EventKind::Kill { process: ProcessId(node) },
+    };
+    player.extend(["n1", "n2", "n3"].map(node).into(), [(10, 0), (10, 1), (50, 2)].map(crash).into());
+    player.set_limit(Time::from_ms(100), false);
+    player
+}
+
+fn play_on(player: &Player) -> (u64, bool) {
+    player.play();
+    player.tick(60_000.0, false);
+    (player.cursor().at.as_ms(), player.is_playing())
+}
+
+#[test]
+fn the_clock_waits_at_the_limit_and_stops_once_where_it_is_asked_to() {
+    let player = crashing_cluster();
+    player.stop_at(Some(Time::from_ms(150)));
+    assert_eq!(play_on(&player), (100, true));
+    player.set_limit(Time::from_ms(200), true);
+    assert_eq!([play_on(&player), play_on(&player)], [(150, false), (200, false)]);
+}
+
+#[test]
+fn simultaneous_key_moments_make_one_stop_with_one_caption() {
+    let player = crashing_cluster();
+    player.set_stops_at_moments(true);
+    assert_eq!(play_on(&player), (10, false));
+    assert_eq!(player.playback().moment_at(player.cursor()).unwrap().title, "n1 crashed. n2 crashed.");
+    assert_eq!(play_on(&player), (50, false));
+}
+
+#[test]
+fn cutting_back_forgets_the_future_and_keeps_the_time() {
+    let player = crashing_cluster();
+    player.seek(Time::from_ms(30));
+    player.truncate(player.cursor().events);
+    assert_eq!((play_on(&player), player.playback().moment_marks().count()), ((30, true), 1));
+}
+
+#[test]
+fn a_subscriber_may_use_the_player() {
+    let player = crashing_cluster();
+    let _subscription = player.subscribe(player.callback(|player, event| {
+        if event == PlayerEvent::Stopped {
+            player.seek(Time::from_ms(7));
+        }
+    }));
+    player.step(true);
+    assert_eq!(player.cursor().at, Time::from_ms(7));
+}

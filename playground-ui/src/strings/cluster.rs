@@ -1,0 +1,186 @@
+//! The texts of the cluster view.
+
+use picture::DowntimeReason;
+
+pub const STAGE: &str = "The cluster at one moment. Space plays and pauses, the arrow keys step through the events, and \
+    Page Up and Page Down jump to key moments. \"As text\" shows the same in words.";
+pub const PLAY: &str = "Play";
+pub const PAUSE: &str = "Pause";
+pub const REPLAY: &str = "Play again";
+pub const STEP_BACK: &str = "Previous event";
+pub const STEP_FORWARD: &str = "Next event";
+pub const TIME: &str = "Simulated time";
+pub const SPEED: &str = "Speed";
+pub const STOP_AT_MOMENTS: &str = "Stop at key moments";
+pub const LEGEND: &str = "Legend";
+pub const AS_TEXT: &str = "As text";
+pub const AT_START: &str = "Press Play to watch the run, or step through it one event at a time.";
+pub const WHILE_PLAYING: &str = "Each dot is a message: filled for a request, hollow for a response.";
+pub const AT_END: &str = "The run is over.";
+pub const PROCESS: &str = "Process";
+pub const STATE: &str = "State";
+pub const RUNNING: &str = "running";
+pub const PARTITION: &str = "partition";
+pub const MESSAGE: &str = "message";
+pub const RESPONSE: &str = "response";
+pub const LOST: &str = "lost";
+pub const CONNECT: &str = "connect";
+pub const CLOSE: &str = "close";
+pub const WAITING: &str = "waiting…";
+pub const NO_RESPONSE: &str = "? no response";
+pub const NODE: &str = "node";
+pub const CLIENT: &str = "client";
+pub const SERVICE: &str = "service";
+pub const LEADER: &str = "leader";
+pub const AHEAD: &str = "has the highest number";
+pub const TIMER: &str = "time until its timeout";
+pub const VOTE: &str = "vote received";
+pub const COMMITTED: &str = "committed log entry, with its term";
+pub const UNCOMMITTED: &str = "not yet committed";
+pub const LINK: &str = "link";
+pub const CUT: &str = "cut link";
+pub const CONNECTION: &str = "open connection";
+
+pub const fn status(reason: DowntimeReason) -> &'static str {
+    match reason {
+        DowntimeReason::Killed => "crashed",
+        DowntimeReason::Exited => "exited",
+        DowntimeReason::Left => "left",
+        DowntimeReason::Paused => "paused",
+    }
+}
+
+pub fn slowdown(factor: u32) -> String {
+    if factor == 1 { "real time".to_owned() } else { format!("{factor}× slower") }
+}
+
+fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+pub fn bytes(count: usize) -> String {
+    counted(count, "byte")
+}
+
+pub fn items(count: usize) -> String {
+    counted(count, "item")
+}
+
+pub fn votes(count: usize) -> String {
+    counted(count, "vote")
+}
+
+pub fn under_way(count: usize) -> String {
+    format!("{} under way", counted(count, MESSAGE))
+}
+
+pub fn numbers_show(badge: &str) -> String {
+    format!("in each node: {badge}")
+}
+
+pub fn log_entry(index: usize, term: Option<i64>, is_committed: bool) -> String {
+    let term = term.map(|term| format!(" of term {term}")).unwrap_or_default();
+    format!("entry {index}{term}{}", if is_committed { "" } else { " (not yet committed)" })
+}
+
+pub const fn highlight(reason: &str) -> &str {
+    if reason.is_empty() { "highlighted" } else { reason }
+}
+
+pub fn timeout_at(ms: u64) -> String {
+    format!("timeout at {ms} ms")
+}
+
+pub fn linked_to(names: &[&str]) -> String {
+    format!("linked to {}", list(names))
+}
+
+pub fn cannot_reach(names: &[&str]) -> String {
+    format!("can't reach {}", list(names))
+}
+
+pub fn response(values: &str) -> String {
+    format!("✓ {}", if values.is_empty() { "ok" } else { values })
+}
+
+pub fn error(code: i64) -> String {
+    format!("✕ error {code}")
+}
+
+pub fn network_shape(links: &str) -> String {
+    format!("the network has only these links: {links}")
+}
+
+fn list(names: &[&str]) -> String {
+    match names {
+        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+        _ => names.concat(),
+    }
+}
+
+// ---- key moments: what happened, and what it means ----
+
+pub fn went_down(name: &str, reason: DowntimeReason) -> (String, String) {
+    let (verb, meaning) = match reason {
+        DowntimeReason::Killed | DowntimeReason::Exited => {
+            (status(reason), "Its memory is gone, and messages to it are lost.")
+        }
+        DowntimeReason::Left => ("left the cluster", "It won't return."),
+        DowntimeReason::Paused => ("is paused", "It keeps its memory, and messages to it wait."),
+    };
+    (format!("{name} {verb}."), meaning.to_owned())
+}
+
+pub fn restarted(name: &str) -> (String, String) {
+    (format!("{name} restarted."), "It remembers only what it saved to its disk.".to_owned())
+}
+
+pub fn resumed(name: &str) -> (String, String) {
+    (format!("{name} runs again."), "It now handles the messages and timers that waited.".to_owned())
+}
+
+pub fn elected(name: &str) -> (String, String) {
+    (format!("{name} became the leader."), "The other nodes find out when its messages arrive.".to_owned())
+}
+
+pub fn healed() -> (String, String) {
+    (
+        "A cut in the network healed.".to_owned(),
+        "New messages get through, but lost ones stay lost.".to_owned(),
+    )
+}
+
+pub fn cut_one_way(from: &str, to: &str) -> (String, String) {
+    (format!("The link from {from} to {to} is cut."), "Messages in this direction are lost.".to_owned())
+}
+
+pub fn cut_link(one: &str, other: &str) -> (String, String) {
+    (
+        format!("The link between {one} and {other} is cut."),
+        "Messages in both directions are lost.".to_owned(),
+    )
+}
+
+pub fn cut_links() -> (String, String) {
+    ("Several links are cut.".to_owned(), "Messages on the dashed links are lost.".to_owned())
+}
+
+pub fn partitioned(smallest_side: &[&str], sides: usize) -> (String, String) {
+    let meaning = match sides {
+        2 if smallest_side.len() <= 5 => format!("{} can't reach the other side.", list(smallest_side)),
+        _ => format!("No message passes between its {sides} sides."),
+    };
+    ("The network is partitioned.".to_owned(), meaning)
+}
+
+pub fn fault_began(name: &str) -> (String, String) {
+    ("A fault began:".to_owned(), format!("{name}."))
+}
+
+pub fn handler_failed(name: &str) -> String {
+    format!("A handler on {name} failed.")
+}
+
+pub fn check_failed(check: &str) -> String {
+    format!("Check \"{check}\" failed.")
+}
