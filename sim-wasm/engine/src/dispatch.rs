@@ -61,6 +61,7 @@ impl World {
             // This variant only occurs in inboxes.
             ScheduledEvent::SyncResult { .. } => {}
             ScheduledEvent::Segment(in_flight) => self.on_segment_arrival(*in_flight),
+            ScheduledEvent::LinkFree { writer, cause } => self.on_link_free(writer, cause),
             ScheduledEvent::Flap { fault } => self.toggle_cut(fault),
         }
         None

@@ -25,9 +25,16 @@ impl World {
         self.network.client_latency = latency;
     }
 
-    /// Changes the rules of one directed link.
+    /// Changes the rules of one directed link, also for the connections that are already open.
     pub fn set_link(&mut self, from: ProcessId, to: ProcessId, change: impl FnOnce(&mut LinkRules)) {
+        let before = self.network.rules(from, to).stream;
         self.network.set_link(from, to, change);
+        if self.network.rules(from, to).stream != before {
+            for writer in self.streams.sockets_to(from, to) {
+                self.apply_link_rules(writer, from, to);
+            }
+            self.flush_streams();
+        }
     }
 
     pub fn set_link_latency(&mut self, from: ProcessId, to: ProcessId, latency: Latency) {

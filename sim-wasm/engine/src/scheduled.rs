@@ -37,6 +37,11 @@ pub(crate) enum ScheduledEvent {
         event: EventId,
     },
     Segment(Box<InFlightSegment>),
+    /// A link with limited bandwidth can take the next segment of a connection.
+    LinkFree {
+        writer: Socket,
+        cause: Option<EventId>,
+    },
     /// A process is notified about one of its connections.
     Notice(Box<PendingNotice>),
     /// A flapping cut becomes active or inactive.

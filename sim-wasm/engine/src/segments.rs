@@ -9,7 +9,7 @@ use crate::process_table::ProcessState;
 use crate::scheduled::{InFlightSegment, PendingNotice, ScheduledEvent};
 use crate::stream::{ReceiverState, Segment, SegmentKind, Side, Socket, Streams};
 use crate::world::World;
-use trace::{ConnectionId, EventKind, ProcessId, ProcessKind, StreamEvent, Time};
+use trace::{ConnectionId, EventId, EventKind, ProcessId, ProcessKind, StreamEvent, Time};
 
 /// The minimum time between segments in one direction. A full segment takes this long on a gigabit link.
 const SEGMENT_GAP: Time = Time(12);
@@ -59,6 +59,7 @@ impl World {
     fn send_segment(&mut self, segment: Segment) {
         let (from, to) = self.streams.route(&segment);
         let connection = segment.connection;
+        let sender = Socket { connection, side: segment.from };
         if matches!(segment.kind, SegmentKind::Syn) {
             let number = self.connection_counts.entry((from, to)).or_default();
             *number += 1;
@@ -66,20 +67,42 @@ impl World {
                 .insert(connection, ConnectionKey { link: link_key(from, to), number: *number });
             let detail = StreamEvent::Connect { from, to };
             self.recorder.record(self.now, || EventKind::Stream { connection, detail });
-            if let Some(rules) = self.network.rules(from, to).stream {
-                self.streams.set_rules(connection, rules);
-            }
+            self.apply_link_rules(sender, from, to);
+            self.apply_link_rules(sender.other(), to, from);
         }
         let sent = self.recorder.cause;
         let direction = (connection, segment.from == Side::Initiator);
         let last = self.last_segment_arrivals.get(&direction).copied().unwrap_or_default();
         let departs_at = match &segment.kind {
-            SegmentKind::Data(data) => self.network.segment_departure(from, to, self.now, data.len() as u64),
+            SegmentKind::Data(data) => self.occupy_link(sender, from, to, data.len()),
             _ => self.now,
         };
         let at = (departs_at + self.segment_latency(&segment, from, to, 0)).max(last + SEGMENT_GAP);
         self.last_segment_arrivals.insert(direction, at);
         self.queue.push(at, ScheduledEvent::Segment(Box::new(InFlightSegment { segment, sent, retries: 0 })));
+    }
+
+    /// Each direction of a connection follows the rules of the link that carries its bytes.
+    pub(crate) fn apply_link_rules(&mut self, writer: Socket, from: ProcessId, to: ProcessId) {
+        if let Some(rules) = self.network.rules(from, to).stream {
+            self.streams.set_rules(writer, rules);
+        }
+    }
+
+    /// Returns the departure time of a data segment, and makes its writer wait for the link. So connections
+    /// and messages take turns on a slow link.
+    fn occupy_link(&mut self, writer: Socket, from: ProcessId, to: ProcessId, bytes: usize) -> Time {
+        let (departs_at, free_at) = self.network.segment_departure(from, to, self.now, bytes as u64);
+        if free_at > self.now {
+            self.streams.set_link_busy(writer, true);
+            self.queue.push(free_at, ScheduledEvent::LinkFree { writer, cause: self.recorder.cause });
+        }
+        departs_at
+    }
+
+    pub(crate) fn on_link_free(&mut self, writer: Socket, cause: Option<EventId>) {
+        self.recorder.cause = cause;
+        self.with_streams(|streams| streams.set_link_busy(writer, false));
     }
 
     /// Draws from the same distribution as for a message on this link.

@@ -218,9 +218,11 @@ fn a_slow_reader_blocks_the_writer() {
     assert_eq!(streams.write(client, &[3; 25]), Ok(0));
     take_notices(&mut streams);
     assert_eq!(streams.read(server, 3), Ok(ReadResult::Bytes(vec![1; 3])));
-    assert_eq!(take_segment_kinds(&mut streams), [SegmentKind::Data(vec![2; 3])]);
+    assert_eq!(take_segments(&mut streams), [], "a full segment doesn't fit yet");
+    streams.read(server, 1).unwrap();
+    assert_eq!(take_segment_kinds(&mut streams), [SegmentKind::Data(vec![2; 4])]);
     assert_eq!(take_notices(&mut streams), [(CLIENT, Notice::Writable)]);
-    assert_eq!((streams.free_space(client), streams.write(client, &[3; 25])), (3, Ok(3)));
+    assert_eq!((streams.free_space(client), streams.write(client, &[3; 25])), (4, Ok(4)));
 }
 
 #[test]
@@ -247,10 +249,10 @@ fn writable_is_issued_only_after_a_partial_write() {
     take_segments(&mut streams);
     assert_eq!(take_notices(&mut streams), []);
     assert_eq!(streams.write(client, &[1; 11]), Ok(10));
-    streams.set_rules(client.connection, StreamRules { send_buffer: 12, ..SMALL });
+    streams.set_rules(client, StreamRules { send_buffer: 12, ..SMALL });
     assert_eq!(take_notices(&mut streams), [(CLIENT, Notice::Writable)]);
     assert_eq!(streams.write(client, &[1; 2]), Ok(2));
-    streams.set_rules(client.connection, StreamRules { send_buffer: 20, ..SMALL });
+    streams.set_rules(client, StreamRules { send_buffer: 20, ..SMALL });
     assert_eq!(take_notices(&mut streams), [], "the last write was complete");
 }
 
@@ -261,15 +263,12 @@ fn new_rules_apply_to_unsent_bytes() {
     take_segments(&mut streams).into_iter().for_each(|segment| streams.receive(segment, LISTENING));
     streams.write(client, &[2; 10]).unwrap();
     assert_eq!(take_segments(&mut streams), []);
-    streams.set_rules(
-        client.connection,
-        StreamRules { receive_buffer: 17, chunk_min: 5, chunk_max: 5, ..SMALL },
-    );
+    streams.set_rules(client, StreamRules { receive_buffer: 17, chunk_min: 5, chunk_max: 5, ..SMALL });
     assert_eq!(
         take_segment_kinds(&mut streams),
         [SegmentKind::Data(vec![2; 5]), SegmentKind::Data(vec![2; 2])]
     );
-    streams.set_rules(client.connection, StreamRules { receive_buffer: 1, ..SMALL });
+    streams.set_rules(client, StreamRules { receive_buffer: 1, ..SMALL });
     streams.read(server, 10).unwrap();
     assert_eq!(take_segments(&mut streams), [], "seven bytes in flight exceed the new window");
 }

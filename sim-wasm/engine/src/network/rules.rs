@@ -52,6 +52,6 @@ pub struct LinkRules {
     pub ordered: bool,
     /// Whether the link is exempt from network-wide loss, duplication and corruption. Delays still apply.
     pub reliable: bool,
-    /// The buffer and segment sizes of connections over this link.
+    /// The buffer and segment sizes for the bytes that connections send over this link.
     pub stream: Option<StreamRules>,
 }

@@ -95,11 +95,25 @@ impl Network {
         (transmitter.transmit(departs_at, size), false)
     }
 
-    /// Returns the departure time of a segment. An overflow doesn't drop it, because its sender would
-    /// retransmit it.
-    pub fn segment_departure(&mut self, from: ProcessId, to: ProcessId, now: Time, bytes: u64) -> Time {
-        let custom = self.link(from, to).custom;
-        self.departure(from, usize::from(custom), now, || bytes).0
+    /// Returns the time at which a segment departs, and the time at which its sender may send the next one.
+    /// A segment never overflows the link's queue, because its sender waits instead.
+    pub fn segment_departure(
+        &mut self,
+        from: ProcessId,
+        to: ProcessId,
+        now: Time,
+        bytes: u64,
+    ) -> (Time, Time) {
+        let past_uplink = self.uplinks.get_mut(&from).map_or(now, |uplink| uplink.transmit(now, bytes));
+        let index = usize::from(self.link(from, to).custom).wrapping_sub(1);
+        let Some(link) = self.custom_links.get_mut(index).and_then(|custom| custom.transmitter.as_mut())
+        else {
+            return (past_uplink, past_uplink);
+        };
+        let enters_link = link.free_at.max(past_uplink);
+        let departs_at = link.transmit(past_uplink, bytes);
+        // An uplink can transmit the next segment while the link transmits this one.
+        (departs_at, if past_uplink > now { enters_link } else { departs_at })
     }
 
     fn is_lost(&self, key: MessageKey, copy: u32, chooser: &mut dyn Chooser) -> bool {

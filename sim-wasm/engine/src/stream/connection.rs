@@ -49,6 +49,8 @@ impl EndpointState {
 pub(super) struct Endpoint {
     pub owner: ProcessId,
     pub state: EndpointState,
+    /// The rules for the bytes that this endpoint writes.
+    pub rules: StreamRules,
     pub next_sequence: u64,
     /// Whether one of its segments reached a closed endpoint.
     pub unacknowledged: bool,
@@ -66,23 +68,31 @@ enum Pipes {
 #[derive(Debug, Clone)]
 pub(super) struct Connection {
     pub endpoints: [Endpoint; 2],
-    pub rules: StreamRules,
     pipes: Pipes,
 }
 
 impl Connection {
     pub fn new(from: ProcessId, to: ProcessId, rules: StreamRules) -> Self {
-        let endpoint =
-            |owner, state| Endpoint { owner, state, next_sequence: 0, unacknowledged: false, silent: false };
+        let endpoint = |owner, state| Endpoint {
+            owner,
+            state,
+            rules: rules.clamped(),
+            next_sequence: 0,
+            unacknowledged: false,
+            silent: false,
+        };
         Self {
             endpoints: [endpoint(from, EndpointState::Opening), endpoint(to, EndpointState::Absent)],
-            rules: rules.clamped(),
             pipes: Pipes::Live(Box::default()),
         }
     }
 
     pub const fn state(&self, side: Side) -> EndpointState {
         self.endpoints[side.index()].state
+    }
+
+    pub const fn rules(&self, writer: Side) -> StreamRules {
+        self.endpoints[writer.index()].rules
     }
 
     pub const fn endpoint_mut(&mut self, side: Side) -> &mut Endpoint {

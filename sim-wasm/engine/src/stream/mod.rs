@@ -66,15 +66,19 @@ impl Streams {
         self.connections.get(connection.index()).map(|state| state.flow(writer))
     }
 
-    /// Changes the buffer and segment sizes. Segments in flight and buffered bytes are unaffected.
-    pub fn set_rules(&mut self, connection: ConnectionId, rules: StreamRules) {
-        let Some(state) = self.connections.get_mut(connection.index()) else { return };
-        state.rules = rules.clamped();
-        for side in Side::BOTH {
-            let socket = Socket { connection, side };
-            self.mark_dirty(socket);
-            self.notify_if_writable(socket);
-        }
+    /// Changes the rules for the bytes that `writer` writes. Segments in flight and buffered bytes are
+    /// unaffected.
+    pub fn set_rules(&mut self, writer: Socket, rules: StreamRules) {
+        let Some(connection) = self.connections.get_mut(writer.connection.index()) else { return };
+        connection.endpoint_mut(writer.side).rules = rules.clamped();
+        self.mark_dirty(writer);
+        self.notify_if_writable(writer);
+    }
+
+    /// Returns the open sockets of `owner` that lead to `peer`.
+    pub(crate) fn sockets_to(&self, owner: ProcessId, peer: ProcessId) -> Vec<Socket> {
+        let open = self.open.get(&owner).into_iter().flatten().copied();
+        open.filter(|socket| self.peer(*socket) == Some(peer)).collect()
     }
 
     fn endpoint(&self, socket: Socket) -> Option<&Endpoint> {
@@ -108,7 +112,7 @@ impl Streams {
     /// Notifies a blocked writer if its send buffer has space again.
     fn notify_if_writable(&mut self, socket: Socket) {
         let connection = self.connection_mut(socket);
-        let rules = connection.rules;
+        let rules = connection.rules(socket.side);
         if let Some(pipe) = connection.pipe_mut(socket.side)
             && pipe.writer_blocked
             && pipe.free_space(rules) > 0

@@ -35,6 +35,14 @@ impl Streams {
         None
     }
 
+    /// While its link is busy, a writer's bytes stay in its send buffer.
+    pub(crate) fn set_link_busy(&mut self, writer: Socket, busy: bool) {
+        if let Some(pipe) = self.connection_mut(writer).pipe_mut(writer.side) {
+            pipe.link_busy = busy;
+            self.mark_dirty(writer);
+        }
+    }
+
     /// Returns the sender and the receiver of a segment, which must come from these streams.
     #[must_use]
     pub fn route(&self, segment: &Segment) -> (ProcessId, ProcessId) {
@@ -111,7 +119,8 @@ impl Streams {
         choose: &mut dyn FnMut(ConnectionId, Side, u64, u64) -> u64,
     ) -> Option<SegmentKind> {
         let connection = self.connection_mut(socket);
-        let (rules, sequence) = (connection.rules, connection.endpoints[socket.side.index()].next_sequence);
+        let (rules, sequence) =
+            (connection.rules(socket.side), connection.endpoints[socket.side.index()].next_sequence);
         let reader_silent = connection.endpoints[socket.side.other().index()].silent;
         let open = connection.state(socket.side) == EndpointState::Open;
         let pipe = connection.pipe_mut(socket.side).filter(|_| open)?;

@@ -24,6 +24,8 @@ pub(super) struct Pipe {
     pub flow: FlowCounters,
     /// Whether the writer is in `Streams::dirty`.
     pub queued: bool,
+    /// Whether the writer waits for its link to transmit the previous segment.
+    pub link_busy: bool,
     pub shut_down: bool,
     /// Whether the FIN and all bytes before it have arrived.
     pub fin_received: bool,
@@ -59,6 +61,9 @@ impl Pipe {
         reader_silent: bool,
         pick: impl FnOnce(u64) -> u64,
     ) -> Option<SegmentKind> {
+        if self.link_busy {
+            return None;
+        }
         if self.unsent.is_empty() {
             let sends_fin = self.shut_down && !self.fin_sent;
             self.fin_sent |= sends_fin;
@@ -73,12 +78,21 @@ impl Pipe {
         (size > 0).then(|| SegmentKind::Data(self.unsent.drain(..size).collect()))
     }
 
-    /// Returns the number of bytes that may be sent. If the reader closed silently with a full buffer, one
-    /// byte is allowed as a TCP window probe. Otherwise the writer would wait forever.
+    /// Returns the number of bytes that may be sent.
+    ///
+    /// After the first buffer's worth of bytes, room comes only from reads. The writer then waits until a full
+    /// segment, all its bytes or half the reader's buffer fit. Otherwise each small read would cause even
+    /// smaller segments, which TCP calls silly window syndrome.
+    ///
+    /// If the reader closed silently with a full buffer, one byte is allowed as a TCP window probe. Otherwise
+    /// the writer would wait forever.
     fn window(&self, rules: StreamRules, reader_silent: bool) -> usize {
         let outstanding = usize::try_from(self.flow.sent - self.flow.read).unwrap_or(usize::MAX);
+        let room = rules.receive_buffer.saturating_sub(outstanding);
+        let room_min = rules.chunk_max.min(self.unsent.len()).min(rules.receive_buffer.div_ceil(2));
         let probe = reader_silent && self.flow.sent == self.flow.delivered;
-        rules.receive_buffer.saturating_sub(outstanding).max(usize::from(probe))
+        let is_first_window = self.flow.sent < rules.receive_buffer as u64;
+        if is_first_window || room >= room_min { room } else { usize::from(probe) }
     }
 
     /// Buffers a segment for reassembly and ignores duplicates.

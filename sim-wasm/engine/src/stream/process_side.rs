@@ -32,7 +32,7 @@ impl Streams {
     pub fn write(&mut self, socket: Socket, bytes: &[u8]) -> Result<usize, StreamError> {
         self.state(socket).check_usable()?;
         let connection = self.connection_mut(socket);
-        let rules = connection.rules;
+        let rules = connection.rules(socket.side);
         let pipe =
             connection.pipe_mut(socket.side).filter(|pipe| !pipe.shut_down).ok_or(StreamError::ShutDown)?;
         let accepted = pipe.write(bytes, rules);
@@ -45,7 +45,8 @@ impl Streams {
     pub fn free_space(&self, socket: Socket) -> usize {
         let connection = self.connections.get(socket.connection.index());
         let open = connection.filter(|connection| connection.state(socket.side).is_open());
-        let pipe = open.and_then(|connection| Some((connection.pipe(socket.side)?, connection.rules)));
+        let pipe =
+            open.and_then(|connection| Some((connection.pipe(socket.side)?, connection.rules(socket.side))));
         pipe.filter(|(pipe, _)| !pipe.shut_down).map_or(0, |(pipe, rules)| pipe.free_space(rules))
     }
 

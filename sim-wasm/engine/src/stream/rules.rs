@@ -1,11 +1,11 @@
-//! The buffer and segment sizes of a connection.
+//! The buffer and segment sizes of one direction of a connection.
 
 /// All sizes are in bytes, and 0 counts as 1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct StreamRules {
-    /// The limit on written but unsent bytes, per endpoint.
+    /// The limit on written but unsent bytes.
     pub send_buffer: usize,
-    /// The limit on bytes that are in flight or unread, per endpoint.
+    /// The limit on bytes that are in flight or unread.
     pub receive_buffer: usize,
     /// The minimum segment size. A segment is smaller if fewer bytes are buffered or fit in the window.
     pub chunk_min: usize,

@@ -4,7 +4,7 @@
 mod recovery;
 
 use super::log::StreamLogEntry;
-use engine::{Notice, ReadResult, ReceiverState, Segment, SegmentKind, Socket, StreamRules, Streams};
+use engine::{Notice, ReadResult, ReceiverState, Segment, SegmentKind, Side, Socket, StreamRules, Streams};
 use rand::rngs::SmallRng;
 use rand::{Rng, SeedableRng};
 use trace::{ConnectionId, ProcessId};
@@ -153,7 +153,9 @@ impl StreamFuzzer {
     fn change_rules(&mut self) {
         let connection = ConnectionId(self.rng.gen_range(0..self.connections) as u32);
         let rules = self.random_rules();
-        self.streams.set_rules(connection, rules);
+        for side in Side::BOTH {
+            self.streams.set_rules(Socket { connection, side }, rules);
+        }
         self.log.push(StreamLogEntry::SetRules { connection, rules });
         self.flush();
     }

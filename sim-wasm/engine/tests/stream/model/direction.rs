@@ -29,8 +29,12 @@ impl ModelDirection {
         rules.send_buffer.saturating_sub(self.written.len() - self.sent)
     }
 
+    /// A reopened window that is too small to be worth a segment counts as closed.
     pub fn window(&self, rules: StreamRules) -> usize {
-        rules.receive_buffer.saturating_sub(self.sent - self.read)
+        let room = rules.receive_buffer.saturating_sub(self.sent - self.read);
+        let fits_everything = self.sent + room >= self.written.len();
+        let is_large = room >= rules.chunk_max || 2 * room >= rules.receive_buffer;
+        if self.sent < rules.receive_buffer || fits_everything || is_large { room } else { 0 }
     }
 
     pub fn send(&mut self, kind: SegmentKind) {

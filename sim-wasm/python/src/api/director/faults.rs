@@ -56,7 +56,8 @@ pub const NETWORK: ApiSection = ApiSection {
              of bytes that can wait before messages are dropped. With `ordered`, messages never overtake \
              each other. A `reliable` link can only be delayed and cut. `send_buffer` and `receive_buffer` \
              are the buffers of connections in bytes, and `chunk` the smallest and largest size of a \
-             segment. What you leave out stays as it is.",
+             segment. These three apply to the bytes from a to b, no matter who opened the connection. Bytes \
+             stay in the send buffer until the link is free. Settings that you leave out stay as they are.",
             "net.link(\"n1\", \"n2\", constant(200), bandwidth=10)",
         ),
         function(
