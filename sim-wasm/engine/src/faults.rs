@@ -227,6 +227,7 @@ impl World {
     /// Ends a process at its own request, which doesn't count as a fault.
     pub(crate) fn exit(&mut self, process: ProcessId) {
         self.recorder.record(self.now, || EventKind::Exit { process });
+        self.streams.on_exit(process);
         self.end_incarnation(process, false);
     }
 

@@ -91,7 +91,9 @@ impl CheckedConnections {
             }
             Ok(ReadResult::End) => {
                 let written = streams.flow(socket.connection, socket.side.other()).map(|flow| flow.written);
-                if endpoint.is_complete && written == Some(endpoint.read) {
+                // A process that exits ends its connections without a marker.
+                let has_exited = streams.owner(socket.other()).is_none();
+                if (endpoint.is_complete || has_exited) && written == Some(endpoint.read) {
                     Ok(())
                 } else {
                     Err("a connection ended before everything was read")

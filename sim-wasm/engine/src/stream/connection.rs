@@ -13,6 +13,8 @@ pub(super) enum EndpointState {
     /// The initiator waits for the response to its SYN.
     Opening,
     Open,
+    /// The process exited, and its host still sends the bytes that it wrote.
+    Lingering,
     /// Both directions were shut down, and all bytes were read.
     Finished,
     /// Either side reset the connection, or it timed out.
@@ -28,7 +30,7 @@ impl EndpointState {
         matches!(self, Self::Opening | Self::Open)
     }
 
-    /// Returns whether the state is final. `Absent` is neither open nor closed.
+    /// Returns whether the state is final. `Absent` and `Lingering` are neither open nor closed.
     pub const fn is_closed(self) -> bool {
         matches!(self, Self::Finished | Self::Reset | Self::Refused | Self::Gone)
     }
@@ -37,7 +39,7 @@ impl EndpointState {
     pub const fn check_usable(self) -> Result<(), StreamError> {
         match self {
             Self::Opening | Self::Open | Self::Finished => Ok(()),
-            Self::Absent | Self::Gone => Err(StreamError::Unknown),
+            Self::Absent | Self::Lingering | Self::Gone => Err(StreamError::Unknown),
             Self::Reset => Err(StreamError::Reset),
             Self::Refused => Err(StreamError::Refused),
         }

@@ -19,6 +19,7 @@
 //! bytes. Only segment sizes are random.
 
 mod connection;
+mod linger;
 mod network_side;
 mod pipe;
 mod process_side;
@@ -46,6 +47,8 @@ pub struct Streams {
     notices: VecDeque<(ProcessId, Socket, Notice)>,
     /// The open endpoints of each process.
     open: BTreeMap<ProcessId, BTreeSet<Socket>>,
+    /// The endpoints that were open when their process exited.
+    orphans: BTreeMap<ProcessId, Vec<Socket>>,
 }
 
 impl Streams {
@@ -168,6 +171,7 @@ impl Streams {
                 && self.connection_mut(socket).is_finished(socket.side)
             {
                 self.connection_mut(socket).endpoint_mut(socket.side).state = EndpointState::Finished;
+                self.stop_lingering(socket.other());
                 self.unregister(socket);
             }
         }

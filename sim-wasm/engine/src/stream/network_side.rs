@@ -55,7 +55,9 @@ impl Streams {
     #[must_use]
     pub fn should_retransmit(&self, segment: &Segment) -> bool {
         let sender = Socket { connection: segment.connection, side: segment.from };
-        matches!(segment.kind, SegmentKind::Reset | SegmentKind::Refused) || self.is_open(sender)
+        matches!(segment.kind, SegmentKind::Reset | SegmentKind::Refused)
+            || self.is_open(sender)
+            || self.is_lingering(sender)
     }
 
     /// Receives a segment, which must come from these streams. Segments are reassembled in order, and
@@ -64,6 +66,7 @@ impl Streams {
         let socket = Socket { connection: segment.connection, side: segment.from.other() };
         match (segment.kind, receiver) {
             (SegmentKind::Reset, _) => self.on_reset(socket),
+            (kind, _) if self.is_lingering(socket) => self.receive_while_lingering(socket, &kind),
             (SegmentKind::Syn, ReceiverState::Up { accepts }) => {
                 self.on_syn(socket, segment.sequence, accepts)
             }
@@ -122,8 +125,9 @@ impl Streams {
         let (rules, sequence) =
             (connection.rules(socket.side), connection.endpoints[socket.side.index()].next_sequence);
         let reader_silent = connection.endpoints[socket.side.other().index()].silent;
-        let open = connection.state(socket.side) == EndpointState::Open;
-        let pipe = connection.pipe_mut(socket.side).filter(|_| open)?;
+        let may_send =
+            matches!(connection.state(socket.side), EndpointState::Open | EndpointState::Lingering);
+        let pipe = connection.pipe_mut(socket.side).filter(|_| may_send)?;
         pipe.next_segment(rules, reader_silent, |sizes| {
             choose(socket.connection, socket.side, sequence, sizes)
         })
@@ -159,11 +163,9 @@ impl Streams {
     fn on_segment(&mut self, socket: Socket, sequence: u64, kind: SegmentKind) {
         match self.state(socket) {
             EndpointState::Opening | EndpointState::Open => self.reassemble(socket, sequence, kind),
-            EndpointState::Absent | EndpointState::Reset | EndpointState::Refused | EndpointState::Gone => {
-                self.respond_with_reset(socket)
-            }
             // The endpoint has received everything, so this is a duplicate.
             EndpointState::Finished => {}
+            _ => self.respond_with_reset(socket),
         }
     }
 
@@ -183,7 +185,7 @@ impl Streams {
     }
 
     /// Returns the pipe that `socket` reads from.
-    fn incoming(&mut self, socket: Socket) -> Option<&mut Pipe> {
+    pub(super) fn incoming(&mut self, socket: Socket) -> Option<&mut Pipe> {
         self.connection_mut(socket).pipe_mut(socket.side.other())
     }
 
@@ -224,6 +226,7 @@ impl Streams {
     }
 
     fn abort(&mut self, socket: Socket) {
+        self.stop_lingering(socket);
         if self.is_open(socket) {
             self.close(socket, EndpointState::Reset);
             self.notify(socket, Notice::Reset);
@@ -231,9 +234,10 @@ impl Streams {
     }
 
     /// Handles a segment for a closed endpoint. The sender gets a reset if it is still open.
-    fn respond_with_reset(&mut self, socket: Socket) {
+    pub(super) fn respond_with_reset(&mut self, socket: Socket) {
         self.abandon_if_absent(socket);
         let sender = socket.other();
+        self.stop_lingering(sender);
         if self.is_open(sender) {
             self.connection_mut(sender).endpoint_mut(sender.side).unacknowledged = true;
             self.control.push_back((socket, SegmentKind::Reset));

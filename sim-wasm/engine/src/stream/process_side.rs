@@ -87,7 +87,9 @@ impl Streams {
     /// Fails if the socket is unknown.
     pub fn reset(&mut self, socket: Socket) -> Result<(), StreamError> {
         match self.state(socket) {
-            EndpointState::Absent | EndpointState::Gone => Err(StreamError::Unknown),
+            EndpointState::Absent | EndpointState::Lingering | EndpointState::Gone => {
+                Err(StreamError::Unknown)
+            }
             EndpointState::Opening | EndpointState::Open => {
                 self.close_with_reset(socket, EndpointState::Reset);
                 Ok(())
@@ -100,6 +102,9 @@ impl Streams {
     /// crash, such as a power failure, they find out only when they send.
     pub fn on_crash(&mut self, process: ProcessId, silent: bool) {
         self.notices.retain(|(recipient, ..)| *recipient != process);
+        if silent {
+            self.drop_lingering(process);
+        }
         for socket in self.open.get(&process).cloned().unwrap_or_default() {
             if silent {
                 self.close(socket, EndpointState::Gone);
@@ -122,11 +127,12 @@ impl Streams {
         self.open.get(&process).map_or(0, std::collections::BTreeSet::len)
     }
 
-    /// Returns `None` if the endpoint was never accepted, or was open when its process crashed.
+    /// Returns `None` if the endpoint was never accepted, or was open when its process ended.
     #[must_use]
     pub fn owner(&self, socket: Socket) -> Option<ProcessId> {
         let endpoint = self.endpoint(socket)?;
-        (!matches!(endpoint.state, EndpointState::Absent | EndpointState::Gone)).then_some(endpoint.owner)
+        (!matches!(endpoint.state, EndpointState::Absent | EndpointState::Lingering | EndpointState::Gone))
+            .then_some(endpoint.owner)
     }
 
     /// Returns the process at the other endpoint, even after a close. Returns `None` for an unknown

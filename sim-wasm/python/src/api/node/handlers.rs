@@ -21,7 +21,7 @@ pub const NODE: ApiSection = ApiSection {
         entry(
             "node.exit",
             "()",
-            "Ends the process. Messages that the handler has already sent are still delivered. No `try` can stop it. Memory and unsynced writes are lost. The scenario decides whether the node restarts.",
+            "Ends the process. Messages that the handler has already sent are still delivered. Connections end as with `conn.end()`, so written bytes still arrive, but a peer that keeps writing gets a reset. No `try` can stop it. Memory and unsynced writes are lost. The scenario decides whether the node restarts.",
         ),
     ],
 };
