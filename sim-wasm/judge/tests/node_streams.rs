@@ -124,3 +124,23 @@ fn an_uncaught_refusal_is_reported_as_a_connection_error() {
     assert!(message.starts_with("ConnectionError: the connection was refused"), "{message}");
     assert_eq!(line, "await connect(\"n2\")");
 }
+
+#[test]
+fn closing_a_connection_fails_the_calls_that_wait_on_it() {
+    for (close, wait) in [("reset", "read"), ("reset", "writable"), ("end", "writable")] {
+        let go = format!(
+            r#"
+conn = await connect("n2")
+while conn.write(b"x" * 65536):
+    await sleep(5)
+after(100, lambda: conn.{close}())
+try:
+    await conn.{wait}()
+    assert False
+except ConnectionError:
+    pass
+"#
+        );
+        assert_passes("@node.accept\ndef ignore(conn):\n    pass\n", &go);
+    }
+}

@@ -84,6 +84,11 @@ impl DirectorHost<'_> {
     pub(super) fn end_stream(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let socket = self.socket(arguments)?;
         self.world.with_streams(|streams| streams.shutdown(socket)).map_err(connection_error)?;
+        if let Some((call, _)) = self.find_waiter(socket, |condition| condition == SocketCondition::Writable)
+        {
+            let (kind, message) = connection_error(StreamError::ShutDown);
+            self.resume_socket_waiter(call, HostResponse::Raise(kind, message));
+        }
         Ok(HostResponse::none())
     }
 

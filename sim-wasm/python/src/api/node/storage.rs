@@ -85,7 +85,7 @@ pub const CONNECTIONS: ApiSection = ApiSection {
         entry(
             "conn.reset",
             "()",
-            "Breaks the connection and tells the other end. Data that was not yet sent or read is lost.",
+            "Breaks the connection and tells the other end. Data that was not yet sent or read is lost. A `conn.read` or `conn.writable` that is waiting raises `ConnectionError`.",
         ),
     ],
 };

@@ -1,11 +1,11 @@
 //! Implements a node's byte-stream connections. A program refers to a socket by an integer handle, so each
 //! operation checks who owns it.
 
-use super::NodeHost;
+use super::{NodeHost, unknown_function};
 use crate::arguments::{Arguments, integer_at};
 use crate::interpreter::{CONNECTION_ERROR, HostResponse, HostResult, PyError};
 use crate::node::state::SocketInterest;
-use engine::{ReadResult, Side, Socket, StreamError, StreamRules};
+use engine::{ReadResult, Side, Socket, StreamError, StreamRules, Streams};
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::ConnectionId;
 
@@ -64,13 +64,26 @@ impl NodeHost<'_> {
                 })
             }
             "writable" => self.record_or_replay(|host| host.poll_writable(socket)),
-            _ => self.record_or_replay(|host| {
-                host.check_owner(socket)?;
-                let is_end = operation == "end";
-                let result = if is_end { host.streams.shutdown(socket) } else { host.streams.reset(socket) };
-                result.map(|()| HostResponse::none()).map_err(stream_error)
-            }),
+            "end" => self.close_socket(socket, Streams::shutdown),
+            "reset" => self.close_socket(socket, Streams::reset),
+            other => Err(unknown_function(other)),
         }
+    }
+
+    /// The engine doesn't notify a process of its own actions, so this wakes the calls that wait on the socket.
+    /// The prelude retries them, and they either raise the error or wait again.
+    fn close_socket(
+        &mut self,
+        socket: Socket,
+        close: fn(&mut Streams, Socket) -> Result<(), StreamError>,
+    ) -> HostResult {
+        let response = self.record_or_replay(|host| {
+            host.check_owner(socket)?;
+            close(host.streams, socket).map(|()| HostResponse::none()).map_err(stream_error)
+        })?;
+        let waiters = self.state.socket_waiters.remove(&socket_handle(socket)).unwrap_or_default();
+        self.state.ready.extend(waiters.into_iter().map(|(call, _)| (call, HostResponse::none())));
+        Ok(response)
     }
 
     /// Returns the next bytes, or Python's `None` if the read would block.
