@@ -60,6 +60,7 @@ pub use process_table::ProcessState;
 pub use record::{Recorder, RunRecord};
 pub use recorded_choices::RecordedChoices;
 pub use rng::ChooserRng;
+pub use segments::DataArrival;
 pub use signer::Signer;
 pub use snapshots::Snapshots;
 pub use stream::{

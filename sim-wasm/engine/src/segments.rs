@@ -9,6 +9,7 @@ use crate::process_table::ProcessState;
 use crate::scheduled::{InFlightSegment, PendingNotice, ScheduledEvent};
 use crate::stream::{ReceiverState, Segment, SegmentKind, Side, Socket, Streams};
 use crate::world::World;
+use std::collections::BTreeSet;
 use trace::{ConnectionId, EventId, EventKind, ProcessId, ProcessKind, StreamEvent, Time};
 
 /// The minimum time between segments in one direction. A full segment takes this long on a gigabit link.
@@ -23,7 +24,38 @@ const RETRIES_MAX: u32 = 5;
 /// Separates the draw for per-link loss from the draw for network-wide loss.
 const LINK_LOSS_FLAG: u32 = 1 << 7;
 
+/// The position of a data segment in its stream. The trace doesn't show it, and a retransmitted segment
+/// arrives after later ones.
+#[derive(Debug, Clone, Copy)]
+pub struct DataArrival {
+    pub writer: Socket,
+    pub sequence: u64,
+    /// The [`StreamEvent::Arrive`] that holds the bytes.
+    pub event: EventId,
+}
+
 impl World {
+    /// Returns the data segments of the trace, in their order of arrival.
+    #[must_use]
+    pub fn data_arrivals(&self) -> &[DataArrival] {
+        &self.data_arrivals
+    }
+
+    /// Resets all connections between two processes, at both ends and at once. Returns their number.
+    pub fn reset_connections(&mut self, a: ProcessId, b: ProcessId) -> usize {
+        let mut connections = BTreeSet::new();
+        for (owner, peer) in [(a, b), (b, a)] {
+            for socket in self.streams.sockets_to(owner, peer) {
+                let (connection, detail) = (socket.connection, StreamEvent::Reset { to: owner });
+                self.recorder.record(self.now, || EventKind::Stream { connection, detail });
+                self.streams.on_reset(socket);
+                connections.insert(connection);
+            }
+        }
+        self.flush_streams();
+        connections.len()
+    }
+
     /// Lets a director use the connections of its clients.
     pub fn with_streams<T>(&mut self, call: impl FnOnce(&mut Streams) -> T) -> T {
         let result = call(&mut self.streams);
@@ -182,8 +214,11 @@ impl World {
             (SegmentKind::Fin, _) => StreamEvent::End { to },
             (SegmentKind::Reset, _) => StreamEvent::Reset { to },
         };
-        self.recorder.cause =
-            Some(self.recorder.record(self.now, || EventKind::Stream { connection, detail }));
+        let event = self.recorder.record(self.now, || EventKind::Stream { connection, detail });
+        self.recorder.cause = Some(event);
+        if self.recorder.keeps_events && matches!(segment.kind, SegmentKind::Data(_)) {
+            self.data_arrivals.push(DataArrival { writer: end.other(), sequence: segment.sequence, event });
+        }
     }
 
     fn retransmit(&mut self, in_flight: InFlightSegment) {

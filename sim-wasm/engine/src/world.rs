@@ -10,7 +10,7 @@ use crate::process_table::{ProcessEntry, ProcessState};
 use crate::queue::EventQueue;
 use crate::record::{Recorder, RunRecord};
 use crate::scheduled::ScheduledEvent;
-use crate::segments::ConnectionKey;
+use crate::segments::{ConnectionKey, DataArrival};
 use crate::signer::Signer;
 use crate::stream::Streams;
 use crate::triggers::ArmedTrigger;
@@ -34,6 +34,7 @@ pub struct World {
     /// The number of connections initiated over each directed link.
     pub(crate) connection_counts: BTreeMap<(ProcessId, ProcessId), u64>,
     pub(crate) connection_keys: BTreeMap<ConnectionId, ConnectionKey>,
+    pub(crate) data_arrivals: Vec<DataArrival>,
     pub(crate) directory: Directory,
     pub(crate) recorder: Recorder,
     pub(crate) limits: Limits,
@@ -72,6 +73,7 @@ impl World {
             last_segment_arrivals: BTreeMap::new(),
             connection_counts: BTreeMap::new(),
             connection_keys: BTreeMap::new(),
+            data_arrivals: Vec::new(),
             directory: Directory::default(),
             recorder: Recorder::new(),
             limits,
@@ -108,6 +110,7 @@ impl World {
             last_segment_arrivals: self.last_segment_arrivals.clone(),
             connection_counts: self.connection_counts.clone(),
             connection_keys: self.connection_keys.clone(),
+            data_arrivals: self.data_arrivals.clone(),
             directory: self.directory.clone(),
             recorder: self.recorder.clone(),
             effects: Vec::new(),

@@ -213,7 +213,7 @@ impl Streams {
     }
 
     /// A reset during the handshake counts as a refusal, as in TCP.
-    fn on_reset(&mut self, socket: Socket) {
+    pub(crate) fn on_reset(&mut self, socket: Socket) {
         match self.state(socket) {
             EndpointState::Opening => self.on_refused(socket),
             _ => self.abort(socket),

@@ -13,5 +13,6 @@ mod nodes;
 mod processes;
 mod streams;
 mod support;
+mod transfers;
 mod triggers;
 mod workloads;

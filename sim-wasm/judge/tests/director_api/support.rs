@@ -29,7 +29,11 @@ pub fn spec(body: &str) -> TaskSpec {
 }
 
 pub fn assert_passes(body: &str) -> ScenarioReport {
-    let report = judge::run(&spec(body), NODE, "play", 1).expect("the scenario loads");
+    assert_passes_with(NODE, body)
+}
+
+pub fn assert_passes_with(program: &str, body: &str) -> ScenarioReport {
+    let report = judge::run(&spec(body), program, "play", 1).expect("the scenario loads");
     let errors: Vec<_> =
         report.diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Fatal).collect();
     assert!(report.passed() && errors.is_empty(), "{body}\n{:#?}\n{errors:#?}", report.checks);

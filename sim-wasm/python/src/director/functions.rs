@@ -78,6 +78,7 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("net.cut_one_way", |host, _, arguments| host.cut_one_way(arguments)),
     ("net.only", |host, _, arguments| host.cut_all_except(arguments)),
     ("net.flap", |host, _, arguments| host.flap(arguments)),
+    ("net.reset", |host, _, arguments| host.reset_connections(arguments)),
     ("net.heal", |host, _, arguments| host.heal_network(arguments)),
     ("net.tap", |host, _, arguments| host.tap(arguments)),
     ("net.through", |host, _, arguments| host.intercept(arguments)),
@@ -139,6 +140,7 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("trace.crashes", |host, _, arguments| host.crashes(arguments)),
     ("trace.disk_ops", |host, _, arguments| host.disk_ops(arguments)),
     ("trace.connections", |host, _, _| host.connections()),
+    ("trace.segments", |host, _, arguments| host.segments(arguments)),
     ("trace.stats", |host, _, _| host.stats()),
     ("trace.cause", |host, _, arguments| host.causes(arguments)),
 ];

@@ -7,6 +7,7 @@ mod actors;
 mod checks;
 mod clients;
 mod cluster;
+mod connections;
 mod fault_history;
 mod fault_schedule;
 mod faults;

@@ -163,6 +163,14 @@ pub const CHECKS: ApiSection = ApiSection {
             "trace.disk_ops(\"n2\")",
         ),
         function(
+            "trace.segments",
+            "(src=None, dest=None)",
+            "The data that has arrived over connections, as dicts with `connection` (its `id`), `src`, `dest`, \
+             `data` (bytes), `at` and `events`. The segments of each connection and direction are listed \
+             together, in the order in which they were written.",
+            "b\"\".join([segment[\"data\"] for segment in trace.segments(\"n1\", \"n2\")])",
+        ),
+        function(
             "trace.connections",
             "()",
             "All connections so far, as dicts with `id`, `src`, `dest`, `requested_at`, `accepted_at`, \

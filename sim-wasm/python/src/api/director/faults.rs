@@ -108,6 +108,13 @@ pub const NETWORK: ApiSection = ApiSection {
             "net.flap(\"halves\", on=200, off=300)",
         ),
         function(
+            "net.reset",
+            "(a, b)",
+            "Resets all open connections between two processes, and returns their number. Both ends get a \
+             `ConnectionError` at once, and they can connect again.",
+            "net.reset(\"n1\", \"n2\")",
+        ),
+        function(
             "net.heal",
             "(cut=None)",
             "Ends one cut, tap or interception. Without `cut`, it ends all network faults, but the rules \
