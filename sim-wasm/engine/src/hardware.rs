@@ -2,7 +2,7 @@
 
 use crate::clock::Clock;
 use crate::cores::Cores;
-use crate::disk::{CrashPolicy, DiskRules};
+use crate::disk::{CrashPolicy, DiskRules, FileId};
 use crate::triggers::CrashMode;
 use crate::world::World;
 use trace::{DiskFault, DiskOp, FaultKind, ProcessId, Time};
@@ -14,7 +14,8 @@ pub(crate) enum HardwareFault {
     ClockDrift,
     DiskFull,
     SlowCpu,
-    UnreadableFile(String),
+    /// The file had this name when the fault began.
+    UnreadableFile(String, FileId),
 }
 
 impl World {
@@ -107,17 +108,24 @@ impl World {
         }
     }
 
-    /// Makes a file unreadable, or readable again. Returns whether the file exists.
+    /// Makes a file unreadable, or readable again. The fault follows a renamed file, and either name ends it.
+    /// Returns whether the file exists.
     pub fn set_unreadable(&mut self, process: ProcessId, file: &str, unreadable: bool) -> bool {
-        let key = HardwareFault::UnreadableFile(file.to_owned());
-        self.end_hardware_fault(process, &key);
-        let exists =
-            self.processes[process.index()].drive.disk_mut().set_unreadable(file, unreadable).is_ok();
-        if exists && unreadable {
+        let id = self.processes[process.index()].drive.disk().file_id(file);
+        for fault in self.active_hardware_faults(process) {
+            if let HardwareFault::UnreadableFile(name, other) = &fault
+                && (id == Some(*other) || (name == file && !unreadable))
+            {
+                self.heal_hardware_fault(process, &fault);
+            }
+        }
+        let Some(id) = id else { return false };
+        if unreadable && self.processes[process.index()].drive.disk_mut().set_unreadable(file, true).is_ok() {
+            let key = HardwareFault::UnreadableFile(file.to_owned(), id);
             let detail = DiskFault::Unreadable { file: file.to_owned() };
             self.start_hardware_fault(process, key, FaultKind::Disk { process, detail });
         }
-        exists
+        true
     }
 
     /// Simulates bit rot. Returns whether the file has a byte at `offset`.
@@ -175,13 +183,23 @@ impl World {
     }
 
     pub(crate) fn heal_hardware(&mut self, process: ProcessId) {
-        let active: Vec<_> = self.processes[process.index()].hardware_faults.keys().cloned().collect();
-        for fault in active {
-            match fault {
-                HardwareFault::ClockDrift => self.set_drift(process, 0),
-                HardwareFault::DiskFull => self.set_disk_full(process, false),
-                HardwareFault::SlowCpu => self.set_speed(process, 100),
-                HardwareFault::UnreadableFile(file) => _ = self.set_unreadable(process, &file, false),
+        for fault in self.active_hardware_faults(process) {
+            self.heal_hardware_fault(process, &fault);
+        }
+    }
+
+    fn active_hardware_faults(&self, process: ProcessId) -> Vec<HardwareFault> {
+        self.processes[process.index()].hardware_faults.keys().cloned().collect()
+    }
+
+    fn heal_hardware_fault(&mut self, process: ProcessId, fault: &HardwareFault) {
+        match fault {
+            HardwareFault::ClockDrift => self.set_drift(process, 0),
+            HardwareFault::DiskFull => self.set_disk_full(process, false),
+            HardwareFault::SlowCpu => self.set_speed(process, 100),
+            HardwareFault::UnreadableFile(_, id) => {
+                self.processes[process.index()].drive.disk_mut().make_readable(*id);
+                self.end_hardware_fault(process, fault);
             }
         }
     }

@@ -1,6 +1,6 @@
 //! Disk fault injection. Faults take no time, aren't counted as operations, and also apply to a frozen disk.
 
-use super::{Disk, DiskError};
+use super::{Disk, DiskError, FileId};
 
 impl Disk {
     /// Flips one bit (0 is the lowest) in the visible content, the durable content and pending syncs. Fails
@@ -14,6 +14,15 @@ impl Disk {
     /// and crashes. Fails if the file is missing.
     pub fn set_unreadable(&mut self, name: &str, unreadable: bool) -> Result<(), DiskError> {
         self.files.change_named(name, |file| file.unreadable = unreadable)
+    }
+
+    /// Identifies a file across renames.
+    pub(crate) fn file_id(&self, name: &str) -> Option<FileId> {
+        self.files.id(name)
+    }
+
+    pub(crate) fn make_readable(&mut self, id: FileId) {
+        self.files.change(id, |file| file.unreadable = false);
     }
 
     /// Makes the next sync of this name fail, even if the file doesn't exist yet. See [`Disk::end_sync`].

@@ -1,5 +1,4 @@
-//! Maps file names to inodes. A pending sync refers to the inode, so it follows a rename and fails if the
-//! file is replaced.
+//! Maps file names to inodes. A pending sync refers to the inode, so it follows a rename.
 
 use super::error::DiskError;
 use super::file::Inode;
@@ -7,13 +6,15 @@ use std::collections::BTreeMap;
 
 /// An inode number. A disk never reuses one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct FileId(u64);
+pub(crate) struct FileId(u64);
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct FileTable {
     names: BTreeMap<String, FileId>,
     files: BTreeMap<FileId, Inode>,
     last_id: u64,
+    /// The value of `last_id` when the disk was last erased.
+    last_erased_id: u64,
     /// The total size of all files in bytes.
     used: usize,
 }
@@ -89,7 +90,11 @@ impl FileTable {
     }
 
     pub fn clear(&mut self) {
-        *self = Self { last_id: self.last_id, ..Self::default() };
+        *self = Self { last_id: self.last_id, last_erased_id: self.last_id, ..Self::default() };
+    }
+
+    pub const fn is_erased(&self, id: FileId) -> bool {
+        id.0 <= self.last_erased_id
     }
 
     pub fn names(&self) -> impl Iterator<Item = &str> {

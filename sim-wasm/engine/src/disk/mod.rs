@@ -21,6 +21,7 @@ mod sync;
 mod tests;
 
 pub use error::DiskError;
+pub(crate) use files::FileId;
 pub use meter::DiskCounters;
 pub use rules::{CrashPolicy, DiskRules};
 pub use sync::SyncTicket;

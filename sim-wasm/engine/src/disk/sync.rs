@@ -29,8 +29,8 @@ impl Disk {
     /// Ends a sync. Returns `true` if the covered content is durable, even after a rename. Later writes
     /// aren't covered, but stay durable if another sync made them so.
     ///
-    /// Returns `false` if the sync failed or became invalid. Deleting or replacing the file, a crash, or
-    /// another failed sync of the file invalidates it.
+    /// Returns `false` if the sync failed or became invalid. Erasing the disk, a crash, or another failed
+    /// sync of the file invalidates it. Deleting or replacing the file doesn't, as with an open file in POSIX.
     ///
     /// A failed sync undoes the covered changes that aren't durable, like a kernel that drops dirty pages.
     /// Later truncations and writes stay visible and unsynced, with zeros in any gap.
@@ -48,6 +48,6 @@ impl Disk {
             }
             is_pending && !ticket.fails
         });
-        succeeded.unwrap_or(false)
+        succeeded.unwrap_or(!ticket.fails && !self.files.is_erased(id))
     }
 }

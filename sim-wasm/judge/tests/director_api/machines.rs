@@ -152,3 +152,38 @@ works(trace.disk_ops() == ops, "the default is all processes")
 fn disk_faults_take_effect_and_can_be_healed() {
     assert_faults_ended(&assert_passes(DISK_FAULTS));
 }
+
+#[test]
+fn syncs_take_turns_and_succeed_if_their_file_is_replaced_or_deleted() {
+    assert_passes(
+        r#"
+disks.rules(sync_ms=20)
+cluster(nodes=1)
+c = client()
+puts = [start(c.call("n1", {"type": "put", "file": file, "text": "x"})) for file in ["log", "old"]]
+await sleep(5)
+c.send("n1", {"type": "steps", "steps": [["write", "new", "y"], ["rename", "new", "log"], ["delete", "old"]]})
+results = [(op.body["ok"], op.done_at) for op in await gather(*puts)]
+works(results == [(True, 20), (True, 40)] and disks.durable("n1") == {"log": ""}, results)
+"#,
+    );
+}
+
+#[test]
+fn an_unreadable_file_is_healed_after_a_rename() {
+    for heal in ["await heal(1)", "disks.unreadable('n1', 'b', False)"] {
+        assert_passes(&format!(
+            r#"
+cluster(nodes=1)
+c = client()
+await c.rpc("n1", dict(type="put", file="a", text="x"))
+disks.unreadable("n1", "a")
+c.send("n1", dict(type="steps", steps=[["rename", "a", "b"]]))
+works(not (await c.call("n1", dict(type="get", file="b"))).ok, "the fault follows the file")
+{heal}
+works((await c.call("n1", dict(type="get", file="b"))).ok, "readable again")
+works(trace.faults()[0]["ended_at"] is not None, "the fault ended")
+"#
+        ));
+    }
+}

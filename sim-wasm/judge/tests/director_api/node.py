@@ -49,6 +49,15 @@ async def put(msg):
     reply(msg, {"type": "put_ok", "ok": ok})
 
 
+@node.on("steps")
+def steps(msg: dict) -> None:
+    for name, *args in msg["body"]["steps"]:
+        if name == "send":
+            send("n2", {"type": "note", "i": args[0]})
+        else:
+            getattr(disk, name)(*args)
+
+
 @node.on("get")
 def get(msg):
     try:

@@ -57,17 +57,17 @@ fn a_sync_follows_the_file_to_its_new_name() {
 }
 
 #[test]
-fn deleting_or_replacing_a_file_invalidates_its_sync() {
+fn the_sync_of_a_deleted_or_replaced_file_succeeds_without_covering_the_new_file() {
     let mut disk = disk(CrashPolicy::Lost);
     disk.write("a", b"a").unwrap();
     let deleted = disk.begin_sync("a");
     disk.delete("a").unwrap();
     disk.write("a", b"new").unwrap();
-    assert!(!disk.end_sync(deleted));
+    assert!(disk.end_sync(deleted));
     let replaced = disk.begin_sync("a");
     disk.write("b", b"b").unwrap();
     disk.rename("b", "a").unwrap();
-    assert!(!disk.end_sync(replaced));
+    assert!(disk.end_sync(replaced));
     assert_eq!(disk.durable("a"), Some(&b""[..]));
 }
 

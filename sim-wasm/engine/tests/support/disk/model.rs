@@ -135,6 +135,7 @@ impl DiskModel {
             DiskCommand::Capacity(bytes) => self.rules.capacity = *bytes,
             DiskCommand::Erase => {
                 self.files.iter_mut().for_each(|file| file.name = None);
+                self.tickets.iter_mut().for_each(|ticket| ticket.fails |= ticket.covers.is_some());
                 self.failing.clear();
                 self.misdirected = None;
             }
@@ -261,9 +262,11 @@ impl DiskModel {
         let Some((file, covered, generation)) = ticket.covers else { return !ticket.fails };
         let is_renamed = self.files[file].name.as_deref() != Some(&ticket.name);
         let file = &mut self.files[file];
-        let is_invalid = file.name.is_none()
-            || file.generation != generation
-            || (self.bug == DiskModelBug::SyncIgnoresRenames && is_renamed);
+        if file.name.is_none() {
+            return !ticket.fails;
+        }
+        let is_invalid =
+            file.generation != generation || (self.bug == DiskModelBug::SyncIgnoresRenames && is_renamed);
         if is_invalid {
             return false;
         }
