@@ -234,3 +234,19 @@ fn a_cut_with_zero_flap_periods_does_not_hang_the_run() {
     let (lines, _) = run(setup, |_, _| {});
     assert!(!lines.is_empty());
 }
+
+#[test]
+fn a_link_stays_cut_under_65_536_cuts() {
+    let setup = |world: &mut World| {
+        let (node, client) = (slow_node(world), client(world));
+        world.keep_events(false);
+        for _ in 0..=u16::MAX {
+            world.cut([(client, node)].into());
+        }
+        world.send(client, node, body());
+    };
+    let world = World::new(Box::new(Random { seed: 1 }), Limits::default());
+    let mut engine = Engine::new(world, TickDirector(setup, |_, _: &mut World| {}));
+    engine.run();
+    assert_eq!(engine.world.recorder().statistics.dropped, 1);
+}

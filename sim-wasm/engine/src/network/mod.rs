@@ -39,7 +39,7 @@ impl Transmitter {
 
     fn queued_bytes(&self, now: Time) -> u64 {
         match self.bandwidth {
-            Bandwidth::Bytes(per_ms) => self.free_at.since(now).0 * per_ms / 1_000,
+            Bandwidth::Bytes(per_ms) => self.free_at.since(now).0.saturating_mul(per_ms) / 1_000,
             Bandwidth::Messages(_) => 0,
         }
     }
@@ -58,8 +58,7 @@ struct CustomLink {
 struct LinkState {
     /// The number of messages sent so far.
     sent: u32,
-    /// The number of active cuts that include this link.
-    cuts: u16,
+    is_cut: bool,
     /// A 1-based index into `custom_links`, or 0 for a link with default rules.
     custom: u16,
 }
@@ -97,6 +96,8 @@ pub(crate) struct Network {
     pub taps: BTreeMap<(ProcessId, ProcessId), Eavesdropper>,
     pub interceptors: BTreeMap<(ProcessId, ProcessId), Eavesdropper>,
     pub cuts: BTreeMap<FaultId, CutState>,
+    /// The number of active cuts that include each link.
+    cut_counts: BTreeMap<(ProcessId, ProcessId), u64>,
     uplinks: BTreeMap<ProcessId, Transmitter>,
     links: Vec<LinkState>,
     /// The row length of `links`, a power of two. Link (a, b) is at `a * stride + b`.
@@ -129,6 +130,7 @@ impl Default for Network {
             taps: BTreeMap::new(),
             interceptors: BTreeMap::new(),
             cuts: BTreeMap::new(),
+            cut_counts: BTreeMap::new(),
             uplinks: BTreeMap::new(),
             links: Vec::new(),
             stride: 0,
@@ -220,7 +222,7 @@ impl Network {
     }
 
     pub fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
-        self.links[from.index() * self.stride + to.index()].cuts > 0
+        self.links[from.index() * self.stride + to.index()].is_cut
     }
 
     pub fn set_cut_active(&mut self, fault: FaultId, active: bool) {
@@ -228,8 +230,9 @@ impl Network {
         cut.active = active;
         let links = cut.links.clone();
         for (from, to) in links {
-            let link = self.link(from, to);
-            link.cuts = if active { link.cuts + 1 } else { link.cuts - 1 };
+            let count = self.cut_counts.entry((from, to)).or_default();
+            *count = if active { *count + 1 } else { *count - 1 };
+            self.link(from, to).is_cut = *count > 0;
         }
     }
 }
