@@ -7,7 +7,7 @@ use crate::network::{Bandwidth, CutState, Eavesdropper, LinkRules, LinkScope, Pr
 use crate::partition::{Links, PartitionShape};
 use crate::process_table::ProcessState;
 use crate::rng::ChooserRng;
-use crate::scheduled::ScheduledEvent;
+use crate::scheduled::{DeliveryOutcome, ScheduledEvent};
 use crate::triggers::CrashMode;
 use crate::world::World;
 use trace::{EventKind, FaultId, FaultKind, ProcessId, Time};
@@ -258,8 +258,9 @@ impl World {
         }
         // Messages in the inbox arrive again, so that the trace records them as dropped.
         for scheduled in std::mem::take(&mut self.processes[process.index()].inbox) {
-            if matches!(scheduled, ScheduledEvent::Arrive(_)) {
-                self.queue.push(self.now, scheduled);
+            if let ScheduledEvent::Arrive(mut arrival) = scheduled {
+                arrival.outcome = DeliveryOutcome::LostInInbox;
+                self.queue.push(self.now, ScheduledEvent::Arrive(arrival));
             }
         }
         self.streams.on_crash(process, silent);

@@ -115,6 +115,7 @@ impl World {
         let reason = match arrival.outcome {
             DeliveryOutcome::Lost => DropReason::Loss,
             DeliveryOutcome::Overflow => DropReason::Overflow,
+            DeliveryOutcome::LostInInbox => DropReason::ReceiverDown,
             _ if self.network.is_cut(arrival.from, arrival.to) => DropReason::Cut,
             DeliveryOutcome::Normal if self.is_intercepted(&arrival) => return self.intercept(&arrival),
             _ if !entry.is_alive() => DropReason::ReceiverDown,

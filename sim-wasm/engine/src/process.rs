@@ -242,6 +242,16 @@ impl Directory {
         self.ids.get(name).copied()
     }
 
+    /// Works like [`Self::id`], but also finds a process that has left. A sender can't know that it has, so
+    /// its messages are lost as after a crash.
+    #[must_use]
+    pub fn address(&self, name: &str) -> Option<ProcessId> {
+        self.id(name).or_else(|| {
+            let index = self.names.iter().rposition(|known| known == name)?;
+            u32::try_from(index).ok().map(ProcessId)
+        })
+    }
+
     #[must_use]
     pub fn name(&self, id: ProcessId) -> &str {
         self.names.get(id.index()).map_or("?", String::as_str)

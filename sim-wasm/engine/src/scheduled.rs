@@ -76,6 +76,8 @@ pub(crate) enum DeliveryOutcome {
     Lost,
     /// The link's queue was full.
     Overflow,
+    /// The copy had arrived, and was still in the inbox when its receiver crashed.
+    LostInInbox,
     /// The link's interceptor sent the copy, so it isn't intercepted again.
     Forwarded,
 }

@@ -213,3 +213,38 @@ works(fault.steal("n1") == {"disk": {"wal": "gold"}, "variables": {}}, "a crashe
 "#,
     );
 }
+
+#[test]
+fn messages_to_a_node_that_has_left_are_lost() {
+    assert_passes(
+        r#"
+cluster(nodes=3)
+c = client()
+fault.leave("n2")
+works((await c.call("n1", {"type": "notify", "to": ["n2"]})).ok, "send")
+works((await c.rpc("n1", {"type": "relay", "to": "n2"}))["text"] == "no response", "rpc")
+works((await c.call("n2", {"type": "echo"})).body is None, "a client's request")
+reasons = [message["dropped"][0]["reason"] for message in trace.messages(dest="n2")]
+works(reasons == ["dead"] * 3 and trace.errors() == [], reasons)
+"#,
+    );
+}
+
+#[test]
+fn a_crash_drops_waiting_messages_without_sending_them_over_the_link_again() {
+    for fault in ["net.cut('n1', 'n2')", "net.through('n1', 'n2', 'n3')"] {
+        assert_passes(&format!(
+            r#"
+cluster(nodes=3)
+fault.pause("n2")
+client().send("n1", dict(type="notify", to=["n2"]))
+await sleep(100)
+{fault}
+fault.kill("n2")
+await sleep(1)
+dropped = trace.messages(type="note")[0]["dropped"]
+works([drop["reason"] for drop in dropped] == ["dead"], dropped)
+"#
+        ));
+    }
+}

@@ -25,7 +25,7 @@ impl<'b> NodeContext<'_, 'b> {
     }
 
     pub fn lookup(&self, name: &str) -> Option<ProcessId> {
-        self.context.directory.id(name)
+        self.context.directory.address(name)
     }
 
     /// Returns the members of the cluster in the order in which they joined.

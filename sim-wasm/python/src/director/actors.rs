@@ -20,7 +20,7 @@ impl DirectorHost<'_> {
 
     pub(super) fn actor_send(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let (from, to) =
-            (self.process_argument(arguments, "src")?, self.process_argument(arguments, "dest")?);
+            (self.address_argument(arguments, "src")?, self.address_argument(arguments, "dest")?);
         let payload = match arguments.get("body").and_then(|body| body.as_str()) {
             Some(text) => Payload::Text(text.to_owned()),
             None => Payload::Body(arguments.body("body", self.world.limits())?),
@@ -37,7 +37,10 @@ impl DirectorHost<'_> {
         let request = |key| field(arguments.get("msg")?, key);
         let process = |key| {
             let name = request(key).ok_or_else(|| arguments.expected_error("msg", "a received message"))?;
-            self.resolve_name(Some(name)).map_err(|(_, message)| arguments.value_error(message))
+            let address = name.as_str().and_then(|name| self.world.directory().address(name));
+            address
+                .map_or_else(|| self.resolve_name(Some(name)), Ok)
+                .map_err(|(_, message)| arguments.value_error(message))
         };
         let (from, to) = (process("dest")?, process("src")?);
         let Value::Map(mut pairs) = arguments.body("body", self.world.limits())? else {

@@ -54,7 +54,7 @@ impl DirectorHost<'_> {
     }
 
     pub(super) fn invoke(&mut self, arguments: &Arguments<'_>) -> HostResult {
-        let (client, node) = (self.calling_client(arguments)?, self.process_argument(arguments, "node")?);
+        let (client, node) = (self.calling_client(arguments)?, self.address_argument(arguments, "node")?);
         let timeout = arguments.duration("timeout")?.unwrap_or(DEFAULT_TIMEOUT);
         let Value::Map(mut pairs) = arguments.body("body", self.world.limits())? else {
             return Err(arguments.expected_error("body", "a dict"));
@@ -158,7 +158,7 @@ impl DirectorHost<'_> {
     }
 
     pub(super) fn client_send(&mut self, arguments: &Arguments<'_>) -> HostResult {
-        let (from, to) = (self.calling_client(arguments)?, self.process_argument(arguments, "node")?);
+        let (from, to) = (self.calling_client(arguments)?, self.address_argument(arguments, "node")?);
         // A string body is sent as raw text.
         let payload = match arguments.get("body").and_then(|body| body.as_str()) {
             Some(text) => Payload::Text(text.to_owned()),
@@ -169,7 +169,7 @@ impl DirectorHost<'_> {
     }
 
     pub(super) fn client_send_text(&mut self, arguments: &Arguments<'_>) -> HostResult {
-        let (from, to) = (self.calling_client(arguments)?, self.process_argument(arguments, "node")?);
+        let (from, to) = (self.calling_client(arguments)?, self.address_argument(arguments, "node")?);
         self.world.send(from, to, Arc::new(Payload::Text(arguments.text("text")?.to_owned())));
         Ok(HostResponse::none())
     }

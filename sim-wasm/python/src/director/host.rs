@@ -230,12 +230,23 @@ impl DirectorHost<'_> {
         self.resolve_name(arguments.get(argument)).map_err(|(_, message)| arguments.value_error(message))
     }
 
+    /// Works like [`Self::process_argument`], but also accepts a process that has left.
+    pub(super) fn address_argument(
+        &self,
+        arguments: &Arguments<'_>,
+        argument: &str,
+    ) -> Result<ProcessId, PyError> {
+        let address = self.world.directory().address(arguments.text(argument)?);
+        address.map_or_else(|| self.process_argument(arguments, argument), Ok)
+    }
+
+    /// Reads a filter, which may name a process that has left.
     pub(super) fn optional_process_argument(
         &self,
         arguments: &Arguments<'_>,
         argument: &str,
     ) -> Result<Option<ProcessId>, PyError> {
-        arguments.get(argument).map(|_| self.process_argument(arguments, argument)).transpose()
+        arguments.get(argument).map(|_| self.address_argument(arguments, argument)).transpose()
     }
 
     /// Returns the node or service in the argument `name`. Faults never act on clients, which belong to the

@@ -79,7 +79,7 @@ impl DirectorHost<'_> {
     }
 
     pub(super) fn starts(&self, arguments: &Arguments<'_>) -> HostResult {
-        let target = self.process_argument(arguments, "name")?;
+        let target = self.address_argument(arguments, "name")?;
         let past =
             self.event_times(|kind| matches!(kind, EventKind::Start { process, .. } if *process == target));
         // A start is due at once, but its event follows only when the scenario waits.
@@ -88,7 +88,7 @@ impl DirectorHost<'_> {
     }
 
     pub(super) fn crashes(&self, arguments: &Arguments<'_>) -> HostResult {
-        let target = self.process_argument(arguments, "name")?;
+        let target = self.address_argument(arguments, "name")?;
         list_response(self.event_times(|kind| match kind {
             EventKind::Kill { process } | EventKind::Exit { process } => *process == target,
             _ => false,

@@ -38,7 +38,7 @@ const READ_BYTES_MAX: u32 = 16 * 1024 * 1024;
 
 impl DirectorHost<'_> {
     pub(super) fn connect(&mut self, call: u32, arguments: &Arguments<'_>) -> HostResult {
-        let (client, node) = (self.calling_client(arguments)?, self.process_argument(arguments, "node")?);
+        let (client, node) = (self.calling_client(arguments)?, self.address_argument(arguments, "node")?);
         let timeout = arguments.duration("timeout")?.unwrap_or(DEFAULT_CONNECT_TIMEOUT);
         let socket = self.world.with_streams(|streams| streams.connect(client, node, StreamRules::default()));
         self.wait_for_socket(call, socket, SocketCondition::Open, Some(timeout));

@@ -200,7 +200,12 @@ pub const PROCESSES: ApiSection = ApiSection {
              and `to` narrow down messages. `nth` chooses the n-th such operation from now on.",
             "fault.crash(\"n2\", after=\"disk.append\", file=\"wal\")",
         ),
-        function("fault.leave", "(name)", "Removes a node from the cluster for good.", "fault.leave(\"n3\")"),
+        function(
+            "fault.leave",
+            "(name)",
+            "Removes a node from the cluster for good. Messages to it are lost, and connections are refused.",
+            "fault.leave(\"n3\")",
+        ),
         function(
             "fault.replace",
             "(name, as_=None)",

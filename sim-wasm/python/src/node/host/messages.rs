@@ -35,7 +35,7 @@ impl NodeHost<'_> {
             return Ok(self.me);
         }
         let name = arguments.labelled_text("src", "src, a sender's name,")?;
-        self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.unknown_process(name)))
+        self.directory.address(name).ok_or_else(|| (ExcType::ValueError, self.unknown_process(name)))
     }
 
     fn read_envelope(&mut self, arguments: &Arguments<'_>) -> Result<(ProcessId, Value), PyError> {
@@ -59,7 +59,8 @@ impl NodeHost<'_> {
         let body = from_python(body, self.limits)
             .map_err(|reason| (ExcType::TypeError, format!("a message cannot hold {reason}")))?;
         self.charge_bytes(MESSAGE_COST_FACTOR * body.footprint());
-        let to = self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.unknown_process(name)))?;
+        let to =
+            self.directory.address(name).ok_or_else(|| (ExcType::ValueError, self.unknown_process(name)))?;
         Ok((to, body))
     }
 
@@ -108,7 +109,7 @@ impl NodeHost<'_> {
         if !matches!(body, Value::Map(_)) {
             return Err(error("its \"body\" is no object".to_owned()));
         }
-        let to = self.directory.id(dest).ok_or_else(|| (Severity::Note, self.unknown_process(dest)))?;
+        let to = self.directory.address(dest).ok_or_else(|| (Severity::Note, self.unknown_process(dest)))?;
         Ok((to, body.clone()))
     }
 
@@ -133,7 +134,7 @@ impl NodeHost<'_> {
             return Ok(HostResponse::none());
         };
         let body = message.get("body").cloned().unwrap_or(Value::Null);
-        let sender = message.get("src").and_then(Value::as_text).and_then(|src| self.directory.id(src));
+        let sender = message.get("src").and_then(Value::as_text).and_then(|src| self.directory.address(src));
         if let (Some(to), Some(msg_id)) = (sender, body.get("msg_id")) {
             let kind = body.get("type").cloned().unwrap_or(Value::Null);
             let response = Value::map([

@@ -27,7 +27,7 @@ impl NodeHost<'_> {
         let body = canonical_body(arguments, self.limits)?;
         self.charge_bytes(body.len());
         let signature = arguments.get("signature").and_then(|value| value.as_str());
-        let signer = self.directory.id(node);
+        let signer = self.directory.address(node);
         let is_valid = signer.is_some_and(|signer| {
             signature == Some(format_signature(self.signer.sign(signer, &body)).as_str())
         });
