@@ -166,8 +166,8 @@ impl World {
     fn run_handler(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
         self.recorder.cause = Some(event);
         let mut effects = std::mem::take(&mut self.effects);
-        let may_crash = self.has_crash_trigger(process);
-        self.processes[process.index()].drive.begin_handler(may_crash);
+        let may_be_interrupted = self.has_planned_fault(process);
+        self.processes[process.index()].drive.begin_handler(may_be_interrupted);
         self.call_handler(process, input, &mut effects);
         let entry = &mut self.processes[process.index()];
         entry.drive.end_handler();

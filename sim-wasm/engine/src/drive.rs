@@ -1,7 +1,7 @@
 //! The interface between a process and its disk. Each operation is reported as an effect, in order with the
 //! process's messages. A crash can be injected before or after any operation.
 
-use crate::disk::{Disk, DiskError};
+use crate::disk::{Disk, DiskError, UndoRecord, UndoScope};
 use crate::process::Effect;
 use crate::triggers::CrashMode;
 use std::collections::VecDeque;
@@ -26,10 +26,13 @@ pub struct Drive {
     disk: Disk,
     crash_points: Vec<DiskCrashPoint>,
     halted: bool,
-    /// Whether a trigger could crash the process between two effects of the running handler.
+    /// Whether a trigger could crash or pause the process between two effects of the running handler.
     keeps_undo_log: bool,
-    /// The disk before each operation whose effect hasn't been applied yet, oldest first.
-    undo_log: VecDeque<Disk>,
+    /// A record for each operation whose effect hasn't been applied yet, oldest first.
+    undo_log: VecDeque<UndoRecord>,
+    /// Whether the handler's effects are partly applied. Only then does a crash undo operations. Before that,
+    /// a slow disk is still working on them, and its crash policy decides how much survives.
+    is_between_effects: bool,
 }
 
 impl Drive {
@@ -41,6 +44,7 @@ impl Drive {
             halted: false,
             keeps_undo_log: false,
             undo_log: VecDeque::new(),
+            is_between_effects: false,
         }
     }
 
@@ -72,13 +76,23 @@ impl Drive {
 
     /// Disk operations take place immediately, but other effects are applied after the handler returns. If
     /// one of those can cause a crash, the disk operations that follow it must be undoable.
-    pub(crate) fn begin_handler(&mut self, may_crash: bool) {
-        self.keeps_undo_log = may_crash;
+    pub(crate) fn begin_handler(&mut self, may_be_interrupted: bool) {
+        self.keeps_undo_log = may_be_interrupted;
+        self.is_between_effects = false;
         self.undo_log.clear();
     }
 
     pub(crate) const fn end_handler(&mut self) {
         self.keeps_undo_log = false;
+    }
+
+    pub(crate) const fn set_between_effects(&mut self, is_between_effects: bool) {
+        self.is_between_effects = is_between_effects;
+    }
+
+    pub(crate) fn erase(&mut self) {
+        self.undo_log.clear();
+        self.disk.erase();
     }
 
     /// Drops the oldest undo entry, because the effect of its operation has been applied.
@@ -89,16 +103,16 @@ impl Drive {
     /// Undoes the uncommitted operations, then applies the disk's crash policy.
     pub(crate) fn crash(&mut self, choose: &mut dyn FnMut(u64) -> u64) {
         self.halted = false;
-        if let Some(earlier) = self.undo_log.pop_front() {
-            self.disk = earlier;
-            self.undo_log.clear();
+        let undo_log = std::mem::take(&mut self.undo_log);
+        if self.is_between_effects {
+            undo_log.into_iter().rev().for_each(|record| self.disk.undo(record));
         }
         self.disk.crash(choose);
     }
 
     /// Reads a whole file. Fails if it is missing or unreadable.
     pub fn read(&mut self, name: &str, effects: &mut Vec<Effect>) -> Result<Vec<u8>, DiskError> {
-        self.operate(DiskOp::Read, name, effects, |disk| {
+        self.operate(DiskOp::Read, name, UndoScope::LENGTH, effects, |disk| {
             disk.read(name).map(|content| (content.to_vec(), content.len() as u64))
         })
     }
@@ -111,7 +125,7 @@ impl Drive {
         length: usize,
         effects: &mut Vec<Effect>,
     ) -> Result<Vec<u8>, DiskError> {
-        self.operate(DiskOp::Read, name, effects, |disk| {
+        self.operate(DiskOp::Read, name, UndoScope::LENGTH, effects, |disk| {
             disk.read_at(name, offset, length).map(|content| (content.to_vec(), content.len() as u64))
         })
     }
@@ -119,13 +133,17 @@ impl Drive {
     /// Creates the file if needed. Fails if the disk is full.
     pub fn append(&mut self, name: &str, data: &[u8], effects: &mut Vec<Effect>) -> Result<(), DiskError> {
         let bytes = data.len() as u64;
-        self.operate(DiskOp::Append, name, effects, |disk| disk.append(name, data).map(|()| ((), bytes)))
+        self.operate(DiskOp::Append, name, UndoScope::LENGTH, effects, |disk| {
+            disk.append(name, data).map(|()| ((), bytes))
+        })
     }
 
     /// Replaces a file's content, and creates the file if needed. Fails if the disk is full.
     pub fn write(&mut self, name: &str, data: &[u8], effects: &mut Vec<Effect>) -> Result<(), DiskError> {
         let bytes = data.len() as u64;
-        self.operate(DiskOp::Write, name, effects, |disk| disk.write(name, data).map(|()| ((), bytes)))
+        self.operate(DiskOp::Write, name, UndoScope::Bytes(0..usize::MAX), effects, |disk| {
+            disk.write(name, data).map(|()| ((), bytes))
+        })
     }
 
     /// Creates the file and pads it with zeros up to `offset` if needed. Fails if the disk is full.
@@ -137,7 +155,8 @@ impl Drive {
         effects: &mut Vec<Effect>,
     ) -> Result<(), DiskError> {
         let bytes = data.len() as u64;
-        self.operate(DiskOp::Write, name, effects, |disk| {
+        let scope = UndoScope::Bytes(offset..offset.saturating_add(data.len()));
+        self.operate(DiskOp::Write, name, scope, effects, |disk| {
             disk.write_at(name, data, offset).map(|()| ((), bytes))
         })
     }
@@ -150,19 +169,23 @@ impl Drive {
         effects: &mut Vec<Effect>,
     ) -> Result<(), DiskError> {
         let bytes = length as u64;
-        self.operate(DiskOp::Truncate, name, effects, |disk| {
+        self.operate(DiskOp::Truncate, name, UndoScope::Bytes(length..usize::MAX), effects, |disk| {
             disk.truncate(name, length).map(|()| ((), bytes))
         })
     }
 
     /// Replaces any file named `to`. Fails if `from` is missing.
     pub fn rename(&mut self, from: &str, to: &str, effects: &mut Vec<Effect>) -> Result<(), DiskError> {
-        self.operate(DiskOp::Rename, from, effects, |disk| disk.rename(from, to).map(|()| ((), 0)))
+        self.operate(DiskOp::Rename, from, UndoScope::Rename { to }, effects, |disk| {
+            disk.rename(from, to).map(|()| ((), 0))
+        })
     }
 
     /// Fails if the file is missing.
     pub fn delete(&mut self, name: &str, effects: &mut Vec<Effect>) -> Result<(), DiskError> {
-        self.operate(DiskOp::Delete, name, effects, |disk| disk.delete(name).map(|()| ((), 0)))
+        self.operate(DiskOp::Delete, name, UndoScope::File, effects, |disk| {
+            disk.delete(name).map(|()| ((), 0))
+        })
     }
 
     /// Starts to make the file's current content durable. The result arrives as [`crate::Input::Synced`].
@@ -180,15 +203,18 @@ impl Drive {
         &mut self,
         op: DiskOp,
         name: &str,
+        scope: UndoScope<'_>,
         effects: &mut Vec<Effect>,
         operation: impl FnOnce(&mut Disk) -> Result<(T, u64), DiskError>,
     ) -> Result<T, DiskError> {
         let before = self.due_crash(op, name, false);
         self.halt_if(before, effects);
-        let earlier = self.keeps_undo_log.then(|| self.disk.clone());
+        // A slow disk defers the effects, so a trigger that is added later can still interrupt them.
+        let is_slow = self.disk.rules().read_time.max(self.disk.rules().write_time) > Time::ZERO;
+        let record = (self.keeps_undo_log || is_slow).then(|| self.disk.prepare_undo(name, scope));
         let (result, bytes) = operation(&mut self.disk)?;
         if !self.halted {
-            self.undo_log.extend(earlier);
+            self.undo_log.extend(record);
             effects.push(Effect::Disk { op, file: name.to_owned(), bytes });
             let after = self.due_crash(op, name, true);
             self.halt_if(after, effects);

@@ -19,6 +19,9 @@ impl World {
             let error = Effect::ProgramError(Box::new(program_error(message, advice)));
             effects.push(error);
         }
+        if !self.triggers.is_empty() {
+            return self.apply_interruptible_effects(process, event, effects);
+        }
         for effect in effects.drain(..) {
             self.apply_effect(process, event, effect);
             // Discard the effects that follow a crash.
@@ -28,7 +31,8 @@ impl World {
         }
     }
 
-    fn apply_effect(&mut self, process: ProcessId, event: EventId, effect: Effect) {
+    #[inline(always)]
+    pub(crate) fn apply_effect(&mut self, process: ProcessId, event: EventId, effect: Effect) {
         match effect {
             Effect::Send { to, payload } => self.send_checked(process, event, (process, to), payload),
             Effect::SendAs { from, to, payload } => self.send_checked(process, event, (from, to), payload),

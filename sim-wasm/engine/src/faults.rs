@@ -8,7 +8,7 @@ use crate::partition::{Links, PartitionShape};
 use crate::process_table::ProcessState;
 use crate::rng::ChooserRng;
 use crate::scheduled::{DeliveryOutcome, ScheduledEvent};
-use crate::triggers::CrashMode;
+use crate::triggers::{CrashMode, Occurrence};
 use crate::world::World;
 use trace::{EventKind, FaultId, FaultKind, ProcessId, Time};
 
@@ -222,6 +222,7 @@ impl World {
         if mode.erases_disk {
             self.erase_disk(process);
         }
+        self.fire_triggers_after(Occurrence::Crashed { process });
     }
 
     /// Ends a process at its own request, which doesn't count as a fault.
@@ -229,6 +230,7 @@ impl World {
         self.recorder.record(self.now, || EventKind::Exit { process });
         self.streams.on_exit(process);
         self.end_incarnation(process, false);
+        self.fire_triggers_after(Occurrence::Crashed { process });
     }
 
     pub(crate) fn end_incarnation(&mut self, process: ProcessId, silent: bool) {
@@ -239,6 +241,7 @@ impl World {
         entry.disk_free_at = Time::ZERO;
         entry.poll_scheduled = false;
         entry.pauses_at_start = false;
+        entry.is_at_pause_point = false;
         entry.cores.clear();
         entry.crashes += 1;
         let (subject, crash, mut draw_count) = (u64::from(process.0), entry.crashes, 0);
@@ -296,6 +299,7 @@ impl World {
         let entry = &mut self.processes[process.index()];
         entry.state = ProcessState::Paused;
         entry.fault = Some(fault);
+        self.fire_triggers_after(Occurrence::Paused { process });
     }
 
     /// Resumes a paused process, which then handles its inbox in order.
@@ -324,14 +328,14 @@ impl World {
         }
     }
 
-    /// Ends network and hardware faults, cancels pending crashes, and resumes or restarts all processes.
+    /// Ends network and hardware faults, cancels planned faults, and resumes or restarts all processes.
     /// Byzantine processes stay Byzantine, and clocks keep their offsets.
     pub fn heal(&mut self) {
         self.heal_network();
         self.set_authenticated(true);
-        self.cancel_pending_crashes();
         for index in 0..self.processes.len() {
             let process = ProcessId(u32::try_from(index).expect("the number of processes is limited"));
+            self.cancel_planned_faults(process);
             self.heal_hardware(process);
             self.resume(process);
             self.restart(process);

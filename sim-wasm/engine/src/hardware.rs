@@ -152,7 +152,7 @@ impl World {
     }
 
     pub fn erase_disk(&mut self, process: ProcessId) {
-        self.processes[process.index()].drive.disk_mut().erase();
+        self.processes[process.index()].drive.erase();
         self.record_instant_fault(FaultKind::Disk { process, detail: DiskFault::Erased });
     }
 

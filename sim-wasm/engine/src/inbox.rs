@@ -71,6 +71,10 @@ impl World {
             }
             _ => None,
         };
+        if is_ready {
+            let entry = &mut self.processes[process.index()];
+            entry.is_at_pause_point &= entry.state == ProcessState::Paused;
+        }
         self.schedule_inbox_poll(process);
         input
     }

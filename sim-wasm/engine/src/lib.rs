@@ -23,6 +23,7 @@ mod faults;
 mod hardware;
 mod in_flight;
 mod inbox;
+mod interruptions;
 mod latency;
 mod limits;
 mod log;

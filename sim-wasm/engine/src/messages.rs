@@ -152,7 +152,12 @@ impl World {
         }
         let (from, to) = (arrival.from, arrival.to);
         if !self.triggers.is_empty() {
-            self.fire_triggers_before(Occurrence::Delivered { from, to, payload: &arrival.payload });
+            let delivery = Occurrence::Delivered { from, to, payload: &arrival.payload };
+            if self.pauses_before(to, delivery) {
+                self.processes[to.index()].inbox.push_front(ScheduledEvent::Arrive(arrival));
+                return None;
+            }
+            self.fire_triggers_before(delivery);
             if !self.processes[to.index()].is_alive() {
                 self.drop_copy(&arrival, DropReason::ReceiverDown);
                 return None;

@@ -41,6 +41,9 @@ pub(crate) struct ProcessEntry {
     /// Whether a `PollInbox` event is in the queue.
     pub poll_scheduled: bool,
     pub pauses_at_start: bool,
+    /// Whether a trigger paused the process before the first operation in its inbox. Triggers must not count
+    /// that operation again.
+    pub is_at_pause_point: bool,
     /// Whether the last crash left the peers without a connection reset.
     pub crashed_silently: bool,
     /// The time at which the pending disk operations finish, or zero. The deferred effects reset it, so that
@@ -77,6 +80,7 @@ impl ProcessEntry {
             inbox: VecDeque::new(),
             poll_scheduled: false,
             pauses_at_start: false,
+            is_at_pause_point: false,
             crashed_silently: false,
             blocked_until: Time::ZERO,
             clock: Clock::new(),

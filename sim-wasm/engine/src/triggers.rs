@@ -33,6 +33,13 @@ pub enum Trigger {
     Started {
         process: Option<ProcessId>,
     },
+    /// A process crashed or exited.
+    Crashed {
+        process: Option<ProcessId>,
+    },
+    Paused {
+        process: Option<ProcessId>,
+    },
     /// A process logged a line that contains `text`.
     Logged {
         process: Option<ProcessId>,
@@ -46,6 +53,23 @@ pub enum TriggerAction {
     Wakeup(u64),
     /// Crashes the process immediately.
     Kill(ProcessId, CrashMode),
+    /// Pauses the process immediately.
+    Pause(ProcessId),
+}
+
+impl TriggerAction {
+    fn interrupts(self, process: ProcessId) -> bool {
+        matches!(self, Self::Kill(target, _) | Self::Pause(target) if target == process)
+    }
+}
+
+/// The points around an operation at which triggers fire, in order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum TriggerPhase {
+    /// A pause here postpones the operation, and the other two phases with it.
+    PausePoint,
+    Before,
+    After,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -62,8 +86,7 @@ pub(crate) struct ArmedTrigger {
     remaining: u32,
     /// The receivers counted so far, if each receiver counts only once.
     distinct_receivers: Option<BTreeSet<ProcessId>>,
-    /// Whether the trigger fires before the message is sent or delivered.
-    before: bool,
+    phase: TriggerPhase,
     action: TriggerAction,
 }
 
@@ -75,6 +98,8 @@ pub(crate) enum Occurrence<'a> {
     Disk { process: ProcessId, op: DiskOp, file: &'a str },
     Synced { process: ProcessId, file: &'a str },
     Started { process: ProcessId },
+    Crashed { process: ProcessId },
+    Paused { process: ProcessId },
     Logged { process: ProcessId, text: &'a str },
 }
 
@@ -93,7 +118,9 @@ impl Trigger {
             (Self::Synced { process, file }, Occurrence::Synced { process: p, file: f }) => {
                 matches_process(*process, p) && file.as_deref().is_none_or(|file| file == f)
             }
-            (Self::Started { process }, Occurrence::Started { process: p }) => matches_process(*process, p),
+            (Self::Started { process }, Occurrence::Started { process: p })
+            | (Self::Crashed { process }, Occurrence::Crashed { process: p })
+            | (Self::Paused { process }, Occurrence::Paused { process: p }) => matches_process(*process, p),
             (Self::Logged { process, text }, Occurrence::Logged { process: p, text: t }) => {
                 matches_process(*process, p) && t.contains(text.as_str())
             }
@@ -133,7 +160,7 @@ impl ArmedTrigger {
 impl World {
     /// Adds a trigger that fires once, on the `nth` match from now (0 counts as 1). With
     /// `distinct_receivers`, each receiver counts once. With `before`, it fires just before the message is
-    /// sent or delivered.
+    /// sent or delivered. A pause can also come before a disk operation.
     pub fn add_trigger(
         &mut self,
         trigger: Trigger,
@@ -143,44 +170,47 @@ impl World {
         action: TriggerAction,
     ) {
         let distinct_receivers = distinct_receivers.then(BTreeSet::new);
+        let phase = match (before, action) {
+            (true, TriggerAction::Pause(_)) => TriggerPhase::PausePoint,
+            (true, _) => TriggerPhase::Before,
+            (false, _) => TriggerPhase::After,
+        };
         self.triggers.push(ArmedTrigger {
             trigger,
             remaining: nth.max(1),
             distinct_receivers,
-            before,
+            phase,
             action,
         });
     }
 
-    /// Removes all crash triggers and disk crash points.
-    pub(crate) fn cancel_pending_crashes(&mut self) {
-        self.triggers.retain(|armed| matches!(armed.action, TriggerAction::Wakeup(_)));
-        self.processes.iter_mut().for_each(|entry| entry.drive.clear_crash_points());
+    /// Removes the triggers and disk crash points that would crash or pause a process.
+    pub fn cancel_planned_faults(&mut self, process: ProcessId) {
+        self.triggers.retain(|armed| !armed.action.interrupts(process));
+        self.processes[process.index()].drive.clear_crash_points();
     }
 
-    pub(crate) fn has_crash_trigger(&self, process: ProcessId) -> bool {
-        self.triggers
-            .iter()
-            .any(|armed| matches!(armed.action, TriggerAction::Kill(target, _) if target == process))
+    pub(crate) fn has_planned_fault(&self, process: ProcessId) -> bool {
+        self.triggers.iter().any(|armed| armed.action.interrupts(process))
     }
 
     /// A trigger may crash the process here, so the caller must check that it is still alive.
     pub(crate) fn fire_triggers_before(&mut self, occurrence: Occurrence<'_>) {
-        self.fire_triggers(occurrence, true);
+        self.fire_triggers(occurrence, TriggerPhase::Before);
     }
 
     pub(crate) fn fire_triggers_after(&mut self, occurrence: Occurrence<'_>) {
-        self.fire_triggers(occurrence, false);
+        self.fire_triggers(occurrence, TriggerPhase::After);
     }
 
-    fn fire_triggers(&mut self, occurrence: Occurrence<'_>, before: bool) {
+    pub(crate) fn fire_triggers(&mut self, occurrence: Occurrence<'_>, phase: TriggerPhase) {
         if self.triggers.is_empty() {
             return;
         }
         let mut triggers = std::mem::take(&mut self.triggers);
         let mut due = Vec::new();
         triggers.retain_mut(|armed| {
-            let fires = armed.before == before && armed.observe(occurrence);
+            let fires = armed.phase == phase && armed.observe(occurrence);
             due.extend(fires.then_some(armed.action));
             !fires
         });
@@ -190,6 +220,7 @@ impl World {
             match action {
                 TriggerAction::Wakeup(token) => self.due_wakeups.push_back(token),
                 TriggerAction::Kill(process, mode) => self.kill_with(process, mode),
+                TriggerAction::Pause(process) => self.pause(process),
             }
         }
     }

@@ -84,6 +84,13 @@ impl FileTable {
         Ok(())
     }
 
+    /// Brings back a deleted file. Its name must be free.
+    pub fn restore(&mut self, name: String, id: FileId, file: Inode) {
+        self.used += file.len();
+        self.names.insert(name, id);
+        self.files.insert(id, file);
+    }
+
     fn remove(&mut self, id: Option<FileId>) {
         let removed = id.and_then(|id| self.files.remove(&id));
         self.used -= removed.map_or(0, |file| file.len());

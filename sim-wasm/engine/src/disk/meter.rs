@@ -43,6 +43,17 @@ impl DiskMeter {
         self.count(name, |counters| counters.syncs += 1);
     }
 
+    /// Takes back the reads and writes of a name since its counters were `earlier`.
+    pub fn rewind(&mut self, name: &str, earlier: DiskCounters) {
+        let current = self.counters(name);
+        self.count(name, |counters| {
+            counters.reads -= current.reads - earlier.reads;
+            counters.writes -= current.writes - earlier.writes;
+            counters.bytes_read -= current.bytes_read - earlier.bytes_read;
+            counters.bytes_written -= current.bytes_written - earlier.bytes_written;
+        });
+    }
+
     fn count(&mut self, name: &str, update: impl Fn(&mut DiskCounters)) {
         update(&mut self.totals);
         if let Some(counters) = self.by_name.get_mut(name) {

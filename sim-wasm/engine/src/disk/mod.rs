@@ -19,12 +19,14 @@ mod rules;
 mod sync;
 #[cfg(test)]
 mod tests;
+mod undo;
 
 pub use error::DiskError;
 pub(crate) use files::FileId;
 pub use meter::DiskCounters;
 pub use rules::{CrashPolicy, DiskRules};
 pub use sync::SyncTicket;
+pub(crate) use undo::{UndoRecord, UndoScope};
 
 use files::FileTable;
 use meter::{DiskMeter, cost};
