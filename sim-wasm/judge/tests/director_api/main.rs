@@ -10,6 +10,7 @@ mod machines;
 mod maelstrom;
 mod network;
 mod nodes;
+mod planned_faults;
 mod processes;
 mod streams;
 mod support;

@@ -21,7 +21,8 @@ const NAMES: &[(&str, &str)] = &[
 ];
 
 /// Keyword arguments, as (function, old keyword, canonical keyword).
-const KEYWORDS: &[(&str, &str, &str)] = &[("verify", "mark", "signature"), ("wait_for", "said", "logged")];
+const KEYWORDS: &[(&str, &str, &str)] =
+    &[("verify", "mark", "signature"), ("wait_for", "said", "logged"), ("wait_for", "died", "crashed")];
 
 /// Keys in the results of `trace` queries, as (old key, canonical key). A result holds both.
 const RESULT_KEYS: &[(&str, &str)] = &[("says", "message"), ("why", "reason"), ("asked_at", "requested_at")];

@@ -40,10 +40,11 @@ const FORBIDDEN: [&str; 8] = [
 ];
 
 /// These functions end a fault or only read, so they don't count as actions.
-const HARMLESS: [&str; 8] = [
+const HARMLESS: [&str; 9] = [
     "net.heal",
     "fault.restart",
     "fault.resume",
+    "fault.cancel",
     "clock.read",
     "clock.true_time",
     "disks.files",

@@ -10,16 +10,16 @@ use engine::{ByzantineRules, CrashMode, Trigger, TriggerAction, World};
 use monty_types::MontyObject;
 use trace::{DiskOp, ProcessId};
 
-/// The operation at which a scheduled crash happens.
+/// The operation at which a planned crash or pause happens.
 #[derive(Debug, Clone, PartialEq, Eq)]
-enum CrashPoint {
+enum FaultPoint {
     Disk(Option<DiskOp>),
     Send,
     Receive,
     Synced,
 }
 
-impl CrashPoint {
+impl FaultPoint {
     fn parse(name: &str) -> Option<Self> {
         match name {
             "disk" => Some(Self::Disk(None)),
@@ -86,14 +86,35 @@ impl DirectorHost<'_> {
 
     pub(super) fn schedule_crash(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let (process, crash_mode) = (self.hardware_target(arguments)?, read_crash_mode(arguments)?);
+        self.plan_fault(arguments, process, TriggerAction::Kill(process, crash_mode))
+    }
+
+    pub(super) fn pause(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        if ["after", "before", "nth", "type", "to", "file"].iter().all(|name| arguments.get(name).is_none()) {
+            return self.apply_to_target(arguments, World::pause);
+        }
+        let process = self.hardware_target(arguments)?;
+        self.plan_fault(arguments, process, TriggerAction::Pause(process))
+    }
+
+    fn plan_fault(
+        &mut self,
+        arguments: &Arguments<'_>,
+        process: ProcessId,
+        action: TriggerAction,
+    ) -> HostResult {
+        let fault = if matches!(action, TriggerAction::Pause(_)) { "pause" } else { "crash" };
         let (after, point_name) =
             match (arguments.optional_text("after")?, arguments.optional_text("before")?) {
                 (Some(name), None) => (true, name),
                 (None, Some(name)) => (false, name),
-                _ => return Err(arguments.value_error("name the crash point in either `after` or `before`")),
+                _ => {
+                    let message = format!("name the {fault} point in either `after` or `before`");
+                    return Err(arguments.value_error(message));
+                }
             };
-        let point = CrashPoint::parse(point_name).filter(|point| after || *point != CrashPoint::Synced);
-        let point = point.ok_or_else(|| arguments.value_error(unknown_crash_point(point_name, after)))?;
+        let point = FaultPoint::parse(point_name).filter(|point| after || *point != FaultPoint::Synced);
+        let point = point.ok_or_else(|| arguments.value_error(unknown_point(fault, point_name, after)))?;
         let nth = arguments.count("nth", 1, u32::MAX)?.unwrap_or(1);
         let file = arguments.optional_text("file")?.map(str::to_owned);
         let kind = arguments.optional_text("type")?.map(str::to_owned);
@@ -101,16 +122,17 @@ impl DirectorHost<'_> {
         if let Some(name) = inapplicable_filter(arguments, &point) {
             return Err(arguments.value_error(format!("`{name}` doesn't apply to {point_name:?}")));
         }
-        let trigger = match point {
-            CrashPoint::Disk(op) => {
+        let trigger = match (point, action) {
+            (FaultPoint::Disk(op), TriggerAction::Kill(_, crash_mode)) => {
                 self.world.kill_at_disk(process, (op, file), nth, after, crash_mode);
                 return Ok(HostResponse::none());
             }
-            CrashPoint::Send => Trigger::Sent { from: Some(process), to, kind },
-            CrashPoint::Receive => Trigger::Delivered { from: None, to: Some(process), kind },
-            CrashPoint::Synced => Trigger::Synced { process: Some(process), file },
+            (FaultPoint::Disk(op), _) => Trigger::Disk { process: Some(process), op, file },
+            (FaultPoint::Send, _) => Trigger::Sent { from: Some(process), to, kind },
+            (FaultPoint::Receive, _) => Trigger::Delivered { from: None, to: Some(process), kind },
+            (FaultPoint::Synced, _) => Trigger::Synced { process: Some(process), file },
         };
-        self.world.add_trigger(trigger, nth, false, !after, TriggerAction::Kill(process, crash_mode));
+        self.world.add_trigger(trigger, nth, false, !after, action);
         Ok(HostResponse::none())
     }
 
@@ -179,18 +201,18 @@ fn read_crash_mode(arguments: &Arguments<'_>) -> Result<CrashMode, PyError> {
     Ok(CrashMode { erases_disk, silent: arguments.flag("silent", false)? })
 }
 
-fn unknown_crash_point(name: &str, after: bool) -> String {
+fn unknown_point(fault: &str, name: &str, after: bool) -> String {
     let ops = DiskOp::ALL.map(|op| format!("disk.{}", op.name())).join(", ");
     let synced = if after { ", synced" } else { "" };
-    format!("{name:?} is not a crash point. Available: send, receive{synced}, disk, {ops}")
+    format!("{name:?} is not a {fault} point. Available: send, receive{synced}, disk, {ops}")
 }
 
-/// Returns a filter argument that was passed but doesn't apply to this crash point.
-fn inapplicable_filter(arguments: &Arguments<'_>, point: &CrashPoint) -> Option<&'static str> {
+/// Returns a filter argument that was passed but doesn't apply to this point.
+fn inapplicable_filter(arguments: &Arguments<'_>, point: &FaultPoint) -> Option<&'static str> {
     let filters: &[&str] = match point {
-        CrashPoint::Disk(_) | CrashPoint::Synced => &["file"],
-        CrashPoint::Send => &["type", "to"],
-        CrashPoint::Receive => &["type"],
+        FaultPoint::Disk(_) | FaultPoint::Synced => &["file"],
+        FaultPoint::Send => &["type", "to"],
+        FaultPoint::Receive => &["type"],
     };
     ["type", "to", "file"].into_iter().find(|name| arguments.get(name).is_some() && !filters.contains(name))
 }

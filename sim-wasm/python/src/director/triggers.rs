@@ -5,17 +5,20 @@ use super::host::DirectorHost;
 use super::state::PendingWait;
 use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
-use engine::{Trigger, TriggerAction};
-use trace::DiskOp;
+use engine::{ProcessState, Trigger, TriggerAction};
+use monty_types::MontyObject;
+use trace::{DiskOp, ProcessId};
 
 /// The kinds of triggers, each with the filters that apply to it. A call must name exactly one kind.
-const KINDS: [(&str, &[&str]); 6] = [
+const KINDS: [(&str, &[&str]); 8] = [
     ("sent", &["type", "src", "dest", "receivers"]),
     ("delivered", &["type", "src", "dest", "receivers"]),
     ("disk", &["node", "file"]),
     ("synced", &["node", "file"]),
     ("started", &["node"]),
     ("logged", &["node"]),
+    ("crashed", &["node"]),
+    ("paused", &["node"]),
 ];
 
 const FILTERS: [&str; 6] = ["type", "src", "dest", "receivers", "node", "file"];
@@ -24,7 +27,8 @@ impl DirectorHost<'_> {
     pub(super) fn wait_for_trigger(&mut self, call: u32, arguments: &Arguments<'_>) -> HostResult {
         let selected: Vec<_> = KINDS.iter().filter(|(kind, _)| arguments.get(kind).is_some()).collect();
         let [(kind, filters)] = selected.as_slice() else {
-            return Err(arguments.value_error("name one of sent, delivered, disk, synced, started, logged"));
+            let kinds = KINDS.map(|(kind, _)| kind).join(", ");
+            return Err(arguments.value_error(format!("name one of {kinds}")));
         };
         if let Some(name) =
             FILTERS.iter().find(|name| arguments.get(name).is_some() && !filters.contains(name))
@@ -35,6 +39,9 @@ impl DirectorHost<'_> {
         let nth = arguments.count("nth", 1, u32::MAX)?.unwrap_or(1);
         let receivers = arguments.flag("receivers", false)?;
         let timeout = arguments.duration("timeout")?;
+        if nth == 1 && self.has_already_happened(&trigger) {
+            return self.state.respond_immediately(call, HostResponse::Value(MontyObject::bool(true)));
+        }
         let token = self.state.register_wait(PendingWait::Trigger { call, timeout_token: None });
         self.world.add_trigger(trigger, nth, receivers, false, TriggerAction::Wakeup(token));
         if let Some(timeout) = timeout {
@@ -43,6 +50,22 @@ impl DirectorHost<'_> {
             self.state.waits.insert(token, PendingWait::Trigger { call, timeout_token: Some(timeout_token) });
         }
         Ok(HostResponse::Pending)
+    }
+
+    /// A planned fault often strikes while the scenario still awaits the request that causes it.
+    fn has_already_happened(&self, trigger: &Trigger) -> bool {
+        match *trigger {
+            Trigger::Crashed { process: Some(process) } => self.is_down(process),
+            Trigger::Paused { process: Some(process) } => {
+                self.world.state(process) == Some(ProcessState::Paused)
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns the process in a shorthand such as `started="n1"`, or `None` for `started=True`.
+    fn true_or_process(&self, arguments: &Arguments<'_>, kind: &str) -> Result<Option<ProcessId>, PyError> {
+        true_or_text(arguments, kind)?.map(|_| self.process_argument(arguments, kind)).transpose()
     }
 
     fn read_trigger(&self, arguments: &Arguments<'_>, kind: &str) -> Result<Trigger, PyError> {
@@ -66,12 +89,9 @@ impl DirectorHost<'_> {
             "synced" => {
                 Trigger::Synced { process, file: file.or(true_or_text(arguments, kind)?.map(str::to_owned)) }
             }
-            "started" => {
-                let shorthand = true_or_text(arguments, kind)?
-                    .map(|_| self.process_argument(arguments, kind))
-                    .transpose()?;
-                Trigger::Started { process: process.or(shorthand) }
-            }
+            "started" => Trigger::Started { process: process.or(self.true_or_process(arguments, kind)?) },
+            "crashed" => Trigger::Crashed { process: process.or(self.true_or_process(arguments, kind)?) },
+            "paused" => Trigger::Paused { process: process.or(self.true_or_process(arguments, kind)?) },
             _ => Trigger::Logged { process, text: arguments.text("logged")?.to_owned() },
         })
     }

@@ -148,7 +148,7 @@ pub const NETWORK: ApiSection = ApiSection {
 pub const PROCESSES: ApiSection = ApiSection {
     title: "Processes",
     description: "These faults act on nodes and services, never on clients. `heal` restarts crashed processes, continues \
-           paused ones, and cancels planned crashes. Nodes that have left don't come back, and Byzantine nodes \
+           paused ones, and cancels planned faults. Nodes that have left don't come back, and Byzantine nodes \
            stay Byzantine.",
     entries: &[
         function(
@@ -173,9 +173,12 @@ pub const PROCESSES: ApiSection = ApiSection {
         ),
         function(
             "fault.pause",
-            "(name)",
-            "Pauses a process. Its messages and timers wait.",
-            "fault.pause(\"n2\")",
+            "(name, after=None, before=None, nth=1, type=None, to=None, file=None)",
+            "Pauses a process. Its messages and timers wait. With `after` or `before`, it plans the pause for \
+             an operation, as `fault.crash` does; `wait_for(paused=name)` waits for it. In the middle of a \
+             handler, the remaining messages, timers and syncs wait for `fault.resume`. The handler's code has \
+             already run up to its next `await`, so views, files and connections show its changes.",
+            "fault.pause(\"n2\", before=\"send\", type=\"write\")",
         ),
         function("fault.resume", "(name)", "Continues a paused process.", "fault.resume(\"n2\")"),
         function(
@@ -197,8 +200,15 @@ pub const PROCESSES: ApiSection = ApiSection {
             "Plans a crash `after` or `before` an operation, also in the middle of a handler: `disk` or \
              `disk.append`, `disk.write`, `disk.read`, `disk.truncate`, `disk.rename`, `disk.delete`, \
              `disk.sync`, `send`, `receive`, or after `synced`. `file` narrows down disk operations, `type` \
-             and `to` narrow down messages. `nth` chooses the n-th such operation from now on.",
+             and `to` narrow down messages. `nth` chooses the n-th such operation from now on. \
+             `wait_for(crashed=name)` waits for the crash.",
             "fault.crash(\"n2\", after=\"disk.append\", file=\"wal\")",
+        ),
+        function(
+            "fault.cancel",
+            "(name)",
+            "Cancels the planned crashes and pauses of a process. All other faults stay.",
+            "fault.cancel(\"n2\")",
         ),
         function(
             "fault.leave",

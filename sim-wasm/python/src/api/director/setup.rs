@@ -109,14 +109,16 @@ pub const SCENARIO: ApiSection = ApiSection {
         function(
             "wait_for",
             "await (sent=None, delivered=None, disk=None, synced=None, started=None, logged=None, type=None, \
-             src=None, dest=None, node=None, file=None, nth=1, receivers=False, timeout=None)",
+             src=None, dest=None, node=None, file=None, nth=1, receivers=False, timeout=None, crashed=None, \
+             paused=None)",
             "Waits until something happens, and continues before anything else does. Choose one: `sent` or \
              `delivered` (True or a message type; `type`, `src` and `dest` narrow it down), `disk` (True or \
              an operation: `append`, `write`, `read`, `truncate`, `rename`, `delete`, `sync`), `synced` \
-             (True or a file), `started` (True or a node), or `logged` (a text in a `log` or `print` line). \
-             `node` and `file` narrow down the last four. `nth` waits for the n-th time. With `receivers`, \
-             each receiver counts only once. Returns True, or False if it didn't happen within `timeout` \
-             ms.",
+             (True or a file), `started`, `crashed` or `paused` (True or a node), or `logged` (a text in a \
+             `log` or `print` line). `node` and `file` narrow down all but the first two. `nth` waits for the \
+             n-th time. With `receivers`, each receiver counts only once. Returns True, or False if it didn't \
+             happen within `timeout` ms. An exit counts as a crash. If the named node is already down or \
+             paused, `crashed` or `paused` returns True at once.",
             "await wait_for(delivered=\"vote\", dest=\"n2\", nth=3, timeout=1000)",
         ),
     ],
