@@ -62,9 +62,11 @@ pub fn write_diagnostic(out: &mut String, diagnostic: &Diagnostic, trace: Option
         Severity::Fatal => "fatal",
     };
     let process = diagnostic.process.zip(trace).and_then(|(id, trace)| trace.processes.get(id.index()));
-    let in_process = process.map(|info| format!(" in {}", info.name)).unwrap_or_default();
+    // Equal errors of several nodes are counted together.
+    let first = if diagnostic.count > 1 { ", first" } else { "" };
+    let in_process = process.map(|info| format!("{first} in {}", info.name)).unwrap_or_default();
     let times = if diagnostic.count > 1 { format!(", {} times", diagnostic.count) } else { String::new() };
-    let _ = writeln!(out, "  {severity}{in_process}{times}: {}", diagnostic.message);
+    let _ = writeln!(out, "  {severity}{times}{in_process}: {}", diagnostic.message);
     for frame in &diagnostic.frames {
         let _ = writeln!(out, "          {}", frame_line(diagnostic.origin, frame));
     }
@@ -176,7 +178,7 @@ mod tests {
   FAIL  echoed: got 5
                 1.5 ms  #0     n1 starts
   pass  other
-  error in n1, 2 times: IndexError: list index out of range
+  error, 2 times, first in n1: IndexError: list index out of range
           program line 3 in f: x[0]
           Look at the length first.
 ";

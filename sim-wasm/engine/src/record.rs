@@ -77,7 +77,7 @@ impl Recorder {
     pub(crate) fn diagnose(&mut self, mut diagnostic: Diagnostic, limits: &Limits) {
         let is_same = |existing: &&mut Diagnostic| {
             existing.severity == diagnostic.severity
-                && existing.message == diagnostic.message
+                && (existing.message == diagnostic.message || is_same_exception(existing, &diagnostic))
                 && existing.line() == diagnostic.line()
                 && existing.origin == diagnostic.origin
         };
@@ -88,4 +88,12 @@ impl Recorder {
             self.diagnostics.push(diagnostic);
         }
     }
+}
+
+/// Returns whether the same code raised the same type of exception. The texts may differ, because they often
+/// contain data.
+fn is_same_exception(first: &Diagnostic, second: &Diagnostic) -> bool {
+    !first.frames.is_empty()
+        && first.frames.last() == second.frames.last()
+        && first.message.split(':').next() == second.message.split(':').next()
 }
