@@ -160,7 +160,7 @@ fn floods_and_invalid_values_are_reported() {
         error_message("    d = []\n    for i in range(100):\n        d = [d]\n    send(\"n1\", {\"d\": d})")
             .contains("nested deeper")
     );
-    assert!(error_message("    send(\"n1\", {\"v\": 2 ** 80})").contains("more than 64 bits"));
+    assert!(error_message("    send(\"n1\", {\"v\": 2 ** 80})").contains("outside -2**63 to 2**63 - 1"));
     assert!(error_message("    send(\"n1\", {5: 1})").contains("keys of a message are text"));
     assert!(error_message("    send(\"n9\", {})").contains("there is no process"));
     assert!(error_message("    import numpy").contains("numpy"));

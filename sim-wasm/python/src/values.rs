@@ -92,7 +92,10 @@ fn convert(object: ObjectRef<'_>, depth: usize, budget: &mut SizeBudget) -> Resu
     match object.type_name() {
         "NoneType" => Ok(Value::Null),
         "bool" => Ok(Value::Bool(object.as_bool().unwrap_or_default())),
-        "int" => object.as_int().map(Value::Int).ok_or_else(|| "an integer of more than 64 bits".to_owned()),
+        "int" => object
+            .as_int()
+            .map(Value::Int)
+            .ok_or_else(|| "an integer outside -2**63 to 2**63 - 1: send str(...) of it".to_owned()),
         "float" => convert_float(object),
         "str" => budget.text(object.as_str().unwrap_or_default()).map(Value::Text),
         "list" | "tuple" => {
@@ -109,8 +112,18 @@ fn convert(object: ObjectRef<'_>, depth: usize, budget: &mut SizeBudget) -> Resu
         "set" | "frozenset" => Err("a set, which JSON can't hold: send a list, sorted(...)".to_owned()),
         "bytes" => Err("bytes, which JSON can't hold: decode them to text first".to_owned()),
         "cycle" => Err("a value that contains itself".to_owned()),
-        _ => Err(format!("{}, which JSON can't hold", describe_value(object))),
+        _ => Err(match collection_type(object) {
+            Some(name) => format!("a {name}, which JSON can't hold: send list(...) of it"),
+            None => format!("{}, which JSON can't hold", describe_value(object)),
+        }),
     }
+}
+
+/// Returns the type of a collection that the interpreter passes to the host only as text.
+fn collection_type(object: ObjectRef<'_>) -> Option<&str> {
+    let MontyNode::Repr(text) = node(object) else { return None };
+    let (name, _) = text.split_once('(')?;
+    matches!(name, "dict_keys" | "dict_values" | "dict_items" | "range" | "deque").then_some(name)
 }
 
 fn convert_float(object: ObjectRef<'_>) -> Result<Value, String> {
@@ -151,7 +164,7 @@ pub fn describe_value(object: ObjectRef<'_>) -> String {
         "repr" if text.starts_with("<coroutine") => "a call that was not awaited".to_owned(),
         "repr" if text.starts_with("<class") => "a class".to_owned(),
         "repr" if text.contains("function") || text.contains("method") => "a function".to_owned(),
-        _ => text,
+        _ => collection_type(object).map_or(text, |name| format!("a {name}")),
     }
 }
 

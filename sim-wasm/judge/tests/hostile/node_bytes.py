@@ -14,13 +14,13 @@ def add(msg):
     pack(256, 1)
 
 #### packing a number of more than 64 bits
-#> pack: number is 0 or more, not one of more than 64 bits
+#> pack: number is out of range: it has 64 bits or more
 @node.on("add")
 def add(msg):
     pack(2**64, 8)
 
 #### packing a huge number
-#> pack: number is 0 or more, not one of more than 64 bits
+#> pack: number is out of range: it has 64 bits or more
 @node.on("add")
 def add(msg):
     pack(10**100000, 8)

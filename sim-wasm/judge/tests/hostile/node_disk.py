@@ -40,7 +40,7 @@ def add(msg):
     disk.write("log", "x", at=10**15)
 
 #### an offset that overflows
-#> is 0 or more, not one of more than 64 bits
+#> is out of range: it has 64 bits or more
 @node.on("add")
 def add(msg):
     disk.write("log", "x", at=10**10000)

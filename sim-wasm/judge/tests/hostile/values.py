@@ -102,7 +102,7 @@ def add(msg):
     emit('{"src": "n1", "dest": "n2", "body": {"v": "' + "x" * 1000000 + '"}}')
 
 #### a wide integer
-#> an integer of more than 64 bits
+#> an integer outside -2**63 to 2**63 - 1
 @node.on("add")
 def add(msg):
     send("n2", {"v": 2**64})

@@ -50,10 +50,12 @@ impl<'a> Arguments<'a> {
         }
         let (min, max) = (*range.start(), *range.end());
         value.as_int().filter(|number| range.contains(number)).ok_or_else(|| {
-            let expected = if max == i64::MAX { format!("{min} or more") } else { format!("{min} to {max}") };
             // Formatting a huge integer would be slow.
-            let is_huge = matches!(node(value), MontyNode::BigInt(_));
-            let actual = if is_huge { "one of more than 64 bits".to_owned() } else { describe_value(value) };
+            if matches!(node(value), MontyNode::BigInt(_)) {
+                return self.value_error(format!("{label} is out of range: it has 64 bits or more"));
+            }
+            let expected = if max == i64::MAX { format!("{min} or more") } else { format!("{min} to {max}") };
+            let actual = describe_value(value);
             self.value_error(format!("{label} is {expected}, not {actual}"))
         })
     }
