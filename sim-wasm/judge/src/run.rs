@@ -43,7 +43,7 @@ pub(crate) fn build_engine(
         Submission::Node if matches!(spec.node_programs, NodePrograms::Module(_)) => (scenarios, None),
         Submission::Node => {
             let program = NodeProgram::new(&spec.given, &spec.replaced, program).map_err(single_error)?;
-            program.ignored_methods().for_each(|note| world.diagnose(note));
+            program.ignored_methods().chain(program.warnings()).for_each(|note| world.diagnose(note));
             (scenarios, Some(ScriptNodes::new(program)))
         }
         Submission::FaultSchedule => (

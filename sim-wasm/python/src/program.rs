@@ -52,6 +52,16 @@ impl NodeProgram {
         Ok(Self { files: files.scripts(replaced)? })
     }
 
+    /// Returns notes on mistakes in the learner's source that raise no exception.
+    #[must_use]
+    pub fn warnings(&self) -> Vec<Diagnostic> {
+        let Some(source) = self.files.last().map(PythonScript::source) else { return Vec::new() };
+        source
+            .parse()
+            .map(|module| crate::explain::warnings(source, &module.body, &self.variables()))
+            .unwrap_or_default()
+    }
+
     /// Reports the first use of a name in `withheld`.
     pub(crate) fn find_withheld_use(&self, withheld: &[String]) -> Option<Diagnostic> {
         self.files.iter().find_map(|file| {

@@ -9,7 +9,7 @@ use crate::polyfill::{self, LibraryFiles, ProgramFacts, SpecialMethods};
 use crate::rewrite::{LoopInstrumenter, TextEdit, Workarounds, apply, awaitable_names, blank_out};
 use ruff_python_ast::visitor::Visitor;
 use ruff_python_ast::{ModModule, Stmt};
-use ruff_python_parser::parse_module;
+use ruff_python_parser::{Parsed, parse_module};
 use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -47,22 +47,35 @@ impl<'a> SourceText<'a> {
             let advice = Some("Split it into several, or write a loop.".to_owned());
             return Err(self.diagnostic(line, (column, column + 1), message, advice));
         }
-        match parse_module(source) {
-            Ok(parsed) => Ok(parsed.into_syntax()),
-            Err(error) => {
-                let start = self.position(error.location.start().to_usize());
-                let end = self.position(error.location.end().to_usize());
-                let end_column = if end.0 == start.0 { end.1.max(start.1 + 1) } else { start.1 + 1 };
-                let message = format!("SyntaxError: {}", error.error);
-                let advice = crate::explain::syntax_advice(source, start.0);
-                Err(self.diagnostic(start.0, (start.1, end_column), message, advice))
-            }
-        }
+        parse_module(source)
+            .map(Parsed::into_syntax)
+            .map_err(|error| crate::explain::syntax_error(self, &error))
+    }
+
+    /// Returns a frame that marks the first line of a range, and at least one column.
+    pub fn frame(self, range: TextRange) -> TracebackFrame {
+        // An error at the end of the file belongs to the last line of code.
+        let (line, column) = self.position(range.start().to_usize().min(self.text.trim_ascii_end().len()));
+        let marked =
+            self.text.get(range.to_std_range()).and_then(|text| text.lines().next()).unwrap_or_default();
+        let width = u32::try_from(marked.chars().count()).unwrap_or_default().max(1);
+        self.frame_at_columns(line, (column, column + width))
+    }
+
+    fn frame_at_columns(self, line: u32, (column, column_end): (u32, u32)) -> TracebackFrame {
+        let code = self.text.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default();
+        let (file, code) = (self.file.map(str::to_owned), crate::explain::shorten_line(code));
+        TracebackFrame { file, line, column, column_end, function: None, code }
+    }
+
+    pub fn diagnostic_at(self, range: TextRange, message: String, advice: String) -> Diagnostic {
+        let frame = self.frame(range);
+        self.diagnostic(frame.line, (frame.column, frame.column_end), message, Some(advice))
     }
 
     /// Returns the line and column of a byte offset, both counted from 1.
     pub fn position(self, offset: usize) -> (u32, u32) {
-        let before = &self.text[..offset.min(self.text.len())];
+        let before = &self.text[..self.text.floor_char_boundary(offset)];
         let line = before.matches('\n').count() + 1;
         let column = before.rsplit('\n').next().map_or(0, |text| text.chars().count()) + 1;
         (u32::try_from(line).unwrap_or(u32::MAX), u32::try_from(column).unwrap_or(u32::MAX))
@@ -75,15 +88,7 @@ impl<'a> SourceText<'a> {
         message: String,
         advice: Option<String>,
     ) -> Diagnostic {
-        let code = self.text.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default();
-        let frame = TracebackFrame {
-            file: self.file.map(str::to_owned),
-            line,
-            column: columns.0,
-            column_end: columns.1,
-            function: None,
-            code: crate::explain::shorten_line(code),
-        };
+        let frame = self.frame_at_columns(line, columns);
         let (severity, origin) = (Severity::Fatal, self.origin);
         Diagnostic {
             severity,

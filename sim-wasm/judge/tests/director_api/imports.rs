@@ -186,7 +186,7 @@ fn an_exception_in_a_module_names_the_lines_in_both_files() {
     }
     for (text, expected) in [
         ("x = 1\ny = x.z\n", ", in lib/probe.py line 2: `y = x.z`"),
-        ("x = 1\ny = (\n", ", in lib/probe.py line 3"),
+        ("x = 1\ny = (\n", ", in lib/probe.py line 2: `y = (`"),
     ] {
         let library = vec![("probe".to_owned(), text.to_owned())];
         let spec = TaskSpec { library, ..spec("import json\nfrom lib.probe import x\n") };

@@ -41,7 +41,8 @@ pub const NODE_PAGE: ApiPage = ApiPage {
            you. Times are milliseconds of simulated time. Results are whole numbers; arguments can have fractions. Calls \
            shown with `await` wait, so they need an `async def`; the node runs other handlers meanwhile. Bytes are Python's \
            `bytes`, and text is accepted as its UTF-8. A wrong argument raises `TypeError` or `ValueError` with a message \
-           that says what is expected. A handler that raises ends, and the node goes on. A task can remove names that \
+           that says what is expected. A handler that raises ends, and the node goes on. A handler \
+           may make 200,000 calls of `sim` without waiting; each kB that it passes counts as one more. A task can remove names that \
            you are to build yourself.",
     sections: &[
         handlers::NODE,

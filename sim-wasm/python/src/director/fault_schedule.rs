@@ -207,7 +207,7 @@ pub fn start(
 /// Explains the exception that ended a fault schedule to the learner.
 pub fn explain_schedule_error(exception: &MontyException, script: &PythonScript, file: &str) -> Diagnostic {
     let message = exception.message().unwrap_or_default();
-    let mut diagnostic = explain_exception(exception, script, file);
+    let mut diagnostic = explain_exception(exception, &[(script, file)], crate::api::FAULT_SCHEDULE);
     // A schedule has the same limits as a handler, so it gets the same explanations.
     if let Some((summary, advice)) = explain::limit_explanation(exception, "the fault schedule") {
         (diagnostic.message, diagnostic.advice) = (summary, Some(advice));
@@ -216,6 +216,9 @@ pub fn explain_schedule_error(exception: &MontyException, script: &PythonScript,
         diagnostic.message = "this program has no function `fault_schedule`".to_owned();
         diagnostic.advice =
             Some("Write `async def fault_schedule():`, and inject your faults in it.".to_owned());
+    }
+    if message.contains("can't be awaited") && diagnostic.frames.is_empty() {
+        diagnostic.advice = Some("Add `async`: `async def fault_schedule():`.".to_owned());
     }
     diagnostic.origin = Origin::Program;
     diagnostic

@@ -1,8 +1,9 @@
 //! Loads `scenarios.py` and the modules of `lib` that it imports. Each file has its own namespace (see
 //! [`super::mangling`]). An error in `lib` reports both the module's line and the scenario's line.
 
-use super::mangling::{self, FileNamespace, MissingName, demangle, markers_before};
+use super::mangling::{self, FileNamespace, MissingName};
 use super::script::explain_exception;
+use crate::api::DIRECTOR;
 use crate::explain::shorten_line;
 use crate::polyfill::SpecialMethods;
 use crate::source::{PythonScript, SourceText};
@@ -41,29 +42,22 @@ impl ScenarioFiles {
     /// Converts an exception to a diagnostic. `script_names` holds the traceback names of the files loaded so
     /// far.
     pub fn explain(&self, exception: &MontyException, script_names: &[String]) -> Diagnostic {
-        let (main, modules) = self.0.split_last().expect("scenarios.py is always loaded");
-        let name = script_names.get(modules.len()).map_or("", String::as_str);
-        let mut diagnostic = explain_exception(exception, &main.script, name);
-        for frame in &mut diagnostic.frames {
-            let line =
-                main.script.text.lines().nth(frame.line.saturating_sub(1) as usize).unwrap_or_default();
-            frame.column -= markers_before(line, frame.column);
-            frame.column_end -= markers_before(line, frame.column_end);
-            frame.function = frame.function.as_deref().map(demangle);
-        }
-        diagnostic.message = demangle(&diagnostic.message);
-        diagnostic.advice = diagnostic.advice.as_deref().map(demangle);
-        let file_named =
-            |name: &str| script_names.iter().position(|known| known == name).and_then(|at| self.0.get(at));
-        let innermost =
-            exception.traceback().iter().rev().find_map(|frame| Some((frame, file_named(&frame.filename)?)));
-        if let Some((frame, file)) = innermost
-            && let Some(module) = &file.module
+        let named = |file: &ScenarioFile| PythonScript {
+            file: file.module.as_ref().map(|module| format!("lib/{module}.py").into()),
+            ..file.script.clone()
+        };
+        let scripts: Vec<PythonScript> = self.0.iter().map(named).collect();
+        let sources: Vec<_> = scripts.iter().zip(script_names.iter().map(String::as_str)).collect();
+        let mut diagnostic = explain_exception(exception, &sources, DIRECTOR);
+        let innermost = diagnostic.frames.last().cloned();
+        diagnostic.frames.retain(|frame| frame.file.is_none());
+        if let Some(frame) = innermost
+            && let Some(module) =
+                frame.file.as_deref().and_then(|file| file.strip_prefix("lib/")?.strip_suffix(".py"))
         {
-            let code = shorten_line(file.script.line(frame.start.line));
-            diagnostic.message = with_module_location(&diagnostic.message, module, frame.start.line, &code);
+            diagnostic.message = with_module_location(&diagnostic.message, module, frame.line, &frame.code);
             if diagnostic.frames.is_empty() {
-                diagnostic.frames.extend(import_frame(module, &main.script));
+                diagnostic.frames.extend(scripts.last().and_then(|main| import_frame(module, main)));
             }
         }
         diagnostic

@@ -26,12 +26,6 @@ pub fn demangle(text: &str) -> String {
     text.replace(MARKER, "")
 }
 
-/// Counts the markers before a column, so that error positions can be corrected.
-pub fn markers_before(line: &str, column: u32) -> u32 {
-    let before = line.chars().take(column.saturating_sub(1) as usize);
-    u32::try_from(before.filter(|character| *character == MARKER).count()).unwrap_or_default()
-}
-
 /// The top-level names of one file.
 #[derive(Debug, Clone, Default)]
 pub struct FileNamespace {

@@ -30,6 +30,6 @@ mod views;
 
 pub use cluster::{ProgramProvider, ProvidedProgram};
 pub use library_nodes::LibraryNodes;
-pub use mangling::LIBRARY_PREFIX;
+pub use mangling::{LIBRARY_PREFIX, demangle};
 pub use scenarios::{ScenarioDeclaration, Scenarios};
 pub use script::ScriptDirector;

@@ -6,6 +6,7 @@ use super::functions::{methods, object_of};
 use super::host::DirectorHost;
 use super::scenarios::{ScenarioDeclaration, Scenarios};
 use super::state::{PendingWait, ScenarioState};
+use crate::api::Export;
 use crate::explain;
 use crate::interpreter::{HostResponse, Interpreter, TOO_MANY_CALLS, TimeLimit};
 use crate::source::PythonScript;
@@ -265,14 +266,19 @@ const FRACTION_ADVICE: &str = "`now()` and other times can have a fraction: writ
 
 /// Explains the exception that ended a scenario. A timeout also addresses the learner, whose program may have
 /// caused it.
-pub(super) fn explain_exception(exception: &MontyException, script: &PythonScript, file: &str) -> Diagnostic {
-    let mut diagnostic = explain::diagnostic(exception, &[(script, file)], Severity::Fatal);
+pub(super) fn explain_exception(
+    exception: &MontyException,
+    sources: &[(&PythonScript, &str)],
+    exports: &'static [Export],
+) -> Diagnostic {
+    let mut diagnostic = explain::diagnostic(exception, sources, exports, &|| None);
     let message = exception.message().unwrap_or_default();
     if let Some(missing) = explain_missing_method(message) {
         (diagnostic.message, diagnostic.advice) = missing;
         return diagnostic;
     }
-    let known = [("module 'asyncio'", ASYNCIO_ADVICE), ("interpreted as an integer", FRACTION_ADVICE)];
+    let known =
+        [("module 'asyncio'", ASYNCIO_ADVICE), ("'float' object cannot be interpreted", FRACTION_ADVICE)];
     if let Some((_, advice)) = known.iter().find(|(pattern, _)| message.contains(pattern)) {
         diagnostic.advice = Some((*advice).to_owned());
     }

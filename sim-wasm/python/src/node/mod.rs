@@ -1,5 +1,6 @@
 //! Runs a node's Python program as an engine process.
 
+mod failures;
 mod host;
 mod input_log;
 mod io_log;
@@ -8,6 +9,7 @@ mod replay;
 mod rules;
 mod runtime;
 mod state;
+mod unwinding;
 
 pub use process::{ScriptNodes, ScriptProcess};
 pub use rules::NodeRules;

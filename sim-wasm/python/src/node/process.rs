@@ -4,42 +4,37 @@
 //! incarnation, in which the failing job runs uncaught. Programs without errors are never replayed.
 
 use super::NodeRules;
+use super::failures::KnownFailures;
 use super::input_log::InputLog;
 use super::replay::{NodeRecording, ReplayTarget};
 use super::runtime::NodeRuntime;
 use super::state::HandlerFailure;
-use crate::explain;
+use crate::api::NODE;
+use crate::explain::{self, UnwindPath};
 use crate::program::NodeProgram;
 use engine::{Context, Effect, FieldChange, Input, Process, ViewUpdate};
 use monty_types::MontyException;
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex};
-use trace::{Diagnostic, Origin, Severity, TracebackFrame, Value, Variable};
-
-/// The number of distinct exceptions per run that get a replay.
-const REPLAYS_MAX: usize = 12;
-
-/// The diagnostics by exception type and text, shared by all nodes of a run.
-type DiagnosticCache = Arc<Mutex<BTreeMap<(String, String), Diagnostic>>>;
+use std::sync::Arc;
+use trace::{Diagnostic, Severity, TracebackFrame, Value, Variable};
 
 /// Creates the nodes that run one Python program.
 #[derive(Debug)]
 pub struct ScriptNodes {
     program: Arc<NodeProgram>,
-    cache: DiagnosticCache,
 }
 
 impl ScriptNodes {
     #[must_use]
     pub fn new(program: NodeProgram) -> Self {
-        Self { program: Arc::new(program), cache: DiagnosticCache::default() }
+        Self { program: Arc::new(program) }
     }
 
     /// Creates a node, or fails if the program uses a name that the rules withhold.
     pub fn node(&self, rules: &NodeRules) -> Result<ScriptProcess, Diagnostic> {
         match self.program.find_withheld_use(&rules.withheld) {
             Some(diagnostic) => Err(diagnostic),
-            None => Ok(ScriptProcess::new(Arc::clone(&self.program), rules.clone(), Arc::clone(&self.cache))),
+            None => Ok(ScriptProcess::new(Arc::clone(&self.program), rules.clone())),
         }
     }
 }
@@ -49,7 +44,7 @@ impl ScriptNodes {
 pub struct ScriptProcess {
     program: Arc<NodeProgram>,
     rules: NodeRules,
-    cache: DiagnosticCache,
+    known_failures: KnownFailures,
     runtime: Option<NodeRuntime>,
     input_log: Option<InputLog>,
     reads_text: bool,
@@ -59,12 +54,12 @@ pub struct ScriptProcess {
 }
 
 impl ScriptProcess {
-    const fn new(program: Arc<NodeProgram>, rules: NodeRules, cache: DiagnosticCache) -> Self {
+    fn new(program: Arc<NodeProgram>, rules: NodeRules) -> Self {
         let past_crypto_calls = BTreeMap::new();
         Self {
             program,
             rules,
-            cache,
+            known_failures: KnownFailures::default(),
             runtime: None,
             input_log: None,
             reads_text: false,
@@ -175,15 +170,17 @@ impl ScriptProcess {
                 )
             });
         let target = if target == ReplayTarget::Nothing { ReplayTarget::Job(last_job) } else { target };
-        let mut diagnostic = self.diagnostic(exception, &script_names, Severity::Fatal);
+        let (program, rules, io_logs) = (&*self.program, &self.rules, (&io_logs.0, &io_logs.1));
+        let recording =
+            self.input_log.as_ref().map(|input_log| NodeRecording { program, rules, input_log, io_logs });
         let Some((message, advice)) = explain::limit_explanation(exception, "a handler") else {
-            diagnostic.severity = Severity::Error;
-            return Effect::Crash(Box::new(diagnostic));
+            let unwind_path = || recording.as_ref()?.unwind_path(exception, target, context);
+            return Effect::Crash(Box::new(self.diagnostic(exception, &script_names, &unwind_path)));
         };
-        (diagnostic.message, diagnostic.advice) = (message, Some(advice));
-        if let Some(input_log) = self.input_log.as_ref().filter(|_| diagnostic.frames.is_empty()) {
-            let io_logs = (&io_logs.0, &io_logs.1);
-            let recording = NodeRecording { program: &self.program, rules: &self.rules, input_log, io_logs };
+        let mut diagnostic = self.diagnostic(exception, &script_names, &|| None);
+        (diagnostic.severity, diagnostic.message, diagnostic.advice) =
+            (Severity::Fatal, message, Some(advice));
+        if let Some(recording) = recording.filter(|_| diagnostic.frames.is_empty()) {
             self.locate_endless_loop(&mut diagnostic, &recording, target, context);
         }
         Effect::Abort(Box::new(diagnostic))
@@ -205,14 +202,11 @@ impl ScriptProcess {
         view
     }
 
-    fn explain(&self, failure: &HandlerFailure, context: &Context<'_>) -> Diagnostic {
-        let Ok(mut cache) = self.cache.lock() else { return diagnostic_without_traceback(failure) };
-        if let Some(diagnostic) = cache.get(&failure.exception) {
-            return diagnostic.clone();
-        }
-        let replayed = if cache.len() < REPLAYS_MAX { self.replay_failure(failure, context) } else { None };
-        let diagnostic = replayed.unwrap_or_else(|| diagnostic_without_traceback(failure));
-        cache.insert(failure.exception.clone(), diagnostic.clone());
+    fn explain(&mut self, failure: &HandlerFailure, context: &Context<'_>) -> Diagnostic {
+        let inputs = self.input_log.as_ref().map_or(0, |log| log.entries().len());
+        let mut known = std::mem::take(&mut self.known_failures);
+        let diagnostic = known.explain(failure, inputs, || self.replay_failure(failure, context));
+        self.known_failures = known;
         diagnostic
     }
 
@@ -231,8 +225,9 @@ impl ScriptProcess {
         let exception = replayed.err()?;
         // The interpreter qualifies some names with their module, such as `json.JSONDecodeError`.
         let kind = exception.exc_type().to_string();
+        let unwind_path = || recording.unwind_path(&exception, target, context);
         (kind.rsplit('.').next() == Some(failure.exception_type()))
-            .then(|| self.diagnostic(&exception, &runtime.script_names, Severity::Error))
+            .then(|| self.diagnostic(&exception, &runtime.script_names, &unwind_path))
     }
 
     /// Replays the incarnation with instrumented loops, and adds the loop that hit the limit to the
@@ -245,7 +240,7 @@ impl ScriptProcess {
         context: &Context<'_>,
     ) {
         let Some((runtime, Err(exception))) = recording.replay(true, target, context) else { return };
-        diagnostic.frames = self.diagnostic(&exception, &runtime.script_names, Severity::Fatal).frames;
+        diagnostic.frames = self.diagnostic(&exception, &runtime.script_names, &|| None).frames;
         if let Some(location) = runtime.state.last_loop.filter(|_| diagnostic.frames.is_empty()) {
             let code = explain::shorten_line(self.program.line(location.file.as_deref(), location.line));
             diagnostic.frames.push(TracebackFrame { code, ..location.frame() });
@@ -257,11 +252,14 @@ impl ScriptProcess {
         &self,
         exception: &MontyException,
         script_names: &[String],
-        severity: Severity,
+        unwind_path: &dyn Fn() -> Option<UnwindPath>,
     ) -> Diagnostic {
         let sources: Vec<_> =
             self.program.files.iter().zip(script_names.iter().map(String::as_str)).collect();
-        explain::diagnostic(exception, &sources, severity)
+        Diagnostic {
+            severity: Severity::Error,
+            ..explain::diagnostic(exception, &sources, NODE, unwind_path)
+        }
     }
 }
 
@@ -308,20 +306,6 @@ fn parse_view_changes(view: Option<Value>) -> ViewUpdate {
     }
 }
 
-fn diagnostic_without_traceback(failure: &HandlerFailure) -> Diagnostic {
-    let (kind, text) = &failure.exception;
-    Diagnostic {
-        severity: Severity::Error,
-        origin: Origin::Program,
-        process: None,
-        event: None,
-        message: explain::format_exception(kind, text),
-        advice: None,
-        frames: Vec::new(),
-        count: 1,
-    }
-}
-
 impl Process for ScriptProcess {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         if matches!(input, Input::Start) {
@@ -348,7 +332,7 @@ impl Process for ScriptProcess {
         Some(Box::new(Self {
             program: Arc::clone(&self.program),
             rules: self.rules.clone(),
-            cache: Arc::clone(&self.cache),
+            known_failures: self.known_failures.clone(),
             runtime,
             input_log: self.input_log.clone(),
             reads_text: self.reads_text,

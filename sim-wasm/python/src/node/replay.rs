@@ -5,6 +5,8 @@ use super::NodeRules;
 use super::input_log::InputLog;
 use super::io_log::IoLog;
 use super::runtime::NodeRuntime;
+use super::unwinding;
+use crate::explain::UnwindPath;
 use crate::program::NodeProgram;
 use engine::{Context, Disk, DiskRules, Drive, Random, Streams};
 use monty_types::MontyException;
@@ -75,6 +77,25 @@ impl NodeRecording<'_> {
         (runtime.state.io_log, runtime.state.inspection_io_log) = (io_log, inspection_io_log);
         let result = self.feed_inputs(&mut runtime, count_iterations, target, &mut replay_context);
         Some((runtime, result))
+    }
+
+    /// Replays with instrumented statements, and returns those that the exception left.
+    pub fn unwind_path(
+        &self,
+        exception: &MontyException,
+        target: ReplayTarget,
+        context: &Context<'_>,
+    ) -> Option<UnwindPath> {
+        let mut program = self.program.clone();
+        for (index, file) in program.files.iter_mut().enumerate() {
+            file.text = unwinding::instrument(&file.text, index).into();
+        }
+        let (runtime, result) =
+            NodeRecording { program: &program, ..*self }.replay(false, target, context)?;
+        result.err().filter(|replayed| replayed.exc_type() == exception.exc_type())?;
+        let (last, ..) = runtime.state.unwound.last()?;
+        let reports = runtime.state.unwound.iter().filter(|(number, ..)| number == last);
+        Some(reports.map(|(_, file, line)| (*file, *line)).collect())
     }
 
     fn feed_inputs(

@@ -72,6 +72,8 @@ pub struct HandlerJob {
 pub struct HandlerFailure {
     /// The job's number, counted from 1 in each incarnation. The view has number 0.
     pub job: u64,
+    /// Identifies the handler, such as `message read`. It is empty for the view.
+    pub handler: String,
     /// The exception's type and text.
     pub exception: (String, String),
 }
@@ -93,6 +95,8 @@ pub struct IncarnationState {
     /// The pending call of the inspector coroutine, while it is idle.
     pub inspector: Option<u32>,
     pub is_inspecting: bool,
+    /// The reports of [`super::unwinding`]: the number of an exception, the index of a file, and a line.
+    pub unwound: Vec<(i64, usize, u32)>,
     /// The waiting call and its timeout token, by `msg_id`.
     pub pending_rpcs: BTreeMap<i64, (u32, u64)>,
     /// The waiting calls and their timeout tokens, by mailbox.

@@ -286,7 +286,8 @@ async def _sim_worker():
         try:
             await _sim_finish(kind, key, _sim_call_handler(kind, key, argument))
         except _sim_BaseException as error:
-            _sim_failed(number, _sim_type(error).__name__, _sim_str(error))
+            handler = kind if kind == "after" else f"{kind} {key}"
+            _sim_failed(number, _sim_type(error).__name__, _sim_str(error), handler)
 
 
 # The view's fields at the last inspection. A list is stored as its items and the repr of its tail, and any

@@ -1,0 +1,216 @@
+//! Says what to do about an exception.
+
+use super::index::CodeSpan;
+use super::limits::TOO_MANY_EFFECTS_ADVICE;
+use super::{RaisedError, attributes, calls, names};
+use crate::interpreter::CONNECTION_ERROR;
+use monty_types::ExcType;
+use ruff_text_size::Ranged;
+
+const AWAIT: &str = "Write `await` before the call. Without it you get a coroutine instead of the result.";
+
+const NONE: &str = "Find where the None comes from: often `d.get(key)` without a default, `x = items.sort()`, or a missing `return`.";
+
+const CONVERT: &str = "Convert one side: `str(number)` or `int(text)`.";
+
+const ENCODE: &str = "Convert between text and bytes with `text.encode()` and `data.decode()`.";
+
+/// Mistakes with `await`, None, views and limits. `*` in a pattern stands for any text, and the first match wins.
+const MISUSES: &[(&str, &str)] = &[
+    ("'coroutine'", AWAIT),
+    ("was not awaited", AWAIT),
+    (
+        "can't be awaited",
+        "Remove `await`. It's only for calls that wait, such as `rpc`, `sleep` or an `async def`.",
+    ),
+    ("isn't available in this task", "In this task you build it yourself. Use what the given code imports."),
+    (
+        "a view can only read",
+        "Do this in a handler, store the result in a variable, and return the variable from the view.",
+    ),
+    ("things at once", TOO_MANY_EFFECTS_ADVICE),
+    ("a message cannot hold more than", "Send only what the receiver doesn't have yet."),
+    ("a message cannot hold that much", "Send only what the receiver doesn't have yet."),
+    ("`await` doesn't work at the top level", "Put it into an `async def` with `@node.start` above it."),
+    (
+        "module 'asyncio'",
+        "Use only `asyncio.gather` and `asyncio.sleep`. For background work, use `every` and `after`.",
+    ),
+    (
+        "'NoneType' object is not callable",
+        "You called something that is None. Was the name assigned another value, or did you write `f()` where `f` is expected?",
+    ),
+    ("NoneType", NONE),
+];
+
+/// Mistakes with Python's own types, in the same format.
+const TYPE_MISTAKES: &[(&str, &str)] = &[
+    ("'function'", "A value here is a function. To get its result, call it with `(...)`."),
+    ("'builtin_function_or_method'", "A value here is a function. To get its result, call it with `(...)`."),
+    (
+        "object is not callable",
+        "This isn't a function. Remove the `()`, look up items with `[]`, or rename a variable that hides the function.",
+    ),
+    ("JSON object must be", "`json.loads` reads text. A message is already a dict, so use it directly."),
+    (
+        "not JSON serializable",
+        "JSON holds only dicts, lists, text, numbers, booleans and None. Convert the value, for example with `list(...)`.",
+    ),
+    ("concat*bytes", ENCODE),
+    ("bytes-like", ENCODE),
+    ("concatenate str", "Convert the value with `str(...)`, or write an f-string: `f\"n{value}\"`."),
+    ("concatenate list", "To add one item, write `items + [item]` or `items.append(item)`."),
+    ("expected str instance", "`join` needs text: `\", \".join([str(item) for item in items])`."),
+    ("'str' and 'int'", CONVERT),
+    ("'int' and 'str'", CONVERT),
+    ("for +*: 'set'", "Add one item with `.add(item)`, and merge sets with `|`."),
+    (
+        "instances of 'dict' and 'dict'",
+        "Dicts have no order. Compare a field, or sort with `key=lambda d: d[\"field\"]`.",
+    ),
+    (
+        "not supported between",
+        "Compare values of the same type. For the size of a collection, use `len(...)`.",
+    ),
+    (
+        "unsupported operand",
+        "The operator doesn't work for these types. Check both values, and convert the wrong one.",
+    ),
+    (
+        "'int' object is not iterable",
+        "A number has no items. Write `range(n)` to count, or `[n]` for a list of one.",
+    ),
+    ("unhashable type", "Keys and set items must be immutable. Use an ID, a tuple or `json.dumps(value)`."),
+    ("indices must be*float", "An index is a whole number. Divide with `//`, or use `int(...)`."),
+    ("'float'*as an integer", "This needs a whole number. Divide with `//`, or use `int(...)`."),
+    ("as an integer", "This needs a whole number, such as `len(items)` or `int(text)`."),
+    (
+        "string indices must be",
+        "This value is text, not a dict. Parse JSON with `json.loads`. A loop over a dict gives only its keys.",
+    ),
+    (
+        "indices must be",
+        "This value isn't a dict. Read its items by position, such as `[0]`, or loop over them.",
+    ),
+    ("'node' object is not subscriptable", "The fields of `node` need a dot: `node.id`."),
+    ("'set' object is not subscriptable", "A set has no positions. Make a list first: `sorted(...)`."),
+    ("'dict_*not subscriptable", "Make a list first: `list(...)`."),
+    ("not subscriptable", "The value before `[` isn't a list or dict. Check where it comes from."),
+    ("item assignment", "You can't change this value in place. Build a new one, or use a list or dict."),
+    ("to unpack", "Write one name for each value. To loop over a dict's keys and values, use `.items()`."),
+    (
+        "cannot unpack",
+        "There are several names but only one value. In a loop, use `.items()` or `enumerate(...)`.",
+    ),
+    ("is not an iterator", "Make an iterator first: `iter(...)`."),
+    ("not iterable", "This needs a collection, such as a list. Check where the value comes from."),
+    ("has no len()", "This needs a collection, such as a list. Check where the value comes from."),
+    ("during iteration", "Loop over a copy: `for item in list(...):`."),
+    ("invalid literal for int", "`int` reads only digits. Cut off the rest first, as in `int(\"n1\"[1:])`."),
+    ("not in list", "Check with `if item in items:` first."),
+    ("argument is empty", "Pass `default=...`, or check that there are items first."),
+    ("before global declaration", "Move `global` to the first line of the function."),
+    ("prior to global declaration", "Move `global` to the first line of the function."),
+    ("parameter and global", "Rename the parameter."),
+    ("no binding for nonlocal", "For a top-level variable, write `global`."),
+    ("'break' outside", "Indent it into a loop. To leave a function, write `return`."),
+    ("'continue' not", "Indent it into a loop. To leave a function, write `return`."),
+    ("must derive from", "Raise an exception: `raise ValueError(\"...\")`."),
+    ("takes*one argument", "Pass one value. Brackets make one tuple of several: `(a, b)`."),
+];
+
+pub fn advice(error: &RaisedError<'_>) -> Option<String> {
+    if is_deliberate(error) {
+        return None;
+    }
+    let text = &error.text;
+    let is_after_await =
+        |span: CodeSpan<'_>| span.file.source.text[..span.range.start().to_usize()].ends_with("await ");
+    match error.kind {
+        _ if text.starts_with("'coroutine'") && error.span().is_some_and(is_after_await) => {
+            Some("Put brackets around the awaited call: `(await f())[key]`.".to_owned())
+        }
+        ExcType::NameError => names::undefined_name_advice(error),
+        ExcType::UnboundLocalError => names::unbound_local_advice(error),
+        ExcType::KeyError => Some(attributes::key_advice(error)),
+        ExcType::AttributeError => look_up(MISUSES, text).or_else(|| attributes::attribute_advice(error)),
+        ExcType::NotImplementedError => missing_feature_advice(text),
+        ExcType::ModuleNotFoundError => Some(format!(
+            "You can't install packages here. These modules are available: {}.",
+            crate::polyfill::module_names().join(", ")
+        )),
+        ExcType::TypeError | ExcType::RuntimeError | ExcType::ValueError | ExcType::SyntaxError => {
+            calls::argument_advice(error)
+                .or_else(|| look_up(MISUSES, text))
+                .or_else(|| calls::usage_advice(error))
+                .or_else(|| look_up(TYPE_MISTAKES, text))
+        }
+        kind => general_advice(kind, text).map(str::to_owned),
+    }
+}
+
+/// A program that raises an exception itself means something that we can't know, unless it exits.
+fn is_deliberate(error: &RaisedError<'_>) -> bool {
+    let statement = error.span().and_then(|span| Some(span.file.span(span.statements().next()?.range())));
+    statement.is_some_and(|statement| statement.text().starts_with(&format!("raise {}", error.kind)))
+        && !matches!(error.kind, ExcType::SystemExit | ExcType::KeyboardInterrupt)
+}
+
+fn look_up(table: &[(&str, &str)], text: &str) -> Option<String> {
+    let matches =
+        |pattern: &str| pattern.split('*').try_fold(text, |rest, part| Some(rest.split_once(part)?.1));
+    table.iter().find(|(pattern, _)| matches(pattern).is_some()).map(|(_, advice)| (*advice).to_owned())
+}
+
+fn general_advice(kind: ExcType, text: &str) -> Option<&'static str> {
+    Some(match kind {
+        ExcType::IndexError if text.contains("empty") => "Check with `if items:` first.",
+        ExcType::IndexError if text.contains("assignment") => "To make a list longer, use `.append(item)`.",
+        ExcType::IndexError => "Positions go from 0 to `len(items) - 1`. Check the length first.",
+        ExcType::ZeroDivisionError => "Check that the divisor isn't 0 first.",
+        ExcType::ImportError => "Check the spelling. Some modules are incomplete here.",
+        ExcType::JsonDecodeError => {
+            "Write JSON with `json.dumps`, not `str`. If the text can be empty or cut off, catch `ValueError`."
+        }
+        ExcType::TimeoutError if text.starts_with("no answer") || text.contains("mailbox") => {
+            "Waiting can time out. Catch the error with `try:` ... `except TimeoutError:`."
+        }
+        ExcType::RecursionError => {
+            "A function calls itself too many times. Add a case that ends the recursion, or write a loop."
+        }
+        ExcType::FileNotFoundError => {
+            "Check with `disk.exists(name)` first. `disk.read_lines` returns [] if the file doesn't exist."
+        }
+        CONNECTION_ERROR => {
+            "Connections can break or be refused. Catch the error with `try:` ... `except ConnectionError:`, and connect again."
+        }
+        ExcType::PermissionError => {
+            "Programs can't open files here. Use the node's own disk: `from sim import disk`."
+        }
+        ExcType::SystemExit | ExcType::KeyboardInterrupt => {
+            "This stops the whole node, like a crash. To end only this handler, use `return`."
+        }
+        _ => return None,
+    })
+}
+
+/// Suggests a replacement for a Python feature that the interpreter lacks.
+fn missing_feature_advice(message: &str) -> Option<String> {
+    const ADVICE: &[(&str, &str)] = &[
+        ("can't run inside", "Call it beforehand and use the result here, or write a loop."),
+        ("'del'", "Write `x = None` instead of `del x`."),
+        ("yield", "Return a list instead of yielding one item at a time."),
+        ("inherit", "Classes can't inherit here. Use functions, or store the other object in a field."),
+        ("base class", "Classes can't inherit here. Use functions, or store the other object in a field."),
+        ("async for", "Write a `for` loop with `await` inside."),
+        ("async with", "Write `try:` ... `finally:` instead."),
+        ("import *", "Name what you import: `from sim import node, send`."),
+        ("decorator", "Call the function yourself instead of decorating with it."),
+    ];
+    look_up(ADVICE, message).or_else(|| {
+        Some(
+            "This playground supports only a part of Python, and not this. Write it in a simpler way."
+                .to_owned(),
+        )
+    })
+}

@@ -1,0 +1,153 @@
+//! Advice for an attribute or a key that a value doesn't have.
+
+use super::RaisedError;
+use super::names::similar;
+use crate::api::{self, NODE_PAGE};
+use ruff_python_ast::Expr;
+use ruff_text_size::Ranged;
+
+/// The common attributes of built-in types and modules.
+const ATTRIBUTES: &[(&str, &str)] = &[
+    ("list", "append clear copy count extend index insert pop remove reverse sort"),
+    ("dict", "clear copy get items keys pop setdefault update values"),
+    ("set", "add clear copy difference discard intersection issubset pop remove union update"),
+    ("str", "encode endswith find format join lower replace split splitlines startswith strip upper"),
+    ("bytes", "decode endswith find hex join split startswith"),
+    ("json", "dumps loads"),
+    ("random", "choice randint random randrange sample shuffle uniform"),
+    ("math", "ceil floor inf log sqrt"),
+];
+
+/// Habits from other types, languages and Maelstrom's libraries: the types, the attributes, and what to use.
+const HABITS: &[(&str, &str, &str)] = &[
+    ("list", "push add", "`.append(item)`"),
+    ("set", "push append", "`.add(item)`"),
+    ("set", "extend", "`.update(items)`"),
+    ("list", "join", "`separator.join(items)`"),
+    ("list", "get items keys values", "a dict, or read the list by position: `items[0]`"),
+    ("dict", "add", "`set()` for an empty set, because `{}` is a dict. For a dict, write `d[key] = value`"),
+    ("dict", "append put set", "`d[key] = value`"),
+    ("dict", "remove delete", "`.pop(key)`"),
+    ("list dict set str tuple bytes", "length len size", "`len(...)`"),
+    ("list dict set str tuple", "contains includes has has_key", "`item in collection`"),
+    ("set tuple dict dict_keys", "sort", "`sorted(...)`"),
+    ("str", "get items keys", "`json.loads(text)` first if this text is JSON"),
+    ("json", "parse load", "`json.loads(text)`"),
+    ("json", "stringify dump", "`json.dumps(value)`"),
+    ("node", "node_id name", "`node.id`"),
+    ("node", "node_ids nodes", "`node.ids`"),
+    ("node", "handler handle", "`@node.on(type)`"),
+    ("node", "run main", "no main loop: Netsplit calls your handlers"),
+    ("sys", "stdin", "a handler under `@node.on(type)` to receive messages, or under `@node.raw` for lines"),
+];
+
+fn has_word(words: &str, word: &str) -> bool {
+    words.split(' ').any(|other| other == word)
+}
+
+pub fn attribute_advice(error: &RaisedError<'_>) -> Option<String> {
+    let (owner, name) = (error.quoted(0)?, error.quoted(1)?);
+    if owner == "dict" && error.text.contains("setting") {
+        return Some(format!("A dict's fields need square brackets: `[\"{name}\"]`."));
+    }
+    if let Some((.., usage)) =
+        HABITS.iter().find(|(owners, names, _)| has_word(owners, owner) && has_word(names, name))
+    {
+        return Some(format!("Use {usage}."));
+    }
+    if NODE_PAGE.entry(&format!("{owner}.{name}")).is_some() {
+        return Some(format!("`{owner}.{name}` isn't available in this task."));
+    }
+    if owner == "node" && api::internal_name(error.exports, name).is_some() {
+        return Some(format!("Write `{name}` without `node.`, and import it: `from sim import {name}`."));
+    }
+    if owner == "dict" && !error.span()?.text().contains(&format!(".{name}(")) {
+        return Some(format!("A dict's fields need square brackets: `[\"{name}\"]`."));
+    }
+    let known = known_attributes(error, owner);
+    Some(match similar(name, &known) {
+        _ if known.contains(&name) && error.text.starts_with("type object") => {
+            format!("Create an object first: `{owner}(...)`.")
+        }
+        _ if known.contains(&name) => {
+            format!("Call `.{name}(...)` if it's a method. Assign a field in `__init__`.")
+        }
+        Some(suggestion) => format!("Did you mean `{suggestion}`?"),
+        None if error.text.starts_with("module") => {
+            "Check the spelling. Some modules are incomplete here.".to_owned()
+        }
+        None if known.is_empty() => {
+            format!("The value before `.{name}` has the type `{owner}`. Check where it comes from.")
+        }
+        None => format!("Did you mean one of these: {}?", known.join(", ")),
+    })
+}
+
+/// Returns the attributes of a built-in type, an object of `sim`, or a class of the program.
+fn known_attributes<'a>(error: &RaisedError<'a>, owner: &str) -> Vec<&'a str> {
+    let built_in =
+        ATTRIBUTES.iter().filter(|(name, _)| *name == owner).flat_map(|(_, names)| names.split(' '));
+    let of_sim = NODE_PAGE.entries().filter_map(|entry| entry.name.strip_prefix(owner)?.strip_prefix('.'));
+    let mut known: Vec<&str> = built_in.chain(of_sim).collect();
+    for file in error.files {
+        let classes = file.statements.iter().filter_map(|stmt| stmt.as_class_def_stmt());
+        for class in classes.filter(|class| class.name.as_str() == owner) {
+            let methods =
+                class.body.iter().filter_map(|stmt| Some(stmt.as_function_def_stmt()?.name.as_str()));
+            let fields = file.span(class.range).expressions().filter_map(|expr| match expr {
+                Expr::Attribute(field) if field.ctx.is_store() => {
+                    file.span(expr.range()).text().strip_prefix("self.")
+                }
+                Expr::Name(field)
+                    if field.ctx.is_store() && file.span(field.range).functions().count() == 0 =>
+                {
+                    Some(field.id.as_str())
+                }
+                _ => None,
+            });
+            for name in methods.chain(fields) {
+                if !name.starts_with("__") && !known.contains(&name) {
+                    known.push(name);
+                }
+            }
+        }
+    }
+    known
+}
+
+pub fn key_advice(error: &RaisedError<'_>) -> String {
+    const GENERAL: &str = "The dict has no such key. `d.get(key)` returns None instead of raising an error.";
+    let key = error.text.trim_matches('\'');
+    let Some(span) = error.span() else { return GENERAL.to_owned() };
+    let code = span.text().replace('\'', "\"");
+    let is_looked_up_in = |dict: &str| code.contains(&format!("{dict}[\"{key}\"]"));
+    let handler =
+        span.functions().find(|function| super::calls::registration(span.file, function) == Some("on"));
+    let message = handler.and_then(|handler| handler.parameters.iter().next()).map(|msg| msg.name().as_str());
+    let update = span.statements().next().and_then(|stmt| stmt.as_aug_assign_stmt());
+    let is_updated = update.is_some_and(|update| update.target.range() == span.range);
+    match message {
+        Some(msg) if is_looked_up_in(msg) => {
+            let path = similar(key, &["src", "dest", "body"])
+                .map_or_else(|| format!("body\"][\"{key}"), str::to_owned);
+            format!("A message has only `src`, `dest` and `body`. Did you mean `{msg}[\"{path}\"]`?")
+        }
+        Some(msg) if matches!(key, "src" | "dest") => format!("Did you mean `{msg}[\"{key}\"]`?"),
+        _ if key == "body" => {
+            "Is this value already a body? `rpc` returns the body of the response.".to_owned()
+        }
+        _ if code.contains(".remove(") => {
+            "`discard(item)` removes an item from a set only if it's there.".to_owned()
+        }
+        _ if key.contains("empty") && code.contains(".pop") => {
+            "Check that there is an item to pop.".to_owned()
+        }
+        _ if code.contains(".pop(") || code.starts_with("del ") => {
+            "The dict has no such key. `d.pop(key, None)` raises no error.".to_owned()
+        }
+        _ if is_updated => {
+            "The dict has no such key. Give it a first value with `d.setdefault(key, 0)`.".to_owned()
+        }
+        _ => GENERAL.to_owned(),
+    }
+}

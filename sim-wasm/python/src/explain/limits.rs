@@ -1,0 +1,59 @@
+//! Explains why a limit stopped a program.
+
+use super::RaisedError;
+use crate::interpreter::TOO_MANY_CALLS;
+use crate::node::TOO_MANY_WAKEUPS;
+use monty_types::{ExcType, MontyException};
+use ruff_text_size::Ranged;
+use trace::{Diagnostic, Origin, Severity};
+
+/// Returns the message and advice if a limit stopped the interpreter, or `None` if the program itself raised
+/// the exception.
+/// `subject` names the code that was running, such as "a handler".
+pub fn limit_explanation(exception: &MontyException, subject: &str) -> Option<(String, String)> {
+    let message = exception.message().unwrap_or_default();
+    let (summary, advice) = match exception.exc_type() {
+        ExcType::TimeoutError if message.contains("time limit exceeded") => (
+            format!("{subject} didn't end: it computed for too long without waiting"),
+            "Look for a loop that never ends. To wait, use `await sleep(ms)` in an `async def`.",
+        ),
+        ExcType::TimeoutError if message == TOO_MANY_CALLS => (
+            format!("{subject} was stopped: it made more than 200,000 calls without waiting"),
+            "That is the limit for calls of `sim` in one step. If the loop should run that long, `await sleep(1)` now and then.",
+        ),
+        ExcType::TimeoutError if message == TOO_MANY_WAKEUPS => (
+            "the node was woken more than 20,000 times at the same simulated time".to_owned(),
+            "Look for `sleep(0)` in a loop, or for a function that calls `after(0, ...)` for itself. Wait at least 1 ms.",
+        ),
+        ExcType::MemoryError => {
+            ("the program ran out of memory".to_owned(), "Look for a list, text or dict that grows forever.")
+        }
+        _ => return None,
+    };
+    Some((summary, advice.to_owned()))
+}
+
+/// Adds the loop around the call that exceeded the limit on calls to the traceback.
+pub(super) fn mark_loop(error: &mut RaisedError<'_>) -> Option<()> {
+    let (index, header) = error.spans.iter().enumerate().rev().find_map(|(index, span)| {
+        let block = span.statements().find(|stmt| stmt.is_for_stmt() || stmt.is_while_stmt())?;
+        Some((index, span.file.span(block.range())))
+    })?;
+    (header.line() != error.spans[index].line()).then(|| error.spans.insert(index, header))
+}
+
+/// Reports a handler whose printed lines exceeded the limit on effects.
+pub fn too_many_effects(max: usize) -> Diagnostic {
+    Diagnostic {
+        severity: Severity::Error,
+        origin: Origin::Program,
+        process: None,
+        event: None,
+        message: format!("one handler did more than {max} things at once, so the rest was ignored"),
+        advice: Some(TOO_MANY_EFFECTS_ADVICE.to_owned()),
+        frames: Vec::new(),
+        count: 1,
+    }
+}
+
+pub const TOO_MANY_EFFECTS_ADVICE: &str = "Look for a loop that sends or logs forever.";

@@ -1,0 +1,79 @@
+//! Decides which of a node's exceptions get a replay. A replay takes as long as the node has run, so a handler
+//! that keeps failing in the same way reuses the line of an earlier failure.
+
+use super::state::HandlerFailure;
+use crate::explain::format_exception;
+use trace::{Diagnostic, Origin, Severity};
+
+/// The number of different failures per node that get a replay.
+const KNOWN_MAX: usize = 24;
+
+/// A text may contain data, so one line can fail in endless ways. This many get a replay per handler and type.
+const TEXTS_MAX: usize = 6;
+
+/// A failure that seems known may come from another line. It is replayed this many times, and then whenever
+/// its count has doubled.
+const FIRST_REPLAYS: u32 = 4;
+
+/// Known failures are replayed only while the node has had at most this many inputs.
+const SHORT_REPLAY_INPUTS: usize = 500;
+
+#[derive(Debug, Clone, Default)]
+pub struct KnownFailures(Vec<KnownFailure>);
+
+#[derive(Debug, Clone)]
+struct KnownFailure {
+    failure: HandlerFailure,
+    count: u32,
+    diagnostic: Diagnostic,
+}
+
+impl KnownFailures {
+    /// Explains a failure that came after this many inputs.
+    pub fn explain(
+        &mut self,
+        failure: &HandlerFailure,
+        inputs: usize,
+        replay: impl FnOnce() -> Option<Diagnostic>,
+    ) -> Diagnostic {
+        let is_similar = |known: &KnownFailure| {
+            known.failure.handler == failure.handler
+                && known.failure.exception_type() == failure.exception_type()
+        };
+        if let Some(known) =
+            self.0.iter_mut().find(|known| is_similar(known) && known.failure.exception == failure.exception)
+        {
+            known.count = known.count.saturating_add(1);
+            let is_due = known.count <= FIRST_REPLAYS || known.count.is_power_of_two();
+            if is_due
+                && inputs <= SHORT_REPLAY_INPUTS
+                && let Some(diagnostic) = replay()
+            {
+                known.diagnostic = diagnostic;
+            }
+            return known.diagnostic.clone();
+        }
+        let similar: Vec<_> = self.0.iter().filter(|known| is_similar(known)).collect();
+        if similar.len() >= TEXTS_MAX || self.0.len() >= KNOWN_MAX {
+            let frames = similar.last().map(|known| known.diagnostic.frames.clone()).unwrap_or_default();
+            return Diagnostic { frames, ..without_traceback(failure) };
+        }
+        let diagnostic = replay().unwrap_or_else(|| without_traceback(failure));
+        self.0.push(KnownFailure { failure: failure.clone(), count: 1, diagnostic: diagnostic.clone() });
+        diagnostic
+    }
+}
+
+fn without_traceback(failure: &HandlerFailure) -> Diagnostic {
+    let (kind, text) = &failure.exception;
+    Diagnostic {
+        severity: Severity::Error,
+        origin: Origin::Program,
+        process: None,
+        event: None,
+        message: format_exception(kind, text),
+        advice: None,
+        frames: Vec::new(),
+        count: 1,
+    }
+}
