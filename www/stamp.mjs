@@ -1,6 +1,9 @@
 // Computes the build ID, a hash of all served files, and writes it into index.html and the worker's glue script. A page
 // that stays open across a release can then detect that its worker is from another build. It also writes files.json,
 // the list of files for browser/offline.js. Trunk runs this script after staging, before it replaces dist/.
+// Computes the build ID, a hash of all served files, and writes it into index.html and the workers' glue scripts. A page
+// that stays open across a release can then detect that its worker is from another build. Trunk runs this script after
+// staging, before it replaces dist/.
 
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
@@ -38,5 +41,7 @@ function writeManifest(build) {
 
 const id = buildId();
 rewrite("index.html", (html) => html.replaceAll("{build}", id));
-rewrite("netsplit-worker.js", (glue) => `self.netsplitBuild = "${id}";\n${glue}`);
+for (const name of ["netsplit-worker.js", "netsplit-live-worker.js"]) {
+  rewrite(name, (glue) => `self.netsplitBuild = "${id}";\n${glue}`);
+}
 writeManifest(id);

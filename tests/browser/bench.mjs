@@ -31,10 +31,12 @@ function brotliKb(names) {
 function measureSizes() {
   const files = readdirSync(dist, { recursive: true }).filter((name) => /\.(html|js|wasm|css|pack|svg)$/.test(name));
   const worker = files.filter((name) => name.startsWith("netsplit-worker"));
-  const page = files.filter((name) => !worker.includes(name));
+  const liveWorker = files.filter((name) => name.startsWith("netsplit-live-worker"));
+  const page = files.filter((name) => !worker.includes(name) && !liveWorker.includes(name));
   return [
     atMost("page before the first run, brotli", brotliKb(page), "KB", 600),
     atMost("worker with Python, brotli", brotliKb(worker), "KB", 2200),
+    atMost("worker without Python, brotli", brotliKb(liveWorker), "KB", 500),
   ];
 }
 
