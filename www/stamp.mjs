@@ -1,9 +1,6 @@
-// Computes the build ID, a hash of all served files, and writes it into index.html and the worker's glue script. A page
+// Computes the build ID, a hash of all served files, and writes it into index.html and the workers' glue scripts. A page
 // that stays open across a release can then detect that its worker is from another build. It also writes files.json,
 // the list of files for browser/offline.js. Trunk runs this script after staging, before it replaces dist/.
-// Computes the build ID, a hash of all served files, and writes it into index.html and the workers' glue scripts. A page
-// that stays open across a release can then detect that its worker is from another build. Trunk runs this script after
-// staging, before it replaces dist/.
 
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
