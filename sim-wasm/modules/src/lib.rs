@@ -3,11 +3,13 @@
 //! - `services` has the services of Maelstrom.
 //! - `task_services` has the services that learners' nodes call in some tasks.
 //! - `messages` and `gossip` have the reference nodes for the tasks of these two tracks.
+//! - `consensus` has Raft, Paxos and two-phase commit.
 //! - [`kit`] is the framework for task services and reference nodes.
 //!
 //! Architecture Invariant: a module is an ordinary [`engine::Process`]. It acts and makes random choices only
 //! through its context. It does not depend on tasks, checks or Python.
 
+mod consensus;
 mod gossip;
 pub mod kit;
 mod messages;
@@ -57,6 +59,7 @@ pub const FAMILIES: &[(&str, &[Module])] = &[
     ("Services for tasks", task_services::MODULES),
     ("Messages", messages::MODULES),
     ("Gossip", gossip::MODULES),
+    ("Consensus and atomic commit", consensus::MODULES),
 ];
 
 pub fn modules(role: ModuleRole) -> impl Iterator<Item = &'static Module> {

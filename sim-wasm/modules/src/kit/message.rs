@@ -12,7 +12,7 @@ pub struct Message<'a> {
 
 impl<'a> Message<'a> {
     /// Returns `None` if the body has no `type`, because no module can handle such a message.
-    pub(super) fn parse(from: ProcessId, body: &'a Value) -> Option<Self> {
+    pub(crate) fn parse(from: ProcessId, body: &'a Value) -> Option<Self> {
         Some(Self { from, kind: body.get("type")?.as_text()?, body })
     }
 

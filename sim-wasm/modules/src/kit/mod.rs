@@ -2,12 +2,15 @@
 //! [`NodeContext`]. So the file of a module contains only its protocol logic.
 
 mod context;
+mod durable;
 pub mod error_codes;
+mod journal;
 mod message;
 mod reply_to;
 mod rpc_table;
 
 pub use context::NodeContext;
+pub use durable::{DurableProcess, DurableProtocol, Save};
 pub use message::{Message, list};
 pub use reply_to::ReplyTo;
 pub use rpc_table::RpcTable;

@@ -7,7 +7,7 @@ use engine::Context;
 use std::collections::BTreeMap;
 use trace::Value;
 
-const RULES: KvRules = KvRules { can_create: true, location: "" };
+pub(super) const RULES: KvRules = KvRules { can_create: true, location: "" };
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct LinKv {

@@ -10,7 +10,10 @@ mod lin_tso;
 mod lww_kv;
 mod rpc;
 mod seq_kv;
+mod state_machine;
 mod store;
+
+pub use state_machine::KvStateMachine;
 
 use crate::{Module, ModuleRole};
 use lin_kv::LinKv;

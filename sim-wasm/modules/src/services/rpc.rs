@@ -47,7 +47,7 @@ pub(super) struct ServiceRequest<'a> {
 }
 
 impl<'a> ServiceRequest<'a> {
-    fn parse(from: ProcessId, body: &'a Value) -> Result<Self, ServiceError> {
+    pub fn parse(from: ProcessId, body: &'a Value) -> Result<Self, ServiceError> {
         if !matches!(body, Value::Map(_)) {
             return Err(malformed(format!("a request is a map, and this is {}", quote(body))));
         }
@@ -120,7 +120,7 @@ fn malformed(text: impl Into<String>) -> ServiceError {
     ServiceError { code: ServiceErrorCode::MalformedRequest, text: text.into() }
 }
 
-fn response_body(msg_id: Option<&Value>, outcome: Result<ServiceResponse, ServiceError>) -> Value {
+pub(super) fn response_body(msg_id: Option<&Value>, outcome: Result<ServiceResponse, ServiceError>) -> Value {
     let (kind, fields) = match outcome {
         Ok(response) => (response.kind, Vec::from_iter(response.field)),
         Err(ServiceError { code, text }) => {

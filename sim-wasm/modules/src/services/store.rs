@@ -18,7 +18,7 @@ pub(super) struct KvRules {
 #[derive(Debug, Clone)]
 pub(super) struct KvCommand<'a> {
     pub key: StoreKey,
-    raw_key: &'a Value,
+    pub raw_key: &'a Value,
     operation: KvOperation<'a>,
 }
 

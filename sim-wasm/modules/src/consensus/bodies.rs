@@ -1,0 +1,36 @@
+//! Reads and writes the fields of messages and records. A peer may run a learner's program, so any field can be
+//! missing or invalid.
+
+use crate::kit::error_codes::NOT_SUPPORTED;
+use crate::kit::{Message, NodeContext, list};
+use trace::{ProcessId, Value};
+
+/// Returns null for a missing field.
+pub fn field(body: &Value, name: &str) -> Value {
+    body.get(name).cloned().unwrap_or(Value::Null)
+}
+
+/// Reads a term or an index. It is 0 if it's missing, negative, or too large for 32-bit platforms.
+pub fn natural(body: &Value, name: &str) -> usize {
+    let read = || usize::try_from(i32::try_from(body.get(name)?.as_int()?).ok()?).ok();
+    read().unwrap_or(0)
+}
+
+pub const fn int(number: usize) -> Value {
+    Value::Int(number as i64)
+}
+
+pub fn text_or_null(text: Option<&str>) -> Value {
+    text.map_or(Value::Null, Value::text)
+}
+
+pub fn names<'a>(nodes: impl IntoIterator<Item = &'a ProcessId>, context: &NodeContext<'_, '_>) -> Value {
+    list(nodes.into_iter().map(|node| Value::text(context.name(*node))))
+}
+
+/// Responds with error 10 (not supported) if the sender waits for a response.
+pub fn reject_unknown(message: &Message<'_>, supported: &str, context: &mut NodeContext<'_, '_>) {
+    if message.get("msg_id").is_some() && message.in_reply_to().is_none() {
+        context.reply_error(message, NOT_SUPPORTED, format!("this node supports {supported}"));
+    }
+}

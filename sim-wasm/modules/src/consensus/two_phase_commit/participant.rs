@@ -1,0 +1,142 @@
+//! A participant of two-phase commit. After a yes it keeps the account locked until it learns the decision,
+//! however long that takes. Its records are `{txn, vote, account, delta}` and `{txn, decision}`.
+
+use super::coordinator_id;
+use super::payments::{CommitDecision, PaymentTable};
+use crate::consensus::bodies::{field, int, reject_unknown, text_or_null};
+use crate::kit::{Fields, Message, NodeContext, Save};
+use std::collections::{BTreeMap, BTreeSet};
+use trace::{Settings, Value};
+
+const INITIAL_BALANCE: i64 = 100;
+
+#[derive(Debug, Clone, Default)]
+struct ParticipantState {
+    vote: Option<&'static str>,
+    /// The locked account and its change, between a yes and the decision.
+    prepared: Option<(String, i64)>,
+}
+
+#[derive(Debug, Clone, Default)]
+pub struct CommitParticipant {
+    retry_ms: u64,
+    doubt_ms: u64,
+    balances: BTreeMap<String, i64>,
+    locked: BTreeSet<String>,
+    in_doubt: BTreeSet<u64>,
+    payments: PaymentTable<ParticipantState>,
+}
+
+fn read_change(body: &Value) -> Option<(String, i64)> {
+    Some((body.get("account")?.as_text()?.to_owned(), body.get("delta")?.as_int()?))
+}
+
+impl CommitParticipant {
+    pub fn new(settings: &Settings) -> Self {
+        Self {
+            retry_ms: settings.count("retry_ms"),
+            doubt_ms: settings.count("doubt_ms"),
+            balances: (0..settings.count("accounts"))
+                .map(|number| (format!("a{number}"), INITIAL_BALANCE))
+                .collect(),
+            ..Self::default()
+        }
+    }
+
+    pub fn apply(&mut self, record: &Value) {
+        let payment = self.payments.change(record);
+        payment.decision = CommitDecision::read(record);
+        if payment.decision.is_none() {
+            let prepared = read_change(record).filter(|_| field(record, "vote").as_text() == Some("yes"));
+            self.locked.extend(prepared.iter().map(|(account, _)| account.clone()));
+            payment.state =
+                ParticipantState { vote: Some(if prepared.is_some() { "yes" } else { "no" }), prepared };
+        } else if let Some((account, delta)) = payment.state.prepared.take() {
+            self.locked.remove(&account);
+            self.in_doubt.remove(&payment.number);
+            if payment.decision == Some(CommitDecision::Commit) {
+                *self.balances.entry(account).or_default() += delta;
+            }
+        }
+    }
+
+    pub fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        self.payments.numbers().for_each(|number| self.inquire(number, context));
+    }
+
+    pub fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<Save> {
+        match message.kind {
+            "prepare" => return self.on_prepare(message, context),
+            "decide" | "inquire_ok" => return self.on_decision(message, context),
+            "inquire" => self.payments.respond_to_inquiry(message, context),
+            "balances" => {
+                let balances = self.balances.iter().map(|(account, balance)| (account, Value::Int(*balance)));
+                context.reply(message, "balances_ok", [("balances", Value::map(balances))]);
+            }
+            _ => reject_unknown(message, "balances and inquire; send payments to the first node", context),
+        }
+        None
+    }
+
+    fn can_change(&self, account: &str, delta: i64) -> bool {
+        let new_balance = self.balances.get(account).and_then(|balance| balance.checked_add(delta));
+        !self.locked.contains(account) && new_balance.is_some_and(|balance| balance >= 0)
+    }
+
+    fn on_prepare(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<Save> {
+        let Some(payment) = self.payments.find(message.body) else {
+            let is_yes =
+                read_change(message.body).is_some_and(|(account, delta)| self.can_change(&account, delta));
+            let change = ["txn", "account", "delta"].map(|name| (name, field(message.body, name)));
+            let vote = ("vote", Value::text(if is_yes { "yes" } else { "no" }));
+            return Some(Save::ThenRepeat(Value::map(change.into_iter().chain([vote]))));
+        };
+        if payment.state.prepared.is_some() {
+            context.set_timer(payment.number, self.doubt_ms);
+        }
+        // There is no vote if the abort has overtaken this request.
+        let vote = Value::text(payment.state.vote.unwrap_or("no"));
+        context.reply(message, "vote", [("txn", payment.txn.clone()), ("vote", vote)]);
+        None
+    }
+
+    fn on_decision(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<Save> {
+        let (decision, txn) = (CommitDecision::read(message.body)?, message.get("txn")?);
+        let Some(payment) = self.payments.find(message.body).filter(|payment| payment.decision.is_some())
+        else {
+            return Some(Save::ThenRepeat(Value::map(decision.fields(txn))));
+        };
+        context.cancel_timer(payment.number);
+        context.reply(message, "ack", payment.decision?.fields(txn));
+        None
+    }
+
+    /// Asks the coordinator for the decision, if this payment holds a lock.
+    pub fn inquire(&mut self, number: u64, context: &mut NodeContext<'_, '_>) {
+        if let Some(payment) =
+            self.payments.numbered(number).filter(|payment| payment.state.prepared.is_some())
+            && let Some(coordinator) = coordinator_id(context)
+        {
+            self.in_doubt.insert(number);
+            context.send(coordinator, "inquire", [("txn", payment.txn.clone())]);
+            context.set_timer(number, self.retry_ms);
+        }
+    }
+
+    pub fn view(&self) -> Fields {
+        let payment = self.payments.last_changed();
+        vec![
+            ("role", Value::text("participant")),
+            ("balance", Value::Int(self.balances.values().copied().fold(0, i64::saturating_add))),
+            ("vote", text_or_null(payment.and_then(|payment| payment.state.vote))),
+            (
+                "decision",
+                text_or_null(payment.and_then(|payment| payment.decision).map(CommitDecision::word)),
+            ),
+            ("transaction", payment.map_or(Value::Null, |payment| payment.txn.clone())),
+            ("locks", int(self.locked.len())),
+            ("in_doubt", int(self.in_doubt.len())),
+            ("highlight", text_or_null(self.locked.first().map(|_| "holds a lock"))),
+        ]
+    }
+}
