@@ -233,7 +233,8 @@ def error(code: int, text: str) -> dict:
 
 async def save(record: dict) -> None:
     """The record takes effect once it's safe on disk."""
-    disk.append("records", "\n" + json.dumps(record))
+    # Both newlines keep a torn record apart from others.
+    disk.append("records", f"\n{json.dumps(record)}\n")
     await disk.sync("records")
     apply(record)
 
@@ -254,7 +255,7 @@ def recover() -> None:
         try:
             apply(json.loads(line))
         except ValueError:
-            pass  # a crash has torn this line
+            pass  # the line is empty or torn
 
 
 # ---- Messages and timeouts, one at a time ----

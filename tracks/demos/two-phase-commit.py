@@ -175,7 +175,8 @@ async def decide(txn: int, decision: str) -> None:
 
 async def save(record: dict) -> None:
     """The record takes effect once it's safe on disk."""
-    disk.append("records", "\n" + json.dumps(record))
+    # Both newlines keep a torn record apart from others.
+    disk.append("records", f"\n{json.dumps(record)}\n")
     await disk.sync("records")
     apply(record)
 
@@ -199,7 +200,7 @@ async def recover() -> None:
         try:
             apply(json.loads(line))
         except ValueError:
-            pass  # a crash has torn this line
+            pass  # the line is empty or torn
     turn.put(True)
     for txn in list(locks):
         await ask_until_decided(txn)
