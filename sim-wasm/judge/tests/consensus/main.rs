@@ -1,0 +1,86 @@
+//! Tests the modules `raft`, `paxos` and `two-phase-commit` under random faults, alone and mixed with the Python
+//! programs of their demos. `NETSPLIT_RUNS` sets the number of seeds.
+
+use trace::protocol::{NodePrograms, TaskSpec};
+use trace::{Outcome, ScenarioReport, Severity};
+
+const RUNS: u64 = 1_000;
+/// Python nodes are slower, so they get only one in this many seeds.
+const PYTHON_SHARE: u64 = 50;
+
+const RAFT: &str = include_str!("../../../../tracks/demos/raft.py");
+const PAXOS: &str = include_str!("../../../../tracks/demos/paxos.py");
+const TWO_PHASE_COMMIT: &str = include_str!("../../../../tracks/demos/two-phase-commit.py");
+
+fn run(module: &str, node_programs: NodePrograms, program: &str, seed: u64) -> ScenarioReport {
+    let spec =
+        TaskSpec { scenarios: include_str!("scenarios.py").into(), node_programs, ..TaskSpec::default() };
+    judge::run(&spec, program, &module.replace('-', "_"), seed).unwrap()
+}
+
+fn assert_passes(report: &ScenarioReport, label: &str) {
+    let error = report.diagnostics.iter().find(|diagnostic| diagnostic.severity != Severity::Note);
+    assert!(error.is_none(), "{label}: {error:?}");
+    assert!(report.checks.iter().all(|check| check.outcome == Outcome::Pass), "{label}: {:?}", report.checks);
+}
+
+fn assert_survives_faults(module: &str, program: &str) {
+    let runs = std::env::var("NETSPLIT_RUNS").map_or(RUNS, |runs| runs.parse().unwrap());
+    for seed in 0..runs {
+        assert_passes(&run(module, NodePrograms::Module(module.into()), "", seed), &format!("seed {seed}"));
+    }
+    for seed in 0..runs.div_ceil(PYTHON_SHARE) {
+        let report = run(module, NodePrograms::Mixed(module.into()), program, seed);
+        assert_passes(&report, &format!("seed {seed}, mixed with Python"));
+    }
+}
+
+#[test]
+fn raft_is_safe_and_linearizable_under_faults_and_recovers() {
+    assert_survives_faults("raft", RAFT);
+}
+
+#[test]
+fn paxos_chooses_one_value_under_faults_and_recovers() {
+    assert_survives_faults("paxos", PAXOS);
+}
+
+#[test]
+fn two_phase_commit_is_atomic_under_faults_and_recovers() {
+    assert_survives_faults("two-phase-commit", TWO_PHASE_COMMIT);
+}
+
+#[test]
+fn the_faults_expose_planted_bugs() {
+    let bugs = [
+        ("raft", RAFT, r#"and last >= (log[-1]["term"], last_index())"#, "", "raft"),
+        ("raft", RAFT, "sorted(stored)[-MAJORITY]", "max(stored)", "linearizable"),
+        ("paxos", PAXOS, "if not found:", "if True:", "agreement"),
+        (
+            "two-phase-commit",
+            TWO_PHASE_COMMIT,
+            "in_doubt.add(txn)",
+            r#"await decide(txn, "abort")"#,
+            "atomic",
+        ),
+    ];
+    for (module, program, correct, wrong, name) in bugs {
+        assert!(program.contains(correct), "{module} has no {correct:?}");
+        let fails = |seed| {
+            let report = run(module, NodePrograms::Learner, &program.replace(correct, wrong), seed);
+            report
+                .checks
+                .iter()
+                .any(|check| check.name == name && matches!(check.outcome, Outcome::Fail { .. }))
+        };
+        assert!((0..50).any(fails), "the check {name} passes without {correct:?}");
+    }
+}
+
+#[test]
+fn the_modules_handle_rare_cases() {
+    let spec = TaskSpec { scenarios: include_str!("cases.py").into(), ..TaskSpec::default() };
+    for case in ["raft_requests", "raft_figure_8", "raft_vote", "failing_disks", "malformed_payments"] {
+        assert_passes(&judge::run(&spec, "", case, 1).unwrap(), case);
+    }
+}
