@@ -1,6 +1,5 @@
 //! Protocols with which nodes reach one decision despite crashes. Each is a [`crate::kit::DurableProtocol`].
 
-mod bodies;
 mod paxos;
 mod raft;
 mod two_phase_commit;

@@ -1,6 +1,7 @@
 //! The framework for modules. A [`Protocol`] receives parsed messages and timers, and acts through a
 //! [`NodeContext`]. So the file of a module contains only its protocol logic.
 
+pub(crate) mod bodies;
 mod context;
 mod durable;
 pub mod error_codes;

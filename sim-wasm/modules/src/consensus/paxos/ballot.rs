@@ -1,6 +1,6 @@
 //! The ballots of Paxos, and the values that are proposed with them.
 
-use crate::consensus::bodies::field;
+use crate::kit::bodies::field;
 use crate::kit::list;
 use trace::Value;
 

@@ -10,7 +10,7 @@
 mod ballot;
 mod proposer;
 
-use super::bodies::{field, names, reject_unknown, text_or_null};
+use crate::kit::bodies::{field, names, reject_unknown, text_or_null};
 use crate::kit::error_codes::MALFORMED;
 use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, ReplyTo, Save};
 use crate::{Module, ModuleRole};

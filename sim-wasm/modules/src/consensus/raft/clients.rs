@@ -2,7 +2,7 @@
 //! too, because a leader can't know by itself whether it has been replaced.
 
 use super::{RaftNode, RaftRole};
-use crate::consensus::bodies::{field, int, natural};
+use crate::kit::bodies::{field, int, natural};
 use crate::kit::error_codes::{REFUSED, UNAVAILABLE};
 use crate::kit::{Message, NodeContext, ReplyTo, Save};
 use trace::Value;

@@ -2,7 +2,7 @@
 
 use super::replication::FollowerProgress;
 use super::{RaftNode, RaftRole, TIMER};
-use crate::consensus::bodies::{int, natural, text_or_null};
+use crate::kit::bodies::{int, natural, text_or_null};
 use crate::kit::{Message, NodeContext, Save};
 use rand::Rng;
 use trace::Value;

@@ -1,6 +1,6 @@
 //! Raft's log in memory. An entry is `{term, command}`, and the first entry has index 1.
 
-use crate::consensus::bodies::natural;
+use crate::kit::bodies::natural;
 use trace::{FieldChange, Value};
 
 #[derive(Debug, Clone, Default)]

@@ -16,7 +16,7 @@ mod election;
 mod log;
 mod replication;
 
-use super::bodies::{int, names, natural, reject_unknown, text_or_null};
+use crate::kit::bodies::{int, names, natural, reject_unknown, text_or_null};
 use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, Save};
 use crate::services::KvStateMachine;
 use crate::{Module, ModuleRole};

@@ -1,7 +1,7 @@
 //! Copies the leader's log to the followers, and commits entries (sections 5.3 and 5.4.2 of the Raft paper).
 
 use super::{RaftNode, RaftRole, TIMER};
-use crate::consensus::bodies::{int, natural};
+use crate::kit::bodies::{int, natural};
 use crate::kit::{Message, NodeContext, Save, list};
 use trace::{ProcessId, Value};
 

@@ -5,7 +5,7 @@
 //! Its records are `{txn, decision, unacked}`. Once all participants have the decision, `unacked` is empty.
 
 use super::payments::{CommitDecision, Payment, PaymentTable};
-use crate::consensus::bodies::{field, names, reject_unknown, text_or_null};
+use crate::kit::bodies::{field, names, reject_unknown, text_or_null};
 use crate::kit::error_codes::MALFORMED;
 use crate::kit::{Fields, Message, NodeContext, ReplyTo, Save};
 use std::collections::{BTreeMap, BTreeSet};

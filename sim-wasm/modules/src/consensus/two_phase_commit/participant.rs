@@ -3,7 +3,7 @@
 
 use super::coordinator_id;
 use super::payments::{CommitDecision, PaymentTable};
-use crate::consensus::bodies::{field, int, reject_unknown, text_or_null};
+use crate::kit::bodies::{field, int, reject_unknown, text_or_null};
 use crate::kit::{Fields, Message, NodeContext, Save};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Settings, Value};

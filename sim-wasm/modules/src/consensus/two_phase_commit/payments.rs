@@ -1,6 +1,6 @@
 //! The payments that a node knows. Each gets a number, which is also the token of its timer.
 
-use crate::consensus::bodies::field;
+use crate::kit::bodies::field;
 use crate::kit::{Message, NodeContext};
 use std::collections::BTreeMap;
 use trace::Value;
