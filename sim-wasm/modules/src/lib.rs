@@ -4,12 +4,14 @@
 //! - `task_services` has the services that learners' nodes call in some tasks.
 //! - `messages` and `gossip` have the reference nodes for the tasks of these two tracks.
 //! - `consensus` has Raft, Paxos and two-phase commit.
+//! - `demos` has small nodes that each show one idea in a live demo.
 //! - [`kit`] is the framework for task services and reference nodes.
 //!
 //! Architecture Invariant: a module is an ordinary [`engine::Process`]. It acts and makes random choices only
 //! through its context. It does not depend on tasks, checks or Python.
 
 mod consensus;
+mod demos;
 mod gossip;
 pub mod kit;
 mod messages;
@@ -60,6 +62,7 @@ pub const FAMILIES: &[(&str, &[Module])] = &[
     ("Messages", messages::MODULES),
     ("Gossip", gossip::MODULES),
     ("Consensus and atomic commit", consensus::MODULES),
+    ("Nodes for demos", demos::MODULES),
 ];
 
 pub fn modules(role: ModuleRole) -> impl Iterator<Item = &'static Module> {

@@ -1,0 +1,56 @@
+//! The store that the lock protects. With fencing, it rejects a token below the highest one that it has accepted.
+
+use crate::demos::counts::number;
+use crate::demos::saved_request::save_request;
+use crate::kit::bodies::{field, reject_unknown};
+use crate::kit::error_codes::{MALFORMED, PRECONDITION_FAILED};
+use crate::kit::{Fields, Message, NodeContext, Save};
+use trace::Value;
+
+#[derive(Debug, Clone, Default)]
+pub struct FencedStore {
+    is_fencing: bool,
+    value: Option<Value>,
+    /// The token of the last write.
+    token: i64,
+    highest_token: i64,
+}
+
+impl FencedStore {
+    pub fn apply(&mut self, record: &Value) {
+        if let Value::Bool(is_fencing) = field(record, "fencing") {
+            self.is_fencing = is_fencing;
+        } else {
+            (self.value, self.token) = (record.get("value").cloned(), number(record, "token"));
+            self.highest_token = self.highest_token.max(self.token);
+        }
+    }
+
+    pub fn on_message(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<Save> {
+        let copy = |name| (name, field(message.body, name));
+        match (message.kind, message.int("token"), message.get("fencing")) {
+            ("write", Some(token), _) if self.is_fencing && token < self.highest_token => {
+                context.reply_error(message, PRECONDITION_FAILED, "the token is stale");
+            }
+            ("write", Some(_), _) => {
+                return Some(save_request(message, vec![copy("token"), copy("value")], context));
+            }
+            ("set", _, Some(Value::Bool(_))) => {
+                return Some(save_request(message, vec![copy("fencing")], context));
+            }
+            ("write", ..) => context.reply_error(message, MALFORMED, "`token` must be a whole number"),
+            ("set", ..) => context.reply_error(message, MALFORMED, "`fencing` must be true or false"),
+            _ => reject_unknown(message, "write and set", context),
+        }
+        None
+    }
+
+    pub fn view(&self) -> Fields {
+        vec![
+            ("token", Value::Int(self.token)),
+            ("file", self.value.clone().unwrap_or(Value::Null)),
+            ("fencing", Value::text(if self.is_fencing { "on" } else { "off" })),
+            ("is_stale", Value::Bool(self.token < self.highest_token)),
+        ]
+    }
+}

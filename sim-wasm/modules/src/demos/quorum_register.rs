@@ -1,0 +1,174 @@
+//! `quorum-register`: one value on all nodes, with a quorum size per request.
+//!
+//! The node that gets a request coordinates it, and counts as its first replica. It sends `store {entry}` →
+//! `store_ok`, or `load {}` → `load_ok {entry}`. An entry is `{time, writer, value}`, and the latest one wins.
+
+use super::counts::number;
+use super::saved_request::{save_request, saved_request};
+use crate::kit::bodies::{field, names, natural, reject_unknown, text_or_null};
+use crate::kit::error_codes::{MALFORMED, OUTCOME_UNKNOWN, UNAVAILABLE};
+use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, ReplyTo, Save};
+use crate::{Module, ModuleRole};
+use trace::{ProcessId, Value};
+
+pub const MODULE: Module = Module {
+    name: "quorum-register",
+    description: "One replicated value. `write {value, w?}` → `write_ok` when `w` nodes have stored it. `read {r?}` \
+           → `read_ok {value}`, the newest value of `r` nodes, which also repairs their copies. The default is \
+           a majority. After 200 ms a read fails with error 11 (temporarily unavailable), and a write with \
+           error 0 (outcome unknown). Wall clocks order the writes, so it is not linearizable.",
+    role: ModuleRole::Node,
+    settings: &[],
+    factory: |_| {
+        let entry = new_entry(0, "", Value::Null);
+        Box::new(DurableProcess::new(QuorumRegister { entry, pending: Vec::new(), last_id: 0 }))
+    },
+};
+
+const TIMEOUT_MS: u64 = 200;
+
+#[derive(Debug, Clone)]
+struct QuorumRequest {
+    /// This is both the `msg_id` of the messages to the replicas and the token of the timeout.
+    id: u64,
+    client: ReplyTo,
+    is_read: bool,
+    size: usize,
+    /// The replicas that have responded, each with the entry that it reported.
+    responses: Vec<(ProcessId, Value)>,
+}
+
+#[derive(Debug, Clone)]
+struct QuorumRegister {
+    entry: Value,
+    pending: Vec<QuorumRequest>,
+    last_id: u64,
+}
+
+fn new_entry(time: i64, writer: &str, value: Value) -> Value {
+    Value::map([("time", Value::Int(time)), ("writer", Value::text(writer)), ("value", value)])
+}
+
+fn version(entry: &Value) -> (i64, Option<&str>) {
+    (number(entry, "time"), entry.get("writer").and_then(Value::as_text))
+}
+
+/// Returns `None` if the request asks for an impossible size.
+fn quorum_size(request: &Message<'_>, context: &NodeContext<'_, '_>) -> Option<usize> {
+    let (name, nodes) = (if request.kind == "read" { "r" } else { "w" }, context.nodes().len());
+    let size = request.get(name).map_or(nodes / 2 + 1, |_| natural(request.body, name));
+    (1..=nodes).contains(&size).then_some(size)
+}
+
+impl QuorumRegister {
+    fn coordinate(&mut self, request: &Message<'_>, size: usize, context: &mut NodeContext<'_, '_>) {
+        self.last_id += 1;
+        let (id, is_read) = (self.last_id, request.kind == "read");
+        for peer in context.peers() {
+            let msg_id = ("msg_id", Value::Int(id.cast_signed()));
+            if !is_read {
+                context.send(peer, "store", [msg_id, ("entry", self.entry.clone())]);
+            } else if size > 1 {
+                context.send(peer, "load", [msg_id]);
+            }
+        }
+        context.set_timer(id, TIMEOUT_MS);
+        self.pending.push(QuorumRequest {
+            id,
+            client: ReplyTo::new(request),
+            is_read,
+            size,
+            responses: Vec::new(),
+        });
+        self.count_response(id, context.me(), Value::Null, context);
+    }
+
+    fn count_response(&mut self, id: u64, from: ProcessId, entry: Value, context: &mut NodeContext<'_, '_>) {
+        let Some(index) = self.pending.iter().position(|request| request.id == id) else { return };
+        let request = &mut self.pending[index];
+        if request.responses.iter().all(|(replica, _)| *replica != from) {
+            request.responses.push((from, entry));
+        }
+        if request.responses.len() >= request.size {
+            let request = self.pending.remove(index);
+            self.finish(request, context);
+        }
+    }
+
+    fn finish(&self, request: QuorumRequest, context: &mut NodeContext<'_, '_>) {
+        context.cancel_timer(request.id);
+        if !request.is_read {
+            return request.client.reply("write_ok", [], context);
+        }
+        for (replica, entry) in &request.responses {
+            if *replica != context.me() && version(entry) < version(&self.entry) {
+                context.send(*replica, "store", [("entry", self.entry.clone())]);
+            }
+        }
+        request.client.reply("read_ok", [("value", field(&self.entry, "value"))], context);
+    }
+}
+
+impl DurableProtocol for QuorumRegister {
+    fn apply(&mut self, record: &Value, _context: &NodeContext<'_, '_>) {
+        self.entry = field(record, "entry");
+    }
+
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        // A response to an earlier incarnation must not count for a new request.
+        self.last_id = u64::from(context.incarnation()) << 32;
+    }
+
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<Save> {
+        let entry = field(message.body, "entry");
+        match (message.kind, quorum_size(message, context), message.get("value")) {
+            ("store" | "load_ok", ..) if version(&entry) > version(&self.entry) => {
+                return Some(Save::ThenRepeat(Value::map([("entry", entry)])));
+            }
+            ("store", ..) => context.reply(message, "store_ok", []),
+            ("load", ..) => context.reply(message, "load_ok", [("entry", self.entry.clone())]),
+            ("store_ok" | "load_ok", ..) => {
+                self.count_response(message.in_reply_to()?.cast_unsigned(), message.from, entry, context);
+            }
+            ("read", Some(size), _) => self.coordinate(message, size, context),
+            ("write", Some(_), Some(value)) => {
+                let time =
+                    context.clock_ms().cast_signed().max(number(&self.entry, "time").saturating_add(1));
+                let entry = new_entry(time, context.name(context.me()), value.clone());
+                return Some(save_request(message, vec![("entry", entry)], context));
+            }
+            ("write", _, None) => context.reply_error(message, MALFORMED, "a write needs a `value`"),
+            ("read" | "write", ..) => {
+                context.reply_error(message, MALFORMED, "`r` and `w` must be from 1 to the number of nodes");
+            }
+            _ => reject_unknown(message, "read and write", context),
+        }
+        None
+    }
+
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) -> Option<Save> {
+        let request = self.pending.remove(self.pending.iter().position(|request| request.id == token)?);
+        let code = if request.is_read { UNAVAILABLE } else { OUTCOME_UNKNOWN };
+        request.client.reply_error(code, "too few replicas responded", context);
+        None
+    }
+
+    fn on_saved(&mut self, record: &Value, context: &mut NodeContext<'_, '_>) -> Option<Save> {
+        let request = saved_request(record, context)?;
+        self.coordinate(&request, quorum_size(&request, context)?, context);
+        None
+    }
+
+    fn view(&self, context: &NodeContext<'_, '_>) -> Fields {
+        let request = self.pending.last();
+        let responses = request.map_or(&[][..], |request| &request.responses);
+        let quorum =
+            request.map(|request| format!("{} = {}", if request.is_read { "R" } else { "W" }, request.size));
+        vec![
+            ("value", field(&self.entry, "value")),
+            ("quorum", text_or_null(quorum.as_deref())),
+            ("role", Value::text(if request.is_some() { "coordinator" } else { "replica" })),
+            ("votes", names(responses.iter().map(|(replica, _)| replica), context)),
+        ]
+    }
+}
