@@ -1,0 +1,146 @@
+"""Two CRDTs: a counter (G-Counter) and a set (OR-Set).
+
+Try to keep only ours["removed"] in merge().
+Do the carts still become equal?
+"""
+
+import json
+
+from sim import after, disk, node, now, reply, send
+
+ROUND_MS = 30
+
+state: dict = {
+    "counts": {name: 0 for name in node.ids},
+    "adds": {},  # each add has a tag: {"n1-1": "milk"}
+    "removed": [],  # the tags of removed adds
+}
+saved: dict = json.loads(json.dumps(state))  # on disk
+behind: set[str] = set()  # peers that may lack a change
+source: str | None = None  # who caused the last change
+is_round_planned: bool = False
+
+
+def merge(ours: dict, theirs: dict) -> dict:
+    counts = {
+        name: max(count, theirs["counts"][name])
+        for name, count in ours["counts"].items()
+    }
+    adds = {**theirs["adds"], **ours["adds"]}
+    removed = ours["removed"] + [
+        tag
+        for tag in theirs["removed"]
+        if tag not in ours["removed"]
+    ]
+    return dict(counts=counts, adds=adds, removed=removed)
+
+
+def value() -> int:
+    return sum(saved["counts"].values())
+
+
+def elements() -> list[str]:
+    tags = set(saved["adds"]) - set(saved["removed"])
+    return sorted({saved["adds"][tag] for tag in tags})
+
+
+@node.on("add")
+async def add(msg: dict) -> None:
+    if "element" in msg["body"]:
+        tag = f"{node.id}-{len(state['adds']) + 1}"
+        state["adds"][tag] = msg["body"]["element"]
+    else:
+        state["counts"][node.id] += msg["body"]["delta"]
+    await save(msg["src"])
+    reply(msg, {"type": "add_ok"})
+
+
+@node.on("remove")
+async def remove(msg: dict) -> None:
+    """Removes only the adds that this node has seen."""
+    for tag, element in state["adds"].items():
+        is_live = tag not in state["removed"]
+        if is_live and element == msg["body"]["element"]:
+            state["removed"].append(tag)
+    await save(msg["src"])
+    reply(msg, {"type": "remove_ok"})
+
+
+@node.on("read")
+def read(msg: dict) -> None:
+    result = {"value": value(), "elements": elements()}
+    reply(msg, {"type": "read_ok", **result})
+
+
+# ---- Gossip ----
+
+
+@node.on("gossip_ok")
+async def learn(msg: dict) -> None:
+    global state
+    theirs = msg["body"]["state"]
+    merged = merge(state, theirs)
+    if merged != state:
+        state = merged
+        await save(msg["src"])
+    if merge(theirs, saved) == theirs:
+        behind.discard(msg["src"])
+
+
+@node.on("gossip")
+async def on_gossip(msg: dict) -> None:
+    await learn(msg)
+    send(msg["src"], {"type": "gossip_ok", "state": saved})
+
+
+def gossip() -> None:
+    global is_round_planned
+    is_round_planned = False
+    for peer in sorted(behind):
+        send(peer, {"type": "gossip", "state": saved})
+    plan_round()
+
+
+def plan_round() -> None:
+    global is_round_planned
+    if behind and not is_round_planned:
+        is_round_planned = True
+        after(ROUND_MS - now() % ROUND_MS, gossip)
+
+
+# ---- The disk and the view ----
+
+
+async def save(sender: str) -> None:
+    global source
+    text = json.dumps(state)
+    disk.write("state", text)
+    await disk.sync("state")
+    source = sender
+    publish(text)
+
+
+def publish(text: str) -> None:
+    """Others only see changes that a crash can't undo."""
+    saved.update(json.loads(text))
+    behind.update(node.peers)
+    plan_round()
+
+
+@node.start
+def recover() -> None:
+    for text in disk.read_lines("state"):
+        state.update(json.loads(text))
+        publish(text)
+
+
+@node.view
+def view() -> dict:
+    counts = saved["counts"]
+    return {
+        "likes": value(),
+        "sum": "+".join(str(n) for n in counts.values()),
+        "cart": elements(),
+        "counts": counts,
+        "source": source,
+    }
