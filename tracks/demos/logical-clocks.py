@@ -1,7 +1,7 @@
 """Logical clocks: order events without the time of day.
 
 Try to remove the line that changes `lamport` in receive().
-Can a message now arrive before it was sent?
+Can an effect now get a smaller number than its cause?
 """
 
 import json
