@@ -93,7 +93,7 @@ impl DemoFacts {
 }
 
 /// Extends a number of events so that it doesn't separate a handler from its effects.
-fn end_of_handler(trace: &Trace, event_count: usize) -> usize {
+pub fn end_of_handler(trace: &Trace, event_count: usize) -> usize {
     let Some(last) = event_count.checked_sub(1).and_then(|index| trace.events.get(index)) else { return 0 };
     let is_effect = |event: &&Event| {
         let is_input = matches!(

@@ -4,12 +4,15 @@
 //! the run, so links, undo and edited code need no care here.
 
 use super::action::resolve;
-use super::facts::DemoFacts;
+use super::facts::{DemoFacts, end_of_handler};
 use super::scope::{DemoScope, SelectedItem};
-use super::{Demo, DemoButton, DemoStep};
+use super::{Demo, DemoButton, DemoStep, UNKNOWN_VALUE};
 use std::rc::Rc;
-use trace::live::{LiveRun, Place, StepStart, TooManyActions};
+use trace::live::{LiveRun, Place, PlacedAction, StepStart, TooManyActions};
 use trace::{ProcessId, Time, Value};
+
+/// Going back in time reads at most this many events again.
+const CHECKPOINT_EVENTS: usize = 4_096;
 
 /// Each run needs a guide of its own.
 #[derive(Debug)]
@@ -17,6 +20,8 @@ pub struct Guide {
     demo: Rc<Demo>,
     rewinds: u32,
     cursor: DemoFacts,
+    /// The facts after each multiple of [`CHECKPOINT_EVENTS`], starting at 0.
+    checkpoints: Vec<DemoFacts>,
     started: Vec<StartedStep>,
 }
 
@@ -45,12 +50,21 @@ pub enum StepOutcome {
 impl Guide {
     #[must_use]
     pub fn new(demo: Rc<Demo>) -> Self {
-        Self { demo, rewinds: 0, cursor: DemoFacts::default(), started: Vec::new() }
+        Self { demo, rewinds: 0, cursor: DemoFacts::default(), checkpoints: Vec::new(), started: Vec::new() }
     }
 
     /// Fills in the placeholders of a text.
     pub fn text(&mut self, run: &LiveRun, place: Place, template: &str) -> String {
         self.scope_at(run, place).text(template)
+    }
+
+    /// Returns whether everything exists that a text speaks of.
+    pub fn applies(&mut self, run: &LiveRun, place: Place, template: &str) -> bool {
+        let scope = self.scope_at(run, place);
+        let is_empty = |name: &str| {
+            scope.names.iter().rfind(|(known, _)| *known == name).is_some_and(|(_, items)| items.is_empty())
+        };
+        !template.split(['{', '}']).any(is_empty) && !scope.text(template).contains(UNKNOWN_VALUE)
     }
 
     pub fn is_enabled(&mut self, run: &LiveRun, place: Place, button: &DemoButton) -> bool {
@@ -71,14 +85,18 @@ impl Guide {
         })
     }
 
-    /// Starts the first step that hasn't started by `place`, and forgets everything after `place`.
-    pub fn start_step(&mut self, run: &mut LiveRun, place: Place) -> Result<(), TooManyActions> {
+    /// Returns the actions of the first step that hasn't started by `place`, unless all have.
+    pub fn step_actions(&mut self, run: &LiveRun, place: Place) -> Option<Vec<PlacedAction>> {
         let demo = Rc::clone(&self.demo);
-        let index = run.record().steps.partition_point(|step| step.place <= place);
-        let Some(step) = demo.steps.get(index) else { return Ok(()) };
+        let step = demo.steps.get(run.record().steps.partition_point(|step| step.place <= place))?;
         let mut scope = self.scope_at(run, place);
         scope.define(&step.remember);
-        let actions = resolve(&step.actions, &scope, place);
+        Some(resolve(&step.actions, &scope, place))
+    }
+
+    /// Starts the first step that hasn't started by `place`, and forgets everything after `place`.
+    pub fn start_step(&mut self, run: &mut LiveRun, place: Place) -> Result<(), TooManyActions> {
+        let Some(actions) = self.step_actions(run, place) else { return Ok(()) };
         run.edit(place, |record| {
             record.truncate(place);
             let first = record.actions.len();
@@ -141,8 +159,22 @@ impl Guide {
 
     fn scope_at<'a>(&'a mut self, run: &'a LiveRun, place: Place) -> DemoScope<'a> {
         self.refresh(run);
-        self.cursor.seek(run, place.event_count(&run.trace));
+        self.seek(run, place.event_count(&run.trace));
         self.scope(run, &self.cursor, self.started.partition_point(|step| step.place <= place))
+    }
+
+    fn seek(&mut self, run: &LiveRun, event_count: usize) {
+        let nearest = event_count / CHECKPOINT_EVENTS;
+        while self.checkpoints.len() <= nearest {
+            let mut facts = self.checkpoints.last().cloned().unwrap_or_default();
+            facts.seek(run, self.checkpoints.len() * CHECKPOINT_EVENTS);
+            self.checkpoints.push(facts);
+        }
+        let target = end_of_handler(&run.trace, event_count);
+        if !(self.checkpoints[nearest].event_count..=target).contains(&self.cursor.event_count) {
+            self.cursor = self.checkpoints[nearest].clone();
+        }
+        self.cursor.seek(run, event_count);
     }
 
     /// Returns a scope with the demo's names, and with the names that the first `steps` steps remember.

@@ -156,6 +156,11 @@ impl LiveRun {
         Ok(())
     }
 
+    /// Makes the last change part of the one before it, so that one undo reverts both.
+    pub fn merge_last_change(&mut self) {
+        self.history.pop();
+    }
+
     #[must_use]
     pub const fn can_undo(&self) -> bool {
         !self.history.is_empty()
