@@ -4,12 +4,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// A module may use only the modules that come after it.
-const LAYERS: [&str; 17] = [
+const LAYERS: [&str; 18] = [
     "main",
     "app",
     "pages",
     "components",
     "hooks",
+    "session",
     "player",
     "state",
     "services",

@@ -24,6 +24,19 @@ async function importGlue() {
   });
 }
 
+// A live cluster needs the small worker and its demo. They download beside the page instead of after it.
+function preloadSession() {
+  const route = location.hash.replace(/^#\/?|\?.*/g, "");
+  const demo = route === "" ? "raft-election" : /^demo\/([a-z0-9-]+)$/.exec(route)?.[1];
+  if (!demo && route !== "sandbox") return;
+  const files = ["netsplit-live-worker_bg.wasm", "netsplit-live-worker.js"];
+  if (demo) files.push(`generated/packs/demo-${demo}.pack`);
+  for (const file of files) {
+    const hint = { rel: "preload", as: "fetch", crossOrigin: "anonymous", href: file + new URL(import.meta.url).search };
+    document.head.append(Object.assign(document.createElement("link"), hint));
+  }
+}
+
 function failureKind(error) {
   if (error instanceof FetchError) return "fetch";
   if (error instanceof WebAssembly.CompileError || error instanceof SyntaxError) return "old";
@@ -31,6 +44,7 @@ function failureKind(error) {
 }
 
 try {
+  preloadSession();
   const [glue, wasm] = await Promise.all([importGlue(), fetchWasm()]);
   await glue.default({ module_or_path: wasm });
   dispatchEvent(new CustomEvent("netsplit-started"));

@@ -2,7 +2,7 @@
 
 use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_theme_root, use_unload_warning};
-use crate::pages::{Home, NotFound, TaskPage, TrackPage};
+use crate::pages::{CoursePage, DemoList, DemoPage, Home, NotFound, SandboxPage, TaskPage, TrackPage};
 use crate::route::Route;
 use crate::services::AppServices;
 use crate::supervisor::Supervisor;
@@ -11,8 +11,11 @@ use yew_router::prelude::{HashRouter, Switch};
 
 #[component]
 pub fn App() -> Html {
-    let services =
-        use_memo((), |()| AppServices { supervisor: Supervisor::new(), content: CourseLoader::default() });
+    let services = use_memo((), |()| AppServices {
+        supervisor: Supervisor::with_python(),
+        live_supervisor: Supervisor::without_python(),
+        content: CourseLoader::default(),
+    });
     let theme = use_theme_root();
     use_unload_warning();
     html! {
@@ -27,6 +30,10 @@ pub fn App() -> Html {
 fn render_route(route: Route) -> Html {
     match route {
         Route::Home => html! { <Home key="home" /> },
+        Route::Course => html! { <CoursePage key="course" /> },
+        Route::Demos => html! { <DemoList key="demos" /> },
+        Route::Demo { slug } => html! { <DemoPage key={slug.clone()} slug={slug.clone()} /> },
+        Route::Sandbox => html! { <SandboxPage key="sandbox" /> },
         Route::Track { track } => {
             let key = track.clone();
             html! { <TrackPage {key} {track} /> }

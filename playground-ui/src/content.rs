@@ -1,10 +1,12 @@
 //! Fetches the course index and one pack per track, and caches them until the page is reloaded.
+//! Demos have small packs of their own.
 
 use crate::fetch;
 use serde::de::DeserializeOwned;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, demo_pack_name};
 use tracks::{Course, Track};
 
 /// This path is relative to the page.
@@ -61,6 +63,22 @@ impl CourseLoader {
         self.cache.borrow_mut().tracks.insert(slug.to_owned(), Rc::clone(&track));
         Ok(track)
     }
+}
+
+pub async fn demo_list() -> Result<Rc<Vec<DemoCard>>, ContentError> {
+    fetch_pack(DEMO_INDEX_NAME).await.map(Rc::new)
+}
+
+/// The list is fetched only after a failure, to tell a mistyped URL from a network error.
+pub async fn demo(slug: String) -> Result<Rc<Demo>, ContentError> {
+    if !slug.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
+        return Err(ContentError::NotFound);
+    }
+    let demo = fetch_pack(&demo_pack_name(&slug)).await;
+    if demo.is_err() && demo_list().await?.iter().all(|card| card.slug != slug) {
+        return Err(ContentError::NotFound);
+    }
+    demo.map(Rc::new)
 }
 
 async fn fetch_pack<T: DeserializeOwned>(name: &str) -> Result<T, ContentError> {

@@ -18,6 +18,7 @@ mod pages;
 mod player;
 mod route;
 mod services;
+mod session;
 mod state;
 mod store;
 mod strings;

@@ -5,11 +5,19 @@
 
 use yew_router::Routable;
 
-/// Tracks and tasks are identified by their slugs.
+/// Demos, tracks and tasks are identified by their slugs.
 #[derive(Debug, Clone, PartialEq, Eq, Routable)]
 pub enum Route {
     #[at("/")]
     Home,
+    #[at("/course")]
+    Course,
+    #[at("/demos")]
+    Demos,
+    #[at("/demo/:slug")]
+    Demo { slug: String },
+    #[at("/sandbox")]
+    Sandbox,
     #[at("/:track")]
     Track { track: String },
     #[at("/:track/:task")]
@@ -20,6 +28,16 @@ pub enum Route {
 }
 
 impl Route {
+    /// Returns the whole address, for sharing.
+    pub fn url(&self) -> String {
+        let current = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
+        format!("{}#{}", current.split(['?', '#']).next().unwrap_or_default(), self.to_path())
+    }
+
+    pub fn demo(slug: &str) -> Self {
+        Self::Demo { slug: slug.to_owned() }
+    }
+
     pub fn track(track: &str) -> Self {
         Self::Track { track: track.to_owned() }
     }

@@ -7,5 +7,7 @@ use crate::supervisor::Supervisor;
 #[derive(Clone, PartialEq)]
 pub struct AppServices {
     pub supervisor: Supervisor,
+    /// Runs the live sessions that need no Python.
+    pub live_supervisor: Supervisor,
     pub content: CourseLoader,
 }

@@ -29,7 +29,7 @@ function reportWorkerViolations() {
 
 function isCrossOrigin(url, origins) {
   const { protocol, origin } = new URL(url);
-  return protocol !== "data:" && protocol !== "about:" && !origins.has(origin);
+  return !["data:", "about:", "blob:"].includes(protocol) && !origins.has(origin);
 }
 
 async function collectProblems(context, origins, problems) {

@@ -53,7 +53,7 @@ pub fn CopyButton(props: &CopyButtonProps) -> Html {
 }
 
 /// Returns whether the text is on the clipboard.
-async fn copy(text: &str, button: Option<Element>) -> bool {
+pub async fn copy(text: &str, button: Option<Element>) -> bool {
     if let Ok(promise) = write_clipboard(text)
         && wasm_bindgen_futures::JsFuture::from(promise).await.is_ok()
     {

@@ -6,7 +6,7 @@ use super::functions::FunctionList;
 use super::icon::{Icon, IconKind};
 use super::versions::SavedVersions;
 use crate::editor::{EditorEvent, EditorHandle, EditorMark};
-use crate::hooks::Theme;
+use crate::hooks::{ProgramSlot, Theme};
 use crate::state::{EditorNotice, TaskAction};
 use crate::strings::task::editor as texts;
 use std::rc::Rc;
@@ -138,6 +138,10 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
 #[component]
 fn EditorFooter(props: &EditorPaneProps) -> Html {
     let EditorPaneProps { task, program, editor, on_action, .. } = props;
+    let on_switch = use_callback(on_action.clone(), |text, on_action| {
+        on_action.emit(TaskAction::Edited(text));
+        on_action.emit(TaskAction::ShowFile(None));
+    });
     let message = match props.notice {
         _ if !props.saved => texts::NOT_SAVED,
         _ if props.file.is_some() => texts::GIVEN_TITLE,
@@ -146,7 +150,8 @@ fn EditorFooter(props: &EditorPaneProps) -> Html {
     };
     html! {
         <>
-            <SavedVersions {task} {program} editor={editor.clone()} {on_action} />
+            <SavedVersions slot={ProgramSlot::new(&task.id, &task.starter)} {program} editor={editor.clone()}
+                {on_switch} on_saved={on_action.reform(TaskAction::Saved)} />
             <div class={classes!("editor-status", (!props.saved).then_some("is-unsaved"))}>
                 <span role="status" data-test="editor-remark">{ message }</span>
                 <BackupLink />

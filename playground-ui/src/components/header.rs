@@ -5,18 +5,19 @@ use super::help::Help;
 use super::icon::{Icon, IconKind};
 use crate::hooks::{Theme, ThemeChoice};
 use crate::route::Route;
+use crate::strings::session::{demos, sandbox};
 use crate::strings::{self, common};
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast as _;
 use web_sys::Element;
 use yew::prelude::*;
-use yew_router::prelude::Link;
+use yew_router::prelude::{Link, Routable as _, use_route};
 
 #[derive(Properties, PartialEq)]
 pub struct HeaderProps {
-    /// Page-specific content for the middle of the header.
+    /// Page-specific content for the middle of the header. It replaces the links to the sections.
     #[prop_or_default]
-    pub children: Html,
+    pub children: Children,
 }
 
 #[component]
@@ -37,7 +38,9 @@ pub fn Header(props: &HeaderProps) -> Html {
                 <Logo />
                 <span class="bar-name">{ strings::NAME }</span>
             </Link<Route>>
-            <div class="bar-middle">{ props.children.clone() }</div>
+            <div class="bar-middle">
+                if props.children.is_empty() { <SectionLinks /> } else { { props.children.clone() } }
+            </div>
             <ThemeSwitch />
             <BackupMenu />
             <button type="button" class="button is-quiet is-square" aria-label={common::HELP} title={common::HELP}
@@ -47,6 +50,22 @@ pub fn Header(props: &HeaderProps) -> Html {
             <Help open={*help} on_close={close} />
         </header>
     }
+}
+
+#[component]
+fn SectionLinks() -> Html {
+    let section = match use_route() {
+        Some(Route::Demo { .. }) => Some(Route::Demos),
+        Some(Route::Track { .. } | Route::Task { .. }) => Some(Route::Course),
+        other => other,
+    };
+    let link = |(route, label): (Route, &str)| {
+        let current = (section.as_ref() == Some(&route)).then_some("true");
+        html! { <a href={format!("#{}", route.to_path())} aria-current={current}>{ label }</a> }
+    };
+    let sections =
+        [(Route::Course, common::COURSE), (Route::Demos, demos::TITLE), (Route::Sandbox, sandbox::TITLE)];
+    html! { <nav class="bar-links" aria-label={common::SECTIONS}>{ for sections.map(link) }</nav> }
 }
 
 /// Opens the help on `?`, but only while the run view has the focus. A global single-key shortcut would

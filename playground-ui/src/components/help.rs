@@ -12,15 +12,19 @@ pub struct HelpProps {
 
 #[component]
 pub fn Help(props: &HelpProps) -> Html {
-    let shortcut = |(keys, description): &(&'static str, &'static str)| {
-        html! { <div key={*keys}><dt><kbd>{ *keys }</kbd></dt><dd>{ *description }</dd></div> }
-    };
     html! {
         <Dialog title={help::TITLE} open={props.open} on_close={props.on_close.clone()} test_id="help">
             <h3>{ help::HOW_IT_WORKS }</h3>
             <ol class="help-steps">{ for help::STEPS.iter().map(|step| html! { <li key={*step}>{ *step }</li> }) }</ol>
             <h3>{ help::SHORTCUTS }</h3>
-            <dl class="shortcuts">{ for help::KEYS.iter().map(shortcut) }</dl>
+            { shortcut_list(&help::KEYS) }
         </Dialog>
     }
+}
+
+pub fn shortcut_list(shortcuts: &[(&str, &str)]) -> Html {
+    let shortcut = |(keys, description): &(&str, &str)| {
+        html! { <div><dt><kbd>{ *keys }</kbd></dt><dd>{ *description }</dd></div> }
+    };
+    html! { <dl class="shortcuts">{ for shortcuts.iter().map(shortcut) }</dl> }
 }

@@ -1,5 +1,6 @@
 //! A banner that says what happened and what the user can do.
 
+use crate::strings::common;
 use yew::prelude::*;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,5 +34,14 @@ pub fn Notice(props: &NoticeProps) -> Html {
             <p class="notice-title">{ props.title.clone() }</p>
             { props.children.clone() }
         </div>
+    }
+}
+
+pub fn load_failure(title: &'static str, reason: &str, retry: &Callback<()>) -> Html {
+    html! {
+        <Notice level={NoticeLevel::Error} {title} test_id="load-failed">
+            <p>{ reason }</p>
+            <button type="button" class="button" onclick={retry.reform(|_| ())}>{ common::RETRY }</button>
+        </Notice>
     }
 }

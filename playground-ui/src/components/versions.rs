@@ -5,34 +5,33 @@ use super::code::CodeBlock;
 use super::copy::CopyButton;
 use super::dialog::Dialog;
 use crate::editor::EditorHandle;
-use crate::hooks::{use_autosave, use_import_count};
-use crate::state::TaskAction;
+use crate::hooks::{ProgramSlot, use_autosave, use_import_count};
 use crate::store::{Draft, DraftVersions};
 use crate::strings::saving::versions as texts;
 use std::rc::Rc;
-use tracks::Task;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
 pub struct SavedVersionsProps {
-    pub task: Rc<Task>,
+    pub slot: Rc<ProgramSlot>,
     pub program: AttrValue,
     pub editor: EditorHandle,
-    pub on_action: Callback<TaskAction>,
+    /// Receives the version that has replaced the text of the editor.
+    pub on_switch: Callback<String>,
+    pub on_saved: Callback<bool>,
 }
 
 #[component]
 pub fn SavedVersions(props: &SavedVersionsProps) -> Html {
-    let (others, on_delete) =
-        use_autosave(&props.task, &props.program, props.on_action.reform(TaskAction::Saved));
+    let (others, on_delete) = use_autosave(&props.slot, &props.program, props.on_saved.clone());
     let imports = use_import_count();
     let props = props.clone();
     {
         let props = props.clone();
         use_effect_with(imports, move |_| {
             // An imported program replaces the untouched starter code right away.
-            let imported = Draft::load(&props.task.id).filter(|draft| draft.text != props.task.starter);
-            if let Some(draft) = imported.filter(|_| props.program == props.task.starter) {
+            let imported = Draft::load(&props.slot.id).filter(|draft| draft.text != props.slot.starter);
+            if let Some(draft) = imported.filter(|_| props.program == props.slot.starter) {
                 switch_to(&props, draft.text);
             }
         });
@@ -45,13 +44,12 @@ pub fn SavedVersions(props: &SavedVersionsProps) -> Html {
 }
 
 fn switch_to(props: &SavedVersionsProps, text: String) {
-    if props.program != props.task.starter {
-        DraftVersions::update(&props.task.id, |versions| versions.keep(&props.program));
+    if props.program != props.slot.starter {
+        DraftVersions::update(&props.slot.id, |versions| versions.keep(&props.program));
     }
     props.editor.replace(&text);
     // An editor that is still loading reports no change.
-    props.on_action.emit(TaskAction::Edited(text));
-    props.on_action.emit(TaskAction::ShowFile(None));
+    props.on_switch.emit(text);
 }
 
 #[derive(Properties, PartialEq)]

@@ -21,7 +21,7 @@ pub fn shorten(text: &str, chars_max: usize) -> String {
 
 pub fn flight_label(trace: &Trace, flight: &Flight) -> String {
     match kind_of(trace, flight.content) {
-        Some(EventKind::Send { payload, .. }) => shorten(&with_body(payload, message_type), 20),
+        Some(EventKind::Send { payload, .. }) => shorten(&with_body(payload, message_type), 24),
         Some(EventKind::Stream { detail: StreamEvent::Arrive { data, .. }, .. }) => texts::bytes(data.len()),
         Some(EventKind::Stream { detail: StreamEvent::Connect { .. }, .. }) => texts::CONNECT.to_owned(),
         _ => texts::CLOSE.to_owned(),

@@ -1,6 +1,7 @@
 //! Describes events for the table, the details pane and screen readers. The main sentence comes from
 //! `trace::describe`, which the command-line tool also uses.
 
+pub mod actions;
 mod bytes;
 mod category;
 pub mod cluster;

@@ -1,10 +1,22 @@
-//! Saves the program of an open task, without overwriting what other tabs have saved.
+//! Saves the program of an open editor, without overwriting what other tabs have saved.
 
 use super::use_storage_revision;
 use crate::store::DraftVersions;
 use std::rc::Rc;
-use tracks::Task;
 use yew::prelude::*;
+
+/// The place in the storage for the program of a task or a demo.
+#[derive(PartialEq, Eq)]
+pub struct ProgramSlot {
+    pub id: String,
+    pub starter: String,
+}
+
+impl ProgramSlot {
+    pub fn new(id: &str, starter: &str) -> Rc<Self> {
+        Rc::new(Self { id: id.to_owned(), starter: starter.to_owned() })
+    }
+}
 
 struct Autosave {
     /// The editor's text at the last save.
@@ -33,7 +45,7 @@ impl Autosave {
 /// the other versions, and a callback that deletes one of them.
 #[hook]
 pub fn use_autosave(
-    task: &Rc<Task>,
+    slot: &Rc<ProgramSlot>,
     program: &AttrValue,
     on_saved: Callback<bool>,
 ) -> (Vec<String>, Callback<String>) {
@@ -41,27 +53,27 @@ pub fn use_autosave(
     let others = use_state_eq(Vec::new);
     let revision = use_storage_revision();
     let publish = {
-        let (task, program, others) = (Rc::clone(task), program.clone(), others.setter());
+        let (slot, program, others) = (Rc::clone(slot), program.clone(), others.setter());
         move || {
-            let versions = DraftVersions::load(&task.id);
+            let versions = DraftVersions::load(&slot.id);
             others.set(versions.iter().filter(|text| program != **text).cloned().collect());
-            on_saved.emit(DraftVersions::is_saved(&task.id));
+            on_saved.emit(DraftVersions::is_saved(&slot.id));
         }
     };
     let delete = {
-        let (task, program, publish) = (Rc::clone(task), program.clone(), publish.clone());
+        let (slot, program, publish) = (Rc::clone(slot), program.clone(), publish.clone());
         Callback::from(move |text: String| {
-            DraftVersions::update(&task.id, |versions| {
+            DraftVersions::update(&slot.id, |versions| {
                 versions.select(&program);
                 versions.delete(&text);
             });
             publish();
         })
     };
-    let task = Rc::clone(task);
+    let slot = Rc::clone(slot);
     use_effect_with((program.clone(), revision), move |(program, _)| {
-        DraftVersions::update(&task.id, |versions| {
-            autosave.borrow_mut().reconcile(program, &task.starter, versions)
+        DraftVersions::update(&slot.id, |versions| {
+            autosave.borrow_mut().reconcile(program, &slot.starter, versions)
         });
         publish();
     });

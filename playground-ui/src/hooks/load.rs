@@ -1,9 +1,10 @@
 //! Hooks that load course content. Each returns the loading state and a callback that retries.
 
-use crate::content::ContentError;
+use crate::content::{self, ContentError};
 use crate::services::AppServices;
 use std::future::Future;
 use std::rc::Rc;
+use tracks::demo::{Demo, DemoCard};
 use tracks::{Course, Track};
 use yew::prelude::*;
 
@@ -13,6 +14,12 @@ pub enum FetchState<T> {
     Ready(Rc<T>),
     NotFound,
     Failed(String),
+}
+
+impl<T> FetchState<T> {
+    pub fn ready(&self) -> Option<Rc<T>> {
+        if let Self::Ready(content) = self { Some(Rc::clone(content)) } else { None }
+    }
 }
 
 impl<T> Clone for FetchState<T> {
@@ -79,4 +86,14 @@ pub fn use_track(slug: &str) -> (FetchState<Track>, Callback<()>) {
         let content = content.clone();
         async move { content.track(&slug).await }
     })
+}
+
+#[hook]
+pub fn use_demo(slug: &str) -> (FetchState<Demo>, Callback<()>) {
+    use_load(slug.to_owned(), content::demo)
+}
+
+#[hook]
+pub fn use_demo_list() -> (FetchState<Vec<DemoCard>>, Callback<()>) {
+    use_load(String::new(), |_| content::demo_list())
 }

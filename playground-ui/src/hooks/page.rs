@@ -2,13 +2,33 @@
 //! key start at the new heading.
 
 use crate::strings;
+use std::cell::RefCell;
 use wasm_bindgen::JsCast as _;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 pub const HEADING_ID: &str = "page-title";
 
-/// Sets the document title and focuses the heading whenever `title` changes.
+thread_local! {
+    /// The route with which the page was loaded, until the user leaves it.
+    static FIRST_ROUTE: RefCell<Option<String>> = RefCell::new(current_route());
+}
+
+fn current_route() -> Option<String> {
+    web_sys::window()?.location().hash().ok()
+}
+
+fn has_navigated() -> bool {
+    FIRST_ROUTE.with_borrow_mut(|first| {
+        if *first != current_route() {
+            *first = None;
+        }
+        first.is_none()
+    })
+}
+
+/// Sets the document title and focuses the heading whenever `title` changes. The first page leaves the focus
+/// alone, because taking it would scroll an article that shows the page in a frame.
 #[hook]
 pub fn use_page(title: &str) {
     use_effect_with(title.to_owned(), |title| {
@@ -16,7 +36,9 @@ pub fn use_page(title: &str) {
         document.set_title(&format!("{title}, {}", strings::NAME));
         let heading =
             document.get_element_by_id(HEADING_ID).and_then(|heading| heading.dyn_into::<HtmlElement>().ok());
-        if let Some(heading) = heading {
+        if has_navigated()
+            && let Some(heading) = heading
+        {
             // If this fails, the page still works as it does after a reload.
             let _ = heading.focus();
         }

@@ -1,14 +1,22 @@
-//! The home page, which lists all tasks with the learner's progress.
+//! The home page, which begins with a live demo, and the list of all tasks with the learner's progress.
 
-use crate::components::{Header, Icon, IconKind, Notice, NoticeLevel};
-use crate::hooks::{FetchState, HEADING_ID, use_course, use_page, use_storage_revision};
+use super::demo::{loading, session_heading};
+use crate::components::{Header, Icon, IconKind, Notice, NoticeLevel, SessionView, load_failure};
+use crate::hooks::{
+    FetchState, HEADING_ID, use_course, use_demo, use_new_session, use_page, use_storage_revision,
+};
 use crate::route::Route;
+use crate::session::SessionOptions;
 use crate::store::{self, TaskProgress};
+use crate::strings::session::demos;
 use crate::strings::{self, common, home as texts};
 use std::rc::Rc;
 use tracks::{Category, Course, TaskCard, TrackCard};
 use yew::prelude::*;
 use yew_router::prelude::Link;
+
+/// `www/start.js` preloads this demo.
+const FRONT_DEMO: &str = "raft-election";
 
 #[component]
 pub fn Home() -> Html {
@@ -18,14 +26,15 @@ pub fn Home() -> Html {
     html! {
         <>
             <Header key="header" />
-            <main key="main" class="home" id="content">
-                <section key="hero" class="hero">
-                    <h1 id={HEADING_ID} tabindex="-1">{ texts::TITLE }</h1>
-                    <p class="lead">{ texts::LEAD }</p>
-                    if let FetchState::Ready(course) = &course {
-                        <NextStep course={Rc::clone(course)} />
-                    }
-                </section>
+            <main key="main" class="home is-wide" id="content">
+                <div key="front" class="front">
+                    <div class="hero">
+                        <h1 id={HEADING_ID} tabindex="-1">{ texts::TITLE }</h1>
+                        <p class="lead">{ texts::LEAD }</p>
+                        <div class="hero-course">if let Some(course) = course.ready() { <NextStep {course} /> }</div>
+                    </div>
+                    <FrontDemo />
+                </div>
                 if !*has_storage {
                     <Notice key="storage" level={NoticeLevel::Warning} title={common::STORAGE_BLOCKED}
                         test_id="storage-blocked" />
@@ -36,17 +45,47 @@ pub fn Home() -> Html {
     }
 }
 
+#[component]
+fn FrontDemo() -> Html {
+    let (demo, retry) = use_demo(FRONT_DEMO);
+    let content = match (use_new_session(demo.ready(), SessionOptions::default()), demo) {
+        (Some(session), _) => {
+            html! { <SessionView {session} route={Route::demo(FRONT_DEMO)} has_start_button=true /> }
+        }
+        (_, FetchState::Failed(reason)) => load_failure(demos::FAILED, &reason, &retry),
+        (_, FetchState::NotFound) => return Html::default(),
+        _ => loading(),
+    };
+    html! {
+        <div>
+            <div class="front-demo">{ content }</div>
+            <p class="front-links">
+                <span>{ texts::DEMO }{ " " }<Link<Route> to={Route::demo(FRONT_DEMO)}>{ demos::TOUR }</Link<Route>></span>
+                <Link<Route> to={Route::Demos}>{ demos::ALL }</Link<Route>>
+            </p>
+        </div>
+    }
+}
+
+#[component]
+pub fn CoursePage() -> Html {
+    let (course, retry) = use_course();
+    use_page(common::COURSE);
+    html! {
+        <>
+            <Header />
+            <main class="home is-wide" id="content">
+                <div class="page-head">{ session_heading(common::COURSE) }<p class="lead">{ texts::LEAD }</p></div>
+                { course_list(&course, &retry) }
+            </main>
+        </>
+    }
+}
+
 fn course_list(course: &FetchState<Course>, retry: &Callback<()>) -> Html {
     match course {
         FetchState::Loading => html! { <p key="loading" class="quiet" role="status">{ texts::LOADING }</p> },
-        FetchState::Failed(reason) => html! {
-            <Notice key="failed" level={NoticeLevel::Error} title={texts::FAILED} test_id="load-failed">
-                <p>{ reason.clone() }</p>
-                <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>
-                    { common::RETRY }
-                </button>
-            </Notice>
-        },
+        FetchState::Failed(reason) => load_failure(texts::FAILED, reason, retry),
         FetchState::NotFound => empty_course(),
         FetchState::Ready(course) if course.tracks.is_empty() => empty_course(),
         FetchState::Ready(course) => html! { <Categories key="list" course={Rc::clone(course)} /> },
@@ -74,18 +113,21 @@ fn NextStep(props: &CourseProps) -> Html {
         props.course.tracks.iter().flat_map(|track| track.tasks.iter().map(move |task| (track, task)));
     let tasks: Vec<_> = tasks.map(|(track, task)| (track, task, progress_of(track, task))).collect();
     let has_started = tasks.iter().any(|(_, _, progress)| progress.tried);
-    match tasks.iter().find(|(_, _, progress)| !progress.is_solved()) {
-        None => html! { <p class="lead">{ texts::ALL_DONE }</p> },
-        Some((track, task, _)) => html! {
+    let Some((track, task, _)) = tasks.iter().find(|(_, _, progress)| !progress.is_solved()) else {
+        return html! { <p class="lead">{ texts::ALL_DONE }</p> };
+    };
+    let label =
+        if has_started { format!("{}: {}", texts::CONTINUE, task.title) } else { texts::START.to_owned() };
+    html! {
+        <>
             <p class="next-step">
                 <Link<Route> to={Route::task(&track.slug, &task.slug)} classes="button is-primary is-big">
-                    <Icon icon={IconKind::Play} />
-                    <span data-test="start">
-                        { if has_started { texts::CONTINUE } else { texts::START } }{ ": " }{ task.title.clone() }
-                    </span>
+                    <span data-test="start">{ label }</span>
                 </Link<Route>>
+                <Link<Route> to={Route::Sandbox} classes="button is-big">{ texts::SANDBOX }</Link<Route>>
             </p>
-        },
+            <p class="quiet">{ texts::size(props.course.tracks.len(), tasks.len()) }</p>
+        </>
     }
 }
 

@@ -1,8 +1,7 @@
 //! The part of the player for live sessions, whose trace grows by slices and is cut back by actions.
-#![allow(dead_code, reason = "no page plays a live session yet")]
 
-use super::Player;
 use super::playback::Playback;
+use super::{KeyMoment, Player};
 use picture::RunCursor;
 use trace::{Event, ProcessInfo, Time};
 
@@ -42,8 +41,30 @@ impl Player {
         self.change_run(|playback| (playback.limit, playback.is_final) = (limit, is_final));
     }
 
-    /// Makes the clock pause once, after the events of this time.
-    pub fn stop_at(&self, at: Option<Time>) {
-        self.change(|playback| playback.stop_at = at);
+    /// Makes the slider reach at least this far, so that it keeps its scale while a part is simulated again.
+    pub fn set_span(&self, span: Time) {
+        self.change_run(|playback| playback.span = span);
+    }
+
+    pub fn add_moments(&self, moments: Vec<KeyMoment>) {
+        self.change_run(|playback| playback.added_moments.extend(moments));
+    }
+
+    /// With `points_out`, a paused view describes the last event before the cursor.
+    pub fn seek_cursor(&self, cursor: RunCursor, points_out: bool) {
+        self.change(|playback| {
+            playback.seek(cursor);
+            playback.stepped_to = points_out.then_some(cursor);
+        });
+    }
+
+    /// Makes the clock pause once, at this place.
+    pub fn stop_at(&self, cursor: Option<RunCursor>) {
+        self.change(|playback| playback.stop_at = cursor);
+    }
+
+    /// Makes the subscribers read their values again.
+    pub fn refresh(&self) {
+        self.change(|_| ());
     }
 }

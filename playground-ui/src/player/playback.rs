@@ -23,7 +23,9 @@ pub struct Playback {
     pub(super) is_final: bool,
     pub(super) live_trace: Trace,
     pub(super) added_moments: Vec<KeyMoment>,
-    pub(super) stop_at: Option<Time>,
+    pub(super) stop_at: Option<RunCursor>,
+    pub(super) span: Time,
+    pub(super) stepped_to: Option<RunCursor>,
     report: Option<SharedReport>,
     /// The end of the lead-up that is playing.
     target: Option<RunCursor>,
@@ -41,6 +43,15 @@ impl Playback {
 
     pub fn trace(&self) -> &Trace {
         self.report.as_ref().map_or(&self.live_trace, |report| &report.trace)
+    }
+
+    pub fn slider_end(&self) -> Time {
+        if self.is_final { self.limit } else { self.limit.max(self.span) }
+    }
+
+    /// Returns whether the viewer is looking at one event. A live session also pauses for guided steps and menus.
+    pub fn is_on_event(&self) -> bool {
+        !self.is_playing && (self.report.is_some() || self.stepped_to == Some(self.playhead.cursor))
     }
 
     pub fn is_indexed(&self) -> bool {
@@ -77,6 +88,7 @@ impl Playback {
 
     pub(super) fn seek_or_edge(&mut self, cursor: Option<RunCursor>, forward: bool) {
         self.seek(cursor.unwrap_or(if forward { self.end() } else { RunCursor::default() }));
+        self.stepped_to = Some(self.playhead.cursor);
     }
 
     /// Returns whether the clock has reached a place where it stops.
@@ -106,7 +118,7 @@ impl Playback {
         self.playhead = playhead;
         let has_stopped = stop.is_some_and(|stop| playhead.cursor >= stop);
         if has_stopped {
-            (self.target, self.stop_at) = (None, self.stop_at.filter(|at| *at > playhead.cursor.at));
+            (self.target, self.stop_at) = (None, self.stop_at.filter(|stop| *stop > playhead.cursor));
         }
         has_stopped || self.has_ended()
     }
@@ -115,8 +127,7 @@ impl Playback {
         let moment = self.stops_at_moments.then(|| self.neighbouring_moment(true)).flatten();
         let failures = self.added_moments.iter().filter(|moment| moment.tone == MomentTone::Failure);
         let failures = failures.map(|moment| moment.cursor).filter(|cursor| *cursor > self.playhead.cursor);
-        let requested = self.stop_at.map(|at| RunCursor::at_time(self.trace(), at));
-        self.target.or_else(|| failures.chain(moment).chain(requested).min())
+        self.target.or_else(|| failures.chain(moment).chain(self.stop_at).min())
     }
 
     fn index_more(&mut self) {

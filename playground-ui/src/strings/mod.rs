@@ -4,6 +4,7 @@
 pub mod cluster;
 pub mod events;
 pub mod saving;
+pub mod session;
 pub mod task;
 
 pub const NAME: &str = "Netsplit";
@@ -11,6 +12,8 @@ pub const TAGLINE: &str = "Learn distributed systems by building them";
 
 /// The header, and texts that several pages share.
 pub mod common {
+    pub const SECTIONS: &str = "Sections";
+    pub const COURSE: &str = "Course";
     pub const THEME: &str = "Colour theme";
     pub const THEME_AUTO: &str = "Use the colours of your system";
     pub const THEME_LIGHT: &str = "Light colours";
@@ -25,11 +28,12 @@ pub mod common {
 }
 
 pub mod home {
-    pub const TITLE: &str = "Build it, break it, watch it";
+    pub const TITLE: &str = "Build it, break\u{a0}it, watch\u{a0}it";
     pub const LEAD: &str = "Learn distributed systems by building them. You write a few functions in Python, \
-        and a cluster runs them in this page while the network fails. There is nothing to install, you need \
-        no account, and your code stays in your browser.";
-    pub const START: &str = "Start";
+        and a cluster runs them in this page while the network fails.";
+    pub const START: &str = "Start the course";
+    pub const SANDBOX: &str = "Open the sandbox";
+    pub const DEMO: &str = "Five nodes run Raft.";
     pub const CONTINUE: &str = "Continue";
     pub const ALL_DONE: &str = "You have solved all tasks. You can open any of them again.";
     pub const LOADING: &str = "Loading the tasks…";
@@ -37,6 +41,15 @@ pub mod home {
     pub const EMPTY: &str = "This copy of Netsplit contains no tasks.";
     pub const STARTED: &str = "started";
     pub const NOT_STARTED: &str = "not started";
+
+    pub fn size(tracks: usize, tasks: usize) -> String {
+        let plural = |count| if count == 1 { "" } else { "s" };
+        format!(
+            "{tasks} task{} in {tracks} track{}. No account, nothing to install, and your code stays in your browser.",
+            plural(tasks),
+            plural(tracks)
+        )
+    }
 
     pub fn progress(solved: usize, total: usize) -> String {
         format!("{solved} of {total} solved")

@@ -99,6 +99,7 @@ pub struct SupervisorCore {
     code: CodeStatus,
     active: Option<WorkerSlot>,
     spare: Option<WorkerSlot>,
+    needs_spare: bool,
     last_generation: u32,
     startup_failures: u32,
     queue: VecDeque<JobId>,
@@ -109,7 +110,11 @@ pub struct SupervisorCore {
 impl SupervisorCore {
     /// Workers with a different build ID are rejected.
     pub fn new(build: String) -> Self {
-        Self { build, ..Self::default() }
+        Self { build, needs_spare: true, ..Self::default() }
+    }
+
+    pub fn without_spare(self) -> Self {
+        Self { needs_spare: false, ..self }
     }
 
     /// Timeouts need checking only while a job is running.
@@ -163,7 +168,7 @@ impl SupervisorCore {
             self.running = Some(RunningJob { job, last_activity_ms: now_ms, reported_slow: false });
             self.effects.push(SupervisorEffect::Post(generation, job));
         }
-        if self.spare.is_none() {
+        if self.needs_spare && self.spare.is_none() {
             self.spare = Some(self.spawn());
         }
     }

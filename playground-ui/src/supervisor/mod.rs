@@ -24,6 +24,7 @@ const TICK_MS: u32 = 250;
 /// Clones share the same workers and job queue.
 #[derive(Clone)]
 pub struct Supervisor {
+    binary: &'static str,
     state: Rc<RefCell<SupervisorState>>,
 }
 
@@ -49,9 +50,18 @@ impl PartialEq for Supervisor {
 }
 
 impl Supervisor {
-    pub fn new() -> Self {
+    pub fn with_python() -> Self {
+        Self::new("netsplit-worker", SupervisorCore::new(fetch::build_id()))
+    }
+
+    /// The small worker runs no learner's code and starts quickly, so it needs no spare.
+    pub fn without_python() -> Self {
+        Self::new("netsplit-live-worker", SupervisorCore::new(fetch::build_id()).without_spare())
+    }
+
+    fn new(binary: &'static str, core: SupervisorCore) -> Self {
         let state = SupervisorState {
-            core: SupervisorCore::new(fetch::build_id()),
+            core,
             code: None,
             workers: BTreeMap::new(),
             jobs: BTreeMap::new(),
@@ -59,7 +69,7 @@ impl Supervisor {
             is_loading: false,
             ticker: None,
         };
-        Self { state: Rc::new(RefCell::new(state)) }
+        Self { binary, state: Rc::new(RefCell::new(state)) }
     }
 
     /// Starts loading the worker's code in the background, or retries after a failure.
@@ -74,7 +84,7 @@ impl Supervisor {
         drop(state);
         let this = self.clone();
         wasm_bindgen_futures::spawn_local(async move {
-            let loaded = WorkerCode::load("netsplit-worker").await;
+            let loaded = WorkerCode::load(this.binary).await;
             this.state.borrow_mut().is_loading = false;
             match loaded {
                 Ok(code) => {

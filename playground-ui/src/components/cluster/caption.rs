@@ -30,7 +30,7 @@ pub fn ClusterCaption(props: &PlayerProps) -> Html {
 /// Returns the place that the caption is about. Events pass too quickly to read while the clock runs.
 fn subject(player: &Player) -> Option<RunCursor> {
     let (playback, now) = (player.playback(), player.cursor());
-    if !playback.is_playing {
+    if playback.is_on_event() {
         return Some(now);
     }
     let latest = playback.moment_marks().map(|(cursor, _)| cursor).filter(|cursor| *cursor <= now).max();

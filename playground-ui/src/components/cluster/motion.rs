@@ -22,7 +22,7 @@ pub fn MotionLayer(props: &StageLayerProps) -> Html {
     });
     let label = |(at, text): (StagePoint, String)| html! { <text x={px(at.x)} y={px(at.y)}>{ text }</text> };
     let is_marked = |MessageDot { flight, is_current, .. }: &&MessageDot| {
-        (*is_current && !playback.is_playing)
+        (*is_current && playback.is_on_event())
             || content
                 .marked
                 .iter()

@@ -101,6 +101,8 @@ fn rows(props: &ProcessGlyphProps) -> Vec<Html> {
     if let Some(call) = &props.call {
         let class = call.succeeded.map_or("glyph-waiting", |ok| if ok { "glyph-ok" } else { "glyph-status" });
         rows.extend([text("glyph-request", &call.request), text(class, &call.response)]);
+    } else if *kind == ProcessKind::Client && rows.is_empty() {
+        rows.push(text("glyph-role", texts::CLIENT));
     }
     rows.extend(look.log.as_deref().map(log_strip));
     let badges = if *kind == ProcessKind::Node { look.split_badges().1 } else { &look.badges };

@@ -14,6 +14,8 @@ use picture::{
     ClusterLayout, ClusterState, ClusterTarget, MessageDot, ProcessPicture, StageSize, message_dots,
 };
 use std::rc::Rc;
+use wasm_bindgen::JsCast as _;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// Nodes take this long to move to the sides of a partition and back.
@@ -35,6 +37,13 @@ impl StageContent {
         self.player.read(|trace, index| {
             message_dots(trace, index, &self.layout, self.player.playback().playhead, self.is_still)
         })
+    }
+
+    /// Returns the middle of the nodes, in CSS pixels.
+    fn centre(&self) -> (f64, f64) {
+        let weight = self.size.scale / self.state.nodes().count().max(1) as f64;
+        let centres = self.state.nodes().map(|node| self.layout.seat(node.id).centre);
+        centres.fold((0.0, 0.0), |(x, y), centre| (x + centre.x * weight, y + centre.y * weight))
     }
 
     pub fn view_box(&self) -> String {
@@ -64,6 +73,7 @@ pub fn ClusterStage(props: &ClusterViewProps) -> Html {
     let layout = use_glide(layout, is_still);
     let (state, marked) = (Rc::new(state), props.marked.clone());
     let content = StageContent { player: player.clone(), state, layout, size, marked, is_still };
+    use_effect_with((node.clone(), content.centre()), |(node, centre)| _ = publish_centre(node, *centre));
     let gestures = use_gestures(&node, &content, props);
     let class = classes!(
         "stage",
@@ -81,6 +91,13 @@ pub fn ClusterStage(props: &ClusterViewProps) -> Html {
             }
         </div>
     }
+}
+
+/// Lets the styles of an overlay find the middle of the nodes.
+fn publish_centre(stage: &NodeRef, (x, y): (f64, f64)) -> Option<()> {
+    let frame: HtmlElement = stage.get()?.parent_element()?.unchecked_into();
+    frame.style().set_property("--nodes-x", &format!("{}px", x as i32)).ok()?;
+    frame.style().set_property("--nodes-y", &format!("{}px", y as i32)).ok()
 }
 
 #[component]

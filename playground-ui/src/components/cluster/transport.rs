@@ -41,7 +41,7 @@ pub fn TransportBar(props: &PlayerProps) -> Html {
 }
 
 fn slider_position(player: &Player, at: Time) -> u64 {
-    at.0.saturating_mul(SLIDER_STEPS) / player.playback().limit.0.max(1)
+    at.0.saturating_mul(SLIDER_STEPS) / player.playback().slider_end().0.max(1)
 }
 
 fn percent(position: u64) -> String {
@@ -57,7 +57,7 @@ fn Scrubber(props: &PlayerProps) -> Html {
     });
     let on_input = player.callback(|player, event: InputEvent| {
         let position = event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64;
-        let limit = player.playback().limit;
+        let limit = player.playback().slider_end();
         player.seek(Time(limit.0.saturating_mul(position) / SLIDER_STEPS));
         if player.is_playing() {
             player.pause();

@@ -1,0 +1,189 @@
+//! The editor beside a session. Its program replaces the module on one node or on all, and the same actions are
+//! replayed. The program is saved like that of a task, so a program from a link never replaces it.
+
+use super::SessionProps;
+use super::controls::{SessionControls, ViewerIntent, find, focus};
+use crate::components::diagnostics::Diagnostics;
+use crate::components::editor::Editor;
+use crate::components::form::{labelled, select_option};
+use crate::components::icon::{Icon, IconKind};
+use crate::components::notice::{Notice, NoticeLevel};
+use crate::components::versions::SavedVersions;
+use crate::describe::actions::action_phrase;
+use crate::describe::cluster::{process_name, shorten};
+use crate::editor::{EditorEvent, EditorHandle, EditorMark};
+use crate::hooks::{ProgramSlot, Theme, use_session};
+use crate::services::AppServices;
+use crate::session::{LiveSession, SessionCommand};
+use crate::store::Draft;
+use crate::strings::session::code as texts;
+use crate::strings::task::editor as editor_texts;
+use std::rc::Rc;
+use trace::EventKind;
+use trace::live::{LiveRun, LiveSetup};
+use tracks::demo::DEMOS_FOLDER;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+const PRINTED_LINES_MAX: usize = 5;
+/// The search for printed lines goes back this far, because it runs after every event.
+const SEARCHED_EVENTS_MAX: usize = 5_000;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct CodePanelState {
+    /// The program is for the node with this name, or else for all nodes that can run it.
+    pub node: Option<String>,
+    pub is_open: bool,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct CodePanelProps {
+    pub controls: Rc<SessionControls>,
+    pub editor: CodePanelState,
+}
+
+#[component]
+pub fn CodePanel(props: &CodePanelProps) -> Html {
+    let (controls, session) = (&props.controls, &props.controls.session);
+    use_session(session, false);
+    use_opening(props);
+    let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
+    let editor = (*use_memo((), |()| EditorHandle::default())).clone();
+    let slot = ProgramSlot::new(&format!("{DEMOS_FOLDER}/{}", session.demo.card.slug), &session.demo.starter);
+    let (program, is_saved) = (use_state(|| first_text(session, &slot)), use_state_eq(|| true));
+    let (state, replay) = (session.state(), replay_intent(props, &program));
+    let on_event = on_editor_event(controls, program.setter(), replay.clone());
+    // After an edit, the line numbers of the last run may be wrong.
+    let diagnostics =
+        state.run.diagnostics.iter().filter(|_| state.setup().program.as_deref() == Some(&program));
+    let (marks, set_saved) = (diagnostics.filter_map(EditorMark::from_diagnostic), is_saved.setter());
+    html! {
+        <section class="session-code" aria-label={editor_texts::TITLE} hidden={!props.editor.is_open}>
+            { head(props, &editor) }
+            <Editor text={&*program} label={editor_texts::LABEL} {dark} marks={marks.collect::<Vec<_>>()}
+                editor={editor.clone()} on_event={&on_event} />
+            <div class="session-findings">
+                <Diagnostics list={state.run.diagnostics.clone()} editor={editor.clone()} />
+                { skipped_actions(&state.run) }
+                <PrintedLines {session} />
+            </div>
+            <SavedVersions {slot} program={&*program} {editor} on_switch={on_event.reform(EditorEvent::Edited)}
+                on_saved={move |is_saved| set_saved.set(is_saved)} />
+            <div class="session-code-bar">
+                { controls.button("is-primary", texts::RUN, Some(replay)) }
+                { controls.button("is-quiet", texts::BUILT_IN, built_in_intent(state.setup())) }
+            </div>
+            <p class={classes!("editor-status", (!*is_saved).then_some("is-unsaved"))} role="status">
+                { if *is_saved { editor_texts::SAVED } else { editor_texts::NOT_SAVED } }
+            </p>
+        </section>
+    }
+}
+
+/// Python loads while the viewer reads the code. Taking the focus also scrolls the panel into view.
+#[hook]
+fn use_opening(props: &CodePanelProps) {
+    let (services, root) = (use_context::<AppServices>(), props.controls.root.clone());
+    use_effect_with(props.editor.clone(), move |_| {
+        services.iter().for_each(|services| services.supervisor.preload());
+        focus(find(&root, ".session-code select"));
+    });
+}
+
+fn first_text(session: &LiveSession, slot: &ProgramSlot) -> AttrValue {
+    let running = session.state().setup().program.clone();
+    running.or_else(|| Some(Draft::load(&slot.id)?.text)).unwrap_or_else(|| slot.starter.clone()).into()
+}
+
+fn on_editor_event(
+    controls: &Rc<SessionControls>,
+    program: UseStateSetter<AttrValue>,
+    replay: ViewerIntent,
+) -> Callback<EditorEvent> {
+    let controls = Rc::clone(controls);
+    Callback::from(move |event| match event {
+        EditorEvent::Edited(text) => program.set(text.into()),
+        EditorEvent::Run => controls.follow(replay.clone()),
+        EditorEvent::GoTo | EditorEvent::EditFunction(_) => {}
+    })
+}
+
+/// Returns the names of the nodes that can run the program, and the chosen one if it is among them.
+fn candidates(props: &CodePanelProps) -> (Vec<String>, Option<&str>) {
+    let session = &props.controls.session;
+    let mut names = session.demo.editable.clone();
+    names.retain(|name| session.state().setup().nodes.iter().any(|node| node.name == *name));
+    let chosen = props.editor.node.as_ref().filter(|name| names.contains(name));
+    (names, chosen.map(String::as_str))
+}
+
+fn replay_intent(props: &CodePanelProps, program: &str) -> ViewerIntent {
+    let (names, chosen) = candidates(props);
+    let is_edited =
+        |name: &str| chosen.map_or(names.iter().any(|other| other == name), |chosen| chosen == name);
+    SessionCommand::Replay(Box::new(props.controls.session.state().setup().with_program(program, is_edited)))
+        .into()
+}
+
+fn built_in_intent(setup: &LiveSetup) -> Option<ViewerIntent> {
+    let replay = || SessionCommand::Replay(Box::new(LiveSetup { program: None, ..setup.clone() })).into();
+    setup.program.is_some().then(replay)
+}
+
+fn head(props: &CodePanelProps, editor: &EditorHandle) -> Html {
+    let (controls, (names, chosen)) = (&props.controls, candidates(props));
+    let covers_all = names.len() == controls.session.state().setup().nodes.len();
+    let all = if covers_all { texts::ALL_NODES.to_owned() } else { names.join(", ") };
+    let on_change = controls.callback(|controls, event: Event| {
+        controls.follow(ViewerIntent::Edit(Some(event.target_unchecked_into::<HtmlSelectElement>().value())));
+    });
+    let select = html! {
+        <select class="field" onchange={on_change} ~value={chosen.unwrap_or_default()}>
+            { select_option("", &all, chosen.is_none()) }
+            { for names.iter().map(|name| select_option(name, name, chosen == Some(name))) }
+        </select>
+    };
+    let (editor, demo) = (editor.clone(), Rc::clone(&controls.session.demo));
+    html! {
+        <div class="session-code-bar">
+            { labelled(texts::RUN_ON, select) }
+            <button type="button" class="button is-quiet is-small" title={editor_texts::RESET_TITLE}
+                onclick={move |_| editor.replace(&demo.starter)}>{ editor_texts::RESET }</button>
+            <button type="button" class="button is-quiet is-square" aria-label={texts::CLOSE} title={texts::CLOSE}
+                onclick={controls.on_click(Some(ViewerIntent::CloseEditor))}><Icon icon={IconKind::Close} /></button>
+        </div>
+    }
+}
+
+fn skipped_actions(run: &LiveRun) -> Html {
+    let sentences = run
+        .skipped()
+        .map(|skipped| texts::skipped(skipped.place.at.as_ms(), &action_phrase(&run.trace, &skipped.action)));
+    html! {
+        if run.skipped().next().is_some() {
+            <Notice level={NoticeLevel::Warning} title={texts::SKIPPED} test_id="skipped">
+                { sentences.collect::<Vec<_>>().join(" ") }
+            </Notice>
+        }
+    }
+}
+
+/// Shows what the nodes have printed last before the cursor.
+#[component]
+fn PrintedLines(SessionProps { session }: &SessionProps) -> Html {
+    use_session(session, true);
+    let state = session.state();
+    let trace = &state.run.trace;
+    let recent = trace.events[..state.place().event_count(trace)].iter().rev().take(SEARCHED_EVENTS_MAX);
+    let lines = recent.filter_map(|event| {
+        let EventKind::Log { process, text } = &event.kind else { return None };
+        Some(format!(
+            "{} ms {}: {}\n",
+            event.at.as_ms(),
+            process_name(trace, *process),
+            shorten(text.trim_end(), 120)
+        ))
+    });
+    let text = lines.take(PRINTED_LINES_MAX).fold(String::new(), |later, line| line + &later);
+    html! { if !text.is_empty() { <pre data-test="printed">{ text }</pre> } }
+}

@@ -1,0 +1,226 @@
+//! The dialogs of a session: forms for the actions that need numbers or text, the keys, and the link.
+
+use super::controls::{SessionControls, ViewerIntent, find, focus};
+use crate::components::copy::CopyButton;
+use crate::components::dialog::Dialog;
+use crate::components::form::{FormValues, checkbox, labelled, number_field, select_field, select_option};
+use crate::components::help::shortcut_list;
+use crate::session::{LiveSession, SessionCommand, SessionState};
+use crate::strings::session::{forms as texts, menu};
+use std::ops::Range;
+use std::rc::Rc;
+use trace::live::LiveAction;
+use trace::{ProcessId, Value};
+use tracks::demo::DemoAction;
+use yew::prelude::*;
+
+const LATENCY_MS_MAX: i64 = 10_000;
+const SKEW_MS_MAX: i64 = 86_400_000;
+const DEFAULT_REQUEST: &str = r#"{"type": "write", "key": "x", "value": 1}"#;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum DialogKind {
+    Split,
+    /// The process is preselected as the sender or the receiver.
+    Request(ProcessId),
+    Network,
+    Clock(ProcessId),
+    Keys,
+    /// Shows a link that the page wasn't allowed to copy.
+    Link(String),
+}
+
+#[derive(Properties, PartialEq)]
+pub struct ActionDialogProps {
+    pub controls: Rc<SessionControls>,
+    pub kind: DialogKind,
+}
+
+#[component]
+pub fn ActionDialog(ActionDialogProps { controls, kind }: &ActionDialogProps) -> Html {
+    let (form, error) = (use_node_ref(), use_state(|| ""));
+    use_effect_with(form.clone(), |form| focus(find(form, "input")));
+    // This handles the click, which Enter also causes, because a sandboxed frame never fires `submit`.
+    let on_submit = {
+        let (controls, kind, form, error) = (Rc::clone(controls), kind.clone(), form.clone(), error.setter());
+        move |event: MouseEvent| {
+            event.prevent_default();
+            let actions =
+                FormValues::read(&form).and_then(|values| kind.actions(&controls.session.state(), &values));
+            match actions {
+                Some(Ok(actions)) => controls.follow(SessionCommand::Act(actions).into()),
+                Some(Err(message)) => error.set(message),
+                None => {}
+            }
+        }
+    };
+    let (title, submit) = kind.labels();
+    html! {
+        <Dialog title={title.trim_end_matches('…')} open=true test_id="action-dialog"
+            on_close={controls.callback(|controls, ()| controls.follow(ViewerIntent::Close))}>
+            <form ref={form} class="form">
+                { kind.content(&controls.session) }
+                if let Some(label) = submit {
+                    <div class="dialog-buttons">
+                        <p class="form-error" role="alert">{ *error }</p>
+                        <button class="button is-primary" onclick={on_submit}>{ label }</button>
+                    </div>
+                }
+            </form>
+        </Dialog>
+    }
+}
+
+/// Holds the actions of a form, or a sentence about its mistake.
+type FormResult = Result<Vec<LiveAction>, &'static str>;
+
+impl DialogKind {
+    /// Returns the title, and the label of the button that submits the form.
+    const fn labels(&self) -> (&'static str, Option<&'static str>) {
+        match self {
+            Self::Split => (menu::SPLIT, Some(texts::APPLY)),
+            Self::Request(_) => (menu::REQUEST, Some(texts::SEND)),
+            Self::Network => (menu::NETWORK, Some(texts::APPLY)),
+            Self::Clock(_) => (menu::CLOCK, Some(texts::APPLY)),
+            Self::Keys => (menu::KEYS, None),
+            Self::Link(_) => (menu::COPY_LINK, None),
+        }
+    }
+
+    fn content(&self, session: &LiveSession) -> Html {
+        let state = session.state();
+        let current = CurrentSettings::of(&state);
+        let note = |text: &str| html! { <p class="quiet">{ text }</p> };
+        match self {
+            Self::Split => {
+                let nodes = &state.setup().nodes;
+                let boxes = nodes
+                    .iter()
+                    .enumerate()
+                    .map(|(index, node)| checkbox(&node.name, index < nodes.len() / 2));
+                html! { <fieldset><legend>{ texts::SIDE }</legend>{ for boxes }</fieldset> }
+            }
+            Self::Request(process) => request_fields(session, *process, current.body),
+            Self::Network => {
+                let loss = number_field(texts::LOSS, current.loss.into(), 0..=100);
+                Html::from_iter([latency_fields(current.latency_ms), loss])
+            }
+            Self::Clock(process) => {
+                let skew = current.skews_ms.get(process.index()).copied().unwrap_or(0);
+                let field = number_field(texts::SKEW, skew.into(), -SKEW_MS_MAX..=SKEW_MS_MAX);
+                Html::from_iter([field, note(texts::SKEW_NOTE)])
+            }
+            Self::Keys => Html::from_iter([note(texts::KEYS_INTRO), shortcut_list(&texts::KEYS)]),
+            Self::Link(address) => html! {
+                <p class="session-link">
+                    <CopyButton text={address.clone()} label={menu::COPY_LINK} /><code>{ address }</code>
+                </p>
+            },
+        }
+    }
+
+    fn actions(&self, state: &SessionState, values: &FormValues) -> Option<FormResult> {
+        match *self {
+            Self::Split => Some(read_split(state, values)),
+            Self::Request(_) => read_request(values),
+            Self::Network => read_network(&CurrentSettings::of(state), values),
+            Self::Clock(process) => {
+                Some(Ok(vec![LiveAction::SetClockSkew { process, ms: values.number(texts::SKEW)? }]))
+            }
+            Self::Keys | Self::Link(_) => None,
+        }
+    }
+}
+
+fn read_split(state: &SessionState, values: &FormValues) -> FormResult {
+    let mut sides = vec![Vec::new(), Vec::new()];
+    for (id, node) in (0..).zip(&state.setup().nodes) {
+        sides[usize::from(values.text(&node.name).is_none())].push(ProcessId(id));
+    }
+    if sides.iter().any(Vec::is_empty) { Err(texts::EMPTY_SIDE) } else { Ok(vec![LiveAction::Split(sides)]) }
+}
+
+fn read_request(values: &FormValues) -> Option<FormResult> {
+    let (client, node) = (ProcessId(values.number(texts::FROM)?), ProcessId(values.number(texts::TO)?));
+    let body = values.text(texts::BODY).filter(|body| matches!(Value::from_json(body), Ok(Value::Map(_))));
+    Some(body.map(|body| vec![LiveAction::Request { client, node, body }]).ok_or(texts::BAD_BODY))
+}
+
+fn read_network(current: &CurrentSettings, values: &FormValues) -> Option<FormResult> {
+    let percent = values.number(texts::LOSS)?;
+    let (min_ms, max_ms) = (values.number(texts::LATENCY_MIN)?, values.number(texts::LATENCY_MAX)?);
+    let loss = (percent != current.loss).then_some(LiveAction::SetLoss { percent });
+    let latency =
+        ((min_ms, max_ms) != current.latency_ms).then_some(LiveAction::SetLatency { min_ms, max_ms });
+    Some(if min_ms > max_ms {
+        Err(texts::BAD_LATENCY)
+    } else {
+        Ok(loss.into_iter().chain(latency).collect())
+    })
+}
+
+pub fn latency_fields((min_ms, max_ms): (u32, u32)) -> Html {
+    Html::from_iter([
+        number_field(texts::LATENCY_MIN, min_ms.into(), 0..=LATENCY_MS_MAX),
+        number_field(texts::LATENCY_MAX, max_ms.into(), 0..=LATENCY_MS_MAX),
+    ])
+}
+
+fn request_fields(session: &LiveSession, chosen: ProcessId, last_body: Option<String>) -> Html {
+    let state = session.state();
+    let (setup, processes) = (state.setup(), state.setup().processes());
+    let select = |label, ids: Range<usize>| {
+        let chosen = if ids.contains(&chosen.index()) { chosen.index() } else { ids.start };
+        select_field(
+            label,
+            ids.map(|id| select_option(&id.to_string(), &processes[id].name, id == chosen)).collect(),
+        )
+    };
+    let example =
+        session.demo.buttons.iter().flat_map(|button| &button.actions).find_map(|action| match action {
+            DemoAction::Request { body, .. } => Some(body.replace("\"{n}\"", "1").replace("{n}", "1")),
+            _ => None,
+        });
+    let body = last_body.or(example).unwrap_or_else(|| DEFAULT_REQUEST.to_owned());
+    let input = html! {
+        <input class="field is-code" name={texts::BODY} maxlength="2000" spellcheck="false" autocapitalize="off"
+            ~defaultValue={body} />
+    };
+    let servers = setup.nodes.len() + setup.services.len();
+    let clients = servers..servers + usize::from(setup.clients);
+    Html::from_iter([
+        select(texts::FROM, clients),
+        select(texts::TO, 0..servers),
+        labelled(texts::BODY, input),
+    ])
+}
+
+/// The values that hold at the cursor. Forms open with them.
+struct CurrentSettings {
+    loss: u8,
+    latency_ms: (u32, u32),
+    skews_ms: Vec<i32>,
+    /// The body of the latest request.
+    body: Option<String>,
+}
+
+impl CurrentSettings {
+    fn of(state: &SessionState) -> Self {
+        let (setup, place) = (state.setup(), state.place());
+        let skews_ms =
+            setup.nodes.iter().chain(&setup.services).map(|process| process.clock_skew_ms).collect();
+        let mut current = Self { loss: 0, latency_ms: setup.latency_ms, skews_ms, body: None };
+        for placed in state.run.record().actions.iter().take_while(|action| action.place <= place) {
+            match placed.action {
+                LiveAction::SetLoss { percent } => current.loss = percent,
+                LiveAction::SetLatency { min_ms, max_ms } => current.latency_ms = (min_ms, max_ms),
+                LiveAction::SetClockSkew { process, ms } if process.index() < current.skews_ms.len() => {
+                    current.skews_ms[process.index()] = ms;
+                }
+                LiveAction::Request { ref body, .. } => current.body = Some(body.clone()),
+                _ => {}
+            }
+        }
+        current
+    }
+}

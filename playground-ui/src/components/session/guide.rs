@@ -1,0 +1,171 @@
+//! The guided steps beside a demo. One button leads through all of them, and it never moves.
+
+use super::SessionProps;
+use super::controls::focus;
+use crate::components::icon::{Icon, IconKind};
+use crate::components::markdown::render_code_spans;
+use crate::hooks::use_session;
+use crate::route::Route;
+use crate::session::{LiveSession, SessionCommand, StepCard, StepPhase};
+use crate::strings::session::guide as texts;
+use std::rc::Rc;
+use yew::prelude::*;
+use yew_router::prelude::Link;
+
+#[component]
+pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
+    use_session(session, true);
+    // If the first step only lets the cluster run, the Play button starts it too.
+    use_effect_with((Rc::clone(session), session.player.is_playing()), |(session, is_playing)| {
+        let only_watches = session.demo.steps.first().is_some_and(|step| step.actions.is_empty());
+        if *is_playing && only_watches && session.state().is_untouched() {
+            session.send(SessionCommand::Proceed);
+        }
+    });
+    // The last card stays while the session catches up, so that the text doesn't flicker.
+    let shown = use_mut_ref(|| None);
+    if session.state().is_settled() {
+        shown.replace(Some(session.state().step_card()));
+    }
+    let Some(card) = &*shown.borrow() else { return html! { <section class="guide" /> } };
+    let (phase, label, command) = main_button(card, session.demo.steps.len());
+    let is_primary = !matches!(card.phase, StepPhase::Running | StepPhase::Finished);
+    html! {
+        <section class="guide" aria-label={texts::TITLE} data-test="guide" data-phase={phase}
+            data-step={(card.index + 1).to_string()} onkeydown={on_key(session, card, command.clone())}>
+            { progress(session, card.index) }
+            <div class="guide-body" aria-live="polite" tabindex="0">{ body(session, card) }</div>
+            <button type="button" class={classes!("button", "is-big", is_primary.then_some("is-primary"))}
+                data-test="proceed" onclick={on_click(session, command)}>{ label }</button>
+        </section>
+    }
+}
+
+/// Returns the name of the phase, and the label and the command of the button.
+fn main_button(card: &StepCard, total: usize) -> (&'static str, &str, SessionCommand) {
+    let next = if card.index + 1 == total { texts::FINISH } else { texts::NEXT };
+    match card.phase {
+        StepPhase::Ready => ("ready", &card.button, SessionCommand::Proceed),
+        StepPhase::OffScript => ("off-script", texts::RETURN, SessionCommand::GoToStep(card.index)),
+        StepPhase::Running => ("running", texts::SKIP, SessionCommand::Proceed),
+        StepPhase::Reached(_) => ("reached", next, SessionCommand::Proceed),
+        StepPhase::Missed => ("missed", next, SessionCommand::Proceed),
+        StepPhase::Finished => ("finished", texts::AGAIN, SessionCommand::GoToStep(0)),
+    }
+}
+
+fn on_click(session: &Rc<LiveSession>, command: SessionCommand) -> Callback<MouseEvent> {
+    let session = Rc::clone(session);
+    Callback::from(move |_| session.send(command.clone()))
+}
+
+/// These keys are what a presenter's remote control sends.
+fn on_key(session: &Rc<LiveSession>, card: &StepCard, forward: SessionCommand) -> Callback<KeyboardEvent> {
+    let is_at_start = matches!(card.phase, StepPhase::Ready | StepPhase::Finished);
+    let (session, previous) = (Rc::clone(session), card.index.saturating_sub(is_at_start.into()));
+    Callback::from(move |event: KeyboardEvent| {
+        match event.key().as_str() {
+            _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
+            "PageDown" => session.send(forward.clone()),
+            "PageUp" => session.send(SessionCommand::GoToStep(previous)),
+            "." => session.player.toggle(),
+            _ => return,
+        }
+        event.prevent_default();
+        // The focus may be on a choice, which the next step removes.
+        let guide = event.target_unchecked_into::<web_sys::Element>().closest(".guide");
+        focus(guide.ok().flatten().and_then(|guide| guide.last_element_child()));
+    })
+}
+
+fn progress(session: &Rc<LiveSession>, open: usize) -> Html {
+    let total = session.demo.steps.len();
+    let mark = |index: usize| {
+        let label = AttrValue::from(texts::step(index, total));
+        html! {
+            <button type="button" class={(index <= open).then_some("is-reached")} aria-label={&label} title={&label}
+                aria-current={(index == open).then_some("step")}
+                onclick={on_click(session, SessionCommand::GoToStep(index))} />
+        }
+    };
+    let title = if open < total { texts::step(open, total) } else { texts::DONE.to_owned() };
+    html! { <div class="guide-progress"><h2 class="numeric">{ title }</h2>{ for (0..total).map(mark) }</div> }
+}
+
+fn body(session: &Rc<LiveSession>, card: &StepCard) -> Html {
+    let result = match &card.phase {
+        StepPhase::OffScript => return paragraph("", texts::OFF_SCRIPT),
+        StepPhase::Finished => return ending(session),
+        StepPhase::Missed => {
+            let onclick = on_click(session, SessionCommand::GoToStep(card.index));
+            let repeat = html! { <button type="button" class="link" {onclick}>{ texts::REPEAT }</button> };
+            return Html::from_iter([paragraph("", texts::MISSED), repeat]);
+        }
+        StepPhase::Reached(result) => Some(result),
+        StepPhase::Ready | StepPhase::Running => None,
+    };
+    let verdict = card
+        .prediction
+        .zip(card.answer)
+        .map(|(own, right)| if own == right { texts::RIGHT } else { texts::WRONG });
+    html! {
+        <>
+            { paragraph("guide-text", &card.text) }
+            if !card.question.is_empty() {
+                <div class="guide-question" role="group" aria-label={texts::PREDICT}>
+                    { paragraph("", &card.question) }
+                    { for (0..card.choices.len()).map(|index| choice(session, card, index)) }
+                </div>
+            }
+            if let Some(result) = result {
+                <p class="guide-result" data-test="step-result"><b>{ verdict }</b>{ inline(result) }</p>
+            }
+        </>
+    }
+}
+
+fn choice(session: &Rc<LiveSession>, card: &StepCard, index: usize) -> Html {
+    let (is_revealed, is_picked) =
+        (matches!(card.phase, StepPhase::Reached(_)), card.prediction == Some(index));
+    let (class, icon) = match card.answer.filter(|_| is_revealed) {
+        Some(answer) if answer == index => ("guide-choice is-right", Some(IconKind::Pass)),
+        Some(_) if is_picked => ("guide-choice is-wrong", Some(IconKind::Fail)),
+        _ => ("guide-choice", None),
+    };
+    html! {
+        <button type="button" {class} aria-pressed={is_picked.to_string()} aria-disabled={is_revealed.then_some("true")}
+            onclick={on_click(session, SessionCommand::Predict(index))}>
+            <span class="guide-mark">if let Some(icon) = icon { <Icon {icon} /> }</span>
+            <span class="visually-hidden">{ (icon == Some(IconKind::Pass)).then_some(texts::ANSWER) }</span>
+            <span>{ inline(&card.choices[index]) }</span>
+        </button>
+    }
+}
+
+fn ending(session: &LiveSession) -> Html {
+    let link = |to: Route, label: &str| html! { <Link<Route> {to}>{ label }</Link<Route>> };
+    let task = session.demo.task.as_ref().and_then(|id| id.split_once('/'));
+    Html::from_iter([
+        paragraph("guide-result", &session.demo.card.summary),
+        paragraph("", texts::YOUR_TURN),
+        task.map(|(track, task)| link(Route::task(track, task), texts::BUILD)).unwrap_or_default(),
+        link(Route::Demos, texts::MORE),
+    ])
+}
+
+fn paragraph(class: &'static str, text: &str) -> Html {
+    html! { <p {class}>{ inline(text) }</p> }
+}
+
+/// Renders only bold text and code, because a placeholder can hold text from the program in a stranger's link.
+fn inline(text: &str) -> Html {
+    let span = |(index, part): (usize, &str)| {
+        let content = render_code_spans(part);
+        if index % 2 == 1 {
+            html! { <strong>{ content }</strong> }
+        } else {
+            content
+        }
+    };
+    text.split("**").enumerate().map(span).collect()
+}

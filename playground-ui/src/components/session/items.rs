@@ -1,0 +1,190 @@
+//! The content of the menus. Each item has a key, and the keys of the main menu also work while it is closed.
+
+use super::controls::{SessionControls, ViewerIntent};
+use super::dialogs::DialogKind;
+use crate::describe::cluster::{flight_label, process_name};
+use crate::session::{LiveSession, SessionCommand};
+use crate::strings::session::menu as texts;
+use picture::{ClusterState, ClusterTarget, DowntimeReason, Flight, ProcessPicture};
+use trace::live::{LiveAction, MessageRef};
+use trace::{ProcessId, ProcessKind, Trace};
+
+const DELAYS_MS: [(&str, u32); 2] = [("W", 50), ("L", 500)];
+const MESSAGES_MAX: usize = 100;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum MenuKind {
+    All,
+    Processes,
+    Messages,
+    LinksOf(ProcessId),
+    Target(ClusterTarget),
+}
+
+pub struct MenuItem {
+    pub key: &'static str,
+    pub label: String,
+    /// This is `None` if the action is impossible now.
+    pub intent: Option<ViewerIntent>,
+}
+
+fn item(key: &'static str, label: &str, intent: ViewerIntent) -> MenuItem {
+    MenuItem { key, label: label.to_owned(), intent: Some(intent) }
+}
+
+impl MenuItem {
+    fn only_if(self, is_possible: bool) -> Self {
+        Self { intent: self.intent.filter(|_| is_possible), ..self }
+    }
+}
+
+impl MenuKind {
+    pub const fn target(self) -> Option<ClusterTarget> {
+        match self {
+            Self::Target(target) => Some(target),
+            Self::LinksOf(process) => Some(ClusterTarget::Process(process)),
+            Self::All | Self::Processes | Self::Messages => None,
+        }
+    }
+
+    pub fn title(self, trace: &Trace) -> String {
+        let name = |process| process_name(trace, process);
+        match self {
+            Self::All => texts::ALL.to_owned(),
+            Self::Processes => texts::NODES.to_owned(),
+            Self::Messages => texts::MESSAGES.to_owned(),
+            Self::LinksOf(process) | Self::Target(ClusterTarget::Process(process)) => {
+                name(process).to_owned()
+            }
+            Self::Target(ClusterTarget::Link(one, other)) => format!("{} – {}", name(one), name(other)),
+            Self::Target(ClusterTarget::Message(flight)) => {
+                format!("{} → {}: {}", name(flight.from), name(flight.to), flight_label(trace, &flight))
+            }
+        }
+    }
+
+    pub fn items(self, controls: &SessionControls) -> Vec<MenuItem> {
+        let (session, cluster) = (&controls.session, controls.session.player.state());
+        let choice = |index: usize, target| {
+            let kind = Self::Target(target);
+            item(digit(index), &kind.title(&session.state().run.trace), ViewerIntent::Menu(kind))
+        };
+        let (processes, flights) = (cluster.processes.iter(), session.player.in_flight());
+        match self {
+            Self::All => main_items(controls),
+            Self::Processes => {
+                processes.map(|one| choice(one.id.index(), ClusterTarget::Process(one.id))).collect()
+            }
+            Self::Messages if flights.is_empty() => vec![item("", texts::NO_MESSAGES, ViewerIntent::Close)],
+            Self::Messages => {
+                let numbered = flights.into_iter().take(MESSAGES_MAX).enumerate();
+                numbered.map(|(index, flight)| choice(index, ClusterTarget::Message(flight))).collect()
+            }
+            Self::LinksOf(process) => {
+                let to_peer = |peer: &ProcessPicture| {
+                    let link = link_item(&cluster, process, peer.id);
+                    MenuItem {
+                        key: digit(peer.id.index()),
+                        label: texts::link_to(&link.label, &peer.name),
+                        ..link
+                    }
+                };
+                processes.filter(|peer| peer.id != process).map(to_peer).collect()
+            }
+            Self::Target(ClusterTarget::Process(id)) => cluster
+                .processes
+                .get(id.index())
+                .map(|process| process_items(controls, process))
+                .unwrap_or_default(),
+            Self::Target(ClusterTarget::Link(one, other)) => vec![link_item(&cluster, one, other)],
+            Self::Target(ClusterTarget::Message(flight)) => message_items(flight),
+        }
+    }
+}
+
+/// Letters must be in upper case.
+pub fn intent_of_key(controls: &SessionControls, key: &str) -> Option<ViewerIntent> {
+    let search = |kind: MenuKind| kind.items(controls).into_iter().find(|item| item.key == key)?.intent;
+    match (controls.menu.get(), key) {
+        (_, "") => None,
+        (Some(_), "ESCAPE" | "TAB") => Some(ViewerIntent::Close),
+        (Some(kind), _) => search(kind),
+        (None, "A") => Some(ViewerIntent::Menu(MenuKind::All)),
+        (None, "U") => Some(SessionCommand::Undo.into()),
+        (None, "E") if controls.can_edit => Some(ViewerIntent::Edit(None)),
+        (None, _) => search(MenuKind::All).or_else(|| search(MenuKind::Processes)),
+    }
+}
+
+fn digit(index: usize) -> &'static str {
+    "123456789".get(index..index + 1).unwrap_or_default()
+}
+
+fn main_items(controls: &SessionControls) -> Vec<MenuItem> {
+    let mut items = vec![
+        item("N", texts::NODES, ViewerIntent::Menu(MenuKind::Processes)),
+        item("M", texts::MESSAGES, ViewerIntent::Menu(MenuKind::Messages)),
+    ];
+    items.append(&mut cluster_items(&controls.session));
+    items.push(item("Y", texts::COPY_LINK, ViewerIntent::CopyLink));
+    items.push(item("?", texts::KEYS, ViewerIntent::Dialog(DialogKind::Keys)));
+    items
+}
+
+/// Returns the actions that need no target.
+pub fn cluster_items(session: &LiveSession) -> Vec<MenuItem> {
+    let cluster = session.player.state();
+    let leader = cluster.nodes().find(|node| node.look.leads()).map_or(ProcessId(0), |node| node.id);
+    vec![
+        request_item(session, leader),
+        item("S", texts::SPLIT, ViewerIntent::Dialog(DialogKind::Split)).only_if(cluster.nodes().count() > 1),
+        item("H", texts::HEAL, LiveAction::HealNetwork.into()).only_if(!cluster.cuts.is_empty()),
+        item("F", texts::NETWORK, ViewerIntent::Dialog(DialogKind::Network)),
+    ]
+}
+
+fn request_item(session: &LiveSession, process: ProcessId) -> MenuItem {
+    let has_client = session.state().setup().clients > 0;
+    item("R", texts::REQUEST, ViewerIntent::Dialog(DialogKind::Request(process))).only_if(has_client)
+}
+
+fn process_items(controls: &SessionControls, process: &ProcessPicture) -> Vec<MenuItem> {
+    let (id, is_server) = (process.id, process.kind != ProcessKind::Client);
+    let crash = item("C", texts::CRASH, LiveAction::Crash(id).into());
+    let mut items = match process.status {
+        _ if !is_server => Vec::new(),
+        None => vec![crash, item("P", texts::PAUSE, LiveAction::Pause(id).into())],
+        Some(DowntimeReason::Paused) => vec![item("P", texts::RESUME, LiveAction::Resume(id).into()), crash],
+        Some(_) => vec![item("C", texts::RESTART, LiveAction::Restart(id).into())],
+    };
+    items.push(request_item(&controls.session, id));
+    items.push(item("L", texts::LINKS, ViewerIntent::Menu(MenuKind::LinksOf(id))));
+    if is_server {
+        items.push(item("K", texts::CLOCK, ViewerIntent::Dialog(DialogKind::Clock(id))));
+    }
+    if controls.can_edit && controls.session.demo.editable.contains(&process.name) {
+        items.push(item("E", texts::EDIT_NODE, ViewerIntent::Edit(Some(process.name.clone()))));
+    }
+    items
+}
+
+fn link_item(cluster: &ClusterState, one: ProcessId, other: ProcessId) -> MenuItem {
+    if cluster.cuts.iter().any(|cut| [(one, other), (other, one)].contains(&(cut.from, cut.to))) {
+        item("C", texts::HEAL_LINK, LiveAction::HealLink(one, other).into())
+    } else {
+        item("C", texts::CUT_LINK, LiveAction::CutLink(one, other).into())
+    }
+}
+
+fn message_items(flight: Flight) -> Vec<MenuItem> {
+    let Some((message, _)) = flight.message() else {
+        // The bytes of a connection can't be dropped one by one.
+        return vec![item("C", texts::CUT_LINK, LiveAction::CutLink(flight.from, flight.to).into())];
+    };
+    let message = MessageRef { message, from: flight.from, to: flight.to };
+    let mut items = vec![item("D", texts::DROP, LiveAction::Drop(message).into())];
+    for (key, ms) in DELAYS_MS {
+        items.push(item(key, &texts::delay(ms), LiveAction::Delay { message, ms }.into()));
+    }
+    items
+}

@@ -1,0 +1,100 @@
+//! The menu on the stage. It opens beside the pointer, or else in the corner above its button.
+
+use super::controls::{SessionControls, ViewerIntent, find, focus, targets};
+use super::items::{MenuItem, MenuKind};
+use crate::describe::cluster::shorten;
+use gloo::events::EventListener;
+use picture::ClusterTarget;
+use std::rc::Rc;
+use trace::{EventKind, Payload, Trace};
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// This distance from the pointer keeps the chosen node visible.
+const POINTER_GAP: f64 = 48.0;
+const EDGE_GAP: f64 = 8.0;
+
+#[derive(Properties, PartialEq)]
+pub struct ActionMenuProps {
+    pub controls: Rc<SessionControls>,
+    pub kind: MenuKind,
+}
+
+#[component]
+pub fn ActionMenu(ActionMenuProps { controls, kind }: &ActionMenuProps) -> Html {
+    let node = use_node_ref();
+    use_effect_with((node.clone(), Rc::clone(controls), *kind), |(node, controls, _)| {
+        place(node, controls.anchor.get());
+        focus(find(node, "button"));
+        let listener = close_on_outside_press(Rc::clone(controls));
+        move || drop(listener)
+    });
+    let state = controls.session.state();
+    let title = kind.title(&state.run.trace);
+    let row = |MenuItem { key, label, intent }| {
+        let (disabled, key) = (intent.is_none().then_some("true"), Some(key).filter(|key| !key.is_empty()));
+        html! {
+            <button type="button" role="menuitem" aria-disabled={disabled} aria-keyshortcuts={key}
+                onclick={controls.on_click(intent)}>{ label }<kbd aria-hidden="true">{ key }</kbd></button>
+        }
+    };
+    html! {
+        <div ref={node} class="menu" data-test="menu">
+            <p class="menu-title">{ title.clone() }</p>
+            if let Some(body) = message_body(&state.run.trace, *kind) { <code>{ body }</code> }
+            <div role="menu" aria-label={title} onkeydown={move_focus}>
+                { for kind.items(controls).into_iter().map(row) }
+            </div>
+        </div>
+    }
+}
+
+fn message_body(trace: &Trace, kind: MenuKind) -> Option<String> {
+    let ClusterTarget::Message(flight) = kind.target()? else { return None };
+    let EventKind::Send { payload, .. } = &trace.events.get(flight.content.index())?.kind else {
+        return None;
+    };
+    let Payload::Body(body) = &**payload else { return None };
+    Some(shorten(&body.to_string(), 160))
+}
+
+fn place(node: &NodeRef, anchor: Option<(f64, f64)>) -> Option<()> {
+    let menu = node.cast::<HtmlElement>()?;
+    let (own, stage) = (menu.get_bounding_client_rect(), menu.parent_element()?.get_bounding_client_rect());
+    let (left_max, top_max) =
+        (stage.width() - own.width() - EDGE_GAP, stage.height() - own.height() - EDGE_GAP);
+    let (left, top) = anchor.map_or((left_max, top_max), |(x, y)| {
+        let has_room = x + POINTER_GAP <= left_max || x < stage.width() / 2.0;
+        (if has_room { x + POINTER_GAP } else { x - POINTER_GAP - own.width() }, y - POINTER_GAP)
+    });
+    let pixels = |value: f64, max: f64| format!("{}px", value.min(max).max(EDGE_GAP) as i32);
+    menu.style().set_property("left", &pixels(left, left_max)).ok()?;
+    menu.style().set_property("top", &pixels(top, top_max)).ok()
+}
+
+fn close_on_outside_press(controls: Rc<SessionControls>) -> Option<EventListener> {
+    let window = web_sys::window()?;
+    Some(EventListener::new(&window, "pointerdown", move |event| {
+        if !targets(event, ".menu, [aria-haspopup=menu]") {
+            // The controls of the clock must do what they showed when the viewer aimed at them.
+            if targets(event, ".transport") {
+                controls.menu.take();
+            }
+            controls.follow(ViewerIntent::Close);
+        }
+    }))
+}
+
+fn move_focus(event: KeyboardEvent) {
+    let current: Element = event.target_unchecked_into();
+    let Some(menu) = current.parent_element() else { return };
+    let (first, last) = (menu.first_element_child(), menu.last_element_child());
+    focus(match event.key().as_str() {
+        "ArrowDown" => current.next_element_sibling().or(first),
+        "ArrowUp" => current.previous_element_sibling().or(last),
+        "Home" => first,
+        "End" => last,
+        _ => return,
+    });
+    event.prevent_default();
+}

@@ -1,0 +1,146 @@
+//! A live session on screen: the cluster view with its menus and buttons, and optionally a side panel. It knows
+//! nothing about the page around it.
+
+mod code;
+mod controls;
+mod dialogs;
+mod guide;
+mod items;
+mod menu;
+mod status;
+
+pub use dialogs::latency_fields;
+pub use guide::GuidePanel;
+
+use super::cluster::ClusterView;
+use crate::hooks::use_session;
+use crate::route::Route;
+use crate::session::{LiveSession, SessionCommand};
+use crate::strings::session::{demos, menu as texts};
+use code::CodePanel;
+use controls::{SessionControls, ViewerIntent};
+use dialogs::{ActionDialog, DialogKind};
+use items::MenuKind;
+use menu::ActionMenu;
+use std::rc::Rc;
+use trace::ProcessId;
+use trace::live::LiveAction;
+use yew::prelude::*;
+
+/// Give the component a new key for each new session.
+#[derive(Properties, PartialEq)]
+pub struct SessionViewProps {
+    pub session: Rc<LiveSession>,
+    /// The page that opens the links to this session.
+    pub route: Route,
+    #[prop_or_default]
+    pub heading: Html,
+    /// The content beside the cluster. The editor takes its place, so without it the code can't be edited.
+    #[prop_or_default]
+    pub panel: Option<Html>,
+    /// Shows a button among the nodes until the clock has run.
+    #[prop_or_default]
+    pub has_start_button: bool,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct SessionProps {
+    pub session: Rc<LiveSession>,
+}
+
+#[component]
+pub fn SessionView(props: &SessionViewProps) -> Html {
+    let (session, update) = (&props.session, use_force_update());
+    let controls = use_memo((), |()| SessionControls::new(props, update));
+    use_session(session, true);
+    {
+        let controls = Rc::clone(&controls);
+        use_effect(move || controls.restore_focus());
+    }
+    let (state, editor) = (session.state(), controls.editor.borrow().clone());
+    let is_editing = editor.as_ref().is_some_and(|editor| editor.is_open);
+    let digest = (!session.player.is_playing()).then(|| state.run.digest(state.place()).to_string());
+    let class =
+        classes!("session", props.panel.is_some().then_some("has-panel"), is_editing.then_some("is-editing"));
+    html! {
+        <div ref={&controls.root} {class} data-test="session" data-settled={state.is_settled().to_string()}
+            data-digest={digest} data-events={session.player.cursor().events.to_string()}
+            onkeydown={controls.callback(SessionControls::handle_key)} ontouchend={controls::prevent_ghost_click}>
+            { props.heading.clone() }
+            if let Some(panel) = &props.panel {
+                <div class="session-panel" hidden={is_editing}>{ panel.clone() }</div>
+            }
+            if let Some(editor) = editor { <CodePanel controls={&controls} {editor} /> }
+            <div class="session-card">{ status::status_bar(&controls) }{ cluster(&controls, props) }</div>
+            if props.panel.is_some() { { tools(&controls) } }
+            if let Some(kind) = controls.dialog.borrow().clone() { <ActionDialog controls={&controls} {kind} /> }
+        </div>
+    }
+}
+
+fn is_waiting(session: &LiveSession) -> bool {
+    session.player.cursor().at.0 == 0 && !session.player.is_playing() && session.state().is_untouched()
+}
+
+fn cluster(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
+    let (player, menu) = (&controls.session.player, controls.menu.get());
+    let is_waiting = is_waiting(&controls.session);
+    let caption = is_waiting.then(|| {
+        let invitation = if props.has_start_button { demos::INVITATION } else { "" };
+        html! { <p><strong>{ invitation }</strong>{ &controls.session.demo.card.summary }</p> }
+    });
+    let overlay = html! {
+        <>
+            if props.has_start_button && is_waiting {
+                { controls.button("is-primary session-start", demos::START, Some(ViewerIntent::Play)) }
+            }
+            { status::problem(controls) }
+            { status::stage_notes(&controls.session.state()) }
+            if let Some(kind) = menu { <ActionMenu {controls} {kind} /> }
+        </>
+    };
+    let on_split = controls.callback(|controls, sides: [Vec<ProcessId>; 2]| {
+        controls.follow(LiveAction::Split(sides.into()).into());
+    });
+    html! {
+        <ClusterView player={player.clone()} actions={buttons(controls)} {overlay} {on_split} {caption}
+            marked={Vec::from_iter(menu.and_then(MenuKind::target))}
+            on_pick={controls.callback(SessionControls::handle_pick)} />
+    }
+}
+
+/// Returns the demo's own buttons, or the most common actions if it has none.
+fn buttons(controls: &Rc<SessionControls>) -> Html {
+    let session = &controls.session;
+    let mut buttons = Vec::new();
+    for (index, button) in session.demo.buttons.iter().enumerate() {
+        let (label, is_enabled) = session.state().button(button);
+        let intent = is_enabled.then(|| SessionCommand::Press(index).into());
+        buttons.push(controls.button(if button.is_fault() { "is-stop" } else { "" }, &label, intent));
+    }
+    if buttons.is_empty() {
+        for item in items::cluster_items(session) {
+            buttons.push(controls.button("", &item.label, item.intent));
+        }
+    }
+    let is_open = controls.menu.get().is_some();
+    let toggle = if is_open { ViewerIntent::Close } else { ViewerIntent::Menu(MenuKind::All) };
+    html! {
+        <>
+            <div class="session-buttons">{ for buttons }</div>
+            <button type="button" class="button is-quiet" aria-haspopup="menu" aria-expanded={is_open.to_string()}
+                onclick={controls.on_click(Some(toggle))}>{ texts::ALL }</button>
+        </>
+    }
+}
+
+fn tools(controls: &Rc<SessionControls>) -> Html {
+    let tool = |label, intent| controls.button("is-quiet is-small", label, Some(intent));
+    html! {
+        <div class="session-tools">
+            if controls.can_edit { { tool(texts::EDIT, ViewerIntent::Edit(None)) } }
+            { tool(texts::COPY_LINK, ViewerIntent::CopyLink) }
+            { tool(texts::KEYS, ViewerIntent::Dialog(DialogKind::Keys)) }
+        </div>
+    }
+}

@@ -1,0 +1,80 @@
+//! Tells the viewer how the session is doing. Each text has a reserved place or lies on top of the stage, so
+//! nothing moves when it appears.
+
+use super::controls::{SessionControls, ViewerIntent};
+use crate::components::notice::{Notice, NoticeLevel};
+use crate::session::{SessionCommand, SessionState};
+use crate::strings::common;
+use crate::strings::session::{code, problems, status as texts};
+use crate::supervisor::JobOutcome;
+use std::rc::Rc;
+use yew::prelude::*;
+
+pub fn status_bar(controls: &Rc<SessionControls>) -> Html {
+    let state = controls.session.state();
+    let news = state.feedback.as_deref().or(state.is_in_past.then_some(texts::IN_PAST));
+    let can_restart = state.place().at.0 > 0 || state.is_in_past || !state.run.record().actions.is_empty();
+    let button = |label, command: SessionCommand, is_enabled: bool| {
+        controls.button("is-quiet is-small", label, is_enabled.then(|| command.into()))
+    };
+    html! {
+        <div class="session-status">
+            <p class={news.is_none().then_some("quiet")} role="status" data-test="session-status">
+                { news.unwrap_or(texts::HINT) }
+            </p>
+            { button(texts::UNDO, SessionCommand::Undo, state.run.can_undo()) }
+            { button(texts::RESTART, SessionCommand::GoToStep(0), can_restart) }
+        </div>
+    }
+}
+
+pub fn stage_notes(state: &SessionState) -> Html {
+    let (setup, worker) = (state.setup(), &state.worker);
+    let edited: Vec<&str> =
+        setup.nodes.iter().filter(|node| node.is_edited).map(|node| node.name.as_str()).collect();
+    let nodes =
+        if edited.len() == setup.nodes.len() { code::ALL_NODES.to_owned() } else { edited.join(", ") };
+    let is_busy = worker.failure.is_none() && (worker.is_slow || !state.is_settled());
+    html! {
+        <p class="session-notes">
+            if is_busy { <span class="session-busy">{ texts::BUSY }</span> }
+            if setup.program.is_some() { <span data-test="edited-nodes">{ code::runs_on(&nodes) }</span> }
+        </p>
+    }
+}
+
+/// Returns a notice about the most urgent problem, with a button that leads out of it.
+pub fn problem(controls: &Rc<SessionControls>) -> Option<Html> {
+    let (state, has_ended) = (controls.session.state(), controls.session.player.playback().has_ended());
+    let (title, label, intent) = match (&state.worker.failure, &state.warning, &state.run.end) {
+        (Some(JobOutcome::Outdated), ..) => {
+            (problems::OUTDATED.to_owned(), common::RELOAD, ViewerIntent::Reload)
+        }
+        (Some(outcome), ..) => (failure_text(outcome), common::RETRY, SessionCommand::RetryWorker.into()),
+        (_, Some(warning), _) => (warning.clone(), common::CLOSE, SessionCommand::Warn(None).into()),
+        (.., Some(end)) if state.run.trace.events.is_empty() && state.run.can_undo() => {
+            (end.clone(), texts::UNDO, SessionCommand::Undo.into())
+        }
+        (.., Some(end)) if state.run.trace.events.is_empty() => {
+            let original = Box::new(controls.session.demo.setup.clone());
+            (end.clone(), texts::RESTART, SessionCommand::Rebuild(original).into())
+        }
+        (.., Some(end)) if has_ended => (end.clone(), texts::RESTART, SessionCommand::GoToStep(0).into()),
+        _ => return None,
+    };
+    let level = if state.worker.failure.is_some() { NoticeLevel::Error } else { NoticeLevel::Warning };
+    Some(html! {
+        <Notice {level} {title} test_id="session-problem">{ controls.button("is-small", label, Some(intent)) }</Notice>
+    })
+}
+
+fn failure_text(outcome: &JobOutcome) -> String {
+    match outcome {
+        JobOutcome::InternalError(message) => return problems::bug(message),
+        JobOutcome::TimedOut => problems::TIMED_OUT,
+        JobOutcome::OutOfMemory => problems::OUT_OF_MEMORY,
+        JobOutcome::StackOverflow => problems::TOO_DEEP,
+        _ => problems::LOAD_FAILED,
+    }
+    .to_owned()
+}

@@ -1,0 +1,85 @@
+//! The page of one demo, and the list of all demos.
+
+use crate::components::{GuidePanel, Header, Notice, NoticeLevel, SessionView, load_failure};
+use crate::hooks::{FetchState, HEADING_ID, use_demo, use_demo_list, use_new_session, use_page};
+use crate::route::Route;
+use crate::session::SessionOptions;
+use crate::strings::session::{demos as texts, sandbox};
+use std::rc::Rc;
+use yew::prelude::*;
+use yew_router::prelude::{Link, use_location};
+
+#[derive(Properties, PartialEq)]
+pub struct DemoPageProps {
+    pub slug: String,
+}
+
+#[component]
+pub fn DemoPage(DemoPageProps { slug }: &DemoPageProps) -> Html {
+    let (demo, retry) = use_demo(slug);
+    let options = use_session_options();
+    let session = use_new_session(demo.ready(), options);
+    use_page(session.as_ref().map_or(texts::TITLE, |session| &session.demo.card.title));
+    session_page(match (session, demo) {
+        (Some(session), _) => html! {
+            <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::demo(slug)}
+                heading={session_heading(&session.demo.card.title)} panel={html! { <GuidePanel session={&session} /> }} />
+        },
+        (_, FetchState::NotFound) => return html! { <DemoList is_fallback=true /> },
+        (_, FetchState::Failed(reason)) => load_failure(texts::FAILED, &reason, &retry),
+        _ => loading(),
+    })
+}
+
+#[hook]
+pub fn use_session_options() -> SessionOptions {
+    use_location().map(|location| SessionOptions::parse(location.query_str())).unwrap_or_default()
+}
+
+pub fn session_page(content: Html) -> Html {
+    html! { <><Header /><main class="session-page" id="content">{ content }</main></> }
+}
+
+pub fn session_heading(title: &str) -> Html {
+    html! { <h1 id={HEADING_ID} tabindex="-1">{ title }</h1> }
+}
+
+pub fn loading() -> Html {
+    html! { <p class="quiet session-busy" role="status">{ texts::LOADING }</p> }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct DemoListProps {
+    /// The list stands in for a demo that doesn't exist.
+    #[prop_or_default]
+    pub is_fallback: bool,
+}
+
+#[component]
+pub fn DemoList(props: &DemoListProps) -> Html {
+    let (cards, retry) = use_demo_list();
+    use_page(texts::TITLE);
+    let card = |to: Route, title: &str, summary: &str| {
+        html! { <li><Link<Route> {to} classes="demo-card"><h2>{ title }</h2><p>{ summary }</p></Link<Route>></li> }
+    };
+    let list = match cards {
+        FetchState::Ready(cards) => html! {
+            <ol class="demo-cards" data-test="demos">
+                { for cards.iter().map(|demo| card(Route::demo(&demo.slug), &demo.title, &demo.summary)) }
+                { card(Route::Sandbox, sandbox::TITLE, sandbox::SUMMARY) }
+            </ol>
+        },
+        FetchState::Failed(reason) => load_failure(texts::LIST_FAILED, &reason, &retry),
+        FetchState::Loading | FetchState::NotFound => loading(),
+    };
+    html! {
+        <>
+            <Header />
+            <main class="home is-wide" id="content">
+                <div class="page-head">{ session_heading(texts::TITLE) }<p class="lead">{ texts::LEAD }</p></div>
+                if props.is_fallback { <Notice level={NoticeLevel::Warning} title={texts::MISSING} test_id="missing" /> }
+                { list }
+            </main>
+        </>
+    }
+}

@@ -1,0 +1,85 @@
+//! A live session in the page. It feeds a [`Player`] with slices from a worker, and turns the viewer's commands
+//! into changes of the session's record. The page owns time, and the worker simulates a little ahead of it.
+
+mod address;
+mod commands;
+mod state;
+mod steps;
+mod worker;
+
+pub use address::SessionOptions;
+pub use commands::SessionCommand;
+pub use state::SessionState;
+pub use steps::{StepCard, StepPhase};
+
+use crate::player::{Player, PlayerSubscription};
+use crate::services::AppServices;
+use std::cell::{Cell, Ref, RefCell};
+use std::rc::{Rc, Weak};
+use tracks::demo::Demo;
+use yew::Callback;
+
+pub struct LiveSession {
+    pub player: Player,
+    pub demo: Rc<Demo>,
+    services: AppServices,
+    state: RefCell<SessionState>,
+    revision: Cell<u32>,
+    _subscription: PlayerSubscription,
+}
+
+impl PartialEq for LiveSession {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl LiveSession {
+    /// The session opens paused. Its nodes are visible before the worker has started.
+    pub fn open(demo: Rc<Demo>, options: &SessionOptions, services: AppServices) -> Rc<Self> {
+        let player = Player::live();
+        player.set_badges(demo.badges.clone());
+        player.set_slowdown(options.slowdown.unwrap_or(demo.slowdown));
+        let state = RefCell::new(SessionState::new(Rc::clone(&demo), player.clone(), options));
+        let session = Rc::new_cyclic(|session: &Weak<Self>| {
+            let session = session.clone();
+            let follow = Callback::from(move |_| session.upgrade().iter().for_each(Self::follow_player));
+            let _subscription = player.subscribe(follow);
+            Self { player, demo, services, state, revision: Cell::new(0), _subscription }
+        });
+        session.follow_player();
+        session
+    }
+
+    /// A subscriber of the player must not call this, because the session changes the player while it changes
+    /// itself. Subscribers watch [`Self::revision`].
+    pub fn state(&self) -> Ref<'_, SessionState> {
+        self.state.borrow()
+    }
+
+    /// Counts the changes of the state. The player tells its subscribers about each one.
+    pub fn revision(&self) -> u32 {
+        self.revision.get()
+    }
+
+    pub fn send(&self, command: SessionCommand) {
+        self.state.borrow_mut().accept(command);
+        self.publish();
+    }
+
+    fn publish(&self) {
+        self.state.borrow_mut().settle();
+        self.revision.set(self.revision.get() + 1);
+        self.player.refresh();
+    }
+
+    /// Runs in every frame, and after every change.
+    fn follow_player(self: &Rc<Self>) {
+        let Ok(mut state) = self.state.try_borrow_mut() else { return };
+        if state.follow_cursor() {
+            self.revision.set(self.revision.get() + 1);
+        }
+        drop(state);
+        self.request_slice();
+    }
+}

@@ -1,0 +1,203 @@
+//! The state of a session, and how its player follows the run. It uses no browser APIs.
+
+use super::steps::StepProgress;
+use super::worker::WorkerContact;
+use super::{SessionCommand, SessionOptions};
+use crate::player::{KeyMoment, MomentTone, Player};
+use crate::strings::session::problems;
+use picture::RunCursor;
+use std::cell::RefCell;
+use std::rc::Rc;
+use trace::live::{LiveRun, LiveSetup, LiveSlice, Place, SessionLink, SessionRecord, TIME_MAX};
+use trace::{Digest, Time};
+use tracks::demo::{Demo, DemoButton, Guide};
+
+/// The run is known at least this far ahead, so that the messages on screen have a known end.
+const LOOKAHEAD: Time = Time::from_ms(250);
+/// The known part of the run, and with it the slider, grows by this much at a time.
+const STRIDE: Time = Time::from_ms(1_000);
+
+pub struct SessionState {
+    pub run: LiveRun,
+    /// Confirms the viewer's last command.
+    pub feedback: Option<String>,
+    /// A problem that stays on screen until the viewer closes it.
+    pub warning: Option<String>,
+    /// The viewer has gone back, so an action would replace events that they have seen.
+    pub is_in_past: bool,
+    pub worker: WorkerContact,
+    pub(super) demo: Rc<Demo>,
+    pub(super) player: Player,
+    pub(super) guide: RefCell<Guide>,
+    pub(super) steps: StepProgress,
+    pub(super) destination: Option<SeekGoal>,
+    /// Commands that wait until the player has arrived at its destination.
+    pub(super) deferred: Vec<SessionCommand>,
+    pub(super) seen_until: Time,
+}
+
+/// A place to which the player moves as soon as the run is known that far.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum SeekGoal {
+    Start,
+    Place(Place),
+    /// The position of a link, with the digest that the run should have there.
+    Link(Place, Option<Digest>),
+    AfterLastAction,
+    /// The place at which this many steps have ended. Missing steps are played on the way.
+    AfterSteps(usize),
+}
+
+impl SessionState {
+    pub(super) fn new(demo: Rc<Demo>, player: Player, options: &SessionOptions) -> Self {
+        let link = options.link.as_deref().map(SessionLink::decode).transpose();
+        let warning = link.as_ref().err().map(ToString::to_string);
+        let (record, destination) = if let Ok(Some(link)) = link {
+            (link.record, SeekGoal::Link(link.position, link.digest))
+        } else {
+            let setup = LiveSetup { seed: options.seed.unwrap_or(demo.setup.seed), ..demo.setup.clone() };
+            (SessionRecord::new(setup), SeekGoal::AfterSteps(options.step.min(demo.steps.len())))
+        };
+        player.extend(record.setup.processes(), Vec::new());
+        Self {
+            steps: StepProgress::new(&demo, record.steps.is_empty()),
+            run: LiveRun::new(record),
+            feedback: None,
+            warning,
+            is_in_past: false,
+            worker: WorkerContact::default(),
+            guide: RefCell::new(Guide::new(Rc::clone(&demo))),
+            demo,
+            player,
+            destination: Some(destination),
+            deferred: Vec::new(),
+            seen_until: Time::ZERO,
+        }
+    }
+
+    pub const fn setup(&self) -> &LiveSetup {
+        &self.run.record().setup
+    }
+
+    pub fn place(&self) -> Place {
+        let cursor = self.player.cursor();
+        Place::new(&self.run.trace, cursor.at, cursor.events)
+    }
+
+    /// Returns whether the player shows the result of all commands.
+    pub const fn is_settled(&self) -> bool {
+        self.destination.is_none() && self.run.is_current()
+    }
+
+    /// Returns whether the viewer has yet to act, start a step or run their own code.
+    pub fn is_untouched(&self) -> bool {
+        let record = self.run.record();
+        record.actions.is_empty() && record.steps.is_empty() && record.setup.program.is_none()
+    }
+
+    /// Returns the label of a demo's button, and whether pressing it would do something.
+    pub fn button(&self, button: &DemoButton) -> (String, bool) {
+        let (mut guide, place) = (self.guide.borrow_mut(), self.place());
+        (guide.text(&self.run, place, &button.label), guide.is_enabled(&self.run, place, button))
+    }
+
+    /// Returns the time up to which the run should be known. It includes all actions, so that the page can
+    /// name the skipped ones.
+    pub(super) fn horizon(&self) -> Time {
+        let position = match self.destination {
+            Some(SeekGoal::Place(place) | SeekGoal::Link(place, _)) => place.at,
+            Some(SeekGoal::AfterSteps(_)) => self.run.known_until(),
+            Some(SeekGoal::Start) => Time::ZERO,
+            Some(SeekGoal::AfterLastAction) | None => self.player.cursor().at,
+        };
+        let last_action = self.run.record().actions.last().map_or(Time::ZERO, |action| action.place.at);
+        Time((position.max(last_action).min(TIME_MAX) + LOOKAHEAD).0.next_multiple_of(STRIDE.0))
+    }
+
+    pub(super) fn apply(&mut self, slice: LiveSlice) {
+        // A new worker sends the run from its start.
+        if slice.kept_events < self.player.cursor().events && self.destination.is_none() {
+            self.destination = Some(SeekGoal::Place(self.place()));
+        }
+        let rewinds = self.run.rewinds();
+        let change = self.run.apply(slice);
+        let Self { run, player, demo, .. } = &*self;
+        if run.rewinds() != rewinds {
+            player.truncate(change.kept_events);
+        }
+        player.extend(run.trace.processes.clone(), run.trace.events[change.kept_events..].to_vec());
+        player.add_views(run.views[change.kept_views..].to_vec());
+        player.set_links(if run.trace.events.is_empty() { Vec::new() } else { run.links.clone() });
+        let moments = change.views.iter().filter_map(|view| {
+            let (title, text) = demo.caption(&run.trace, view)?;
+            let cursor = RunCursor::after(&run.trace, view.event.index() + 1);
+            Some(KeyMoment { cursor, tone: MomentTone::Info, title, text })
+        });
+        player.add_moments(moments.collect());
+    }
+
+    /// Moves the player to its destination if that is known by now, and performs the commands that waited.
+    pub(super) fn settle(&mut self) {
+        loop {
+            self.steps.forget_outcome();
+            let arrival = self.destination.and_then(|destination| self.locate(destination));
+            self.player.set_limit(self.run.known_until(), self.run.end.is_some());
+            if let Some(place) = arrival {
+                self.arrive(place);
+            }
+            if !self.is_settled() || self.deferred.is_empty() {
+                break;
+            }
+            let command = self.deferred.remove(0);
+            self.perform(command);
+        }
+        self.player.set_span(self.horizon());
+    }
+
+    fn locate(&mut self, destination: SeekGoal) -> Option<Place> {
+        if !self.run.is_current() {
+            return None;
+        }
+        let place = match destination {
+            SeekGoal::Start => Some(Place::after(&self.run.trace, Time::ZERO)),
+            SeekGoal::Place(place) | SeekGoal::Link(place, _) => Some(place),
+            SeekGoal::AfterLastAction => {
+                // The effects of an action, such as the start of a restarted node, follow at the same instant.
+                let last = self.run.place_after_action(self.run.record().actions.len().saturating_sub(1));
+                last.map(|place| Place::after(&self.run.trace, place.at))
+            }
+            SeekGoal::AfterSteps(count) => self.play_steps(count),
+        };
+        let known = Place::after(&self.run.trace, self.run.known_until());
+        place.filter(|place| place.at <= known.at).or(self.run.end.is_some().then_some(known))
+    }
+
+    fn arrive(&mut self, place: Place) {
+        let is_action = matches!(self.destination, Some(SeekGoal::AfterLastAction));
+        if let Some(SeekGoal::Link(_, digest)) = self.destination.take()
+            && digest != Some(self.run.digest(place))
+        {
+            let warning = if digest.is_some() { problems::OTHER_VERSION } else { problems::PROGRAM_OMITTED };
+            self.warning = Some(warning.to_owned());
+        }
+        self.player.seek_cursor(self.cursor_at(place), is_action);
+    }
+
+    pub(super) fn cursor_at(&self, place: Place) -> RunCursor {
+        RunCursor { at: place.at, events: place.event_count(&self.run.trace) }
+    }
+
+    /// Returns whether the move of the cursor changes what the page says.
+    pub(super) fn follow_cursor(&mut self) -> bool {
+        let has_step_changed = self.follow_steps();
+        if !self.is_settled() {
+            return has_step_changed;
+        }
+        let (now, was_in_past) = (self.player.cursor().at, self.is_in_past);
+        (self.is_in_past, self.seen_until) = (now < self.seen_until, now.max(self.seen_until));
+        if self.is_in_past && !was_in_past {
+            self.feedback = None;
+        }
+        has_step_changed || self.is_in_past != was_in_past
+    }
+}

@@ -1,0 +1,199 @@
+//! The guided steps of a demo. The open step follows from the cursor, so it stays right when the viewer drags
+//! through time, undoes something or opens a link.
+
+use super::state::{SeekGoal, SessionState};
+use crate::strings::session::status;
+use picture::RunCursor;
+use std::cell::RefCell;
+use std::rc::Rc;
+use trace::Time;
+use trace::live::{Place, StepStart, TooManyActions};
+use tracks::demo::{Demo, Guide, StepOutcome};
+
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub enum StepPhase {
+    #[default]
+    Ready,
+    /// The step speaks of something that doesn't exist now, such as a leader that the viewer has crashed.
+    OffScript,
+    Running,
+    /// Holds the text that explains the result.
+    Reached(String),
+    Missed,
+    /// All steps are over.
+    Finished,
+}
+
+/// The open step, with all placeholders filled in.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct StepCard {
+    pub index: usize,
+    pub phase: StepPhase,
+    pub text: String,
+    pub question: String,
+    pub choices: Vec<String>,
+    pub answer: Option<usize>,
+    pub prediction: Option<usize>,
+    pub button: String,
+}
+
+pub struct StepProgress {
+    /// A guide is fast only while it moves forward. This one stays at the start of the open step.
+    guide: RefCell<Guide>,
+    /// The outcome of the last step before the cursor, with the number of steps up to it.
+    outcome: Option<(usize, StepOutcome)>,
+    /// The viewer has moved on from the result of the last started step.
+    is_result_read: bool,
+    /// The indices of a step and of the choice that the viewer picked.
+    prediction: Option<(usize, usize)>,
+    open: (usize, StepPhase),
+    stop: Option<RunCursor>,
+}
+
+impl StepProgress {
+    pub fn new(demo: &Rc<Demo>, is_result_read: bool) -> Self {
+        let (guide, open) = (RefCell::new(Guide::new(Rc::clone(demo))), (0, StepPhase::Ready));
+        Self { guide, outcome: None, is_result_read, prediction: None, open, stop: None }
+    }
+
+    pub fn forget_outcome(&mut self) {
+        self.outcome = None;
+    }
+
+    /// Opens the first step that hasn't started.
+    pub const fn reopen(&mut self) {
+        (self.is_result_read, self.prediction) = (true, None);
+    }
+}
+
+const fn end_of(outcome: &StepOutcome) -> Option<Place> {
+    match outcome {
+        StepOutcome::Pending => None,
+        StepOutcome::Reached { place, .. } | StepOutcome::Missed { place } => Some(*place),
+    }
+}
+
+impl SessionState {
+    pub fn step_card(&self) -> StepCard {
+        let (index, phase) = self.steps.open.clone();
+        let Some(step) = self.demo.steps.get(index) else {
+            return StepCard { index, phase: StepPhase::Finished, ..StepCard::default() };
+        };
+        let start = self.run.record().steps.get(index).filter(|_| phase != StepPhase::Ready);
+        let place = start.map_or(self.place(), |start| start.place);
+        let fill = |template: &String| self.steps.guide.borrow_mut().text(&self.run, place, template);
+        let (text, button) = (fill(&step.text), fill(&step.button));
+        let question = step.question.as_ref().map(fill).unwrap_or_default();
+        let mut templates = step.question.iter().chain([&step.text, &step.button]);
+        let has_gap = !templates.all(|text| self.steps.guide.borrow_mut().applies(&self.run, place, text));
+        StepCard {
+            index,
+            phase: if has_gap && phase == StepPhase::Ready { StepPhase::OffScript } else { phase },
+            text,
+            question,
+            choices: step.choices.iter().map(fill).collect(),
+            answer: step.choices.iter().position(|choice| Some(choice) == step.answer.as_ref()),
+            prediction: self.steps.prediction.filter(|(step, _)| *step == index).map(|(_, choice)| choice),
+            button,
+        }
+    }
+
+    pub(super) fn predict(&mut self, choice: usize) {
+        if let (index, StepPhase::Ready | StepPhase::Running) = self.steps.open {
+            self.steps.prediction = Some((index, choice));
+        }
+    }
+
+    pub(super) fn proceed(&mut self) -> Result<(), TooManyActions> {
+        self.follow_steps();
+        match self.steps.open {
+            (index, StepPhase::Ready) if index < self.demo.steps.len() => {
+                let (place, replaces) = (self.place(), self.has_future());
+                self.guide.get_mut().start_step(&mut self.run, place)?;
+                self.steps.is_result_read = false;
+                self.branch(replaces.then(|| status::REPLACED.to_owned()));
+                self.resume();
+            }
+            (index, StepPhase::Running) => {
+                self.destination = Some(SeekGoal::AfterSteps(index + 1));
+                self.player.pause();
+            }
+            _ => self.steps.is_result_read = true,
+        }
+        Ok(())
+    }
+
+    /// If the viewer has just done by hand what the next step does, that step has started.
+    pub(super) fn adopt_as_step(&mut self, place: Place) {
+        let (expected, record) =
+            (self.guide.get_mut().step_actions(&self.run, place).unwrap_or_default(), self.run.record());
+        // Without a started step, the viewer isn't following the guide, or the page shows none.
+        if record.steps.is_empty() || expected.is_empty() || !record.actions.ends_with(&expected) {
+            return;
+        }
+        let start = StepStart { place, actions: record.actions.len() - expected.len()..record.actions.len() };
+        if self.run.edit(place, |record| record.steps.push(start)).is_ok() {
+            self.run.merge_last_change();
+            self.steps.is_result_read = false;
+            self.resume();
+        }
+    }
+
+    /// Starts each of the first `count` steps where the previous one ends. Returns the end of the last one, or
+    /// `None` if that needs another slice.
+    pub(super) fn play_steps(&mut self, count: usize) -> Option<Place> {
+        while self.run.is_current() {
+            let started = self.run.record().steps.len().min(count);
+            let place = end_of(&self.outcome_after(started))?;
+            if started == count || self.guide.get_mut().start_step(&mut self.run, place).is_err() {
+                return Some(place);
+            }
+            self.run.merge_last_change();
+        }
+        None
+    }
+
+    /// Returns the outcome of the last of `count` steps.
+    fn outcome_after(&mut self, count: usize) -> StepOutcome {
+        let outcome = match (self.steps.outcome.take(), count.checked_sub(1)) {
+            (Some((cached, outcome)), _) if cached == count => outcome,
+            (_, Some(index)) => self.guide.get_mut().outcome(&self.run, index),
+            (_, None) => StepOutcome::Reached {
+                place: Place::after(&self.run.trace, Time::ZERO),
+                result: String::new(),
+            },
+        };
+        self.steps.outcome = Some((count, outcome.clone()));
+        outcome
+    }
+
+    /// Finds the open step, and makes the player stop at its end. Returns whether step or phase have changed.
+    pub(super) fn follow_steps(&mut self) -> bool {
+        if !self.is_settled() {
+            self.stop_player_at(None);
+            return false;
+        }
+        let (place, starts) = (self.place(), &self.run.record().steps);
+        let started = starts.partition_point(|start| start.place <= place).min(self.demo.steps.len());
+        let is_last = started == starts.len();
+        let outcome = self.outcome_after(started);
+        let end = end_of(&outcome);
+        let open = match outcome {
+            _ if started == 0 => (0, StepPhase::Ready),
+            _ if end.is_none_or(|end| place < end) => (started - 1, StepPhase::Running),
+            _ if self.steps.is_result_read || !is_last => (started, StepPhase::Ready),
+            StepOutcome::Reached { result, .. } => (started - 1, StepPhase::Reached(result)),
+            _ => (started - 1, StepPhase::Missed),
+        };
+        let is_running = is_last && open.1 == StepPhase::Running;
+        self.steps.is_result_read &= !is_running;
+        self.stop_player_at(end.filter(|_| is_running).map(|end| self.cursor_at(end)));
+        std::mem::replace(&mut self.steps.open, open) != self.steps.open
+    }
+
+    fn stop_player_at(&mut self, stop: Option<RunCursor>) {
+        if std::mem::replace(&mut self.steps.stop, stop) != stop {
+            self.player.stop_at(stop);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+//! Asks a worker for slices, one at a time. Every request carries the whole record, so a worker that has died
+//! needs no recovery: its successor gets the next request.
+
+use super::LiveSession;
+use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
+use std::rc::Rc;
+use trace::Time;
+use trace::live::LiveSetup;
+use trace::protocol::{Request, Response};
+use yew::Callback;
+
+/// If this many workers die without getting further, the session itself must be the cause.
+const CRASHES_MAX: u32 = 3;
+
+#[derive(Default)]
+pub struct WorkerContact {
+    /// The session has given up for this reason.
+    pub failure: Option<JobOutcome>,
+    pub is_slow: bool,
+    is_waiting: bool,
+    /// The latest job, with its supervisor and its setup.
+    job: Option<(JobId, Supervisor, LiveSetup)>,
+    crashes: u32,
+    crashed_at: Time,
+}
+
+impl WorkerContact {
+    /// Allows new attempts after a failure.
+    pub(super) fn forgive(&mut self) {
+        (self.failure, self.crashes, self.crashed_at) = (None, 0, Time::ZERO);
+    }
+
+    fn finish(&mut self, outcome: JobOutcome, known_until: Time) {
+        (self.is_waiting, self.is_slow) = (false, false);
+        match outcome {
+            JobOutcome::Completed if known_until > self.crashed_at => self.crashes = 0,
+            JobOutcome::Completed | JobOutcome::Cancelled => {}
+            // An action makes a worker replay the past in one go. Its successor replays it slice by slice.
+            JobOutcome::TimedOut if self.crashes == 0 => (self.crashes, self.crashed_at) = (1, known_until),
+            JobOutcome::LoadFailed(_) | JobOutcome::Outdated | JobOutcome::TimedOut => {
+                self.failure = Some(outcome)
+            }
+            JobOutcome::OutOfMemory | JobOutcome::StackOverflow | JobOutcome::InternalError(_) => {
+                (self.crashes, self.crashed_at) = (self.crashes + 1, known_until.max(self.crashed_at));
+                self.failure = (self.crashes >= CRASHES_MAX).then_some(outcome);
+            }
+        }
+    }
+}
+
+impl Drop for WorkerContact {
+    fn drop(&mut self) {
+        if let Some((job, supervisor, _)) = &self.job {
+            supervisor.cancel(*job);
+        }
+    }
+}
+
+impl LiveSession {
+    /// A supervisor may call back at once, so the state is never borrowed while it runs.
+    pub(super) fn request_slice(self: &Rc<Self>) {
+        let mut state = self.state.borrow_mut();
+        let obsolete = state.worker.job.as_ref().filter(|(.., setup)| setup != state.setup()).cloned();
+        if state.worker.is_waiting || state.worker.failure.is_some() {
+            drop(state);
+            // A slow program must not delay the program that replaces it.
+            return obsolete.into_iter().for_each(|(job, supervisor, _)| supervisor.cancel(job));
+        }
+        let Some(mut request) = state.run.request(state.horizon()) else { return };
+        if obsolete.is_some() {
+            // The other worker may remember this setup, and must not mistake the page's events for its own.
+            request.known_events = 0;
+        }
+        state.worker.is_waiting = true;
+        drop(state);
+        let (setup, session) = (request.record.setup.clone(), Rc::downgrade(self));
+        let supervisor =
+            if setup.program.is_some() { &self.services.supervisor } else { &self.services.live_supervisor };
+        let on_update = Callback::from(move |update| {
+            if let Some(session) = session.upgrade() {
+                session.handle_update(update);
+            }
+        });
+        let job = supervisor.submit(&Request::Slice(Box::new(request)), on_update);
+        self.state.borrow_mut().worker.job = Some((job, supervisor.clone(), setup));
+    }
+
+    fn handle_update(&self, update: JobUpdate) {
+        let mut state = self.state.borrow_mut();
+        let known_until = state.run.known_until();
+        match update {
+            JobUpdate::Response(response) => {
+                if let Response::Slice(slice) = *response {
+                    state.apply(*slice);
+                }
+            }
+            JobUpdate::Slow => state.worker.is_slow = true,
+            JobUpdate::Finished(outcome) => state.worker.finish(outcome, known_until),
+        }
+        drop(state);
+        self.publish();
+    }
+}

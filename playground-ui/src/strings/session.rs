@@ -1,0 +1,190 @@
+//! The texts of live sessions: demos and the sandbox.
+
+pub mod demos {
+    pub const TITLE: &str = "Demos";
+    pub const LEAD: &str =
+        "Each demo is a cluster that runs in this page. Follow its steps, or break it in your own way.";
+    pub const ALL: &str = "All demos";
+    pub const LOADING: &str = "Loading…";
+    pub const FAILED: &str = "Couldn't load this demo. Check your connection and try again.";
+    pub const LIST_FAILED: &str = "Couldn't load the list of demos. Check your connection and try again.";
+    pub const MISSING: &str = "There is no demo at this address. Check the link, or choose one of these.";
+    pub const START: &str = "Start the cluster";
+    pub const INVITATION: &str = "Start the cluster, then break it. ";
+    pub const TOUR: &str = "Explain it step by step";
+}
+
+/// The line above the stage.
+pub mod status {
+    pub const HINT: &str = "Click a node, link or message. Drag a line to split the network.";
+    pub const IN_PAST: &str = "You went back in time. An action here replaces the later events.";
+    pub const REPLACED: &str = "The later events were replaced. Undo brings them back.";
+    pub const PRESS_PLAY: &str = "Press Play to see what follows.";
+    pub const UNDONE: &str = "Your last change is undone.";
+    pub const COPIED: &str = "Link copied. It opens this session at this moment.";
+    pub const BUSY: &str = "Simulating…";
+    pub const UNDO: &str = "Undo";
+    pub const RESTART: &str = "Start again";
+
+    pub fn acted(phrase: &str, remark: &str) -> String {
+        format!("You {phrase}. {remark}")
+    }
+}
+
+pub mod problems {
+    pub const OTHER_VERSION: &str = "This link is from another version of Netsplit. Its actions were replayed, \
+        but the run differs from the one that was shared.";
+    pub const PROGRAM_OMITTED: &str = "The edited code was too long for this link, so the link runs the built-in \
+        code instead. Share the code separately.";
+    pub const LOAD_FAILED: &str = "Couldn't load the simulator. Check your connection and try again.";
+    pub const OUTDATED: &str = "Netsplit has been updated. Reload the page to continue.";
+    pub const TIMED_OUT: &str =
+        "The simulator didn't respond for a minute. Undo your last change, or try again.";
+    pub const OUT_OF_MEMORY: &str = "The simulator ran out of memory. Undo your last change, or start again.";
+    pub const TOO_DEEP: &str = "Calls or values in the program are nested too deeply. Undo your last change.";
+
+    pub fn bug(message: &str) -> String {
+        format!(
+            "The simulator hit a bug in Netsplit: {message}. Please report it with a link to this session."
+        )
+    }
+}
+
+pub mod guide {
+    pub const TITLE: &str = "Guided steps";
+    pub const PREDICT: &str = "Make a prediction";
+    pub const SKIP: &str = "Skip to the result";
+    pub const NEXT: &str = "Next step";
+    pub const FINISH: &str = "Finish";
+    pub const AGAIN: &str = "Repeat the steps";
+    pub const RIGHT: &str = "You predicted it.";
+    pub const WRONG: &str = "It turned out differently.";
+    pub const ANSWER: &str = "Right answer: ";
+    pub const MISSED: &str =
+        "This step didn't end as planned. Your own actions or code may have changed the run.";
+    pub const REPEAT: &str = "Repeat it without my actions";
+    pub const OFF_SCRIPT: &str = "This step doesn't fit the cluster as it is now. Let the cluster run and explore \
+        as long as you like, or return to the prepared run.";
+    pub const RETURN: &str = "Return to this step";
+    pub const DONE: &str = "All steps done";
+    pub const YOUR_TURN: &str = "Now break it in your own way: crash a node, cut a link or drop a message. You can \
+        always go back in time and try something else.";
+    pub const BUILD: &str = "Build it yourself in the course";
+    pub const MORE: &str = "Choose another demo";
+
+    pub fn step(index: usize, total: usize) -> String {
+        format!("Step {} of {total}", index + 1)
+    }
+}
+
+pub mod menu {
+    pub const ALL: &str = "All actions";
+    pub const NODES: &str = "Choose a node…";
+    pub const MESSAGES: &str = "Choose a message…";
+    pub const NO_MESSAGES: &str = "No message is under way";
+    pub const SPLIT: &str = "Split the network…";
+    pub const HEAL: &str = "Heal the network";
+    pub const REQUEST: &str = "Send a request…";
+    pub const NETWORK: &str = "Set loss and latency…";
+    pub const CRASH: &str = "Crash";
+    pub const RESTART: &str = "Restart";
+    pub const PAUSE: &str = "Pause";
+    pub const RESUME: &str = "Resume";
+    pub const LINKS: &str = "Cut or heal a link…";
+    pub const CLOCK: &str = "Set the clock skew…";
+    pub const EDIT_NODE: &str = "Edit this node's code";
+    pub const EDIT: &str = "Edit the code";
+    pub const CUT_LINK: &str = "Cut the link";
+    pub const HEAL_LINK: &str = "Heal the link";
+    pub const DROP: &str = "Drop";
+    pub const COPY_LINK: &str = "Copy link";
+    pub const KEYS: &str = "Keys";
+
+    pub fn delay(ms: u32) -> String {
+        format!("Delay by {ms} ms")
+    }
+
+    pub fn link_to(verb: &str, peer: &str) -> String {
+        format!("{verb} to {peer}")
+    }
+}
+
+pub mod forms {
+    pub const APPLY: &str = "Apply";
+    pub const SEND: &str = "Send";
+    pub const SIDE: &str = "Cut these nodes off from the others";
+    pub const EMPTY_SIDE: &str = "Choose at least one node, but not all of them.";
+    pub const FROM: &str = "From";
+    pub const TO: &str = "To";
+    pub const BODY: &str = "Request, as JSON";
+    pub const BAD_BODY: &str = r#"The request must be a JSON object, such as {"type": "read", "key": "x"}."#;
+    pub const LOSS: &str = "Loss between nodes (%)";
+    pub const LATENCY_MIN: &str = "Lowest latency (ms)";
+    pub const LATENCY_MAX: &str = "Highest latency (ms)";
+    pub const BAD_LATENCY: &str = "The lowest latency must not exceed the highest.";
+    pub const SKEW: &str = "Clock skew (ms)";
+    pub const SKEW_NOTE: &str = "The node's wall clock is this far ahead of the true time. A negative number sets \
+        it back. Timers aren't affected.";
+    pub const KEYS_INTRO: &str =
+        "Click the cluster first, or move to it with Tab. Menus show the key of each action.";
+    pub const KEYS: [(&str, &str); 17] = [
+        ("Space", "Play or pause"),
+        ("← →", "Previous or next event"),
+        ("Page Up, Down", "Previous or next key moment. In the guided steps: back or forward"),
+        ("1 to 9, N", "Choose a node"),
+        ("1, then C", "Crash or restart the first node"),
+        ("1, then P", "Pause or resume it"),
+        ("1, then L, 2", "Cut or heal its link to the second node"),
+        ("1, then K", "Set its clock skew"),
+        ("M, 1, then D", "Drop the first message under way. W and L delay it"),
+        ("S, H", "Split or heal the network"),
+        ("R", "Send a request"),
+        ("F", "Set loss and latency"),
+        ("E", "Edit the code"),
+        ("U", "Undo"),
+        ("Y", "Copy a link"),
+        ("A", "Show all actions"),
+        ("?", "Show this list"),
+    ];
+}
+
+pub mod code {
+    pub const RUN: &str = "Replay with this code";
+    pub const RUN_ON: &str = "Run on";
+    pub const ALL_NODES: &str = "all nodes";
+    pub const BUILT_IN: &str = "Use the built-in code";
+    pub const CLOSE: &str = "Close the editor";
+    pub const SKIPPED: &str = "These actions were skipped, because they are impossible in this run:";
+
+    pub fn runs_on(nodes: &str) -> String {
+        format!("Edited code runs on {nodes}")
+    }
+
+    pub fn skipped(ms: u64, phrase: &str) -> String {
+        format!("At {ms} ms, you {phrase}.")
+    }
+}
+
+pub mod sandbox {
+    pub const TITLE: &str = "Sandbox";
+    pub const SUMMARY: &str = "Build your own cluster from modules, or write its code in Python.";
+    pub const SETUP: &str = "Setup of the cluster";
+    pub const NOTE: &str = "A change here starts the cluster again.";
+    pub const MODULE: &str = "Module on the nodes";
+    pub const ABOUT: &str = "About the module, and its options";
+    pub const NODES: &str = "Nodes";
+    pub const SEED: &str = "Seed";
+    pub const MIX: &str = "A second module";
+    pub const SECOND_MODULE: &str = "Module on the last nodes";
+    pub const SECOND_COUNT: &str = "Number of these nodes";
+    pub const NETWORK: &str = "Network";
+    pub const TOPOLOGY: &str = "Topology";
+    pub const SERVICES: &str = "Services";
+    pub const CLIENTS: &str = "Clients and load";
+    pub const OWN_CLIENTS: &str = "Your clients";
+    pub const TIMEOUT: &str = "Timeout (ms)";
+    pub const WORKLOAD: &str = "Workload";
+    pub const LOAD_CLIENTS: &str = "Clients of the load";
+    pub const RATE: &str = "Requests per second";
+    pub const NONE: &str = "none";
+}
