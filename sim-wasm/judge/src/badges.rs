@@ -5,13 +5,15 @@ use crate::run::build_engine;
 use engine::{Random, StopReason, World};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::protocol::{RunBadges, TaskSpec};
-use trace::{Diagnostic, Event, EventId, EventKind, ProcessId, StreamEvent, Value, ViewChange, ViewSnapshot};
+use trace::{
+    Diagnostic, Event, EventId, EventKind, ProcessId, StreamEvent, Value, Variable, ViewChange, ViewSnapshot,
+};
 
 /// All reads of a run may copy about this many bytes. A run that would need more is read less often.
 const BUDGET_BYTES: u64 = 64 << 20;
 /// Every read counts as at least this many bytes, which limits the number of reads.
 const READ_BYTES_MIN: u64 = 16 << 10;
-const BADGES_MAX: usize = 3;
+const BADGES_MAX: usize = 2;
 /// Larger numbers are IDs or timestamps, which say nothing at a glance.
 const NUMBER_MAX: f64 = 1e7;
 const TEXT_BYTES_MAX: usize = 16;
@@ -41,9 +43,7 @@ pub fn badges(
                 .for_each(|process| sampler.read(world, process, first));
         }
     }
-    let neighbours = engine.world.directory().neighbours.iter();
-    let links = neighbours.flat_map(|(node, others)| others.iter().map(|other| (*node, *other))).collect();
-    Ok(RunBadges { names: sampler.names(), links, views: sampler.views })
+    Ok(RunBadges { names: sampler.names(), links: sampler.links(&engine.world), views: sampler.views })
 }
 
 #[derive(Default)]
@@ -54,8 +54,8 @@ struct BadgeSampler {
     stale: BTreeSet<ProcessId>,
     spent: u64,
     latest: BTreeMap<ProcessId, Value>,
-    /// The fields in the order of their first appearance, and whether each has ever changed.
-    fields: Vec<(String, bool)>,
+    /// For each field that has changed, how much more often it rose than fell.
+    trends: BTreeMap<String, i64>,
     views: Vec<ViewSnapshot>,
 }
 
@@ -79,14 +79,12 @@ impl BadgeSampler {
             return;
         }
         let fields = state_of(world, process);
-        self.spent += READ_BYTES_MIN.max(fields.iter().map(|(_, value)| value.footprint() as u64).sum());
+        self.spent += READ_BYTES_MIN.max(fields.iter().map(|field| field.value.footprint() as u64).sum());
         let fields: Vec<_> = fields.into_iter().filter_map(summarise).collect();
         let previous = self.latest.get(&process);
         for (name, value) in &fields {
-            let has_changed = previous.and_then(|view| view.get(name)).is_some_and(|old| old != value);
-            match self.fields.iter_mut().find(|(known, _)| known == name) {
-                Some((_, changes)) => *changes |= has_changed,
-                None => self.fields.push((name.clone(), has_changed)),
+            if let Some(old) = previous.and_then(|view| view.get(name)).filter(|old| *old != value) {
+                *self.trends.entry(name.clone()).or_default() += value.as_int().cmp(&old.as_int()) as i64;
             }
         }
         let view = Value::Map(fields);
@@ -101,29 +99,47 @@ impl BadgeSampler {
         }
     }
 
-    /// Chooses fields that change. If there are none, the first field shows that nothing happens.
+    /// Chooses fields that change, and first those that grow: they hold what a node knows. If nothing changes,
+    /// any fields show that.
     fn names(&self) -> Vec<String> {
-        let fields = self.fields.iter().filter(|(name, _)| name != NEIGHBOURS);
-        let mut chosen: Vec<_> = fields.clone().filter(|(_, changes)| *changes).take(BADGES_MAX).collect();
-        chosen.extend(fields.take(usize::from(chosen.is_empty())));
-        chosen.into_iter().map(|(name, _)| name.clone()).collect()
+        let mut names: Vec<&String> = self.trends.keys().filter(|name| *name != NEIGHBOURS).collect();
+        names.sort_by_key(|name| -self.trends[*name]);
+        if let (true, Some(Value::Map(fields))) = (names.is_empty(), self.latest.values().next()) {
+            names.extend(fields.iter().map(|(name, _)| name).filter(|name| *name != NEIGHBOURS));
+        }
+        names.into_iter().take(BADGES_MAX).cloned().collect()
+    }
+
+    fn links(&self, world: &World) -> Vec<(ProcessId, ProcessId)> {
+        let directory = world.directory();
+        let mut neighbours = directory.neighbours.clone();
+        for (node, view) in &self.latest {
+            if let Some(Value::List(names)) = view.get(NEIGHBOURS) {
+                let is_named = |other: &ProcessId| names.contains(&Value::text(directory.name(*other)));
+                neighbours.entry(*node).or_default().extend(directory.nodes.iter().copied().filter(is_named));
+            }
+        }
+        neighbours.iter().flat_map(|(node, others)| others.iter().map(|other| (*node, *other))).collect()
     }
 }
 
-/// A module has no variables, but it may have a view.
-fn state_of(world: &mut World, process: ProcessId) -> Vec<(String, Value)> {
+/// A module without variables may have a view.
+fn state_of(world: &mut World, process: ProcessId) -> Vec<Variable> {
     let variables = world.variables(process);
     match variables.is_empty().then(|| world.view(process)) {
-        Some(Some(Value::Map(fields))) => fields,
-        _ => variables.into_iter().map(|variable| (variable.name, variable.value)).collect(),
+        Some(Some(Value::Map(fields))) => {
+            fields.into_iter().map(|(name, value)| Variable { name, value, size: None }).collect()
+        }
+        _ => variables,
     }
 }
 
 /// Replaces a collection with its size, and drops constants and values that don't fit on a badge.
-fn summarise((name, value): (String, Value)) -> Option<(String, Value)> {
+fn summarise(Variable { name, value, size }: Variable) -> Option<(String, Value)> {
     let summary = match value {
         _ if !name.starts_with(char::is_lowercase) => return None,
         Value::List(_) if name == NEIGHBOURS => value,
+        _ if size.is_some() => Value::Int(size? as i64),
         Value::List(items) => Value::Int(items.len() as i64),
         Value::Map(pairs) => Value::Int(pairs.len() as i64),
         Value::Int(number) if (number as f64).abs() > NUMBER_MAX => return None,

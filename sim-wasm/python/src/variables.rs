@@ -18,7 +18,12 @@ impl PythonVariables {
     pub fn into_json(self) -> Vec<Variable> {
         self.0
             .into_iter()
-            .map(|(name, value)| Variable { name, value: to_display_value(value.as_ref()) })
+            .map(|(name, value)| {
+                let object = value.as_ref();
+                let pairs = object.pairs().filter(|_| object.type_name() == "dict");
+                let size = pairs.map(|pairs| pairs.len()).or_else(|| Some(object.items()?.len()));
+                Variable { name, value: to_display_value(object), size }
+            })
             .collect()
     }
 

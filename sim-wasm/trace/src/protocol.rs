@@ -173,7 +173,7 @@ pub enum Response {
 pub struct RunBadges {
     /// The fields of `views` that are worth showing.
     pub names: Vec<String>,
-    /// The neighbours that the scenario gave to the nodes.
+    /// The neighbours that the scenario gave to the nodes, or that they chose themselves.
     pub links: Vec<(ProcessId, ProcessId)>,
     pub views: Vec<ViewSnapshot>,
 }

@@ -136,4 +136,6 @@ pub struct Variable {
     pub name: String,
     /// A value that is not JSON is replaced with the text of its `repr`.
     pub value: Value,
+    /// The number of items of a Python collection, which its `repr` may not reveal.
+    pub size: Option<usize>,
 }

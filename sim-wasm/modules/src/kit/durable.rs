@@ -176,7 +176,7 @@ impl<P: DurableProtocol> Process for DurableProcess<P> {
     }
 
     fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {
-        let variable = |(name, value): (&str, Value)| Variable { name: name.to_owned(), value };
+        let variable = |(name, value): (&str, Value)| Variable { name: name.to_owned(), value, size: None };
         self.protocol.view(&NodeContext { context }).into_iter().map(variable).collect()
     }
 

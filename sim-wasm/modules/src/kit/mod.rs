@@ -97,7 +97,7 @@ impl<P: Protocol> Process for ProtocolProcess<P> {
     }
 
     fn variables(&mut self, _context: &mut Context<'_>) -> Vec<Variable> {
-        let variable = |(name, value): (&str, Value)| Variable { name: name.to_owned(), value };
+        let variable = |(name, value): (&str, Value)| Variable { name: name.to_owned(), value, size: None };
         self.0.variables().into_iter().map(variable).collect()
     }
 
