@@ -38,10 +38,14 @@ where
 /// Runs the player's clock while `node` is on screen.
 #[hook]
 pub fn use_clock(player: &Player, node: &NodeRef) {
-    let has_work = use_player(player, |player| player.is_playing() || !player.playback().is_indexed());
+    let (is_playing, is_indexed) =
+        use_player(player, |player| (player.is_playing(), player.playback().is_indexed()));
     let is_on_screen = use_is_on_screen(node);
     let in_steps = prefers_reduced_motion();
-    use_frames(has_work && is_on_screen, player.callback(move |player, ms| player.tick(ms, in_steps)));
+    use_frames(
+        !is_indexed || (is_playing && is_on_screen),
+        player.callback(move |player, ms| player.tick(ms, in_steps)),
+    );
 }
 
 /// While `is_active`, calls `on_frame` before each frame with the milliseconds since the previous one.

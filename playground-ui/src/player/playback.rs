@@ -6,7 +6,7 @@ use picture::{ClusterIndex, Playhead, RunCursor};
 use trace::{Time, Trace};
 
 /// A long run is indexed over several frames, so that the page keeps responding.
-const EVENTS_PER_FRAME: usize = 10_000;
+const EVENTS_PER_FRAME: usize = 3_000;
 /// With reduced motion, each step is shown this long.
 const STEP_MS: f64 = 900.0;
 
@@ -35,10 +35,7 @@ pub struct Playback {
 impl Playback {
     pub(super) fn recorded(report: SharedReport) -> Self {
         let limit = RunCursor::after(&report.trace, usize::MAX).at;
-        let mut playback =
-            Self { report: Some(report), limit, is_final: true, stops_at_moments: true, ..Self::default() };
-        playback.index_more();
-        playback
+        Self { report: Some(report), limit, is_final: true, stops_at_moments: true, ..Self::default() }
     }
 
     pub fn trace(&self) -> &Trace {

@@ -84,8 +84,8 @@ pub fn ClusterStage(props: &ClusterViewProps) -> Html {
         <div ref={node} {class} tabindex="0" role="application" aria-label={texts::STAGE} data-test="stage"
             onpointerdown={&gestures.on_event} onpointermove={&gestures.on_event} onpointerup={&gestures.on_event}
             onpointercancel={&gestures.on_event}>
-            <StateLayer content={content.clone()} />
-            <MotionLayer content={content.clone()} />
+            if revision > 0 { <StateLayer content={content.clone()} /> }
+            if player.playback().is_indexed() { <MotionLayer content={content.clone()} /> }
             if let Some((from, to)) = gestures.line {
                 <svg viewBox={content.view_box()} aria-hidden="true">{ line("stage-wall", from, to) }</svg>
             }
