@@ -54,7 +54,7 @@ fn OpenRun(props: &OpenRunProps) -> Html {
     html! {
         <section class="pane run-view" aria-label={texts::TITLE} data-test="run-view" data-shortcuts="true">
             <header class="pane-head">
-                <h2>{ run.report.title.clone() }{ " " }
+                <h2 title={run.report.title.clone()}>{ run.report.title.clone() }{ " " }
                     <span class="run-seed">{ texts::SEED }{ " " }{ run.report.seed }</span></h2>
                 { tabs(&props.view, &player) }
             </header>

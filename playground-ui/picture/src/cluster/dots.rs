@@ -7,7 +7,7 @@ use trace::{DropReason, EventId, EventKind, Payload, Time, Trace, Value};
 /// More dots can't be told apart, and would slow down the frame.
 const DOTS_MAX: usize = 400;
 /// With more dots than this, the dots are small, have short tails and no labels.
-const CROWD: usize = 24;
+const CROWD: usize = 16;
 /// Messages keep to the right of their link, so that the two directions don't collide.
 const LANE_OFFSET: f64 = 4.0;
 const RESPONSE_SUFFIXES: [&str; 5] = ["_ok", "_res", "_response", "_reply", "_ack"];
@@ -119,7 +119,7 @@ fn is_response(trace: &Trace, flight: &Flight) -> bool {
     }
 }
 
-/// Labels the oldest dots whose labels cover neither a process nor another label.
+/// Labels the oldest dots whose labels cover nothing else.
 #[must_use]
 pub fn readable_labels(
     dots: &[MessageDot],
@@ -138,7 +138,9 @@ pub fn readable_labels(
             let below = seat.radius + (seat.rows + 1) as f64 * ROW_HEIGHT;
             is_near(seat.centre.x, seat.half_width) && (-seat.radius..below).contains(&(at.y - seat.centre.y))
         });
-        if !covers_label && !covers_process {
+        let covers_dot =
+            dots.iter().any(|other| is_near(other.at.x, 4.0) && (other.at.y - at.y + 4.0).abs() < 10.0);
+        if !covers_label && !covers_process && !covers_dot {
             labels.push((at, text));
         }
     }

@@ -72,6 +72,8 @@ pub(super) struct FlightTable {
     open: BTreeMap<FlightKey, usize>,
     /// Flights without latency that are under way together form a wave. These are the first arrivals of waves.
     pub waves: EventSeries<Time>,
+    /// The pairs of processes that exchange anything, with the event that first showed it.
+    pub routes: BTreeMap<(ProcessId, ProcessId), EventId>,
 }
 
 /// Bounds of [`BLOCK`] flights. After a truncation they may be wider than necessary.
@@ -92,6 +94,7 @@ impl FlightTable {
         block.first_sent = block.first_sent.min(flight.sent);
         block.open += 1;
         self.open.insert(flight.key, index);
+        self.routes.entry((flight.from.min(flight.to), flight.from.max(flight.to))).or_insert(flight.content);
         self.flights.push(flight);
     }
 
@@ -114,6 +117,7 @@ impl FlightTable {
         self.flights.truncate(kept);
         self.blocks.truncate(kept.div_ceil(BLOCK));
         self.open.clear();
+        self.routes.retain(|_, first| first.index() < cursor.events);
         self.waves.truncate(cursor.events);
         for (number, block) in self.blocks.iter_mut().enumerate() {
             if block.open == 0 && block.last_end < cursor.at {

@@ -1,6 +1,7 @@
-//! Gives every process a seat: nodes on a circle or in their grid, clients before them and services after
-//! them. In a partition, each side gets a circle of its own.
+//! Gives every process a seat: nodes on a circle or in the shape of their network, clients before them and
+//! services after them. In a partition, each side gets a circle of its own.
 
+use super::patterns::{circle, shaped};
 use super::{ClusterIndex, StagePoint};
 use crate::shape::{pairs, processes_of};
 use trace::{ProcessId, ProcessKind, Trace};
@@ -9,7 +10,7 @@ use trace::{ProcessId, ProcessKind, Trace};
 pub const ROW_HEIGHT: f64 = 14.0;
 const ROW_WIDTH: f64 = 92.0;
 /// A narrower stage has its clients above the nodes instead of beside them.
-const WIDE_MIN: f64 = 460.0;
+const WIDE_MIN: f64 = 420.0;
 /// The stage's top edge has room for the names of active faults.
 const TOP_MARGIN: f64 = 18.0;
 /// The room around a node for its timer and its votes.
@@ -91,9 +92,9 @@ impl ClusterLayout {
             }
         }
         let nodes = processes_of(trace, ProcessKind::Node);
-        let (grid, rows) = (grid(&nodes, &index.links), index.looks.rows.max(1));
-        let is_split = grid.is_none() && (2..=SIDES_MAX).contains(&groups.len());
-        layout.seat_nodes(&[(&nodes, grid.unwrap_or_else(|| circle(nodes.len())), area)], rows);
+        let (shape, rows) = (shaped(&nodes, &index.links), index.looks.rows.max(1));
+        let is_split = shape.is_none() && (2..=SIDES_MAX).contains(&groups.len());
+        layout.seat_nodes(&[(&nodes, shape.unwrap_or_else(|| circle(nodes.len())), area)], rows);
         if is_split {
             layout.seat_sides(groups, area, rows);
         }
@@ -123,8 +124,9 @@ impl ClusterLayout {
         let lines = (count * depth / length).sqrt().floor().max(1.0);
         let per_line = (count / lines).ceil();
         let pitch = (length / per_line).min(110.0);
-        let rows = if pitch >= if is_column { 62.0 } else { ROW_WIDTH } { 2 } else { 0 };
-        let radius = (pitch.min(depth / lines) * 0.4).min(if pitch >= 70.0 { 17.0 } else { 14.0 });
+        let pitches_for_rows = if is_column { [46.0, 62.0] } else { [ROW_WIDTH; 2] };
+        let rows = pitches_for_rows.iter().filter(|needed| lines == 1.0 && pitch >= **needed).count();
+        let radius = (pitch.min(depth / lines) * 0.4).min(if pitch >= 70.0 { 17.0 } else { 12.0 });
         for (position, process) in (0..).map(f64::from).zip(processes) {
             let along = length / 2.0 + (position % per_line - (per_line - 1.0) / 2.0) * pitch;
             let across = ((position / per_line).floor() + 0.5) * depth / lines;
@@ -163,7 +165,7 @@ impl ClusterLayout {
     /// Takes the largest nodes with the most rows of text that don't overlap.
     fn seat_nodes(&mut self, sides: &[(&[ProcessId], Vec<StagePoint>, StageArea)], rows: usize) {
         let with_text = (1..=rows).rev().flat_map(|rows| [(30.0, rows), (27.0, rows), (24.0, rows)]);
-        let bare = (3..=26).rev().map(|radius| (f64::from(radius), 0));
+        let bare = (3..=19).rev().map(|radius| (f64::from(radius), 0));
         for (radius, rows) in with_text.chain(bare) {
             let mut fits = true;
             for (nodes, pattern, area) in sides {
@@ -230,31 +232,13 @@ impl StageArea {
         let (scale_x, scale_y) = (self.width.max(1.0) / width, self.height.max(1.0) / height);
         let (scale_x, scale_y) =
             (scale_x.min(scale_y * STRETCH_MAX), scale_y.min(scale_x * STRETCH_MAX.sqrt()));
+        // A few nodes stay together instead of fleeing into the corners.
+        let scale_max = 40.0 + 26.0 * pattern.len() as f64;
+        let (scale_x, scale_y) = (scale_x.min(scale_max * 1.25), scale_y.min(scale_max));
         let (x, y) = (self.left + self.width / 2.0, self.top + self.height / 2.0);
         let place = |point: &StagePoint| {
             StagePoint::new(x + (point.x - middle_x) * scale_x, y + (point.y - middle_y) * scale_y)
         };
         pattern.iter().map(place).collect()
     }
-}
-
-fn circle(count: usize) -> Vec<StagePoint> {
-    // Without the turn, one node would hide another from a client at the side.
-    let turn = if count.is_multiple_of(4) { -0.5 } else { 0.0 };
-    (0..count).map(|position| StagePoint::on_circle((position as f64 + turn) / count as f64, 1.0)).collect()
-}
-
-/// Returns rows and columns in which every link joins two adjacent nodes, if there are any.
-fn grid(nodes: &[ProcessId], links: &[(ProcessId, ProcessId)]) -> Option<Vec<StagePoint>> {
-    const COLUMNS_MAX: usize = 8;
-    let with_columns = |columns: usize| -> Vec<StagePoint> {
-        (0..nodes.len())
-            .map(|index| StagePoint::new((index % columns) as f64, (index / columns) as f64))
-            .collect()
-    };
-    (2..=COLUMNS_MAX).map(with_columns).find(|points| {
-        let point = |node| nodes.binary_search(node).ok().map(|index| points[index]);
-        let mut ends = links.iter().map(|(one, other)| point(one).zip(point(other)));
-        !links.is_empty() && ends.all(|ends| ends.is_some_and(|(one, other)| one.distance(other) < 1.1))
-    })
 }

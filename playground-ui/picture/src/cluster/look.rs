@@ -7,7 +7,7 @@ const DRAWN_FIELDS: [&str; 7] = ["role", "deadline", "timeout", "votes", "log", 
 const BADGES_MAX: usize = 3;
 const VALUE_CHARS_MAX: usize = 12;
 /// A badge of this length fits inside a node.
-const INNER_CHARS_MAX: usize = 9;
+const INNER_CHARS_MAX: usize = 8;
 const LOG_CELLS_MAX: usize = 8;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

@@ -9,6 +9,7 @@ mod index;
 mod layout;
 mod look;
 mod moments;
+mod patterns;
 mod pick;
 mod playhead;
 mod point;

@@ -7,6 +7,8 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use trace::{EventId, EventKind, FaultKind, ProcessId, ProcessKind, Trace};
 
+const ROUTES_MAX: usize = 30;
+
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ClusterState {
     /// The processes, indexed by their ID.
@@ -16,6 +18,8 @@ pub struct ClusterState {
     pub cuts: Vec<CutLink>,
     /// The links of the network's shape, and those that nodes name as their neighbours.
     pub links: BTreeSet<(ProcessId, ProcessId)>,
+    /// The pairs that talk to each other in this run, unless they are too many to draw.
+    pub routes: Vec<(ProcessId, ProcessId)>,
     pub connections: BTreeSet<(ProcessId, ProcessId)>,
     /// The events that started the active faults, except for crashes, pauses and cuts.
     pub faults: Vec<EventId>,
@@ -63,6 +67,9 @@ impl ClusterIndex {
             self.connections.values().filter(|history| history.open_directions.after(events) > Some(&0));
         state.connections = open.map(|history| ordered(history.ends)).collect();
         state.links = self.links.iter().copied().chain(state.neighbour_links()).map(ordered).collect();
+        if self.flights.routes.len() <= ROUTES_MAX {
+            state.routes.extend(self.flights.routes.keys());
+        }
         state.mark_nodes_ahead();
         state
     }

@@ -92,3 +92,15 @@ fn a_pointer_picks_a_node_a_message_or_a_link_and_a_line_splits_the_nodes() {
     let split = |y| layout.split(&state, StagePoint::new(0.0, y), StagePoint::new(50.0, y));
     assert_eq!((split(180.0), split(1.0)), (Some([vec![N1], vec![N2, ProcessId(2)]]), None));
 }
+
+#[test]
+fn a_tree_has_its_root_in_the_centre_and_each_leaf_nearest_to_its_parent() {
+    let tree = cut(21, |from, to| (from.max(to) - 1) / 4 != from.min(to));
+    let (_, layout) = staged(&cluster_of([21, 0, 0], vec![(0, tree)]), 600.0);
+    assert_eq!(layout.seat(N1).centre.x.round(), 300.0);
+    for leaf in 5..21 {
+        let distance =
+            |parent: &usize| layout.seats[*parent].centre.distance(layout.seats[leaf].centre) as u32;
+        assert_eq!((0..5).min_by_key(distance), Some((leaf - 1) / 4));
+    }
+}

@@ -20,10 +20,13 @@ pub fn network(content: &StageContent) -> Html {
         ClusterTarget::Link(from, to) => Some((*from, *to)),
         ClusterTarget::Process(_) | ClusterTarget::Message(_) => None,
     });
+    let routes =
+        state.routes.iter().filter(|(one, other)| state.links.is_empty() && !state.separates(*one, *other));
     let has_signs = cuts.len() <= SIGNED_CUTS_MAX;
     html! {
         <g>
             <path class="stage-marked-link" d={path(layout, marked)} />
+            <path class="stage-route" d={path(layout, routes.copied())} />
             <path class="stage-link" d={path(layout, intact.copied())} />
             <path class="stage-connection" d={path(layout, state.connections.iter().copied())} />
             <path class={classes!("stage-cut", (!has_signs).then_some("is-faint"))}

@@ -30,8 +30,10 @@ pub struct ProcessGlyphProps {
 #[component]
 pub fn ProcessGlyph(props: &ProcessGlyphProps) -> Html {
     let ProcessGlyphProps { process, seat, .. } = props;
+    // A node leaves room for the ring of its timer.
+    let gap = if process.kind == ProcessKind::Node { 3.0 } else { -2.0 };
     let row = |(number, content): (usize, Html)| {
-        let y = seat.radius + 3.0 + (number + 1) as f64 * ROW_HEIGHT;
+        let y = seat.radius + gap + (number + 1) as f64 * ROW_HEIGHT;
         html! { <g class="glyph-row" transform={format!("translate(0 {})", px(y))}>{ content }</g> }
     };
     html! {
@@ -80,7 +82,8 @@ fn inscription(props: &ProcessGlyphProps) -> Html {
     };
     let name = shorten(&process.name, 12);
     let size = (seat.radius * 0.3 + 6.5).min(seat.half_width * 3.0 / name.chars().count() as f64);
-    let badge_size = (seat.radius * 0.1 + 8.0).min(11.0);
+    let badge_size =
+        (seat.radius * 0.1 + 8.0).min(seat.radius * 3.0 / badge.as_ref().map_or(1, String::len) as f64);
     html! {
         <>
             <text class="glyph-name" font-size={px(size)} y={px(if badge.is_some() { -1.0 } else { size * 0.33 })}>
@@ -100,7 +103,11 @@ fn rows(props: &ProcessGlyphProps) -> Vec<Html> {
     let mut rows = Vec::from_iter(status.or_else(|| Some(text("glyph-role", look.role.as_ref()?))));
     if let Some(call) = &props.call {
         let class = call.succeeded.map_or("glyph-waiting", |ok| if ok { "glyph-ok" } else { "glyph-status" });
-        rows.extend([text("glyph-request", &call.request), text(class, &call.response)]);
+        // A single row shows the request until the response arrives.
+        rows.extend(
+            (props.seat.rows > 1 || call.succeeded.is_none()).then(|| text("glyph-request", &call.request)),
+        );
+        rows.push(text(class, &call.response));
     } else if *kind == ProcessKind::Client && rows.is_empty() {
         rows.push(text("glyph-role", texts::CLIENT));
     }
