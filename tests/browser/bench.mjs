@@ -4,6 +4,7 @@
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
+import { frameRate, longestTaskOfLongRun } from "./busy-cluster.mjs";
 import { launch } from "./chromium.mjs";
 import { run } from "./course.mjs";
 import { measureVisits } from "./first-run.mjs";
@@ -100,12 +101,25 @@ async function measureLongestTask(browser, site) {
   return { ...atMost("longest task of the page, first run", wallMs, "ms", 250), beside: { name: "CPU time", value: cpuMs } };
 }
 
+async function measureCluster(browser, site) {
+  const inNewPage = async (measure) => {
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+    return measure(page, (route) => page.goto(site.url + route)).finally(() => page.close());
+  };
+  const { cpuMs, wallMs } = await inNewPage(longestTaskOfLongRun);
+  return [
+    atLeast("cluster view, 25 nodes, 100 messages", Math.round(await inNewPage(frameRate)), "frames/s", 60),
+    { ...atMost("longest task, 200,000 events, CPU time", cpuMs, "ms", 50), beside: { name: "wall time", value: wallMs } },
+  ];
+}
+
 const browser = await launch();
 const site = await serve(dist);
 const rows = measureSizes();
 rows.push(await measurePython(browser, site));
 rows.push(...(await measureSlowMachine(site)));
 rows.push(await measureLongestTask(browser, site));
+rows.push(...(await measureCluster(browser, site)));
 await browser.close();
 await site.close();
 writeFileSync(rowsFile, JSON.stringify(rows));
