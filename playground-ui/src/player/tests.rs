@@ -26,7 +26,7 @@ fn play_on(player: &Player) -> (u64, bool) {
 #[test]
 fn the_clock_waits_at_the_limit_and_stops_once_where_it_is_asked_to() {
     let player = crashing_cluster();
-    player.stop_at(Some(player.read(|trace, _| picture::RunCursor::at_time(trace, Time::from_ms(150)))));
+    player.stop_at(Some(player.read(|trace, _| RunCursor::at_time(trace, Time::from_ms(150)))));
     assert_eq!(play_on(&player), (100, true));
     player.set_limit(Time::from_ms(200), true);
     assert_eq!([play_on(&player), play_on(&player)], [(150, false), (200, false)]);
