@@ -28,3 +28,12 @@ test("all controls of the run bar fit on a phone", async ({ page, open }) => {
     assert.ok(box.x + box.width <= width, `${control} ends at ${box.x + box.width} px`);
   }
 });
+
+test("a wrapped line keeps its indentation", async ({ page, open }) => {
+  await openTask(page, open, tasks[0]);
+  await setProgram(page, `def f():\n    # ${"many words ".repeat(30)}\n`);
+  const comment = page.locator("[data-test=editor] .cm-line span", { hasText: "many words" });
+  const starts = await comment.evaluate((span) => [...span.getClientRects()].map((row) => row.left));
+  assert.ok(starts.length > 1);
+  assert.ok(Math.min(...starts) > starts[0] - 3, `the rows start at ${starts} px`);
+});

@@ -23,6 +23,7 @@ import { functionButtons } from "./functions.js";
 import { errorMarks, showMarks } from "./marks.js";
 import { nodeNames } from "./names.js";
 import { appearance } from "./theme.js";
+import { wrapping } from "./wrapping.js";
 
 const language = [
   python(),
@@ -41,7 +42,7 @@ const display = [
   highlightActiveLineGutter(),
   highlightSpecialChars(),
   highlightSelectionMatches(),
-  EditorView.lineWrapping,
+  wrapping,
   drawSelection(),
   dropCursor(),
   search({ top: true }),

@@ -10,7 +10,8 @@ const base = {
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "var(--font-mono)", lineHeight: "1.6", overflow: "auto" },
   ".cm-content": { padding: "12px 0", caretColor: "var(--ink)" },
-  ".cm-line": { padding: "0 16px 0 8px" },
+  ".cm-line": { padding: "0 8px 0 calc(8px + var(--indent, 0px))", textIndent: "calc(-1 * var(--indent, 0px))" },
+  ".cm-line *": { textIndent: "0" },
   ".cm-cursor, .cm-dropCursor": { borderLeftColor: "var(--ink)", borderLeftWidth: "2px" },
   "&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground": {
     background: "var(--code-selection)",
