@@ -21,7 +21,7 @@ pub fn shorten(text: &str, chars_max: usize) -> String {
 
 pub fn flight_label(trace: &Trace, flight: &Flight) -> String {
     match kind_of(trace, flight.content) {
-        Some(EventKind::Send { payload, .. }) => shorten(&with_body(payload, message_type), 24),
+        Some(EventKind::Send { payload, .. }) => shorten(&with_body(payload, message_label), 24),
         Some(EventKind::Stream { detail: StreamEvent::Arrive { data, .. }, .. }) => texts::bytes(data.len()),
         Some(EventKind::Stream { detail: StreamEvent::Connect { .. }, .. }) => texts::CONNECT.to_owned(),
         _ => texts::CLOSE.to_owned(),
@@ -103,6 +103,16 @@ fn with_body(payload: &Payload, describe: impl Fn(&Value) -> String) -> String {
             Ok(line) => describe(line.get("body").unwrap_or(&line)),
             Err(_) => shorten(text, 40),
         },
+    }
+}
+
+/// Raft has no message type for heartbeats, but every explanation of it uses that word.
+fn message_label(body: &Value) -> String {
+    match (message_type(body), body.get("entries")) {
+        (kind, Some(Value::List(entries))) if kind == "append_entries" && entries.is_empty() => {
+            texts::HEARTBEAT.to_owned()
+        }
+        (kind, _) => kind,
     }
 }
 

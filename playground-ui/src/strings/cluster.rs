@@ -21,6 +21,7 @@ pub const PROCESS: &str = "Process";
 pub const STATE: &str = "State";
 pub const RUNNING: &str = "running";
 pub const PARTITION: &str = "partition";
+pub const HEARTBEAT: &str = "heartbeat";
 pub const MESSAGE: &str = "message";
 pub const RESPONSE: &str = "response";
 pub const LOST: &str = "lost";
