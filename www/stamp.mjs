@@ -5,6 +5,7 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
+import { fileHash } from "./browser/file-hash.js";
 
 const staging = process.env.TRUNK_STAGING_DIR;
 if (!staging) throw new Error("www/stamp.mjs is run by Trunk, see Trunk.toml");
@@ -28,11 +29,11 @@ function rewrite(name, change) {
   writeFileSync(file, change(readFileSync(file, "utf8")));
 }
 
-function writeManifest(build) {
-  const hashOf = (name) => createHash("sha256").update(readFileSync(join(staging, name))).digest("base64");
+async function writeManifest(build) {
+  const entryOf = async (name) => [name, await fileHash(new Blob([readFileSync(join(staging, name))]))];
   // Many hosts don't serve hidden files.
   const listed = files.filter((name) => !/(^|\/)\.|^(index\.html|service-worker\.js|files\.json)$/.test(name));
-  const manifest = { build, files: Object.fromEntries(listed.map((name) => [name, hashOf(name)])) };
+  const manifest = { build, files: Object.fromEntries(await Promise.all(listed.map(entryOf))) };
   writeFileSync(join(staging, "files.json"), JSON.stringify(manifest));
 }
 
@@ -41,4 +42,4 @@ rewrite("index.html", (html) => html.replaceAll("{build}", id));
 for (const name of ["netsplit-worker.js", "netsplit-live-worker.js"]) {
   rewrite(name, (glue) => `self.netsplitBuild = "${id}";\n${glue}`);
 }
-writeManifest(id);
+await writeManifest(id);

@@ -4,6 +4,8 @@
 // so a copy is never used before it is complete. The page does this work instead of the service worker, because on a
 // first visit only the page sees the simulator arrive. The service worker would have to download it again.
 
+import { fileHash } from "./file-hash.js";
+
 // Saving starts this long after the last download, so that it doesn't compete with the first run.
 const QUIET_MS = 1_500;
 // The simulator is large, so it is saved only when a task loads it.
@@ -36,8 +38,7 @@ async function fetchAndRemember(...request) {
 }
 
 async function saveIfIntact(cache, path, hash, { response, body }) {
-  const digest = await crypto.subtle.digest("SHA-256", await (await body).arrayBuffer());
-  const isIntact = btoa(String.fromCharCode(...new Uint8Array(digest))) === hash;
+  const isIntact = (await fileHash(await body)) === hash;
   if (isIntact) await cache.put(root + path, response);
   return isIntact;
 }

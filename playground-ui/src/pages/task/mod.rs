@@ -9,6 +9,7 @@ mod panes;
 
 use super::NotFound;
 use crate::components::{Header, Notice, NoticeLevel};
+use crate::editor::load_bundle;
 use crate::hooks::{FetchState, use_track};
 use crate::services::AppServices;
 use crate::strings::{common, not_found, task as texts};
@@ -28,7 +29,8 @@ pub fn TaskPage(props: &TaskPageProps) -> Html {
     let (track, retry) = use_track(&props.track);
     let services = use_context::<AppServices>();
     use_effect_with((), move |()| {
-        // Load the simulator while the learner reads the lesson.
+        // The editor and the simulator download beside the task instead of after it.
+        load_bundle(Callback::noop());
         if let Some(services) = services {
             services.supervisor.preload();
         }
