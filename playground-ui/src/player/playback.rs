@@ -10,6 +10,9 @@ const EVENTS_PER_FRAME: usize = 3_000;
 /// With reduced motion, each step is shown this long.
 const STEP_MS: f64 = 900.0;
 
+/// The clock of a silent live cluster runs this many times faster than the chosen speed.
+const SILENT_HASTE: f64 = 4.0;
+
 #[derive(Default)]
 pub struct Playback {
     pub index: ClusterIndex,
@@ -46,9 +49,13 @@ impl Playback {
         if self.is_final { self.limit } else { self.limit.max(self.span) }
     }
 
+    pub const fn is_live(&self) -> bool {
+        self.report.is_none()
+    }
+
     /// Returns whether the viewer is looking at one event. A live session also pauses for guided steps and menus.
     pub fn is_on_event(&self) -> bool {
-        !self.is_playing && (self.report.is_some() || self.stepped_to == Some(self.playhead.cursor))
+        !self.is_playing && (!self.is_live() || self.stepped_to == Some(self.playhead.cursor))
     }
 
     pub fn is_indexed(&self) -> bool {
@@ -102,7 +109,8 @@ impl Playback {
             return false;
         }
         let stop = self.next_stop();
-        let bound = stop.map_or(self.end(), |stop| stop.min(self.end()));
+        let reach = stop.or_else(|| self.silent_reach(if in_steps { STEP_MS } else { elapsed_ms }));
+        let bound = reach.map_or(self.end(), |reach| reach.min(self.end()));
         let mut playhead = self.playhead;
         self.since_step_ms += elapsed_ms;
         if !in_steps {
@@ -118,6 +126,14 @@ impl Playback {
             (self.target, self.stop_at) = (None, self.stop_at.filter(|stop| *stop > playhead.cursor));
         }
         has_stopped || self.has_ended()
+    }
+
+    /// Returns how far the clock may go if a live cluster has fallen silent. Such quiet time has no end, so
+    /// skipping it would race to the session's time limit.
+    fn silent_reach(&self, elapsed_ms: f64) -> Option<RunCursor> {
+        let is_silent = !self.is_final && self.playhead.neighbour(&self.index, true).is_none();
+        let micros = elapsed_ms * 1_000.0 * SILENT_HASTE / f64::from(self.playhead.slowdown(&self.index));
+        is_silent.then(|| RunCursor::at_time(self.trace(), self.playhead.cursor.at + Time(micros as u64)))
     }
 
     fn next_stop(&self) -> Option<RunCursor> {

@@ -60,3 +60,12 @@ fn a_subscriber_may_use_the_player() {
     player.step(true);
     assert_eq!(player.cursor().at, Time::from_ms(7));
 }
+
+#[test]
+fn the_clock_of_a_silent_live_cluster_does_not_race() {
+    let player = crashing_cluster();
+    player.set_limit(Time::from_ms(1_000_000), false);
+    player.set_slowdown(100);
+    player.seek(Time::from_ms(100));
+    assert_eq!(play_on(&player), (2_500, true));
+}

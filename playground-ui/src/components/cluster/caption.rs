@@ -8,7 +8,7 @@ use crate::strings::cluster as texts;
 use picture::RunCursor;
 use yew::prelude::*;
 
-/// While the clock runs, the caption of a key moment stays for this many hops.
+/// While a recorded run plays, the caption of a key moment stays for this many hops.
 const MOMENT_HOPS: u64 = 8;
 
 #[component]
@@ -34,5 +34,6 @@ fn subject(player: &Player) -> Option<RunCursor> {
         return Some(now);
     }
     let latest = playback.moment_marks().map(|(cursor, _)| cursor).filter(|cursor| *cursor <= now).max();
-    latest.filter(|cursor| (now.at - cursor.at).0 / MOMENT_HOPS < playback.index.hop().0)
+    latest
+        .filter(|cursor| playback.is_live() || (now.at - cursor.at).0 / MOMENT_HOPS < playback.index.hop().0)
 }
