@@ -18,6 +18,9 @@ const HALO: f64 = 12.0;
 /// A circle is stretched to an ellipse by at most this factor.
 const STRETCH_MAX: f64 = 1.9;
 const SIDES_MAX: usize = 4;
+/// A side that is wider than this per column of nodes keeps away from the wall, so that messages visibly hit it.
+const SIDE_WIDTH_MIN: f64 = 140.0;
+const WALL_GAP_MAX: f64 = 70.0;
 
 /// The size of the stage in its own units. A large stage magnifies them, so that text grows with it.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -147,7 +150,7 @@ impl ClusterLayout {
         });
         let weight = |group: &[ProcessId]| if group.len() <= 2 { 1.0 } else { (group.len() as f64).sqrt() };
         let total: f64 = groups.iter().map(|group| weight(group)).sum();
-        let (mut left, mut sides) = (area.left, Vec::new());
+        let (mut left, mut sides, count) = (area.left, Vec::new(), groups.len());
         for group in groups {
             if !sides.is_empty() {
                 self.walls.push((
@@ -156,7 +159,11 @@ impl ClusterLayout {
                 ));
             }
             let width = area.width * weight(group) / total;
-            sides.push((group, circle(group.len()), StageArea { left, width, ..area }));
+            let gap = ((width - weight(group) * SIDE_WIDTH_MIN) / 2.0).clamp(0.0, WALL_GAP_MAX);
+            let before = if sides.is_empty() { 0.0 } else { gap };
+            let after = if sides.len() + 1 == count { 0.0 } else { gap };
+            let side = StageArea { left: left + before, width: width - before - after, ..area };
+            sides.push((group, circle(group.len()), side));
             left += width;
         }
         self.seat_nodes(&sides, rows);
