@@ -4,6 +4,7 @@
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
+import { firstFrame, liveFrameRate, longestTaskOfLongSession } from "./bench-sessions.mjs";
 import { frameRate, longestTaskOfLongRun } from "./busy-cluster.mjs";
 import { launch } from "./chromium.mjs";
 import { run } from "./course.mjs";
@@ -101,15 +102,32 @@ async function measureLongestTask(browser, site) {
   return { ...atMost("longest task of the page, first run", wallMs, "ms", 250), beside: { name: "CPU time", value: cpuMs } };
 }
 
-async function measureCluster(browser, site) {
-  const inNewPage = async (measure) => {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-    return measure(page, (route) => page.goto(site.url + route)).finally(() => page.close());
-  };
-  const { cpuMs, wallMs } = await inNewPage(longestTaskOfLongRun);
+async function inNewPage(measure) {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  return measure(page, (route) => page.goto(site.url + route)).finally(() => page.close());
+}
+
+const taskRow = (name, { cpuMs, wallMs }) => ({
+  ...atMost(`${name}, CPU time`, cpuMs, "ms", 50),
+  beside: { name: "wall time", value: wallMs },
+});
+
+async function measureCluster() {
   return [
     atLeast("cluster view, 25 nodes, 100 messages", Math.round(await inNewPage(frameRate)), "frames/s", 60),
-    { ...atMost("longest task, 200,000 events, CPU time", cpuMs, "ms", 50), beside: { name: "wall time", value: wallMs } },
+    taskRow("longest task, 200,000 events", await inNewPage(longestTaskOfLongRun)),
+  ];
+}
+
+async function measureSessions() {
+  const seconds = [];
+  for (let round = 0; round < ROUNDS; round += 1) seconds.push(await inNewPage(firstFrame));
+  const { rate, longest } = await inNewPage(liveFrameRate);
+  return [
+    atMost("first frame of a demo, CPU 4x slower", Math.min(...seconds), "s", 1),
+    atLeast("live, 25 nodes, 100 messages", Math.round(rate), "frames/s", 60),
+    taskRow("its longest task", longest),
+    taskRow("live, 200,000 events, longest task", await inNewPage(longestTaskOfLongSession)),
   ];
 }
 
@@ -119,7 +137,7 @@ const rows = measureSizes();
 rows.push(await measurePython(browser, site));
 rows.push(...(await measureSlowMachine(site)));
 rows.push(await measureLongestTask(browser, site));
-rows.push(...(await measureCluster(browser, site)));
+rows.push(...(await measureCluster()), ...(await measureSessions()));
 await browser.close();
 await site.close();
 writeFileSync(rowsFile, JSON.stringify(rows));

@@ -35,6 +35,10 @@ export async function frameRate(page, open) {
   await prepareRally(page, open, 4);
   await run(page);
   await playFromMiddle(page);
+  return framesPerSecond(page);
+}
+
+export function framesPerSecond(page) {
   return page.evaluate(async (frames) => {
     const nextFrame = () => new Promise(requestAnimationFrame);
     const start = await nextFrame();

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { launchWithProfile } from "./chromium.mjs";
 
 const TASK = "#/01-messages/echo";
-const CPU_SLOWDOWN = 4;
+export const CPU_SLOWDOWN = 4;
 // Chromium finishes starting, and writes its caches, in the background.
 const SETTLE_MS = 3000;
 

@@ -132,3 +132,18 @@ fn a_caption_appears_when_a_view_begins_to_match_or_a_field_changes() {
     assert_eq!(title(r#"["a", "b"]"#, r#"["a", "b"]"#), None);
     assert_eq!(title("[]", r#"["c"]"#), None);
 }
+
+#[test]
+fn a_guide_can_jump_back_and_forth_in_a_long_run() {
+    let mut viewer = TestViewer::new(gossip());
+    let mut places = Vec::new();
+    for rumor in 1..=150 {
+        places.push(viewer.watch(rumor * 200));
+        viewer.run.act(places[places.len() - 1], spread(rumor)).unwrap();
+    }
+    assert!(viewer.run.trace.events.len() > 9_000);
+    let mut guide = Guide::new(demo(&step("for_ms = 1")));
+    for index in [149, 148, 70, 3, 120, 121, 0] {
+        assert_eq!(guide.text(&viewer.run, places[index], "{n1.rumor}"), index.to_string());
+    }
+}
