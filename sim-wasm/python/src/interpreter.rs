@@ -49,6 +49,9 @@ pub trait Host {
     fn admit_call(&mut self) -> bool;
 }
 
+/// The browser replays a run instead of copying it, so its download leaves out the serializer.
+const HAS_SERIALIZER: bool = !cfg!(target_arch = "wasm32");
+
 /// The exception message when [`Host::admit_call`] stops a program.
 pub const TOO_MANY_CALLS: &str = "too many host calls";
 
@@ -208,6 +211,9 @@ impl Interpreter {
     /// Copies the interpreter, or returns `None` if its state can't be serialized. A copy takes about 80 kB
     /// plus the program's data.
     pub fn fork(&self) -> Option<Self> {
+        if !HAS_SERIALIZER {
+            return None;
+        }
         let state = match &self.state {
             InterpreterState::Idle(repl) => SessionRef::Idle(repl),
             InterpreterState::Blocked(progress) => SessionRef::Suspended(progress),
@@ -223,7 +229,7 @@ impl Interpreter {
     /// Restores a serialized fork. [`Self::fork`] wrote the bytes, so loading should not fail; if it does,
     /// the program terminates.
     fn deserialize(&mut self) {
-        let InterpreterState::Serialized(bytes) = &self.state else { return };
+        let (InterpreterState::Serialized(bytes), true) = (&self.state, HAS_SERIALIZER) else { return };
         self.state = match Dump::load(bytes).map(|dump| dump.state) {
             Ok(monty::Session::Idle(repl)) => InterpreterState::Idle(repl),
             Ok(monty::Session::Suspended(progress)) => InterpreterState::Blocked(progress),
