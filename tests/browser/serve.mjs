@@ -2,7 +2,7 @@
 // extra pages from memory. As on a plain static host, a missing file is a 404.
 
 import { createServer } from "node:http";
-import { readFile } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import { extname, join, normalize, sep } from "node:path";
 
 const MIME = {
@@ -38,7 +38,14 @@ async function responseFor({ root, base, pages }, path) {
   const file = resolveFile(root, base, path);
   const body = file && (await readFile(file).catch(() => null));
   if (!body) return { status: 404, type: MIME[".txt"], body: `${path} was not found\n` };
-  return { status: 200, type: mimeType(file), body };
+  return { status: 200, type: mimeType(file), body, etag: `"${body.length}-${(await stat(file)).mtimeMs}"` };
+}
+
+// Without an ETag, a browser would download and compile everything again on each visit.
+function respond(request, response, { status, type, body, etag }) {
+  const headers = { ...HEADERS, "Content-Type": type, ...(etag && { ETag: etag }) };
+  if (etag && request.headers["if-none-match"] === etag) response.writeHead(304, headers).end();
+  else response.writeHead(status, headers).end(body);
 }
 
 // Serves `root` under `base` ("/" or "/some/sub/path/"). `pages` maps further paths to HTML.
@@ -50,7 +57,7 @@ export async function serve(root, { base = "/", pages = new Map() } = {}) {
     requests.push(path);
     responseFor(site, path)
       .catch((error) => ({ status: 400, type: MIME[".txt"], body: `${error.message}\n` }))
-      .then(({ status, type, body }) => response.writeHead(status, { ...HEADERS, "Content-Type": type }).end(body));
+      .then((content) => respond(request, response, content));
   });
   await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
   const origin = `http://127.0.0.1:${server.address().port}`;
