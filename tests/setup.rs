@@ -34,7 +34,7 @@ impl FakeMachine {
         for program in ["rustup", "cc", "npm", "cargo"] {
             machine.install(program, &format!("echo {program} $*"));
         }
-        machine.install("node", "echo v20.0.0; echo $CHROMIUM");
+        machine.install("node", "echo v20.1.0; echo $CHROMIUM");
         machine.install("trunk", "echo trunk 1.2.3");
         machine.install("wasm-bindgen", "echo wasm-bindgen 4.5.6");
         machine
@@ -87,6 +87,8 @@ fn an_old_node_without_npm_and_a_placeholder_compiler_are_reported() {
     machine.install("node", "echo v18.19.0");
     machine.install("cc", "exit 1");
     machine.expect("build", 1, &["Node 18.19.0 is older", "apt install npm", "build-essential"]);
+    machine.install("node", "echo v20.0.0");
+    machine.expect("build", 1, &["older than version 20.1"]);
 }
 
 #[test]

@@ -46,7 +46,7 @@ problem_with() {
     node)
       version=$(node --version 2>/dev/null) || { echo "Node is missing" && return; }
       version=${version#v}
-      [ "${version%%.*}" -ge 20 ] || echo "Node $version is older than version 20"
+      [[ ${version%%.*} -ge 20 && $version != 20.0.* ]] || echo "Node $version is older than version 20.1"
       ;;
   esac
 }
