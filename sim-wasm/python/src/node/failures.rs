@@ -15,11 +15,14 @@ const TEXTS_MAX: usize = 6;
 /// its count has doubled.
 const FIRST_REPLAYS: u32 = 4;
 
-/// Known failures are replayed only while the node has had at most this many inputs.
-const SHORT_REPLAY_INPUTS: usize = 500;
+/// All replays of a node's known failures together handle at most this many inputs.
+const REPEATED_INPUTS_MAX: usize = 200;
 
 #[derive(Debug, Clone, Default)]
-pub struct KnownFailures(Vec<KnownFailure>);
+pub struct KnownFailures {
+    failures: Vec<KnownFailure>,
+    repeated_inputs: usize,
+}
 
 #[derive(Debug, Clone)]
 struct KnownFailure {
@@ -40,26 +43,30 @@ impl KnownFailures {
             known.failure.handler == failure.handler
                 && known.failure.exception_type() == failure.exception_type()
         };
-        if let Some(known) =
-            self.0.iter_mut().find(|known| is_similar(known) && known.failure.exception == failure.exception)
-        {
+        let is_same =
+            |known: &KnownFailure| is_similar(known) && known.failure.exception == failure.exception;
+        if let Some(known) = self.failures.iter_mut().find(|known| is_same(known)) {
             known.count = known.count.saturating_add(1);
             let is_due = known.count <= FIRST_REPLAYS || known.count.is_power_of_two();
-            if is_due
-                && inputs <= SHORT_REPLAY_INPUTS
-                && let Some(diagnostic) = replay()
-            {
-                known.diagnostic = diagnostic;
+            if is_due && self.repeated_inputs + inputs <= REPEATED_INPUTS_MAX {
+                self.repeated_inputs += inputs;
+                if let Some(diagnostic) = replay() {
+                    known.diagnostic = diagnostic;
+                }
             }
             return known.diagnostic.clone();
         }
-        let similar: Vec<_> = self.0.iter().filter(|known| is_similar(known)).collect();
-        if similar.len() >= TEXTS_MAX || self.0.len() >= KNOWN_MAX {
+        let similar: Vec<_> = self.failures.iter().filter(|known| is_similar(known)).collect();
+        if similar.len() >= TEXTS_MAX || self.failures.len() >= KNOWN_MAX {
             let frames = similar.last().map(|known| known.diagnostic.frames.clone()).unwrap_or_default();
             return Diagnostic { frames, ..without_traceback(failure) };
         }
         let diagnostic = replay().unwrap_or_else(|| without_traceback(failure));
-        self.0.push(KnownFailure { failure: failure.clone(), count: 1, diagnostic: diagnostic.clone() });
+        self.failures.push(KnownFailure {
+            failure: failure.clone(),
+            count: 1,
+            diagnostic: diagnostic.clone(),
+        });
         diagnostic
     }
 }
