@@ -7,7 +7,9 @@ use trace::{Event, ProcessInfo, Time};
 
 impl Player {
     pub fn live() -> Self {
-        Self::new(Playback::default())
+        let mut playback = Playback::default();
+        playback.index.is_live = true;
+        Self::new(playback)
     }
 
     /// Appends events. `processes` lists all processes, or none if they are unchanged.

@@ -19,6 +19,8 @@ const DEFAULT_HOP: Time = Time::from_ms(10);
 pub struct ClusterIndex {
     /// The links of the network, or none if every node can reach every other node.
     pub links: Vec<(ProcessId, ProcessId)>,
+    /// In a live session, every cut is a fault, because the setup states the network's shape.
+    pub is_live: bool,
     events: usize,
     hop: Option<Time>,
     sends: EventSeries<(ProcessId, ProcessId)>,
@@ -165,7 +167,9 @@ impl ClusterIndex {
     }
 
     fn start_fault(&mut self, trace: &Trace, id: EventId, fault: FaultId) {
-        if let Some(links) = network_shape(trace, id) {
+        if !self.is_live
+            && let Some(links) = network_shape(trace, id)
+        {
             self.links = links;
             return;
         }
@@ -179,10 +183,16 @@ impl ClusterIndex {
         let Some(position) = active.iter().position(|(other, _)| *other == fault) else { return };
         let (_, start) = active.remove(position);
         self.faults.insert(id, active);
-        if matches!(
-            trace.events[start.index()].kind,
-            EventKind::FaultStart { kind: FaultKind::Cut { .. }, .. }
-        ) {
+        let cut_links = |index: usize| match &trace.events.get(index)?.kind {
+            EventKind::FaultStart { kind: FaultKind::Cut { links }, .. } => Some(links),
+            _ => None,
+        };
+        let Some(ended) = cut_links(start.index()) else { return };
+        // A live session cuts a further link by replacing its cut with a larger one.
+        let is_extended = cut_links(id.index() + 1)
+            .is_some_and(|next| ended.iter().all(|link| next.binary_search(link).is_ok()))
+            && trace.events[id.index() + 1].at == trace.events[id.index()].at;
+        if !is_extended {
             self.add_moment(id, MomentKind::Healed);
         }
     }
