@@ -104,8 +104,23 @@ pub fn response(values: &str) -> String {
     format!("✓ {}", if values.is_empty() { "ok" } else { values })
 }
 
+/// The meanings are shortened to fit under a client.
 pub fn error(code: i64) -> String {
-    format!("✕ error {code}")
+    let meaning = match code {
+        0 => "timeout",
+        1 => "no such node",
+        10 => "unsupported",
+        11 => "unavailable",
+        12 => "malformed",
+        13 => "crash",
+        14 => "aborted",
+        20 => "no such key",
+        21 => "key exists",
+        22 => "refused",
+        30 => "conflict",
+        _ => return format!("✕ error {code}"),
+    };
+    format!("✕ {meaning} ({code})")
 }
 
 pub fn network_shape(links: &str) -> String {
