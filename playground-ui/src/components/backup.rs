@@ -115,6 +115,14 @@ fn result_notice(result: &ImportResult) -> Html {
     html! { <Notice level={NoticeLevel::Error} title={texts::FAILED}><p>{ reason }</p></Notice> }
 }
 
+fn program_address(id: &str) -> String {
+    match id.strip_prefix("demos/") {
+        Some("sandbox") => "#/sandbox".to_owned(),
+        Some(slug) => format!("#/demo/{slug}"),
+        None => format!("#/{id}"),
+    }
+}
+
 fn summary_notice(summary: &ImportSummary) -> Html {
     let is_unsaved = store::has_unsaved_work();
     let level = if is_unsaved { NoticeLevel::Warning } else { NoticeLevel::Info };
@@ -123,7 +131,7 @@ fn summary_notice(summary: &ImportSummary) -> Html {
             if !summary.conflicts.is_empty() {
                 <p>{ texts::CONFLICTS }</p>
                 <ul>{ for summary.conflicts.iter().map(|task| html! {
-                    <li><a href={format!("#/{task}")}>{ task.clone() }</a></li>
+                    <li><a href={program_address(task)}>{ task.clone() }</a></li>
                 }) }</ul>
             }
             if is_unsaved {
