@@ -16,7 +16,7 @@ for (const [name, options] of [["light, on a laptop", LAPTOP], ["dark, on a phon
       () => openSession({ page, open }, "#/"),
       () => open("#/demos").then(() => part(page, "demos").waitFor()),
       () => openSession({ page, open }, `${RAFT}?step=2`).then(() => playStep(page)).then(() => keys(page, "1")),
-      () => page.keyboard.press("r"),
+      () => page.keyboard.press("r").then(() => part(page, "action-dialog").waitFor()),
       () => openSession({ page, open }, "#/sandbox").then(() => configure(page, { Workload: "lin-kv" })),
       () => keys(page, "e").then(() => page.locator(".cm-content").waitFor()),
     ];

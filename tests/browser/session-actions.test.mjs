@@ -173,6 +173,25 @@ test("an action in the past replaces the later events, and undo brings them back
   assert.equal(await digestAt("600"), original);
 });
 
+test("an action replaces one that the viewer has just stepped back over", async ({ page, open }) => {
+  await openSession({ page, open }, `${RAFT}?step=2`);
+  await keys(page, "ArrowRight", "1", "c");
+  await settled(page);
+  while (await node(page, "n1", ":not([data-status=running])").count()) await keys(page, "ArrowLeft");
+  await keys(page, "3", "c");
+  await node(page, "n3", ":not([data-status=running])").waitFor();
+  assert.equal(await node(page, "n1").getAttribute("data-status"), "running");
+});
+
+test("several cuts before the start stay faults, and none is announced as healed", async ({ page, open }) => {
+  await openSession({ page, open }, "#/sandbox");
+  await configure(page, { Nodes: 4 });
+  for (const link of ["1l3", "1l4", "2l4"]) await keys(page, ...link).then(() => settled(page));
+  assert.doesNotMatch(await part(page, "session").innerText(), /healed/);
+  await keys(page, "h");
+  await says(page, "session-status", "You healed");
+});
+
 test("a menu holds the clock, and forms explain bad input", async ({ page, open }) => {
   await openSession({ page, open }, RAFT);
   await keys(page, "Space", "a", "ArrowDown", "ArrowDown", "Enter");

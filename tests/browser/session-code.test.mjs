@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { setProgram } from "./course.mjs";
 import { test } from "./harness.mjs";
 import { CLIPBOARD, RAFT, button, configure, copyLink, digest, keys, node, openSession } from "./session.mjs";
-import { part, says, settled } from "./session.mjs";
+import { part, phase, playStep, says, settled } from "./session.mjs";
 
 const withRole = (role) => `from sim import node\n@node.view\ndef view():\n    return {"role": "${role}"}\n`;
 const editorShows = (page, hasText) => page.locator(".cm-content", { hasText }).waitFor();
@@ -81,3 +81,16 @@ test("each choice of the sandbox changes the cluster, and a link carries them", 
   assert.equal(await digest(page), digests.at(-1));
   assert.equal(await page.locator("[name=Topology]").inputValue(), "line");
 }, CLIPBOARD);
+
+test("the guide can return to its script from code that never elects a leader", async ({ page, open }) => {
+  await openSession({ page, open }, RAFT);
+  await keys(page, "2", "e");
+  await page.getByLabel("Run on").selectOption("all nodes");
+  await replayWith(page, withRole("hermit"));
+  await page.locator(".session-code").getByRole("button", { name: /Close|Back/ }).click();
+  await playStep(page);
+  await part(page, "proceed").click();
+  await phase(page, 2, "off-script");
+  await part(page, "proceed").click();
+  await phase(page, 2, "ready");
+});

@@ -105,7 +105,10 @@ function withOtherDigest(link) {
 test("a link reproduces a session, and a bad link says what is wrong", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}?step=3&speed=20`);
   await playStep(page);
-  await keys(page, ..."4pm1d", "Escape");
+  await keys(page, ..."m1d");
+  await says(page, "session-status", "You dropped");
+  await keys(page, ..."4p");
+  await says(page, "session-status", "You paused");
   await settled(page);
   await keys(page, "End");
   const state = async () => [await digest(page), await clock(page), await part(page, "guide").innerText()];

@@ -3,8 +3,10 @@
 use super::state::{SeekGoal, SessionState};
 use crate::describe::actions::action_phrase;
 use crate::strings::session::status as texts;
+use std::rc::Rc;
 use trace::Time;
-use trace::live::{LiveAction, LiveSetup, PlacedAction, SessionRecord, TooManyActions};
+use trace::live::{LiveAction, LiveRun, LiveSetup, PlacedAction, SessionRecord, TooManyActions};
+use tracks::demo::Guide;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SessionCommand {
@@ -18,6 +20,8 @@ pub enum SessionCommand {
     Predict(usize),
     /// Forgets all actions, and plays the demo up to the step with this index. Index 0 starts again.
     GoToStep(usize),
+    /// Like `GoToStep`, but also returns to the built-in code.
+    ReturnToScript(usize),
     Undo,
     /// Plays the same actions from the start, with other programs.
     Replay(Box<LiveSetup>),
@@ -51,6 +55,9 @@ impl SessionState {
             SessionCommand::Proceed => self.proceed()?,
             SessionCommand::Predict(choice) => self.predict(choice),
             SessionCommand::GoToStep(index) => self.restart(self.setup().clone(), index)?,
+            SessionCommand::ReturnToScript(index) => {
+                self.restart(LiveSetup { seed: self.setup().seed, ..self.demo.setup.clone() }, index)?;
+            }
             SessionCommand::Undo => self.undo(),
             SessionCommand::Replay(setup) => {
                 self.replace(SessionRecord { setup: *setup, ..self.run.record().clone() })?;
@@ -70,10 +77,9 @@ impl SessionState {
             return Ok(());
         }
         let phrases: Vec<_> = actions.iter().map(|action| action_phrase(&self.run.trace, action)).collect();
-        let (place, replaces, mut record) = (self.place(), self.has_future(), self.run.record().clone());
-        record.truncate(place);
-        record.actions.extend(actions.into_iter().map(|action| PlacedAction { place, action }));
-        self.replace(record)?;
+        let (place, replaces) = (self.place(), self.has_future());
+        let actions = actions.into_iter().map(|action| PlacedAction { place, action });
+        self.replace_future(|_, run| run.edit(place, |record| record.actions.extend(actions)))?;
         self.adopt_as_step(place);
         let advice = if self.player.is_playing() { "" } else { texts::PRESS_PLAY };
         self.branch(Some(texts::acted(
@@ -85,9 +91,9 @@ impl SessionState {
     }
 
     fn press(&mut self, index: usize) -> Result<(), TooManyActions> {
-        let (place, replaces) = (self.place(), self.has_future());
-        if let Some(button) = self.demo.buttons.get(index).filter(|button| self.button(button).1) {
-            self.guide.get_mut().press(&mut self.run, place, button)?;
+        let (place, replaces, demo) = (self.place(), self.has_future(), Rc::clone(&self.demo));
+        if let Some(button) = demo.buttons.get(index).filter(|button| self.button(button).1) {
+            self.replace_future(|guide, run| guide.press(run, place, button))?;
             self.adopt_as_step(place);
             self.branch(replaces.then(|| texts::REPLACED.to_owned()));
             self.resume();
@@ -118,7 +124,32 @@ impl SessionState {
 
     /// Returns whether an action at the cursor would replace something that the viewer has seen or done.
     pub(super) fn has_future(&self) -> bool {
-        self.is_in_past || self.run.record().actions.last().is_some_and(|last| last.place > self.place())
+        self.is_in_past || self.past_actions() < self.run.record().actions.len()
+    }
+
+    /// Counts the actions before the cursor. A paused cursor can be at an action's place, but before its events.
+    fn past_actions(&self) -> usize {
+        let (place, events) = (self.place(), self.player.cursor().events);
+        let placed = self.run.record().actions.partition_point(|action| action.place <= place);
+        let first_unseen =
+            self.run.results.iter().take(placed).position(|result| result.event_count > events);
+        first_unseen.filter(|_| !self.player.is_playing()).unwrap_or(placed)
+    }
+
+    /// Forgets everything after the cursor, and then makes one edit. One undo reverts both.
+    pub(super) fn replace_future(
+        &mut self,
+        edit: impl FnOnce(&mut Guide, &mut LiveRun) -> Result<(), TooManyActions>,
+    ) -> Result<(), TooManyActions> {
+        let (place, kept) = (self.place(), self.past_actions());
+        self.run.edit(place, |record| {
+            record.actions.truncate(kept);
+            record.steps.retain(|step| step.actions.start < kept || step.actions.end == kept);
+            record.truncate(place);
+        })?;
+        edit(self.guide.get_mut(), &mut self.run)?;
+        self.run.merge_last_change();
+        Ok(())
     }
 
     /// Makes the cursor the present, after a change of the record.

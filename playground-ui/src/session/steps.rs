@@ -109,7 +109,7 @@ impl SessionState {
         match self.steps.open {
             (index, StepPhase::Ready) if index < self.demo.steps.len() => {
                 let (place, replaces) = (self.place(), self.has_future());
-                self.guide.get_mut().start_step(&mut self.run, place)?;
+                self.replace_future(|guide, run| guide.start_step(run, place))?;
                 self.steps.is_result_read = false;
                 self.branch(replaces.then(|| status::REPLACED.to_owned()));
                 self.resume();

@@ -180,7 +180,11 @@ impl SessionControls {
     fn copy_link(self: &Rc<Self>) {
         let (state, player) = (self.session.state(), &self.session.player);
         let encoded = state.run.link(state.place()).encode();
+        let is_simulating = !state.is_settled() && state.worker.failure.is_none();
         drop(state);
+        if is_simulating {
+            return self.session.send(SessionCommand::Confirm(status::NOT_COPIED));
+        }
         let (link, omits_program) = match encoded {
             Ok(encoded) => encoded,
             Err(error) => return self.session.send(SessionCommand::Warn(Some(error.to_string()))),

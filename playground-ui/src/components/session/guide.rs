@@ -46,7 +46,7 @@ fn main_button(card: &StepCard, total: usize) -> (&'static str, &str, SessionCom
     let next = if card.index + 1 == total { texts::FINISH } else { texts::NEXT };
     match card.phase {
         StepPhase::Ready => ("ready", &card.button, SessionCommand::Proceed),
-        StepPhase::OffScript => ("off-script", texts::RETURN, SessionCommand::GoToStep(card.index)),
+        StepPhase::OffScript => ("off-script", texts::RETURN, SessionCommand::ReturnToScript(card.index)),
         StepPhase::Running => ("running", texts::SKIP, SessionCommand::Proceed),
         StepPhase::Reached(_) => ("reached", next, SessionCommand::Proceed),
         StepPhase::Missed => ("missed", next, SessionCommand::Proceed),
