@@ -87,7 +87,7 @@ test("the guide can return to its script from code that never elects a leader", 
   await keys(page, "2", "e");
   await page.getByLabel("Run on").selectOption("all nodes");
   await replayWith(page, withRole("hermit"));
-  await page.locator(".session-code").getByRole("button", { name: /Close|Back/ }).click();
+  await button(page, "Close the editor").click();
   await playStep(page);
   await part(page, "proceed").click();
   await phase(page, 2, "off-script");

@@ -123,7 +123,9 @@ fn message_type(body: &Value) -> String {
 fn field_values(body: &Value) -> String {
     let Value::Map(fields) = body else { return String::new() };
     let fields = fields.iter().filter(|(name, _)| !ENVELOPE_FIELDS.contains(&name.as_str()));
-    let values = fields.take(3).map(|(_, value)| match value {
+    let values = fields.take(3).map(|(name, value)| match value {
+        // Without its name, the quorum in `read r=2` would look like a key.
+        Value::Int(number) if name.len() <= 3 && name != "key" => format!("{name}={number}"),
         Value::Text(text) => shorten(text, 40),
         Value::List(items) if items.is_empty() || items.len() > 4 => texts::items(items.len()),
         Value::Map(_) => "{…}".to_owned(),

@@ -100,6 +100,10 @@ pub fn cannot_reach(names: &[&str]) -> String {
     format!("can't reach {}", list(names))
 }
 
+pub fn at_time(ms: u64) -> String {
+    format!("At {ms} ms: ")
+}
+
 pub fn response(values: &str) -> String {
     format!("✓ {}", if values.is_empty() { "ok" } else { values })
 }

@@ -11,6 +11,7 @@ const CROWD: usize = 16;
 /// Messages keep to the right of their link, so that the two directions don't collide.
 const LANE_OFFSET: f64 = 4.0;
 const RESPONSE_SUFFIXES: [&str; 5] = ["_ok", "_res", "_response", "_reply", "_ack"];
+const RESPONSE_TYPES: [&str; 4] = ["ack", "nack", "promise", "accepted"];
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct MessageDot {
@@ -113,7 +114,7 @@ fn is_response(trace: &Trace, flight: &Flight) -> bool {
         Payload::Body(body) => {
             let kind = body.get("type").and_then(Value::as_text).unwrap_or_default();
             body.get("in_reply_to").is_some()
-                || kind == "ack"
+                || RESPONSE_TYPES.contains(&kind)
                 || RESPONSE_SUFFIXES.iter().any(|suffix| kind.ends_with(suffix))
         }
     }

@@ -18,7 +18,15 @@ pub fn ClusterCaption(props: &PlayerProps) -> Html {
     let moment = subject.and_then(|cursor| playback.moment_at(cursor));
     let class = classes!("cluster-caption", moment.as_ref().map(|moment| moment.tone.class()));
     let sentence = match (moment, subject.map(RunCursor::last_event)) {
-        (Some(moment), _) => html! { <p><strong>{ moment.title }</strong>{ " " }{ moment.text }</p> },
+        (Some(moment), _) => html! {
+            <p>
+                // In a live session, a caption stays until the next one, so it can be about the past.
+                if playback.is_live() {
+                    { texts::at_time(moment.cursor.at.as_ms()) }
+                }
+                <strong>{ moment.title }</strong>{ " " }{ moment.text }
+            </p>
+        },
         (None, None) => html! { <p class="quiet">{ texts::WHILE_PLAYING }</p> },
         (None, Some(None)) => html! { <p class="quiet">{ texts::AT_START }</p> },
         (None, Some(_)) if playback.has_ended() => html! { <p>{ texts::AT_END }</p> },
