@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { openTask, program, run, setProgram } from "./course.mjs";
 import { test } from "./harness.mjs";
+import { rendered } from "./session.mjs";
 import { ECHO, openTab, press, saveBackup, waitForProgram } from "./work.mjs";
 
 const versionsOf = (page) => page.locator("[data-test=other-versions]");
@@ -96,6 +97,7 @@ test("a very long program survives a reload", async ({ page, open }) => {
   const text = "# a line of a pasted log\n".repeat(20_000);
   await openTask(page, open, ECHO);
   await setProgram(page, text);
+  await rendered(page);
   await page.reload();
   assert.equal((await savedProgram(page)).current.length, text.length);
 });

@@ -70,12 +70,12 @@ pub fn use_autosave(
             publish();
         })
     };
-    let slot = Rc::clone(slot);
-    use_effect_with((program.clone(), revision), move |(program, _)| {
+    // This saves while rendering. Yew postpones effects after a slow render, so a reload could come first.
+    use_memo((program.clone(), revision), |(program, _)| {
         DraftVersions::update(&slot.id, |versions| {
             autosave.borrow_mut().reconcile(program, &slot.starter, versions)
         });
-        publish();
     });
+    use_effect_with((program.clone(), revision), move |_| publish());
     ((*others).clone(), delete)
 }
