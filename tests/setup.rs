@@ -120,6 +120,15 @@ fn the_browser_has_another_name_on_ubuntu() {
 }
 
 #[test]
+fn a_failed_installation_of_npm_packages_stops_every_command() {
+    let machine = FakeMachine::equipped("npm", "ID=fedora");
+    machine.install("npm", "exit 7");
+    for command in ["bench", "pictures", "browser", "build"] {
+        machine.expect(command, 7, &["installing the npm packages"]);
+    }
+}
+
+#[test]
 fn all_stages_run_and_a_failed_one_fails_the_command() {
     let machine = FakeMachine::equipped("stages", "ID=fedora");
     machine.expect("test", 1, &["--- fmt", "--- unit", "--- browser", "4 passed, 4 failed"]);

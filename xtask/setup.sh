@@ -25,7 +25,7 @@ install_advice() {
     "npm debian" | "npm ubuntu") echo "sudo apt install npm" ;;
     "npm fedora") echo "sudo dnf install npm" ;;
     "node macos" | "npm macos") echo "brew install node" ;;
-    "node "* | "npm "*) echo "install Node 20 or later from https://nodejs.org" ;;
+    "node "* | "npm "*) echo "install Node 20.1 or later from https://nodejs.org" ;;
     "chromium ubuntu") echo "sudo apt install chromium-browser" ;;
     "chromium fedora") echo "sudo dnf install chromium" ;;
     "chromium macos") echo "brew install --cask google-chrome" ;;
