@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { openTask, program, run, setProgram } from "./course.mjs";
 import { test } from "./harness.mjs";
-import { rendered } from "./session.mjs";
 import { ECHO, openTab, press, saveBackup, waitForProgram } from "./work.mjs";
 
 const versionsOf = (page) => page.locator("[data-test=other-versions]");
@@ -97,7 +96,7 @@ test("a very long program survives a reload", async ({ page, open }) => {
   const text = "# a line of a pasted log\n".repeat(20_000);
   await openTask(page, open, ECHO);
   await setProgram(page, text);
-  await rendered(page);
   await page.reload();
+  await page.locator("[data-test=editor][data-state=ready]").waitFor();
   assert.equal((await savedProgram(page)).current.length, text.length);
 });
