@@ -2,17 +2,16 @@
 // contains WORD. It prints one line per test, and then `N passed, M failed`.
 
 import { existsSync, readdirSync } from "node:fs";
-import { fileURLToPath } from "node:url";
-import { launch } from "./chromium.mjs";
-import { run, tests } from "./harness.mjs";
+import { launch } from "./support/chromium.mjs";
+import { run, tests } from "./support/harness.mjs";
+import { dist } from "./support/paths.mjs";
 
 // ./dev recipes runs the tests of a folder beside this one.
 const folder = new URL(`../${process.env.TEST_FOLDER ?? "browser"}/`, import.meta.url);
-const dist = fileURLToPath(new URL("../../dist", folder));
 
 async function collectTests(filter) {
   const selected = [];
-  for (const file of readdirSync(folder).filter((name) => name.endsWith(".test.mjs")).sort()) {
+  for (const file of readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".test.mjs")).sort()) {
     tests.length = 0;
     await import(new URL(file, folder));
     for (const test of tests) selected.push({ ...test, name: `${file.replace(".test.mjs", "")}: ${test.name}` });

@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { symlinkSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { temporaryFolder } from "../browser/folders.mjs";
-import { test } from "../browser/harness.mjs";
-import { demoFrame } from "../browser/host.mjs";
-import { RAFT, leader, phase, playStep } from "../browser/session.mjs";
+import { temporaryFolder } from "../browser/support/folders.mjs";
+import { test } from "../browser/support/harness.mjs";
+import { demoFrame } from "../browser/support/host.mjs";
+import { RAFT, leader, phase, playStep } from "../browser/support/session.mjs";
 import { codeBlocks, npmPackages, runIn } from "./tools.mjs";
 import { withWordPress } from "./wordpress.mjs";
 

@@ -3,12 +3,12 @@
 import assert from "node:assert/strict";
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { openTask, program, run, setProgram } from "../browser/course.mjs";
-import { temporaryFolder } from "../browser/folders.mjs";
-import { test } from "../browser/harness.mjs";
-import { SIMULATOR, waitUntilSaved } from "../browser/offline.mjs";
-import { settled } from "../browser/session.mjs";
-import { ECHO } from "../browser/work.mjs";
+import { openTask, program, run, setProgram } from "../browser/support/course.mjs";
+import { temporaryFolder } from "../browser/support/folders.mjs";
+import { test } from "../browser/support/harness.mjs";
+import { SIMULATOR, waitUntilSaved } from "../browser/support/offline.mjs";
+import { settled } from "../browser/support/session.mjs";
+import { ECHO } from "../browser/support/work.mjs";
 import { LOOPBACK, codeBlocks, freePort, withServer } from "./tools.mjs";
 
 const recipe = (heading) => codeBlocks("hosting.md", heading)[0].replace("/var/www", ".");

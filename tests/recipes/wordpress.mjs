@@ -3,7 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { userInfo } from "node:os";
 import { join } from "node:path";
-import { temporaryFolder } from "../browser/folders.mjs";
+import { temporaryFolder } from "../browser/support/folders.mjs";
 import { LOOPBACK, freePort, runIn, withServer } from "./tools.mjs";
 
 const config = (port, databasePort) => `<?php

@@ -1,0 +1,81 @@
+// The measurements on live sessions, for bench.mjs. Each takes a new page and a function that opens a route.
+
+import { framesPerSecond } from "./busy-cluster.mjs";
+import { CPU_SLOWDOWN } from "./first-run.mjs";
+import { demoFrame, element } from "../../tests/browser/support/host.mjs";
+import { longestTask } from "./main-thread.mjs";
+import { CLIPBOARD, RAFT, configure, copyLink, keys, openSession, part, settled, withoutOfflineCopy } from "../../tests/browser/support/session.mjs";
+
+const MESSAGES_MIN = 100;
+const EVENTS_MIN = 200_000;
+
+// Every document then measures the seconds from its navigation to the first frame with the worker's state of the nodes.
+async function watchFirstFrame(page) {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Emulation.setCPUThrottlingRate", { rate: CPU_SLOWDOWN });
+  await page.addInitScript(() => {
+    globalThis.firstFrame = new Promise((resolve) => {
+      const afterPaint = () => requestAnimationFrame(() => setTimeout(() => resolve(performance.now() / 1000)));
+      const observer = new MutationObserver(() => document.querySelector("[data-settled=true]") && afterPaint());
+      observer.observe(document, { subtree: true, attributeFilter: ["data-settled"] });
+    });
+  });
+}
+
+export async function firstFrame(page, open) {
+  await watchFirstFrame(page);
+  await open(RAFT);
+  return page.evaluate(() => globalThis.firstFrame);
+}
+
+// Counts from the navigation of the article, and also returns the downloaded files. The article has the site's origin,
+// so that the frame runs in the throttled process.
+export async function firstFrameOfEmbed(page, site) {
+  await watchFirstFrame(page);
+  site.pages.set("/article", `<!doctype html><link rel="icon" href="data:,">${element(site)}`);
+  const afterArticle = site.requests.length + 1;
+  await page.goto(`${site.origin}/article`);
+  const frame = await demoFrame(page);
+  const seconds = await frame.evaluate(async () => (await globalThis.firstFrame) + (performance.timeOrigin - top.performance.timeOrigin) / 1000);
+  return { seconds, files: [...new Set(site.requests.slice(afterArticle))].map((path) => path.slice(1) || "index.html") };
+}
+
+async function openBusyCluster(page, open, module, fields) {
+  await withoutOfflineCopy(page);
+  await openSession({ page, open }, "#/sandbox");
+  await configure(page, { "Module on the nodes": module, Nodes: 25, ...fields });
+}
+
+export async function liveFrameRate(page, open) {
+  // Each node sends four messages every 20 ms, and each message takes at least that long.
+  const fields = { "/fanout": 4, "/rounds": 100, "Lowest latency (ms)": 20, "Highest latency (ms)": 24 };
+  await openBusyCluster(page, open, "push-gossip", fields);
+  await keys(page, "r");
+  await page.getByLabel("Request, as JSON").fill('{"type": "spread", "rumor": 1}');
+  await page.keyboard.press("Enter");
+  await settled(page);
+  await page.getByRole("slider").fill("610");
+  await settled(page);
+  const messages = Number(await page.locator("[data-dots]").getAttribute("data-dots"));
+  if (messages < MESSAGES_MIN) throw new Error(`only ${messages} messages are under way`);
+  await keys(page, "Space");
+  const rate = await framesPerSecond(page);
+  const longest = await longestTask(page, () => keys(page, "1", "c").then(() => framesPerSecond(page)));
+  return { rate, longest };
+}
+
+// Returns the longest task while a session grows to its limit, and the viewer then goes back and acts near its end.
+export async function longestTaskOfLongSession(page, open) {
+  await openBusyCluster(page, open, "echo");
+  // A demo's buttons also have to follow the run, so the demo opens the sandbox's session.
+  await page.context().grantPermissions(CLIPBOARD.permissions);
+  await openSession({ page, open }, (await copyLink(page)).replace("#/sandbox", RAFT));
+  return longestTask(page, async () => {
+    while (!(await part(page, "session-problem").count())) await keys(page, "End").then(() => page.waitForTimeout(100));
+    const events = Number(await part(page, "session").getAttribute("data-events"));
+    if (events < EVENTS_MIN) throw new Error(`the session ended after ${events} events`);
+    for (const position of ["990", "600", "950"]) await page.getByRole("slider").fill(position);
+    await keys(page, "1", "c");
+    await settled(page);
+  });
+}

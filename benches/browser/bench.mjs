@@ -1,0 +1,176 @@
+// The browser benchmarks of `./dev bench`. Usage: `node bench.mjs <folder with requests>`. They measure
+// compressed download sizes, Python handler calls per second, responsiveness, and page load times with a throttled CPU.
+
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { brotliCompressSync, constants } from "node:zlib";
+import { firstFrame, firstFrameOfEmbed, liveFrameRate, longestTaskOfLongSession } from "./bench-sessions.mjs";
+import { frameRate, longestTaskOfLongRun } from "./busy-cluster.mjs";
+import { launch } from "../../tests/browser/support/chromium.mjs";
+import { run } from "../../tests/browser/support/course.mjs";
+import { measureVisits } from "./first-run.mjs";
+import { longestTask } from "./main-thread.mjs";
+import { dist } from "../../tests/browser/support/paths.mjs";
+import { serve } from "../../tests/browser/support/serve.mjs";
+import { withoutOfflineCopy } from "../../tests/browser/support/session.mjs";
+
+const [folder] = process.argv.slice(2);
+const TASK = "#/01-messages/echo";
+const ROUNDS = 3;
+// The benchmark runs for 30 simulated seconds, with one delivery per millisecond.
+const HANDLER_CALLS = 30_000;
+
+const atMost = (name, value, unit, limit) => ({ name, value, unit, budget: `${limit} at the most`, met: value <= limit });
+const atLeast = (name, value, unit, limit) => ({ name, value, unit, budget: `${limit} or more`, met: value >= limit });
+
+// ---- sizes ----
+
+function brotliKb(names) {
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 11, [constants.BROTLI_PARAM_LGWIN]: 24 };
+  const bytes = names.map((name) => brotliCompressSync(readFileSync(`${dist}/${name}`), { params }).length);
+  return bytes.reduce((sum, size) => sum + size, 0) / 1000;
+}
+
+// Returns the files that a first visit requests on the way from the home page to a task. The offline copy is left out,
+// because nobody waits for it.
+async function filesOfFirstVisit(page, open) {
+  const files = new Set();
+  await withoutOfflineCopy(page.context());
+  page.on("request", (request) => files.add(new URL(request.url()).pathname.slice(1) || "index.html"));
+  await open("#/");
+  await page.locator("[data-test=start]").click();
+  await page.locator("[data-test=editor][data-state=ready]").waitFor();
+  return files;
+}
+
+async function measureSizes() {
+  const requested = await inNewPage(filesOfFirstVisit);
+  const files = readdirSync(dist, { recursive: true }).filter((name) => /\.(html|js|wasm|css|pack|svg)$/.test(name));
+  const [worker, liveWorker, homeWorker] = ["worker", "live-worker", "home-worker"].map((kind) =>
+    files.filter((name) => name.startsWith(`netsplit-${kind}`)),
+  );
+  const page = files.filter((name) => requested.has(name) && !/^netsplit-.*worker/.test(name));
+  const fonts = [...requested].filter((name) => name.endsWith(".woff2"));
+  return [
+    { ...atMost("page before the first run, brotli", brotliKb(page), "KB", 600), beside: { name: "fonts", value: brotliKb(fonts) } },
+    atMost("worker with Python, brotli", brotliKb(worker), "KB", 2200),
+    atMost("worker without Python, brotli", brotliKb(liveWorker), "KB", 500),
+    atMost("worker of the home page, brotli", brotliKb(homeWorker), "KB", 300),
+  ];
+}
+
+// ---- Python in a worker ----
+
+// Starts a worker as the page does: it compiles the module, creates a classic worker from a Blob, and posts the module.
+async function timeRunInWorker(page, request) {
+  return page.evaluate(async (request) => {
+    const [glue, bytes] = await Promise.all([
+      fetch("netsplit-worker.js").then((response) => response.text()),
+      fetch("netsplit-worker_bg.wasm").then((response) => response.arrayBuffer()),
+    ]);
+    const boot = `onmessage = ({ data }) => {
+      if (data instanceof WebAssembly.Module) { wasm_bindgen.initSync({ module: data }); return; }
+      const start = performance.now();
+      wasm_bindgen.handleRequest(data);
+      postMessage((performance.now() - start) / 1000);
+    };`;
+    const worker = new Worker(URL.createObjectURL(new Blob([glue, boot], { type: "text/javascript" })));
+    const result = new Promise((resolve, reject) => {
+      worker.onmessage = ({ data }) => typeof data === "number" && resolve(data);
+      worker.onerror = reject;
+    });
+    worker.postMessage(await WebAssembly.compile(bytes));
+    worker.postMessage(Uint8Array.from(request));
+    return result.finally(() => worker.terminate());
+  }, request);
+}
+
+async function measurePython(browser, site) {
+  const page = await browser.newPage();
+  await page.goto(site.url);
+  async function bestSeconds(name) {
+    const [request, seconds] = [[...readFileSync(`${folder}/${name}.postcard`)], []];
+    for (let round = 0; round < ROUNDS; round += 1) seconds.push(await timeRunInWorker(page, request));
+    return Math.min(...seconds);
+  }
+  const states = JSON.parse(readFileSync(`${folder}/paxos-states.json`));
+  const rows = [
+    atLeast("Python steps, wasm, one worker", HANDLER_CALLS / (await bestSeconds("rally")), "steps/s", 30_000),
+    { name: "search of Paxos in Python, wasm", value: states / (await bestSeconds("paxos")), unit: "states/s" },
+    atMost("nine events in one order, found and told", (await bestSeconds("lock")) + (await bestSeconds("story")), "s", 20),
+  ];
+  await page.close();
+  return rows;
+}
+
+// ---- the page on a slow machine ----
+
+async function measureSlowMachine(site) {
+  const rounds = [];
+  for (let round = 0; round < ROUNDS; round += 1) rounds.push(await measureVisits(site));
+  const best = (visit, key) => Math.min(...rounds.map((round) => round[visit][key])) / 1000;
+  return [
+    atMost("first paint, CPU 4x slower", best("first", "paint"), "s", 1),
+    atMost("first finished run, CPU 4x slower", best("first", "run"), "s", 2),
+    atMost("the same on a second visit", best("second", "run"), "s", 1),
+  ];
+}
+
+// ---- responsiveness ----
+
+async function measureLongestTask(browser, site) {
+  const page = await browser.newPage();
+  await page.goto(site.url + TASK);
+  await page.locator("[data-test=editor][data-state=ready]").waitFor();
+  const { cpuMs, wallMs } = await longestTask(page, () => run(page));
+  await page.close();
+  return { ...atMost("longest task of the page, first run", wallMs, "ms", 250), beside: { name: "CPU time", value: cpuMs } };
+}
+
+async function inNewPage(measure) {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  return measure(page, (route) => page.goto(site.url + route)).finally(() => page.close());
+}
+
+const taskRow = (name, { cpuMs, wallMs }) => ({
+  ...atMost(`${name}, CPU time`, cpuMs, "ms", 50),
+  beside: { name: "wall time", value: wallMs },
+});
+
+async function measureCluster() {
+  return [
+    atLeast("cluster view, 25 nodes, 100 messages", Math.round(await inNewPage(frameRate)), "frames/s", 60),
+    taskRow("longest task, 200,000 events", await inNewPage(longestTaskOfLongRun)),
+  ];
+}
+
+async function measureSessions() {
+  const seconds = [];
+  for (let round = 0; round < ROUNDS; round += 1) seconds.push(await inNewPage(firstFrame));
+  const { rate, longest } = await inNewPage(liveFrameRate);
+  return [
+    atMost("first frame of a demo, CPU 4x slower", Math.min(...seconds), "s", 1),
+    atLeast("live, 25 nodes, 100 messages", Math.round(rate), "frames/s", 60),
+    taskRow("its longest task", longest),
+    taskRow("live, 200,000 events, longest task", await inNewPage(longestTaskOfLongSession)),
+  ];
+}
+
+async function measureEmbed() {
+  const rounds = [];
+  for (let round = 0; round < ROUNDS; round += 1) rounds.push(await inNewPage((page) => firstFrameOfEmbed(page, site)));
+  return [
+    atMost("embedded demo, all files, brotli", brotliKb(rounds[0].files), "KB", 1000),
+    atMost("its first frame, CPU 4x slower", Math.min(...rounds.map(({ seconds }) => seconds)), "s", 1),
+  ];
+}
+
+const browser = await launch();
+const site = await serve(dist);
+const rows = await measureSizes();
+rows.push(...(await measurePython(browser, site)));
+rows.push(...(await measureSlowMachine(site)));
+rows.push(await measureLongestTask(browser, site));
+rows.push(...(await measureCluster()), ...(await measureSessions()), ...(await measureEmbed()));
+await browser.close();
+await site.close();
+writeFileSync(`${folder}/rows.json`, JSON.stringify(rows));

@@ -1,0 +1,53 @@
+// Tests that live sessions suit every screen and every visitor.
+
+import assert from "node:assert/strict";
+import { assertAccessible } from "../support/accessibility.mjs";
+import { test } from "../support/harness.mjs";
+import { LAPTOP, PHONE, RAFT, button, configure, keys, node, openSession, part, playStep } from "../support/session.mjs";
+
+for (const [name, options] of [["light, on a laptop", LAPTOP], ["dark, on a phone", { ...PHONE, colorScheme: "dark" }]]) {
+  test(`axe finds nothing: ${name}`, async ({ page, open }) => {
+    const states = [
+      () => openSession({ page, open }, "#/"),
+      () => open("#/demos").then(() => part(page, "demos").waitFor()),
+      () => openSession({ page, open }, `${RAFT}?step=2`).then(() => playStep(page)).then(() => keys(page, "1")),
+      () => page.keyboard.press("r").then(() => part(page, "action-dialog").waitFor()),
+      () => openSession({ page, open }, "#/sandbox").then(() => configure(page, { Workload: "lin-kv" })),
+      () => keys(page, "e").then(() => page.locator(".cm-content").waitFor()),
+    ];
+    for (const reach of states) await reach().then(() => assertAccessible(page));
+  }, { ...options, reducedMotion: "reduce" });
+}
+
+test("from 390 to 1920 px, the stage and its first button are in view", async ({ page, open }) => {
+  const pages = [["#/", ".session-start"], [`${RAFT}?step=2`, "[data-test=proceed]"], ["#/sandbox", "[aria-label=Play]"]];
+  for (const [route, start] of pages) {
+    await openSession({ page, open }, route);
+    for (const [width, height] of [[390, 844], [768, 1024], [1024, 768], [1366, 768], [1920, 1080]]) {
+      await page.setViewportSize({ width, height });
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, route);
+      for (const selector of [".stage", start, ...(width > 1000 ? [".transport"] : [])]) {
+        const box = await page.locator(selector).boundingBox();
+        assert.ok(box.y >= 0 && box.y + box.height <= height, `${route}: ${selector} at ${width} px`);
+      }
+    }
+  }
+});
+
+test("with reduced motion, messages are still arrows", async ({ page, open }) => {
+  await openSession({ page, open }, "#/");
+  await button(page, "Start the cluster").click();
+  await page.locator(".stage .dot-arrowhead[d^=M]").waitFor();
+}, { reducedMotion: "reduce" });
+
+test("with forced colours, shapes show the progress, the prediction and a crash", async ({ page, open }) => {
+  await openSession({ page, open }, `${RAFT}?step=2`);
+  await page.locator(".guide-choice").first().click();
+  for (const [selector, pseudo] of [[".guide-mark", null], [".guide-progress button", "::before"]]) {
+    const read = (all, pseudo) => all.map((one) => getComputedStyle(one, pseudo).borderTopWidth);
+    assert.equal(new Set(await page.locator(selector).evaluateAll(read, pseudo)).size, 2);
+  }
+  await keys(page, "1", "c");
+  await node(page, "n1").filter({ hasText: "crashed" }).waitFor();
+  await assertAccessible(page);
+}, { forcedColors: "active" });

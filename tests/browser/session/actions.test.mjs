@@ -1,0 +1,210 @@
+// Performs every action of a live session by mouse, touch, buttons and keys, and checks its effect on the run.
+
+import assert from "node:assert/strict";
+import { test } from "../support/harness.mjs";
+import { LAPTOP, PHONE, RAFT, button, centre, clock, configure, digest, keys, node } from "../support/session.mjs";
+import { openSession, part, says, settled, type } from "../support/session.mjs";
+
+const menuItem = (page, name) => page.getByRole("menuitem", { name }).first();
+const between = (one, other) => ({ x: (one.x + other.x) / 2, y: (one.y + other.y) / 2 });
+
+// Each way of input has the same methods. `choose` picks an item of the open menu, by its label or by its key.
+function byButtons(page, press = (target) => target.click()) {
+  const choose = (label) => press(menuItem(page, label));
+  const submit = () => press(page.locator("dialog[open] .is-primary"));
+  async function main(...labels) {
+    await press(button(page, "All actions"));
+    for (const label of labels) await choose(label);
+  }
+  return {
+    choose,
+    submit,
+    main: (label) => main(label),
+    node: (name) => main("Choose a node", name),
+    message: () => main("Choose a message", "c1 → n1"),
+    link: (label) => main("Choose a node", "n1", "Cut or heal", `${label} to n2`),
+    split: () => main("Split").then(submit),
+    undo: () => press(button(page, "Undo")),
+  };
+}
+
+function byKeys(page) {
+  return {
+    choose: (_, key) => type(page, key),
+    main: (_, key) => type(page, key),
+    submit: () => type(page, "Enter"),
+    node: (name) => type(page, name.slice(1)),
+    message: () => type(page, "m", "1"),
+    link: () => type(page, "1", "l", "2"),
+    split: () => type(page, "s", "Enter"),
+    undo: () => type(page, "u"),
+  };
+}
+
+function byPointer(page, { press, point, drag }) {
+  const buttons = byButtons(page, press);
+  return {
+    ...buttons,
+    node: async (name) => point(await centre(page, name)),
+    async message() {
+      const { x, y, width, height } = await page.locator(".stage .dot-request").boundingBox();
+      await point({ x: x + width / 2, y: y + height / 2 });
+    },
+    async link(label) {
+      await point(between(await centre(page, "n1"), await centre(page, "n2")));
+      await buttons.choose(label);
+    },
+    async split() {
+      const { x, y } = between(await centre(page, "n2"), await centre(page, "n3"));
+      await drag({ x, y }, { x: x - 150, y });
+    },
+  };
+}
+
+function byMouse(page) {
+  async function drag(from, to) {
+    await page.mouse.move(from.x, from.y);
+    await page.mouse.down();
+    await page.mouse.move(to.x, to.y, { steps: 3 });
+    await page.mouse.up();
+  }
+  return byPointer(page, { point: ({ x, y }) => page.mouse.click(x, y), drag });
+}
+
+function byTouch(page) {
+  async function drag(from, to) {
+    const devtools = await page.context().newCDPSession(page);
+    const touches = [["touchStart", from], ["touchMove", between(from, to)], ["touchMove", to], ["touchEnd"]];
+    for (const [type, ...touchPoints] of touches) {
+      // The finger rests before it lifts. After a flick, Chromium would swallow the next tap.
+      if (type === "touchEnd") await page.waitForTimeout(300);
+      await devtools.send("Input.dispatchTouchEvent", { type, touchPoints });
+    }
+  }
+  return byPointer(page, { press: (target) => target.tap(), point: ({ x, y }) => page.touchscreen.tap(x, y), drag });
+}
+
+async function checkNodesAndLinks(page, input) {
+  const changes = [["Crash", "c", "crashed"], ["Restart", "c", "running"], ["Pause", "p", "paused"], ["Resume", "p", "running"]];
+  for (const [label, key, status] of changes) {
+    await input.node("n3");
+    await input.choose(label, key);
+    await node(page, "n3", `[data-status=${status}]`).waitFor();
+  }
+  await input.link("Cut the link");
+  await page.locator(".stage .stage-cut-sign").waitFor();
+  await input.link("Heal the link");
+  await page.locator(".stage .stage-cut-sign").waitFor({ state: "detached" });
+}
+
+async function checkSettings(page, input) {
+  await input.node("n2");
+  await input.choose("clock skew", "k");
+  await page.getByLabel("Clock skew (ms)").fill("-300");
+  await input.submit();
+  await says(page, "caption", /n2.*300/);
+  await input.main("loss and latency", "f");
+  for (const [label, value] of [["Loss between", "30"], ["Lowest", "40"], ["Highest", "40"]]) {
+    await part(page, "action-dialog").getByLabel(label).fill(value);
+  }
+  await input.submit();
+  await page.locator(".stage-faults", { hasText: "30" }).waitFor();
+}
+
+// The cluster is silent, so the next event is the end of the request's journey.
+async function nextEventAt(page) {
+  await settled(page);
+  await keys(page, "ArrowRight");
+  return clock(page);
+}
+
+async function checkMessages(page, input) {
+  await input.node("n1");
+  await input.choose("Send a request", "r");
+  await page.getByLabel("Request, as JSON").fill('{"type": "read"}');
+  await input.submit();
+  await node(page, "c1").filter({ hasText: "read" }).waitFor();
+  assert.equal(await nextEventAt(page), 40);
+  await page.getByRole("slider").fill("12");
+  await settled(page);
+  await input.message();
+  await input.choose("Delay by 50 ms", "w");
+  assert.equal(await nextEventAt(page), 90);
+  await input.undo();
+  await settled(page);
+  await input.message();
+  await input.choose("Drop", "d");
+  await settled(page);
+  await keys(page, "End");
+  await node(page, "c1").filter({ hasText: "no response" }).waitFor();
+}
+
+const INPUTS = [["mouse", byMouse, LAPTOP], ["touch", byTouch, PHONE], ["buttons", byButtons, LAPTOP], ["keys", byKeys, LAPTOP]];
+for (const [name, createInput, options] of INPUTS) {
+  test(`every action works by ${name}`, async ({ page, open }) => {
+    await openSession({ page, open }, "#/sandbox");
+    await configure(page, { "Module on the nodes": "push-gossip" });
+    await page.evaluate(() => scrollTo(0, 0));
+    await keys(page);
+    const input = createInput(page);
+    await checkNodesAndLinks(page, input);
+    await checkSettings(page, input);
+    await checkMessages(page, input);
+    await input.split();
+    await part(page, "wall").waitFor();
+    await input.main("Heal the network", "h");
+    await part(page, "wall").waitFor({ state: "detached" });
+  }, options);
+}
+
+test("an action in the past replaces the later events, and undo brings them back", async ({ page, open }) => {
+  await openSession({ page, open }, RAFT);
+  const digestAt = (ms) => settled(page).then(() => page.getByRole("slider").fill(ms)).then(() => digest(page));
+  await digestAt("400");
+  await keys(page, "1", "c");
+  const original = await digestAt("600");
+  await digestAt("200");
+  await says(page, "session-status", "An action here replaces the later events");
+  await keys(page, "2", "c");
+  await says(page, "session-status", "You crashed n2. The later events were replaced");
+  assert.notEqual(await digestAt("600"), original);
+  await node(page, "n1", "[data-status=running]").waitFor();
+  await keys(page, "u");
+  assert.equal(await digestAt("600"), original);
+});
+
+test("an action replaces one that the viewer has just stepped back over", async ({ page, open }) => {
+  await openSession({ page, open }, `${RAFT}?step=2`);
+  await keys(page, "ArrowRight", "1", "c");
+  await settled(page);
+  while (await node(page, "n1", ":not([data-status=running])").count()) await keys(page, "ArrowLeft");
+  await keys(page, "3", "c");
+  await node(page, "n3", ":not([data-status=running])").waitFor();
+  assert.equal(await node(page, "n1").getAttribute("data-status"), "running");
+});
+
+test("several cuts before the start stay faults, and none is announced as healed", async ({ page, open }) => {
+  await openSession({ page, open }, "#/sandbox");
+  await configure(page, { Nodes: 4 });
+  for (const link of ["1l3", "1l4", "2l4"]) await keys(page, ...link).then(() => settled(page));
+  assert.doesNotMatch(await part(page, "session").innerText(), /healed/);
+  await keys(page, "h");
+  await says(page, "session-status", "You healed");
+});
+
+test("a menu holds the clock, and forms explain bad input", async ({ page, open }) => {
+  await openSession({ page, open }, RAFT);
+  await keys(page, "Space", "a", "ArrowDown", "ArrowDown", "Enter");
+  await page.locator("[data-playing=false]").waitFor();
+  await page.getByLabel("Request, as JSON").fill("[1]");
+  await page.keyboard.press("Enter");
+  await says(page, "action-dialog", "must be a JSON object");
+  await page.keyboard.press("Escape");
+  await page.locator("[data-playing=true] .stage:focus").waitFor();
+  await keys(page, "s", "Space", "Tab", "Space", "Enter");
+  await says(page, "action-dialog", "Choose at least one node");
+  await page.keyboard.press("Escape");
+  await part(page, "action-dialog").waitFor({ state: "detached" });
+  await keys(page, "?");
+  await says(page, "action-dialog", "Play or pause");
+});

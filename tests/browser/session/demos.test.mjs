@@ -1,0 +1,135 @@
+// Tests the demos as a visitor meets them: the home page, the guided steps, addresses and links.
+
+import assert from "node:assert/strict";
+import { deflateSync, inflateSync } from "node:zlib";
+import { test } from "../support/harness.mjs";
+import { demos, sample } from "../support/sample.mjs";
+import { CLIPBOARD, LAPTOP, RAFT, button, clock, copyLink, digest, keys, leader } from "../support/session.mjs";
+import { openSession, part, phase, playStep, says, settled, withoutOfflineCopy } from "../support/session.mjs";
+
+test("the home page shows its nodes at once, runs after one click, and loads little", async ({ page, open, context }) => {
+  await withoutOfflineCopy(context);
+  const files = [];
+  page.on("request", (request) => files.push(request.url()));
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route("**/netsplit-home-worker_bg.wasm*", (route) => released.then(() => route.continue()));
+  await open();
+  await page.locator("[data-process=n5]").waitFor();
+  assert.equal(await page.evaluate(() => document.activeElement.tagName), "BODY");
+  await button(page, "Start the cluster").click();
+  release();
+  const first = await leader(page).getAttribute("data-process");
+  await button(page, "Crash the leader").click();
+  await page.locator(`[data-process=${first}][data-status=crashed]`).waitFor();
+  await page.getByRole("link", { name: "Demos", exact: true }).click();
+  await page.locator("h1:focus", { hasText: "Demos" }).waitFor();
+  await page.locator(".demo-card").nth(demos.length).waitFor();
+  await page.locator(".demo-card").first().click();
+  await phase(page, 1, "ready");
+  assert.deepEqual(files.filter((url) => /netsplit-(live-)?worker|editor\.js|packs\/.*\d\d-/.test(url)), []);
+  assert.equal(files.filter((url) => url.includes("home-worker_bg")).length, 1);
+  assert.equal(page.workers().length, 1);
+});
+
+const inPixels = (box) => Object.values(box).map(Math.round);
+const layout = (page) => Promise.all(["proceed", "stage"].map((name) => part(page, name).boundingBox().then(inPixels)));
+const overflow = (page) => page.locator(".guide-body").evaluate((body) => body.scrollHeight - body.clientHeight);
+
+for (const slug of sample(demos, 6, "demos/")) {
+  test(`the steps of ${slug} lead to the end, and nothing moves`, async ({ page, open }) => {
+    await openSession({ page, open }, `#/demo/${slug}`);
+    await page.evaluate(() => document.fonts.ready);
+    const [steps, before] = [await page.locator(".guide-progress button").count(), await layout(page)];
+    for (let step = 1; step <= steps; step += 1) {
+      await phase(page, step, "ready");
+      await playStep(page);
+      await phase(page, step, "reached");
+      assert.doesNotMatch(await part(page, "guide").innerText(), /\(unknown\)|\*\*/);
+      assert.deepEqual(await layout(page), before);
+      assert.equal(await overflow(page), 0, `step ${step} doesn't fit`);
+      await page.keyboard.press("PageDown");
+    }
+    await phase(page, steps + 1, "finished");
+  }, LAPTOP);
+}
+
+test("a step plays to its result, stops there, and reveals the answer", async ({ page, open }) => {
+  await openSession({ page, open }, `${RAFT}?step=2&speed=2`);
+  await page.locator(".guide-choice").first().click();
+  assert.equal(await page.locator(".is-right").count(), 0);
+  await part(page, "proceed").click();
+  await says(page, "step-result", "It turned out differently");
+  await page.locator(".is-wrong + .is-right").waitFor();
+  const played = await digest(page);
+  await button(page, "Step 5 of 6").click();
+  await phase(page, 5, "ready");
+  await button(page, "Undo").click();
+  assert.equal(await digest(page), played);
+  await openSession({ page, open }, `${RAFT}?step=3`);
+  assert.equal(await digest(page), played);
+  await openSession({ page, open }, `${RAFT}?step=3&seed=2`);
+  assert.notEqual(await digest(page), played);
+});
+
+test("doing by hand what a step does starts that step", async ({ page, open }) => {
+  await openSession({ page, open }, `${RAFT}?speed=2`);
+  await button(page, "Play").click();
+  await phase(page, 1, "reached");
+  await button(page, "Crash the leader").click();
+  await phase(page, 2, "reached");
+  await button(page, "Undo").click();
+  await phase(page, 2, "ready");
+  await keys(page, (await leader(page).getAttribute("data-process")).slice(1), "c");
+  await phase(page, 2, "reached");
+});
+
+test("the guide leads back after the viewer has left the script", async ({ page, open }) => {
+  await openSession({ page, open }, RAFT);
+  await keys(page, ..."1c2c3c");
+  await playStep(page);
+  await phase(page, 1, "missed");
+  await part(page, "proceed").click();
+  await button(page, "Return to this step").click();
+  await phase(page, 2, "ready");
+  await leader(page).waitFor();
+});
+
+// The digest is at the end of a link.
+function withOtherDigest(link) {
+  const [route, content] = link.split("session=1");
+  const bytes = inflateSync(Buffer.from(content, "base64url"));
+  bytes[bytes.length - 1] ^= 1;
+  return `${route}session=1${deflateSync(bytes).toString("base64url")}`;
+}
+
+test("a link reproduces a session, and a bad link says what is wrong", async ({ page, open }) => {
+  await openSession({ page, open }, `${RAFT}?step=3&speed=20`);
+  await playStep(page);
+  await keys(page, ..."m1d");
+  await says(page, "session-status", "You dropped");
+  await keys(page, ..."4p");
+  await says(page, "session-status", "You paused");
+  await settled(page);
+  await keys(page, "End");
+  const state = async () => [await digest(page), await clock(page), await part(page, "guide").innerText()];
+  const [shared, link] = [await state(), await copyLink(page)];
+  await openSession({ page, open }, link);
+  assert.deepEqual(await state(), shared);
+  assert.equal(await page.getByLabel("Speed").inputValue(), "20");
+  assert.equal(await part(page, "session-problem").count(), 0);
+  await open(withOtherDigest(link));
+  await says(page, "session-problem", "the run differs");
+  await open(link.replace("session=1", "session=2"));
+  await says(page, "session-problem", "Try reloading");
+  await open(link.slice(0, -9));
+  await says(page, "session-problem", "incomplete or damaged");
+  await phase(page, 1, "ready");
+}, CLIPBOARD);
+
+test("without a clipboard, the link is shown", async ({ page, open }) => {
+  await page.addInitScript(() => delete Navigator.prototype.clipboard);
+  await openSession({ page, open }, RAFT);
+  await keys(page, "y");
+  await says(page, "action-dialog", /raft-election\?speed=\d+&session=1/);
+});

@@ -1,0 +1,104 @@
+// Tests presenter mode with keys only, on the smallest and the most common projector.
+
+import assert from "node:assert/strict";
+import { assertAccessible } from "../support/accessibility.mjs";
+import { openTask, run } from "../support/course.mjs";
+import { test } from "../support/harness.mjs";
+import { demos, sample } from "../support/sample.mjs";
+import { RAFT, button, clock, digest, node, openSession, part, phase, says, settled, type } from "../support/session.mjs";
+
+const SVGA = { viewport: { width: 800, height: 600 } };
+const FULL_HD = { viewport: { width: 1920, height: 1080 } };
+const SLOWLY = "?view=present&speed=2000";
+
+const playing = (page, value) => page.locator(`.presenter [data-playing=${value}]`).waitFor();
+
+async function press(page, ...names) {
+  for (const name of names) await type(page, name).then(() => settled(page));
+}
+
+// Sizes are in pixels of a screen that is 600 high.
+function measure(presenter) {
+  const size = (text) => (Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM?.().a ?? 1) * 600) / innerHeight;
+  return {
+    text: size(presenter.querySelector(".cluster-caption")),
+    labels: Math.min(...[...presenter.querySelectorAll(".glyph-row")].map(size)),
+    overflow: presenter.scrollHeight - innerHeight + presenter.scrollWidth - innerWidth,
+  };
+}
+
+async function assertReadable(page) {
+  const sizes = await part(page, "presenter").evaluate(measure);
+  assert.ok(sizes.text >= 26.6 && sizes.labels >= 16 && sizes.labels < Infinity && sizes.overflow === 0, JSON.stringify(sizes));
+}
+
+for (const slug of sample(demos, 4, "demos/")) {
+  test(`Page Down leads through ${slug}, readably at 800x600`, async ({ page, open }) => {
+    await openSession({ page, open }, `#/demo/${slug}${SLOWLY}`);
+    await says(page, "progress", "Step 1 of");
+    while (await part(page, "progress").innerText()) {
+      assert.doesNotMatch(await part(page, "caption").innerText(), /^$|\(unknown\)|\*\*|This step d/);
+      await assertReadable(page);
+      await press(page, "PageDown");
+    }
+  }, SVGA);
+}
+
+test("the room predicts before the answer appears, unless questions are off", async ({ page, open }) => {
+  await openSession({ page, open }, `${RAFT}${SLOWLY}&step=2`);
+  const [start, answer] = [await digest(page), page.locator(".slide-choice.is-right")];
+  await press(page, "PageDown").then(() => says(page, "caption", /What happens\?\s*A They wait .*B They elect/));
+  assert.equal(await digest(page), start);
+  await press(page, "PageDown").then(() => playing(page, true));
+  assert.equal(await answer.count(), 0);
+  await press(page, "PageDown").then(() => answer.getByText("B", { exact: true }).waitFor());
+  await assertReadable(page).then(() => assertAccessible(page));
+  await press(page, "PageUp");
+  assert.equal(await digest(page), start);
+  await press(page, "q", "ArrowRight").then(() => playing(page, true));
+  await press(page, "Home").then(() => says(page, "progress", "Step 1 of 6, no questions"));
+}, FULL_HD);
+
+test("keys crash nodes, pause, blank the screen, open menus and lead back to the page", async ({ page, open }) => {
+  await openSession({ page, open }, `${RAFT}?step=2&speed=2000`);
+  await button(page, "Present").press("Enter");
+  await playing(page, false);
+  await press(page, "4").then(() => node(page, "n4", "[data-status=crashed]").waitFor());
+  await press(page, "9", "4").then(() => node(page, "n4", "[data-status=running]").waitFor());
+  await press(page, ".").then(() => playing(page, false));
+  await press(page, ".", "b").then(() => playing(page, false));
+  assert.deepEqual(await page.locator(".is-black").boundingBox(), { x: 0, y: 0, ...SVGA.viewport });
+  await press(page, "PageDown").then(() => says(page, "caption", "keeps sending heartbeats"));
+  await press(page, "f").then(() => page.locator(":fullscreen .stage").waitFor());
+  await press(page, "a", "Escape", "s", "Enter").then(() => page.locator(".presenter .stage-wall-name").waitFor());
+  await press(page, "s", "Escape").then(() => part(page, "action-dialog").waitFor({ state: "detached" }));
+  await press(page, "F5").then(() => page.locator(":fullscreen").waitFor({ state: "detached" }));
+  await press(page, "?").then(() => assertAccessible(page));
+  const shown = await digest(page);
+  await press(page, "Escape", "+", "Escape");
+  await page.locator("button:focus", { hasText: "Present" }).waitFor();
+  await phase(page, 2, "ready");
+  assert.deepEqual([await digest(page), await page.getByLabel("Speed").inputValue()], [shown, "1000"]);
+}, { ...SVGA, colorScheme: "dark" });
+
+test("a recorded run plays from its start to its failure, also after the screen has changed", async ({ page, open }) => {
+  await openTask(page, open, "03-gossip/flood?speed=1");
+  await run(page);
+  await button(page, "Present").click();
+  await page.setViewportSize(SVGA.viewport);
+  await says(page, "caption", "Page Down plays");
+  await type(page, "PageDown").then(() => says(page, "caption", /Check "everywhere" failed/));
+  await assertReadable(page).then(() => assertAccessible(page));
+  await type(page, "2").then(() => says(page, "caption", /^n2running/));
+  await type(page, "PageUp").then(() => says(page, "caption", "Page Down plays"));
+  assert.equal(await clock(page), 0);
+  await type(page, "Escape");
+  await page.locator("[aria-label=Present]:focus").waitFor();
+}, FULL_HD);
+
+test("the menu has the demo's own buttons", async ({ page, open }) => {
+  await openSession({ page, open }, `${RAFT}${SLOWLY}&step=2`);
+  await press(page, "a");
+  await page.getByRole("menuitem", { name: "Crash the leader" }).press("Enter");
+  await page.locator(".presenter [data-status=crashed]").waitFor();
+}, SVGA);

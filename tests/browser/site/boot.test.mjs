@@ -1,0 +1,61 @@
+// Tests that a page that can't start shows the reason and what to do.
+
+import assert from "node:assert/strict";
+import { test } from "../support/harness.mjs";
+
+async function assertFailure(page, title) {
+  const notice = page.locator("[role=alert]");
+  await notice.waitFor({ state: "visible" });
+  assert.equal(await notice.locator("h1").innerText(), title);
+  assert.ok(await notice.locator("li").count(), "the notice should say what to do");
+  await notice.getByRole("button", { name: "Reload the page" }).waitFor();
+}
+
+test("a browser without WebAssembly gets an explanation", async ({ page, open }) => {
+  await page.addInitScript(() => delete globalThis.WebAssembly);
+  await open();
+  await assertFailure(page, "This browser can't run WebAssembly");
+});
+
+test("a browser without modules gets an explanation", async ({ page, open }) => {
+  await page.addInitScript(() => delete HTMLScriptElement.prototype.noModule);
+  await open();
+  await assertFailure(page, "This browser can't start Netsplit");
+  await page.getByText("Firefox 110").waitFor();
+});
+
+test("a WebAssembly compile error is reported as an unsupported browser", async ({ page, open }) => {
+  await page.route(/playground-ui.*\.wasm$/, (route) =>
+    route.fulfill({ contentType: "application/wasm", body: Buffer.from("0061736d02000000", "hex") }));
+  await open();
+  await assertFailure(page, "This browser can't start Netsplit");
+});
+
+for (const extension of ["wasm", "js"]) {
+  test(`a missing ${extension} file is reported as a loading error`, async ({ page, open, expectProblem }) => {
+    expectProblem(/Failed to load resource.*404/);
+    await page.route(new RegExp(`playground-ui.*\\.${extension}$`), (route) => route.fulfill({ status: 404 }));
+    await open();
+    await assertFailure(page, "Couldn't load part of Netsplit");
+  });
+}
+
+test("a lost connection is reported as a loading error", async ({ page, open, expectProblem }) => {
+  expectProblem(/Failed to load resource/);
+  await page.route(/start\.js/, (route) => route.abort());
+  await open();
+  await assertFailure(page, "Couldn't load part of Netsplit");
+});
+
+test("a server that sends scripts as plain text is named as the cause", async ({ page, open, expectProblem }) => {
+  expectProblem(/MIME type/);
+  await page.route(/\.js\b/, async (route) => route.fulfill({ response: await route.fetch(), contentType: "text/plain" }));
+  await open();
+  await assertFailure(page, "The web server sends scripts with the wrong type");
+  assert.match(await page.locator("pre").innerText(), /start\.js.*text\/plain/);
+});
+
+test("a browser without JavaScript shows what the page needs", async ({ page, open }) => {
+  await open();
+  await page.locator("noscript p").waitFor({ state: "visible" });
+}, { javaScriptEnabled: false });

@@ -1,0 +1,105 @@
+// Tests the saved copy of the site: reloads without a network, and the change to a new release.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { openTask, program, run, setProgram } from "../support/course.mjs";
+import { temporaryFolder } from "../support/folders.mjs";
+import { test } from "../support/harness.mjs";
+import { SIMULATOR, buildOf, waitUntilSaved } from "../support/offline.mjs";
+import { ECHO, openTab, waitForProgram } from "../support/work.mjs";
+
+const downloadsOf = (site, name) => site.requests.filter((path) => path.endsWith(name)).length;
+
+function copyOf(dist) {
+  const root = temporaryFolder();
+  cpSync(dist, root, { recursive: true, filter: (file) => !/\.(br|gz)$/.test(file) });
+  return root;
+}
+
+// Changes a file of the site in `root`, and stamps the site again.
+function release(root) {
+  const rewrite = (name, change) => writeFileSync(join(root, name), change(readFileSync(join(root, name), "utf8")));
+  const { build } = JSON.parse(readFileSync(join(root, "files.json")));
+  rewrite("index.html", (html) => html.replaceAll(build, "{build}"));
+  for (const name of ["netsplit-worker.js", "netsplit-live-worker.js", "netsplit-home-worker.js"]) rewrite(name, (glue) => glue.replace(/^.*\n/, ""));
+  rewrite("generated/editor.js", (script) => `${script}\nglobalThis.isNewRelease = true;`);
+  const stamp = fileURLToPath(new URL("../../../www/stamp.mjs", import.meta.url));
+  execFileSync(process.execPath, [stamp], { env: { TRUNK_STAGING_DIR: root } });
+}
+
+test("after one visit and one download of the simulator, tasks run without a server", async ({ context, serveSite }) => {
+  const site = await serveSite({ base: "/some/sub%20path/" });
+  const page = await openTab(context, site);
+  await setProgram(page, program(ECHO, "solution"));
+  await waitUntilSaved(page, SIMULATOR);
+  assert.equal(downloadsOf(site, SIMULATOR), 1);
+  await site.close();
+  await page.reload();
+  await run(page);
+  await page.locator("[data-test=run-progress].is-passed").waitFor();
+  await openTask(page, (route) => page.goto(`${site.url}index.html?from=mail${route}`), "03-gossip/flood");
+});
+
+test("the home page doesn't download simulator or tasks, and other pages of the host stay", async ({ page, open, site }) => {
+  site.pages.set("/notes", '<!doctype html><link rel="icon" href="data:,"><h1>Notes</h1>');
+  await open();
+  await waitUntilSaved(page);
+  assert.equal(downloadsOf(site, SIMULATOR), 0);
+  assert.equal(downloadsOf(site, "03-gossip.pack") + downloadsOf(site, "search.pack"), 0);
+  assert.equal((await page.goto(`${site.url}notes`)).fromServiceWorker(), false);
+});
+
+test("a reload starts a new release, and an open tab keeps its own", async ({ page, context, dist, serveSite }) => {
+  const root = copyOf(dist);
+  const site = await serveSite({ root });
+  const tab = await openTab(context, site);
+  await setProgram(tab, "# mine");
+  await waitUntilSaved(tab, SIMULATOR);
+  await page.goto(site.url);
+  await page.locator("[data-track]").first().waitFor();
+  release(root);
+  await tab.reload();
+  await waitUntilSaved(tab, SIMULATOR);
+  assert.notEqual(await buildOf(tab), await buildOf(page));
+  await openTask(page, (route) => page.goto(site.url + route), ECHO);
+  await page.locator("[data-scenario]").first().waitFor({ state: "attached" });
+  assert.equal(await page.evaluate(() => globalThis.isNewRelease), undefined);
+  assert.equal(downloadsOf(site, SIMULATOR), 2);
+  await site.close();
+  await page.reload();
+  await waitForProgram(page, "# mine");
+  assert.equal(await page.evaluate(() => globalThis.isNewRelease), true);
+});
+
+test("a half-uploaded release is not used offline, and old releases are deleted", async ({ page, dist, serveSite }) => {
+  const root = copyOf(dist);
+  const site = await serveSite({ root });
+  for (let count = 0; count < 3; count += 1) {
+    release(root);
+    await page.goto(site.url);
+    await waitUntilSaved(page);
+  }
+  assert.equal((await page.evaluate(() => caches.keys())).length, 2);
+  const complete = await buildOf(page);
+  release(root);
+  appendFileSync(join(root, "generated/editor.js"), "// from another build");
+  await Promise.all([page.waitForEvent("console", (message) => /editor.js is not from/.test(message.text())), page.reload()]);
+  await site.close();
+  await page.reload();
+  await page.locator("[data-track]").first().waitFor();
+  assert.equal(await buildOf(page), complete);
+});
+
+test("a visit to the home page renews the saved simulator", async ({ context, dist, serveSite }) => {
+  const root = copyOf(dist);
+  const site = await serveSite({ root });
+  const page = await openTab(context, site);
+  await waitUntilSaved(page, SIMULATOR);
+  release(root);
+  await page.goto(site.url);
+  await waitUntilSaved(page, SIMULATOR);
+  assert.equal(downloadsOf(site, SIMULATOR), 2);
+});

@@ -1,0 +1,113 @@
+// Tests the overview of the course: the tracks, the search, the path, achievements, and the way back to the last task.
+
+import assert from "node:assert/strict";
+import { assertAccessible } from "../support/accessibility.mjs";
+import { checks, openTask, program, run, sampledTasks, setProgram, tasks, toml, tracks } from "../support/course.mjs";
+import { test } from "../support/harness.mjs";
+import { PHONE, button, part, says, withoutOfflineCopy } from "../support/session.mjs";
+import { storeRecords } from "../support/work.mjs";
+
+const SOLVED = { seeds: 3, tried: true };
+
+const field = (page) => page.getByRole("searchbox", { name: "Find a task" });
+const results = (page) => part(page, "search").locator("[data-task]");
+const idsOf = (rows) => rows.evaluateAll((rows) => rows.map((row) => row.dataset.task));
+const titleOf = (task) => toml(`${task}/task`).title;
+
+test("all tracks are listed, and only a search loads its index", async ({ page, open, context, site }) => {
+  const downloads = () => site.requests.filter((path) => /search\.pack|\d\d-.*\.pack/.test(path)).length;
+  await withoutOfflineCopy(context);
+  await open();
+  await field(page).waitFor();
+  assert.equal(await page.locator("[data-track]").count(), tracks.length);
+  assert.equal(downloads(), 0);
+  await field(page).pressSequentially("gossip rumor");
+  await part(page, "search").getByRole("link", { name: "Gossip spreads a rumor" }).waitFor();
+  await field(page).fill("zzyzx 🦀");
+  await says(page, "search", "No task matches");
+  assert.equal(downloads(), 1);
+});
+
+test("time and level select tasks, stay after a visit to one, and can be cleared", async ({ page, open }) => {
+  const fits = ({ level, minutes }) => level === 2 && minutes <= 30;
+  const [solved, ...expected] = tasks.filter((task) => fits(toml(`${task}/task`)));
+  await open("#/demos");
+  await storeRecords(page, { [`progress:${solved}`]: SOLVED });
+  await open("#/course");
+  await page.locator("[name=Time]").selectOption("30");
+  await page.locator("[name=Level]").selectOption("2");
+  await results(page).first().click();
+  await part(page, "lesson").waitFor();
+  await page.goBack();
+  await says(page, "search", `Found ${expected.length + 1} tasks`);
+  while (await button(page, "Show more").count()) await button(page, "Show more").click();
+  assert.deepEqual(await idsOf(results(page)), [...expected, solved]);
+  await field(page).fill("retry");
+  await button(page, "Clear").click();
+  const values = await part(page, "search").locator(".field").evaluateAll((all) => all.map((one) => one.value));
+  assert.deepEqual([values, await results(page).count()], [["", "0", "0"], 0]);
+});
+
+test("a pasted failure message finds its task", async ({ page, open }) => {
+  await openTask(page, open, "03-gossip/resend");
+  await run(page);
+  const { reason } = (await checks(page)).find((row) => row.outcome === "fail");
+  await open("#/course");
+  await field(page).fill(reason);
+  assert.equal(await results(page).first().getAttribute("data-task"), "03-gossip/resend");
+});
+
+test("after a failed download and a retry, titles find their tasks", async ({ page, open, context, expectProblem }) => {
+  await withoutOfflineCopy(context);
+  expectProblem(/search\.pack/);
+  await page.route("**/search.pack*", (route) => route.abort(), { times: 1 });
+  await open("#/course");
+  await field(page).fill("retry");
+  await button(page, "Try again").click();
+  for (const task of sampledTasks) {
+    await field(page).fill(titleOf(task));
+    await part(page, "search").locator(`[data-task="${task}"]`).waitFor();
+  }
+});
+
+test("the home page continues with the last task, or after it once it is solved", async ({ page, open }) => {
+  await openTask(page, open, "03-gossip/flood");
+  await open();
+  await says(page, "start", `Continue: ${titleOf("03-gossip/flood")}`);
+  await storeRecords(page, { "progress:03-gossip/flood": SOLVED });
+  await page.reload();
+  await says(page, "start", `Continue: ${titleOf("03-gossip/resend")}`);
+});
+
+test("search results fit a phone, and axe finds nothing", async ({ page, open }) => {
+  await open("#/course");
+  await field(page).fill("timeout");
+  await results(page).first().waitFor();
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
+  await assertAccessible(page);
+}, PHONE);
+
+test("the path lists its tasks, and a solved one leads to the next", async ({ page, open }) => {
+  const path = toml("path").tasks;
+  const skip = path.findIndex((task, index) => tasks[tasks.indexOf(task) + 1] !== path[index + 1]);
+  await open("#/course");
+  await part(page, "path").locator("summary").click();
+  assert.deepEqual(await idsOf(part(page, "path").locator("[data-task]")), path);
+  await openTask(page, open, path[skip]);
+  await setProgram(page, program(path[skip], "solution"));
+  await run(page);
+  await page.getByRole("link", { name: "Next on the short path" }).click();
+  await page.locator("h1:focus", { hasText: titleOf(path[skip + 1]) }).waitFor();
+});
+
+test("an achievement is a goal on its track until the task is solved", async ({ page, open }) => {
+  const task = tasks.find((task) => toml(`${task}/task`).achievement);
+  const track = task.split("/")[0];
+  await open(`#/${track}`);
+  await page.locator("[data-earned=false]", { hasText: titleOf(task) }).waitFor();
+  await storeRecords(page, { [`progress:${task}`]: SOLVED });
+  for (const [route, parent] of [["", ".course"], [track, ".track-page"], [task, ".lesson"]]) {
+    await open(`#/${route}`);
+    await page.locator(`${parent} [data-earned=true]`).waitFor();
+  }
+});

@@ -1,0 +1,132 @@
+// Tests the file that ./dev single writes. Chromium opens it from the disk, with the network turned off.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { readFileSync, statSync, truncateSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { URL as RouteUrl } from "../../../www/single/route-url.js";
+import { checks, program, run, setProgram } from "../support/course.mjs";
+import { temporaryFolder } from "../support/folders.mjs";
+import { test } from "../support/harness.mjs";
+import { LAPTOP, RAFT, digest, leader, openSession, part, playStep, says, settled, type } from "../support/session.mjs";
+import { ECHO, saveBackup } from "../support/work.mjs";
+
+const OFFLINE = { ...LAPTOP, offline: true };
+
+const dev = fileURLToPath(new URL("../../../dev", import.meta.url));
+const single = (...words) => spawnSync(dev, ["single", ...words], { encoding: "utf8" });
+const editorReady = (page) => page.locator("[data-test=editor][data-state=ready] .cm-content").waitFor();
+
+function writeSingleFile(dist, name) {
+  const file = join(temporaryFolder(), "week #1 (ü).html");
+  const { status, stderr } = single(name, "--from", dist, "--out", file);
+  assert.equal(status, 0, stderr);
+  return file;
+}
+
+// Returns a list that collects all requests for anything but the file.
+async function openFile({ page, context, dist, allowOrigin }, name) {
+  const [url, requests] = [pathToFileURL(writeSingleFile(dist, name)).href, []];
+  const isInside = (address) => address.startsWith(url) || /^(blob|data):/.test(address);
+  allowOrigin(url);
+  context.on("request", (request) => isInside(request.url()) || requests.push(request.url()));
+  await page.goto(url);
+  return requests;
+}
+
+test("a demo gives the same run as on the site, without any request", async (fixtures) => {
+  const { page, context } = fixtures;
+  async function electLeader() {
+    await settled(page);
+    await playStep(page);
+    await leader(page).waitFor();
+    return digest(page);
+  }
+  const requests = await openFile(fixtures, "raft-election?step=2");
+  const inFile = await electLeader();
+  assert.deepEqual(requests, []);
+  await context.setOffline(false);
+  await openSession(fixtures, `${RAFT}?step=2`);
+  assert.equal(await electLeader(), inFile);
+}, OFFLINE);
+
+test("a file opens in presenter mode, and follows the clicker", async (fixtures) => {
+  const { page } = fixtures;
+  const requests = await openFile(fixtures, "raft-election?view=present&step=2&speed=2000");
+  await says(page, "progress", "Step 2 of");
+  for (let count = 0; count < 3; count += 1) await settled(page).then(() => type(page, "PageDown"));
+  await page.locator(".slide-choice.is-right").waitFor();
+  assert.deepEqual(requests, []);
+}, OFFLINE);
+
+test("a task fails, is solved, and keeps its program after a reload", async (fixtures) => {
+  const { page } = fixtures;
+  const requests = await openFile(fixtures, ECHO);
+  await editorReady(page);
+  await part(page, "lesson").waitFor();
+  await run(page);
+  assert.ok((await checks(page)).some(({ outcome }) => outcome === "fail"));
+  await setProgram(page, program(ECHO, "solution"));
+  await run(page);
+  await page.locator("[data-test=run-progress].is-passed").waitFor();
+  await page.reload();
+  await editorReady(page);
+  assert.ok(JSON.stringify(await saveBackup(page)).includes(JSON.stringify(program(ECHO, "solution"))));
+  assert.deepEqual(requests, []);
+}, OFFLINE);
+
+test("links to the other pages work, and so does the way back", async (fixtures) => {
+  const { page } = fixtures;
+  const follow = (route) => page.locator(`a[href$="${route}"]:visible`).first().click();
+  const requests = await openFile(fixtures, "gossip");
+  for (const route of ["#/demos", "#/demo/paxos", "#/sandbox", "#/", "#/course", "#/03-gossip", "#/03-gossip/flood"]) {
+    await follow(route);
+    await page.locator("[data-settled=true], .demo-card, [data-track], [data-task], [data-test=lesson]").filter({ visible: true }).first().waitFor();
+  }
+  await editorReady(page);
+  await page.evaluate(() => history.go(-7));
+  await settled(page);
+  assert.match(page.url(), /#\/demo\/gossip$/);
+  assert.deepEqual(requests, []);
+}, OFFLINE);
+
+test("the file also works as an upload on a web server", async ({ page, dist, site }) => {
+  site.pages.set("/uploads/42", readFileSync(writeSingleFile(dist, "gossip")));
+  await page.goto(`${site.url}uploads/42?download=0`);
+  await settled(page);
+  await playStep(page);
+  assert.deepEqual(site.requests, ["/uploads/42"]);
+  assert.equal(await page.getByRole("button", { name: "Embed" }).count(), 0);
+});
+
+test("a file that was cut short says so", async ({ page, dist, allowOrigin }) => {
+  const file = writeSingleFile(dist, "gossip");
+  truncateSync(file, statSync(file).size - 100_000);
+  allowOrigin(pathToFileURL(file));
+  await page.goto(pathToFileURL(file).href);
+  await page.getByRole("alert").getByText("This file is incomplete").waitFor();
+}, OFFLINE);
+
+// Node follows the URL standard's rules for drive letters on every system.
+test("a Windows drive letter doesn't become part of the route", () => {
+  const address = "file:///E:/netsplit.html#/demos";
+  assert.equal(new URL("/demos", address).pathname, "/E:/demos");
+  assert.equal(new RouteUrl("/demos", address).pathname, "/demos");
+  assert.equal(new RouteUrl(address).href, address);
+});
+
+test("the command explains wrong arguments", () => {
+  const empty = temporaryFolder();
+  const cases = [
+    [[], /name one demo, task or track/],
+    [["raft-el"], /no demo, task or track is named raft-el.*demo\/raft-election/s],
+    [["gossip", "--out", join(empty, "missing/file.html")], /there is no folder/],
+    [["tracks/03-gossip/"], /there is no built site/],
+  ];
+  for (const [words, message] of cases) {
+    const { status, stderr } = single(...words, "--from", empty);
+    assert.equal(status, 1);
+    assert.match(stderr, message);
+  }
+});

@@ -1,0 +1,88 @@
+// Test helpers that read the course's tasks and programs, and operate the task page.
+
+import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { parse } from "smol-toml";
+import { givenFiles } from "../../../xtask/lint/programs.mjs";
+import { executable } from "./paths.mjs";
+import { sample } from "./sample.mjs";
+
+const root = new URL("../../../", import.meta.url);
+
+export const tracks = readdirSync(new URL("tracks/", root)).filter((name) => /^\d\d-/.test(name)).sort();
+
+const read = (path) => readFileSync(new URL(path, root), "utf8");
+
+// Parses a file of the course, such as `03-gossip/track`.
+export const toml = (name) => parse(read(`tracks/${name}.toml`));
+
+export const tasks = tracks.flatMap((track) => toml(`${track}/track`).tasks.map((slug) => `${track}/${slug}`));
+
+export const sampledTasks = sample(tasks, 12);
+
+const functionNames = (text) => [...text.matchAll(/^(?:async )?def (\w+)/gm)].map(([, name]) => name);
+
+// Matches a top-level function and its decorators in Python source.
+const functionPattern = (name) => new RegExp(`^(?:@.*\\n)*(?:async )?def ${name}\\b.*\\n(?:\\n*[ \\t)].*\\n)*`, "m");
+
+const removeFunction = (text, name) => text.replace(functionPattern(name), "");
+
+// Returns solution.py, if there is one, and the functions that the task cuts out of its given code.
+function solutionOf(task) {
+  const [given, file] = [givenFiles(task.split("/")[0], `tracks/${task}`).map(read), `tracks/${task}/solution.py`];
+  const lastDefinition = (name) => given.flatMap((text) => text.match(functionPattern(name)) ?? []).slice(-1);
+  const own = existsSync(new URL(file, root)) ? [read(file)] : [];
+  return [...own, ...toml(`${task}/task`).functions.flatMap(lastDefinition)].join("\n\n");
+}
+
+// Returns the known mistakes of a task as complete programs: [{ slug, explanation, text }]. A mistake's file contains
+// only the functions that differ from the solution.
+export function mistakes(task) {
+  const folder = new URL(`tracks/${task}/mistakes/`, root);
+  const files = readdirSync(folder).filter((name) => name.endsWith(".py")).sort();
+  const solution = program(task, "solution");
+  return files.map((name) => {
+    const text = readFileSync(new URL(name, folder), "utf8");
+    const merged = functionNames(text).reduce(removeFunction, solution) + "\n\n" + text;
+    return { slug: name.slice(0, -3), explanation: text.match(/^# why: (.*)$/m)[1], text: merged };
+  });
+}
+
+export const program = (task, name) => (name === "solution" ? solutionOf(task) : read(`tracks/${task}/${name}.py`));
+
+// Runs a task's solution natively, and returns [{ task, scenario, seed, digest }].
+export function nativeDigests(task, count) {
+  const output = execFileSync(executable("NETSPLIT_XTASK"), ["digests", task, "--count", String(count), "--json"], { encoding: "utf8", cwd: root });
+  return JSON.parse(output.slice(output.indexOf("[")));
+}
+
+// ---- the page of a task ----
+
+export async function openTask(page, open, task) {
+  await open(`#/${task}`);
+  await page.locator("[data-test=editor][data-state=ready]").waitFor();
+}
+
+export const setProgram = (page, text) =>
+  page.locator("[data-test=editor]").evaluate((editor, text) => editor.netsplitSetText(text), text);
+
+export const waitUntilIdle = (page) => page.locator("[data-test=run-bar][data-busy=false]").waitFor({ timeout: 120_000 });
+
+export async function run(page) {
+  await page.locator("[data-test=run-button]").click();
+  await page.locator("[data-test=run-bar][data-busy=true]").waitFor({ timeout: 2_000 }).catch(() => {});
+  await waitUntilIdle(page);
+}
+
+export const showTab = (page, name) =>
+  page.locator("[data-test=run-view] .pane-head").getByRole("button", { name, exact: true }).click();
+
+// Returns all checks on the page as [{ check, outcome, reason }].
+export const checks = (page) =>
+  page.locator("[data-test=results] [data-check]").evaluateAll((rows) =>
+    rows.map((row) => ({
+      check: row.dataset.check,
+      outcome: row.dataset.outcome,
+      reason: row.querySelector("[data-test=reason]")?.innerText ?? "",
+    })),
+  );

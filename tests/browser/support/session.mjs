@@ -1,0 +1,83 @@
+// Test helpers that operate a live session. They wait for states and never for time.
+
+export const RAFT = "#/demo/raft-election";
+export const LAPTOP = { viewport: { width: 1366, height: 768 } };
+export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+export const CLIPBOARD = { permissions: ["clipboard-read", "clipboard-write"] };
+
+export const part = (page, name) => page.locator(`[data-test=${name}]`);
+export const button = (page, name) => page.getByRole("button", { name, exact: true });
+export const node = (page, name, state = "") => page.locator(`.stage [data-process=${name}]${state}`);
+export const leader = (page) => page.locator(".stage [data-role=leader]");
+export const says = (page, name, hasText) => part(page, name).filter({ hasText }).waitFor();
+export const phase = (page, step, name) => page.locator(`[data-step="${step}"][data-phase=${name}]`).waitFor();
+export const clock = async (page) => Number(await part(page, "clock").getAttribute("data-ms"));
+
+// A new document rules out that the previous session is still on screen.
+export async function openSession({ page, open }, route) {
+  await page.goto("about:blank");
+  await open(route);
+  await settled(page);
+}
+
+// Returns the hash of all events up to the cursor. The session must be paused.
+export async function digest(page) {
+  await settled(page);
+  return page.locator("[data-test=session][data-digest]").getAttribute("data-digest");
+}
+
+// After a slow render, Yew finishes its work in a timer. A later timer comes after that.
+export const rendered = (page) => page.evaluate(() => new Promise((resolve) => setTimeout(() => setTimeout(resolve))));
+
+export async function settled(page) {
+  await rendered(page);
+  await page.locator("[data-settled=true]").waitFor({ timeout: 120_000 });
+  await rendered(page);
+}
+
+export async function type(page, ...names) {
+  for (const name of names) await rendered(page).then(() => page.keyboard.press(name));
+  await rendered(page);
+}
+
+export async function keys(page, ...names) {
+  await rendered(page);
+  await part(page, "stage").focus();
+  await type(page, ...names);
+}
+
+// Returns the route of the link.
+export async function copyLink(page) {
+  await button(page, "Copy link").click();
+  await says(page, "session-status", "Link copied");
+  return new URL(await page.evaluate(() => navigator.clipboard.readText())).hash;
+}
+
+// Starts the open step and skips to its result. One script checks and clicks, because the step may end in between.
+export async function playStep(page) {
+  await part(page, "proceed").click();
+  await settled(page);
+  await page.evaluate(() => document.querySelector("[data-phase=running] [data-test=proceed]")?.click());
+  await page.locator("[data-phase=reached], [data-phase=missed]").waitFor();
+}
+
+// Fills in fields of the sandbox, by their labels.
+export async function configure(page, fields) {
+  await page.locator("form.setup").waitFor();
+  await page.locator(".setup details").evaluateAll((all) => all.forEach((details) => (details.open = true)));
+  for (const [label, value] of Object.entries(fields)) {
+    const field = page.locator(`.setup [name$="${label}"]`);
+    if (value === true) await field.check();
+    else if (typeof value === "string") await field.selectOption(value);
+    else await field.fill(String(value)).then(() => field.blur());
+    await settled(page);
+  }
+}
+
+export async function centre(page, name) {
+  const { x, y, width, height } = await node(page, name).locator(".glyph-body").boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+// Keeps the page from saving an offline copy, which would fetch and serve files behind a test's back.
+export const withoutOfflineCopy = (context) => context.addInitScript(() => delete Navigator.prototype.serviceWorker);

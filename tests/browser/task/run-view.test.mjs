@@ -1,0 +1,63 @@
+// Tests navigation from a failed check to its events in the diagram and the table, and the saving of drafts.
+
+import assert from "node:assert/strict";
+import { openTask, run, setProgram, showTab, tasks } from "../support/course.mjs";
+import { test } from "../support/harness.mjs";
+
+const task = tasks[0];
+
+// Yew may render in a later task than the input event.
+const nextFrame = (page) => page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))));
+
+test("a click on a failed check leads to its witness in the diagram and in the table", async ({ page, open }) => {
+  await openTask(page, open, task);
+  await run(page);
+  await page.locator("[data-check][data-outcome=fail] button").first().click();
+  await page.locator("[data-test=witness-bar]").waitFor();
+  await showTab(page, "Timeline");
+  await page.locator("[data-test=diagram] .is-witness-mark, [data-test=diagram] .is-witness").first().waitFor();
+  await showTab(page, "Events");
+  await page.locator("[data-test=events] [data-witness=true]").first().waitFor();
+});
+
+test("a click in the diagram selects the event under the pointer", async ({ page, open }) => {
+  await openTask(page, open, task);
+  await run(page);
+  await showTab(page, "Timeline");
+  const diagram = page.locator("[data-test=diagram]");
+  await diagram.press("0");
+  await nextFrame(page);
+  // The start of the last arrow is a send event. `position` is relative to the diagram, and `x` to its lanes.
+  const { x, position } = await diagram.locator(".is-request").evaluate((arrows) => {
+    const [x, y] = arrows.getAttribute("d").split("M").at(-1).split(/[ L]/).map(Number);
+    return { x, position: { x: x + arrows.ownerSVGElement.x.baseVal.value, y } };
+  });
+  await diagram.click({ position });
+  await nextFrame(page);
+  const cursor = Number(await diagram.locator(".cursor").getAttribute("x1"));
+  assert.ok(Math.abs(cursor - x) < 12, `clicked at ${x}, but the cursor is at ${cursor}`);
+});
+
+test("an event of the table shows its body and the node's variables just after it", async ({ page, open }) => {
+  await openTask(page, open, task);
+  await run(page);
+  await page.locator("[data-scenario] button").first().click();
+  await showTab(page, "Events");
+  await page.locator("[data-test=events] [data-event]").nth(4).click();
+  await page.locator("[data-test=details]").first().waitFor();
+  await page.locator("[data-test=variables-button]").first().click();
+  const variables = page.locator("[data-test=variables]").first();
+  await variables.waitFor();
+  assert.match(await variables.innerText(), /greetings/);
+});
+
+test("a draft survives a reload, and reset restores the starter", async ({ page, open }) => {
+  await openTask(page, open, task);
+  await setProgram(page, "from sim import node\n# my own words\n");
+  await page.waitForTimeout(1_000);
+  await page.reload();
+  await page.locator("[data-test=editor][data-state=ready]").waitFor();
+  await page.getByText("# my own words").first().waitFor();
+  await page.locator("[data-test=reset-button]").click();
+  await page.getByText("def receive").first().waitFor();
+});

@@ -1,0 +1,68 @@
+// Tests the chart that compares the metrics of several runs, and the learner's best results.
+
+import assert from "node:assert/strict";
+import { openTask, program, run, setProgram } from "../support/course.mjs";
+import { test } from "../support/harness.mjs";
+import { loadBackup, openTab, saveBackup } from "../support/work.mjs";
+
+test("a run with a changed parameter adds a second point to the chart", async ({ page, open }) => {
+  await openTask(page, open, "03-gossip/batch");
+  const solution = program("03-gossip/batch", "solution");
+  assert.match(solution, /^FLUSH_MS = 100$/m);
+  for (const ms of [100, 200]) {
+    await setProgram(page, solution.replace(/^FLUSH_MS = 100$/m, `FLUSH_MS = ${ms}`));
+    await run(page);
+  }
+  const points = page.locator("[data-scenario=rush] [data-test=trade] circle");
+  const xPositions = await points.evaluateAll((circles) => circles.map((circle) => Number(circle.getAttribute("cx"))));
+  assert.equal(xPositions.length, 2);
+  assert.ok(xPositions[1] < xPositions[0], `a longer flush interval should cost fewer messages: ${xPositions}`);
+  assert.match(await page.locator("[data-scenario=rush] .trade svg").getAttribute("aria-label"), /2 runs since you opened this page/);
+});
+
+test("the best result of a passing program reaches other tabs, a reload and a backup", async (fixtures) => {
+  const { page, open, context, site, serveSite } = fixtures;
+  const task = "03-gossip/batch";
+  const solution = program(task, "solution");
+  const best = (tab) => tab.locator("[data-scenario=rush] [data-test=best]").first();
+  const runWith = (ms) => setProgram(page, solution.replace("FLUSH_MS = 100", `FLUSH_MS = ${ms}`)).then(() => run(page));
+  const other = await openTab(context, site, task);
+  await openTask(page, open, task);
+  await runWith(100);
+  const expected = await best(page).innerText();
+  // This run sends fewer messages, but it is too slow to pass.
+  await runWith(1000);
+  await page.locator("[data-scenario=rush][data-outcome=fail] .trade-best").first().waitFor();
+  assert.equal(await best(other).innerText(), expected);
+  await page.reload();
+  assert.equal(await best(page).innerText(), expected);
+  const backup = JSON.stringify(await saveBackup(page));
+  const elsewhere = await openTab(context, await serveSite(), task);
+  await loadBackup(elsewhere, backup);
+  assert.equal(await best(elsewhere).innerText(), expected);
+  assert.match(await loadBackup(elsewhere, backup), /already has everything/);
+});
+
+test("a run with a module doesn't count as a best result", async ({ page, open }) => {
+  await openTask(page, open, "03-gossip/batch");
+  await page.locator("[data-test=node-programs]").selectOption({ index: 2 });
+  await run(page);
+  await page.locator("[data-test=assisted-pass]").waitFor();
+  await page.locator(".trade-point").first().waitFor();
+  assert.equal(await page.locator("[data-test=best]").count(), 0);
+});
+
+for (const [name, task, fromTop] of [
+  ["the second of two figures is plotted above its lower limit", "04-wire/flow-control", ["point", "limit"]],
+  ["a single figure is plotted above its optimum", "10-caches/lru-cache", ["point", "optimum"]],
+]) {
+  test(name, async ({ page, open }) => {
+    await openTask(page, open, task);
+    await setProgram(page, program(task, "solution"));
+    await run(page);
+    const plot = page.locator(".trade-plot", { hasText: "optimum" }).first();
+    const yOf = (shape) => Number(shape.getAttribute("cy") ?? shape.getAttribute("d").match(/([\d.]+)H/)[1]);
+    const [upper, lower] = await Promise.all(fromTop.map((part) => plot.locator(`.trade-${part}`).evaluate(yOf)));
+    assert.ok(upper > 0 && upper < lower, `${fromTop} are at ${[upper, lower]}`);
+  });
+}

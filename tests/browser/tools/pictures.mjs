@@ -1,0 +1,115 @@
+// Regenerates the pictures in docs/pictures from dist/. The moving picture needs ffmpeg.
+
+import { execFileSync } from "node:child_process";
+import { mkdirSync, statSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { launch } from "../support/chromium.mjs";
+import { openTask, run } from "../support/course.mjs";
+import { dist } from "../support/paths.mjs";
+import { serve } from "../support/serve.mjs";
+import { LAPTOP, RAFT, button, leader, openSession, part, playStep, rendered, says, settled } from "../support/session.mjs";
+
+const folder = fileURLToPath(new URL("../../../docs/pictures/", import.meta.url));
+const FRAME_MS = 80;
+const GIF_BYTES_MAX = 1_000_000;
+
+async function save(page, name) {
+  await page.mouse.move(0, 0);
+  await page.evaluate(() => document.activeElement.blur());
+  // Nodes glide to their side of a partition.
+  await page.waitForTimeout(1_500);
+  await page.screenshot({ path: `${folder}${name}.png` });
+}
+
+// Replaces the browser's frames with ones that the script triggers, so that every machine records the same.
+function takeOverFrames() {
+  const callbacks = new Map();
+  let [now, lastId] = [0, 0];
+  globalThis.requestAnimationFrame = (callback) => callbacks.set((lastId += 1), callback) && lastId;
+  globalThis.cancelAnimationFrame = (id) => callbacks.delete(id);
+  globalThis.nextFrame = (ms) => {
+    now += ms;
+    for (const [id, callback] of [...callbacks]) if (callbacks.delete(id)) callback(now);
+  };
+}
+
+async function openWithStoppedClock(fixtures, route) {
+  await fixtures.page.addInitScript(takeOverFrames);
+  await openSession(fixtures, route);
+}
+
+async function advance(page, frames = 1) {
+  for (let frame = 0; frame < frames; frame += 1) await page.evaluate(`nextFrame(${FRAME_MS})`).then(() => rendered(page));
+}
+
+async function home({ page, open }) {
+  await openWithStoppedClock({ page, open }, "#/");
+  await button(page, "Start the cluster").click();
+  while (!(await leader(page).count())) await advance(page);
+  await advance(page, 5);
+  await save(page, "home");
+}
+
+async function failedTask({ page, open }) {
+  await openTask(page, open, "03-gossip/flood");
+  await run(page);
+  await says(page, "caption", "failed");
+  await save(page, "task-failed");
+}
+
+async function raftElection({ page, open }) {
+  await openWithStoppedClock({ page, open }, `${RAFT}?step=2`);
+  await page.locator(".guide-choice").last().click();
+  await part(page, "proceed").click();
+  await settled(page);
+  while (!(await page.locator("[data-role=candidate]").count())) await advance(page);
+  await advance(page, 5);
+  await save(page, "raft-election");
+}
+
+async function raftResults({ page, open }) {
+  for (const [step, choice, name] of [[3, 0, "raft-partition"], [5, 1, "raft-no-majority"]]) {
+    await openSession({ page, open }, `${RAFT}?step=${step}`);
+    await page.locator(".guide-choice").nth(choice).click();
+    await playStep(page);
+    await save(page, name);
+  }
+}
+
+async function movingPicture({ page, open }) {
+  await openWithStoppedClock({ page, open }, "#/");
+  await page.getByLabel("Speed").selectOption("50");
+  const [stage, controls] = await Promise.all([".stage", ".transport"].map((name) => page.locator(name).boundingBox()));
+  const [frames, clip] = [[], { ...stage, height: controls.y - stage.y }];
+  const record = () => advance(page).then(async () => frames.push(await page.screenshot({ clip })));
+  async function scene(label, leaders, extraFrames = 18) {
+    await button(page, label).click();
+    await settled(page);
+    do await record();
+    while ((await leader(page).count()) !== leaders);
+    for (let frame = 0; frame < extraFrames; frame += 1) await record();
+  }
+  await scene("Start the cluster", 1);
+  await scene("Crash the leader", 1);
+  await scene("Repair everything", 1, 6);
+  await scene("Split the network", 2);
+  encodeGif(frames, `${folder}raft.gif`);
+}
+
+function encodeGif(frames, file) {
+  const filter = "split[a][b];[a]palettegen=max_colors=48[palette];[b][palette]paletteuse=dither=none";
+  const options = ["-y", "-v", "error", "-f", "image2pipe", "-framerate", String(1000 / FRAME_MS), "-i", "-", "-vf", filter];
+  execFileSync("ffmpeg", [...options, file], { input: Buffer.concat(frames) });
+  if (statSync(file).size > GIF_BYTES_MAX) throw new Error(`${file} is larger than ${GIF_BYTES_MAX} bytes`);
+}
+
+mkdirSync(folder, { recursive: true });
+const [browser, site] = [await launch(), await serve(dist)];
+const pictures = [home, failedTask, raftElection, raftResults, movingPicture];
+for (const take of pictures.filter(({ name }) => name.includes(process.argv[2] ?? ""))) {
+  const page = await browser.newPage(LAPTOP);
+  await take({ page, open: (route) => page.goto(site.url + route) });
+  await page.close();
+}
+await browser.close();
+await site.close();

@@ -1,0 +1,102 @@
+// Tests that work survives a second tab, and storage that is blocked, full or cleared.
+
+import assert from "node:assert/strict";
+import { openTask, program, run, setProgram } from "../support/course.mjs";
+import { test } from "../support/harness.mjs";
+import { ECHO, openTab, press, saveBackup, waitForProgram, waitForSolved } from "../support/work.mjs";
+
+const versionsOf = (page) => page.locator("[data-test=other-versions]");
+const savedProgram = async (page) => (await saveBackup(page)).tasks[ECHO].program;
+const asksBeforeClosing = (page) => page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
+
+function fillStorage() {
+  for (let size = 1 << 22; size >= 1; size >>= 1) {
+    try {
+      localStorage.filler = (localStorage.filler ?? "") + "x".repeat(size);
+    } catch {
+      // A smaller piece may still fit.
+    }
+  }
+}
+
+test("two tabs keep both versions and say so", async ({ context, site }) => {
+  const tabs = [await openTab(context, site), await openTab(context, site)];
+  for (const [turn, text] of ["# a1", "# b1", "# a2", "# b2"].entries()) {
+    await setProgram(tabs[turn % 2], text);
+    const other = versionsOf(tabs[(turn + 1) % 2]);
+    await press(other, "Show");
+    await other.getByText(text).waitFor();
+    await press(other, "Close");
+  }
+  const [page, second] = tabs;
+  await second.close();
+  await page.reload();
+  await waitForProgram(page, "# b2");
+  await press(versionsOf(page), "Show");
+  await press(page, "Use this version");
+  await waitForProgram(page, "# a2");
+  assert.deepEqual(await savedProgram(page), { current: "# a2", others: ["# b2"] });
+  await press(versionsOf(page), "Show");
+  await press(page, "Delete");
+  await versionsOf(page).waitFor({ state: "detached" });
+  assert.deepEqual(await savedProgram(page), { current: "# a2", others: [] });
+});
+
+test("a tab that is opened later can't replace the program of an open one", async ({ context, site }) => {
+  const first = await openTab(context, site);
+  await setProgram(first, "# first");
+  const second = await openTab(context, site);
+  await setProgram(second, "# second");
+  await versionsOf(second).waitFor();
+  assert.deepEqual(await savedProgram(second), { current: "# second", others: ["# first"] });
+});
+
+test("a failed run doesn't undo a success in another tab", async ({ page, open, context, site }) => {
+  await open();
+  const [solver, other] = [await openTab(context, site), await openTab(context, site)];
+  await setProgram(solver, program(ECHO, "solution"));
+  await run(solver);
+  await waitForSolved(page, 1);
+  await solver.close();
+  await run(other);
+  assert.deepEqual((await saveBackup(other)).tasks[ECHO].progress, { seeds: 3, tried: true });
+});
+
+test("with blocked storage, work lasts as long as the page and goes into a file", async ({ page, open }) => {
+  await page.addInitScript(() =>
+    Object.defineProperty(window, "localStorage", { get() { throw new DOMException("denied", "SecurityError"); } }));
+  await openTask(page, open, ECHO);
+  assert.equal(await asksBeforeClosing(page), false);
+  await setProgram(page, "# mine");
+  await page.getByText("Couldn't save your code").waitFor();
+  await open();
+  await page.locator("[data-test=storage-blocked]").waitFor();
+  await openTask(page, open, ECHO);
+  await waitForProgram(page, "# mine");
+  assert.equal(await asksBeforeClosing(page), true);
+  assert.equal((await savedProgram(page)).current, "# mine");
+  assert.equal(await asksBeforeClosing(page), false);
+});
+
+test("full storage is reported, and the open program is saved once it is cleared", async ({ page, open, context, site }) => {
+  await open();
+  const tab = await openTab(context, site);
+  await tab.evaluate(fillStorage);
+  await setProgram(tab, "# mine");
+  await tab.getByText("Couldn't save your code").waitFor();
+  await page.evaluate(() => localStorage.clear());
+  await tab.getByText("Saved in this browser only").waitFor();
+  // The browser's settings clear the storage without an event.
+  await tab.evaluate(() => (localStorage.clear(), dispatchEvent(new Event("focus"))));
+  await tab.reload();
+  await waitForProgram(tab, "# mine");
+});
+
+test("a very long program survives a reload", async ({ page, open }) => {
+  const text = "# a line of a pasted log\n".repeat(20_000);
+  await openTask(page, open, ECHO);
+  await setProgram(page, text);
+  await page.reload();
+  await page.locator("[data-test=editor][data-state=ready]").waitFor();
+  assert.equal((await savedProgram(page)).current.length, text.length);
+});
