@@ -5,9 +5,9 @@
 mod course;
 
 use course::{CanaryCourse, TASK};
-use trace::protocol::NodePrograms;
+use netsplit::verify::problem::{CheckProblem, MistakeProblem, NoExplanationCause, Problem};
+use protocol::NodePrograms;
 use tracks::LintRule;
-use xtask::verify::problem::{CheckProblem, MistakeProblem, NoExplanationCause, Problem};
 
 #[test]
 fn the_valid_course_passes_without_problems_or_advice() {
@@ -15,7 +15,7 @@ fn the_valid_course_passes_without_problems_or_advice() {
     assert_eq!((report.tasks[0].problems.as_slice(), report.tasks[0].advice.as_slice()), (&[][..], &[][..]));
     assert_eq!((report.passed(), report.failed()), (2, 0));
     assert_eq!((report.tasks[0].caught, report.tasks[0].mistakes), (3, 3));
-    let text = xtask::verify::summary::text(&report);
+    let text = netsplit::verify::summary::text(&report);
     assert!(text.contains("1 task in 1 track, with 1 scenario: 3 of 3 mistakes caught"), "{text}");
 }
 

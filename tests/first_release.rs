@@ -1,19 +1,19 @@
 //! Tests that everything from the first release (commit 516774d) still works. Never update these samples:
 //!
 //! - `drafts/` has one program per task. Tasks had no given code then, so each program is complete.
-//! - `xtask::release1` has the scenarios of every task.
+//! - `netsplit::release1` has the scenarios of every task.
 //! - `recorded/` has runs that were recorded by that commit's `./dev run --record`.
 //! - `first_release_course/` is a copy of that commit's canary course.
 
 use judge::RecordedRun;
+use netsplit::judging::{in_parallel, list, replay, run};
+use netsplit::report::failure_reason;
+use netsplit::verify::{VerifyOptions, summary, verify};
+use protocol::TaskSpec;
 use std::fs;
 use std::path::{Path, PathBuf};
-use trace::protocol::TaskSpec;
 use tracks::Task;
 use xtask::arguments::DevCommand;
-use xtask::judging::{in_parallel, list, replay, run};
-use xtask::report::failure_reason;
-use xtask::verify::{VerifyOptions, summary, verify};
 
 const TASK_COUNT: usize = 31;
 
@@ -51,7 +51,7 @@ fn drafts() -> Vec<(Task, String)> {
 }
 
 fn archived_spec(task: &Task) -> TaskSpec {
-    xtask::release1::spec(&task.spec()).unwrap()
+    netsplit::release1::spec(&task.spec()).unwrap()
 }
 
 fn assert_drafts_pass(spec_of: fn(&Task) -> TaskSpec) {

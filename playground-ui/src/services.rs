@@ -2,7 +2,7 @@
 
 use crate::content::CourseLoader;
 use crate::supervisor::Supervisor;
-use trace::live::LiveSetup;
+use protocol::live::LiveSetup;
 
 /// Pages and hooks get these through a Yew context.
 #[derive(Clone, PartialEq)]

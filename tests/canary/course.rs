@@ -1,11 +1,11 @@
 //! A temporary copy of the canary course, in which a test can introduce defects.
 
+use netsplit::verify::problem::Problem;
+use netsplit::verify::results::CourseReport;
+use netsplit::verify::{VerifyOptions, verify};
 use std::fs;
 use std::path::{Path, PathBuf};
 use tracks::PLACEHOLDER;
-use xtask::verify::problem::Problem;
-use xtask::verify::results::CourseReport;
-use xtask::verify::{VerifyOptions, verify};
 
 /// The only task of the course.
 pub const TASK: &str = "01-canary/double";
@@ -80,7 +80,7 @@ async def only():
 
     /// Creates a task, as `./dev new` does.
     pub fn create_task(&self, id: &str) -> Result<bool, String> {
-        xtask::new::command(&self.0, id)
+        netsplit::new::command(&self.0, id)
     }
 
     pub fn replace_placeholders(&self, id: &str) {
@@ -96,7 +96,7 @@ async def only():
 
     /// Records how the mistakes fail, as `verify --bless` does.
     pub fn bless(&self) {
-        xtask::verify::command(&VerifyOptions { bless: true, ..self.options(1) }).unwrap();
+        netsplit::verify::command(&VerifyOptions { bless: true, ..self.options(1) }).unwrap();
     }
 
     pub fn verify(&self, seeds: u32) -> CourseReport {

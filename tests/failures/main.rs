@@ -4,8 +4,8 @@ mod orders;
 mod shrinking;
 mod stories;
 
-use trace::failure::{ProgramPair, TaskProgram};
-use trace::protocol::TaskSpec;
+use protocol::TaskSpec;
+use protocol::failure::{ProgramPair, TaskProgram};
 
 fn program(scenarios: &str, source: &str) -> TaskProgram {
     TaskProgram {

@@ -1,10 +1,10 @@
 //! Tests the search over all orders with Python programs and with a module, and playing by hand.
 
 use crate::{planted, program};
-use trace::failure::{
+use protocol::NodePrograms;
+use protocol::failure::{
     BreakingMove, FailingRun, Move, ProgramPair, ReplayVerdict, RunPlan, SearchEnd, SearchReport, TaskProgram,
 };
-use trace::protocol::NodePrograms;
 
 const SEARCHES: &str = include_str!("programs/searches.py");
 const PAXOS: &str = include_str!("programs/paxos.py");

@@ -3,9 +3,10 @@
 
 use crate::planted;
 use judge::SeedRunner;
-use trace::Outcome;
-use trace::failure::{FailingRun, FailureLink, PartSelection, ProgramPair, RunPlan, ShrinkProgress};
-use trace::protocol::NodePrograms;
+use links::FailureLink;
+use protocol::NodePrograms;
+use protocol::failure::{FailingRun, ProgramPair, RunPlan, ShrinkProgress};
+use trace::{Outcome, PartSelection};
 
 pub const REPLICAS: &str = include_str!("programs/replicas.py");
 pub const SCENARIOS: &str = include_str!("programs/replicas_scenarios.py");

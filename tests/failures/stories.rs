@@ -2,7 +2,7 @@
 
 use crate::shrinking::{REPLICAS, SCENARIOS, shrunk};
 use crate::{planted, program};
-use trace::failure::ReplayVerdict;
+use protocol::failure::ReplayVerdict;
 
 const SYNC: &str = "    await disk.sync(\"updates.new\")\n";
 

@@ -1,9 +1,9 @@
 //! Tests the effect of each action.
 
 use crate::viewer::*;
-use trace::live::LiveAction::*;
-use trace::live::{MessageRef, Place};
-use trace::{EventKind, FaultKind, ProcessId, Time};
+use protocol::live::LiveAction::*;
+use protocol::live::Place;
+use trace::{EventKind, FaultKind, MessageRef, ProcessId, Time};
 
 #[test]
 fn a_request_succeeds_fails_or_times_out() {

@@ -1,10 +1,10 @@
 //! Tests that `verify` rejects broken demos, and that demos survive packing.
 
 use crate::viewer::STARTER;
+use netsplit::verify::{VerifyOptions, verify};
 use std::path::{Path, PathBuf};
 use trace::Digest;
 use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, demo_pack_name};
-use xtask::verify::{VerifyOptions, verify};
 
 const HEADER: &str = "title = 'T'\nsummary = 'S'\nmodule = 'push-gossip'\nnodes = 3\nlatency_ms = [10, 10]\ntimeout_ms = 100\n";
 pub const SPREAD: &str = "{ request = { to = 'n1', body = { type = 'spread', rumor = '{n}' } } }";

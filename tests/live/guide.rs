@@ -2,8 +2,8 @@
 
 use crate::demos::{SPREAD, step, with_course};
 use crate::viewer::*;
+use protocol::live::{LiveAction, ViewTransition};
 use std::rc::Rc;
-use trace::live::{LiveAction, ViewTransition};
 use trace::{EventId, Value};
 use tracks::demo::{Demo, Guide, StepOutcome};
 

@@ -1,7 +1,7 @@
 //! Tests the limits of a session, and setups that can't start.
 
 use crate::viewer::*;
-use trace::live::{
+use protocol::live::{
     ACTIONS_MAX, LiveAction, LiveSetup, LoadSetup, Place, ProcessSetup, TIME_MAX, TooManyActions,
 };
 

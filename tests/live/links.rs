@@ -1,13 +1,14 @@
 //! Tests that links reproduce sessions, stay short, and fail cleanly.
 
 use crate::viewer::*;
-use trace::live::{LiveAction, Place, SessionLink, StepStart};
-use trace::{Digest, LINK_BYTES_MAX, LinkError};
+use links::{LINK_BYTES_MAX, LinkError, SessionLink};
+use protocol::live::{LiveAction, Place, StepStart};
+use trace::Digest;
 
 fn link() -> SessionLink {
     let mut viewer = TestViewer::after([(0, spread(1)), (35, LiveAction::Crash(N2))]);
     let position = viewer.watch(90);
-    viewer.run.link(position)
+    SessionLink::new(&viewer.run, position)
 }
 
 fn incompressible() -> String {

@@ -2,13 +2,14 @@
 //! with a valid checksum, is simulated and drawn as the page would, and must never cause a panic.
 
 use crate::viewer::TestViewer;
+use links::SessionLink;
 use picture::{ClusterIndex, ClusterLayout, StageSize};
+use protocol::live::Place;
 use rand::{Rng, SeedableRng, seq::SliceRandom};
 use rand_xoshiro::Xoshiro256PlusPlus;
 use serde_json::Value;
 use std::path::Path;
 use std::rc::Rc;
-use trace::live::{Place, SessionLink};
 use tracks::demo::{Demo, Guide};
 use xtask::random_sessions::RandomSession;
 
@@ -29,7 +30,10 @@ fn originals() -> Vec<(Rc<Demo>, SessionLink)> {
         Guide::new(Rc::clone(&demo)).start_step(&mut viewer.run, start).unwrap();
         viewer.watch(WATCHED_MS);
         for run in [viewer.run, RandomSession::play(seed, false).run] {
-            links.push((Rc::clone(&demo), run.link(Place::after(&run.trace, run.known_until()))));
+            links.push((
+                Rc::clone(&demo),
+                SessionLink::new(&run, Place::after(&run.trace, run.known_until())),
+            ));
         }
     }
     links

@@ -3,8 +3,8 @@
 use crate::viewer::*;
 use engine::{Context, Effect, Input, Process};
 use live::LiveSimulator;
-use trace::live::{LiveAction, MessageRef, Place};
-use trace::{MessageId, Time};
+use protocol::live::{LiveAction, Place};
+use trace::{MessageId, MessageRef, Time};
 
 fn edit(viewer: &mut TestViewer, source: &str) {
     let setup = gossip().with_program(source, |name| name == "n1");

@@ -1,7 +1,7 @@
 //! Tests that a run depends only on its record.
 
 use crate::viewer::*;
-use trace::live::{LiveAction, LiveSetup, Place};
+use protocol::live::{LiveAction, LiveSetup, Place};
 use trace::{Digest, Time};
 use xtask::random_sessions::RandomSession;
 

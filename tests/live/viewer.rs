@@ -1,8 +1,8 @@
 //! A viewer with a small cluster whose messages all take 10 ms.
 
 use live::LiveSimulator;
-use trace::live::{LiveAction, LiveRun, LiveSetup, MessageRef, Place, SessionRecord};
-use trace::{EventKind, MessageId, OpOutcome, ProcessId, Time};
+use protocol::live::{LiveAction, LiveRun, LiveSetup, Place, SessionRecord};
+use trace::{EventKind, MessageId, MessageRef, OpOutcome, ProcessId, Time};
 
 pub const N1: ProcessId = ProcessId(0);
 pub const N2: ProcessId = ProcessId(1);

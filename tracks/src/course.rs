@@ -3,9 +3,9 @@
 use crate::demo::DemoCard;
 use crate::signature::FailureSignature;
 use crate::source;
+use protocol::failure::{ProgramPair, TaskProgram};
+use protocol::{GivenFile, NodePrograms, Submission, TaskSpec};
 use serde::{Deserialize, Serialize};
-use trace::failure::{ProgramPair, TaskProgram};
-use trace::protocol::{GivenFile, NodePrograms, Submission, TaskSpec};
 
 /// The file name of the reference solution in error messages.
 const SOLUTION_FILE: &str = "solution.py";

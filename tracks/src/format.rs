@@ -3,8 +3,8 @@
 use crate::course::{Category, Citation, InterviewQuestion};
 use crate::error::{AuthorError, LintRule};
 use indexmap::IndexMap;
+use protocol::Submission;
 use serde::{Deserialize, de::DeserializeOwned};
-use trace::protocol::Submission;
 
 /// The content of `track.toml`. [`crate::Track`] and [`crate::TrackCard`] document the fields.
 #[derive(Debug, Deserialize)]

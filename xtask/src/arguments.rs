@@ -1,10 +1,10 @@
 //! Parses the command line.
 
-use crate::mutate::MutateOptions;
-use crate::run::RunOptions;
-use crate::verify::{Shard, VerifyOptions};
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::{Parser, ValueExt};
+use netsplit::mutate::MutateOptions;
+use netsplit::run::RunOptions;
+use netsplit::verify::{Shard, VerifyOptions};
 use std::ffi::OsString;
 use std::path::PathBuf;
 

@@ -1,11 +1,11 @@
 //! Prints the trace digests of the solutions. The table must be identical on every machine and in every
 //! browser.
 
-use crate::judging::{in_parallel, list, run};
-use crate::{files, table::table};
+use netsplit::judging::{in_parallel, list, run};
+use netsplit::{files, table::table};
+use protocol::TaskSpec;
 use serde::Serialize;
 use std::path::Path;
-use trace::protocol::TaskSpec;
 use tracks::Task;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

@@ -10,16 +10,5 @@
 pub mod arguments;
 pub mod bench;
 pub mod digests;
-pub mod failures;
-pub mod files;
-pub mod judging;
-pub mod mutate;
-pub mod new;
 pub mod random_sessions;
-pub mod release1;
-pub mod report;
-pub mod run;
-pub mod stopwatch;
-pub mod table;
 pub mod tidy;
-pub mod verify;

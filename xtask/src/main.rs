@@ -1,9 +1,10 @@
 //! The `netsplit-xtask` executable. It exits with 0 on success, 1 if a check failed, and 2 if the command
 //! couldn't run.
 
+use netsplit::{mutate, new, run, verify};
 use std::process::ExitCode;
 use xtask::arguments::{DevCommand, USAGE, parse};
-use xtask::{bench, digests, mutate, new, random_sessions, run, tidy, verify};
+use xtask::{bench, digests, random_sessions, tidy};
 
 /// This allocator enforces the interpreter's memory limit.
 #[global_allocator]

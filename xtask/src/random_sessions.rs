@@ -2,13 +2,11 @@
 //! browser tests send the same requests to the workers, and expect the same responses to the byte.
 
 use live::LiveSimulator;
+use protocol::live::{LiveAction, LiveRun, LiveSetup, LoadSetup, Place, ProcessSetup, SessionRecord};
+use protocol::{Request, Response};
 use rand::{Rng, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
-use trace::live::{
-    LiveAction, LiveRun, LiveSetup, LoadSetup, MessageRef, Place, ProcessSetup, SessionRecord,
-};
-use trace::protocol::{Request, Response};
-use trace::{EventKind, ProcessId, Time};
+use trace::{EventKind, MessageRef, ProcessId, Time};
 
 const MOVES: usize = 24;
 /// These modules keep sending messages, so half of the sessions use one. The others use any module.

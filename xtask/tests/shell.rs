@@ -16,7 +16,7 @@ fn a_program_is_decoded_or_its_encoding_is_named() {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("encoded.py");
     let read = |bytes: &[u8]| {
         std::fs::write(&path, bytes).unwrap();
-        xtask::files::read(&path)
+        netsplit::files::read(&path)
     };
     assert_eq!(read(b"\xff\xfe#\0\xe9\0").unwrap(), "#é");
     assert!(read(b"\n#\xe9").unwrap_err().contains("line 2 uses another encoding"));

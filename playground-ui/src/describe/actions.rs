@@ -1,8 +1,8 @@
 //! Describes a viewer's action in the past tense, so that it continues a sentence after "you".
 
 use super::cluster::process_name;
-use trace::live::{LiveAction, MessageRef};
-use trace::{ProcessId, Trace};
+use protocol::live::LiveAction;
+use trace::{MessageRef, ProcessId, Trace};
 
 pub fn action_phrase(trace: &Trace, action: &LiveAction) -> String {
     let name = |process: &ProcessId| process_name(trace, *process);

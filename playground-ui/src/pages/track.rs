@@ -4,7 +4,8 @@
 use super::NotFound;
 use super::course::tasks::{link, link_row, start_row, task_row};
 use super::inline_demo::{DemoPictures, InlineDemo};
-use crate::components::{Header, Notice, NoticeLevel, SourceList, achievement};
+use crate::components::achievement;
+use crate::components::{Header, Notice, NoticeLevel, SourceList};
 use crate::hooks::{FetchState, HEADING_ID, use_course_progress, use_page, use_track};
 use crate::route::Route;
 use crate::state::CourseProgress;

@@ -9,7 +9,7 @@ pub struct SessionOptions {
     pub slowdown: Option<u32>,
     /// The index of the step at which the demo opens. Addresses count from 1.
     pub step: usize,
-    /// An encoded [`trace::live::SessionLink`]. It overrides the seed and the step.
+    /// An encoded [`links::SessionLink`]. It overrides the seed and the step.
     pub link: Option<String>,
 }
 

@@ -3,9 +3,9 @@
 use super::state::{SeekGoal, SessionState};
 use crate::describe::actions::action_phrase;
 use crate::strings::session::status as texts;
+use protocol::live::{LiveAction, LiveRun, LiveSetup, PlacedAction, SessionRecord, TooManyActions};
 use std::rc::Rc;
 use trace::Time;
-use trace::live::{LiveAction, LiveRun, LiveSetup, PlacedAction, SessionRecord, TooManyActions};
 use tracks::demo::Guide;
 
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -5,10 +5,11 @@ use super::worker::WorkerContact;
 use super::{SessionCommand, SessionOptions};
 use crate::player::{KeyMoment, MomentTone, Player};
 use crate::strings::session::problems;
+use links::SessionLink;
 use picture::RunCursor;
+use protocol::live::{LiveRun, LiveSetup, LiveSlice, Place, SessionRecord, TIME_MAX};
 use std::cell::RefCell;
 use std::rc::Rc;
-use trace::live::{LiveRun, LiveSetup, LiveSlice, Place, SessionLink, SessionRecord, TIME_MAX};
 use trace::{Digest, Time};
 use tracks::demo::{Demo, DemoButton, Guide};
 

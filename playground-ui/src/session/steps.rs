@@ -4,10 +4,10 @@
 use super::state::{SeekGoal, SessionState};
 use crate::strings::session::status;
 use picture::RunCursor;
+use protocol::live::{Place, StepStart, TooManyActions};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::Time;
-use trace::live::{Place, StepStart, TooManyActions};
 use tracks::demo::{Demo, Guide, StepOutcome};
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

@@ -3,10 +3,10 @@
 
 use super::LiveSession;
 use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
+use protocol::live::LiveSetup;
+use protocol::{Request, Response};
 use std::rc::Rc;
 use trace::Time;
-use trace::live::LiveSetup;
-use trace::protocol::{Request, Response};
 use yew::Callback;
 
 /// If this many workers die without getting further, the session itself must be the cause.

@@ -1,9 +1,9 @@
 //! A reference-counted report that is compared by pointer. A trace can have tens of thousands of events,
 //! which is too many to compare on every render.
 
+use protocol::Response;
 use std::ops::Deref;
 use std::rc::Rc;
-use trace::protocol::Response;
 use trace::{Event, ScenarioReport};
 
 #[derive(Debug, Clone)]

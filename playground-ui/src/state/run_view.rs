@@ -4,9 +4,9 @@
 use super::report::SharedReport;
 use crate::describe::{EventCategory, EventDescriber};
 use picture::{Axis, TraceIndex, Viewport};
+use protocol::RunBadges;
 use std::cell::LazyCell;
 use std::rc::Rc;
-use trace::protocol::RunBadges;
 use trace::{CheckReport, EventId, Outcome, ProcessId, Variable};
 
 #[derive(Debug, Clone, PartialEq, Default)]

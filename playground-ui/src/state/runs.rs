@@ -3,9 +3,9 @@
 
 use super::report::SharedReport;
 use crate::supervisor::{JobOutcome, JobUpdate};
+use protocol::failure::ProgramPair;
+use protocol::{NodePrograms, Response, ScenarioInfo, TaskSpec};
 use std::rc::Rc;
-use trace::failure::ProgramPair;
-use trace::protocol::{NodePrograms, Response, ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Figure, Origin, Outcome, ScenarioReport, Severity};
 use tracks::Task;
 

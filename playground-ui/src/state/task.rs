@@ -6,10 +6,10 @@ use super::run_view::{Inspection, RunViewAction, RunViewState};
 use super::runs::{RunConfig, RunResults, RunStatus, SEEDS_PER_RUN};
 use crate::store::{BestResults, Draft, TaskProgress};
 use crate::supervisor::JobUpdate;
+use protocol::failure::{FailingRun, RunPlan};
+use protocol::{NodePrograms, Response};
 use std::rc::Rc;
 use trace::EventId;
-use trace::failure::{FailingRun, RunPlan};
-use trace::protocol::{NodePrograms, Response};
 use yew::Reducible;
 
 #[derive(Debug, Clone, PartialEq)]

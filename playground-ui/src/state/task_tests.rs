@@ -3,7 +3,7 @@
 use super::*;
 use crate::state::ScenarioStatus;
 use crate::supervisor::JobOutcome;
-use trace::protocol::ScenarioInfo;
+use protocol::ScenarioInfo;
 
 fn state() -> TaskState {
     let mut state = TaskState::new(Draft { text: "pass".to_owned() }, 7, TaskProgress::default());

@@ -1,6 +1,6 @@
 //! The texts of the tools that find and explain failures.
 
-use trace::failure::RunSize;
+use protocol::failure::RunSize;
 
 /// Writes a number with commas between thousands, and its noun.
 fn count(number: u64, noun: &str) -> String {

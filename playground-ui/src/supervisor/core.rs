@@ -3,8 +3,8 @@
 //! One worker is active, and a spare is ready to replace it immediately. Late messages from a killed worker
 //! are recognised by their generation and ignored.
 
+use protocol::Response;
 use std::collections::VecDeque;
-use trace::protocol::Response;
 
 /// If the worker is silent for this long, the page offers to stop the run.
 pub const SLOW_AFTER_MS: f64 = 3_000.0;

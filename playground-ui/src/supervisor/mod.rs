@@ -11,10 +11,10 @@ pub use self::core::{JobId, JobOutcome, JobUpdate};
 use self::core::{Generation, SupervisorCore, SupervisorEffect, SupervisorInput};
 use crate::fetch;
 use gloo::timers::callback::Interval;
+use protocol::Request;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use trace::protocol::Request;
 use worker::{WorkerCode, WorkerHandle};
 use yew::Callback;
 

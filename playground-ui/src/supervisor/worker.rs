@@ -4,8 +4,8 @@
 use super::core::{Generation, SupervisorInput};
 use crate::fetch::{self, error_message};
 use js_sys::{Array, Uint8Array};
+use protocol::Response;
 use serde::Deserialize;
-use trace::protocol::Response;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use web_sys::{Blob, BlobPropertyBag, ErrorEvent, MessageEvent, Url, Worker};

@@ -3,7 +3,9 @@
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
 use crate::{delivery, linear, maelstrom, numbers, progress, protocols, sessions, transactions};
-use trace::{Setting, SettingType, Settings, Value, nearest};
+use settings::{Setting, SettingType, Settings};
+use spelling::nearest;
+use trace::Value;
 
 /// A named property that can be evaluated on the evidence of a run.
 #[derive(Debug, Clone, Copy)]

@@ -118,8 +118,8 @@ pub(crate) fn capitalize(word: &str) -> String {
 
 /// Returns the closest candidate if it is close enough for `word` to be a misspelling of it.
 pub fn likely_typo_of<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
-    let nearest = trace::nearest(word, candidates);
-    (trace::distance(word, nearest) <= (word.len() / 4).max(2)).then_some(nearest)
+    let nearest = spelling::nearest(word, candidates);
+    (spelling::distance(word, nearest) <= (word.len() / 4).max(2)).then_some(nearest)
 }
 
 #[cfg(test)]

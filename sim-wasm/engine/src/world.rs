@@ -1,28 +1,27 @@
 //! The complete state of a run. It advances only through [`crate::Engine`]. Other modules add methods to
 //! [`World`]: `faults` injects faults, `messages` sends and delivers, and `dispatch` handles due events.
 
-use crate::chooser::{Chooser, Draw, DrawKind};
-use crate::crashed_disks::CrashedDisk;
+use crate::disk::crashed_disks::CrashedDisk;
 use crate::disk::{Disk, DiskRules};
-use crate::limits::Limits;
+use crate::faults::triggers::ArmedTrigger;
 use crate::network::Network;
-use crate::parts::PartLog;
+use crate::network::segments::{ConnectionKey, DataArrival};
+use crate::process::signer::Signer;
+use crate::process::table::{ProcessEntry, ProcessState};
+use crate::process::views::ViewRecorder;
 use crate::process::{Context, Directory, Effect, Input, Process};
-use crate::process_table::{ProcessEntry, ProcessState};
-use crate::queue::EventQueue;
-use crate::record::{Recorder, RunRecord};
-use crate::scheduled::ScheduledEvent;
-use crate::segments::{ConnectionKey, DataArrival};
-use crate::signer::Signer;
+use crate::random::chooser::{Chooser, Draw, DrawKind};
+use crate::random::parts::PartLog;
+use crate::run::limits::Limits;
+use crate::run::queue::EventQueue;
+use crate::run::record::{Recorder, RunRecord};
+use crate::run::scheduled::ScheduledEvent;
 use crate::stream::Streams;
-use crate::triggers::ArmedTrigger;
-use crate::views::ViewRecorder;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
-use trace::failure::RunPart;
 use trace::{
     ConnectionId, Diagnostic, EventId, EventKind, OpId, OpOutcome, Payload, Phase, ProcessId, ProcessKind,
-    Severity, Time, Variable,
+    RunPart, Severity, Time, Variable,
 };
 
 /// The state of a simulation.

@@ -5,9 +5,9 @@ use crate::disk_crashes;
 use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
 use engine::{Limits, World};
+use protocol::RunBadges;
+use protocol::failure::{RunPlan, TaskProgram};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::failure::{RunPlan, TaskProgram};
-use trace::protocol::RunBadges;
 use trace::{
     Diagnostic, Event, EventId, EventKind, ProcessId, StreamEvent, Value, Variable, ViewChange, ViewSnapshot,
 };

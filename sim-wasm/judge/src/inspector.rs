@@ -4,8 +4,8 @@
 use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
 use engine::{Limits, Snapshots, World};
+use protocol::failure::{RunPlan, TaskProgram};
 use python::ScriptDirector;
-use trace::failure::{RunPlan, TaskProgram};
 use trace::{Diagnostic, Variable};
 
 /// The number of events between two snapshots. Copying a node costs about as much as 50 handler calls.

@@ -1,8 +1,8 @@
 //! Lists the scenarios and searches of a task without running them.
 
+use protocol::{ScenarioInfo, TaskSpec};
 use python::{ScenarioDeclaration, Scenarios};
 use trace::Diagnostic;
-use trace::protocol::{ScenarioInfo, TaskSpec};
 
 /// Returns the scenarios in source order, or the errors that prevent `scenarios.py` from loading.
 pub fn list(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {

@@ -4,9 +4,9 @@ use crate::orders::MoveRun;
 use crate::prepared::PreparedTask;
 use crate::run::build_report;
 use engine::{Chooser, Engine, Limits, PartChooser, Random, StopReason, World};
+use protocol::failure::RunPlan;
 use python::ScriptDirector;
-use trace::failure::{PartSelection, RunPlan};
-use trace::{Diagnostic, EventId, Outcome, ScenarioReport, Time};
+use trace::{Diagnostic, EventId, Outcome, PartSelection, ScenarioReport, Time};
 
 pub enum PlannedRun {
     Seeded(Box<SeededRun>),

@@ -2,10 +2,10 @@
 
 use crate::programs::TaskPrograms;
 use engine::{Chooser, Engine, Limits, World};
+use protocol::failure::TaskProgram;
+use protocol::{NodePrograms, Submission, TaskSpec};
 use python::{NodeProgram, PythonScript, ScenarioDeclaration, Scenarios, ScriptDirector, ScriptNodes};
 use trace::Diagnostic;
-use trace::failure::TaskProgram;
-use trace::protocol::{NodePrograms, Submission, TaskSpec};
 
 pub struct PreparedTask {
     scenarios: Scenarios,

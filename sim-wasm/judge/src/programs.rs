@@ -3,10 +3,10 @@
 
 use engine::Process;
 use modules::{ModuleRole, module, modules};
+use protocol::{NodePrograms, TaskSpec};
 use python::{LibraryNodes, NodeRules, ProgramProvider, ProvidedProgram, ScriptNodes};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use trace::protocol::{NodePrograms, TaskSpec};
 use trace::{Diagnostic, Origin, Severity, Value};
 
 /// An error lists the available modules up to this count. Above it, the error suggests the most similar name.
@@ -94,7 +94,7 @@ fn module_process(
             } else {
                 format!(
                     "there is no {role_name} {name:?}. Did you mean {:?}?",
-                    trace::nearest(name, available)
+                    spelling::nearest(name, available)
                 )
             })
         }

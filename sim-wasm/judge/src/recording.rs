@@ -4,9 +4,9 @@
 use crate::prepared::PreparedTask;
 use crate::run::build_report;
 use engine::{Choice, Limits, Random, RecordedChoices, Recording};
+use protocol::TaskSpec;
 use serde::{Deserialize, Serialize};
 use std::sync::mpsc;
-use trace::protocol::TaskSpec;
 use trace::{Diagnostic, Digest, ScenarioReport};
 
 /// Identifies the file format and its version.

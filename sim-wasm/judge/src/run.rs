@@ -4,9 +4,9 @@ use crate::outcomes::check_reports;
 use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
 use engine::{Engine, Limits, Random, StopReason};
+use protocol::TaskSpec;
+use protocol::failure::{RunPlan, TaskProgram};
 use python::ScriptDirector;
-use trace::failure::{RunPlan, TaskProgram};
-use trace::protocol::TaskSpec;
 use trace::{Diagnostic, Digest, Origin, ScenarioReport, Severity};
 
 /// Runs a program in a scenario and evaluates the checks.

@@ -3,8 +3,8 @@
 use crate::prepared::PreparedTask;
 use crate::trial::{Trial, failures, is_confirmed, limits_beyond};
 use engine::Limits;
-use trace::failure::{FailingRun, PartSelection, ProgramPair, RunPlan, SeedResult};
-use trace::{Diagnostic, Origin, Severity};
+use protocol::failure::{FailingRun, ProgramPair, RunPlan, SeedResult};
+use trace::{Diagnostic, Origin, PartSelection, Severity};
 
 /// Keeps the parsed programs between seeds.
 pub struct SeedRunner {

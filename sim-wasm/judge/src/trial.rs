@@ -4,8 +4,7 @@
 use crate::planned_run::SeededRun;
 use crate::prepared::PreparedTask;
 use engine::{Limits, PartChooser};
-use trace::failure::PartSelection;
-use trace::{Outcome, Statistics, Time};
+use trace::{Outcome, PartSelection, Statistics, Time};
 
 /// A seeded run that any program can make.
 #[derive(Debug, Clone)]

@@ -4,8 +4,8 @@ mod common;
 
 use common::handler::{SCENARIO, assert_passes, program};
 use common::{first_error, format_diagnostics, spec};
+use protocol::{Submission, TaskSpec};
 use trace::ScenarioReport;
-use trace::protocol::{Submission, TaskSpec};
 
 const OLD_SCENARIO: &str = r#"
 from sim import activity, actor, check, client, cluster, fault, moment, net, scenario, sleep, trace, workload

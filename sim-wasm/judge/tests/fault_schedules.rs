@@ -1,7 +1,7 @@
 //! Tests the fault schedules that learners submit: they can only inject faults, and errors name their lines.
 //! Also tests clusters whose nodes run modules.
 
-use trace::protocol::{NodePrograms, Submission, TaskSpec};
+use protocol::{NodePrograms, Submission, TaskSpec};
 use trace::{Origin, Outcome, ScenarioReport};
 
 const SCENARIOS: &str = r#"

@@ -4,7 +4,7 @@
 mod common;
 
 use common::first_error;
-use trace::protocol::{GivenFile, TaskSpec};
+use protocol::{GivenFile, TaskSpec};
 use trace::{Diagnostic, ScenarioReport, Severity};
 
 const SCENARIOS: &str = r#"

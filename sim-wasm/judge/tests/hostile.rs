@@ -101,8 +101,8 @@ fn invalid_sources() -> Vec<(&'static str, String, &'static str)> {
 #[test]
 fn inspected_variables_are_truncated() {
     let program = "v = [1]\nfor i in range(60):\n    v = [v, v]\nw = 'x' * 10000000\nf = lambda: v\n";
-    let program = trace::failure::TaskProgram { spec: spec(SCENARIO), source: program.to_owned() };
-    let nodes = judge::RunInspector::new(program, trace::failure::RunPlan::whole("visit", 1))
+    let program = protocol::failure::TaskProgram { spec: spec(SCENARIO), source: program.to_owned() };
+    let nodes = judge::RunInspector::new(program, protocol::failure::RunPlan::whole("visit", 1))
         .and_then(|mut inspector| inspector.variables(5))
         .expect("the program loads");
     let sizes: Vec<usize> = nodes[0].1.iter().map(|variable| variable.value.to_json().len()).collect();

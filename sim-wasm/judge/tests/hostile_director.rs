@@ -4,11 +4,11 @@
 #[path = "director_api/support.rs"]
 mod support;
 
+use protocol::TaskSpec;
 use std::sync::mpsc;
 use std::thread::Builder;
 use std::time::Duration;
 use support::{NODE, assert_passes, spec};
-use trace::protocol::TaskSpec;
 use trace::{Origin, ScenarioReport, Severity};
 
 /// Memory limits only work with the interpreter's allocator, which the page's worker also uses.

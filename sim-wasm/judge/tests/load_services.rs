@@ -1,6 +1,6 @@
 //! Tests the services that model load: a queue server with limited capacity, and an open-loop load driver.
 
-use trace::protocol::TaskSpec;
+use protocol::TaskSpec;
 
 fn assert_passes(body: &str) {
     let body: String = body.lines().map(|line| format!("    {line}\n")).collect();

@@ -3,7 +3,7 @@
 mod common;
 
 use common::outcome;
-use trace::protocol::TaskSpec;
+use protocol::TaskSpec;
 use trace::{Diagnostic, EventKind, Outcome, ScenarioReport, Severity, Value};
 
 const SCENARIOS: &str = r#"
@@ -216,8 +216,8 @@ fn waiting_handlers_do_not_block_the_next_message() {
 }
 
 fn variables_at(event: u32) -> judge::NodeVariables {
-    let program = trace::failure::TaskProgram { spec: spec(), source: CORRECT_PROGRAM.to_owned() };
-    let inspector = judge::RunInspector::new(program, trace::failure::RunPlan::whole("lossy", 1));
+    let program = protocol::failure::TaskProgram { spec: spec(), source: CORRECT_PROGRAM.to_owned() };
+    let inspector = judge::RunInspector::new(program, protocol::failure::RunPlan::whole("lossy", 1));
     inspector.and_then(|mut inspector| inspector.variables(event)).unwrap()
 }
 

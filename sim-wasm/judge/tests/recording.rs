@@ -2,7 +2,7 @@
 //! with other programs.
 
 use judge::RecordedRun;
-use trace::protocol::TaskSpec;
+use protocol::TaskSpec;
 
 const SCENARIOS: &str = r#"
 from sim import activity, check, client, cluster, exponential, fault, heal, net, scenario, sleep

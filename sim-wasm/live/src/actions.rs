@@ -3,8 +3,8 @@
 use crate::clients::LiveClients;
 use engine::ProcessState::{Dead, Paused, Running, Starting};
 use engine::{Engine, Latency, LinkScope, Links, Probability, ProcessState, World, links_between};
+use protocol::live::LiveAction;
 use std::collections::BTreeSet;
-use trace::live::LiveAction;
 use trace::{FaultId, ProcessId, ProcessKind, Time};
 
 /// All links that the viewer has cut. They form one fault, which is replaced whenever they change.

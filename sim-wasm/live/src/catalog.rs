@@ -1,8 +1,8 @@
 //! Lists the modules, services, workloads and topologies that a setup can name.
 
 use modules::{FAMILIES, ModuleRole};
-use trace::Setting;
-use trace::live::{Catalog, CatalogEntry, CatalogOption};
+use protocol::live::{Catalog, CatalogEntry, CatalogOption};
+use settings::Setting;
 use workloads::{TOPOLOGIES, WORKLOADS};
 
 #[must_use]

@@ -4,8 +4,9 @@ use crate::actions::set_latency;
 use crate::clients::LiveClients;
 use engine::{Engine, Limits, Process, Random, World};
 use modules::{ModuleFamily, ModuleRole};
-use trace::live::{EVENTS_MAX, LiveSetup, LoadSetup, ProcessSetup, TIME_MAX};
-use trace::{Diagnostic, ProcessId, ProcessInfo, Time, Value, nearest};
+use protocol::live::{EVENTS_MAX, LiveSetup, LoadSetup, ProcessSetup, TIME_MAX};
+use spelling::nearest;
+use trace::{Diagnostic, ProcessId, ProcessInfo, Time, Value};
 use workloads::{FinishMode, Load, LoadPlan, Rate, Topology, build_workload};
 
 /// Creates this many processes that run a learner's source.

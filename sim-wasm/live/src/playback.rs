@@ -3,7 +3,7 @@
 use crate::actions::{ViewerCuts, perform};
 use crate::clients::LiveClients;
 use engine::{Engine, StopReason, World};
-use trace::live::{ActionResult, Place, PlacedAction};
+use protocol::live::{ActionResult, Place, PlacedAction};
 use trace::{EventId, Time};
 
 #[derive(Debug)]

@@ -5,8 +5,8 @@
 use crate::cluster::{LivePrograms, ProgramLoader, StartError, build};
 use crate::playback::{LivePlayback, limit_message};
 use modules::{FAMILIES, HOME_FAMILIES};
+use protocol::live::{LiveRun, LiveSlice, Place, SLICE_EVENTS_MAX, SessionRecord, SliceRequest, TIME_MAX};
 use trace::Time;
-use trace::live::{LiveRun, LiveSlice, Place, SLICE_EVENTS_MAX, SessionRecord, SliceRequest, TIME_MAX};
 
 /// Snapshots are at least this many events apart.
 const SNAPSHOT_INTERVAL_MIN: u64 = 200;
@@ -35,7 +35,7 @@ impl Default for LiveSimulator {
 }
 
 impl LiveSimulator {
-    /// Returns a simulator for the setups that [`trace::live::LiveSetup::is_like_home_page`] accepts.
+    /// Returns a simulator for the setups that [`protocol::live::LiveSetup::is_like_home_page`] accepts.
     #[must_use]
     pub const fn for_home_page() -> Self {
         Self { programs: LivePrograms { families: HOME_FAMILIES, loader: None }, session: None }

@@ -39,7 +39,8 @@ mod wire;
 pub use reference::reference;
 
 use engine::Process;
-use trace::{Setting, Settings, Value};
+use settings::{Setting, Settings};
+use trace::Value;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ModuleRole {

@@ -1,8 +1,8 @@
 //! Writes `docs/modules.md`, the reference of all modules, from their table. A test fails when the page is out of date.
 
 use crate::{FAMILIES, Module, ModuleRole};
+use settings::options_table;
 use std::fmt::Write as _;
-use trace::settings::options_table;
 
 const INTRODUCTION: &str = "\
 # Modules

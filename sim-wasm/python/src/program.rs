@@ -11,10 +11,10 @@ use crate::outline::Outline;
 use crate::polyfill::{ProgramFacts, SpecialMethods};
 use crate::rewrite::{Workarounds, awaitable_names, late_bind_timers};
 use crate::source::{PythonScript, SourceText};
+use protocol::GivenFile;
 use ruff_python_ast::ModModule;
 use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
-use trace::protocol::GivenFile;
 use trace::{Diagnostic, Origin};
 
 /// The files of a node's program, ready to run.

@@ -25,7 +25,8 @@ impl Digest {
     }
 
     /// Returns the next link of a hash chain, so that a growing trace is hashed only once.
-    pub(crate) fn chained(previous: Option<&Self>, events: &[Event]) -> Self {
+    #[must_use]
+    pub fn chained(previous: Option<&Self>, events: &[Event]) -> Self {
         let bytes = postcard::to_allocvec(&(previous, events));
         Self::of_bytes(&bytes.expect("events are plain data, which postcard always encodes"))
     }

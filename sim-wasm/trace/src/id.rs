@@ -37,3 +37,12 @@ id! {
     /// Connections are numbered in the order of the attempts to connect.
     ConnectionId
 }
+
+/// Identifies a message. With another program the same ID can belong to an unrelated message, so the sender
+/// and the receiver must match too.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MessageRef {
+    pub message: MessageId,
+    pub from: ProcessId,
+    pub to: ProcessId,
+}

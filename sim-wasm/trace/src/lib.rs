@@ -1,5 +1,4 @@
-//! The shared types of Netsplit: IDs, time, values, events, outcomes, reports, and the messages between the
-//! page and the simulation worker.
+//! The shared types of Netsplit: IDs, time, values, events, outcomes and reports.
 //!
 //! Architecture Invariant: this crate holds plain data with public fields, and code to parse, compare, encode
 //! and describe it. It does not depend on an engine, an interpreter, a browser or a task.
@@ -10,17 +9,12 @@ mod disk;
 mod disk_crash;
 mod encoding;
 mod event;
-pub mod failure;
 mod fault;
 mod id;
 mod line;
-mod link_text;
-pub mod live;
-mod nearest;
 mod outcome;
-pub mod protocol;
+mod part;
 mod report;
-pub mod settings;
 mod time;
 mod value;
 mod view;
@@ -34,14 +28,12 @@ pub use event::{
     DiskFault, DropReason, Event, EventKind, FaultId, FaultKind, OpOutcome, Payload, Phase, ProcessInfo,
     ProcessKind, StreamEvent, Trace,
 };
-pub use id::{ConnectionId, EventId, MessageId, OpId, ProcessId};
-pub use link_text::{LINK_BYTES_MAX, LinkError};
-pub use nearest::{distance, nearest};
+pub use id::{ConnectionId, EventId, MessageId, MessageRef, OpId, ProcessId};
 pub use outcome::{CheckReport, Outcome};
+pub use part::{LinkCopy, MessageFault, PartSelection, RunPart};
 pub use report::{
     Diagnostic, Figure, Origin, ScenarioReport, Severity, Statistics, TracebackFrame, Variable,
 };
-pub use settings::{Setting, SettingType, Settings, count};
 pub use time::Time;
 pub use value::{Value, ValueError};
 pub use view::{CurrentViews, FieldChange, ViewChange, ViewSnapshot};

@@ -1,7 +1,7 @@
 //! The connection to the page, which both workers share: requests arrive as bytes, and responses leave as bytes.
 
 use js_sys::{Reflect, Uint8Array};
-use trace::protocol::{Request, Response};
+use protocol::{Request, Response};
 use wasm_bindgen::prelude::*;
 use web_sys::DedicatedWorkerGlobalScope;
 

@@ -2,9 +2,9 @@
 
 use crate::session::{ResponseSink, post_in_parts};
 use judge::SeedRunner;
+use protocol::failure::{BreakingMove, ProgramPair, RunPlan};
+use protocol::{FailureRequest, Response};
 use trace::Diagnostic;
-use trace::failure::{BreakingMove, ProgramPair, RunPlan};
-use trace::protocol::{FailureRequest, Response};
 
 type ToolResult<T> = Result<T, Vec<Diagnostic>>;
 

@@ -3,8 +3,8 @@
 mod channel;
 
 use live::LiveSimulator;
+use protocol::{Request, Response};
 use std::cell::RefCell;
-use trace::protocol::{Request, Response};
 use wasm_bindgen::prelude::*;
 
 thread_local! {

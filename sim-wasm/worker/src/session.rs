@@ -3,7 +3,7 @@
 use crate::failures::FailureSession;
 use judge::RunInspector;
 use live::LiveSimulator;
-use trace::protocol::{Request, Response, ScenarioInfo, TaskSpec};
+use protocol::{Request, Response, ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
 pub type ResponseSink<'a> = dyn FnMut(Response) + 'a;

@@ -1,7 +1,7 @@
 //! Tests the sequence of responses to each kind of request.
 
 use super::*;
-use trace::failure::{RunPlan, TaskProgram};
+use protocol::failure::{RunPlan, TaskProgram};
 
 const SCENARIOS: &str = r#"
 from sim import scenario, cluster, client, check, activity, heal, random

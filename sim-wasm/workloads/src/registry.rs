@@ -4,9 +4,9 @@ use crate::maelstrom::{broadcast, counter, echo, g_set, kafka, lin_kv, txn, uniq
 use crate::mixes::{cache, election, file, job, lock, proxy, queue, search, stream};
 use crate::rpc::Rpc;
 use crate::workload::Workload;
+use settings::{Setting, Settings};
+use spelling::nearest;
 use trace::Value;
-use trace::nearest;
-use trace::{Setting, Settings};
 
 #[derive(Debug, Clone, Copy)]
 pub struct WorkloadInfo {

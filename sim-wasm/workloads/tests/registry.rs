@@ -3,9 +3,9 @@
 mod support;
 
 use engine::StopReason;
+use settings::SettingType;
 use support::cluster::LoadedCluster;
 use support::stub::StubBehaviour;
-use trace::SettingType;
 use trace::{Time, Value};
 use workloads::{ClientOperation, FieldType, LoadPlan, Rate, WORKLOADS, WorkloadInfo, build_workload};
 

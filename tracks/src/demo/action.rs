@@ -4,10 +4,10 @@
 use super::facts::ProcessActivity::{self, Crashed, Paused, Running};
 use super::scope::DemoScope;
 use super::{Selector, tables};
+use protocol::live::{LiveAction, Place, PlacedAction};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use trace::live::{LiveAction, MessageRef, Place, PlacedAction};
-use trace::{ProcessId, ProcessKind, Time, Value};
+use trace::{MessageRef, ProcessId, ProcessKind, Time, Value};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]

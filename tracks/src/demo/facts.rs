@@ -1,11 +1,11 @@
 //! The state of a cluster after some events, as far as selectors and conditions can ask about it.
 
+use protocol::live::LiveRun;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use trace::live::{LiveRun, MessageRef};
 use trace::{
-    CurrentViews, Event, EventKind, FaultId, FaultKind, MessageId, OpId, OpOutcome, Payload, ProcessId,
-    Trace, Value,
+    CurrentViews, Event, EventKind, FaultId, FaultKind, MessageId, MessageRef, OpId, OpOutcome, Payload,
+    ProcessId, Trace, Value,
 };
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -7,8 +7,8 @@ use super::action::resolve;
 use super::facts::{DemoFacts, end_of_handler};
 use super::scope::{DemoScope, SelectedItem};
 use super::{Demo, DemoButton, DemoStep, UNKNOWN_VALUE};
+use protocol::live::{LiveRun, Place, PlacedAction, StepStart, TooManyActions};
 use std::rc::Rc;
-use trace::live::{LiveRun, Place, PlacedAction, StepStart, TooManyActions};
 use trace::{ProcessId, Time, Value};
 
 /// Going back in time reads at most this many events again.

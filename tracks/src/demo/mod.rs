@@ -20,8 +20,8 @@ pub use guide::{Guide, StepOutcome};
 pub use selector::Selector;
 pub use template::UNKNOWN_VALUE;
 
+use protocol::live::LiveSetup;
 use serde::{Deserialize, Serialize};
-use trace::live::LiveSetup;
 
 /// The folder of the demos, inside the course's folder.
 pub const DEMOS_FOLDER: &str = "demos";

@@ -4,8 +4,7 @@ use super::facts::DemoFacts;
 use super::selector::{Selector, SelectorFilter, number};
 use super::template::{UNKNOWN_VALUE, field, fill, in_words, literal};
 use std::borrow::Cow;
-use trace::live::MessageRef;
-use trace::{Payload, ProcessId, ProcessInfo, ProcessKind, Value};
+use trace::{MessageRef, Payload, ProcessId, ProcessInfo, ProcessKind, Value};
 
 /// A process with its view, or a message or response with its sender and body.
 #[derive(Debug, Clone, Copy)]

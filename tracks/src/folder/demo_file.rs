@@ -5,8 +5,8 @@ use crate::demo::{
     tables,
 };
 use indexmap::IndexMap;
+use protocol::live::{LiveSetup, LoadSetup, ProcessSetup};
 use serde::Deserialize;
-use trace::live::{LiveSetup, LoadSetup, ProcessSetup};
 
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]

@@ -7,7 +7,7 @@ use crate::format::TaskFile;
 use crate::signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE};
 use crate::{lint, source};
 use indexmap::IndexMap;
-use trace::protocol::GivenFile;
+use protocol::GivenFile;
 
 /// The files that every task has.
 const TASK_FILES: [&str; 4] = ["task.toml", "lesson.md", "starter.py", "scenarios.py"];

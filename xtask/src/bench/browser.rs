@@ -2,10 +2,10 @@
 //! encoded with postcard, and the script writes its rows there as JSON.
 
 use crate::bench::{BenchRow, python, search};
-use crate::files;
+use netsplit::files;
+use protocol::Request;
 use std::path::Path;
 use std::process::Command;
-use trace::protocol::Request;
 
 const SITE: &str = "dist/index.html";
 

@@ -11,8 +11,8 @@ mod peers;
 mod python;
 mod search;
 
-use crate::files;
-use crate::table::table;
+use netsplit::files;
+use netsplit::table::table;
 use serde::{Deserialize, Serialize};
 use std::path::Path;
 

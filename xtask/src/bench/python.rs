@@ -1,9 +1,9 @@
 //! Measures Python handler calls per second, with two nodes that send one message back and forth.
 
 use crate::bench::BenchRow;
-use crate::judging;
-use crate::stopwatch::Stopwatch;
-use trace::protocol::{Request, TaskSpec};
+use netsplit::judging;
+use netsplit::stopwatch::Stopwatch;
+use protocol::{Request, TaskSpec};
 
 /// This budget applies to one worker in the browser.
 const HANDLERS_PER_SECOND_MIN: f64 = 30_000.0;
@@ -71,6 +71,6 @@ fn handlers_per_second() -> Result<f64, String> {
     if report.passed() {
         Ok(report.statistics.delivered as f64 / seconds)
     } else {
-        Err(format!("the Python benchmark failed: {}", crate::report::failure_reason(&report)))
+        Err(format!("the Python benchmark failed: {}", netsplit::report::failure_reason(&report)))
     }
 }

@@ -2,10 +2,10 @@
 //! lock that opens after nine events in one order.
 
 use crate::bench::{Baseline, BenchRow};
-use crate::run::{format_diagnostics, on_judge_thread};
-use crate::stopwatch::CpuClock;
-use trace::failure::{FailingRun, ProgramPair, RunPlan, SearchReport, TaskProgram};
-use trace::protocol::{FailureRequest, TaskSpec};
+use netsplit::run::{format_diagnostics, on_judge_thread};
+use netsplit::stopwatch::CpuClock;
+use protocol::failure::{FailingRun, ProgramPair, RunPlan, SearchReport, TaskProgram};
+use protocol::{FailureRequest, TaskSpec};
 
 const SEARCHES: &str = include_str!("../../../tests/failures/programs/searches.py");
 const PAXOS: &str = include_str!("../../../tests/failures/programs/paxos.py");

@@ -16,7 +16,7 @@ pub use gestures::ClusterPick;
 pub use still::ClusterStill;
 pub use text::process_facts;
 
-use super::dom::targets;
+use super::controls::dom::targets;
 use crate::hooks::{use_clock, use_player};
 use crate::player::Player;
 use crate::strings::cluster as texts;

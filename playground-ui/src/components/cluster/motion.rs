@@ -1,7 +1,7 @@
 //! The layer of the stage that changes in every frame: messages, their labels, and the rings of timers.
 
 use super::stage::{StageContent, StageLayerProps};
-use crate::components::scene::px;
+use crate::components::diagram::scene::px;
 use crate::describe::cluster::flight_label;
 use crate::hooks::use_player;
 use crate::strings::cluster as texts;

@@ -1,7 +1,7 @@
 //! Draws the network behind the nodes: links, open connections, cut links and the walls of a partition.
 
 use super::stage::StageContent;
-use crate::components::scene::px;
+use crate::components::diagram::scene::px;
 use crate::strings::cluster as texts;
 use picture::{ClusterLayout, ClusterTarget, CutLink, StagePoint};
 use trace::ProcessId;

@@ -1,7 +1,7 @@
 //! Draws one process: a disc for a node, a pill for a client, a box for a service. Each state has a shape or
 //! a word, so none depends on colour.
 
-use crate::components::scene::px;
+use crate::components::diagram::scene::px;
 use crate::describe::cluster::{CallSummary, shorten};
 use crate::strings::cluster as texts;
 use picture::{Badge, DowntimeReason, LogCell, ProcessPicture, ROW_HEIGHT, Seat, StagePoint};

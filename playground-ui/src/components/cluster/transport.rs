@@ -1,8 +1,8 @@
 //! The controls of the clock: play, step, a slider through time with the key moments, and the speed.
 
 use super::PlayerProps;
-use crate::components::icon::{Icon, IconKind};
-use crate::components::statistics::group_digits;
+use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::run_view::statistics::group_digits;
 use crate::hooks::use_player;
 use crate::player::{MomentTone, Player};
 use crate::strings::cluster as texts;

@@ -3,9 +3,9 @@
 mod picture;
 mod snippet;
 
-use super::copy::CopyButton;
-use super::dialog::Dialog;
-use super::form::{FormValues, labelled, select_field, select_option};
+use super::controls::copy::CopyButton;
+use super::controls::dialog::Dialog;
+use super::controls::form::{FormValues, labelled, select_field, select_option};
 use crate::route::Route;
 use crate::strings::embed as texts;
 use snippet::EmbedSnippet;

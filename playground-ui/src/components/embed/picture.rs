@@ -1,6 +1,6 @@
 //! The buttons that save the stage as a picture. `www/browser/picture.js` draws it.
 
-use crate::components::download::save_file;
+use crate::components::controls::download::save_file;
 use crate::strings::embed as texts;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};

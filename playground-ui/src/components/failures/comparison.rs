@@ -2,11 +2,11 @@
 
 use super::ToolContext;
 use super::story::step_button;
-use crate::components::icon::{Icon, IconKind};
-use crate::components::markdown::render_code_spans;
+use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::controls::markdown::render_code_spans;
 use crate::state::StoryAction;
 use crate::strings::failures::{comparison as texts, story};
-use trace::failure::{AlignedSteps, ReplayVerdict, RunComparison};
+use protocol::failure::{AlignedSteps, ReplayVerdict, RunComparison};
 use yew::prelude::*;
 
 pub fn comparison_view(comparison: &RunComparison, context: &ToolContext) -> Html {

@@ -8,10 +8,10 @@ mod story;
 
 pub use rare::RareFailures;
 
-use super::diagnostics::Diagnostics;
-use super::icon::{Icon, IconKind};
-use super::notice::{Notice, NoticeLevel};
-use super::run_notices::OutcomeNotice;
+use super::controls::icon::{Icon, IconKind};
+use super::controls::notice::{Notice, NoticeLevel};
+use super::results::diagnostics::Diagnostics;
+use super::results::notices::OutcomeNotice;
 use crate::editor::EditorHandle;
 use crate::route::Route;
 use crate::state::{FailureAction, FailureFocus, RunConfig, ToolProblem};

@@ -1,10 +1,10 @@
 //! Lets the learner choose the next event by hand. Each message or node is a row with its possible moves.
 
 use super::ToolContext;
-use crate::components::markdown::render_code_spans;
+use crate::components::controls::markdown::render_code_spans;
 use crate::state::{FailureAction, PlayAction, PlayState};
 use crate::strings::failures::{self, play as texts};
-use trace::failure::{BreakingMove, Move, MoveOption};
+use protocol::failure::{BreakingMove, Move, MoveOption};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

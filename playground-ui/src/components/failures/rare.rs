@@ -2,13 +2,13 @@
 
 use super::ToolContext;
 use super::search::SearchList;
-use crate::components::icon::{Icon, IconKind};
+use crate::components::controls::icon::{Icon, IconKind};
 use crate::state::{FailureAction, SearchPanel, SeedSweep};
 use crate::strings::failures::{self, seeds as texts};
 use crate::strings::task::results;
+use protocol::ScenarioInfo;
+use protocol::failure::RunPlan;
 use std::rc::Rc;
-use trace::failure::RunPlan;
-use trace::protocol::ScenarioInfo;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

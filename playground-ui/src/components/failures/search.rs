@@ -1,14 +1,14 @@
 //! Lists the searches of a task, and shows how far the current one has come.
 
 use super::ToolContext;
-use crate::components::diagnostics::Diagnostics;
-use crate::components::icon::{Icon, IconKind};
+use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::results::diagnostics::Diagnostics;
 use crate::state::{FailureAction, SearchPanel};
 use crate::strings::failures::{self, search as texts};
 use crate::strings::task::results;
+use protocol::ScenarioInfo;
+use protocol::failure::{PropertyReport, SearchEnd};
 use trace::Outcome;
-use trace::failure::{PropertyReport, SearchEnd};
-use trace::protocol::ScenarioInfo;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

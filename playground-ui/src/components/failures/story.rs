@@ -2,11 +2,11 @@
 
 use super::ToolContext;
 use super::comparison::comparison_view;
-use crate::components::copy::CopyButton;
-use crate::components::markdown::render_code_spans;
+use crate::components::controls::copy::CopyButton;
+use crate::components::controls::markdown::render_code_spans;
 use crate::state::{FailureAction, StoryAction, StoryPhase, StoryState};
 use crate::strings::failures::{comparison as comparison_texts, story as texts};
-use trace::failure::{Story, StoryStep};
+use protocol::failure::{Story, StoryStep};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

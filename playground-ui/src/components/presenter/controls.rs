@@ -1,6 +1,6 @@
 //! The keys of presenter mode. Remote controls send Page Up and Page Down or the arrows, the full stop or B, and F5.
 
-use crate::components::dom::{find, focus, targets};
+use crate::components::controls::dom::{find, focus, targets};
 use crate::player::Player;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use picture::SLOWDOWNS;

@@ -8,8 +8,8 @@ pub use controls::{PresenterMove, move_by_moments};
 pub use recorded::RunPresenter;
 
 use super::cluster::{ClusterView, ClusterViewProps};
-use super::help::shortcut_list;
-use super::icon::{Icon, IconKind};
+use super::controls::icon::{Icon, IconKind};
+use super::header::help::shortcut_list;
 use crate::strings::presenter as texts;
 use controls::{PresenterControls, ScreenCover};
 use yew::prelude::*;

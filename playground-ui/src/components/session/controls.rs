@@ -6,14 +6,15 @@ use super::code::CodePanelState;
 use super::dialogs::DialogKind;
 use super::items::{self, MenuKind};
 use crate::components::cluster::ClusterPick;
-use crate::components::copy::copy;
-use crate::components::dom::{find, focus, is_inside, targets};
+use crate::components::controls::copy::copy;
+use crate::components::controls::dom::{find, focus, is_inside, targets};
 use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand, SessionOptions};
 use crate::strings::session::{problems, status};
+use links::SessionLink;
+use protocol::live::LiveAction;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use trace::live::LiveAction;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -185,7 +186,7 @@ impl SessionControls {
 
     fn copy_link(self: &Rc<Self>) {
         let (state, player) = (self.session.state(), &self.session.player);
-        let encoded = state.run.link(state.place()).encode();
+        let encoded = SessionLink::new(&state.run, state.place()).encode();
         let is_simulating = !state.is_settled() && state.worker.failure.is_none();
         drop(state);
         if is_simulating {

@@ -1,16 +1,18 @@
 //! The dialogs of a session: forms for the actions that need numbers or text, the keys, and the link.
 
 use super::controls::{SessionControls, ViewerIntent};
-use crate::components::copy::CopyButton;
-use crate::components::dialog::Dialog;
-use crate::components::dom::{find, focus};
-use crate::components::form::{FormValues, checkbox, labelled, number_field, select_field, select_option};
-use crate::components::help::shortcut_list;
+use crate::components::controls::copy::CopyButton;
+use crate::components::controls::dialog::Dialog;
+use crate::components::controls::dom::{find, focus};
+use crate::components::controls::form::{
+    FormValues, checkbox, labelled, number_field, select_field, select_option,
+};
+use crate::components::header::help::shortcut_list;
 use crate::session::{LiveSession, SessionCommand, SessionState};
 use crate::strings::session::{forms as texts, menu};
+use protocol::live::LiveAction;
 use std::ops::Range;
 use std::rc::Rc;
-use trace::live::LiveAction;
 use trace::{ProcessId, Value};
 use tracks::demo::DemoAction;
 use yew::prelude::*;

@@ -5,6 +5,7 @@ use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand, SessionOptions, StepPhase};
 use crate::strings::embed as texts;
 use crate::strings::session::guide;
+use links::SessionLink;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -49,7 +50,7 @@ fn starts(session: &LiveSession) -> Vec<EmbedStart> {
         parameters: unless_default("step", index as u64 + 1, 1) + &seed + &speed,
     };
     let mut starts: Vec<_> = (0..demo.steps.len()).map(at_step).collect();
-    if let Ok((link, false)) = state.run.link(state.place()).encode()
+    if let Ok((link, false)) = SessionLink::new(&state.run, state.place()).encode()
         && state.is_settled()
     {
         starts.push(EmbedStart {

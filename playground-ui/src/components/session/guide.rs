@@ -1,9 +1,9 @@
 //! The guided steps beside a demo. One button leads through all of them, and it never moves.
 
 use super::SessionProps;
-use crate::components::dom::focus;
-use crate::components::icon::{Icon, IconKind};
-use crate::components::markdown::render_code_spans;
+use crate::components::controls::dom::focus;
+use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::controls::markdown::render_code_spans;
 use crate::hooks::use_session;
 use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand, StepCard, StepPhase};

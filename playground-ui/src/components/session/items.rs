@@ -6,8 +6,8 @@ use crate::describe::cluster::{flight_label, process_name};
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::menu as texts;
 use picture::{ClusterState, ClusterTarget, DowntimeReason, Flight, ProcessPicture};
-use trace::live::{LiveAction, MessageRef};
-use trace::{ProcessId, ProcessKind, Trace};
+use protocol::live::LiveAction;
+use trace::{MessageRef, ProcessId, ProcessKind, Trace};
 
 const DELAYS_MS: [(&str, u32); 2] = [("W", 50), ("L", 500)];
 const MESSAGES_MAX: usize = 100;

@@ -2,7 +2,7 @@
 
 use super::controls::{SessionControls, ViewerIntent};
 use super::items::{MenuItem, MenuKind};
-use crate::components::dom::{find, focus, targets};
+use crate::components::controls::dom::{find, focus, targets};
 use crate::describe::cluster::shorten;
 use gloo::events::EventListener;
 use picture::ClusterTarget;

@@ -26,10 +26,10 @@ use controls::{SessionControls, ViewerIntent};
 use dialogs::{ActionDialog, DialogKind};
 use items::MenuKind;
 use menu::ActionMenu;
+use protocol::live::LiveAction;
 use slides::SessionPresenter;
 use std::rc::Rc;
 use trace::ProcessId;
-use trace::live::LiveAction;
 use yew::prelude::*;
 
 /// Give the component a new key for each new session.

@@ -9,10 +9,10 @@ use crate::session::{LiveSession, SessionCommand, StepCard, StepPhase};
 use crate::strings::session::guide;
 use crate::strings::{cluster::PAUSE, presenter as texts};
 use picture::DowntimeReason;
+use protocol::live::LiveAction;
 use std::cell::Cell;
 use std::rc::Rc;
 use trace::ProcessId;
-use trace::live::LiveAction;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

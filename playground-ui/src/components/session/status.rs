@@ -2,7 +2,7 @@
 //! nothing moves when it appears.
 
 use super::controls::{SessionControls, ViewerIntent};
-use crate::components::notice::{Notice, NoticeLevel};
+use crate::components::controls::notice::{Notice, NoticeLevel};
 use crate::session::{SessionCommand, SessionState};
 use crate::strings::common;
 use crate::strings::session::{code, problems, status as texts};

@@ -4,7 +4,8 @@ mod search;
 pub mod tasks;
 
 use super::demo::session_heading;
-use crate::components::{Header, achievement, load_failure};
+use crate::components::achievement;
+use crate::components::{Header, load_failure};
 use crate::hooks::{FetchState, use_course_progress, use_page};
 use crate::route::Route;
 use crate::state::{CourseProgress, CourseTask};

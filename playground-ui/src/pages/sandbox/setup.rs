@@ -2,8 +2,8 @@
 
 use crate::components::form::FormValues;
 use crate::strings::session::{forms, sandbox as texts};
+use protocol::live::{Catalog, CatalogEntry, CatalogOption, LiveSetup, LoadSetup, ProcessSetup};
 use trace::Value;
-use trace::live::{Catalog, CatalogEntry, CatalogOption, LiveSetup, LoadSetup, ProcessSetup};
 
 const DEFAULT_LOAD_CLIENTS: u8 = 2;
 const DEFAULT_RATE: u16 = 20;

@@ -2,9 +2,9 @@
 
 use crate::state::{RunViewAction, TaskAction, TaskState};
 use crate::supervisor::{JobUpdate, Supervisor};
+use protocol::{Request, Response};
 use std::rc::Rc;
 use trace::Severity;
-use trace::protocol::{Request, Response};
 use tracks::Task;
 use yew::prelude::*;
 

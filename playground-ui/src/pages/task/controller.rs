@@ -11,10 +11,10 @@ use crate::state::{
 use crate::store::{self, BestResults, Draft, TaskProgress};
 use crate::supervisor::{JobId, JobUpdate, Supervisor};
 use crate::view::PageView;
+use protocol::{Request, TaskSpec};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::EventId;
-use trace::protocol::{Request, TaskSpec};
 use tracks::Task;
 use yew::prelude::*;
 

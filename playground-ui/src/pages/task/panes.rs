@@ -8,9 +8,9 @@ use crate::components::{
 use crate::editor::{EditorHandle, EditorMark};
 use crate::route::Route;
 use crate::state::{FailureAction, RunStatus, StoryAction, TaskAction};
+use protocol::Submission;
+use protocol::failure::RunPlan;
 use std::rc::Rc;
-use trace::failure::RunPlan;
-use trace::protocol::Submission;
 use tracks::{Task, TrackCard};
 use yew::prelude::*;
 

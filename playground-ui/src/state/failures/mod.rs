@@ -13,10 +13,11 @@ pub use sweep::SeedSweep;
 
 use super::{RunConfig, SharedReport};
 use crate::supervisor::{JobOutcome, JobUpdate};
+use links::{FailureLink, LinkError};
+use protocol::failure::{FailingRun, Move, RunPlan};
+use protocol::{Response, ScenarioInfo};
 use std::rc::Rc;
-use trace::failure::{FailingRun, FailureLink, Move, RunPlan};
-use trace::protocol::{Response, ScenarioInfo};
-use trace::{Diagnostic, EventId, LinkError};
+use trace::{Diagnostic, EventId};
 
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct FailureTools {

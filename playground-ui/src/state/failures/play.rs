@@ -3,10 +3,10 @@
 use super::{PlannedReport, RunToShow, ToolProblem};
 use crate::state::RunConfig;
 use crate::supervisor::JobUpdate;
+use protocol::failure::{BreakingMove, FailingRun, Move, NextMoves, RunPlan};
+use protocol::{FailureRequest, Response, ScenarioInfo};
 use std::rc::Rc;
 use trace::EventId;
-use trace::failure::{BreakingMove, FailingRun, Move, NextMoves, RunPlan};
-use trace::protocol::{FailureRequest, Response, ScenarioInfo};
 use tracks::Task;
 
 #[derive(Debug, Clone, PartialEq)]

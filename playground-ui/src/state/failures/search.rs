@@ -3,9 +3,9 @@
 use super::ToolProblem;
 use crate::state::RunConfig;
 use crate::supervisor::JobUpdate;
+use protocol::failure::{FailingRun, PropertyReport, RunPlan, SearchReport};
+use protocol::{FailureRequest, Response, ScenarioInfo};
 use std::rc::Rc;
-use trace::failure::{FailingRun, PropertyReport, RunPlan, SearchReport};
-use trace::protocol::{FailureRequest, Response, ScenarioInfo};
 use tracks::Task;
 
 #[derive(Debug, Clone, PartialEq)]

@@ -3,10 +3,11 @@
 use super::{PlannedReport, RunToShow, ToolProblem};
 use crate::state::{RunConfig, SharedReport};
 use crate::supervisor::JobUpdate;
+use links::FailureLink;
+use protocol::failure::{FailingRun, RunComparison, ShrinkProgress, Story};
+use protocol::{FailureRequest, Response};
 use std::rc::Rc;
 use trace::EventId;
-use trace::failure::{FailingRun, FailureLink, RunComparison, ShrinkProgress, Story};
-use trace::protocol::{FailureRequest, Response};
 use tracks::Task;
 
 #[derive(Debug, Clone, PartialEq)]

@@ -4,9 +4,9 @@
 use super::ToolProblem;
 use crate::state::RunConfig;
 use crate::supervisor::JobUpdate;
+use protocol::Response;
+use protocol::failure::{FailingRun, SeedResult};
 use std::collections::BTreeMap;
-use trace::failure::{FailingRun, SeedResult};
-use trace::protocol::Response;
 
 /// The time left is estimated only after this many seeds, because the first ones include the start of the workers.
 const ESTIMATE_SEEDS_MIN: u32 = 10;

@@ -1,8 +1,9 @@
 //! Tests the order in which the tools take results, and that they ignore jobs which they have replaced.
 
 use super::*;
-use trace::failure::{PartSelection, RunSize, SeedResult, ShrinkProgress};
-use trace::protocol::NodePrograms;
+use protocol::NodePrograms;
+use protocol::failure::{RunSize, SeedResult, ShrinkProgress};
+use trace::PartSelection;
 
 fn config() -> RunConfig {
     RunConfig {

@@ -8,8 +8,8 @@ use crate::progress::timeline::{ClusterPredicate, Evaluation, evaluate_timeline,
 use crate::progress::views::{Equality, FIELD, FieldObservation, NODES, UNORDERED, last_heal, observe_field};
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use trace::settings::count;
-use trace::{Setting, SettingType, Settings, Time, Value};
+use settings::{Setting, SettingType, Settings, count};
+use trace::{Time, Value};
 
 const WITHIN: Setting = count("within", 1_000, (0, 1_000_000_000), "How long it may take, in ms.");
 const TO: Setting = Setting {

@@ -3,8 +3,9 @@
 use crate::evidence::Record;
 use crate::intern::Interner;
 use crate::verdict::MalformedEvidence;
+use settings::{Setting, SettingType};
 use std::collections::BTreeMap;
-use trace::{Setting, SettingType, Value};
+use trace::Value;
 
 pub(super) const SENT: Setting = Setting {
     name: "sent",

@@ -6,8 +6,9 @@ use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Setting, SettingType, Settings, Value};
+use trace::Value;
 
 const APPLIED: Setting = Setting {
     name: "applied",

@@ -12,8 +12,9 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::{BTreeMap, VecDeque};
-use trace::{Setting, SettingType, Settings, Value};
+use trace::Value;
 
 const GAPS: Setting = Setting {
     name: "gaps",

@@ -6,8 +6,9 @@ use crate::intern::Interner;
 use crate::progress::views::{Equality, NODES, UNORDERED, describe_node_field, observe_field, value_at_path};
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::BTreeMap;
-use trace::{Setting, SettingType, Settings, Value};
+use trace::Value;
 
 const APPLIED: Setting = Setting {
     name: "applied",

@@ -6,8 +6,9 @@ use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::BTreeMap;
-use trace::{Setting, SettingType, Settings, Value};
+use trace::Value;
 
 const PREFIX: Setting = Setting {
     name: "prefix",

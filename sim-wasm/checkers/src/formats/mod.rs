@@ -19,7 +19,8 @@ mod plume;
 pub use detect::decode;
 
 use crate::evidence::Evidence;
-use trace::{Value, nearest};
+use spelling::nearest;
+use trace::Value;
 
 /// A syntax or consistency error in a history file.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -9,7 +9,8 @@ use super::subhistory::{Subhistories, Subhistory};
 use crate::budget::Budget;
 use crate::history::History;
 use crate::verdict::{Finding, MalformedEvidence, Verdict};
-use trace::{Settings, Value};
+use settings::Settings;
+use trace::Value;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum OrderConstraint {

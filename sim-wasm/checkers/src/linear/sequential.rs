@@ -5,7 +5,7 @@ use super::models;
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
-use trace::Settings;
+use settings::Settings;
 
 pub(super) const CHECK: Check = Check {
     name: "sequential",

@@ -8,8 +8,8 @@ use crate::check::{Check, EvidenceKind};
 use crate::history::{History, Operation};
 use crate::phrases::{join_or, pluralize};
 use crate::verdict::{Finding, MalformedEvidence};
-use trace::settings::count;
-use trace::{Setting, Settings, Value};
+use settings::{Setting, Settings, count};
+use trace::Value;
 
 /// The results list at most this many ranges.
 const RANGES_MAX: usize = 256;

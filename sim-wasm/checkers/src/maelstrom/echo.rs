@@ -5,7 +5,8 @@ use crate::evidence::Evidence;
 use crate::history::{History, Operation};
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use trace::{Settings, Value};
+use settings::Settings;
+use trace::Value;
 
 /// The results list at most this many wrong responses.
 const ERRORS_MAX: usize = 32;

@@ -6,7 +6,8 @@ use crate::evidence::Evidence;
 use crate::history::{Completion, History, Operation};
 use crate::linear::LINEARIZABLE;
 use crate::verdict::{Finding, MalformedEvidence};
-use trace::{Setting, Settings, Value};
+use settings::{Setting, Settings};
+use trace::Value;
 
 pub(super) const LIN_KV: Check = Check {
     name: "lin_kv",
@@ -25,7 +26,7 @@ pub(super) const LIN_KV: Check = Check {
 
 const BUDGET: Setting = Setting {
     name: "budget",
-    value_type: trace::SettingType::Count { default: 2_000_000, min: 1, max: 1_000_000_000 },
+    value_type: settings::SettingType::Count { default: 2_000_000, min: 1, max: 1_000_000_000 },
     description: "The most steps that the search may take for one key. One step tries one operation.",
 };
 

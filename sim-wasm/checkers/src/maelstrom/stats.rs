@@ -5,8 +5,9 @@ use crate::evidence::Evidence;
 use crate::history::{Completion, Operation};
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
+use settings::Settings;
 use std::collections::BTreeMap;
-use trace::{Settings, Value};
+use trace::Value;
 
 pub(super) const STATS: Check = Check {
     name: "stats",

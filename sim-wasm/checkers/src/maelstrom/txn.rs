@@ -4,7 +4,8 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::transactions::{BUDGET, LIST_APPEND, MODELS, RW_REGISTER};
 use crate::verdict::{Finding, MalformedEvidence};
-use trace::{Setting, Settings, Value};
+use settings::{Setting, Settings};
+use trace::Value;
 
 /// `MODELS` corresponds to Maelstrom's option `--consistency-models`.
 const SETTINGS: &[Setting] = &[MODELS, BUDGET];

@@ -8,7 +8,8 @@ use crate::intern::Interner;
 use crate::phrases::format_times;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use trace::{Settings, Value};
+use settings::Settings;
+use trace::Value;
 
 /// The results list at most this many duplicated IDs.
 const DUPLICATED_MAX: usize = 48;

@@ -7,7 +7,8 @@ use crate::history::{History, Operation};
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use trace::{EventId, Settings, Time};
+use settings::Settings;
+use trace::{EventId, Time};
 
 /// A witness contains at most this many unsuccessful calls.
 const WITNESS_CALLS_MAX: usize = 3;

@@ -6,7 +6,8 @@ use crate::evidence::Evidence;
 use crate::phrases::format_times;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use trace::{EventId, EventKind, Setting, SettingType, Settings, Value};
+use settings::{Setting, SettingType, Settings};
+use trace::{EventId, EventKind, Value};
 
 pub const COST: Check = Check {
     name: "cost",

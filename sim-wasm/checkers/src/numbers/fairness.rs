@@ -9,7 +9,8 @@ use crate::intern::Interner;
 use crate::phrases::pluralize;
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
-use trace::{Setting, SettingType, Settings, Value};
+use settings::{Setting, SettingType, Settings};
+use trace::Value;
 
 pub const FAIRNESS: Check = Check {
     name: "fairness",

@@ -8,7 +8,8 @@ use crate::history::{History, Operation};
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use trace::{Setting, SettingType, Settings, Value};
+use settings::{Setting, SettingType, Settings};
+use trace::Value;
 
 pub const HIT_RATE: Check = Check {
     name: "hit_rate",

@@ -11,7 +11,8 @@ use crate::history::Operation;
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use trace::{Setting, SettingType, Settings, Time};
+use settings::{Setting, SettingType, Settings};
+use trace::Time;
 
 const FAILED_MS: Setting = Setting {
     name: "failed_ms",

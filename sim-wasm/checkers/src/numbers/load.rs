@@ -7,8 +7,9 @@ use crate::evidence::Evidence;
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::BTreeMap;
-use trace::{EventId, EventKind, MessageId, ProcessId, ProcessKind, Setting, SettingType, Settings, Trace};
+use trace::{EventId, EventKind, MessageId, ProcessId, ProcessKind, Trace};
 
 pub const LOAD_BALANCE: Check = Check {
     name: "load_balance",

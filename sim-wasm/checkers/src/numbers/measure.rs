@@ -1,7 +1,8 @@
 //! Helpers for all metrics: comparison with limits, formatting and quantiles.
 
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use trace::{Setting, SettingType, Settings, Time, Value};
+use settings::{Setting, SettingType, Settings};
+use trace::{Time, Value};
 
 pub const AT_MOST: Setting = Setting {
     name: "at_most",

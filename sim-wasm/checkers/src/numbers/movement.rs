@@ -7,8 +7,9 @@ use crate::intern::Interner;
 use crate::phrases::pluralize;
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::BTreeMap;
-use trace::{Setting, SettingType, Settings, Value};
+use trace::Value;
 
 pub const MOVEMENT: Check = Check {
     name: "movement",

@@ -11,8 +11,9 @@ use crate::intern::Interner;
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::BTreeMap;
-use trace::{Setting, SettingType, Settings, Time, Value};
+use trace::{Time, Value};
 
 const FUNCTIONS: [&str; 3] = ["read", "write", "cas"];
 

@@ -6,9 +6,8 @@ use crate::evidence::Evidence;
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use trace::{
-    EventId, EventKind, Payload, ProcessId, ProcessKind, Setting, SettingType, Settings, Trace, Value,
-};
+use settings::{Setting, SettingType, Settings};
+use trace::{EventId, EventKind, Payload, ProcessId, ProcessKind, Trace, Value};
 
 pub const AMONG: Setting = Setting {
     name: "among",

@@ -13,8 +13,9 @@ use crate::evidence::{Evidence, Record};
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::BTreeMap;
-use trace::{Setting, SettingType, Settings, Value};
+use trace::Value;
 
 const FORGETS: Setting = Setting {
     name: "forgets",

@@ -4,8 +4,9 @@ use super::views::{Equality, describe_node_field};
 use crate::evidence::Record;
 use crate::phrases::join_or;
 use crate::verdict::MalformedEvidence;
+use settings::{Setting, SettingType, Settings};
 use std::cmp::Ordering;
-use trace::{Setting, SettingType, Settings, Value};
+use trace::Value;
 
 pub(crate) const IS: Setting =
     Setting { name: "is", value_type: SettingType::Any, description: "Condition: the field has this value." };

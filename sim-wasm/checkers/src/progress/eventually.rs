@@ -7,8 +7,8 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use trace::settings::count;
-use trace::{Setting, SettingType, Settings, Time};
+use settings::{Setting, SettingType, Settings, count};
+use trace::Time;
 
 const WITHIN: Setting = count(
     "within",

@@ -6,8 +6,8 @@ use crate::evidence::Evidence;
 use crate::phrases;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use trace::settings::count;
-use trace::{EventId, EventKind, FaultKind, OpOutcome, Setting, SettingType, Settings, Value};
+use settings::{Setting, SettingType, Settings, count};
+use trace::{EventId, EventKind, FaultKind, OpOutcome, Value};
 
 const COUNT_RANGE: (u64, u64) = (0, 1_000_000_000);
 

@@ -8,9 +8,9 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::phrases::pluralize;
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::{Setting, SettingType, Settings, count};
 use std::collections::BTreeMap;
-use trace::settings::count;
-use trace::{Setting, SettingType, Settings, Time, Value};
+use trace::{Time, Value};
 
 const PREFIX: &str = "then_";
 

@@ -4,7 +4,8 @@
 use super::condition::{Condition, ViewClaim};
 use super::views::{Equality, FieldObservation, LiveNodes, describe_field, describe_node_field};
 use crate::verdict::{Location, MalformedEvidence};
-use trace::{Settings, Time};
+use settings::Settings;
+use trace::Time;
 
 /// A claim about one field of the live nodes.
 #[derive(Debug, Clone)]

@@ -4,8 +4,9 @@
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::verdict::{Location, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::BTreeMap;
-use trace::{EventId, EventKind, Phase, Setting, SettingType, Settings, Time, Value};
+use trace::{EventId, EventKind, Phase, Time, Value};
 
 pub(crate) const FIELD: Setting = Setting {
     name: "field",

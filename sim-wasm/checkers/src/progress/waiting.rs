@@ -5,11 +5,9 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
+use settings::{Setting, SettingType, Settings, count};
 use std::collections::BTreeMap;
-use trace::settings::count;
-use trace::{
-    EventId, EventKind, OpId, OpOutcome, Payload, ProcessId, Setting, SettingType, Settings, Time, Value,
-};
+use trace::{EventId, EventKind, OpId, OpOutcome, Payload, ProcessId, Time, Value};
 
 const WITHIN: Setting = count(
     "within",

@@ -8,8 +8,9 @@ use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::Settings;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Settings, Value};
+use trace::Value;
 
 pub(super) const CHECK: Check = Check {
     name: "agreement",

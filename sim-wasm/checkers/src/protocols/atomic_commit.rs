@@ -7,8 +7,8 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Setting, SettingType, Settings};
 
 pub(super) const CHECK: Check = Check {
     name: "atomic_commit",

@@ -6,8 +6,8 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::Settings;
 use std::collections::BTreeMap;
-use trace::Settings;
 
 pub(super) const CHECK: Check = Check {
     name: "fencing",

@@ -5,8 +5,9 @@ use crate::evidence::{Evidence, Record};
 use crate::phrases::join_and;
 use crate::values::unquoted;
 use crate::verdict::{Location, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::BTreeMap;
-use trace::{Setting, SettingType, Settings, Value};
+use trace::Value;
 
 /// An error message lists at most this many fields of a record.
 const KEYS_MAX: usize = 12;

@@ -5,8 +5,9 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::Settings;
 use std::collections::BTreeMap;
-use trace::{Settings, Time, Value};
+use trace::{Time, Value};
 
 pub(super) const CHECK: Check = Check {
     name: "leases",

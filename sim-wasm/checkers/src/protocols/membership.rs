@@ -6,8 +6,9 @@ use crate::evidence::{Evidence, Record};
 use crate::phrases::join_and;
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Setting, SettingType, Settings, Value};
+use trace::Value;
 
 pub(super) const CHECK: Check = Check {
     name: "membership_agreement",

@@ -6,9 +6,9 @@ use crate::evidence::{Evidence, Record};
 use crate::phrases::{join_and, pluralize};
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::{Settings, count};
 use std::collections::BTreeMap;
-use trace::settings::count;
-use trace::{Settings, Value};
+use trace::Value;
 
 /// The upper bound of the setting `holders_max`.
 const HOLDERS_MAX: u64 = 1_000;

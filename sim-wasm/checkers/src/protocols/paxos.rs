@@ -10,9 +10,9 @@ use crate::intern::Interner;
 use crate::phrases::join_and;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::{Setting, SettingType, Settings, count};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::settings::count;
-use trace::{Setting, SettingType, Settings, Value};
+use trace::Value;
 
 /// The upper bound of the setting `quorum`.
 const QUORUM_MAX: u64 = 1_000;

@@ -9,8 +9,8 @@ use crate::evidence::{Evidence, Record};
 use crate::phrases::join_and;
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Setting, SettingType, Settings};
 
 pub(super) const CHECK: Check = Check {
     name: "quorum",

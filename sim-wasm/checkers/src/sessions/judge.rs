@@ -8,7 +8,7 @@ use crate::budget::{Budget, BudgetExhausted};
 use crate::evidence::Evidence;
 use crate::values::int_value;
 use crate::verdict::{Anomaly, Failure, Finding, MalformedEvidence, Verdict};
-use trace::{Setting, SettingType, Settings};
+use settings::{Setting, SettingType, Settings};
 
 pub(super) const SETTINGS: &[Setting] = &[
     Setting { name: "initial", value_type: SettingType::Any, description: "The initial value of every key." },

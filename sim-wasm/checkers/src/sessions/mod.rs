@@ -25,7 +25,7 @@ use crate::check::{Check, EvidenceKind, Family};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
 use judge::{SETTINGS, judge};
-use trace::Settings;
+use settings::Settings;
 
 pub const FAMILY: Family = Family {
     name: "Sessions and causality",

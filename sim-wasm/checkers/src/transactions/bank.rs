@@ -3,7 +3,8 @@
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
-use trace::{Setting, SettingType, Settings, Value};
+use settings::{Setting, SettingType, Settings};
+use trace::Value;
 
 pub const CHECK: Check = Check {
     name: "bank",

@@ -4,8 +4,9 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::Settings;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Settings, Value};
+use trace::Value;
 
 pub const CHECK: Check = Check {
     name: "long_fork",

@@ -5,9 +5,9 @@
 //! (Highly Available Transactions, VLDB 2014), Cerone, Bernardi, Gotsman (CONCUR 2015), Cerone, Gotsman (PODC
 //! 2016), Daudjee, Salem (ICDE 2004, VLDB 2006).
 
+use spelling::nearest;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
-use trace::nearest;
 
 /// A set of names of models, or of anomalies.
 pub type NameSet = BTreeSet<String>;

@@ -4,7 +4,7 @@ use super::graph::Relation;
 use super::models::{self, NameSet, SUFFIXES};
 use crate::phrases::join_and;
 use crate::verdict::MalformedEvidence;
-use trace::{Setting, SettingType, Settings, settings::count};
+use settings::{Setting, SettingType, Settings, count};
 
 pub const SETTINGS: [Setting; 4] = [MODELS, ANOMALIES, BUDGET, CYCLES_MAX];
 

@@ -10,8 +10,9 @@ use super::versions::{KeyAccess, VersionConstraint, VersionCycle, VersionId, Ver
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::{Setting, SettingType, Settings};
 use std::collections::BTreeMap;
-use trace::{Setting, SettingType, Settings, Value};
+use trace::Value;
 
 pub const CHECK: Check = Check {
     name: "rw_register",

@@ -5,9 +5,10 @@ use checkers::{Check, CheckError, Evidence, History, MalformedEvidence};
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
+use settings::SettingType;
 use std::fs;
 use std::path::Path;
-use trace::{SettingType, Value};
+use trace::Value;
 
 const MUTANTS: usize = 4_000;
 

@@ -10,6 +10,8 @@
 
 mod changes;
 mod crash;
+pub mod crashed_disks;
+pub mod drive;
 mod error;
 mod faults;
 mod file;

@@ -2,14 +2,18 @@
 //! choices about a copy are made when it is sent, keyed by its link and sequence number. Only cuts are
 //! checked on arrival.
 
+pub mod latency;
+pub mod messages;
+pub mod partition;
 mod rules;
+pub mod segments;
 mod transit;
 
 pub use rules::{Bandwidth, LinkRules, LinkScope, Probability};
 pub(crate) use transit::Transit;
 
-use crate::latency::Latency;
-use crate::partition::Links;
+use latency::Latency;
+use partition::Links;
 use std::collections::BTreeMap;
 use trace::{FaultId, ProcessId, Time};
 

@@ -1,6 +1,6 @@
 //! The settings with which a director configures links and random network faults.
 
-use crate::latency::Latency;
+use super::latency::Latency;
 use crate::stream::StreamRules;
 use trace::Time;
 

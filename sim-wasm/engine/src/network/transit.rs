@@ -1,9 +1,9 @@
 //! The random choices about each copy of a message: duplication, delay, loss and corruption.
 
+use super::latency::Latency;
 use super::{LinkScope, MessageKey, Network, RandomFault, link_key};
-use crate::chooser::{Chooser, Draw, DrawKind};
-use crate::falsify::falsify;
-use crate::latency::Latency;
+use crate::faults::falsify::falsify;
+use crate::random::chooser::{Chooser, Draw, DrawKind};
 use trace::{Payload, ProcessId, Time, Value};
 
 /// The arrival time and loss of a copy, as decided when it is sent.

@@ -19,8 +19,8 @@ pub(crate) use replay::MoveRun;
 
 use crate::prepared::PreparedTask;
 use model::{ClusterModel, SearchState};
+use protocol::failure::{PropertyReport, SearchEnd, SearchReport, TaskProgram};
 use search::{PropertyKind, Search, SearchOptions, SearchStatus};
-use trace::failure::{PropertyReport, SearchEnd, SearchReport, TaskProgram};
 use trace::{Diagnostic, Outcome};
 
 /// This many states take about 100 MB.

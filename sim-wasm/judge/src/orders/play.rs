@@ -6,9 +6,9 @@ use super::run_to_end;
 use super::setup::MoveBudget;
 use crate::prepared::PreparedTask;
 use crate::story::describe_message;
+use protocol::failure::{BreakingMove, Move, MoveOption, NextMoves, SearchEnd, TaskProgram};
 use search::{PropertyKind, SearchOptions};
 use trace::Diagnostic;
-use trace::failure::{BreakingMove, Move, MoveOption, NextMoves, SearchEnd, TaskProgram};
 
 /// A player waits for the suggestion, so its search is smaller.
 const STATES_MAX: u64 = 200_000;

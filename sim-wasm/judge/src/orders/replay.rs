@@ -4,9 +4,9 @@ use super::model::ClusterModel;
 use super::setup::{SearchSetup, body_of};
 use crate::prepared::PreparedTask;
 use engine::{HeldMessage, ManualRun};
+use protocol::failure::{ChosenMessage, Move};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
-use trace::failure::{ChosenMessage, Move};
 use trace::{CheckReport, Diagnostic, Digest, EventId, OpId, Outcome, ProcessId, ScenarioReport, Time};
 
 #[derive(Debug)]

@@ -7,10 +7,10 @@ use crate::planned_run::SeededRun;
 use crate::prepared::PreparedTask;
 use crate::trial::{Trial, is_confirmed, limits_beyond};
 use engine::Limits;
+use protocol::failure::{FailingRun, ProgramPair, RunPlan, RunSize, ShrinkProgress};
 use renumber::MessageOrigins;
 use std::collections::BTreeSet;
-use trace::Diagnostic;
-use trace::failure::{FailingRun, PartSelection, ProgramPair, RunPart, RunPlan, RunSize, ShrinkProgress};
+use trace::{Diagnostic, PartSelection, RunPart};
 
 /// If every delay of a long run matters, proving that would take many minutes.
 const RUNS_MAX: u32 = 2_000;

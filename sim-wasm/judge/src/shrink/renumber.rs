@@ -3,8 +3,7 @@
 
 use engine::World;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::failure::{LinkCopy, RunPart};
-use trace::{EventKind, ProcessKind};
+use trace::{EventKind, LinkCopy, ProcessKind, RunPart};
 
 /// For each link, the request that caused each of its messages.
 #[derive(Debug, Clone)]

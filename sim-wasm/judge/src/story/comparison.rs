@@ -10,10 +10,10 @@ use crate::orders::with_completion;
 use crate::prepared::PreparedTask;
 use crate::trial::{Trial, failures, is_confirmed, limits_beyond};
 use engine::Limits;
-use std::collections::BTreeSet;
-use trace::failure::{
+use protocol::failure::{
     AlignedSteps, FailingRun, ProgramPair, ReplayVerdict, RunComparison, RunPlan, TaskProgram,
 };
+use std::collections::BTreeSet;
 use trace::{CheckReport, Diagnostic, Outcome, ScenarioReport};
 
 /// This many equal steps are shown before the first difference.

@@ -17,13 +17,13 @@ use crate::prepared::PreparedTask;
 use crate::trial::limits_beyond;
 use difference::StepDifference;
 use engine::Limits;
+use protocol::NodePrograms;
+use protocol::failure::{FailingRun, ProgramPair, RunPlan, Story, StoryStep, TaskProgram};
 use selection::is_eventful;
 use sentences::StepTeller;
 use std::collections::BTreeSet;
 use steps::{RunEnd, SteppedRun};
-use trace::failure::{FailingRun, PartSelection, ProgramPair, RunPlan, Story, StoryStep, TaskProgram};
-use trace::protocol::NodePrograms;
-use trace::{Diagnostic, EventId, Outcome, ScenarioReport, Time};
+use trace::{Diagnostic, EventId, Outcome, PartSelection, ScenarioReport, Time};
 
 /// Repeats a run up to its failure. The report has only the failing check, because the others may need parts that
 /// were left out.

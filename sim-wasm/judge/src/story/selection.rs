@@ -1,8 +1,8 @@
 //! Picks the few steps that a story tells, in order of importance.
 
 use super::steps::SteppedRun;
+use protocol::failure::RunPlan;
 use std::collections::BTreeSet;
-use trace::failure::RunPlan;
 use trace::{DropReason, EventId, EventKind, ProcessKind};
 
 const STEPS_MAX: usize = 10;

@@ -2,9 +2,9 @@
 
 use super::changes::{python_text, shorten};
 use super::steps::RunStep;
+use protocol::failure::StoryStep;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use trace::failure::StoryStep;
 use trace::{DiskOp, DropReason, EventId, EventKind, FaultKind, Payload, ProcessId, Time, Trace, Value};
 
 const MESSAGE_CHARS_MAX: usize = 150;

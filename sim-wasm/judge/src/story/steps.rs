@@ -4,8 +4,8 @@ use super::changes::{VariableChange, changes_between, differences_after_restart}
 use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
 use engine::{Limits, LostMemory, World};
+use protocol::failure::{FailingRun, RunPlan, TaskProgram};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::failure::{FailingRun, RunPlan, TaskProgram};
 use trace::{
     Diagnostic, DiskOp, Event, EventId, EventKind, FaultKind, OpOutcome, ProcessId, ScenarioReport,
     StreamEvent, Time, Value, Variable,

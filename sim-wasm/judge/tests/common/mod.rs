@@ -7,7 +7,7 @@ pub mod cases;
 pub mod handler;
 pub mod timeline;
 
-use trace::protocol::TaskSpec;
+use protocol::TaskSpec;
 use trace::{Diagnostic, Outcome, ScenarioReport, Severity};
 
 pub fn spec(scenarios: &str) -> TaskSpec {

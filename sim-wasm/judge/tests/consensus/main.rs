@@ -1,7 +1,7 @@
 //! Tests the modules for Raft, Paxos and two-phase commit under random faults, alone and mixed with the Python
 //! programs of their demos. `NETSPLIT_RUNS` sets the number of seeds.
 
-use trace::protocol::{NodePrograms, TaskSpec};
+use protocol::{NodePrograms, TaskSpec};
 use trace::{Outcome, ScenarioReport, Severity};
 
 const RUNS: u64 = 1_000;

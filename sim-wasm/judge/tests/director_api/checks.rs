@@ -1,7 +1,7 @@
 //! Tests the built-in checks in scenarios: their inputs, their recorded outcomes and their return values.
 
 use crate::support::{assert_passes, scenarios};
-use trace::protocol::TaskSpec;
+use protocol::TaskSpec;
 use trace::{EventKind, Outcome, ScenarioReport};
 
 /// A counter whose view shows the count and whether it is even.

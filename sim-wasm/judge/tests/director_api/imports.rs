@@ -2,7 +2,7 @@
 //! and the scenario's.
 
 use crate::support::NODE;
-use trace::protocol::TaskSpec;
+use protocol::TaskSpec;
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
 /// A module whose functions call each other, with names that scenarios commonly define too.

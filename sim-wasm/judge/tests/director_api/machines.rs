@@ -204,8 +204,8 @@ fault.kill("n1", disk="erase")
 works(True, "")
 "#;
     let events = assert_passes(body).statistics.events;
-    let program = trace::failure::TaskProgram { spec: spec(body), source: NODE.to_owned() };
-    let badges = judge::badges(&program, &trace::failure::RunPlan::whole("play", 1), events).unwrap();
+    let program = protocol::failure::TaskProgram { spec: spec(body), source: NODE.to_owned() };
+    let badges = judge::badges(&program, &protocol::failure::RunPlan::whole("play", 1), events).unwrap();
     let after = |crash: &trace::DiskCrash| -> Vec<_> {
         crash.files[0].after.iter().map(|span| (span.state, span.length)).collect()
     };

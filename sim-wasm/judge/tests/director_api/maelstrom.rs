@@ -1,8 +1,8 @@
 //! Tests each Maelstrom workload and its check, with a small correct program and a variant that has one bug.
 
 use crate::support::scenarios;
+use protocol::TaskSpec;
 use trace::Outcome;
-use trace::protocol::TaskSpec;
 
 /// A workload, its check, a single-node program, and a text replacement that introduces a bug.
 type MaelstromCase = (&'static str, &'static str, &'static str, (&'static str, &'static str));

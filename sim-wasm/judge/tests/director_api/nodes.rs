@@ -1,7 +1,7 @@
 //! Tests what a scenario sees of a node's program, and which rules it can set for the program.
 
 use crate::support::{assert_passes, spec};
-use trace::protocol::{NodePrograms, TaskSpec};
+use protocol::{NodePrograms, TaskSpec};
 use trace::{EventKind, ScenarioReport};
 
 fn run(program: &str, body: &str) -> ScenarioReport {

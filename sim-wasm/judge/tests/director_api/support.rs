@@ -1,6 +1,6 @@
 //! Runs a snippet of Python as a scenario, with the nodes running `node.py`.
 
-use trace::protocol::TaskSpec;
+use protocol::TaskSpec;
 use trace::{Diagnostic, EventKind, FaultKind, ScenarioReport, Severity};
 
 /// A node with one request type for each action that the tests need.

@@ -3,8 +3,8 @@
 mod contexts;
 mod table;
 
+use protocol::{GivenFile, TaskSpec};
 use trace::Diagnostic;
-use trace::protocol::{GivenFile, TaskSpec};
 
 const SCENARIO: &str = r#"
 from sim import scenario, cluster, client, check, activity, sleep, view

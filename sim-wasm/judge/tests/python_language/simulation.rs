@@ -3,8 +3,8 @@
 
 use crate::common::handler::{SCENARIO, assert_passes, error_and_line, program, run};
 use crate::common::{format_diagnostics, spec};
+use protocol::{GivenFile, TaskSpec};
 use trace::Severity;
-use trace::protocol::{GivenFile, TaskSpec};
 
 const EMPTY_CLASS: &str = "class Empty:\n    def __len__(self):\n        return 0\n";
 

@@ -2,7 +2,7 @@
 //! what CPython 3.14 prints. `attempt(f)` returns the result of `f()`, or the name of the exception.
 
 use crate::common::{format_diagnostics, spec};
-use trace::protocol::{GivenFile, Submission, TaskSpec};
+use protocol::{GivenFile, Submission, TaskSpec};
 
 const TABLES: [&str; 3] =
     [include_str!("language.py"), include_str!("classes.py"), include_str!("modules.py")];

@@ -1,6 +1,6 @@
 //! Tests what no task asks of the storage modules: scans, deletes that shrink a B-tree, and a whole file system.
 
-use trace::protocol::{NodePrograms, TaskSpec};
+use protocol::{NodePrograms, TaskSpec};
 use trace::{Outcome, Severity};
 
 fn assert_passes(scenario: &str, module: &str) {

@@ -13,8 +13,8 @@ use crate::{Module, ModuleRole};
 use engine::{Context, Input, Process};
 use hybrid::{HybridClock, HybridStamp, MAX_OFFSET_MS, TOO_FAR_AHEAD};
 use reads::{SnapshotRead, VersionRead};
+use settings::count;
 use std::collections::{BTreeMap, VecDeque};
-use trace::settings::count;
 use trace::{ProcessId, Time, Value, Variable};
 use writes::VersionWrite;
 

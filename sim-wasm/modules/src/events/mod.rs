@@ -8,8 +8,9 @@ use crate::kit::error_codes::{MALFORMED, NOT_FOUND, PRECONDITION_FAILED};
 use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, Save, list};
 use crate::{Module, ModuleRole};
 use engine::Process;
+use settings::Settings;
 use streams::{AppendRequest, EventStreams};
-use trace::{Settings, Value};
+use trace::Value;
 
 const PAGE_EVENTS_DEFAULT: usize = 20;
 const PAGE_EVENTS_MAX: usize = 500;

@@ -11,7 +11,8 @@
 use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
-use trace::{Value, count};
+use settings::count;
+use trace::Value;
 
 pub const MODULE: Module = Module {
     name: "push-gossip",

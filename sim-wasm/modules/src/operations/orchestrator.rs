@@ -4,8 +4,9 @@
 use crate::kit::bodies::{field, int, natural, pairs, reject_unknown, to_text};
 use crate::kit::{Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
+use settings::count;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{ProcessId, Value, count};
+use trace::{ProcessId, Value};
 
 pub const MODULE: Module = Module {
     name: "orchestrator",

@@ -12,8 +12,8 @@ mod windows;
 use crate::kit::ProtocolProcess;
 use crate::{Module, ModuleRole};
 use mapreduce::MapReduceNode;
+use settings::{Setting, SettingType};
 use stream::StreamOperator;
-use trace::settings::{Setting, SettingType};
 
 pub const MODULES: &[Module] = &[
     Module {

@@ -1,7 +1,8 @@
 //! The configuration of a proxy: its options, overridden by `configure` messages until the next crash.
 
 use crate::kit::{Message, NodeContext};
-use trace::{ProcessId, Setting, Settings, Value};
+use settings::{Setting, Settings};
+use trace::{ProcessId, Value};
 
 #[derive(Debug, Clone, Default)]
 pub struct ProxyConfig {

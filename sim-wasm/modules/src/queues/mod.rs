@@ -12,8 +12,8 @@ use crate::{Module, ModuleRole};
 use groups::ConsumerGroups;
 use logs::PartitionLogs;
 use queue::AckQueue;
+use settings::count;
 use trace::Value;
-use trace::settings::count;
 
 pub const MODULES: &[Module] = &[Module {
     name: "message-broker",

@@ -12,8 +12,8 @@ use crate::kit::DurableProcess;
 use crate::{Module, ModuleRole};
 use copy::ShardCopy;
 use node::SearchNode;
+use settings::count;
 use trace::Value;
-use trace::settings::count;
 
 pub const MODULES: &[Module] = &[
     Module {

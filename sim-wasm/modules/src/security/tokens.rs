@@ -32,11 +32,12 @@ fn decode_json(part: &str) -> Option<Value> {
     Value::from_json(std::str::from_utf8(&decode(part)?).ok()?).ok()
 }
 
-/// Returns the key ID if the header is that of an access token with the one allowed algorithm.
+/// Returns the key ID if the header is that of an access token with the one allowed algorithm, under either
+/// of its names (RFC 9864).
 fn key_id(token: &str) -> Option<String> {
     let header = decode_json(token.split_once('.')?.0)?;
-    let is_allowed =
-        text(&header, "alg") == "EdDSA" && ["at+jwt", "application/at+jwt"].contains(&text(&header, "typ"));
+    let is_allowed = ["Ed25519", "EdDSA"].contains(&text(&header, "alg"))
+        && ["at+jwt", "application/at+jwt"].contains(&text(&header, "typ"));
     is_allowed.then(|| text(&header, "kid").to_owned())
 }
 

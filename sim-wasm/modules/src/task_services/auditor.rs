@@ -9,8 +9,9 @@ use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use rand::Rng;
+use settings::{Settings, count};
 use std::collections::BTreeMap;
-use trace::{ProcessId, Settings, Value, count};
+use trace::{ProcessId, Value};
 
 pub const MODULE: Module = Module {
     name: "auditor",

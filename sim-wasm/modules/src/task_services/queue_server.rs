@@ -8,8 +8,9 @@
 use crate::kit::error_codes::NOT_SUPPORTED;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
+use settings::count;
 use std::collections::BTreeMap;
-use trace::{ProcessId, Value, count};
+use trace::{ProcessId, Value};
 
 pub const MODULE: Module = Module {
     name: "queue-server",

@@ -18,8 +18,9 @@
 use crate::kit::error_codes::{MALFORMED, NOT_FOUND, NOT_SUPPORTED, PRECONDITION_FAILED, UNAVAILABLE};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
+use settings::{Setting, SettingType};
 use std::collections::BTreeMap;
-use trace::{Setting, SettingType, Value};
+use trace::Value;
 
 pub const MODULE: Module = Module {
     name: "store",

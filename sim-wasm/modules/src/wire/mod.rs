@@ -11,8 +11,8 @@ use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use channel::RpcChannel;
 use engine::{Notice, Socket, StreamRules};
+use settings::count;
 use trace::Value;
-use trace::settings::count;
 
 pub const MODULES: &[Module] = &[Module {
     name: "rpc-node",

@@ -110,8 +110,8 @@ pub fn internal_name(table: &'static [Export], name: &str) -> Option<&'static st
 
 /// Returns the closest exported name within an edit distance of 2.
 pub fn nearest(table: &'static [Export], name: &str) -> Option<&'static str> {
-    let best = trace::nearest(name, table.iter().map(|export| export.name));
-    (trace::distance(best, name) <= 2).then_some(best)
+    let best = spelling::nearest(name, table.iter().map(|export| export.name));
+    (spelling::distance(best, name) <= 2).then_some(best)
 }
 
 #[cfg(test)]

@@ -2,8 +2,8 @@
 
 use super::{ApiEntry, ApiPage, ApiSection, DIRECTOR_PAGE, NODE_PAGE, keyword_for_setting};
 use checkers::{Check, EvidenceKind, FAMILIES};
+use settings::options_table;
 use std::fmt::Write as _;
-use trace::settings::options_table;
 
 /// Returns the file name and the content of every page.
 #[must_use]

@@ -8,8 +8,7 @@ use crate::values::from_python;
 use engine::{Process, World};
 use monty_types::{ExcType, MontyObject, ObjectRef};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::failure::RunPart;
-use trace::{Diagnostic, Origin, ProcessId, ProcessKind, Value};
+use trace::{Diagnostic, Origin, ProcessId, ProcessKind, RunPart, Value};
 use workloads::{TOPOLOGIES, Topology};
 
 /// Creates the programs for a scenario's nodes and services.

@@ -7,8 +7,7 @@ use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
 use monty_types::{CallArgs, ExcType, MontyObject};
 use std::collections::BTreeMap;
-use trace::Time;
-use trace::failure::RunPart;
+use trace::{RunPart, Time};
 
 /// These functions return a cut for `net.heal`.
 const CUTS: [&str; 6] =

@@ -6,8 +6,9 @@ use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
 use checkers::{Check, Location, Record, list_delta};
 use engine::{CurrentViews, FieldChange, ViewChange, ViewSnapshot, World};
+use settings::Setting;
 use std::collections::BTreeSet;
-use trace::{Setting, Value};
+use trace::Value;
 
 /// Every check receives the fields that consist of at most this many values.
 const SMALL_VALUES_MAX: usize = 32;

@@ -20,7 +20,7 @@ const MISSING_BUILTINS: [&str; 8] =
 pub fn similar<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
     let lowercase = word.to_ascii_lowercase();
     let typos = |candidate: &str| {
-        let distance = trace::distance(&lowercase, &candidate.to_ascii_lowercase());
+        let distance = spelling::distance(&lowercase, &candidate.to_ascii_lowercase());
         let has_same_letters = word.len() == candidate.len()
             && word.chars().all(|letter| word.matches(letter).count() == candidate.matches(letter).count());
         if has_same_letters && distance == 2 { 1 } else { distance }

@@ -10,8 +10,7 @@ use crate::workload::PlannedRequest;
 use engine::World;
 use rand::Rng;
 use rand::seq::SliceRandom;
-use trace::failure::RunPart;
-use trace::{Phase, Time};
+use trace::{Phase, RunPart, Time};
 
 impl Load {
     pub(super) fn fire_timer(&mut self, timer: LoadTimer, world: &mut World) {

@@ -5,8 +5,8 @@ use crate::rpc::{FieldType, Rpc, field};
 use crate::topology::{TOPOLOGIES, Topology};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int};
 use rand::{Rng, RngCore};
+use settings::{Setting, SettingType};
 use trace::Value;
-use trace::{Setting, SettingType};
 
 pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "broadcast",

@@ -9,8 +9,8 @@ use crate::rpc::{FieldType, Rpc, field};
 use crate::sampling::{is_one_in, uniform};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
 use rand::{Rng, RngCore};
+use settings::count;
 use std::collections::BTreeMap;
-use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
 
 pub const INFO: WorkloadInfo = WorkloadInfo {

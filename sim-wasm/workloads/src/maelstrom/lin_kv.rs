@@ -5,8 +5,8 @@ use crate::rpc::{FieldType, Rpc, field};
 use crate::sampling::{is_one_in, uniform};
 use crate::workload::{ClientInfo, Workload, body, int};
 use rand::{Rng, RngCore};
+use settings::count;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::settings::count;
 use trace::{Time, Value};
 
 pub const INFO: WorkloadInfo = WorkloadInfo {

@@ -6,8 +6,8 @@ use crate::rpc::{FieldType, Rpc, field};
 use crate::sampling::uniform;
 use crate::workload::{ClientInfo, Workload, body, int};
 use rand::RngCore;
+use settings::{Setting, count};
 use trace::Value;
-use trace::{Setting, settings::count};
 
 pub const LIST_APPEND: WorkloadInfo = WorkloadInfo {
     name: "txn-list-append",
@@ -66,7 +66,7 @@ impl TxnWorkload {
     fn build(
         write_function: &'static str,
         info: &'static WorkloadInfo,
-        settings: &trace::Settings,
+        settings: &settings::Settings,
     ) -> Box<dyn Workload> {
         let length_min = settings.count("min_txn_length");
         Box::new(Self {

@@ -6,8 +6,8 @@ use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::sampling::is_one_in;
 use crate::workload::{ClientInfo, Workload, body, int};
 use rand::RngCore;
+use settings::count;
 use trace::Value;
-use trace::settings::count;
 
 pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "cache",

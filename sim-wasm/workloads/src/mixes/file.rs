@@ -5,8 +5,8 @@ use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::sampling::uniform;
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int};
 use rand::{Rng, RngCore};
+use settings::count;
 use trace::Value;
-use trace::settings::count;
 
 pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "file",

@@ -5,7 +5,7 @@ use crate::rpc::{FieldType, Rpc, field};
 use crate::sampling::{is_one_in, uniform};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
 use rand::RngCore;
-use trace::settings::count;
+use settings::count;
 use trace::{OpOutcome, Time, Value};
 
 pub const INFO: WorkloadInfo = WorkloadInfo {

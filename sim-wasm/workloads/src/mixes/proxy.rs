@@ -7,8 +7,8 @@ use crate::sampling::uniform;
 use crate::workload::{ClientInfo, Workload, body};
 use rand::seq::SliceRandom;
 use rand::{Rng, RngCore};
+use settings::count;
 use trace::Value;
-use trace::settings::count;
 
 pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "proxy",

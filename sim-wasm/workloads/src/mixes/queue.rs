@@ -5,8 +5,8 @@ use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::sampling::{is_one_in, uniform};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
 use rand::{Rng, RngCore};
+use settings::count;
 use std::collections::BTreeSet;
-use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
 
 pub const INFO: WorkloadInfo = WorkloadInfo {

@@ -8,8 +8,8 @@ use crate::sampling::is_one_in;
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body};
 use engine::Latency;
 use rand::{Rng, RngCore};
+use settings::count;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
 
 pub const INFO: WorkloadInfo = WorkloadInfo {

@@ -6,7 +6,8 @@ use super::{
 };
 use crate::history::Operation;
 use crate::verdict::MalformedEvidence;
-use trace::{Settings, Value};
+use settings::Settings;
+use trace::Value;
 
 const FUNCTIONS: &[&str] = &["add", "read"];
 

@@ -6,7 +6,8 @@ use crate::history::Operation;
 use crate::intern::Interner;
 use crate::phrases::pluralize;
 use crate::verdict::MalformedEvidence;
-use trace::{Settings, Value};
+use settings::Settings;
+use trace::Value;
 
 const FUNCTIONS: &[&str] = &["acquire", "release"];
 

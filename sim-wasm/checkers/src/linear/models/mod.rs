@@ -14,7 +14,8 @@ mod set;
 use super::fast_path::ContainerHistory;
 use crate::history::Operation;
 use crate::verdict::MalformedEvidence;
-use trace::{Setting, SettingType, Settings, Value};
+use settings::{Setting, SettingType, Settings};
+use trace::Value;
 
 pub(super) use product::ProductMachine;
 

@@ -9,8 +9,9 @@ use crate::intern::Interner;
 use crate::verdict::MalformedEvidence;
 use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
+use settings::Settings;
 use std::collections::BTreeMap;
-use trace::{Settings, Value};
+use trace::Value;
 
 /// The state is the ID of the current value.
 pub(super) struct RegisterModel {

@@ -21,7 +21,7 @@ use crate::verdict::Finding;
 use anomalies::KafkaAnomalies;
 use logs::KafkaLogs;
 use operations::KafkaOps;
-use trace::{Setting, SettingType};
+use settings::{Setting, SettingType};
 
 pub(super) const KAFKA: Check = Check {
     name: "kafka",

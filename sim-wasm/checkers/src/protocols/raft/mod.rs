@@ -17,8 +17,8 @@ use super::fields::word_setting;
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::verdict::{Anomaly, Failure, Finding, MalformedEvidence, Verdict};
-use trace::settings::count;
-use trace::{Setting, SettingType, Settings, Value};
+use settings::{Setting, SettingType, Settings, count};
+use trace::Value;
 use views::{RaftField, RaftViews};
 
 pub const CHECKS: [Check; 9] = [

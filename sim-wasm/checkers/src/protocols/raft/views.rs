@@ -8,8 +8,9 @@ use super::logs::{LogId, LogTrie, describe_missing_term, term_of};
 use crate::evidence::{Evidence, Record, as_list_delta};
 use crate::values::unquoted;
 use crate::verdict::MalformedEvidence;
+use settings::Settings;
 use std::collections::BTreeMap;
-use trace::{Settings, Value};
+use trace::Value;
 
 /// A field of a node's Raft state. A setting gives its name in the records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -11,8 +11,9 @@ use super::requirements::{self, IsolationRequirements};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
+use settings::Settings;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Settings, Value};
+use trace::Value;
 
 pub const CHECK: Check = Check {
     name: "list_append",

@@ -16,7 +16,8 @@ use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, 
 use crate::{Module, ModuleRole};
 use ballot::{PaxosBallot, PaxosProposal};
 use proposer::PaxosAttempt;
-use trace::{ProcessId, Value, count};
+use settings::count;
+use trace::{ProcessId, Value};
 
 pub const MODULE: Module = Module {
     name: "paxos",

@@ -5,7 +5,7 @@ use super::RaftNode;
 use crate::kit::DurableProcess;
 use crate::{Module, ModuleRole};
 use engine::Process;
-use trace::{Settings, count};
+use settings::{Settings, count};
 
 pub const PLAIN: Module = Module {
     name: "raft",

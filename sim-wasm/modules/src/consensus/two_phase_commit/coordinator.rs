@@ -8,8 +8,9 @@ use super::payments::{CommitDecision, Payment, PaymentTable};
 use crate::kit::bodies::{field, names, reject_unknown, text_or_null};
 use crate::kit::error_codes::MALFORMED;
 use crate::kit::{Fields, Message, NodeContext, ReplyTo, Save};
+use settings::Settings;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{ProcessId, Settings, Value};
+use trace::{ProcessId, Value};
 
 /// The account and the delta for each participant.
 type AccountChanges = BTreeMap<ProcessId, (String, i64)>;

@@ -15,7 +15,8 @@ use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, 
 use crate::{Module, ModuleRole};
 use coordinator::CommitCoordinator;
 use participant::CommitParticipant;
-use trace::{ProcessId, Value, count};
+use settings::count;
+use trace::{ProcessId, Value};
 
 pub const MODULE: Module = Module {
     name: "two-phase-commit",

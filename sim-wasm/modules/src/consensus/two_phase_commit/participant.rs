@@ -5,8 +5,9 @@ use super::coordinator_id;
 use super::payments::{CommitDecision, PaymentTable};
 use crate::kit::bodies::{field, int, reject_unknown, text_or_null};
 use crate::kit::{Fields, Message, NodeContext, Save};
+use settings::Settings;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Settings, Value};
+use trace::Value;
 
 const INITIAL_BALANCE: i64 = 100;
 

@@ -30,7 +30,7 @@ use crate::{Module, ModuleRole};
 use backend::KeyedBackend;
 use engine::Process;
 use frontend::KeyedFrontend;
-use trace::Settings;
+use settings::Settings;
 
 /// The correct ledger, without any bug.
 pub const MODULE: Module = Module {

@@ -9,7 +9,8 @@ use crate::kit::bodies::{field, int, names, reject_unknown};
 use crate::kit::error_codes::{OUTCOME_UNKNOWN, UNAVAILABLE};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
-use trace::{ProcessId, Setting, SettingType, Value};
+use settings::{Setting, SettingType};
+use trace::{ProcessId, Value};
 
 pub const MODULE: Module = Module {
     name: "load-balancer",

@@ -12,7 +12,8 @@ use super::http::{self, response, response_fields, set_field, set_header, text};
 use crate::kit::bodies::{int, reject_unknown};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
-use trace::{ProcessId, Setting, SettingType, Value};
+use settings::{Setting, SettingType};
+use trace::{ProcessId, Value};
 
 pub const MODULE: Module = Module {
     name: "api-gateway",

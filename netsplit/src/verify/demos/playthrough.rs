@@ -1,0 +1,157 @@
+//! Plays a demo once, like a viewer who follows all steps and then presses every button.
+
+use crate::report::diagnostic_line;
+use live::LiveSimulator;
+use protocol::live::{LiveRun, LiveSetup, Place, SessionRecord};
+use std::rc::Rc;
+use trace::{CurrentViews, ProcessId, Severity, Time};
+use tracks::demo::{Demo, DemoButton, DemoCaption, DemoStep, Guide, StepOutcome, UNKNOWN_VALUE};
+
+const SLICE: Time = Time::from_ms(100);
+/// The cluster gets this time to react to a button.
+const BUTTON_PAUSE: Time = Time::from_ms(500);
+
+pub struct Playthrough {
+    pub lines: Vec<String>,
+    pub problems: Vec<String>,
+    simulator: LiveSimulator,
+    run: LiveRun,
+    guide: Guide,
+    place: Place,
+    /// Whether the setup is the demo's own. Other setups get a shorter transcript, and need not show everything.
+    is_original: bool,
+    unseen_captions: Vec<DemoCaption>,
+    unusable_buttons: Vec<DemoButton>,
+}
+
+impl Playthrough {
+    pub fn play(demo: &Rc<Demo>, setup: LiveSetup) -> Self {
+        let mut this = Self {
+            lines: Vec::new(),
+            problems: Vec::new(),
+            simulator: judge::live_simulator(),
+            is_original: setup == demo.setup,
+            run: LiveRun::new(SessionRecord::new(setup)),
+            guide: Guide::new(Rc::clone(demo)),
+            place: Place::default(),
+            unseen_captions: demo.captions.clone(),
+            unusable_buttons: demo.buttons.clone(),
+        };
+        this.wait(Time::ZERO);
+        if this.run.end.is_none()
+            && demo.steps.iter().enumerate().all(|(index, step)| this.play_step(index, step))
+        {
+            demo.buttons.iter().for_each(|button| this.press(button));
+            this.report_unused();
+        }
+        let errors = this.run.diagnostics.iter().filter(|diagnostic| diagnostic.severity != Severity::Note);
+        this.problems.extend(errors.map(diagnostic_line).chain(this.run.end.clone()));
+        this.problems.extend(this.run.skipped().map(|skipped| format!("{:?} is impossible", skipped.action)));
+        this
+    }
+
+    /// Returns whether the step reached its goal.
+    fn play_step(&mut self, index: usize, step: &DemoStep) -> bool {
+        let number = index + 1;
+        for template in
+            [&step.text].into_iter().chain(&step.question).chain(&step.choices).chain([&step.button])
+        {
+            let text = self.guide.text(&self.run, self.place, template);
+            self.check_text(&text);
+            self.lines.extend(self.is_original.then(|| format!("  > {text}")));
+        }
+        let started = self.guide.start_step(&mut self.run, self.place);
+        let start = started.ok().and_then(|()| self.run.record().steps.get(index));
+        if start.is_none_or(|start| start.actions.is_empty() && !step.actions.is_empty()) {
+            self.problems.push(format!("the actions of step {number} do nothing at {}", self.place.at));
+            return false;
+        }
+        let (place, result) = loop {
+            match self.guide.outcome(&self.run, index) {
+                StepOutcome::Pending => self.advance(self.run.known_until() + SLICE),
+                StepOutcome::Reached { place, result } => break (place, Some(result)),
+                StepOutcome::Missed { place } => break (place, None),
+            }
+        };
+        self.move_to(place);
+        match &result {
+            Some(result) => self.check_text(result),
+            None => self.problems.push(format!("step {number} hasn't reached its goal by {}", place.at)),
+        }
+        self.lines.push(format!(
+            "  Step {number} ends at {}: {}",
+            place.at,
+            result.as_deref().unwrap_or("MISSED")
+        ));
+        if self.is_original || result.is_none() {
+            self.write_views();
+        }
+        result.is_some()
+    }
+
+    fn press(&mut self, button: &DemoButton) {
+        if self.guide.is_enabled(&self.run, self.place, button) {
+            let label = self.guide.text(&self.run, self.place, &button.label);
+            self.check_text(&label);
+            let pressed = self.guide.press(&mut self.run, self.place, button);
+            self.problems.extend(pressed.err().map(|error| error.to_string()));
+            self.wait(BUTTON_PAUSE);
+        }
+    }
+
+    fn wait(&mut self, duration: Time) {
+        let until = self.place.at + duration;
+        self.advance(until);
+        self.move_to(Place::after(&self.run.trace, until));
+    }
+
+    /// Also notes the buttons that are enabled at some event on the way.
+    fn move_to(&mut self, place: Place) {
+        let trace = &self.run.trace;
+        for index in self.place.event_count(trace)..place.event_count(trace) {
+            let passed = Place::new(trace, trace.events[index].at, index + 1);
+            self.unusable_buttons.retain(|button| !self.guide.is_enabled(&self.run, passed, button));
+        }
+        self.place = place;
+    }
+
+    fn advance(&mut self, until: Time) {
+        while let Some(request) = self.run.request(until) {
+            for view in self.run.apply(self.simulator.slice(request)).views {
+                let is_complete = |(title, text): (String, String)| !(title + &text).contains(UNKNOWN_VALUE);
+                self.unseen_captions
+                    .retain(|caption| !caption.describe(&self.run.trace, &view).is_some_and(is_complete));
+            }
+        }
+    }
+
+    fn check_text(&mut self, text: &str) {
+        if text.contains(UNKNOWN_VALUE) {
+            self.problems.push(format!("a placeholder names nothing in {text:?}"));
+        }
+    }
+
+    fn report_unused(&mut self) {
+        if !self.is_original {
+            return;
+        }
+        for DemoCaption { title, .. } in &self.unseen_captions {
+            self.problems.push(format!("the caption {title:?} never appears with all placeholders filled"));
+        }
+        for DemoButton { label, .. } in &self.unusable_buttons {
+            self.problems.push(format!("the button {label:?} is never enabled"));
+        }
+    }
+
+    fn write_views(&mut self) {
+        let (mut views, count) = (CurrentViews::default(), self.place.event_count(&self.run.trace));
+        self.run
+            .views
+            .iter()
+            .take_while(|view| view.event.index() < count)
+            .for_each(|view| views.apply(view));
+        for (id, process) in (0..).zip(&self.run.trace.processes) {
+            self.lines.extend(views.get(ProcessId(id)).map(|view| format!("      {} {view}", process.name)));
+        }
+    }
+}

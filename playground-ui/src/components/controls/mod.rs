@@ -1,0 +1,12 @@
+//! Small parts that any other component may use, such as icons, dialogs and form fields.
+
+pub mod code;
+pub mod copy;
+pub mod dialog;
+pub mod dom;
+pub mod download;
+pub mod form;
+pub mod icon;
+pub mod markdown;
+pub mod notice;
+pub mod splitter;

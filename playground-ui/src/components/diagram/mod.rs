@@ -1,0 +1,83 @@
+//! The space-time diagram, with its toolbar, its legend and a description of the event under the pointer.
+
+pub mod input;
+pub mod overview;
+pub mod scene;
+pub mod tools;
+
+use crate::describe::shape_sentence;
+use crate::hooks::use_width;
+use crate::state::{IndexedRun, RunViewAction, RunViewState};
+use crate::strings::task::view as texts;
+use input::{keys_callback, use_pointer, use_wheel};
+use picture::{RenderOptions, Scene, draw};
+use scene::{GUTTER_WIDTH, SceneView};
+use std::rc::Rc;
+use tools::{Legend, Toolbar};
+use trace::EventId;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct DiagramProps {
+    pub run_view: RunViewState,
+    pub on_action: Callback<RunViewAction>,
+}
+
+#[component]
+pub fn Diagram(props: &DiagramProps) -> Html {
+    let node = use_node_ref();
+    let width = (use_width(&node, 640.0) - GUTTER_WIDTH).max(120.0);
+    let DiagramProps { run_view, on_action } = props;
+    let scene = use_scene(run_view, width);
+    let hovered = use_state(|| None::<EventId>);
+    use_wheel(&node, width, on_action);
+    let on_key_down = keys_callback(run_view, on_action);
+    let pointer = use_pointer(&node, width, &scene, on_action, &hovered);
+    let readout = match (&run_view.run, hovered.or(run_view.selected)) {
+        (Some(run), Some(event)) => describe_event(run, event),
+        _ => String::new(),
+    };
+    html! {
+        <div class="diagram">
+            <Toolbar key="tools" axis={run_view.axis} on_action={on_action.clone()} />
+            <div key="frame" ref={node} class="diagram-frame" tabindex="0" role="application"
+                aria-label={texts::DIAGRAM} data-test="diagram" onkeydown={on_key_down}
+                onpointerdown={pointer.on_down} onpointermove={pointer.on_move} onpointerup={pointer.on_up}
+                onpointerleave={pointer.on_leave}>
+                if let Some(run) = &run_view.run {
+                    <SceneView scene={Rc::clone(&scene)} run={run.clone()} {width} />
+                }
+            </div>
+            <p key="readout" class="readout" aria-live="polite">{ readout }
+                if scene.hidden_count > 0 {
+                    <span class="quiet">{ texts::hidden(scene.hidden_count) }</span>
+                }
+            </p>
+            { for run_view.run.as_ref().and_then(shape_note) }
+            <Legend key="legend" run={run_view.run.clone()} />
+        </div>
+    }
+}
+
+fn shape_note(run: &IndexedRun) -> Option<Html> {
+    let links = Some(&run.trace_index.links).filter(|links| !links.is_empty())?;
+    Some(html! { <p class="shape-note" data-test="shape">{ shape_sentence(&run.report.trace, links) }</p> })
+}
+
+fn describe_event(run: &IndexedRun, event: EventId) -> String {
+    let at = run.report.trace.events.get(event.index()).map_or(String::new(), |event| event.at.to_string());
+    format!("{at}: {}", run.describer().summary(event).description)
+}
+
+/// Returns the shapes in the viewport, and recomputes them only if an input has changed.
+#[hook]
+fn use_scene(run_view: &RunViewState, width: f64) -> Rc<Scene> {
+    let witness = run_view.witness.as_ref().map(|witness| Rc::clone(&witness.events));
+    let dependencies = (run_view.run.clone(), run_view.viewport, run_view.selected, witness, width);
+    use_memo(dependencies, |(run, viewport, selected, witness, width)| {
+        let (Some(run), Some(viewport)) = (run, viewport) else { return Scene::default() };
+        let witness = witness.as_deref().unwrap_or_default();
+        let options = RenderOptions { width: *width, viewport: *viewport, selected: *selected, witness };
+        draw(&run.report.trace, &run.trace_index, &options)
+    })
+}

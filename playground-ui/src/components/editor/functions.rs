@@ -1,0 +1,56 @@
+//! Lists the functions that the learner writes. Each can be switched to the reference solution, so that the
+//! learner can work on the others first.
+
+use crate::editor::EditorHandle;
+use crate::strings::task::editor as texts;
+use protocol::Submission;
+use std::rc::Rc;
+use tracks::{Task, source};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct FunctionListProps {
+    pub task: Rc<Task>,
+    pub program: AttrValue,
+    /// The functions that are switched to the reference solution.
+    pub reference: Vec<String>,
+    pub editor: EditorHandle,
+    pub on_toggle: Callback<String>,
+}
+
+/// The switches appear only for node programs with more than one function.
+#[component]
+pub fn FunctionList(props: &FunctionListProps) -> Html {
+    let can_use_reference = props.task.submission == Submission::Node && props.task.functions.len() > 1;
+    let function = |name: &String| {
+        let is_reference = props.reference.contains(name);
+        let on_switch = {
+            let name = name.clone();
+            props.on_toggle.reform(move |_: MouseEvent| name.clone())
+        };
+        let on_click = {
+            let (editor, line) = (props.editor.clone(), source::function_lines(&props.program, name).start);
+            Callback::from(move |_: MouseEvent| editor.go_to(u32::try_from(line + 1).unwrap_or(1)))
+        };
+        html! {
+            <li key={name.clone()}>
+                <button type="button" class="function-name" title={texts::GO_TO_FUNCTION} onclick={on_click}>
+                    <code>{ format!("{name}()") }</code>
+                </button>
+                if can_use_reference {
+                    <button type="button" class="function-switch" data-reference={name.clone()}
+                        title={texts::REFERENCE_TITLE} aria-label={texts::use_reference(name)}
+                        aria-pressed={is_reference.to_string()} onclick={on_switch}>
+                        { if is_reference { texts::REFERENCE } else { texts::YOURS } }
+                    </button>
+                }
+            </li>
+        }
+    };
+    html! {
+        <div class="functions">
+            <span>{ texts::YOU_WRITE }</span>
+            <ul>{ for props.task.functions.iter().map(function) }</ul>
+        </div>
+    }
+}

@@ -1,0 +1,149 @@
+//! The component that hosts the editor. Its host element is never recreated while the task is open, because
+//! CodeMirror keeps its state there.
+
+pub mod functions;
+pub mod pane;
+pub mod versions;
+
+use crate::editor::{EditorConfig, EditorEvent, EditorHandle, EditorMark, load_bundle};
+use crate::strings::task::editor as texts;
+use js_sys::Reflect;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, HtmlTextAreaElement};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq, Clone)]
+pub struct EditorProps {
+    /// The initial text. After opening, the editor owns the text.
+    pub text: AttrValue,
+    /// Given code is read-only.
+    #[prop_or_default]
+    pub read_only: bool,
+    /// The accessible name, for screen readers.
+    pub label: AttrValue,
+    pub dark: bool,
+    pub marks: Vec<EditorMark>,
+    pub editor: EditorHandle,
+    pub on_event: Callback<EditorEvent>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum BundleStatus {
+    Loading,
+    Loaded,
+    Failed,
+}
+
+#[component]
+pub fn Editor(props: &EditorProps) -> Html {
+    let (frame, host, area) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let bundle = use_state(|| BundleStatus::Loading);
+    let on_event = use_latest(props.on_event.clone());
+    {
+        let bundle = bundle.clone();
+        use_effect_with((), move |()| {
+            load_bundle(Callback::from(move |is_loaded| {
+                bundle.set(if is_loaded { BundleStatus::Loaded } else { BundleStatus::Failed })
+            }));
+        });
+    }
+    use_open_editor(props, *bundle, (&host, &area), &on_event, bundle.setter());
+    use_test_hook(&frame, &props.editor);
+    use_effect_with((props.editor.clone(), props.dark, *bundle), |(editor, dark, _)| editor.set_dark(*dark));
+    let marks = (props.editor.clone(), props.marks.clone(), *bundle);
+    use_effect_with(marks, |(editor, marks, _)| editor.set_marks(marks));
+    let (on_input, on_key_down) = text_area_callbacks(on_event);
+    let state = match *bundle {
+        BundleStatus::Loading => "loading",
+        BundleStatus::Loaded => "ready",
+        BundleStatus::Failed => "plain",
+    };
+    html! {
+        <div ref={frame} class="editor" data-test={if props.read_only { "given-code" } else { "editor" }}
+            data-state={state}>
+            <div key="host" ref={host} class="editor-host" hidden={*bundle == BundleStatus::Failed} />
+            <p key="loading" class="editor-note" hidden={*bundle != BundleStatus::Loading} role="status">
+                { texts::LOADING }
+            </p>
+            <p key="plain" class="editor-note" hidden={*bundle != BundleStatus::Failed}>{ texts::PLAIN }</p>
+            <textarea key="area" ref={area} class="editor-plain" hidden={*bundle != BundleStatus::Failed}
+                aria-label={props.label.clone()} readonly={props.read_only} spellcheck="false" autocomplete="off"
+                oninput={on_input} onkeydown={on_key_down} />
+        </div>
+    }
+}
+
+/// Returns the input and key handlers that make the fallback report the same events as CodeMirror.
+fn text_area_callbacks(on_event: Callback<EditorEvent>) -> (Callback<InputEvent>, Callback<KeyboardEvent>) {
+    let on_input = on_event.reform(|event: InputEvent| {
+        EditorEvent::Edited(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    let on_key_down = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
+            event.prevent_default();
+            on_event.emit(EditorEvent::Run);
+        }
+    });
+    (on_input, on_key_down)
+}
+
+/// Returns a stable callback that forwards to the most recent `callback`.
+#[hook]
+fn use_latest(callback: Callback<EditorEvent>) -> Callback<EditorEvent> {
+    let latest = use_mut_ref(|| callback.clone());
+    *latest.borrow_mut() = callback;
+    (*use_memo((), move |()| {
+        Callback::from(move |event| {
+            let callback = latest.borrow().clone();
+            callback.emit(event);
+        })
+    }))
+    .clone()
+}
+
+/// Opens CodeMirror or the fallback once loading has finished, and closes it on unmount.
+#[hook]
+fn use_open_editor(
+    props: &EditorProps,
+    bundle: BundleStatus,
+    nodes: (&NodeRef, &NodeRef),
+    on_event: &Callback<EditorEvent>,
+    set_bundle: UseStateSetter<BundleStatus>,
+) {
+    let (host, area, on_event) = (nodes.0.clone(), nodes.1.clone(), on_event.clone());
+    let props = props.clone();
+    use_effect_with(bundle, move |bundle| {
+        let EditorProps { text, read_only, dark, label, editor, .. } = &props;
+        let edit_label = texts::EDIT_FUNCTION;
+        let config = EditorConfig { text, read_only: *read_only, dark: *dark, label, edit_label, on_event };
+        match bundle {
+            BundleStatus::Loading => {}
+            BundleStatus::Loaded => {
+                let opened = host.cast::<Element>().is_some_and(|host| editor.open(&host, &config));
+                if !opened {
+                    set_bundle.set(BundleStatus::Failed);
+                }
+            }
+            BundleStatus::Failed => {
+                if let Some(area) = area.cast::<HtmlTextAreaElement>() {
+                    editor.open_plain(area, &config);
+                }
+            }
+        }
+        move || props.editor.close()
+    });
+}
+
+/// Lets a browser test set the whole text, exactly as pasting would.
+#[hook]
+fn use_test_hook(frame: &NodeRef, editor: &EditorHandle) {
+    let (frame, editor) = (frame.clone(), editor.clone());
+    use_effect_with((), move |()| {
+        let set_text = Closure::<dyn Fn(String)>::new(move |text: String| editor.replace(&text));
+        if let Some(element) = frame.cast::<Element>() {
+            // A failure here affects only the browser tests.
+            let _ = Reflect::set(&element, &JsValue::from_str("netsplitSetText"), set_text.as_ref());
+        }
+        move || drop(set_text)
+    });
+}

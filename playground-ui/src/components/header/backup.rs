@@ -1,0 +1,134 @@
+//! The buttons that save all programs and progress to a file, and load them again.
+
+use crate::components::controls::dialog::Dialog;
+use crate::components::controls::download::save_file;
+use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::controls::notice::{Notice, NoticeLevel};
+use crate::hooks::announce_import;
+use crate::store::{self, Backup, BackupError, ImportSummary};
+use crate::strings::saving::backup as texts;
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{Blob, BlobPropertyBag, File, HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+/// This is far more than browsers store for a site. Reading a video that was picked by mistake would freeze
+/// the page.
+const FILE_BYTES_MAX: f64 = 50e6;
+
+type ImportResult = Result<ImportSummary, BackupError>;
+
+/// A button for the header, and the dialog that it opens.
+#[component]
+pub fn BackupMenu() -> Html {
+    let is_open = use_state(|| false);
+    let set_open = use_callback(is_open.setter(), |open, setter| setter.set(open));
+    html! {
+        <>
+            <button type="button" class="button is-quiet is-square" aria-label={texts::TITLE} title={texts::TITLE}
+                data-test="backup-button" onclick={set_open.reform(|_| true)}>
+                <Icon icon={IconKind::Download} />
+            </button>
+            <Dialog title={texts::TITLE} open={*is_open} on_close={set_open.reform(|()| false)} test_id="backup">
+                if *is_open {
+                    <BackupForm />
+                }
+            </Dialog>
+        </>
+    }
+}
+
+#[component]
+pub fn BackupLink() -> Html {
+    html! {
+        <button type="button" class="link" title={texts::WHY} onclick={|_| _ = download()}>{ texts::SAVE }</button>
+    }
+}
+
+#[component]
+fn BackupForm() -> Html {
+    let (input, result) = (use_node_ref(), use_state(|| None));
+    let on_pick = use_callback(input.clone(), |_: MouseEvent, input| {
+        if let Some(input) = input.cast::<HtmlElement>() {
+            input.click();
+        }
+    });
+    let on_change = use_callback(result.setter(), |event: Event, result| {
+        let (input, result) = (event.target_unchecked_into::<HtmlInputElement>(), result.clone());
+        let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
+        // Otherwise, picking the same file again would fire no event.
+        input.set_value("");
+        spawn_local(async move { result.set(Some(import(&file).await)) });
+    });
+    html! {
+        <>
+            <p>{ texts::WHY }</p>
+            <p>{ texts::HOW }</p>
+            <p class="saving-buttons">
+                <button type="button" class="button is-primary" onclick={|_| _ = download()}>{ texts::SAVE }</button>
+                <button type="button" class="button" onclick={on_pick}>{ texts::LOAD }</button>
+                <input ref={input} type="file" accept=".json,application/json" hidden=true onchange={on_change} />
+            </p>
+            { for result.iter().map(result_notice) }
+        </>
+    }
+}
+
+fn download() -> Option<()> {
+    let options = BlobPropertyBag::new();
+    options.set_type("application/json");
+    let parts = js_sys::Array::of1(&JsValue::from_str(&Backup::export()));
+    let blob = Blob::new_with_str_sequence_and_options(&parts, &options).ok()?;
+    let now = js_sys::Date::new_0();
+    let name =
+        format!("netsplit-{}-{:02}-{:02}.json", now.get_full_year(), now.get_month() + 1, now.get_date());
+    save_file(&name, &blob)
+}
+
+async fn import(file: &File) -> ImportResult {
+    if file.size() > FILE_BYTES_MAX {
+        return Err(BackupError::WrongFormat);
+    }
+    // The browser removes a byte order mark while it decodes the file.
+    let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
+    let summary = Backup::parse(&text.ok_or(BackupError::Unreadable)?)?.import();
+    announce_import();
+    Ok(summary)
+}
+
+fn result_notice(result: &ImportResult) -> Html {
+    let reason = match result {
+        Ok(summary) => return summary_notice(summary),
+        Err(BackupError::Unreadable) => texts::UNREADABLE.to_owned(),
+        Err(BackupError::WrongFormat) => texts::WRONG_FORMAT.to_owned(),
+        Err(BackupError::NewerVersion) => texts::NEWER_VERSION.to_owned(),
+        Err(BackupError::Damaged { line }) => texts::damaged(*line),
+    };
+    html! { <Notice level={NoticeLevel::Error} title={texts::FAILED}><p>{ reason }</p></Notice> }
+}
+
+fn program_address(id: &str) -> String {
+    match id.strip_prefix("demos/") {
+        Some("sandbox") => "#/sandbox".to_owned(),
+        Some(slug) => format!("#/demo/{slug}"),
+        None => format!("#/{id}"),
+    }
+}
+
+fn summary_notice(summary: &ImportSummary) -> Html {
+    let is_unsaved = store::has_unsaved_work();
+    let level = if is_unsaved { NoticeLevel::Warning } else { NoticeLevel::Info };
+    html! {
+        <Notice {level} title={texts::loaded(summary.changed)}>
+            if !summary.conflicts.is_empty() {
+                <p>{ texts::CONFLICTS }</p>
+                <ul>{ for summary.conflicts.iter().map(|task| html! {
+                    <li><a href={program_address(task)}>{ task.clone() }</a></li>
+                }) }</ul>
+            }
+            if is_unsaved {
+                <p>{ texts::NOT_STORED }</p>
+            }
+        </Notice>
+    }
+}

@@ -1,0 +1,145 @@
+//! The header of every page, with navigation, the theme switch, backups and help.
+
+pub mod backup;
+pub mod help;
+
+use super::controls::icon::{Icon, IconKind};
+use crate::hooks::{Theme, ThemeChoice, use_view};
+use crate::route::Route;
+use crate::strings::session::{demos, sandbox};
+use crate::strings::{self, common};
+use crate::view::{fragment, on_site};
+use backup::BackupMenu;
+use gloo::events::EventListener;
+use help::Help;
+use wasm_bindgen::JsCast as _;
+use web_sys::Element;
+use yew::prelude::*;
+use yew_router::prelude::{Link, Routable as _, use_route};
+
+#[derive(Properties, PartialEq)]
+pub struct HeaderProps {
+    /// Page-specific content for the middle of the header. It replaces the links to the sections.
+    #[prop_or_default]
+    pub children: Children,
+}
+
+#[component]
+pub fn Header(props: &HeaderProps) -> Html {
+    let help = use_state(|| false);
+    let open = {
+        let help = help.clone();
+        Callback::from(move |_: MouseEvent| help.set(true))
+    };
+    let close = {
+        let help = help.clone();
+        Callback::from(move |()| help.set(false))
+    };
+    use_help_shortcut(&help);
+    let view = use_view();
+    if view.is_embed() {
+        return embed_bar(props);
+    }
+    html! {
+        <header class="bar">
+            <Link<Route> to={Route::Home} classes="bar-home">
+                <Logo />
+                <span class="bar-name">{ strings::NAME }</span>
+            </Link<Route>>
+            <div class="bar-middle">
+                if props.children.is_empty() { <SectionLinks /> } else { { props.children.clone() } }
+            </div>
+            <ThemeSwitch />
+            <BackupMenu />
+            <button type="button" class="button is-quiet is-square" aria-label={common::HELP} title={common::HELP}
+                data-test="help-button" onclick={open}>
+                <Icon icon={IconKind::Help} />
+            </button>
+            <Help open={*help} on_close={close} />
+        </header>
+    }
+}
+
+fn embed_bar(props: &HeaderProps) -> Html {
+    html! {
+        <header class="bar">
+            { props.children.clone() }
+            <a class="bar-home" href={on_site(&fragment())}><Logo /><span>{ strings::embed::OPEN }</span></a>
+        </header>
+    }
+}
+
+#[component]
+fn SectionLinks() -> Html {
+    let section = match use_route() {
+        Some(Route::Demo { .. }) => Some(Route::Demos),
+        Some(Route::Track { .. } | Route::Task { .. }) => Some(Route::Course),
+        other => other,
+    };
+    let link = |(route, label): (Route, &str)| {
+        let current = (section.as_ref() == Some(&route)).then_some("true");
+        html! { <a href={format!("#{}", route.to_path())} aria-current={current}>{ label }</a> }
+    };
+    let sections =
+        [(Route::Course, common::COURSE), (Route::Demos, demos::TITLE), (Route::Sandbox, sandbox::TITLE)];
+    html! { <nav class="bar-links" aria-label={common::SECTIONS}>{ for sections.map(link) }</nav> }
+}
+
+/// Opens the help on `?`, but only while the run view has the focus. A global single-key shortcut would
+/// disturb typing and speech input.
+#[hook]
+fn use_help_shortcut(help: &UseStateHandle<bool>) {
+    let help = help.clone();
+    use_effect_with((), move |()| {
+        let document = web_sys::window().and_then(|window| window.document());
+        let listener = document.map(|document| {
+            EventListener::new(&document, "keydown", move |event| {
+                let is_help_key = event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "?");
+                let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+                if is_help_key && target.is_some_and(|target| accepts_shortcuts(&target)) {
+                    help.set(true);
+                }
+            })
+        });
+        move || drop(listener)
+    });
+}
+
+fn accepts_shortcuts(target: &Element) -> bool {
+    let is_inside = |selector| target.closest(selector).ok().flatten().is_some();
+    is_inside("[data-shortcuts]") && !is_inside("input, select, textarea")
+}
+
+/// The logo shows a partitioned cluster.
+#[component]
+fn Logo() -> Html {
+    html! {
+        <svg class="logo" viewBox="0 0 32 32" aria-hidden="true" focusable="false">
+            <path class="logo-link" d="M8 8v16M8 8l9 3M8 24l9-3" />
+            <path class="logo-cut" d="M21 3l-4 9 5 4-5 5 3 8" />
+            <circle cx="8" cy="8" r="4" /><circle cx="8" cy="24" r="4" /><circle cx="26" cy="16" r="4" />
+        </svg>
+    }
+}
+
+#[component]
+fn ThemeSwitch() -> Html {
+    let Some(theme) = use_context::<Theme>() else { return Html::default() };
+    let option = |choice: ThemeChoice| {
+        let (name, icon) = match choice {
+            ThemeChoice::Auto => (common::THEME_AUTO, IconKind::Auto),
+            ThemeChoice::Light => (common::THEME_LIGHT, IconKind::Sun),
+            ThemeChoice::Dark => (common::THEME_DARK, IconKind::Moon),
+        };
+        let on_click = theme.set_choice.reform(move |_: MouseEvent| choice);
+        html! {
+            <button key={choice.slug()} type="button" aria-pressed={(theme.choice == choice).to_string()}
+                aria-label={name} title={name} data-theme-choice={choice.slug()} onclick={on_click}>
+                <Icon {icon} />
+            </button>
+        }
+    };
+    html! {
+        <div class="switch" role="group" aria-label={common::THEME}>{ for ThemeChoice::ALL.map(option) }</div>
+    }
+}

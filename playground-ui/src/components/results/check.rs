@@ -1,0 +1,87 @@
+//! Shows one check of a scenario with its verdict. A failed check also shows its description, and a reason
+//! that links to the witness events.
+
+use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::controls::markdown::render_code_spans;
+use crate::strings::failures::{EXPLAIN, EXPLAIN_TITLE};
+use crate::strings::task::results as texts;
+use protocol::Submission;
+use std::rc::Rc;
+use trace::{CheckReport, Outcome};
+use tracks::Task;
+use yew::prelude::*;
+
+/// The check that every scenario has.
+const ACTIVITY: &str = "activity";
+
+#[derive(Properties, PartialEq)]
+pub struct CheckRowProps {
+    pub task: Rc<Task>,
+    pub check: CheckReport,
+    /// Receives the name of the check.
+    pub on_show_witness: Callback<String>,
+    /// Receives the name of the check.
+    pub on_explain: Callback<String>,
+}
+
+#[component]
+pub fn CheckRow(props: &CheckRowProps) -> Html {
+    let CheckReport { name, outcome } = &props.check;
+    let (icon, label, class, slug) = match outcome {
+        Outcome::Pass => (IconKind::Pass, texts::PASS, "is-pass", "pass"),
+        Outcome::Fail { .. } => (IconKind::Fail, texts::FAIL, "is-fail", "fail"),
+        Outcome::Unknown { .. } => (IconKind::Unknown, texts::UNKNOWN, "is-unknown", "unknown"),
+    };
+    let description = check_description(&props.task, name);
+    html! {
+        <li class={classes!("check", class)} data-check={name.clone()} data-outcome={slug}>
+            <span class="verdict"><Icon {icon} /><span>{ label }</span></span>
+            <div class="check-text">
+                <p class="check-description" title={description.clone()}><code>{ name.clone() }</code>
+                    if matches!(outcome, Outcome::Fail { .. }) {
+                        { " " }<span>{ render_code_spans(&description) }</span>
+                    }
+                </p>
+                { reason(props) }
+            </div>
+        </li>
+    }
+}
+
+/// Returns the task's description of a check. Tasks don't list the activity check, so it has a built-in
+/// description.
+fn check_description(task: &Task, name: &str) -> String {
+    let listed =
+        task.checks.iter().find(|(check, _)| check == name).map(|(_, description)| description.clone());
+    listed.unwrap_or_else(|| if name == ACTIVITY { texts::ACTIVITY.to_owned() } else { String::new() })
+}
+
+fn reason(props: &CheckRowProps) -> Html {
+    let name = props.check.name.clone();
+    match &props.check.outcome {
+        Outcome::Pass => Html::default(),
+        Outcome::Unknown { reason } => {
+            html! { <p class="check-reason" data-test="reason">{ reason.clone() }</p> }
+        }
+        Outcome::Fail { witness, reason } => {
+            // `activity` and a fault schedule fail because too little happens, so there is nothing to shrink.
+            let has_story = name != ACTIVITY && props.task.submission == Submission::Node;
+            let button = |label: &str, title: Option<&'static str>, callback: &Callback<String>| {
+                let name = name.clone();
+                html! {
+                    <button type="button" class="check-show" {title} onclick={callback.reform(move |_| name.clone())}>
+                        { label }<Icon icon={IconKind::Right} />
+                    </button>
+                }
+            };
+            // The reason is outside the buttons, because browsers don't let you select a button's text.
+            html! {
+                <p class="check-reason">
+                    <span data-test="reason">{ reason.clone() }</span>{ " " }
+                    if !witness.is_empty() { { button(texts::SHOW, None, &props.on_show_witness) }{ " " } }
+                    if has_story { { button(EXPLAIN, Some(EXPLAIN_TITLE), &props.on_explain) } }
+                </p>
+            }
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! The event loop. It dispatches scheduled events in order until the director finishes, the queue is empty,
+//! or a limit is reached.
+
+use super::director_input::DirectorInput;
+use crate::world::World;
+use trace::Time;
+
+/// Drives a scenario: creates the cluster, acts as its clients, injects faults and evaluates checks.
+pub trait Director: Send {
+    /// Handles one input and returns whether the run should continue.
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool;
+
+    /// Lets the director add diagnostics when the run stops before the director has finished.
+    fn on_early_stop(&mut self, _reason: &StopReason, _world: &mut World) {}
+
+    /// Returns an independent copy in the same state, or `None` if the director can't be copied.
+    fn fork(&self) -> Option<Self>
+    where
+        Self: Sized,
+    {
+        None
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum StopReason {
+    /// The director finished.
+    Done,
+    /// The simulation ran out of events while the director was still waiting.
+    Idle,
+    /// The run reached the event count given to [`Engine::run_to`], and can continue.
+    Paused,
+    /// A limit was reached. The text describes it for the learner.
+    Limit(String),
+    /// A process could not be stopped cleanly. A diagnostic gives the cause.
+    Aborted,
+}
+
+/// A simulation run: a world and its director.
+pub struct Engine<D> {
+    pub world: World,
+    pub director: D,
+    started: bool,
+}
+
+impl<D: Director> Engine<D> {
+    pub const fn new(world: World, director: D) -> Self {
+        Self { world, director, started: false }
+    }
+
+    /// Returns an independent copy of the run, or `None` if a program or the director can't be copied.
+    pub fn fork(&self) -> Option<Self> {
+        Some(Self { world: self.world.fork()?, director: self.director.fork()?, started: self.started })
+    }
+
+    pub fn run(&mut self) -> StopReason {
+        self.run_to(u64::MAX)
+    }
+
+    /// Runs until the trace has `events` events or the run ends. It can overshoot, because one step may
+    /// record several events.
+    pub fn run_to(&mut self, events: u64) -> StopReason {
+        if !self.started {
+            self.started = true;
+            if !self.director.handle(DirectorInput::Start, &mut self.world) {
+                return StopReason::Done;
+            }
+        }
+        loop {
+            if self.world.recorder.statistics.events >= events {
+                return StopReason::Paused;
+            }
+            if let Some(reason) = self.step() {
+                return self.stop(reason);
+            }
+        }
+    }
+
+    /// Handles everything that is due up to and including `time`, leaves the clock there, and returns
+    /// [`StopReason::Idle`]. If the trace reaches `events` events first, it returns [`StopReason::Paused`] with
+    /// the clock at the next due event. The run can continue in both cases.
+    pub fn run_until(&mut self, time: Time, events: u64) -> StopReason {
+        // This starts the director without handling an event.
+        if self.run_to(0) == StopReason::Done {
+            return StopReason::Done;
+        }
+        while let Some(due) = self.world.queue.next_due(time) {
+            self.world.now = due;
+            if self.world.recorder.statistics.events >= events {
+                return StopReason::Paused;
+            }
+            if let Some(reason) = self.step() {
+                return self.stop(reason);
+            }
+        }
+        self.world.now = self.world.now.max(time);
+        StopReason::Idle
+    }
+
+    fn stop(&mut self, reason: StopReason) -> StopReason {
+        if reason != StopReason::Done {
+            self.director.on_early_stop(&reason, &mut self.world);
+        }
+        reason
+    }
+
+    /// Dispatches one scheduled event. Returns `Some` if the run stops.
+    fn step(&mut self) -> Option<StopReason> {
+        if let Some(limit) = self.world.limit_reached() {
+            return Some(StopReason::Limit(limit));
+        }
+        let Some((at, scheduled)) = self.world.queue.pop() else { return Some(StopReason::Idle) };
+        self.world.now = at;
+        let mut continues = match self.world.dispatch(scheduled) {
+            Some(input) => self.director.handle(input.borrow(), &mut self.world),
+            None => true,
+        };
+        // The director handles fired triggers before time advances.
+        while let Some(token) = self.world.due_wakeups.pop_front() {
+            continues = continues && self.director.handle(DirectorInput::Time { token }, &mut self.world);
+        }
+        self.world.recorder.cause = None;
+        if self.world.aborted {
+            return Some(StopReason::Aborted);
+        }
+        (!continues).then_some(StopReason::Done)
+    }
+}
+
+impl<D> std::fmt::Debug for Engine<D> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "Engine of {:?}", self.world)
+    }
+}

@@ -1,0 +1,53 @@
+//! What the page and a worker exchange to find, shrink and explain a failure.
+
+mod plan;
+mod search;
+mod story;
+
+pub use plan::{ChosenMessage, Move, RunPlan, RunSize};
+pub use search::{BreakingMove, MoveOption, NextMoves, PropertyReport, SearchEnd, SearchReport};
+pub use story::{AlignedSteps, ReplayVerdict, RunComparison, Story, StoryStep};
+
+use crate::TaskSpec;
+use serde::{Deserialize, Serialize};
+
+/// A program with everything that is needed to run it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TaskProgram {
+    pub spec: TaskSpec,
+    pub source: String,
+}
+
+/// A program and the task's solution. If parts of a scenario are left out, its checks may no longer make
+/// sense. So a failure counts only if the solution passes in the same run.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ProgramPair {
+    pub own: TaskProgram,
+    pub reference: TaskProgram,
+}
+
+/// A run, and the check or property that fails in it. The run ends there.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FailingRun {
+    pub plan: RunPlan,
+    pub check: String,
+}
+
+/// The result of one seed in all scenarios that have random choices.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct SeedResult {
+    pub runs: u32,
+    /// Each failure with its message.
+    pub failures: Vec<(FailingRun, String)>,
+}
+
+/// The smallest failing run so far.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ShrinkProgress {
+    pub smallest: FailingRun,
+    pub original_size: RunSize,
+    pub size: RunSize,
+    pub runs: u32,
+    /// Whether the run stops failing if any one of its parts is left out.
+    pub is_minimal: bool,
+}

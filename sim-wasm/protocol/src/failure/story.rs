@@ -1,0 +1,102 @@
+//! A failing run in a few sentences, and its comparison with the run of another program.
+
+use serde::{Deserialize, Serialize};
+use trace::{EventId, Time};
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Story {
+    pub steps: Vec<StoryStep>,
+    /// The index of the step in which the fault most likely is.
+    pub suspect: Option<usize>,
+    /// What the reference solution does in that step, if it is the first one in which the two differ.
+    pub reference: Option<String>,
+    /// The failure message. It is `None` if the program passes in this run.
+    pub reason: Option<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StoryStep {
+    pub event: EventId,
+    pub at: Time,
+    pub text: String,
+    /// The lines of the learner's program that ran, counted from 1 and in ascending order.
+    pub lines: Vec<u32>,
+    /// The number of steps since the previous one of the story that it doesn't tell.
+    pub untold_before: usize,
+}
+
+/// A longer function is shown only where it ran.
+const WHOLE_FUNCTION_LINES_MAX: usize = 20;
+
+impl StoryStep {
+    /// Returns the functions that ran, because the fault can also be a line that didn't. Each line comes with its number
+    /// and with whether it ran.
+    #[must_use]
+    pub fn excerpt<'a>(&self, source: &'a str) -> Vec<(u32, &'a str, bool)> {
+        let lines = (1..).zip(source.lines()).filter(|(_, text)| !text.trim().is_empty());
+        let lines: Vec<_> =
+            lines.map(|(number, text)| (number, text, self.lines.contains(&number))).collect();
+        let functions = lines.chunk_by(|_, (_, text, _)| text.starts_with([' ', '\t', ')', '#']));
+        let shown =
+            functions.filter(|function| function.iter().any(|(.., has_run)| *has_run)).flat_map(|function| {
+                let is_shown = |line: &&(u32, &str, bool)| {
+                    function.len() <= WHOLE_FUNCTION_LINES_MAX || line.2 || line.0 == function[0].0
+                };
+                function.iter().filter(is_shown)
+            });
+        shown.copied().collect()
+    }
+}
+
+/// The runs of two programs with the same plan.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RunComparison {
+    /// The plan of the second run. It continues a list of moves until the cluster is quiet.
+    pub plan: super::RunPlan,
+    pub verdict: ReplayVerdict,
+    /// The steps around the first difference.
+    pub rows: Vec<AlignedSteps>,
+    /// The number of equal steps before the first row.
+    pub skipped: usize,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ReplayVerdict {
+    StillFails {
+        reason: String,
+    },
+    PassesNow,
+    /// Another check fails, or the run ended before the check had a result.
+    FailsElsewhere {
+        check: Option<String>,
+        reason: String,
+    },
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AlignedSteps {
+    pub before: Option<StoryStep>,
+    pub after: Option<StoryStep>,
+    pub differs: bool,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_excerpt_has_only_the_functions_that_ran() {
+        let source = "def a():\n    pass\n\n\ndef b(x):\n    if x:\n        return 1\n";
+        let step = StoryStep {
+            event: EventId(0),
+            at: Time::ZERO,
+            text: String::new(),
+            lines: vec![6],
+            untold_before: 0,
+        };
+        assert_eq!(
+            step.excerpt(source),
+            [(5, "def b(x):", false), (6, "    if x:", true), (7, "        return 1", false)]
+        );
+    }
+}

@@ -1,0 +1,180 @@
+//! The messages between the page and the simulation worker, which are encoded with postcard.
+//!
+//! A worker handles requests in order. It posts [`Response::Progress`] and each report as soon as they are
+//! ready. So the page keeps the finished results if it terminates the worker.
+//!
+//! Architecture Invariant: this crate holds plain data and does no I/O, so the page, the command line and the
+//! tests share it.
+
+pub mod failure;
+pub mod live;
+mod task;
+
+pub use task::{GivenFile, NodePrograms, Submission, TaskSpec};
+
+use crate::failure::{
+    BreakingMove, FailingRun, Move, NextMoves, ProgramPair, RunComparison, RunPlan, SearchReport, SeedResult,
+    ShrinkProgress, Story, TaskProgram,
+};
+use crate::live::{Catalog, LiveSlice, SliceRequest};
+use serde::{Deserialize, Serialize};
+use trace::{Diagnostic, DiskCrash, Event, ProcessId, ScenarioReport, Variable, ViewSnapshot};
+
+/// A message from the page to the worker. `program` is the learner's source, and scenarios are identified by
+/// name.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Request {
+    /// Lists the scenarios and their checks without running them. The response is [`Response::Listed`].
+    List {
+        spec: TaskSpec,
+    },
+    /// Judges a program. The responses are [`Response::Progress`] and [`Response::Report`] for each scenario
+    /// and seed, then [`Response::Judged`].
+    Judge {
+        spec: TaskSpec,
+        program: String,
+        /// An empty list selects all scenarios.
+        scenarios: Vec<String>,
+        /// The first seed.
+        seed: u64,
+        /// The number of consecutive seeds per scenario. A scenario stops at its first failing seed.
+        seeds: u32,
+    },
+    /// Judges one run and records its random choices. The responses are [`Response::Report`] and
+    /// [`Response::Recorded`].
+    Record {
+        spec: TaskSpec,
+        program: String,
+        scenario: String,
+        seed: u64,
+    },
+    /// Replays a recorded run with a program. The responses are [`Response::Report`] and
+    /// [`Response::Judged`].
+    Replay {
+        spec: TaskSpec,
+        program: String,
+        /// The text of an earlier [`Response::Recorded`].
+        recorded_run: String,
+    },
+    /// Repeats a run of `events` events to read the state of its nodes. The response is [`Response::Badges`].
+    Badges {
+        program: TaskProgram,
+        plan: RunPlan,
+        events: u64,
+    },
+    /// Reads the top-level variables of every node just after an event. The response is
+    /// [`Response::Inspected`].
+    Inspect {
+        program: TaskProgram,
+        plan: RunPlan,
+        /// The index of the event in the trace.
+        event: u32,
+    },
+    /// Simulates the next part of a live session. The response is [`Response::Slice`].
+    Slice(Box<SliceRequest>),
+    /// Lists the choices for the setup of a live session. The response is [`Response::Catalog`].
+    Catalog,
+    Failure(Box<FailureRequest>),
+}
+
+/// A request that helps to find or understand a failure.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum FailureRequest {
+    /// Runs one seed with a subset of the faults. The response is [`Response::SeedTried`].
+    TrySeed { programs: ProgramPair, seed: u64 },
+    /// Shrinks a failing run. The responses are [`Response::Shrunk`], and the last one has the result.
+    Shrink { programs: ProgramPair, run: FailingRun },
+    /// Repeats a run and explains it. The responses are [`Response::Report`] and [`Response::Story`].
+    Explain { programs: ProgramPair, run: FailingRun },
+    /// Repeats a run with an edited program. The responses are the [`Response::Report`] of that program and
+    /// [`Response::Compared`].
+    Compare { programs: ProgramPair, edited: Box<TaskProgram>, run: FailingRun },
+    /// Tries all orders of events. The responses are [`Response::Searched`], and the last one has the result.
+    Search { program: TaskProgram, search: String, reduces: bool },
+    /// Makes a player's moves. The responses are [`Response::Report`] and [`Response::NextMoves`].
+    Play { program: TaskProgram, search: String, moves: Vec<Move> },
+    /// Searches from the end of a player's moves. The last response is [`Response::Suggested`].
+    Suggest { program: TaskProgram, search: String, moves: Vec<Move> },
+}
+
+/// A message from the worker to the page.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub enum Response {
+    /// The worker has started. Its build ID must equal that of the page.
+    Ready {
+        build: String,
+    },
+    Listed {
+        /// The order is that of `scenarios.py`.
+        scenarios: Vec<ScenarioInfo>,
+        /// Searches declare no checks, because their properties are known only once they start.
+        searches: Vec<ScenarioInfo>,
+    },
+    /// A run begins.
+    Progress {
+        scenario: String,
+        seed: u64,
+        /// The number of runs finished so far.
+        done: u32,
+        /// The maximum number of runs, including the finished ones.
+        total: u32,
+    },
+    Report(Box<ScenarioReport>),
+    /// A part of the next report's events. A long trace travels in parts, because decoding it at once would
+    /// block the page.
+    Events(Vec<Event>),
+    Badges(RunBadges),
+    /// A recorded run as text, which can be saved, shared and replayed.
+    Recorded {
+        text: String,
+    },
+    /// All runs of the request have finished.
+    Judged {
+        /// Whether every run passed.
+        passed: bool,
+    },
+    /// The program or the scenarios could not be loaded.
+    LoadFailed {
+        diagnostics: Vec<Diagnostic>,
+    },
+    Inspected {
+        /// The name and variables of each node, in cluster order. A crashed node has no variables.
+        nodes: Vec<(String, Vec<Variable>)>,
+    },
+    /// The worker hit a bug in Netsplit and can't continue, so the page must replace it.
+    InternalError {
+        message: String,
+    },
+    Slice(Box<LiveSlice>),
+    Catalog(Catalog),
+    SeedTried(SeedResult),
+    Shrunk(ShrinkProgress),
+    Story(Story),
+    Compared(RunComparison),
+    Searched(SearchReport),
+    NextMoves(NextMoves),
+    Suggested(BreakingMove),
+}
+
+/// The state of the nodes throughout a run, for the run view. It is no part of the trace or its digest.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct RunBadges {
+    /// The fields of `views` that are worth showing.
+    pub names: Vec<String>,
+    /// The neighbours that the scenario gave to the nodes, or that they chose themselves.
+    pub links: Vec<(ProcessId, ProcessId)>,
+    pub views: Vec<ViewSnapshot>,
+    /// The crashes of processes that had files, in order.
+    pub crashes: Vec<DiskCrash>,
+}
+
+/// The description of a scenario, which is available without running it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ScenarioInfo {
+    /// The name of its function in `scenarios.py`.
+    pub name: String,
+    /// A sentence that describes the scenario to learners.
+    pub title: String,
+    /// The names of the checks that it declares.
+    pub checks: Vec<String>,
+}

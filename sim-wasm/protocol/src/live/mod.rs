@@ -1,0 +1,31 @@
+//! Live sessions as data. A [`SessionRecord`] holds a setup and the viewer's actions, and determines a run
+//! to the byte. The page keeps it in a [`LiveRun`], which gets the events from a worker, slice by slice.
+//!
+//! Every request carries the whole record. So acting in the past, undo, another program, a link and a
+//! replaced worker all work the same way: the worker simulates again from the first difference.
+
+mod action;
+mod record;
+mod run;
+mod setup;
+mod slice;
+
+pub use action::{LiveAction, Place, PlacedAction};
+pub use record::{SessionRecord, StepStart};
+pub use run::{LiveRun, RunChange, TooManyActions, ViewTransition};
+pub use setup::{LiveSetup, LoadSetup, ProcessSetup};
+pub use slice::{ActionResult, Catalog, CatalogEntry, CatalogOption, LiveSlice, SliceRequest};
+
+use trace::Time;
+
+pub const EVENTS_MAX: u64 = 200_000;
+/// A slice can exceed this by the events of one handler.
+pub const SLICE_EVENTS_MAX: u64 = 5_000;
+pub const TIME_MAX: Time = Time::from_ms(3_600_000);
+pub const ACTIONS_MAX: usize = 1_000;
+pub const NODES_MAX: usize = 50;
+pub const SERVICES_MAX: usize = 10;
+/// The viewer and the load can each have this many clients.
+pub const CLIENTS_MAX: usize = 10;
+/// Requests per second of a load.
+pub const RATE_MAX: usize = 1_000;

@@ -1,0 +1,257 @@
+//! The page's side of a live session: the record with its undo history, and the part of the run that a worker
+//! has sent so far. It does no I/O, so tests and `verify` use it exactly as the page does.
+
+use super::{
+    ACTIONS_MAX, ActionResult, LiveAction, LiveSlice, Place, PlacedAction, SessionRecord, SliceRequest,
+};
+use std::fmt;
+use trace::{CurrentViews, Diagnostic, Digest, EventId, ProcessId, Time, Trace, Value, ViewSnapshot};
+
+const UNDO_MAX: usize = 100;
+/// Events per link of the hash chain.
+const CHUNK_LEN: usize = 1_024;
+
+#[derive(Debug, Clone)]
+pub struct LiveRun {
+    pub trace: Trace,
+    pub views: Vec<ViewSnapshot>,
+    /// The pairs of neighbours, if the setup has a topology.
+    pub links: Vec<(ProcessId, ProcessId)>,
+    /// One result for each action that the run has reached.
+    pub results: Vec<ActionResult>,
+    pub diagnostics: Vec<Diagnostic>,
+    /// Explains to the viewer why the run can't start or continue.
+    pub end: Option<String>,
+    record: SessionRecord,
+    /// The earlier records, each with the place at which the viewer changed it.
+    history: Vec<(SessionRecord, Place)>,
+    revision: u32,
+    is_current: bool,
+    known_until: Time,
+    rewinds: u32,
+    latest_views: CurrentViews,
+    chunk_digests: Vec<Digest>,
+}
+
+/// The effect of a slice.
+#[derive(Debug, Clone)]
+pub struct RunChange {
+    /// The events from this index on are new.
+    pub kept_events: usize,
+    pub kept_views: usize,
+    /// One transition for each new item of [`LiveRun::views`].
+    pub views: Vec<ViewTransition>,
+}
+
+/// The whole view of a process before and after an event.
+#[derive(Debug, Clone)]
+pub struct ViewTransition {
+    pub event: EventId,
+    pub process: ProcessId,
+    pub before: Option<Value>,
+    pub after: Option<Value>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct TooManyActions;
+
+impl fmt::Display for TooManyActions {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "A session can have at most {ACTIONS_MAX} actions. Go back in time, or start again.")
+    }
+}
+
+impl std::error::Error for TooManyActions {}
+
+impl LiveRun {
+    #[must_use]
+    pub fn new(record: SessionRecord) -> Self {
+        Self {
+            trace: Trace { processes: record.setup.processes(), events: Vec::new() },
+            views: Vec::new(),
+            links: Vec::new(),
+            results: Vec::new(),
+            diagnostics: Vec::new(),
+            end: None,
+            record,
+            history: Vec::new(),
+            revision: 0,
+            is_current: false,
+            known_until: Time::ZERO,
+            rewinds: 0,
+            latest_views: CurrentViews::default(),
+            chunk_digests: Vec::new(),
+        }
+    }
+
+    #[must_use]
+    pub const fn record(&self) -> &SessionRecord {
+        &self.record
+    }
+
+    /// Returns the time up to which the trace is complete and agrees with the record.
+    #[must_use]
+    pub const fn known_until(&self) -> Time {
+        self.known_until
+    }
+
+    /// Returns whether a slice has arrived for the latest change of the record.
+    #[must_use]
+    pub const fn is_current(&self) -> bool {
+        self.is_current
+    }
+
+    /// Counts the slices that replaced earlier events. Anything derived from the trace is stale once this grows.
+    #[must_use]
+    pub const fn rewinds(&self) -> u32 {
+        self.rewinds
+    }
+
+    /// Returns the actions that were impossible at their place.
+    pub fn skipped(&self) -> impl Iterator<Item = &PlacedAction> {
+        let results = self.record.actions.iter().zip(&self.results);
+        results.filter(|(_, result)| result.is_skipped).map(|(action, _)| action)
+    }
+
+    /// Returns the place just after an action and its own events, once the run has reached it.
+    #[must_use]
+    pub fn place_after_action(&self, index: usize) -> Option<Place> {
+        let (action, result) = (self.record.actions.get(index)?, self.results.get(index)?);
+        Some(Place::new(&self.trace, action.place.at, result.event_count))
+    }
+
+    // ---- changes of the record -----------------------------------------------------------------
+
+    /// Adds an action, and forgets all later ones.
+    ///
+    /// # Errors
+    /// Fails without a change if the session is full.
+    pub fn act(&mut self, place: Place, action: LiveAction) -> Result<(), TooManyActions> {
+        self.edit(place, |record| {
+            record.truncate(place);
+            record.actions.push(PlacedAction { place, action });
+        })
+    }
+
+    /// Changes the record in any way. [`Self::undo`] reverts the change and returns `place`.
+    ///
+    /// # Errors
+    /// Fails without a change if the session would have too many actions.
+    pub fn edit(
+        &mut self,
+        place: Place,
+        change: impl FnOnce(&mut SessionRecord),
+    ) -> Result<(), TooManyActions> {
+        let mut record = self.record.clone();
+        change(&mut record);
+        if record.actions.len() > ACTIONS_MAX {
+            return Err(TooManyActions);
+        }
+        if self.history.len() == UNDO_MAX {
+            self.history.remove(0);
+        }
+        let previous = self.replace_record(record);
+        self.history.push((previous, place));
+        Ok(())
+    }
+
+    /// Makes the last change part of the one before it, so that one undo reverts both.
+    pub fn merge_last_change(&mut self) {
+        self.history.pop();
+    }
+
+    #[must_use]
+    pub const fn can_undo(&self) -> bool {
+        !self.history.is_empty()
+    }
+
+    /// Reverts the last change, which also restores the actions that it replaced. Returns its place.
+    pub fn undo(&mut self) -> Option<Place> {
+        let (record, place) = self.history.pop()?;
+        self.replace_record(record);
+        Some(place)
+    }
+
+    fn replace_record(&mut self, record: SessionRecord) -> SessionRecord {
+        let has_same_setup = record.setup == self.record.setup;
+        let difference =
+            if has_same_setup { self.record.first_difference(&record) } else { Some((0, Place::default())) };
+        if let Some((shared, place)) = difference {
+            self.revision += 1;
+            self.is_current = false;
+            self.known_until = self.known_until.min(place.at);
+            self.results.truncate(shared);
+            self.end = None;
+        }
+        std::mem::replace(&mut self.record, record)
+    }
+
+    // ---- slices --------------------------------------------------------------------------------
+
+    /// Returns the next request for the worker, or `None` if the run is known up to `until` or has ended.
+    /// Apply its slice before you send another request.
+    #[must_use]
+    pub fn request(&self, until: Time) -> Option<SliceRequest> {
+        let is_needed = !self.is_current || (self.known_until < until && self.end.is_none());
+        is_needed.then(|| SliceRequest {
+            record: self.record.clone(),
+            revision: self.revision,
+            known_events: self.trace.events.len(),
+            until,
+        })
+    }
+
+    /// Applies a slice. The worker's next slice builds on it, even if the record has changed in the meantime.
+    pub fn apply(&mut self, slice: LiveSlice) -> RunChange {
+        let LiveSlice { kept_events, kept_views, .. } = slice;
+        if kept_events == 0 && slice.revision != self.revision {
+            // The events may belong to other processes. With no events known, the worker starts again.
+            self.rewind(0, 0);
+            self.known_until = Time::ZERO;
+            return RunChange { kept_events, kept_views, views: Vec::new() };
+        }
+        if kept_events == 0 || kept_events < self.trace.events.len() || kept_views < self.views.len() {
+            self.rewind(kept_events, kept_views);
+        }
+        self.trace.events.extend(slice.events);
+        for chunk in self.trace.events.as_chunks::<CHUNK_LEN>().0.iter().skip(self.chunk_digests.len()) {
+            self.chunk_digests.push(Digest::chained(self.chunk_digests.last(), chunk));
+        }
+        if slice.revision == self.revision {
+            (self.is_current, self.known_until, self.end) = (true, slice.known_until, slice.end);
+            (self.links, self.results, self.diagnostics) = (slice.links, slice.results, slice.diagnostics);
+        }
+        let views = slice.views.into_iter().map(|view| self.push_view(view)).collect();
+        RunChange { kept_events, kept_views, views }
+    }
+
+    fn rewind(&mut self, events: usize, views: usize) {
+        if events == 0 {
+            self.trace.processes = self.record.setup.processes();
+        }
+        self.rewinds += 1;
+        self.trace.events.truncate(events);
+        self.chunk_digests.truncate(events / CHUNK_LEN);
+        self.views.truncate(views);
+        self.latest_views = CurrentViews::default();
+        self.views.iter().for_each(|view| self.latest_views.apply(view));
+    }
+
+    fn push_view(&mut self, view: ViewSnapshot) -> ViewTransition {
+        let ViewSnapshot { event, process, .. } = view;
+        let before = self.latest_views.get(process).cloned();
+        self.latest_views.apply(&view);
+        self.views.push(view);
+        ViewTransition { event, process, before, after: self.latest_views.get(process).cloned() }
+    }
+
+    // ---- links ---------------------------------------------------------------------------------
+
+    /// Returns a hash of all events before `place`. It only has to read the last chunk of them.
+    #[must_use]
+    pub fn digest(&self, place: Place) -> Digest {
+        let count = place.event_count(&self.trace);
+        let chunks = count / CHUNK_LEN;
+        Digest::chained(self.chunk_digests[..chunks].last(), &self.trace.events[chunks * CHUNK_LEN..count])
+    }
+}

@@ -1,0 +1,67 @@
+//! What a worker needs to know about a task.
+
+use serde::{Deserialize, Serialize};
+
+/// The parts of a task that the worker needs to judge a program. Lessons and hints are not included.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct TaskSpec {
+    /// The task's path, `<track>/<task>`.
+    pub task: String,
+    /// The text of `scenarios.py`.
+    pub scenarios: String,
+    /// The name and source of each module from `tracks/lib` that scenarios may import.
+    pub library: Vec<(String, String)>,
+    /// The names of the task's checks, in the order shown.
+    pub checks: Vec<String>,
+    /// Code that the task gives: it shares one namespace with the learner's program and is loaded first, in this order.
+    pub given: Vec<GivenFile>,
+    /// Functions of the learner's program that are left out, so that those of `given` run in their place.
+    pub replaced: Vec<String>,
+    pub submission: Submission,
+    pub node_programs: NodePrograms,
+}
+
+/// A file of code that learners read but do not write.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct GivenFile {
+    /// The name that error messages and the page's tabs show: `push_sum.py`.
+    pub name: String,
+    pub text: String,
+}
+
+/// The kind of code that a learner writes for a task.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Submission {
+    /// The program of the nodes.
+    #[default]
+    Node,
+    /// A fault schedule that runs against prebuilt modules. The alias is for task files of the first release.
+    #[serde(alias = "storm")]
+    FaultSchedule,
+}
+
+/// Selects which nodes run the learner's program and which run a named module.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub enum NodePrograms {
+    /// All nodes run the learner's program.
+    #[default]
+    Learner,
+    /// Every second node, `n2`, `n4`, ..., runs the module.
+    Mixed(String),
+    /// All nodes run the module.
+    Module(String),
+}
+
+impl NodePrograms {
+    /// Returns the module that `node` runs, or `None` if it runs the learner's program.
+    #[must_use]
+    pub fn module_for(&self, node: &str) -> Option<&str> {
+        let is_even = node.bytes().last().is_some_and(|digit| digit.is_ascii_digit() && digit % 2 == 0);
+        match self {
+            Self::Mixed(module) if is_even => Some(module),
+            Self::Module(module) => Some(module),
+            Self::Learner | Self::Mixed(_) => None,
+        }
+    }
+}
