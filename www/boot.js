@@ -6,15 +6,15 @@
 
   var SLOW_AFTER_MS = 10000;
 
-  var UPGRADE_ADVICE = "Use a newer browser: at least Firefox 110, Chrome or Edge 108, or Safari 16.4.";
+  var UPGRADE_ADVICE = "Use a newer browser: at least Firefox 121, Chrome or Edge 108, or Safari 16.4.";
 
   var REASONS = {
     file: {
       title: "Netsplit can't run from a file",
       message: "Browsers don't let a page that you open as a file load its other parts.",
       advice: [
-        "Open Netsplit from a web server: run ./dev serve in the project, or any static file server in this folder.",
-        "Or run ./dev single, which writes Netsplit as one file that needs no server."
+        "Open Netsplit from a web server: run netsplit serve, or any static file server in this folder.",
+        "Or run netsplit single NAME, which writes Netsplit as one file that needs no server."
       ]
     },
     incomplete: {
@@ -53,7 +53,7 @@
   };
 
   var script = document.getElementById("boot");
-  // The file that ./dev single writes has all scripts inline, and names the route at which it opens.
+  // The file that `netsplit single` writes has all scripts inline, and names the route at which it opens.
   var isSingleFile = !script.src;
   var started = false;
 
@@ -142,6 +142,16 @@
     if (hash !== location.hash) history.replaceState(history.state, "", location.href.split("#")[0] + hash);
   }
 
+  // A browser enforces all policies of a page, so this copy narrows the one in index.html. That one can't say 'self':
+  // in a sandboxed frame WebKit matches nothing against it, and only the running page knows the site's origin.
+  function narrowPolicy() {
+    var policy = document.querySelector("meta[http-equiv=Content-Security-Policy]").cloneNode();
+    // Policies have no syntax for some origins, such as IPv6 addresses, so only a sandboxed frame names its own.
+    var site = window.origin === "null" ? "'self' " + location.origin : "'self'";
+    policy.content = policy.content.split("*").join(site);
+    document.head.appendChild(policy);
+  }
+
   function load() {
     var module = document.createElement("script");
     module.type = "module";
@@ -166,6 +176,7 @@
     // This listener is added before the router's, so it runs first.
     window.addEventListener("popstate", normalizeAddress);
     if (isSingleFile) return;
+    narrowPolicy();
     scheduleSlowNotice();
     load();
   }
