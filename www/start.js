@@ -26,6 +26,18 @@ async function importGlue() {
   });
 }
 
+// The app's first request for each of `urls` gets the download that starts here. WebKit doesn't use the response of a
+// <link rel="preload"> for `fetch`, and would download the file again.
+function preload(urls) {
+  const download = globalThis.fetch;
+  const started = new Map(urls.map((url) => [url, download(url).catch(() => undefined)]));
+  globalThis.fetch = async (url, options) => {
+    const response = started.get(url);
+    started.delete(url);
+    return (await response) ?? download(url, options);
+  };
+}
+
 // A live cluster needs a small worker and its demo. They download beside the page instead of after it.
 function preloadSession() {
   const route = location.hash.replace(/^#\/?|\?.*/g, "");
@@ -34,10 +46,7 @@ function preloadSession() {
   const worker = demo === HOME_DEMO ? "netsplit-home-worker" : "netsplit-live-worker";
   const files = [`${worker}_bg.wasm`, `${worker}.js`];
   if (demo) files.push(`generated/packs/demo-${demo}.pack`);
-  for (const file of files) {
-    const hint = { rel: "preload", as: "fetch", crossOrigin: "anonymous", href: file + new URL(import.meta.url).search };
-    document.head.append(Object.assign(document.createElement("link"), hint));
-  }
+  preload(files.map((file) => file + new URL(import.meta.url).search));
 }
 
 function failureKind(error) {
@@ -47,8 +56,9 @@ function failureKind(error) {
 }
 
 try {
+  const parts = Promise.all([importGlue(), fetchWasm()]);
   preloadSession();
-  const [glue, wasm] = await Promise.all([importGlue(), fetchWasm()]);
+  const [glue, wasm] = await parts;
   await glue.default({ module_or_path: wasm });
   dispatchEvent(new CustomEvent("netsplit-started"));
 } catch (error) {
