@@ -87,7 +87,7 @@ const panels = {
     color: "var(--ink)",
     border: "1px solid var(--line-strong)",
     borderRadius: "4px",
-    fontSize: "13px",
+    fontSize: "var(--code-size)",
     minHeight: "26px",
   },
   ".cm-textfield:focus-visible, .cm-button:focus-visible": { outline: "2px solid var(--focus)", outlineOffset: "1px" },
