@@ -23,11 +23,13 @@ function styledCopy(original, inherited) {
   return element(original.localName, attributes, ...[...original.childNodes].map((child) => styledCopy(child, style)));
 }
 
+// Safari may draw a picture before it has read the font. Without `swap`, the labels would be invisible until then.
 async function fontFace() {
   const response = await fetch(FONT_PATH);
   if (!response.ok) return "";
   const bytes = Array.from(new Uint8Array(await response.arrayBuffer()), (byte) => String.fromCharCode(byte));
-  return `@font-face{font-family:"Plex Sans";font-weight:100 700;src:url(data:font/woff2;base64,${btoa(bytes.join(""))})}`;
+  const source = `url(data:font/woff2;base64,${btoa(bytes.join(""))})`;
+  return `@font-face{font-family:"Plex Sans";font-weight:100 700;font-display:swap;src:${source}}`;
 }
 
 // The names of faults and of badges are HTML on top of the stage.
