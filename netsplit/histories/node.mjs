@@ -1,5 +1,5 @@
 // Checks histories in WebAssembly. `node node.mjs <histories.wasm>` reads one request per line from standard input,
-// as `{"path": file or null, "request": JSON}`, and prints one response per line in the same order.
+// as `{"path": file, "request": JSON}`, and prints one response per line in the same order.
 
 import { readFile } from "node:fs/promises";
 import { text } from "node:stream/consumers";
@@ -10,7 +10,7 @@ const { memory, reserve, buffer, respond } = instance.exports;
 
 async function handle({ path, request }) {
   const requestBytes = Buffer.from(request);
-  const file = path === null ? Buffer.alloc(0) : await readFile(path);
+  const file = await readFile(path);
   const address = reserve(requestBytes.length + file.length);
   new Uint8Array(memory.buffer, address).set(requestBytes);
   new Uint8Array(memory.buffer, address + requestBytes.length).set(file);

@@ -44,8 +44,6 @@ digests [task] [--count N] [--json] [--live]
     --live        print the requests and responses of random live sessions instead
 tidy [folder]
     Check the rules of CONTRIBUTING.md that a program can check.
-bench [--json FILE]
-    Run the benchmarks and compare them with their budgets.
 
 Commands that read the course take --root DIR (default: tracks).";
 
@@ -62,7 +60,6 @@ pub enum DevCommand {
     RandomSessions { count: usize },
     New { root: PathBuf, id: String },
     Tidy { root: PathBuf },
-    Bench { json: Option<PathBuf> },
 }
 
 /// The union of all commands' arguments. [`COMMANDS`] lists the ones that each command accepts.
@@ -92,7 +89,7 @@ struct ParsedOptions {
 }
 
 /// Each command with its options and its number of positional arguments.
-const COMMANDS: [(&str, &[&str], std::ops::RangeInclusive<usize>); 8] = [
+const COMMANDS: [(&str, &[&str], std::ops::RangeInclusive<usize>); 7] = [
     (
         "verify",
         &["root", "sample", "shard", "seeds", "changed", "solutions", "scenario", "bless", "json", "table"],
@@ -120,7 +117,6 @@ const COMMANDS: [(&str, &[&str], std::ops::RangeInclusive<usize>); 8] = [
     ("pack", &["root"], 1..=1),
     ("digests", &["root", "count", "json", "live"], 0..=1),
     ("tidy", &[], 0..=1),
-    ("bench", &["json"], 0..=0),
 ];
 
 /// Parses the arguments that follow the program name. An error is a message for the user.
@@ -244,8 +240,7 @@ fn build_command(name: &str, mut parsed: ParsedOptions) -> DevCommand {
         "pack" => DevCommand::Pack { root, output_folder: first.into() },
         "digests" if parsed.live => DevCommand::RandomSessions { count },
         "digests" => DevCommand::Digests { root, task: filter, count, json: parsed.json },
-        "tidy" => DevCommand::Tidy { root: if first.is_empty() { ".".into() } else { first.into() } },
-        _ => DevCommand::Bench { json: parsed.json_file },
+        _ => DevCommand::Tidy { root: if first.is_empty() { ".".into() } else { first.into() } },
     }
 }
 
@@ -290,7 +285,6 @@ mod tests {
             "pack d",
             "digests",
             "tidy",
-            "bench",
             "help",
             "verify -h",
             "",

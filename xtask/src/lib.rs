@@ -1,5 +1,5 @@
 //! The command-line tool behind `./dev`: it verifies tasks, runs programs, packs the course for the page, and
-//! runs benchmarks.
+//! checks the style.
 //!
 //! [`verify`] defines when a task is valid, [`report`] formats the result of a run, and [`tidy`] checks the
 //! style rules.
@@ -8,7 +8,6 @@
 //! time is reported but never decides a result.
 
 pub mod arguments;
-pub mod bench;
 pub mod digests;
 pub mod random_sessions;
 pub mod tidy;

@@ -4,7 +4,7 @@
 use netsplit::{mutate, new, run, verify};
 use std::process::ExitCode;
 use xtask::arguments::{DevCommand, USAGE, parse};
-use xtask::{bench, digests, random_sessions, tidy};
+use xtask::{digests, random_sessions, tidy};
 
 /// This allocator enforces the interpreter's memory limit.
 #[global_allocator]
@@ -64,6 +64,5 @@ fn execute(command: &DevCommand) -> Result<bool, String> {
         DevCommand::RandomSessions { count } => random_sessions::command(*count),
         DevCommand::New { root, id } => new::command(root, id),
         DevCommand::Tidy { root } => tidy::command(root),
-        DevCommand::Bench { json } => bench::command(json.as_deref()),
     }
 }

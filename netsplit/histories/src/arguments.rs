@@ -31,8 +31,6 @@ pub enum HistoriesCommand {
     /// Prints the available checks, models and formats.
     List,
     Check(CheckArguments),
-    /// Runs the benchmark on the published histories in this folder.
-    Bench(PathBuf),
 }
 
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -53,8 +51,6 @@ pub struct CheckArguments {
 
 const OPTIONS: [&str; 8] = ["format", "set", "budget", "long", "wasm", "json", "list", "help"];
 
-const BENCH_USAGE: &str = "bench needs one folder: that of the published histories";
-
 /// Parses the arguments that follow the program's name.
 ///
 /// # Errors
@@ -64,13 +60,8 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<HistoriesC
     let to_message = |error: lexopt::Error| error.to_string();
     match parser.next().map_err(to_message)? {
         Some(Word(word)) if word == "check" => parse_check(&mut parser).map_err(to_message),
-        Some(Word(word)) if word == "bench" => {
-            let folder = parser.value().map_err(|_| BENCH_USAGE.to_owned())?;
-            let extra = parser.next().map_err(to_message)?;
-            extra.map_or(Ok(HistoriesCommand::Bench(folder.into())), |_| Err(BENCH_USAGE.to_owned()))
-        }
         None | Some(Short('h') | Long("help")) => Ok(HistoriesCommand::Help),
-        Some(other) => Err(format!("{}; the commands are `check` and `bench`", other.unexpected())),
+        Some(other) => Err(format!("{}; the command is `check`", other.unexpected())),
     }
 }
 
@@ -144,7 +135,6 @@ mod tests {
             json: Some("out.json".into()),
         };
         assert_eq!(parse_line(words), Ok(HistoriesCommand::Check(expected)));
-        assert_eq!(parse_line("bench data"), Ok(HistoriesCommand::Bench("data".into())));
         for words in ["", "check", "--help", "check kv --help", "check -h"] {
             assert_eq!(parse_line(words), Ok(HistoriesCommand::Help), "{words}");
         }
@@ -159,9 +149,7 @@ mod tests {
             ("check kv a --format ellle", "did you mean \"elle\"?"),
             ("check kv a --set model", "--set needs NAME=JSON, such as model=\"queue\", not model"),
             ("check kv a --budget many", "many"),
-            ("judge kv", "the commands are `check` and `bench`"),
-            ("bench", "bench needs one folder"),
-            ("bench a b", "bench needs one folder"),
+            ("judge kv", "the command is `check`"),
         ];
         for (words, expected) in table {
             let message = parse_line(words).unwrap_err();

@@ -2,8 +2,8 @@
 
 use crate::arguments::{CheckArguments, HistoriesCommand, USAGE, parse};
 use crate::judging::judge_by_name;
-use crate::request::{CheckRequest, RequestMode};
-use crate::{CaseReport, CaseVerdict, CheckFamilies, SelectedCheck, WallClock, bench, list_checks, node};
+use crate::request::CheckRequest;
+use crate::{CaseReport, CaseVerdict, CheckFamilies, SelectedCheck, WallClock, list_checks, node};
 use std::ffi::OsString;
 use std::fmt::Write;
 use std::fs;
@@ -34,10 +34,6 @@ pub fn run(
         Err(message) => err(format!("{message}\nRun ./dev check --help for the usage.\n")),
         Ok(HistoriesCommand::Help) => out(format!("{USAGE}\n\n{}\n", list_checks(checks))),
         Ok(HistoriesCommand::List) => out(format!("{}\n", list_checks(checks))),
-        Ok(HistoriesCommand::Bench(folder)) => match bench::rows(&folder, checks, clock) {
-            Ok(rows) => out(format!("{}\n", rows.to_json())),
-            Err(message) => err(format!("{message}\n")),
-        },
         Ok(HistoriesCommand::Check(arguments)) => match check_files(&arguments, checks, clock) {
             Ok(reports) => render(&arguments, &reports),
             Err(message) => err(format!("{message}\n")),
@@ -90,14 +86,8 @@ fn unreadable(path: &Path, error: &std::io::Error) -> CaseReport {
 fn check_in_wasm(arguments: &CheckArguments) -> Result<Vec<CaseReport>, String> {
     let request = |path: &PathBuf| {
         let (check, options) = (arguments.check.clone(), arguments.options.clone());
-        let request = CheckRequest {
-            check,
-            options,
-            format: arguments.format,
-            name: display_name(path),
-            mode: RequestMode::Reports,
-        };
-        (Some(path.clone()), request)
+        let request = CheckRequest { check, options, format: arguments.format, name: display_name(path) };
+        (path.clone(), request)
     };
     // Only readable files go to Node. The others get their error report here.
     let open_error = |path: &PathBuf| fs::read(path).err().map(|error| unreadable(path, &error));
@@ -110,22 +100,10 @@ fn check_in_wasm(arguments: &CheckArguments) -> Result<Vec<CaseReport>, String> 
     for (_, open_error) in files {
         match open_error {
             Some(report) => reports.push(report),
-            None => reports.extend(parse_reports(&responses.next().unwrap_or(Value::Null))?),
+            None => reports.extend(responses.next().unwrap_or_default()),
         }
     }
     Ok(reports)
-}
-
-/// Converts a response from Node.
-///
-/// # Errors
-/// Fails if the response is not a list of reports.
-pub fn parse_reports(response: &Value) -> Result<Vec<CaseReport>, String> {
-    let reports = match response {
-        Value::List(reports) => reports.iter().map(CaseReport::from_value).collect(),
-        _ => None,
-    };
-    reports.ok_or_else(|| format!("unexpected response from Node: {response}"))
 }
 
 fn render(arguments: &CheckArguments, reports: &[CaseReport]) -> CommandOutput {

@@ -94,7 +94,7 @@ pub fn judge_with(
 ///
 /// # Errors
 /// Returns the parse error together with the format that was used.
-pub(crate) fn read_cases(
+fn read_cases(
     format: Option<Format>,
     name: &str,
     bytes: &[u8],
@@ -117,11 +117,7 @@ pub(crate) fn read_cases(
 
 /// Combines the options in a case with the user's, which take precedence. If the check accepts none of the
 /// case's options, they are meant for another check and ignored.
-pub(crate) fn merge_settings(
-    check: &Check,
-    case: &HistoryCase,
-    overrides: &[(String, Value)],
-) -> Vec<(String, Value)> {
+fn merge_settings(check: &Check, case: &HistoryCase, overrides: &[(String, Value)]) -> Vec<(String, Value)> {
     let accepts = |name: &str| check.all_settings().iter().any(|setting| setting.name == name);
     let applies = case.options.iter().any(|(name, _)| accepts(name));
     let from_case =

@@ -8,12 +8,10 @@
 //! seconds. The caller supplies the clock, which affects only the reported durations.
 
 pub mod arguments;
-pub mod bench;
 pub mod command;
 mod judging;
 pub mod node;
 pub mod request;
-pub mod samples;
 mod selection;
 
 pub use judging::{CaseReport, CaseVerdict, judge, judge_with};

@@ -1,5 +1,4 @@
-//! The binary behind `./dev check` (`netsplit-histories check <check or model> FILE...`) and a part of `./dev
-//! bench` (`netsplit-histories bench <folder>`).
+//! The binary behind `./dev check` (`netsplit-histories check <check or model> FILE...`).
 
 #![allow(clippy::disallowed_types, reason = "the wall clock only times checks and can't affect a verdict")]
 

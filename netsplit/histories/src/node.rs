@@ -1,5 +1,6 @@
 //! Builds this crate as WebAssembly and sends requests to it through Node.
 
+use crate::CaseReport;
 use crate::request::CheckRequest;
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -11,8 +12,13 @@ const CRATE_DIR: &str = env!("CARGO_MANIFEST_DIR");
 /// Builds the WebAssembly with the profile of the page's worker.
 ///
 /// # Errors
-/// Returns the compiler's output if the build fails.
+/// Fails if the sources of this program are missing. Returns the compiler's output if the build fails.
 pub fn build() -> Result<PathBuf, String> {
+    if !Path::new(CRATE_DIR).is_dir() {
+        return Err(
+            "--wasm needs Netsplit's sources. Run ./dev check in a clone of the repository.".to_owned()
+        );
+    }
     let target = std::env::var_os("CARGO_TARGET_DIR");
     let target = target.map_or_else(|| Path::new(CRATE_DIR).join("../../target"), PathBuf::from);
     build_in(&target, "worker")
@@ -34,17 +40,17 @@ pub fn build_in(target: &Path, profile: &str) -> Result<PathBuf, String> {
     Ok(target.join("wasm32-unknown-unknown").join(folder).join("histories.wasm"))
 }
 
-/// Sends all requests to one Node process, each with the path of its file if it has one.
+/// Sends all requests to one Node process, each with the path of its file. Returns the reports of each file.
 ///
 /// # Errors
 /// Fails if Node can't be run or a response can't be parsed.
 pub fn send_requests(
     wasm: &Path,
-    requests: &[(Option<PathBuf>, CheckRequest)],
-) -> Result<Vec<Value>, String> {
+    requests: &[(PathBuf, CheckRequest)],
+) -> Result<Vec<Vec<CaseReport>>, String> {
     let mut input = String::new();
     for (path, request) in requests {
-        let path = path.as_ref().map_or(Value::Null, |path| Value::text(path.to_string_lossy()));
+        let path = Value::text(path.to_string_lossy());
         input += &Value::map([("path", path), ("request", Value::text(request.to_json()))]).to_json();
         input.push('\n');
     }
@@ -55,10 +61,14 @@ pub fn send_requests(
     if responses.len() != requests.len() {
         return Err(format!("Node responded to only {} of {} requests", responses.len(), requests.len()));
     }
-    let parse = |json: &&str| {
-        Value::from_json(json).map_err(|error| format!("unexpected response from Node: {error}: {json}"))
-    };
+    let parse =
+        |json: &&str| parse_reports(json).ok_or_else(|| format!("unexpected response from Node: {json}"));
     responses.iter().map(parse).collect()
+}
+
+fn parse_reports(json: &str) -> Option<Vec<CaseReport>> {
+    let Ok(Value::List(reports)) = Value::from_json(json) else { return None };
+    reports.iter().map(CaseReport::from_value).collect()
 }
 
 fn run_command(command: &mut Command, input: &str) -> Result<String, String> {

@@ -1,9 +1,9 @@
 //! Compares the search with the counts that Stateright 0.31 reports for its examples, with one thread and
-//! breadth first. `tests/peers/stateright` prints them. `verify` also checks the verdict of every property.
+//! breadth first. `benches/peers/stateright` prints them. `verify` also checks the verdict of every property.
 
-use models::benchmark::verify;
 use models::register::{AbdServer, LinkOrder, PaxosServer, RegisterSystem, SingleCopyServer};
 use models::two_phase_commit::TwoPhaseCommitModel;
+use models::verify;
 use search::{Model, Search, SearchCounts, SearchOptions, SearchStatus};
 
 fn counts(unique: u64, generated: u64, depth: u32) -> SearchCounts {

@@ -1,12 +1,12 @@
 //! Requires every Rust type name to be unique in the workspace, so that a name has one meaning and a search
 //! finds one definition.
 
-use crate::tidy::rules::{RepositoryFile, indentation};
+use crate::tidy::rules::RepositoryFile;
 use crate::tidy::{StyleRule, StyleViolation};
 use std::collections::BTreeMap;
 
 /// This separate workspace implements the same program for several simulators, with the same names.
-const EXEMPT_FOLDER: &str = "tests/peers/";
+const EXEMPT_FOLDER: &str = "benches/peers/";
 
 /// Maps each type name to the `path:line` of its first definition.
 #[derive(Default)]
@@ -37,7 +37,7 @@ fn defined_type(line: &str) -> Option<&str> {
     match words.next()? {
         "struct" | "enum" | "trait" => {}
         // An indented `type` is usually an associated type, whose name the trait dictates.
-        "type" if indentation(line) == 0 => {}
+        "type" if !line.starts_with(char::is_whitespace) => {}
         _ => return None,
     }
     let name = words.next()?.split(|character: char| !character.is_alphanumeric()).next()?;
@@ -68,7 +68,7 @@ mod tests {
     #[test]
     fn associated_types_comments_and_other_workspaces_are_ignored() {
         assert_eq!(check_second("b.rs", "    type Item = u8;\n// struct Item;\nstruct Items;"), []);
-        assert_eq!(check_second("tests/peers/b.rs", "struct Item;"), []);
+        assert_eq!(check_second("benches/peers/b.rs", "struct Item;"), []);
         assert_eq!(check_second("b.md", "struct Item;"), []);
     }
 }

@@ -18,9 +18,9 @@ const TARGET = resolve(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"));
 const PEER = "netsplit-peer-stateright";
 const PEER_TARGET = join(TARGET, "peers-stateright");
 const NATIVE = join(PEER_TARGET, "release", PEER);
-const WASM = join(TARGET, "wasm32-unknown-unknown/worker/models.wasm");
+const WASM = join(TARGET, "wasm32-unknown-unknown/worker/searches.wasm");
 
-// The order is that of `search_benchmark` in src/benchmark.rs.
+// The order is that of `search_benchmark` in src/lib.rs.
 const MODELS = [
   { name: "two-phase commit, 7 managers", example: ["2pc", "7"] },
   { name: "Paxos, 3 clients", example: ["paxos", "3"] },
@@ -46,9 +46,9 @@ function cargo(...words) {
 }
 
 function build() {
-  const peer = ["--manifest-path", "tests/peers/Cargo.toml", "-p", PEER, "--target-dir", PEER_TARGET];
+  const peer = ["--manifest-path", "benches/peers/Cargo.toml", "-p", PEER, "--target-dir", PEER_TARGET];
   cargo("build", "--quiet", "--locked", "--release", ...peer);
-  const library = ["-p", "netsplit-models", "--lib", "--crate-type", "cdylib", "--target-dir", TARGET];
+  const library = ["-p", "netsplit-searches", "--lib", "--crate-type", "cdylib", "--target-dir", TARGET];
   cargo("rustc", "--quiet", "--profile", "worker", "--target", "wasm32-unknown-unknown", ...library);
 }
 

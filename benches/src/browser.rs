@@ -1,7 +1,9 @@
-//! Runs the browser benchmarks with `node tests/browser/bench.mjs <folder>`. The folder has their requests for the worker,
-//! encoded with postcard, and the script writes its rows there as JSON.
+//! Runs the browser benchmarks with `node benches/browser/bench.mjs <folder>`. The folder has their requests for
+//! the worker, encoded with postcard, and the script writes its rows there as JSON.
 
-use crate::bench::{BenchRow, python, search};
+use crate::programs::temporary_folder;
+use crate::rows::BenchRow;
+use crate::{python, search};
 use netsplit::files;
 use protocol::Request;
 use std::path::Path;
@@ -9,19 +11,15 @@ use std::process::Command;
 
 const SITE: &str = "dist/index.html";
 
-const SCRIPT: &str = "tests/browser/bench.mjs";
+const SCRIPT: &str = "benches/browser/bench.mjs";
 
-/// Returns no rows if the script doesn't exist.
 pub fn rows() -> Result<Vec<BenchRow>, String> {
-    if !Path::new(SCRIPT).is_file() {
-        eprintln!("{SCRIPT} is missing, so the browser benchmarks are skipped");
-        return Ok(Vec::new());
-    }
     if !Path::new(SITE).is_file() {
         return Err("there is no site to measure in a browser: build it with ./dev build, then bench again"
             .to_owned());
     }
-    let folder = std::env::temp_dir().join(format!("netsplit-bench-{}", std::process::id()));
+    let temporary = temporary_folder()?;
+    let folder = temporary.path();
     let (states, searches) = search::requests()?;
     files::write(&folder.join("paxos-states.json"), states.to_string())?;
     let searches = searches.map(|(name, request)| (name, Request::Failure(Box::new(request))));
@@ -29,9 +27,7 @@ pub fn rows() -> Result<Vec<BenchRow>, String> {
         let bytes = postcard::to_allocvec(&request).map_err(|error| error.to_string())?;
         files::write(&folder.join(format!("{name}.postcard")), bytes)?;
     }
-    let rows = run_script(&folder);
-    let _ = std::fs::remove_dir_all(&folder);
-    rows
+    run_script(folder)
 }
 
 fn run_script(folder: &Path) -> Result<Vec<BenchRow>, String> {

@@ -1,6 +1,6 @@
 //! Measures Python handler calls per second, with two nodes that send one message back and forth.
 
-use crate::bench::BenchRow;
+use crate::rows::BenchRow;
 use netsplit::judging;
 use netsplit::stopwatch::Stopwatch;
 use protocol::{Request, TaskSpec};

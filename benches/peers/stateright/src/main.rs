@@ -1,4 +1,4 @@
-//! The native half of `tests/models/bench.mjs`. Both model checkers are in this one program, so they share the
+//! The native half of `benches/search/bench.mjs`. Both model checkers are in this one program, so they share the
 //! compiler settings, the allocator and the clock. It prints the counts and the CPU time as JSON.
 
 mod adapter;
@@ -55,7 +55,7 @@ fn cpu_seconds() -> f64 {
 fn run(arguments: &[String]) -> Option<SearchCounts> {
     let (checker, model, size) = match arguments {
         [checker, index] if checker == "ours" => {
-            return models::benchmark::search_benchmark(index.parse().ok()?);
+            return searches::search_benchmark(index.parse().ok()?);
         }
         [checker, model, size] => (checker, model, size.parse().ok()?),
         _ => return None,
@@ -73,7 +73,7 @@ fn run(arguments: &[String]) -> Option<SearchCounts> {
 fn check(checker: &str, model: impl ExampleModel) -> Option<SearchCounts> {
     match checker {
         "stateright" => Some(check_with_stateright(model)),
-        "adapted" => Some(models::benchmark::verify(AdaptedModel::new(model))),
+        "adapted" => Some(models::verify(AdaptedModel::new(model))),
         _ => None,
     }
 }

@@ -2,9 +2,9 @@
 //! a bare heap with the same number of pending events. Both platforms use the worker's build profile, so they
 //! are comparable.
 
-use crate::bench::{Baseline, BenchRow};
+use crate::programs::{capture_stdout, target_folder};
+use crate::rows::{Baseline, BenchRow};
 use serde::Deserialize;
-use std::path::PathBuf;
 use std::process::Command;
 
 /// The sizes of the event queue that are measured.
@@ -63,7 +63,7 @@ fn measure_wasm() -> Result<Vec<EngineTiming>, String> {
     ]);
     capture_stdout(&mut build)?;
     let mut timer = Command::new("node");
-    timer.arg("xtask/kernels/time.mjs");
+    timer.arg("benches/kernels/time.mjs");
     timer.arg(target_folder().join("wasm32-unknown-unknown/worker/kernels.wasm")).args(timer_arguments());
     run_timer(&mut timer)
 }
@@ -75,18 +75,4 @@ fn timer_arguments() -> impl Iterator<Item = String> {
 fn run_timer(timer: &mut Command) -> Result<Vec<EngineTiming>, String> {
     let text = capture_stdout(timer)?;
     serde_json::from_str(&text).map_err(|error| format!("the kernels' times cannot be read: {error}: {text}"))
-}
-
-pub fn capture_stdout(command: &mut Command) -> Result<String, String> {
-    let name = command.get_program().to_string_lossy().into_owned();
-    let output = command.output().map_err(|error| format!("{name} cannot be run: {error}"))?;
-    if output.status.success() {
-        Ok(String::from_utf8_lossy(&output.stdout).into_owned())
-    } else {
-        Err(format!("{name} failed:\n{}", String::from_utf8_lossy(&output.stderr)))
-    }
-}
-
-pub fn target_folder() -> PathBuf {
-    std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| PathBuf::from("target"), PathBuf::from)
 }

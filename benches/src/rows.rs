@@ -1,20 +1,7 @@
-//! `./dev bench`: compares measurements with their performance budgets, and with baselines from the same run.
-//!
-//! This module measures the engine, other simulators, the native interpreter and the checkers.
-//! `tests/browser/bench.mjs` measures Python in a worker, download sizes and the page, and writes rows in the
-//! same format.
+//! The results of all benchmarks, and their table.
 
-mod browser;
-mod engine;
-mod histories;
-mod peers;
-mod python;
-mod search;
-
-use netsplit::files;
 use netsplit::table::table;
 use serde::{Deserialize, Serialize};
-use std::path::Path;
 
 /// One measurement. The JSON keys are shared with the other benchmark programs and with saved results.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -44,30 +31,7 @@ pub struct Baseline {
     pub value: f64,
 }
 
-/// Prints a table and returns whether every budget was met. Fails if a benchmark can't run.
-pub fn command(json: Option<&Path>) -> Result<bool, String> {
-    let mut rows = engine::rows()?;
-    rows.push(python::row()?);
-    rows.push(search::row()?);
-    rows.extend(histories::rows()?);
-    // The table is printed even if one of the next two benchmarks fails.
-    let peers = peers::rows();
-    rows.extend(peers.iter().flatten().cloned());
-    let browser = browser::rows();
-    rows.extend(browser.iter().flatten().cloned());
-    if let Some(path) = json {
-        files::write(path, serde_json::to_string_pretty(&rows).map_err(|error| error.to_string())? + "\n")?;
-    }
-    print!("{}", format_table(&rows));
-    let missed = rows.iter().filter(|row| row.within_budget == Some(false)).count();
-    println!(
-        "{} budgets met, {missed} missed",
-        rows.iter().filter(|row| row.within_budget == Some(true)).count()
-    );
-    peers.and(browser).map(|_| missed == 0)
-}
-
-fn format_table(rows: &[BenchRow]) -> String {
+pub fn format_table(rows: &[BenchRow]) -> String {
     let heading = ["measured", "value", "unit", "baseline", "budget", "met"];
     let mut lines = vec![heading.map(str::to_owned).to_vec()];
     lines.extend(rows.iter().map(cells));

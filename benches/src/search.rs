@@ -1,15 +1,15 @@
 //! Measures the search over all orders with two Python programs of three nodes: Paxos, which has many states, and a
 //! lock that opens after nine events in one order.
 
-use crate::bench::{Baseline, BenchRow};
+use crate::rows::{Baseline, BenchRow};
 use netsplit::run::{format_diagnostics, on_judge_thread};
 use netsplit::stopwatch::CpuClock;
 use protocol::failure::{FailingRun, ProgramPair, RunPlan, SearchReport, TaskProgram};
 use protocol::{FailureRequest, TaskSpec};
 
-const SEARCHES: &str = include_str!("../../../tests/failures/programs/searches.py");
-const PAXOS: &str = include_str!("../../../tests/failures/programs/paxos.py");
-const LOCK: &str = include_str!("../../../tests/failures/programs/lock.py");
+const SEARCHES: &str = include_str!("../../tests/failures/programs/searches.py");
+const PAXOS: &str = include_str!("../../tests/failures/programs/paxos.py");
+const LOCK: &str = include_str!("../../tests/failures/programs/lock.py");
 
 type NamedRequest = (&'static str, FailureRequest);
 

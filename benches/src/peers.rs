@@ -1,17 +1,17 @@
 //! Compares the engine with turmoil and madsim on the same broadcast, and measures the cost of recording a
-//! trace. The programs are in the separate workspace `tests/peers`. Each has its own target folder, because
+//! trace. The programs are in the separate workspace `benches/peers`. Each has its own target folder, because
 //! madsim's compiler flag would rebuild the others.
 //!
 //! A simulator that can't be built, for example without network access, is skipped with a warning.
 
-use crate::bench::engine::{capture_stdout, target_folder};
-use crate::bench::{Baseline, BenchRow};
+use crate::programs::{capture_stdout, target_folder};
+use crate::rows::{Baseline, BenchRow};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const MANIFEST: &str = "tests/peers/Cargo.toml";
+const MANIFEST: &str = "benches/peers/Cargo.toml";
 /// The name of the program that uses Netsplit's engine.
 const OURS: &str = "ours";
 /// The other simulators with their `RUSTFLAGS`.

@@ -1,11 +1,10 @@
-//! Generates histories of any length for benchmarks. Operations overlap, and each history is valid by
-//! construction.
+//! Generates histories of any length in Netsplit's text format. Operations overlap, and each history is
+//! valid by construction.
 
-use checkers::{Completion, History, Location, Operation};
 use rand::{Rng, SeedableRng};
 use rand_xoshiro::SplitMix64;
 use std::collections::{BTreeMap, VecDeque};
-use trace::{Time, Value};
+use trace::Value;
 
 /// The number of concurrent clients.
 const CLIENTS: u32 = 10;
@@ -19,7 +18,7 @@ const TXN_LENGTH_MAX: u64 = 4;
 ///
 /// # Errors
 /// Fails for any other kind.
-pub fn by_name(kind: &str, operations: u32) -> Result<History, String> {
+pub fn by_name(kind: &str, operations: u32) -> Result<String, String> {
     match kind {
         "queue" => Ok(generate(&mut QueueOrStack::new(true), operations)),
         "stack" => Ok(generate(&mut QueueOrStack::new(false), operations)),
@@ -30,73 +29,51 @@ pub fn by_name(kind: &str, operations: u32) -> Result<History, String> {
 
 /// A shared object that defines the correct result of each operation.
 trait SequentialObject {
-    fn next_request(&mut self, rng: &mut impl Rng) -> (&'static str, Vec<(String, Value)>);
+    /// Returns a function and its arguments.
+    fn next_request(&mut self, rng: &mut impl Rng) -> (&'static str, Value);
     /// Applies an operation atomically and returns its output.
-    fn apply(&mut self, operation: &Operation) -> Value;
+    fn apply(&mut self, arguments: &Value) -> Value;
 }
 
-#[derive(Clone, Copy)]
+#[derive(Default)]
 enum SampleClient {
+    #[default]
     Idle,
-    /// The operation with this index has not taken effect yet.
-    Invoked(usize),
-    /// The operation with this index has taken effect but has not returned.
-    Applied(usize),
+    /// The operation with these arguments has not taken effect yet.
+    Invoked(Value),
+    /// The operation has taken effect with this output, but has not returned.
+    Applied(Value),
 }
 
 /// In each tick, a random client invokes, applies or completes an operation.
-fn generate(object: &mut impl SequentialObject, operations: u32) -> History {
-    // Unlike `SmallRng`, this generator gives the same history natively and in WebAssembly.
+fn generate(object: &mut impl SequentialObject, operations: u32) -> String {
+    // Unlike `SmallRng`, this generator gives the same history on every platform.
     let mut rng = SplitMix64::seed_from_u64(1);
-    let mut clients = [SampleClient::Idle; CLIENTS as usize];
-    let mut history = History {
-        processes: (1..=CLIENTS).map(|number| format!("c{number}")).collect(),
-        operations: Vec::new(),
-        is_timed: true,
-    };
-    let mut in_flight = 0;
+    let mut clients: [SampleClient; CLIENTS as usize] = Default::default();
+    let (mut invoked, mut returned) = (0, 0);
+    let mut text = String::new();
     for tick in 1.. {
         let process = rng.gen_range(0..CLIENTS);
         let client = &mut clients[process as usize];
-        let count = history.operations.len();
-        match *client {
-            SampleClient::Idle if count < operations as usize => {
-                history.operations.push(invocation(object.next_request(&mut rng), process, tick));
-                *client = SampleClient::Invoked(count);
-                in_flight += 1;
+        let mut record = |event: String| text += &format!("@{tick} c{} {event}\n", process + 1);
+        match client {
+            SampleClient::Idle if invoked < operations => {
+                let (function, arguments) = object.next_request(&mut rng);
+                record(format!("calls {function} {}", arguments.to_json()));
+                *client = SampleClient::Invoked(arguments);
+                invoked += 1;
             }
-            SampleClient::Idle if in_flight == 0 => break,
+            SampleClient::Idle if returned == operations => break,
             SampleClient::Idle => {}
-            SampleClient::Invoked(index) => {
-                let output = object.apply(&history.operations[index]);
-                history.operations[index].completion = Completion::Ok(output);
-                *client = SampleClient::Applied(index);
-            }
-            SampleClient::Applied(index) => {
-                history.operations[index].returned = Some(Location(tick));
-                history.operations[index].returned_at = Some(Time::from_ms(u64::from(tick)));
+            SampleClient::Invoked(arguments) => *client = SampleClient::Applied(object.apply(arguments)),
+            SampleClient::Applied(output) => {
+                record(format!("ok {}", output.to_json()));
                 *client = SampleClient::Idle;
-                in_flight -= 1;
+                returned += 1;
             }
         }
     }
-    history
-}
-
-fn invocation((f, fields): (&str, Vec<(String, Value)>), process: u32, tick: u32) -> Operation {
-    let type_field = ("type".to_owned(), Value::text(f));
-    Operation {
-        node: None,
-        process,
-        function: f.to_owned(),
-        input: Value::Map([type_field].into_iter().chain(fields).collect()),
-        completion: Completion::Info,
-        called: Location(tick),
-        returned: None,
-        called_at: Time::from_ms(u64::from(tick)),
-        returned_at: None,
-        is_final: false,
-    }
+    text
 }
 
 /// A queue or a stack of unique numbers. It is never empty when a removal takes effect.
@@ -115,18 +92,18 @@ impl QueueOrStack {
 }
 
 impl SequentialObject for QueueOrStack {
-    fn next_request(&mut self, rng: &mut impl Rng) -> (&'static str, Vec<(String, Value)>) {
+    fn next_request(&mut self, rng: &mut impl Rng) -> (&'static str, Value) {
         if self.unclaimed > 0 && rng.gen_ratio(1, 2) {
             self.unclaimed -= 1;
-            return (if self.is_queue { "dequeue" } else { "pop" }, Vec::new());
+            return (if self.is_queue { "dequeue" } else { "pop" }, Value::Null);
         }
         self.last_value += 1;
-        let field = ("value".to_owned(), Value::Int(self.last_value));
-        (if self.is_queue { "enqueue" } else { "push" }, vec![field])
+        let arguments = Value::map([("value", Value::Int(self.last_value))]);
+        (if self.is_queue { "enqueue" } else { "push" }, arguments)
     }
 
-    fn apply(&mut self, operation: &Operation) -> Value {
-        if let Some(value) = operation.argument("value").and_then(Value::as_int) {
+    fn apply(&mut self, arguments: &Value) -> Value {
+        if let Some(value) = arguments.get("value").and_then(Value::as_int) {
             self.items.push_back(value);
             self.unclaimed += 1;
             return Value::Null;
@@ -164,14 +141,14 @@ impl AppendLists {
 }
 
 impl SequentialObject for AppendLists {
-    fn next_request(&mut self, rng: &mut impl Rng) -> (&'static str, Vec<(String, Value)>) {
+    fn next_request(&mut self, rng: &mut impl Rng) -> (&'static str, Value) {
         let micro_operations =
             (0..rng.gen_range(1..=TXN_LENGTH_MAX)).map(|_| self.random_micro_operation(rng)).collect();
-        ("txn", vec![("txn".to_owned(), Value::List(micro_operations))])
+        ("txn", Value::map([("txn", Value::List(micro_operations))]))
     }
 
-    fn apply(&mut self, operation: &Operation) -> Value {
-        let Some(Value::List(micro_operations)) = operation.argument("txn") else { return Value::Null };
+    fn apply(&mut self, arguments: &Value) -> Value {
+        let Some(Value::List(micro_operations)) = arguments.get("txn") else { return Value::Null };
         let mut output = Vec::new();
         for micro_operation in micro_operations {
             let Value::List(micro_operation) = micro_operation else { continue };
@@ -190,11 +167,16 @@ impl SequentialObject for AppendLists {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use checkers::History;
+
+    fn history(kind: &str, operations: u32) -> History {
+        checkers::formats::netsplit::read(&by_name(kind, operations).unwrap()).unwrap().history
+    }
 
     #[test]
     fn operations_overlap_and_all_complete() {
         for (kind, count) in [("queue", 2_000), ("stack", 510), ("list-append", 1_000)] {
-            let history = by_name(kind, count).unwrap();
+            let history = history(kind, count);
             assert_eq!((history.operations.len(), history.processes.len()), (count as usize, 10), "{kind}");
             assert!(
                 history.operations.iter().all(|operation| operation.is_ok() && operation.returned.is_some())
@@ -202,14 +184,14 @@ mod tests {
             let calls = history.operations.windows(2);
             let overlap = calls.filter(|pair| pair[0].returned > Some(pair[1].called)).count();
             assert!(overlap > count as usize / 2, "{kind}: {overlap} of {count} overlap the next");
-            assert_eq!(history, by_name(kind, count).unwrap());
+            assert_eq!(by_name(kind, count), by_name(kind, count));
         }
         assert!(by_name("heap", 1).unwrap_err().contains("there is no sample"));
     }
 
     #[test]
     fn no_value_is_dequeued_twice() {
-        let history = by_name("queue", 3_000).unwrap();
+        let history = history("queue", 3_000);
         let mut dequeued: Vec<i64> = history
             .operations
             .iter()
@@ -225,7 +207,7 @@ mod tests {
 
     #[test]
     fn lists_that_are_read_are_prefixes_of_each_other() {
-        let history = by_name("list-append", 2_000).unwrap();
+        let history = history("list-append", 2_000);
         let mut longest: BTreeMap<String, Vec<Value>> = BTreeMap::new();
         let mut reads = 0;
         for operation in &history.operations {

@@ -1,0 +1,105 @@
+//! `./dev bench`: compares measurements with their budgets, and with baselines from the same run. It must be a
+//! release build, and run in the root of the repository.
+
+mod browser;
+mod engine;
+mod histories;
+mod peers;
+mod programs;
+mod python;
+mod rows;
+mod samples;
+mod search;
+
+use clap::{Parser, ValueEnum};
+use netsplit::files;
+use rows::BenchRow;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+/// The interpreter needs this allocator for its memory limit, and `netsplit` uses it too.
+#[global_allocator]
+static ALLOCATOR: monty_alloc::LimitedAllocator = monty_alloc::LimitedAllocator;
+
+/// Run the benchmarks and compare them with their budgets
+#[derive(Parser)]
+#[command(
+    bin_name = "./dev bench",
+    after_help = "Exit code: 0 if all budgets are met, 1 if one is missed, 2 if a benchmark can't run."
+)]
+struct BenchArguments {
+    /// The benchmarks to run (default: all)
+    benchmarks: Vec<BenchmarkName>,
+    /// Also write the results as JSON
+    #[arg(long, value_name = "FILE")]
+    json: Option<PathBuf>,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum BenchmarkName {
+    Engine,
+    Python,
+    Search,
+    Histories,
+    Peers,
+    Browser,
+}
+
+impl BenchmarkName {
+    fn measure(self) -> Result<Vec<BenchRow>, String> {
+        match self {
+            Self::Engine => engine::rows(),
+            Self::Python => python::row().map(|row| vec![row]),
+            Self::Search => search::row().map(|row| vec![row]),
+            Self::Histories => histories::rows(),
+            Self::Peers => peers::rows(),
+            Self::Browser => browser::rows(),
+        }
+    }
+}
+
+fn main() -> ExitCode {
+    let arguments = BenchArguments::parse();
+    if let Err(message) = monty_alloc::set_hard_limit(None) {
+        eprintln!("memory will not be limited: {message}");
+    }
+    match run(&arguments) {
+        Ok(true) => ExitCode::SUCCESS,
+        Ok(false) => ExitCode::from(1),
+        Err(message) => {
+            eprintln!("{message}");
+            ExitCode::from(2)
+        }
+    }
+}
+
+/// Returns whether every budget was met. If a benchmark can't run, the others are still reported.
+fn run(BenchArguments { benchmarks, json }: &BenchArguments) -> Result<bool, String> {
+    let benchmarks = if benchmarks.is_empty() { BenchmarkName::value_variants() } else { benchmarks };
+    let (mut rows, mut errors) = (Vec::new(), Vec::new());
+    for benchmark in benchmarks {
+        match benchmark.measure() {
+            Ok(measured) => rows.extend(measured),
+            Err(message) => errors.push(message),
+        }
+    }
+    let count = |is_met| rows.iter().filter(|row| row.within_budget == Some(is_met)).count();
+    println!("{}{} budgets met, {} missed", rows::format_table(&rows), count(true), count(false));
+    if let Some(path) = json {
+        let text = serde_json::to_string_pretty(&rows).map_err(|error| error.to_string())?;
+        errors.extend(files::write(path, text + "\n").err());
+    }
+    if errors.is_empty() { Ok(count(false) == 0) } else { Err(errors.join("\n")) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_command_line_of_the_first_release_selects_all_benchmarks() {
+        let arguments = BenchArguments::try_parse_from(["bench", "--json", "a.json"]).unwrap();
+        assert_eq!(arguments.json, Some("a.json".into()));
+        assert!(arguments.benchmarks.is_empty());
+    }
+}
