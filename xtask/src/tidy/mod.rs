@@ -1,11 +1,9 @@
-//! `./dev tidy`: checks the style rules of CONTRIBUTING.md that a program can check.
+//! `./dev tidy`: checks the style rules of CONTRIBUTING.md that neither Clippy nor oxlint has a lint for.
 //!
 //! It reads all files that git tracks or would add, which excludes build output.
 
-mod functions;
 mod rules;
 mod type_names;
-mod unwraps;
 
 use rules::RepositoryFile;
 use std::fmt;
@@ -34,12 +32,9 @@ impl fmt::Display for StyleViolation {
 pub enum StyleRule {
     /// A file begins with a comment that describes it.
     Header,
-    FunctionLength,
     FileLength,
     /// A type name is defined only once in the workspace.
     DuplicateTypeName,
-    /// Only tests may call `unwrap`.
-    Unwrap,
     /// No file contains a path that is specific to one machine.
     MachinePath,
     /// Open work belongs in the issue tracker, not in comments.
@@ -55,25 +50,14 @@ pub fn command(root: &Path) -> Result<bool, String> {
     for path in &files {
         // This skips binary files, and files whose deletion isn't committed yet.
         let Ok(text) = std::fs::read_to_string(root.join(path)) else { continue };
-        let mut violations = check(path, &text);
-        violations.extend(type_names.check(&RepositoryFile { path, text: &text }));
+        let source = RepositoryFile { path, text: &text };
+        let violations = [rules::check(&source), type_names.check(&source)].concat();
         violations.iter().for_each(|violation| println!("{violation}"));
         checked += 1;
         failed += usize::from(!violations.is_empty());
     }
     println!("{} passed, {failed} failed", checked - failed);
     Ok(failed == 0)
-}
-
-/// Applies the rules that need only one file.
-#[must_use]
-pub fn check(path: &str, text: &str) -> Vec<StyleViolation> {
-    let source = RepositoryFile { path, text };
-    let mut violations = rules::check(&source);
-    violations.extend(functions::check(&source));
-    violations.extend(unwraps::check(&source));
-    violations.sort_by_key(|violation| violation.line);
-    violations
 }
 
 fn list_files(root: &Path) -> Result<Vec<String>, String> {
@@ -96,7 +80,10 @@ mod tests {
     use super::*;
 
     fn rules(path: &str, text: &str) -> Vec<(StyleRule, usize)> {
-        check(path, text).into_iter().map(|violation| (violation.rule, violation.line)).collect()
+        rules::check(&RepositoryFile { path, text })
+            .into_iter()
+            .map(|violation| (violation.rule, violation.line))
+            .collect()
     }
 
     #[test]
@@ -112,40 +99,9 @@ mod tests {
     }
 
     #[test]
-    fn a_function_must_have_fewer_than_40_lines() {
-        let cases = [
-            ("a.rs", "pub(crate) const fn f() {", "}"),
-            ("a.js", "export async function f() {", "}"),
-            ("a.mjs", "test(\"f\", async () => {", "});"),
-        ];
-        for (path, first, last) in cases {
-            let text = |lines: usize| format!("// A\n{first}\n{}{last}\n", "    a();\n".repeat(lines - 2));
-            assert_eq!(rules(path, &text(39)), [], "{first}");
-            assert_eq!(rules(path, &text(40)), [(StyleRule::FunctionLength, 2)], "{first}");
-        }
-    }
-
-    #[test]
-    fn a_function_without_a_body_does_not_extend_to_a_later_brace() {
-        for function in ["fn f() {}", "fn f();", "fn f(\n    a: u8,\n);"] {
-            let text = format!("// A\n{function}\nimpl A {{\n{}}}\n", "\n".repeat(50));
-            assert_eq!(rules("a.rs", &text), [], "{function}");
-        }
-    }
-
-    #[test]
     fn a_file_must_have_fewer_than_400_lines() {
         assert_eq!(rules("a.rs", &"// A\n".repeat(399)), []);
         assert_eq!(rules("a.rs", &"// A\n".repeat(400)), [(StyleRule::FileLength, 400)]);
-    }
-
-    #[test]
-    fn unwrap_is_only_allowed_in_tests() {
-        let text = "// A\nfn f() {\n    a.unwrap();\n}\n#[cfg(test)]\nmod tests {\n    fn g() {\n        a.unwrap();\n    }\n}\n";
-        assert_eq!(rules("a.rs", text), [(StyleRule::Unwrap, 3)]);
-        assert_eq!(rules("tests/a.rs", text), []);
-        assert_eq!(rules("src/a_tests.rs", text), []);
-        assert_eq!(rules("a.rs", "// A\n/// a.unwrap()\nfn f() {}\n"), []);
     }
 
     #[test]

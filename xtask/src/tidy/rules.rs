@@ -43,10 +43,6 @@ impl RepositoryFile<'_> {
     }
 }
 
-pub fn indentation(line: &str) -> usize {
-    line.len() - line.trim_start().len()
-}
-
 pub fn check(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
     let is_code = CODE_EXTENSIONS.contains(&source.extension());
     if GENERATED_FILES.contains(&source.path) || !(is_code || TEXT_EXTENSIONS.contains(&source.extension())) {
