@@ -7,6 +7,10 @@
 //! Architecture Invariant: a run uses no wall clock, thread, platform float function or unordered map. The
 //! same programs, director and choices give the same trace bytes everywhere. The engine is independent of
 //! programming languages, tasks and checks.
+//!
+//! A field's comment states its invariants, and the code asserts them. Assertions that take constant time also
+//! run in the browser. The others need debug assertions (see `run::invariants`). An assertion means a bug in
+//! Netsplit: no program, scenario, link or recorded run may trip one.
 
 mod disk;
 mod faults;

@@ -1,5 +1,6 @@
-//! The complete state of a run. It advances only through [`crate::Engine`]. Other modules add methods to
-//! [`World`]: `faults` injects faults, `messages` sends and delivers, and `dispatch` handles due events.
+//! The complete state of a run. It advances only through [`crate::Engine`] or [`crate::ManualRun`]. Other modules
+//! add methods to [`World`]: `run` handles due events, `process` applies effects, `network` sends and delivers, and
+//! `faults` injects faults.
 
 use crate::disk::crashed_disks::CrashedDisk;
 use crate::disk::{Disk, DiskRules};
@@ -26,8 +27,11 @@ use trace::{
 
 /// The state of a simulation.
 pub struct World {
+    /// This never goes back, except that a [`crate::ManualRun`] sets it to the clock of the process that acts.
     pub(crate) now: Time,
+    /// Under an [`crate::Engine`], no event in it is due before `now`.
     pub(crate) queue: EventQueue<ScheduledEvent>,
+    /// A process's ID is its index here and in the directory.
     pub(crate) processes: Vec<ProcessEntry>,
     pub(crate) network: Network,
     pub(crate) streams: Streams,
@@ -35,6 +39,7 @@ pub struct World {
     pub(crate) last_segment_arrivals: BTreeMap<(ConnectionId, bool), Time>,
     /// The number of connections initiated over each directed link.
     pub(crate) connection_counts: BTreeMap<(ProcessId, ProcessId), u64>,
+    /// A connection has a key from the moment at which its SYN is sent.
     pub(crate) connection_keys: BTreeMap<ConnectionId, ConnectionKey>,
     pub(crate) data_arrivals: Vec<DataArrival>,
     pub(crate) directory: Directory,
@@ -42,7 +47,7 @@ pub struct World {
     pub(crate) limits: Limits,
     pub(crate) disk_rules: DiskRules,
     pub(crate) aborted: bool,
-    /// All handler calls reuse this buffer, to avoid an allocation per call.
+    /// All handler calls reuse this buffer, to avoid an allocation per call. It is empty between them.
     pub(crate) effects: Vec<Effect>,
     pub(crate) line_count: u32,
     /// The message bytes that count towards [`Limits::retained_bytes_max`].
@@ -54,8 +59,11 @@ pub struct World {
     pub(crate) due_wakeups: VecDeque<u64>,
     pub(crate) chooser: Box<dyn Chooser>,
     pub(crate) phase: Phase,
-    pub(crate) fault_count: u32,
+    /// Whether each fault is still active, by ID. A fault ends at most once.
+    pub(crate) is_fault_active: Vec<bool>,
     pub(crate) message_count: u32,
+    /// The extra copies of messages. Every message and every extra copy is in flight, delivered or dropped.
+    pub(crate) duplicate_count: u64,
     pub(crate) partition_count: u64,
     signer: Signer,
     epoch: Time,
@@ -66,7 +74,8 @@ pub struct World {
 impl World {
     #[must_use]
     pub fn new(mut chooser: Box<dyn Chooser>, limits: Limits) -> Self {
-        let key = chooser.choose(Draw { kind: DrawKind::SigningKey, subject: 0, sequence: 0 }, u64::MAX);
+        let key =
+            chooser.choose_checked(Draw { kind: DrawKind::SigningKey, subject: 0, sequence: 0 }, u64::MAX);
         Self {
             now: Time::ZERO,
             queue: EventQueue::default(),
@@ -91,8 +100,9 @@ impl World {
             due_wakeups: VecDeque::new(),
             chooser,
             phase: Phase::Run,
-            fault_count: 0,
+            is_fault_active: Vec::new(),
             message_count: 0,
+            duplicate_count: 0,
             partition_count: 0,
             signer: Signer::new(key),
             // This is 2024-01-01 00:00 UTC, so that timestamps look realistic.
@@ -123,6 +133,7 @@ impl World {
             crashed_disks: self.crashed_disks.clone(),
             due_wakeups: self.due_wakeups.clone(),
             chooser: self.chooser.fork(),
+            is_fault_active: self.is_fault_active.clone(),
             ..*self
         })
     }
@@ -271,8 +282,9 @@ impl World {
         (op, self.recorder.record(self.now, || EventKind::Invoke { op, client, node, body }))
     }
 
-    /// Records the end of a client operation.
+    /// Records the end of a client operation, which must come from [`Self::invoke`].
     pub fn complete(&mut self, op: OpId, outcome: OpOutcome) -> EventId {
+        assert!(op.0 < self.operation_count, "an operation ends after it starts");
         if matches!(outcome, OpOutcome::Ok(_)) {
             self.recorder.statistics.succeeded += 1;
         }
@@ -288,7 +300,7 @@ impl World {
 
     /// Returns a uniform number in `0..options` for the caller's own key.
     pub fn draw(&mut self, draw: Draw, options: u64) -> u64 {
-        self.chooser.choose(draw, options.max(1))
+        self.chooser.choose_checked(draw, options)
     }
 
     /// Returns a uniform number in `0..options` from the director's sequence of draws.

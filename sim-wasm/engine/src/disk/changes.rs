@@ -19,6 +19,10 @@ impl DirtyRanges {
         changes
     }
 
+    pub fn is_empty(&self) -> bool {
+        self.truncated_to.is_none() && self.written.is_empty()
+    }
+
     pub fn mark_written(&mut self, mut start: usize, mut end: usize) {
         if start >= end {
             return;
@@ -45,6 +49,7 @@ impl DirtyRanges {
     /// Clears the ranges and returns them with their bytes from `content`. Returns `None` if nothing changed.
     pub fn take_patch(&mut self, content: &[u8]) -> Option<FilePatch> {
         let Self { truncated_to, written } = std::mem::take(self);
+        debug_assert!(written.iter().is_sorted_by(|one, next| one.1 < next.0), "dirty ranges never touch");
         let extents: Vec<(usize, Vec<u8>)> =
             written.into_iter().map(|(start, end)| (start, content[start..end].to_vec())).collect();
         (truncated_to.is_some() || !extents.is_empty()).then_some(FilePatch { truncated_to, extents })

@@ -23,6 +23,9 @@ impl Disk {
     /// files with unsynced changes in name order. Always returning 0 gives the result of
     /// [`CrashPolicy::Lost`]. Restored content may exceed the capacity.
     pub fn crash(&mut self, choose: &mut dyn FnMut(u64) -> u64) {
+        if cfg!(debug_assertions) {
+            self.assert_invariants();
+        }
         let (policy, sector) = (self.rules.crash, self.rules.sector.max(1));
         self.files.change_each(|file| {
             let surviving = surviving_content(file, policy, sector, choose);
@@ -73,6 +76,7 @@ fn tear(old: &[u8], new: &[u8], sector: usize, choose: Choose<'_>) -> Vec<u8> {
         }
     }
     surviving.extend(tail.bytes);
+    assert!(surviving.len() <= old.len().max(new.len()), "a crash doesn't make a file grow");
     surviving
 }
 

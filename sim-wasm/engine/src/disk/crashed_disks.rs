@@ -1,10 +1,10 @@
 //! Keeps copies of disks as they were just before and just after crashes, and what was in memory. They are no part of
 //! the trace.
 
-use crate::World;
-use crate::disk::Disk;
+use super::Disk;
 use crate::process::{Context, Process};
 use crate::random::chooser::{Draw, DrawKind};
+use crate::world::World;
 use trace::{EventId, ProcessId, Time, Variable};
 
 #[derive(Debug, Clone)]
@@ -48,7 +48,7 @@ impl World {
         entry.drive.disk_mut().crash(&mut |options| {
             draw_count += 1;
             let draw = Draw { kind: DrawKind::Crash, subject, sequence: (crash << 32) | draw_count };
-            self.chooser.choose(draw, options.max(1))
+            self.chooser.choose_checked(draw, options)
         });
         if let (Some(disks), Some(before)) = (&mut self.crashed_disks, before) {
             let (event, after) = (self.recorder.last_event(), entry.drive.disk().clone());

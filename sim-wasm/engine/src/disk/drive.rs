@@ -1,7 +1,7 @@
 //! The interface between a process and its disk. Each operation is reported as an effect, in order with the
 //! process's messages. A crash can be injected before or after any operation.
 
-use crate::disk::{Disk, DiskError, UndoRecord, UndoScope};
+use super::{Disk, DiskError, UndoRecord, UndoScope};
 use crate::faults::triggers::CrashMode;
 use crate::process::Effect;
 use std::collections::VecDeque;

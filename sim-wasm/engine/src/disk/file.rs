@@ -78,6 +78,8 @@ impl Inode {
         while let Some((_, patch)) = self.pending.pop_front_if(|(number, _)| *number <= sync_point.patch) {
             patch.apply(&mut self.durable);
         }
+        let is_synced = self.pending.is_empty() && self.dirty.is_empty();
+        assert!(!is_synced || self.durable.len() == self.content.len(), "a synced file is durable");
     }
 
     /// Undoes the non-durable changes before `sync_point` and invalidates all pending syncs. Later
@@ -120,5 +122,28 @@ impl Inode {
             }
         }
         true
+    }
+
+    pub fn assert_invariants(&self) {
+        let mut bytes = self.durable.clone();
+        self.pending.iter().for_each(|(_, patch)| patch.apply(&mut bytes));
+        if let Some(patch) = self.dirty.clone().take_patch(&self.content) {
+            patch.apply(&mut bytes);
+        }
+        assert!(bytes == self.content, "every change to a file is durable, being synced or dirty");
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    #[should_panic = "every change to a file is durable, being synced or dirty"]
+    fn a_write_that_no_sync_would_cover_is_a_bug() {
+        let mut file = Inode::default();
+        file.reset_to(b"old".to_vec());
+        file.content.copy_from_slice(b"new");
+        file.assert_invariants();
     }
 }

@@ -10,6 +10,7 @@ pub(crate) struct FileId(u64);
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct FileTable {
+    /// Each file has exactly one name.
     names: BTreeMap<String, FileId>,
     files: BTreeMap<FileId, Inode>,
     last_id: u64,
@@ -87,6 +88,7 @@ impl FileTable {
     /// Brings back a deleted file. Its name must be free.
     pub fn restore(&mut self, name: String, id: FileId, file: Inode) {
         self.used += file.len();
+        assert!(!self.names.contains_key(&name), "a restored file replaces no other");
         self.names.insert(name, id);
         self.files.insert(id, file);
     }
@@ -111,5 +113,14 @@ impl FileTable {
     /// All files with their names, sorted by name.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &Inode)> {
         self.names.iter().filter_map(|(name, id)| Some((name.as_str(), self.files.get(id)?)))
+    }
+
+    pub fn assert_invariants(&self) {
+        let mut named: Vec<_> = self.names.values().collect();
+        named.sort_unstable();
+        assert!(named.into_iter().eq(self.files.keys()), "each file has one name");
+        let used: usize = self.files.values().map(Inode::len).sum();
+        assert!(self.used == used, "the used space is that of the files");
+        self.files.values().for_each(Inode::assert_invariants);
     }
 }

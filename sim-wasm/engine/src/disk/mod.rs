@@ -5,6 +5,10 @@
 //! Content becomes durable only through a sync. So an unsynced file that was renamed over another can be
 //! empty after a crash.
 //!
+//! `files` maps names to each `file`, which tracks its `changes` until a `sync` or a `crash`. The `meter` counts
+//! operations, and `faults` makes them go wrong. A process uses its disk through a `drive`, which can `undo`
+//! operations. `crashed_disks` connects crashes to the world.
+//!
 //! Architecture Invariant: a disk is plain data without access to the world or the time. It adds up the cost
 //! of its operations, and the caller lets that time pass.
 
@@ -242,6 +246,10 @@ impl Disk {
     /// Returns the synced content of all files, sorted by name.
     pub fn durable_files(&self) -> impl Iterator<Item = (&str, &[u8])> {
         self.files.iter().map(|(name, file)| (name, file.durable()))
+    }
+
+    pub(crate) fn assert_invariants(&self) {
+        self.files.assert_invariants();
     }
 }
 

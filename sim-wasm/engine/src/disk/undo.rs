@@ -2,7 +2,7 @@
 //! the bytes that its operation destroys, so an append costs the same for any size of file and disk.
 
 use super::file::Inode;
-use super::{Disk, DiskCounters, FileId};
+use super::{Disk, DiskCounters, DiskError, FileId};
 use std::ops::Range;
 
 /// The part of a disk that an operation on a file can destroy.
@@ -70,24 +70,29 @@ impl Disk {
         let UndoRecord { name, step, counters, misdirection } = record;
         self.meter.rewind(&name, counters);
         self.misdirection = self.misdirection.or(misdirection);
-        // These calls can't fail, because each file has the name that the operation left it with.
+        let result = self.undo_step(name, step);
+        assert!(result.is_ok(), "a file has the name that its last operation left");
+    }
+
+    fn undo_step(&mut self, name: String, step: UndoStep) -> Result<(), DiskError> {
         match step {
-            UndoStep::Delete => _ = self.files.delete(&name),
+            UndoStep::Delete => self.files.delete(&name)?,
             UndoStep::RestoreFile(id, file) => self.files.restore(name, id, file),
             UndoStep::RenameBack { to, replaced } => {
-                _ = self.files.rename(&to, &name);
+                self.files.rename(&to, &name)?;
                 if let Some((id, file)) = replaced {
                     self.files.restore(to, id, file);
                 }
             }
             UndoStep::RestoreBytes { length, offset, bytes } => {
-                _ = self.files.change_named(&name, |file| {
+                self.files.change_named(&name, |file| {
                     file.truncate(length);
                     file.extend(offset + bytes.len());
                     file.overwrite(offset, &bytes);
-                });
+                })?;
             }
         }
+        Ok(())
     }
 }
 

@@ -99,7 +99,7 @@ impl World {
         byzantine.tamper(from, payload, &forgeable, &mut |options| {
             draw_count += 1;
             let sequence = (entry.byzantine_sends << 8) | draw_count;
-            self.chooser.choose(Draw { kind: DrawKind::Byzantine, subject, sequence }, options.max(1))
+            self.chooser.choose_checked(Draw { kind: DrawKind::Byzantine, subject, sequence }, options)
         })
     }
 }

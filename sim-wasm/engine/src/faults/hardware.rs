@@ -173,7 +173,8 @@ impl World {
 
     fn start_hardware_fault(&mut self, process: ProcessId, key: HardwareFault, kind: FaultKind) {
         let fault = self.start_fault(kind);
-        self.processes[process.index()].hardware_faults.insert(key, fault);
+        let earlier = self.processes[process.index()].hardware_faults.insert(key, fault);
+        assert!(earlier.is_none(), "a hardware fault ends before it starts again");
     }
 
     fn end_hardware_fault(&mut self, process: ProcessId, key: &HardwareFault) {

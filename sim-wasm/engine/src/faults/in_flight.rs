@@ -34,7 +34,7 @@ impl World {
             Some(index) => (self.now, inbox.remove(index)?),
             None => self.queue.remove_first(is_wanted)?,
         };
-        let ScheduledEvent::Arrive(arrival) = event else { return None };
+        let ScheduledEvent::Arrive(arrival) = event else { unreachable!("only messages are wanted") };
         Some((due, arrival))
     }
 }

@@ -31,7 +31,10 @@ impl World {
                 entry.inbox.push_front(ScheduledEvent::Effects(Box::new(deferred)));
                 return;
             }
-            self.apply_effect(process, event, effect);
+            // The pause may have fired another trigger, which crashed the process.
+            if self.processes[process.index()].is_alive() {
+                self.apply_effect(process, event, effect);
+            }
             if self.aborted || !self.processes[process.index()].is_alive() {
                 break;
             }

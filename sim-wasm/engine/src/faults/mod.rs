@@ -1,4 +1,7 @@
 //! Fault injection for the network and for processes: loss, partitions, crashes, pauses and healing.
+//!
+//! `hardware` has the faults of clocks, cores and disks, and `in_flight` those of one chosen message. `byzantine`
+//! processes `falsify` their messages. `triggers` fire on an event, and cause `interruptions` of handlers.
 
 pub mod byzantine;
 pub mod falsify;
@@ -119,9 +122,7 @@ impl World {
         // With periods of zero, the cut would toggle forever without time advancing.
         let (on, off) = (on.max(Time(1)), off.max(Time(1)));
         let fault = self.cut(links);
-        if let Some(cut) = self.network.cuts.get_mut(&fault) {
-            cut.flap_periods = Some((on, off));
-        }
+        self.network.cuts.get_mut(&fault).expect("the cut was just added").flap_periods = Some((on, off));
         self.queue.push(self.now + on, ScheduledEvent::Flap { fault });
         fault
     }
@@ -134,14 +135,15 @@ impl World {
         let chooser = &mut self.chooser;
         let mut rng = ChooserRng(|options| {
             sequence += 1;
-            chooser.choose(Draw { kind: DrawKind::Partition, subject, sequence }, options)
+            chooser.choose_checked(Draw { kind: DrawKind::Partition, subject, sequence }, options)
         });
         shape.links(&nodes, &mut rng)
     }
 
     pub(crate) fn toggle_cut(&mut self, fault: FaultId) {
+        // The cut may have been healed.
         let Some(cut) = self.network.cuts.get(&fault) else { return };
-        let (Some((on, off)), active) = (cut.flap_periods, !cut.active) else { return };
+        let ((on, off), active) = (cut.flap_periods.expect("only a flapping cut toggles"), !cut.active);
         self.network.set_cut_active(fault, active);
         self.queue.push(self.now + if active { on } else { off }, ScheduledEvent::Flap { fault });
     }
@@ -224,7 +226,7 @@ impl World {
         self.resume(process);
         let fault = self.start_fault(FaultKind::Down { process });
         self.recorder.record(self.now, || EventKind::Kill { process });
-        self.processes[process.index()].fault = Some(fault);
+        self.processes[process.index()].set_fault(fault);
         self.end_incarnation(process, mode.silent);
         if mode.erases_disk {
             self.erase_crashed_disk(process);
@@ -243,6 +245,7 @@ impl World {
     pub(crate) fn end_incarnation(&mut self, process: ProcessId, silent: bool) {
         let memory = self.lost_memory(process);
         let entry = &mut self.processes[process.index()];
+        assert!(entry.state != ProcessState::Removed, "a process leaves for good");
         entry.state = ProcessState::Dead;
         entry.crashed_silently = silent;
         entry.blocked_until = Time::ZERO;
@@ -268,6 +271,7 @@ impl World {
             }
         }
         self.streams.on_crash(process, silent);
+        assert!(self.streams.open_count(process) == 0, "a crash closes all connections");
         self.flush_streams();
         let event = self.recorder.last_event();
         self.record_view(process, event);
@@ -299,7 +303,7 @@ impl World {
         self.recorder.record(self.now, || EventKind::Pause { process });
         let entry = &mut self.processes[process.index()];
         entry.state = ProcessState::Paused;
-        entry.fault = Some(fault);
+        entry.set_fault(fault);
         self.fire_triggers_after(Occurrence::Paused { process });
     }
 
@@ -311,9 +315,8 @@ impl World {
             return;
         }
         entry.state = ProcessState::Running;
-        if let Some(fault) = entry.fault.take() {
-            self.end_fault(fault);
-        }
+        let fault = entry.fault.take().expect("a pause is a fault");
+        self.end_fault(fault);
         self.recorder.record(self.now, || EventKind::Resume { process });
         self.schedule_inbox_poll(process);
     }
@@ -344,13 +347,15 @@ impl World {
     }
 
     pub(crate) fn start_fault(&mut self, kind: FaultKind) -> FaultId {
-        let fault = FaultId(self.fault_count);
-        self.fault_count += 1;
+        let fault = FaultId(self.is_fault_active.len() as u32);
+        self.is_fault_active.push(true);
         self.recorder.record(self.now, || EventKind::FaultStart { fault, kind });
         fault
     }
 
     pub(crate) fn end_fault(&mut self, fault: FaultId) {
+        let was_active = std::mem::take(&mut self.is_fault_active[fault.0 as usize]);
+        assert!(was_active, "a fault ends once");
         self.recorder.record(self.now, || EventKind::FaultEnd { fault });
     }
 }

@@ -20,9 +20,11 @@ impl Latency {
         match self {
             Self::Constant(time) => time,
             Self::Uniform(low, high) => {
-                Time(low.0 + chooser.choose(draw, high.0.saturating_sub(low.0).saturating_add(1)))
+                Time(low.0 + chooser.choose_checked(draw, high.0.saturating_sub(low.0).saturating_add(1)))
             }
-            Self::Exponential(mean) => Time(exponential(mean.0, chooser.choose(draw, 1 << 32) as u32)),
+            Self::Exponential(mean) => {
+                Time(exponential(mean.0, chooser.choose_checked(draw, 1 << 32) as u32))
+            }
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Sends and delivers messages, including duplicates, taps and interceptions.
 
+use super::{MessageKey, Transit};
 use crate::faults::triggers::Occurrence;
-use crate::network::{MessageKey, Transit};
 use crate::process::{Delivery, Input};
 use crate::run::director_input::OwnedDirectorInput;
 use crate::run::scheduled::{DeliveryOutcome, InFlightMessage, ScheduledEvent};
@@ -67,6 +67,7 @@ impl World {
         // The last copy takes the payload itself, so a message without duplicates needs no clone.
         for copy in 1..copies {
             self.schedule_copy(key, copy - 1, Arc::clone(&payload), origin);
+            self.duplicate_count += 1;
             self.recorder.record_uncaused(self.now, || EventKind::Copy { message, copy });
         }
         self.schedule_copy(key, copies - 1, payload, origin);
@@ -103,7 +104,7 @@ impl World {
             altered: altered.is_some(),
             payload: altered.map_or(payload, Arc::new),
             sent,
-            copy: u16::try_from(copy).unwrap_or(u16::MAX),
+            copy: u16::try_from(copy).expect("the network makes at most two copies"),
             outcome,
         };
         self.queue.push(at, ScheduledEvent::Arrive(arrival));
@@ -128,6 +129,12 @@ impl World {
         None
     }
 
+    /// Returns the number of copies that were neither delivered nor dropped so far.
+    pub(crate) const fn copies_in_flight(&self) -> u64 {
+        let statistics = &self.recorder.statistics;
+        statistics.sent + self.duplicate_count - statistics.delivered - statistics.dropped
+    }
+
     fn is_unreadable(&self, arrival: &InFlightMessage) -> bool {
         let is_text = matches!(*arrival.payload, Payload::Text(_));
         is_text
@@ -138,10 +145,22 @@ impl World {
     }
 
     pub(crate) fn drop_copy(&mut self, arrival: &InFlightMessage, reason: DropReason) -> EventId {
+        assert!(self.copies_in_flight() > 0, "only a copy in flight is dropped");
         self.recorder.statistics.dropped += 1;
         let (message, copy) = (arrival.message, u32::from(arrival.copy));
         self.recorder.cause = Some(arrival.sent);
         self.recorder.record(self.now, || EventKind::Drop { message, copy, reason })
+    }
+
+    fn record_delivery(&mut self, arrival: &InFlightMessage) -> EventId {
+        assert!(self.copies_in_flight() > 0, "only a copy in flight is delivered");
+        self.recorder.statistics.delivered += 1;
+        self.recorder.cause = Some(arrival.sent);
+        self.recorder.record(self.now, || EventKind::Deliver {
+            message: arrival.message,
+            copy: u32::from(arrival.copy),
+            altered: arrival.altered.then(|| Arc::clone(&arrival.payload)),
+        })
     }
 
     /// Delivers a copy to a receiver that is ready, unless the receiver can't decode it.
@@ -163,14 +182,8 @@ impl World {
                 return None;
             }
         }
-        let InFlightMessage { message, copy, payload, altered, sent, .. } = arrival;
-        self.recorder.statistics.delivered += 1;
-        self.recorder.cause = Some(sent);
-        let event = self.recorder.record(self.now, || EventKind::Deliver {
-            message,
-            copy: u32::from(copy),
-            altered: altered.then(|| Arc::clone(&payload)),
-        });
+        let event = self.record_delivery(&arrival);
+        let InFlightMessage { message, payload, .. } = arrival;
         let entry = &mut self.processes[to.index()];
         if let Some(byzantine) = &mut entry.byzantine {
             byzantine.record_received(from, &payload);

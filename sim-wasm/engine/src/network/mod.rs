@@ -1,6 +1,9 @@
 //! The network model: latency, bandwidth and faults. A message travels as one or more copies. All random
 //! choices about a copy are made when it is sent, keyed by its link and sequence number. Only cuts are
 //! checked on arrival.
+//!
+//! `messages` sends and delivers, and `transit` makes the choices about each copy from the `rules` and the
+//! `latency` of its link. `segments` carries the bytes of connections, and `partition` computes the links to cut.
 
 pub mod latency;
 pub mod messages;
@@ -100,7 +103,7 @@ pub(crate) struct Network {
     pub taps: BTreeMap<(ProcessId, ProcessId), Eavesdropper>,
     pub interceptors: BTreeMap<(ProcessId, ProcessId), Eavesdropper>,
     pub cuts: BTreeMap<FaultId, CutState>,
-    /// The number of active cuts that include each link.
+    /// The number of active cuts that include each link. A link is cut as long as its number isn't zero.
     cut_counts: BTreeMap<(ProcessId, ProcessId), u64>,
     uplinks: BTreeMap<ProcessId, Transmitter>,
     links: Vec<LinkState>,
@@ -235,8 +238,21 @@ impl Network {
         let links = cut.links.clone();
         for (from, to) in links {
             let count = self.cut_counts.entry((from, to)).or_default();
-            *count = if active { *count + 1 } else { *count - 1 };
+            *count =
+                if active { *count + 1 } else { count.checked_sub(1).expect("an active cut is counted") };
             self.link(from, to).is_cut = *count > 0;
         }
+    }
+
+    pub fn assert_invariants(&self) {
+        let mut counts = BTreeMap::new();
+        for link in self.cuts.values().filter(|cut| cut.active).flat_map(|cut| &cut.links) {
+            *counts.entry(link).or_default() += 1;
+        }
+        for (link, count) in &self.cut_counts {
+            assert!(*count == counts.remove(link).unwrap_or(0), "a link counts its active cuts");
+            assert!(self.is_cut(link.0, link.1) == (*count > 0), "a link is cut while a cut includes it");
+        }
+        assert!(counts.is_empty(), "an active cut is counted");
     }
 }

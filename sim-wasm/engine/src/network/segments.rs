@@ -1,7 +1,7 @@
 //! Carries the segments of [`crate::Streams`] over the network. A segment that is lost or cut off is
 //! retransmitted with exponential backoff, until its connection times out.
 
-use crate::network::{LinkScope, Probability, link_key};
+use super::{LinkScope, Probability, link_key};
 use crate::process::Input;
 use crate::process::table::ProcessState;
 use crate::random::chooser::{Draw, DrawKind};
@@ -9,7 +9,7 @@ use crate::run::director_input::OwnedDirectorInput;
 use crate::run::scheduled::{InFlightSegment, PendingNotice, ScheduledEvent};
 use crate::stream::{ReceiverState, Segment, SegmentKind, Side, Socket, Streams};
 use crate::world::World;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use trace::{ConnectionId, EventId, EventKind, ProcessId, ProcessKind, StreamEvent, Time};
 
 /// The minimum time between segments in one direction. A full segment takes this long on a gigabit link.
@@ -23,6 +23,7 @@ const RETRIES_MAX: u32 = 5;
 
 /// Separates the draw for per-link loss from the draw for network-wide loss.
 const LINK_LOSS_FLAG: u32 = 1 << 7;
+const _: () = assert!(RETRIES_MAX < LINK_LOSS_FLAG, "the flag shares a byte with the number of retries");
 
 /// The position of a data segment in its stream. The trace doesn't show it, and a retransmitted segment
 /// arrives after later ones.
@@ -75,8 +76,8 @@ impl World {
         loop {
             let (chooser, keys) = (&mut self.chooser, &self.connection_keys);
             let mut choose = |connection: ConnectionId, side: Side, number: u64, options: u64| {
-                let key = keys.get(&connection).copied().unwrap_or_default();
-                chooser.choose(key.draw(DrawKind::Chunk, side, number, 0), options.max(1))
+                chooser
+                    .choose_checked(key_of(keys, connection).draw(DrawKind::Chunk, side, number, 0), options)
             };
             let Some(segment) = self.streams.next_segment(&mut choose) else { break };
             self.send_segment(segment);
@@ -147,8 +148,7 @@ impl World {
     }
 
     fn segment_draw(&self, kind: DrawKind, segment: &Segment, retries: u32) -> Draw {
-        let key = self.connection_keys.get(&segment.connection).copied().unwrap_or_default();
-        key.draw(kind, segment.from, segment.sequence, retries)
+        key_of(&self.connection_keys, segment.connection).draw(kind, segment.from, segment.sequence, retries)
     }
 
     fn is_segment_lost(&mut self, in_flight: &InFlightSegment, from: ProcessId, to: ProcessId) -> bool {
@@ -174,7 +174,8 @@ impl World {
         retries: u32,
     ) -> bool {
         let draw = self.segment_draw(DrawKind::SegmentLoss, &in_flight.segment, retries);
-        self.chooser.choose(draw, u64::from(probability.denominator)) < u64::from(probability.numerator)
+        self.chooser.choose_checked(draw, u64::from(probability.denominator))
+            < u64::from(probability.numerator)
     }
 
     pub(crate) fn on_segment_arrival(&mut self, in_flight: InFlightSegment) {
@@ -267,10 +268,14 @@ impl World {
 
 /// Identifies a connection in draws by its link and its sequence number on that link. A `ConnectionId` would
 /// not be stable, because it depends on the connections of all other processes.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Copy)]
 pub(crate) struct ConnectionKey {
     link: u64,
     number: u64,
+}
+
+fn key_of(keys: &BTreeMap<ConnectionId, ConnectionKey>, connection: ConnectionId) -> ConnectionKey {
+    *keys.get(&connection).expect("the SYN is the first segment of a connection")
 }
 
 impl ConnectionKey {

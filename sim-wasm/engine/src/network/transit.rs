@@ -57,7 +57,7 @@ impl Network {
             && self.fault_occurs(self.reordering, key, DrawKind::Reorder, copy, chooser)
         {
             let draw = key.draw(DrawKind::ReorderDelay, copy);
-            at = at + Time(chooser.choose(draw, rule.delay_max.0.saturating_add(1)));
+            at = at + Time(chooser.choose_checked(draw, rule.delay_max.0.saturating_add(1)));
         }
         let lost = self.is_lost(key, copy, chooser);
         if let Some(custom) = self.custom_links.get_mut(key.custom.wrapping_sub(1))
@@ -185,7 +185,7 @@ fn draws_for_copy(
     move |options| {
         draw_count += 1;
         let draw = key.draw(kind, copy);
-        chooser.choose(Draw { sequence: (draw.sequence << 8) | draw_count, ..draw }, options.max(1))
+        chooser.choose_checked(Draw { sequence: (draw.sequence << 8) | draw_count, ..draw }, options)
     }
 }
 
@@ -194,7 +194,7 @@ const CORRUPTION_OPTIONS: u64 = 1 << 32;
 
 /// Flips one bit with probability 2/3, and otherwise truncates the line.
 fn corrupt(line: &str, key: MessageKey, copy: u32, chooser: &mut dyn Chooser) -> String {
-    let drawn = chooser.choose(key.draw(DrawKind::Damage, copy), CORRUPTION_OPTIONS) as usize;
+    let drawn = chooser.choose_checked(key.draw(DrawKind::Damage, copy), CORRUPTION_OPTIONS) as usize;
     let (mode, index) = (drawn % 24, drawn / 24 % line.len().max(1));
     let mut bytes = line.as_bytes().to_vec();
     if mode < 8 {

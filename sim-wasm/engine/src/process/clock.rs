@@ -11,7 +11,7 @@ pub(crate) struct Clock {
     rate_set_at: Time,
     /// The reading of the monotonic clock at `rate_set_at`.
     monotonic_base: Time,
-    /// The drift in parts per million. A positive value makes the clocks run fast.
+    /// The drift in parts per million, at least [`Self::PPM_MIN`]. A positive value makes the clocks run fast.
     ppm: i32,
     /// The microseconds that the wall clock adds to the epoch and the monotonic reading.
     wall_offset: i64,
@@ -80,6 +80,7 @@ impl Clock {
     }
 
     pub fn set_drift(&mut self, now: Time, ppm: i32) {
+        assert!(ppm >= Self::PPM_MIN, "a clock never stops");
         self.monotonic_base = self.monotonic(now);
         self.rate_set_at = now;
         self.ppm = ppm;

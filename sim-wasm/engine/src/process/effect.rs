@@ -1,7 +1,7 @@
 //! Applies the effects that a handler returned: messages, timers, disk operations and log lines.
 
+use super::Effect;
 use crate::faults::triggers::{CrashMode, Occurrence};
-use crate::process::Effect;
 use crate::run::scheduled::{PendingSync, ScheduledEvent};
 use crate::world::World;
 use std::sync::Arc;
@@ -33,6 +33,7 @@ impl World {
 
     #[inline(always)]
     pub(crate) fn apply_effect(&mut self, process: ProcessId, event: EventId, effect: Effect) {
+        assert!(self.processes[process.index()].is_alive(), "a crashed process has no effects");
         match effect {
             Effect::Send { to, payload } => self.send_checked(process, event, (process, to), payload),
             Effect::SendAs { from, to, payload } => self.send_checked(process, event, (from, to), payload),

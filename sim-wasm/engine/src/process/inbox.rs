@@ -1,8 +1,8 @@
 //! The inbox of a process. Inputs wait there while the process is paused or blocked on its disk, and are
 //! handled in their order of arrival afterwards.
 
+use super::Input;
 use super::table::ProcessState;
-use crate::process::Input;
 use crate::run::director_input::OwnedDirectorInput;
 use crate::run::scheduled::ScheduledEvent;
 use crate::world::World;
@@ -21,6 +21,7 @@ impl World {
         into_event: impl FnOnce(T) -> ScheduledEvent,
     ) -> Option<T> {
         let entry = &self.processes[process.index()];
+        assert!(entry.is_alive(), "a crashed process gets no input");
         if entry.is_suspended() || !entry.inbox.is_empty() {
             self.enqueue(process, into_event(input));
             return None;
@@ -47,11 +48,12 @@ impl World {
     /// Handles the oldest event in the inbox.
     pub(crate) fn poll_inbox(&mut self, process: ProcessId, incarnation: u32) -> Option<OwnedDirectorInput> {
         let entry = &mut self.processes[process.index()];
-        if entry.incarnation != incarnation {
+        if !entry.is_current(incarnation) {
             return None;
         }
+        assert!(entry.poll_scheduled, "an inbox has one poll at a time");
         entry.poll_scheduled = false;
-        let is_ready = entry.is_alive() && !entry.is_suspended();
+        let is_ready = !entry.is_suspended();
         let first = if is_ready { entry.inbox.pop_front() } else { None };
         let input = match first {
             Some(ScheduledEvent::Arrive(arrival)) => self.deliver(arrival),
@@ -69,7 +71,8 @@ impl World {
                 self.apply_deferred_effects(*deferred);
                 None
             }
-            _ => None,
+            Some(_) => unreachable!("an inbox holds only inputs and effects"),
+            None => None,
         };
         if is_ready {
             let entry = &mut self.processes[process.index()];

@@ -1,5 +1,8 @@
 //! The interface between the simulator and simulated programs. A process receives inputs and returns effects,
 //! and the [`crate::World`] applies them.
+//!
+//! The `table` holds the state of each process, with its `clock`, its `cores` and its `inbox`. `effect` applies
+//! the effects, `views` records the state that checks see, and `signer` provides signatures.
 
 pub mod clock;
 pub mod cores;
@@ -208,7 +211,7 @@ impl Context<'_> {
     pub fn choose(&mut self, options: u64) -> u64 {
         *self.choices += 1;
         let draw = Draw { kind: DrawKind::Process, subject: u64::from(self.me.0), sequence: *self.choices };
-        self.chooser.choose(draw, options.max(1))
+        self.chooser.choose_checked(draw, options)
     }
 
     /// Returns a generator for the `rand` crate that draws through [`Self::choose`]. See [`ChooserRng`] for the

@@ -1,12 +1,12 @@
 //! The state that the simulator keeps for each process, and how processes join and leave a run.
 
+use super::Process;
 use super::clock::Clock;
 use super::cores::Cores;
 use crate::disk::drive::Drive;
 use crate::disk::{Disk, DiskRules};
 use crate::faults::byzantine::ByzantineState;
 use crate::faults::hardware::HardwareFault;
-use crate::process::Process;
 use crate::run::queue::EventHandle;
 use crate::run::scheduled::ScheduledEvent;
 use crate::world::World;
@@ -32,13 +32,16 @@ pub(crate) struct ProcessEntry {
     /// The program for the next incarnation.
     pub next_program: Option<Box<dyn Process>>,
     pub state: ProcessState,
+    /// This grows with every restart, so no event belongs to a later one.
     pub incarnation: u32,
     /// The reading of the monotonic clock when this incarnation started.
     pub started_at: Time,
+    /// Exactly these timers of the process are in the queue. A crash cancels them.
     pub timers: BTreeMap<u64, EventHandle>,
-    /// The events that arrived while the process was paused or blocked, oldest first.
+    /// The events that arrived while the process was paused or blocked, oldest first. A crash empties it.
     pub inbox: VecDeque<ScheduledEvent>,
-    /// Whether a `PollInbox` event is in the queue.
+    /// Whether this incarnation has a `PollInbox` event in the queue. A running process has one as long as its
+    /// inbox isn't empty.
     pub poll_scheduled: bool,
     pub pauses_at_start: bool,
     /// Whether a trigger paused the process before the first operation in its inbox. Triggers must not count
@@ -56,7 +59,7 @@ pub(crate) struct ProcessEntry {
     pub saved_capacity: Option<usize>,
     /// The time at which all pending syncs have finished.
     pub disk_free_at: Time,
-    /// The active crash or pause fault.
+    /// The active crash or pause fault. A paused process has one, and a running or starting one doesn't.
     pub fault: Option<FaultId>,
     pub hardware_faults: BTreeMap<HardwareFault, FaultId>,
     pub byzantine: Option<ByzantineState>,
@@ -121,7 +124,14 @@ impl ProcessEntry {
 
     /// Returns whether this incarnation is still alive. Events for any other one are stale.
     pub const fn is_current(&self, incarnation: u32) -> bool {
+        assert!(incarnation <= self.incarnation, "incarnations only grow");
         self.incarnation == incarnation && self.is_alive()
+    }
+
+    /// Notes the fault that stands for a crash or a pause.
+    pub const fn set_fault(&mut self, fault: FaultId) {
+        assert!(self.fault.is_none(), "a crash or pause ends before the next one");
+        self.fault = Some(fault);
     }
 
     /// Returns whether the process is paused or blocked on its disk.
@@ -143,6 +153,7 @@ impl World {
             return None;
         }
         let id = self.directory.add(name)?;
+        assert!(id.index() == self.processes.len(), "the directory lists every process");
         self.chooser.on_join(name);
         self.recorder.add_process(ProcessInfo { name: name.to_owned(), kind });
         if kind == ProcessKind::Node {

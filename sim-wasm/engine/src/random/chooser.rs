@@ -103,6 +103,16 @@ pub trait Chooser: Send {
     fn fork(&self) -> Box<dyn Chooser>;
 }
 
+impl dyn Chooser + '_ {
+    /// Works like [`Chooser::choose`], but 0 options count as 1. The engine makes its choices through this.
+    pub(crate) fn choose_checked(&mut self, draw: Draw, options: u64) -> u64 {
+        let options = options.max(1);
+        let chosen = self.choose(draw, options);
+        assert!(chosen < options, "a choice lies within its options");
+        chosen
+    }
+}
+
 /// A seeded chooser. Each choice is a keyed hash (`SipHash` 1-3) of the draw, so no draw depends on another.
 #[derive(Debug, Clone, Copy)]
 pub struct Random {
@@ -238,5 +248,20 @@ mod tests {
         let mut replay = Replay::new(&choices, Random { seed: 1 });
         assert_eq!(first, (0..20).map(|count| replay.choose(draw(count), 100)).collect::<Vec<_>>());
         assert_eq!(replay.choose(draw(99), 100), Random { seed: 1 }.choose(draw(99), 100));
+    }
+
+    #[test]
+    #[should_panic = "a choice lies within its options"]
+    fn a_chooser_that_is_off_by_one_is_a_bug() {
+        struct OffByOne;
+        impl Chooser for OffByOne {
+            fn choose(&mut self, _: Draw, options: u64) -> u64 {
+                options
+            }
+            fn fork(&self) -> Box<dyn Chooser> {
+                Box::new(Self)
+            }
+        }
+        OffByOne.fork().choose_checked(draw(0), 6);
     }
 }

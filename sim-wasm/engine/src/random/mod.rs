@@ -1,4 +1,5 @@
-//! The random choices of a run: how they are made, recorded, replayed and left out.
+//! The random choices of a run. A `chooser` makes them, and `rng` offers them to the `rand` crate.
+//! `recorded_choices` replays them, and `parts` leaves some faults, requests and nodes of a run out.
 
 pub mod chooser;
 pub mod parts;

@@ -58,8 +58,7 @@ impl World {
             ScheduledEvent::Start { process, incarnation } => self.on_start(process, incarnation),
             ScheduledEvent::Effects(deferred) => self.apply_deferred_effects(*deferred),
             ScheduledEvent::Synced(sync) => self.on_synced(*sync),
-            // This variant only occurs in inboxes.
-            ScheduledEvent::SyncResult { .. } => {}
+            ScheduledEvent::SyncResult { .. } => unreachable!("the result of a sync waits only in an inbox"),
             ScheduledEvent::Segment(in_flight) => self.on_segment_arrival(*in_flight),
             ScheduledEvent::LinkFree { writer, cause } => self.on_link_free(writer, cause),
             ScheduledEvent::Flap { fault } => self.toggle_cut(fault),
@@ -70,9 +69,12 @@ impl World {
     fn on_start(&mut self, process: ProcessId, incarnation: u32) {
         let now = self.now;
         let entry = &mut self.processes[process.index()];
+        assert!(!entry.is_current(incarnation), "an incarnation starts once");
+        // The process may have crashed or left before its start.
         if entry.incarnation != incarnation || entry.state != ProcessState::Starting {
             return;
         }
+        assert!(entry.inbox.is_empty() && entry.timers.is_empty(), "an incarnation inherits no inputs");
         entry.state = ProcessState::Running;
         entry.program = entry.next_program.take().or(entry.program.take());
         entry.started_at = entry.clock.monotonic(now);
@@ -87,10 +89,8 @@ impl World {
 
     fn on_timer(&mut self, process: ProcessId, incarnation: u32, token: u64, set_by: EventId) {
         let entry = &mut self.processes[process.index()];
-        if !entry.is_current(incarnation) {
-            return;
-        }
-        entry.timers.remove(&token);
+        let was_pending = entry.timers.remove(&token).is_some();
+        assert!(was_pending && entry.is_current(incarnation), "only a pending timer fires");
         let into_event = |token| ScheduledEvent::Timer { process, incarnation, token, set_by };
         if let Some(token) = self.admit(process, token, into_event) {
             self.fire_timer(process, token, set_by);
@@ -129,6 +129,7 @@ impl World {
         if !entry.is_current(deferred.incarnation) {
             return;
         }
+        assert!(entry.blocked_until <= self.now, "effects wait for the disk");
         entry.blocked_until = Time::ZERO;
         if entry.state == ProcessState::Paused {
             // The rest of the interrupted handler must come before any other event in the inbox.
@@ -166,8 +167,12 @@ impl World {
     fn run_handler(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
         self.recorder.cause = Some(event);
         let mut effects = std::mem::take(&mut self.effects);
+        assert!(effects.is_empty(), "a handler inherits no effects");
         let may_be_interrupted = self.has_planned_fault(process);
-        self.processes[process.index()].drive.begin_handler(may_be_interrupted);
+        let entry = &mut self.processes[process.index()];
+        assert!(entry.is_alive(), "a crashed process handles nothing");
+        assert!(entry.blocked_until == Time::ZERO, "a process that waits for its disk handles nothing");
+        entry.drive.begin_handler(may_be_interrupted);
         self.call_handler(process, input, &mut effects);
         let entry = &mut self.processes[process.index()];
         entry.drive.end_handler();

@@ -85,7 +85,7 @@ impl<D: Director> Engine<D> {
             return StopReason::Done;
         }
         while let Some(due) = self.world.queue.next_due(time) {
-            self.world.now = due;
+            self.advance_to(due);
             if self.world.recorder.statistics.events >= events {
                 return StopReason::Paused;
             }
@@ -97,7 +97,15 @@ impl<D: Director> Engine<D> {
         StopReason::Idle
     }
 
+    fn advance_to(&mut self, time: Time) {
+        assert!(time >= self.world.now, "time never goes back");
+        self.world.now = time;
+    }
+
     fn stop(&mut self, reason: StopReason) -> StopReason {
+        if cfg!(debug_assertions) {
+            self.world.assert_invariants();
+        }
         if reason != StopReason::Done {
             self.director.on_early_stop(&reason, &mut self.world);
         }
@@ -110,7 +118,7 @@ impl<D: Director> Engine<D> {
             return Some(StopReason::Limit(limit));
         }
         let Some((at, scheduled)) = self.world.queue.pop() else { return Some(StopReason::Idle) };
-        self.world.now = at;
+        self.advance_to(at);
         let mut continues = match self.world.dispatch(scheduled) {
             Some(input) => self.director.handle(input.borrow(), &mut self.world),
             None => true,

@@ -80,6 +80,7 @@ impl ManualRun {
     pub fn duplicate(&mut self, original: &HeldMessage, copy: u16) -> HeldMessage {
         let kind = || EventKind::Copy { message: original.0.message, copy: copy.into() };
         self.step(original.0.to, |world| _ = world.recorder.record_uncaused(world.now, kind));
+        self.world.duplicate_count += 1;
         HeldMessage(InFlightMessage { copy, ..original.0.clone() })
     }
 

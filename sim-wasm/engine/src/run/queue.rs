@@ -22,11 +22,15 @@ type QueueEntry = (Time, u32, u32);
 
 #[derive(Debug, Clone)]
 pub struct EventQueue<T> {
+    /// This is sorted.
     fifo: VecDeque<QueueEntry>,
     heap: QuaternaryHeap<Reverse<QueueEntry>>,
+    /// Each slot appears exactly once in `fifo`, `heap` or `free`. A cancelled event leaves its slot empty.
     slab: Vec<Option<T>>,
+    /// These slots are empty.
     free: Vec<u32>,
     sequence: u32,
+    /// The number of events in the slab.
     len: usize,
 }
 
@@ -50,7 +54,8 @@ impl<T> EventQueue<T> {
     /// Panics after 2^32 events, which the limits of a run prevent.
     pub fn push(&mut self, at: Time, event: T) -> EventHandle {
         let slot = if let Some(slot) = self.free.pop() {
-            self.slab[slot as usize] = Some(event);
+            let overwritten = self.slab[slot as usize].replace(event);
+            assert!(overwritten.is_none(), "a free slot is empty");
             slot
         } else {
             self.slab.push(Some(event));
@@ -74,6 +79,7 @@ impl<T> EventQueue<T> {
                 return Some((at, event));
             }
         }
+        assert!(self.len == 0, "every event has an entry");
         None
     }
 
@@ -101,31 +107,42 @@ impl<T> EventQueue<T> {
 
     /// Returns all events with their due times, in the order in which they are due.
     pub fn iter(&self) -> impl Iterator<Item = (Time, &T)> {
-        let mut entries: Vec<_> =
-            self.fifo.iter().chain(self.heap.iter().map(|Reverse(entry)| entry)).collect();
+        let mut entries: Vec<_> = self.entries().collect();
         entries.sort_unstable();
         entries.into_iter().filter_map(|(at, _, slot)| Some((*at, self.slab[*slot as usize].as_ref()?)))
     }
 
+    fn entries(&self) -> impl Iterator<Item = &QueueEntry> {
+        self.fifo.iter().chain(self.heap.iter().map(|Reverse(entry)| entry))
+    }
+
     /// Removes the earliest event that matches, and returns it with its due time. This takes linear time.
     pub fn remove_first(&mut self, matches: impl Fn(&T) -> bool) -> Option<(Time, T)> {
-        let entries = self.fifo.iter().chain(self.heap.iter().map(|Reverse(entry)| entry));
-        let &(at, _, slot) =
-            entries.filter(|(.., slot)| self.slab[*slot as usize].as_ref().is_some_and(&matches)).min()?;
+        let &(at, _, slot) = self
+            .entries()
+            .filter(|(.., slot)| self.slab[*slot as usize].as_ref().is_some_and(&matches))
+            .min()?;
         self.len -= 1;
         Some((at, self.slab[slot as usize].take()?))
     }
 
     /// Cancels an event. The handle is valid only until the event is due, because its slot is then reused.
     pub fn cancel(&mut self, handle: EventHandle) {
-        if self.slab[handle.0 as usize].take().is_some() {
-            self.len -= 1;
-        }
+        self.slab[handle.0 as usize].take().expect("only a pending event is cancelled");
+        self.len -= 1;
     }
 
     #[must_use]
     pub const fn len(&self) -> usize {
         self.len
+    }
+
+    pub fn assert_invariants(&self) {
+        assert!(self.fifo.iter().is_sorted(), "the FIFO is sorted");
+        let mut slots: Vec<u32> = self.entries().map(|(.., slot)| slot).chain(&self.free).copied().collect();
+        slots.sort_unstable();
+        assert!(slots.into_iter().eq(0..self.slab.len() as u32), "each slot has one entry or is free");
+        assert!(self.slab.iter().flatten().count() == self.len, "the length counts the events");
     }
 }
 
@@ -176,5 +193,14 @@ mod tests {
         queue.push(Time(3), "new");
         queue.push(Time(3), "newer");
         assert_eq!(queue.slab.len(), 2);
+    }
+
+    #[test]
+    #[should_panic = "only a pending event is cancelled"]
+    fn cancelling_an_event_after_it_was_due_is_a_bug() {
+        let mut queue = EventQueue::default();
+        let handle = queue.push(Time(1), "due");
+        queue.pop();
+        queue.cancel(handle);
     }
 }

@@ -13,7 +13,7 @@ pub struct Recorder {
     /// Equal diagnostics are merged and counted.
     pub diagnostics: Vec<Diagnostic>,
     pub statistics: Statistics,
-    /// The event being handled. It becomes the cause of newly recorded events.
+    /// The event being handled. It becomes the cause of newly recorded events, so it precedes them.
     pub(crate) cause: Option<EventId>,
     /// Whether events are stored. Event IDs advance either way.
     pub(crate) keeps_events: bool,
@@ -47,6 +47,7 @@ impl Recorder {
         self.processes.push(info);
     }
 
+    /// Returns the ID of the latest event, or that of the first one if none has happened yet.
     pub(crate) fn last_event(&self) -> EventId {
         EventId(u32::try_from(self.statistics.events.saturating_sub(1)).unwrap_or(u32::MAX))
     }
@@ -65,6 +66,7 @@ impl Recorder {
     fn push(&mut self, at: Time, cause: Option<EventId>, kind: impl FnOnce() -> EventKind) -> EventId {
         let id =
             EventId(u32::try_from(self.statistics.events).expect("the limits end a run long before 2^32"));
+        assert!(cause.is_none_or(|cause| cause < id), "a cause precedes its event");
         self.statistics.events += 1;
         self.statistics.duration = at;
         if self.keeps_events {

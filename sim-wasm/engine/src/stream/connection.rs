@@ -35,6 +35,17 @@ impl EndpointState {
         matches!(self, Self::Finished | Self::Reset | Self::Refused | Self::Gone)
     }
 
+    /// An endpoint never returns to an earlier state.
+    const fn may_become(self, next: Self) -> bool {
+        matches!(
+            (self, next),
+            (Self::Absent, Self::Open | Self::Gone)
+                | (Self::Opening, Self::Open | Self::Reset | Self::Refused | Self::Gone)
+                | (Self::Open, Self::Lingering | Self::Finished | Self::Reset | Self::Gone)
+                | (Self::Lingering, Self::Gone)
+        )
+    }
+
     /// Returns the error for a call in this state. An orderly close is not an error.
     pub const fn check_usable(self) -> Result<(), StreamError> {
         match self {
@@ -50,6 +61,7 @@ impl EndpointState {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Endpoint {
     pub owner: ProcessId,
+    /// This changes only through [`Connection::set_state`].
     pub state: EndpointState,
     /// The rules for the bytes that this endpoint writes.
     pub rules: StreamRules,
@@ -93,6 +105,11 @@ impl Connection {
         self.endpoints[side.index()].state
     }
 
+    pub const fn set_state(&mut self, side: Side, state: EndpointState) {
+        assert!(self.state(side).may_become(state), "an endpoint follows its state machine");
+        self.endpoint_mut(side).state = state;
+    }
+
     pub const fn rules(&self, writer: Side) -> StreamRules {
         self.endpoints[writer.index()].rules
     }
@@ -132,10 +149,10 @@ impl Connection {
     /// Closes an endpoint and discards its unsent and unread bytes. The peer can still read those already
     /// sent.
     pub fn close(&mut self, side: Side, state: EndpointState) {
-        self.endpoint_mut(side).state = state;
+        self.set_state(side, state);
         // If the SYN was never sent, the responder's endpoint will never exist.
         if side == Side::Initiator && self.endpoints[side.index()].next_sequence == 0 {
-            self.endpoint_mut(Side::Responder).state = EndpointState::Gone;
+            self.set_state(Side::Responder, EndpointState::Gone);
         }
         if let Pipes::Live(pipes) = &mut self.pipes {
             pipes[side.index()].close_writer();

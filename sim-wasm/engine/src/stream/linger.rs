@@ -12,7 +12,7 @@ impl Streams {
     pub(crate) fn on_exit(&mut self, process: ProcessId) {
         for socket in self.open.get(&process).cloned().unwrap_or_default() {
             if self.state(socket) == EndpointState::Open && self.shutdown(socket).is_ok() {
-                self.connection_mut(socket).endpoint_mut(socket.side).state = EndpointState::Lingering;
+                self.connection_mut(socket).set_state(socket.side, EndpointState::Lingering);
                 self.unregister(socket);
                 self.mark_silent(socket);
                 self.orphans.entry(process).or_default().push(socket);

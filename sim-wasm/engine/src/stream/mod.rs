@@ -15,6 +15,9 @@
 //! After every change, call `next_segment` and then `next_notice` until each returns `None`. Their cost
 //! depends on the changes, not on the number of connections.
 //!
+//! A `connection` has a `pipe` in each direction. `process_side` offers it through a `socket`, `network_side`
+//! exchanges each `segment`, and `linger` finishes the work of a process that has exited.
+//!
 //! Architecture Invariant: this module is independent of time, loss, cuts, traces and the meaning of the
 //! bytes. Only segment sizes are random.
 
@@ -45,7 +48,7 @@ pub struct Streams {
     /// Endpoints that may have data or a FIN to send.
     dirty: VecDeque<Socket>,
     notices: VecDeque<(ProcessId, Socket, Notice)>,
-    /// The open endpoints of each process.
+    /// The endpoints of each process that are opening or open, and no others.
     open: BTreeMap<ProcessId, BTreeSet<Socket>>,
     /// The endpoints that were open when their process exited.
     orphans: BTreeMap<ProcessId, Vec<Socket>>,
@@ -82,6 +85,14 @@ impl Streams {
     pub(crate) fn sockets_to(&self, owner: ProcessId, peer: ProcessId) -> Vec<Socket> {
         let open = self.open.get(&owner).into_iter().flatten().copied();
         open.filter(|socket| self.peer(*socket) == Some(peer)).collect()
+    }
+
+    pub(crate) fn assert_invariants(&self) {
+        let endpoints = self.connections.iter().flat_map(|connection| &connection.endpoints);
+        let open_count = endpoints.filter(|endpoint| endpoint.state.is_open()).count();
+        let listed = || self.open.values().flatten();
+        assert!(listed().all(|socket| self.is_open(*socket)), "a closed endpoint isn't listed");
+        assert!(listed().count() == open_count, "every open endpoint is listed");
     }
 
     fn endpoint(&self, socket: Socket) -> Option<&Endpoint> {
@@ -170,7 +181,7 @@ impl Streams {
             if self.state(socket) == EndpointState::Open
                 && self.connection_mut(socket).is_finished(socket.side)
             {
-                self.connection_mut(socket).endpoint_mut(socket.side).state = EndpointState::Finished;
+                self.connection_mut(socket).set_state(socket.side, EndpointState::Finished);
                 self.stop_lingering(socket.other());
                 self.unregister(socket);
             }

@@ -64,6 +64,8 @@ impl Streams {
     /// duplicates are ignored. A reset applies immediately and invalidates the segments that it overtook.
     pub fn receive(&mut self, segment: Segment, receiver: ReceiverState) {
         let socket = Socket { connection: segment.connection, side: segment.from.other() };
+        let sent_count = self.endpoint(socket.other()).map_or(0, |sender| sender.next_sequence);
+        assert!(segment.sequence < sent_count, "a segment is sent before it arrives");
         match (segment.kind, receiver) {
             (SegmentKind::Reset, _) => self.on_reset(socket),
             (kind, _) if self.is_lingering(socket) => self.receive_while_lingering(socket, &kind),
@@ -143,7 +145,7 @@ impl Streams {
             self.control.push_back((socket, SegmentKind::Refused));
             return;
         }
-        self.connection_mut(socket).endpoint_mut(socket.side).state = EndpointState::Open;
+        self.connection_mut(socket).set_state(socket.side, EndpointState::Open);
         self.register(socket);
         self.control.push_back((socket, SegmentKind::SynAck));
         self.notify(socket, Notice::Accepted);
@@ -154,7 +156,7 @@ impl Streams {
     fn abandon_if_absent(&mut self, socket: Socket) {
         let connection = self.connection_mut(socket);
         if connection.state(socket.side) == EndpointState::Absent {
-            connection.endpoint_mut(socket.side).state = EndpointState::Gone;
+            connection.set_state(socket.side, EndpointState::Gone);
             connection.free_if_closed();
         }
     }
@@ -170,9 +172,7 @@ impl Streams {
     }
 
     fn reassemble(&mut self, socket: Socket, sequence: u64, kind: SegmentKind) {
-        if let Some(pipe) = self.incoming(socket) {
-            pipe.buffer_segment(sequence, kind);
-        }
+        self.incoming(socket).expect("an open endpoint has pipes").buffer_segment(sequence, kind);
         let mut arrived = false;
         while let Some(kind) = self.incoming(socket).and_then(Pipe::next_in_order) {
             arrived |= matches!(kind, SegmentKind::Data(_) | SegmentKind::Fin);
@@ -193,16 +193,18 @@ impl Streams {
     fn apply(&mut self, socket: Socket, kind: SegmentKind) {
         match (kind, self.incoming(socket)) {
             (SegmentKind::Data(bytes), Some(pipe)) => pipe.deliver(&bytes),
-            (SegmentKind::Fin, Some(pipe)) => pipe.fin_received = true,
+            (SegmentKind::Fin, Some(pipe)) => pipe.deliver_fin(),
             (SegmentKind::Refused, _) => self.on_refused(socket),
             (SegmentKind::SynAck, _) => {
-                self.connection_mut(socket).endpoint_mut(socket.side).state = EndpointState::Open;
+                self.connection_mut(socket).set_state(socket.side, EndpointState::Open);
                 self.notify(socket, Notice::Opened);
                 self.mark_dirty(socket);
             }
-            // SYN and reset were handled on arrival. Data and FIN can't get here, because an open endpoint
-            // has pipes.
-            (SegmentKind::Syn | SegmentKind::Reset | SegmentKind::Data(_) | SegmentKind::Fin, _) => {}
+            // The SYN was handled on arrival.
+            (SegmentKind::Syn, _) => {}
+            (SegmentKind::Reset | SegmentKind::Data(_) | SegmentKind::Fin, _) => {
+                unreachable!("a reset is never buffered, and an open endpoint has pipes")
+            }
         }
     }
 

@@ -33,14 +33,18 @@ pub(super) struct Pipe {
     pub writer_blocked: bool,
     /// Whether a `Readable` notice was issued since the last read.
     pub reader_notified: bool,
+    /// The bytes between `flow.sent` and `flow.written`, until the writer closes.
     unsent: VecDeque<u8>,
+    /// The FIN comes after all bytes.
     fin_sent: bool,
+    /// The bytes between `flow.read` and `flow.delivered`, until the reader closes.
     unread: VecDeque<u8>,
     next_expected: u64,
     out_of_order: BTreeMap<u64, SegmentKind>,
 }
 
 impl Pipe {
+    /// New rules can leave more bytes in a buffer than it holds now.
     pub fn free_space(&self, rules: StreamRules) -> usize {
         rules.send_buffer.saturating_sub(self.unsent.len())
     }
@@ -69,6 +73,11 @@ impl Pipe {
             self.fin_sent |= sends_fin;
             return sends_fin.then_some(SegmentKind::Fin);
         }
+        assert!(!self.fin_sent, "no byte follows the FIN");
+        assert!(
+            self.flow.sent + self.unsent.len() as u64 == self.flow.written,
+            "every written byte is sent once"
+        );
         let size_max = rules.chunk_max.min(self.unsent.len()).min(self.window(rules, reader_silent));
         let size_min = rules.chunk_min.min(size_max);
         let sizes = (size_max - size_min) as u64 + 1;
@@ -110,7 +119,13 @@ impl Pipe {
 
     pub fn deliver(&mut self, bytes: &[u8]) {
         self.flow.delivered += bytes.len() as u64;
+        assert!(self.flow.delivered <= self.flow.sent, "a byte arrives once");
         self.unread.extend(bytes);
+    }
+
+    pub const fn deliver_fin(&mut self) {
+        assert!(self.fin_sent && self.flow.delivered == self.flow.sent, "the FIN arrives after all bytes");
+        self.fin_received = true;
     }
 
     pub fn read(&mut self, limit: usize) -> ReadResult {
@@ -118,6 +133,10 @@ impl Pipe {
         if self.unread.is_empty() {
             return if self.fin_received { ReadResult::End } else { ReadResult::WouldBlock };
         }
+        assert!(
+            self.flow.read + self.unread.len() as u64 == self.flow.delivered,
+            "every delivered byte is read once"
+        );
         let size = limit.min(self.unread.len());
         self.flow.read += size as u64;
         ReadResult::Bytes(self.unread.drain(..size).collect())
@@ -136,5 +155,35 @@ impl Pipe {
     pub fn close_reader(&mut self) {
         self.unread = VecDeque::new();
         self.out_of_order = BTreeMap::new();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns a pipe that has sent the bytes `ab` and its FIN.
+    fn sent_pipe() -> Pipe {
+        let (mut pipe, rules) = (Pipe::default(), StreamRules::default());
+        pipe.write(b"ab", rules);
+        pipe.shut_down = true;
+        while pipe.next_segment(rules, false, |_| 0).is_some() {}
+        pipe
+    }
+
+    #[test]
+    #[should_panic = "a byte arrives once"]
+    fn delivering_a_retransmission_again_is_a_bug() {
+        let mut pipe = sent_pipe();
+        pipe.deliver(b"ab");
+        pipe.deliver(b"b");
+    }
+
+    #[test]
+    #[should_panic = "the FIN arrives after all bytes"]
+    fn a_fin_that_overtakes_data_is_a_bug() {
+        let mut pipe = sent_pipe();
+        pipe.deliver(b"a");
+        pipe.deliver_fin();
     }
 }
