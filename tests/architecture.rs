@@ -1,32 +1,11 @@
-//! Compares the dependencies from `cargo metadata` with the rules in ARCHITECTURE.md. Only direct
-//! dependencies count.
+//! Compares the dependencies from `cargo metadata` with the table in ARCHITECTURE.md. Only direct
+//! dependencies count, and those of tests don't.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
 
-/// Each workspace crate with the workspace crates that it may use.
-const ALLOWED_DEPENDENCIES: [(&str, &[&str]); 20] = [
-    ("trace", &[]),
-    ("crypto", &[]),
-    ("search", &[]),
-    ("models", &["search"]),
-    ("engine", &["trace"]),
-    ("checkers", &["trace"]),
-    ("modules", &["crypto", "engine", "trace"]),
-    ("workloads", &["engine", "trace"]),
-    ("live", &["engine", "modules", "trace", "workloads"]),
-    ("python", &["checkers", "crypto", "engine", "trace", "workloads"]),
-    ("judge", &["checkers", "engine", "live", "modules", "python", "search", "trace", "tracks"]),
-    ("worker", &["judge", "live", "trace", "tracks"]),
-    ("tracks", &["trace"]),
-    ("picture", &["trace"]),
-    ("playground-ui", &["picture", "trace", "tracks"]),
-    ("histories", &["checkers", "trace"]),
-    ("kernels", &["engine", "trace"]),
-    ("scenes", &["engine", "trace"]),
-    ("xtask", &["judge", "live", "python", "trace", "tracks"]),
-    ("tests", &["engine", "judge", "picture", "python", "trace", "tracks", "xtask"]),
-];
+const ARCHITECTURE: &str = include_str!("../ARCHITECTURE.md");
+const TABLE_HEADING: &str = "## Which crate may use which";
 
 /// Name prefixes of browser bindings. Crates that also run natively must not use them.
 const BROWSER_PREFIXES: [&str; 7] =
@@ -39,47 +18,71 @@ const INTERPRETER_PREFIXES: [&str; 2] = ["monty", "ruff"];
 const INTERPRETER_CRATE: &str = "python";
 /// Executables may also use the interpreter's allocator, because they have to install it.
 const ALLOCATOR: &str = "monty-alloc";
-const EXECUTABLES: [&str; 2] = ["worker", "xtask"];
+const EXECUTABLES: [&str; 4] = ["benches", "netsplit", "worker", "xtask"];
 
-/// The direct dependencies of each workspace crate, without dev-dependencies.
+/// Each crate with its direct dependencies.
 type CrateGraph = BTreeMap<String, BTreeSet<String>>;
 
-/// Returns a message for every forbidden dependency.
-fn violations(graph: &CrateGraph) -> Vec<String> {
-    let allowed: BTreeMap<&str, &[&str]> = ALLOWED_DEPENDENCIES.into_iter().collect();
-    let mut messages = Vec::new();
+/// Reads the first table below `TABLE_HEADING`. Each row has crates, and the crates that all of them use.
+fn table(markdown: &str) -> CrateGraph {
+    let lines = markdown.lines().skip_while(|line| *line != TABLE_HEADING);
+    let rows = lines.skip_while(|line| !line.starts_with('|')).take_while(|line| line.starts_with('|'));
+    let names = |cell: &str| cell.split('`').skip(1).step_by(2).map(str::to_owned).collect::<BTreeSet<_>>();
+    let mut graph = CrateGraph::new();
+    for row in rows {
+        let (crates, used) = row[1..].split_once('|').unwrap();
+        for name in names(crates) {
+            assert!(graph.insert(name.clone(), names(used)).is_none(), "{name} has two rows");
+        }
+    }
+    graph
+}
+
+/// Returns a message for every difference between the table and the workspace.
+fn differences(table: &CrateGraph, graph: &CrateGraph) -> Vec<String> {
+    let unknown = table.keys().filter(|name| !graph.contains_key(*name));
+    let mut messages: Vec<String> =
+        unknown.map(|name| format!("{name} is listed, but is no crate")).collect();
     for (name, dependencies) in graph {
-        let Some(allowed) = allowed.get(name.as_str()) else {
-            messages.push(format!("{name} is missing from ALLOWED_DEPENDENCIES"));
+        let used: BTreeSet<_> =
+            dependencies.iter().filter(|used| graph.contains_key(*used)).cloned().collect();
+        let Some(listed) = table.get(name) else {
+            messages.push(format!("{name} is missing from the table"));
             continue;
         };
-        for dependency in dependencies {
-            let is_in_workspace = graph.contains_key(dependency);
-            if is_in_workspace && !allowed.contains(&dependency.as_str()) {
-                messages.push(format!("{name} may not use {dependency}"));
-            }
-            let has_prefix = |names: &[&str]| names.iter().any(|name| dependency.starts_with(name));
-            if has_prefix(&BROWSER_PREFIXES) && !BROWSER_CRATES.contains(&name.as_str()) {
-                messages.push(format!("{name} may not use browser bindings ({dependency})"));
-            }
-            let installs_allocator = dependency == ALLOCATOR && EXECUTABLES.contains(&name.as_str());
-            if has_prefix(&INTERPRETER_PREFIXES) && name != INTERPRETER_CRATE && !installs_allocator {
-                messages.push(format!("{name} may not use the interpreter ({dependency})"));
-            }
-        }
+        messages.extend(used.difference(listed).map(|other| format!("{name} may not use {other}")));
+        messages.extend(listed.difference(&used).map(|other| format!("{name} doesn't use {other}")));
     }
     messages
 }
 
-fn workspace_graph() -> CrateGraph {
-    let output = Command::new(env!("CARGO"))
-        .args(["metadata", "--no-deps", "--format-version", "1", "--offline"])
-        .current_dir(env!("CARGO_MANIFEST_DIR"))
-        .output()
-        .expect("cargo runs this test, so it can be run");
+/// Returns the kind of library if the crate may not use it.
+fn forbidden_library(name: &str, library: &str) -> Option<&'static str> {
+    let has_prefix = |prefixes: &[&str]| prefixes.iter().any(|prefix| library.starts_with(prefix));
+    let installs_allocator = library == ALLOCATOR && EXECUTABLES.contains(&name);
+    if has_prefix(&BROWSER_PREFIXES) && !BROWSER_CRATES.contains(&name) {
+        Some("browser bindings")
+    } else if has_prefix(&INTERPRETER_PREFIXES) && name != INTERPRETER_CRATE && !installs_allocator {
+        Some("the interpreter")
+    } else {
+        None
+    }
+}
+
+fn cargo(arguments: &str) -> String {
+    let mut command = Command::new(env!("CARGO"));
+    command.args(arguments.split(' ')).arg("--offline").current_dir(env!("CARGO_MANIFEST_DIR"));
+    let output = command.output().expect("cargo runs this test, so it can be run");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let metadata: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
-    metadata["packages"].as_array().unwrap().iter().map(package).collect()
+    String::from_utf8(output.stdout).unwrap()
+}
+
+/// Leaves out this crate, which has only tests.
+fn workspace_graph() -> CrateGraph {
+    let metadata: serde_json::Value =
+        serde_json::from_str(&cargo("metadata --no-deps --format-version 1")).unwrap();
+    let packages = metadata["packages"].as_array().unwrap().iter();
+    packages.filter(|package| package["name"] != env!("CARGO_PKG_NAME")).map(package).collect()
 }
 
 fn package(package: &serde_json::Value) -> (String, BTreeSet<String>) {
@@ -94,34 +97,57 @@ fn short_name(name: &str) -> String {
 }
 
 #[test]
-fn crates_have_only_allowed_dependencies() {
+fn crates_use_exactly_the_crates_in_the_table() {
     let graph = workspace_graph();
     assert!(graph.len() > 5, "cargo metadata lists only {} crates", graph.len());
-    assert_eq!(violations(&graph), Vec::<String>::new());
+    assert_eq!(differences(&table(ARCHITECTURE), &graph), [""; 0], "see ARCHITECTURE.md");
 }
 
 #[test]
-fn a_forbidden_dependency_is_reported() {
-    let cases = [
-        ("trace", "engine", "trace may not use engine"),
-        ("playground-ui", "judge", "playground-ui may not use judge"),
-        ("engine", "getrandom", "engine may not use browser bindings (getrandom)"),
-        ("python", "web-sys", "python may not use browser bindings (web-sys)"),
-        ("judge", "monty", "judge may not use the interpreter (monty)"),
-        ("judge", "monty-alloc", "judge may not use the interpreter (monty-alloc)"),
-        ("worker", "monty", "worker may not use the interpreter (monty)"),
-        ("judge", "ruff_python_parser", "judge may not use the interpreter (ruff_python_parser)"),
+fn every_difference_from_the_table_is_reported() {
+    let rows = |rows: &str| table(&format!("| `x` | `y` |\n{TABLE_HEADING}\n\n| crate | may use |\n{rows}"));
+    let listed = rows("| `a`, `b` | `c` |\n| `c`, `gone` | none |\n\n| `other table` | none |");
+    let actual = rows("| `a` | `b`, `c`, `serde` |\n| `b`, `c`, `new` | none |");
+    let expected = [
+        "gone is listed, but is no crate",
+        "a may not use b",
+        "b doesn't use c",
+        "new is missing from the table",
     ];
-    for (from, to, message) in cases {
-        let mut graph: CrateGraph =
-            ALLOWED_DEPENDENCIES.iter().map(|(name, _)| ((*name).to_owned(), BTreeSet::new())).collect();
-        graph.get_mut(from).unwrap().insert(to.to_owned());
-        assert_eq!(violations(&graph), [message.to_owned()]);
+    assert_eq!(differences(&listed, &actual), expected);
+}
+
+#[test]
+fn browser_bindings_and_the_interpreter_stay_in_their_crates() {
+    for (name, dependencies) in workspace_graph() {
+        for library in dependencies {
+            assert_eq!(forbidden_library(&name, &library), None, "{name} may not use {library}");
+        }
     }
 }
 
 #[test]
-fn an_unlisted_crate_is_reported() {
-    let graph = CrateGraph::from([("unlisted".to_owned(), BTreeSet::new())]);
-    assert_eq!(violations(&graph), ["unlisted is missing from ALLOWED_DEPENDENCIES"]);
+fn a_forbidden_library_is_reported() {
+    for (name, library, kind) in [
+        ("engine", "getrandom", "browser bindings"),
+        ("python", "web-sys", "browser bindings"),
+        ("judge", "monty", "the interpreter"),
+        ("judge", "monty-alloc", "the interpreter"),
+        ("worker", "monty", "the interpreter"),
+        ("judge", "ruff_python_parser", "the interpreter"),
+    ] {
+        assert_eq!(forbidden_library(name, library), Some(kind), "{name} uses {library}");
+    }
+}
+
+/// If a dev-dependency turns on a feature, Cargo compiles everything above that crate a second time.
+#[test]
+fn tests_use_the_same_features_as_the_program() {
+    let tree = |edges| cargo(&format!("tree --workspace --prefix none --format {{p}}:{{f}} --edges {edges}"));
+    let (program, tests) = (tree("normal,no-proc-macro"), tree("normal,dev,no-proc-macro"));
+    let crates = |tree: &str| -> BTreeSet<String> {
+        tree.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
+    };
+    let changed: Vec<String> = crates(&program).difference(&crates(&tests)).cloned().collect();
+    assert_eq!(changed, [""; 0], "a dev-dependency changes the features of these crates");
 }
