@@ -1,6 +1,8 @@
 //! Tests that random runs are byte-identical natively and as WebAssembly in Node. The test builds the
 //! WebAssembly from the same sources, and fails if Node is missing.
 
+#![cfg(test)]
+
 use scenes::plan::ScenarioPlan;
 use scenes::run::run_plan;
 use std::collections::BTreeSet;
@@ -19,17 +21,17 @@ fn output(command: &mut Command) -> String {
     String::from_utf8_lossy(&output.stdout).into_owned()
 }
 
-/// Uses a separate target folder, because Cargo may hold a lock on the usual one.
+/// Builds with the profile and the target folder of `./dev serve`.
 fn build_wasm() -> PathBuf {
-    let target = Path::new(env!("CARGO_TARGET_TMPDIR")).join("scenes-wasm");
+    let target = Path::new(env!("CARGO_TARGET_TMPDIR")).parent().unwrap();
     let mut build = Command::new(env!("CARGO"));
     build.args(["rustc", "--quiet", "-p", "netsplit-scenes", "--lib", "--crate-type", "cdylib"]);
-    build.args(["--target", "wasm32-unknown-unknown"]);
+    build.args(["--target", "wasm32-unknown-unknown", "--profile", "preview"]);
     // The native flags don't apply to WebAssembly, and would override those in `.cargo/config.toml`.
     build.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
-    build.env("CARGO_TARGET_DIR", &target).current_dir(CRATE_DIR);
+    build.env("CARGO_TARGET_DIR", target).current_dir(CRATE_DIR);
     output(&mut build);
-    target.join("wasm32-unknown-unknown/debug/scenes.wasm")
+    target.join("wasm32-unknown-unknown/preview/scenes.wasm")
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Compares our verdicts with those published for third-party histories. The files are not in this
-//! repository. `PEER_DATA` names their folder, which defaults to `../shared/data`. Without it, the tests
-//! print a note and are skipped.
+//! repository. `PEER_DATA` names their folder, which defaults to `../shared/data`. `./dev unit` includes
+//! these tests if that folder exists.
 
 use checkers::formats::{Format, HistoryCase};
 use histories::{CaseReport, CaseVerdict, judge};
@@ -8,14 +8,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use trace::Value;
 
-fn data(folder: &str) -> Option<PathBuf> {
+fn data(folder: &str) -> PathBuf {
     let default_folder = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data");
     let data = std::env::var_os("PEER_DATA").map_or_else(default_folder, PathBuf::from).join(folder);
-    if !data.is_dir() {
-        eprintln!("skipped: there is no folder {}", data.display());
-        return None;
-    }
-    Some(data)
+    assert!(data.is_dir(), "there is no folder {}; set PEER_DATA", data.display());
+    data
 }
 
 fn read(path: &Path) -> (String, Vec<u8>) {
@@ -34,8 +31,9 @@ fn verdict(is_valid: bool) -> CaseVerdict {
 }
 
 #[test]
+#[ignore = "needs the published histories"]
 fn the_linearizability_files_have_the_published_verdicts() {
-    let Some(folder) = data("linearizability") else { return };
+    let folder = data("linearizability");
     let rows = rows(&folder.join("expected.tsv"));
     assert!(rows.len() > 50, "{} files", rows.len());
     let (mut valid, mut invalid) = (0, 0);
@@ -52,8 +50,9 @@ fn the_linearizability_files_have_the_published_verdicts() {
 }
 
 #[test]
+#[ignore = "needs the published histories"]
 fn the_linearizability_files_are_read_completely() {
-    let Some(folder) = data("linearizability") else { return };
+    let folder = data("linearizability");
     for row in rows(&folder.join("expected.tsv")) {
         let (name, bytes) = read(&folder.join(&row[0]));
         let text = String::from_utf8(bytes).unwrap();
@@ -72,8 +71,9 @@ fn the_linearizability_files_are_read_completely() {
 }
 
 #[test]
+#[ignore = "needs the published histories"]
 fn the_isolation_files_have_the_published_verdicts() {
-    let Some(folder) = data("isolation") else { return };
+    let folder = data("isolation");
     let rows = rows(&folder.join("awdit-expected.tsv"));
     assert!(rows.len() > 10, "{} files", rows.len());
     for (check, column) in [("read_committed", 1), ("read_atomic", 2), ("causal", 3)] {
@@ -98,8 +98,9 @@ fn names(results: Option<&Value>, fields: [&str; 2]) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "needs the published histories"]
 fn the_transaction_cases_have_the_published_verdicts() {
-    let Some(folder) = data("isolation") else { return };
+    let folder = data("isolation");
     // Elle assumes that a value without a write existed before the history. Two published cases read such
     // values.
     let outside = [("outside_writes".to_owned(), Value::Bool(true))];

@@ -2,8 +2,7 @@
 //! WebAssembly from the same sources, and fails if Node is missing.
 
 use checkers::formats::Format;
-use histories::command::parse_reports;
-use histories::request::{CheckRequest, RequestMode};
+use histories::request::CheckRequest;
 use histories::{CaseReport, judge, node};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -17,7 +16,7 @@ fn files() -> Vec<PathBuf> {
 }
 
 /// Returns a request for each pair of check and file, including a check that does not exist.
-fn requests() -> Vec<(Option<PathBuf>, CheckRequest)> {
+fn requests() -> Vec<(PathBuf, CheckRequest)> {
     let names = checkers::all_checks().map(|check| check.name);
     let names: Vec<&str> = names.chain(["cas-register", "no-such-check"]).collect();
     let mut requests = Vec::new();
@@ -25,9 +24,8 @@ fn requests() -> Vec<(Option<PathBuf>, CheckRequest)> {
         let name = file.file_name().unwrap().to_string_lossy().into_owned();
         for (check, format) in names.iter().zip([None, Some(Format::Jepsen), None].into_iter().cycle()) {
             let (check, name) = ((*check).to_owned(), name.clone());
-            let request =
-                CheckRequest { check, options: Vec::new(), format, name, mode: RequestMode::Reports };
-            requests.push((Some(file.clone()), request));
+            let request = CheckRequest { check, options: Vec::new(), format, name };
+            requests.push((file.clone(), request));
         }
     }
     requests
@@ -35,15 +33,14 @@ fn requests() -> Vec<(Option<PathBuf>, CheckRequest)> {
 
 #[test]
 fn reports_are_the_same_natively_and_in_node() {
-    // The target folder is separate, because Cargo may hold a lock on the usual one.
-    let wasm = node::build_in(&Path::new(env!("CARGO_TARGET_TMPDIR")).join("histories-wasm"), "dev").unwrap();
+    let target = Path::new(env!("CARGO_TARGET_TMPDIR")).parent().unwrap();
+    let wasm = node::build_in(target, "preview").unwrap();
     let requests = requests();
     let responses = node::send_requests(&wasm, &requests).unwrap();
-    for ((path, request), response) in requests.iter().zip(&responses) {
-        let bytes = fs::read(path.as_ref().unwrap()).unwrap();
+    for ((path, request), reports) in requests.iter().zip(responses) {
+        let bytes = fs::read(path).unwrap();
         let natively = judge(&request.check, &request.options, request.format, &request.name, &bytes);
-        let in_node =
-            parse_reports(response).unwrap().into_iter().map(|report| CaseReport { ms: 0.0, ..report });
+        let in_node = reports.into_iter().map(|report| CaseReport { ms: 0.0, ..report });
         assert_eq!(in_node.collect::<Vec<CaseReport>>(), natively, "{} of {}", request.check, request.name);
     }
 }

@@ -1,0 +1,7 @@
+//! Tests how histories from files are judged.
+
+#![cfg(test)]
+
+mod node;
+mod published;
+mod recorded;
