@@ -1,7 +1,6 @@
 //! Tests that `verify` rejects broken tasks. Each test copies a small valid course, adds one defect, and
 //! expects the matching problem.
 
-#[path = "canary/course.rs"]
 mod course;
 
 use course::{CanaryCourse, TASK};

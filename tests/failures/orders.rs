@@ -1,6 +1,6 @@
 //! Tests the search over all orders with Python programs and with a module, and playing by hand.
 
-use crate::{planted, program};
+use crate::failures::{planted, program};
 use protocol::NodePrograms;
 use protocol::failure::{
     BreakingMove, FailingRun, Move, ProgramPair, ReplayVerdict, RunPlan, SearchEnd, SearchReport, TaskProgram,

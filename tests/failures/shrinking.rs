@@ -1,7 +1,7 @@
 //! Compares shrunk runs with minima that were proved by hand. The size of a run is the number of its nodes, requests,
 //! faults and unusual delays. A random loss or duplicate counts twice: once for `net.loss`, and once for the message.
 
-use crate::planted;
+use crate::failures::planted;
 use judge::SeedRunner;
 use links::FailureLink;
 use protocol::NodePrograms;

@@ -1,7 +1,7 @@
 //! Tests what a story says, and the verdicts on an edited program.
 
-use crate::shrinking::{REPLICAS, SCENARIOS, shrunk};
-use crate::{planted, program};
+use crate::failures::shrinking::{REPLICAS, SCENARIOS, shrunk};
+use crate::failures::{planted, program};
 use protocol::failure::ReplayVerdict;
 
 const SYNC: &str = "    await disk.sync(\"updates.new\")\n";

@@ -1,6 +1,6 @@
 //! Tests the effect of each action.
 
-use crate::viewer::*;
+use crate::live::viewer::*;
 use protocol::live::LiveAction::*;
 use protocol::live::Place;
 use trace::{EventKind, FaultKind, MessageRef, ProcessId, Time};

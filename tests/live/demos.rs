@@ -1,6 +1,6 @@
 //! Tests that `verify` rejects broken demos, and that demos survive packing.
 
-use crate::viewer::STARTER;
+use crate::live::viewer::STARTER;
 use netsplit::verify::{VerifyOptions, verify};
 use std::path::{Path, PathBuf};
 use trace::Digest;

@@ -1,7 +1,7 @@
 //! Tests selectors, actions, conditions and captions of demos on real runs.
 
-use crate::demos::{SPREAD, step, with_course};
-use crate::viewer::*;
+use crate::live::demos::{SPREAD, step, with_course};
+use crate::live::viewer::*;
 use protocol::live::{LiveAction, ViewTransition};
 use std::rc::Rc;
 use trace::{EventId, Value};

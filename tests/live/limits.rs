@@ -1,6 +1,6 @@
 //! Tests the limits of a session, and setups that can't start.
 
-use crate::viewer::*;
+use crate::live::viewer::*;
 use protocol::live::{
     ACTIONS_MAX, LiveAction, LiveSetup, LoadSetup, Place, ProcessSetup, TIME_MAX, TooManyActions,
 };

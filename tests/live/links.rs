@@ -1,6 +1,6 @@
 //! Tests that links reproduce sessions, stay short, and fail cleanly.
 
-use crate::viewer::*;
+use crate::live::viewer::*;
 use links::{LINK_BYTES_MAX, LinkError, SessionLink};
 use protocol::live::{LiveAction, Place, StepStart};
 use trace::Digest;

@@ -1,7 +1,7 @@
 //! Opens links with random changes. A change to the text must never give another session. A change to the content,
 //! with a valid checksum, is simulated and drawn as the page would, and must never cause a panic.
 
-use crate::viewer::TestViewer;
+use crate::live::viewer::TestViewer;
 use links::SessionLink;
 use picture::{ClusterIndex, ClusterLayout, StageSize};
 use protocol::live::Place;

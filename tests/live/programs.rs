@@ -1,6 +1,6 @@
 //! Tests sessions with a learner's program.
 
-use crate::viewer::*;
+use crate::live::viewer::*;
 use engine::{Context, Effect, Input, Process};
 use live::LiveSimulator;
 use protocol::live::{LiveAction, Place};

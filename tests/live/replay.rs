@@ -1,6 +1,6 @@
 //! Tests that a run depends only on its record.
 
-use crate::viewer::*;
+use crate::live::viewer::*;
 use protocol::live::{LiveAction, LiveSetup, Place};
 use trace::{Digest, Time};
 use xtask::random_sessions::RandomSession;

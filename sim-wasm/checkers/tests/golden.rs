@@ -8,6 +8,7 @@
 
 use checkers::formats::netsplit;
 use checkers::{Check, Finding, Verdict, all_checks};
+use expect_test::expect_file;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -64,17 +65,11 @@ fn is_expectation(line: &str) -> bool {
     EXPECTATION_PREFIXES.iter().any(|prefix| line.starts_with(prefix))
 }
 
-/// With `BLESS` set, updates the file instead. Expectations go below the events, so that the events keep
-/// their line numbers.
+/// Expectations stand below the events, so that an update keeps the events' line numbers.
 fn assert_matches_golden(path: &Path, text: &str, finding: &Finding) {
-    let expected: Vec<&str> = text.lines().filter(|line| is_expectation(line)).collect();
-    let actual = expectation_lines(finding);
-    if std::env::var_os("BLESS").is_some() && expected != actual {
-        let events: Vec<&str> = text.lines().filter(|line| !is_expectation(line)).collect();
-        fs::write(path, format!("{}\n\n{}\n", events.join("\n").trim_end(), actual.join("\n"))).unwrap();
-        return;
-    }
-    assert_eq!(expected, actual, "{}: run with BLESS=1 to update the file", path.display());
+    let events: Vec<&str> = text.lines().filter(|line| !is_expectation(line)).collect();
+    let actual = format!("{}\n\n{}\n", events.join("\n").trim_end(), expectation_lines(finding).join("\n"));
+    expect_file![path].assert_eq(&actual);
 }
 
 #[test]
@@ -132,8 +127,7 @@ fn undecidable_histories_are_unknown_with_the_recorded_reason() {
 #[test]
 fn every_folder_of_histories_belongs_to_a_check() {
     for kind in ["ok", "bad", "unknown"] {
-        let Ok(folders) = fs::read_dir(root().join(kind)) else { continue };
-        for folder in folders {
+        for folder in fs::read_dir(root().join(kind)).unwrap() {
             let name = folder.unwrap().file_name().into_string().unwrap();
             assert!(all_checks().any(|check| check.name == name), "{kind}/{name} belongs to no check");
         }

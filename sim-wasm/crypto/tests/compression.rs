@@ -1,10 +1,8 @@
 //! Tests that compression is lossless and deterministic, and respects its size limits.
 
-mod support;
-
+use crate::support::{corrupt, random_bytes};
 use crypto::{CryptoError, UNCOMPRESSED_BYTES_MAX, compress, decompress, hex, sha256};
 use rand::prelude::*;
-use support::{corrupt, random_bytes};
 
 /// Returns text with a small vocabulary, like that of logs and messages.
 fn random_text(rng: &mut SmallRng, words: usize) -> Vec<u8> {

@@ -1,10 +1,8 @@
 //! Corrupts ciphertexts, signatures and compressed data at random, and checks that all of them are rejected.
 
-mod support;
-
+use crate::support::{corrupt, random_bytes};
 use crypto::{CryptoError, compress, decompress, ed25519_public, ed25519_sign, ed25519_verify, open, seal};
 use rand::prelude::*;
-use support::{corrupt, random_bytes};
 
 const TRIALS: usize = 2_000;
 

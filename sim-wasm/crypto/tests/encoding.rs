@@ -1,10 +1,8 @@
 //! Tests hex, base64 and integer encoding with published examples and round trips.
 
-mod support;
-
+use crate::support::random_bytes;
 use crypto::{CryptoError, base64, hex, pack, unbase64, unhex, unpack};
 use rand::prelude::*;
-use support::random_bytes;
 
 #[test]
 fn encodings_match_rfc_4648() {

@@ -1,9 +1,7 @@
 //! Checks hashes, HMAC tags and derived keys against published test vectors.
 
-mod support;
-
+use crate::support::bytes;
 use crypto::{CryptoError, hex, hkdf, hmac_sha256, pbkdf2, sha256};
-use support::bytes;
 
 #[test]
 fn sha256_gives_the_published_hashes() {

@@ -1,12 +1,10 @@
 //! Checks encryption, key agreement and signatures against published test vectors, and tests invalid input.
 
-mod support;
-
+use crate::support::bytes;
 use crypto::{
     CryptoError, ed25519_public, ed25519_sign, ed25519_verify, equal, hex, open, seal, x25519_public,
     x25519_shared,
 };
-use support::bytes;
 
 /// The key, the nonce, the associated data, the plaintext, and the ciphertext with its tag.
 type AeadVector = (Vec<u8>, Vec<u8>, Vec<u8>, Vec<u8>, Vec<u8>);

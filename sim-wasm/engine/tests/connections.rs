@@ -1,15 +1,13 @@
 //! Tests connections in full runs with loss, cuts and crashes. The bytes read must be a prefix of the bytes
 //! written, and the FIN must come last. The programs verify each byte, and the observer verifies the counts.
 
-mod support;
-
+use crate::support::observer::observe;
+use crate::support::plan::{PlannedFault, ScenarioPlan, TimedFault};
+use crate::support::run::run_plan;
 use engine::{CrashMode, LinkScope, Probability};
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
-use support::observer::observe;
-use support::plan::{PlannedFault, ScenarioPlan, TimedFault};
-use support::run::run_plan;
 use trace::{EventKind, ProcessId, StreamEvent, Time};
 
 /// The number of random runs per kind of fault.
@@ -78,7 +76,7 @@ fn read_bytes_are_a_prefix_of_written_bytes_under_crashes() {
     let kill = |rng: &mut SmallRng, _: &ScenarioPlan| {
         let trigger = engine::Trigger::Delivered { from: None, to: Some(ProcessId(0)), kind: None };
         let mode = CrashMode { erases_disk: false, silent: rng.gen_ratio(1, 2) };
-        let options = support::plan::TriggerOptions { crash_mode: mode, ..Default::default() };
+        let options = crate::support::plan::TriggerOptions { crash_mode: mode, ..Default::default() };
         let nth = rng.gen_range(1..=4);
         (
             PlannedFault::CrashAtTrigger(ProcessId(0), trigger, nth, options),

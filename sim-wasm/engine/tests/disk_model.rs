@@ -1,13 +1,13 @@
 //! Compares the disk with a reference model on random sequences of writes, syncs, faults and crashes. Results
 //! must be equal, and the content after a crash must be one that the model allows.
 
-mod support;
-
+use crate::support::disk::bugs::{BUGS, DiskModelBug};
+use crate::support::disk::fuzzer::{TearCounts, compare_with_model};
+use crate::support::disk::torn_writes::{
+    TEAR_OUTCOMES, TearOutcome, allowed_patterns, explain, matching_patterns,
+};
 use engine::{CrashPolicy, Disk, DiskRules};
 use std::collections::BTreeSet;
-use support::disk::bugs::{BUGS, DiskModelBug};
-use support::disk::fuzzer::{TearCounts, compare_with_model};
-use support::disk::torn_writes::{TEAR_OUTCOMES, TearOutcome, allowed_patterns, explain, matching_patterns};
 
 /// The number of sequences per crash policy. `NETSPLIT_RUNS` overrides it.
 const RUNS: u64 = 20_000;

@@ -1,12 +1,10 @@
 //! Checks the engine's invariants on the traces of ten thousand small random runs. `observer.rs` shows that
 //! the checks can fail.
 
-mod support;
-
+use crate::support::observer::observe;
+use crate::support::plan::ScenarioPlan;
+use crate::support::run::{PlanRun, run_plan};
 use std::collections::BTreeMap;
-use support::observer::observe;
-use support::plan::ScenarioPlan;
-use support::run::{PlanRun, run_plan};
 use trace::{DropReason, Event, EventId, EventKind, FaultKind, Payload, StreamEvent};
 
 /// `NETSPLIT_RUNS` overrides this number.

@@ -1,15 +1,13 @@
 //! Tests keyed draws. Removing one fault leaves all other draws unchanged, and recorded choices reproduce
 //! their run.
 
-mod support;
-
+use crate::support::plan::{NetworkSetting, PlannedFault, ProcessPlan, ScenarioPlan, TimedFault};
+use crate::support::run::{PlanRun, run_plan, run_plan_with};
 use engine::{Choice, Draw, DrawKind, Latency, LinkScope, Random, Replay};
 use rand::SeedableRng;
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use std::collections::BTreeMap;
-use support::plan::{NetworkSetting, PlannedFault, ProcessPlan, ScenarioPlan, TimedFault};
-use support::run::{PlanRun, run_plan, run_plan_with};
 use trace::{ProcessId, ProcessKind, Time};
 
 /// The number of runs per kind of fault.

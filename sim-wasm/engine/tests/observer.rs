@@ -1,16 +1,14 @@
 //! Mutation tests for the observer. Each mutation corrupts a valid trace in one way, and the observer must
 //! report the matching invariant.
 
-mod support;
-
+use crate::support::mutations;
+use crate::support::observer::{RunFacts, TraceInvariant, observe, observe_trace};
+use crate::support::plan::{NetworkSetting, ProcessPlan, ScenarioPlan};
+use crate::support::run::{PlanRun, run_plan};
+use crate::support::trace_edit::{event_id, find, inserted, moved, receiver, removed, replaced, send_index};
 use engine::Latency;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use support::mutations;
-use support::observer::{RunFacts, TraceInvariant, observe, observe_trace};
-use support::plan::{NetworkSetting, ProcessPlan, ScenarioPlan};
-use support::run::{PlanRun, run_plan};
-use support::trace_edit::{event_id, find, inserted, moved, receiver, removed, replaced, send_index};
 use trace::{DropReason, EventKind, FaultId, FaultKind, MessageId, Payload, Phase, ProcessId, Time, Trace};
 
 /// Corrupts a trace, or returns `None` if it lacks the necessary events.

@@ -1,13 +1,11 @@
 //! Tests that recorded choices survive serialization and reproduce their trace, and that each choice matters.
 
-mod support;
-
+use crate::support::plan::ScenarioPlan;
+use crate::support::run::{PlanRun, run_plan, run_plan_with};
 use engine::{Choice, Chooser, Random, RecordedChoices, Replay};
 use rand::SeedableRng;
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
-use support::plan::ScenarioPlan;
-use support::run::{PlanRun, run_plan, run_plan_with};
 
 const RUNS: u64 = 1_000;
 

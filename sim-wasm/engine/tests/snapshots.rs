@@ -1,8 +1,8 @@
 //! Tests forks and snapshots. A fork produces the same trace as the original and is independent of it.
 //! Snapshots restore any point of a run cheaply.
 
-mod support;
-
+use crate::support::plan::ScenarioPlan;
+use crate::support::run::{PlanRun, engine, finish, run_plan};
 use engine::{
     Context, Director, DirectorInput, Effect, Engine, Input, Latency, Limits, Process, Random, Snapshots,
     StopReason, World,
@@ -11,8 +11,6 @@ use rand::rngs::SmallRng;
 use rand::{Rng, SeedableRng};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use support::plan::ScenarioPlan;
-use support::run::{PlanRun, engine, finish, run_plan};
 use trace::{Digest, Payload, ProcessId, ProcessKind, Statistics, Time, Value};
 
 /// The number of random runs per test.

@@ -1,12 +1,10 @@
 //! Tests how connections close: half-closes, resets, normal and silent crashes, and timeouts.
 
-mod stream;
-
-use engine::{Notice, ReadResult, ReceiverState, Segment, SegmentKind, Side, Socket, StreamError, Streams};
-use stream::fixtures::{
+use crate::stream::fixtures::{
     CLIENT, LISTENING, SERVER, SMALL, bytes, connected, deliver_all, read_all, take_notices,
     take_segment_kinds, take_segments,
 };
+use engine::{Notice, ReadResult, ReceiverState, Segment, SegmentKind, Side, Socket, StreamError, Streams};
 
 fn take_only_segment(streams: &mut Streams) -> Segment {
     let [segment] = take_segments(streams).try_into().expect("one segment");

@@ -1,13 +1,11 @@
 //! Checks the logs of twenty thousand random runs of the stream transport against a reference model.
 //! `stream_model_mutations.rs` shows that the model detects errors.
 
-mod stream;
-
+use crate::stream::fuzzer::random_log;
+use crate::stream::log::StreamLogEntry;
+use crate::stream::model::check_log;
 use engine::{Notice, ReadResult, ReceiverState, SegmentKind};
 use std::collections::BTreeMap;
-use stream::fuzzer::random_log;
-use stream::log::StreamLogEntry;
-use stream::model::check_log;
 
 /// `NETSPLIT_RUNS` overrides this number.
 const RUNS: u64 = 20_000;

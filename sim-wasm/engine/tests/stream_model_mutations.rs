@@ -1,12 +1,10 @@
 //! Mutation tests for the reference model of streams. Each mutation corrupts a valid log in one way, and the
 //! model must report the matching rule.
 
-mod stream;
-
+use crate::stream::fuzzer::random_log;
+use crate::stream::log::StreamLogEntry;
+use crate::stream::model::{StreamInvariant, check_log};
 use engine::{Notice, ReadResult, Segment, SegmentKind, StreamError, StreamRules};
-use stream::fuzzer::random_log;
-use stream::log::StreamLogEntry;
-use stream::model::{StreamInvariant, check_log};
 
 /// Returns the replacement for an entry, or `None` if the mutation doesn't apply to it.
 type LogMutation = fn(&StreamLogEntry) -> Option<Vec<StreamLogEntry>>;

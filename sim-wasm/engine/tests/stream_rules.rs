@@ -1,14 +1,12 @@
 //! Tests the stream transport: handshake, data transfer, backpressure and notices. `stream_close.rs` tests
 //! how connections close.
 
-mod stream;
-
-use engine::{
-    Notice, ReadResult, ReceiverState, Segment, SegmentKind, Side, Socket, StreamError, StreamRules, Streams,
-};
-use stream::fixtures::{
+use crate::stream::fixtures::{
     CLIENT, LISTENING, SERVER, SMALL, bytes, connected, deliver_all, read_all, take_notices,
     take_segment_kinds, take_segments,
+};
+use engine::{
+    Notice, ReadResult, ReceiverState, Segment, SegmentKind, Side, Socket, StreamError, StreamRules, Streams,
 };
 use trace::ConnectionId;
 

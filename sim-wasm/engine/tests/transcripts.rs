@@ -1,16 +1,15 @@
 //! Golden tests with one scenario per fault, in `tests/golden/engine/`. Each file has a claim that holds
 //! without the fault and fails with it, and the transcripts of both runs.
 //!
-//! `BLESS=1 cargo test -p netsplit-engine --test transcripts` regenerates the transcripts, except for
+//! `BLESS=1 ./dev unit transcripts` regenerates the transcripts, except for
 //! scenarios whose fault has no effect. Review the differences like any other change.
 
-mod support;
-
+use crate::support::claims::{CLAIM_PATTERNS, find_pattern};
+use crate::support::golden::{GoldenRuns, render_file, run_both, script_of};
+use crate::support::script::GoldenScript;
+use expect_test::expect_file;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use support::claims::{CLAIM_PATTERNS, find_pattern};
-use support::golden::{GoldenRuns, render_file, run_both, split_file};
-use support::script::GoldenScript;
 use trace::{DiskFault, DropReason, EventKind, FaultKind};
 
 /// Each fault has a golden file with this name.
@@ -107,42 +106,15 @@ fn read(name: &str) -> String {
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-fn first_difference(expected: &str, actual: &str) -> String {
-    let mut pairs = expected.lines().zip(actual.lines()).enumerate();
-    match pairs.find(|(_, (expected, actual))| expected != actual) {
-        Some((line, (expected, actual))) => {
-            format!("event {line}:\n  expected {expected}\n  got      {actual}")
-        }
-        None => format!("expected {} lines, got {}", expected.lines().count(), actual.lines().count()),
-    }
-}
-
-/// Returns an error message if the golden file is invalid or out of date.
-fn check_file(name: &str) -> Option<String> {
-    let text = read(name);
-    let (script, without, with) = split_file(&text);
-    let actual = match run_both(script) {
-        Ok(actual) => actual,
-        Err(reason) => return Some(format!("{name} is not a valid scenario: {reason}")),
-    };
-    let rendered = render_file(script, &actual);
-    if rendered == text {
-        return None;
-    }
-    if std::env::var_os("BLESS").is_some() {
-        let path = folder().join(format!("{name}.txt"));
-        std::fs::write(path, rendered).expect("the transcript can be written");
-        return None;
-    }
-    let runs = [("without", without, &actual.without), ("with", with, &actual.with)];
-    let mismatch = runs.into_iter().find(|(_, expected, actual)| expected != actual)?;
-    Some(format!("{name} {} the fault differs at {}", mismatch.0, first_difference(mismatch.1, mismatch.2)))
-}
-
 #[test]
 fn every_fault_matches_its_golden_transcripts() {
-    let errors: Vec<String> = FAULTS.iter().filter_map(|name| check_file(name)).collect();
-    assert!(errors.is_empty(), "{}", errors.join("\n\n"));
+    for name in FAULTS {
+        let text = read(name);
+        let script = script_of(&text);
+        let runs =
+            run_both(script).unwrap_or_else(|reason| panic!("{name} is not a valid scenario: {reason}"));
+        expect_file![folder().join(format!("{name}.txt"))].assert_eq(&render_file(script, &runs));
+    }
 }
 
 #[test]
@@ -159,7 +131,7 @@ fn every_fault_has_a_file_that_starts_with_a_comment() {
 
 #[test]
 fn every_claim_is_broken_by_some_fault() {
-    let scripts = FAULTS.iter().map(|name| GoldenScript::parse(split_file(&read(name)).0));
+    let scripts = FAULTS.iter().map(|name| GoldenScript::parse(script_of(&read(name))));
     let used: BTreeSet<&str> = scripts.filter_map(|script| find_pattern(&script.claim)).collect();
     assert_eq!(used, CLAIM_PATTERNS.iter().copied().collect());
 }
@@ -216,9 +188,8 @@ const FAULT_NAME_COUNT: usize = 22 + 6 + 2;
 
 #[test]
 fn every_kind_of_fault_occurs_in_a_run_that_breaks_a_claim() {
-    let broken = FAULTS
-        .iter()
-        .map(|fault| run_both(split_file(&read(fault)).0).expect("the scenario is valid").broken);
+    let broken =
+        FAULTS.iter().map(|fault| run_both(script_of(&read(fault))).expect("the scenario is valid").broken);
     let seen: BTreeSet<&str> = broken
         .flat_map(|trace| trace.events.iter().filter_map(|event| fault_name(&event.kind)).collect::<Vec<_>>())
         .collect();

@@ -1,9 +1,7 @@
 //! Tests that the API names of the first release still work, and that they bypass no restriction.
 
-mod common;
-
-use common::handler::{SCENARIO, assert_passes, program};
-use common::{first_error, format_diagnostics, spec};
+use crate::common::handler::{SCENARIO, assert_passes, program};
+use crate::common::{first_error, format_diagnostics, spec};
 use protocol::{Submission, TaskSpec};
 use trace::ScenarioReport;
 
@@ -161,7 +159,7 @@ fn the_rules_for_schedules_apply_to_old_names() {
 #[test]
 fn passing_a_keyword_under_both_names_is_an_error() {
     let source = program("", "verify('n1', 1, mark='a', signature='b')");
-    assert_error(&common::handler::run(&source, "go"), "was given \"signature\" twice");
+    assert_error(&crate::common::handler::run(&source, "go"), "was given \"signature\" twice");
 }
 
 #[test]

@@ -1,9 +1,7 @@
 //! Tests that given code and the learner's functions form one program. Errors name the right file, and the
 //! reference solution can replace a function.
 
-mod common;
-
-use common::first_error;
+use crate::common::first_error;
 use protocol::{GivenFile, TaskSpec};
 use trace::{Diagnostic, ScenarioReport, Severity};
 
@@ -41,7 +39,7 @@ const ADD: &str = "def add(delta):\n    global total\n    total += delta\n    re
 
 fn spec() -> TaskSpec {
     let given = vec![GivenFile { name: "sum.py".to_owned(), text: GIVEN.to_owned() }];
-    TaskSpec { given, ..common::spec(SCENARIOS) }
+    TaskSpec { given, ..crate::common::spec(SCENARIOS) }
 }
 
 fn run(spec: &TaskSpec, program: &str) -> ScenarioReport {

@@ -1,9 +1,9 @@
 //! Tests the node API through `judge::run`: time, disk, exit, sender names and disabled functions.
 
-mod common;
-
-use common::handler::{SCENARIO, UPPERCASE_SERVER, assert_passes, assert_passes_in, error_and_line, program};
-use common::{first_error, format_diagnostics, outcome, spec};
+use crate::common::handler::{
+    SCENARIO, UPPERCASE_SERVER, assert_passes, assert_passes_in, error_and_line, program,
+};
+use crate::common::{first_error, format_diagnostics, outcome, spec};
 use trace::EventKind;
 
 // ---- time ---------------------------------------------------------------------------------------

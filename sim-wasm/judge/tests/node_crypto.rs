@@ -1,8 +1,6 @@
 //! Tests the node API through `judge::run`: signatures, bytes and cryptography.
 
-mod common;
-
-use common::handler::{assert_passes, assert_passes_in, program};
+use crate::common::handler::{assert_passes, assert_passes_in, program};
 use trace::EventKind;
 
 // ---- signatures ---------------------------------------------------------------------------------

@@ -1,9 +1,7 @@
 //! Tests the node API under conditions that a director sets up: disk faults, intercepted links, Byzantine
 //! nodes, clock uncertainty, several cores and many waiting handlers.
 
-mod common;
-
-use common::timeline::{IMPORTS, N1, N2, N3, TimelineDirector, run_timeline, run_with_rules, send_go};
+use crate::common::timeline::{IMPORTS, N1, N2, N3, TimelineDirector, run_timeline, run_with_rules, send_go};
 use engine::{
     ByzantineRules, Context, CrashMode, Director, DirectorInput, Engine, Input, Limits, Process, Random,
     World,

@@ -1,8 +1,6 @@
 //! Tests the connections of the node API through `judge::run`.
 
-mod common;
-
-use common::handler::{UPPERCASE_SERVER, assert_passes, assert_passes_in, error_and_line, program};
+use crate::common::handler::{UPPERCASE_SERVER, assert_passes, assert_passes_in, error_and_line, program};
 
 #[test]
 fn a_connection_carries_bytes_both_ways_and_ends() {

@@ -1,8 +1,6 @@
 //! Tests that correct and broken programs get a report or a helpful diagnostic from `judge::run`.
 
-mod common;
-
-use common::outcome;
+use crate::common::outcome;
 use protocol::TaskSpec;
 use trace::{Diagnostic, EventKind, Outcome, ScenarioReport, Severity, Value};
 
@@ -55,7 +53,7 @@ def look():
 "#;
 
 fn spec() -> TaskSpec {
-    common::spec(SCENARIOS)
+    crate::common::spec(SCENARIOS)
 }
 
 fn run(program: &str) -> ScenarioReport {
@@ -71,7 +69,7 @@ fn with_handler(body: &str) -> String {
 }
 
 fn first_error(report: &ScenarioReport) -> &Diagnostic {
-    common::first_error(&report.diagnostics).expect("the run reports an error")
+    crate::common::first_error(&report.diagnostics).expect("the run reports an error")
 }
 
 #[test]

@@ -115,18 +115,3 @@ pub fn modules(role: ModuleRole) -> impl Iterator<Item = &'static Module> {
 pub fn module(role: ModuleRole, name: &str) -> Option<&'static Module> {
     modules(role).find(|module| module.name == name)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use std::collections::BTreeSet;
-
-    #[test]
-    fn every_module_has_a_unique_name_a_description_and_valid_defaults() {
-        let all: Vec<_> = FAMILIES.iter().flat_map(|(_, modules)| *modules).collect();
-        let names: BTreeSet<_> = all.iter().map(|module| module.name).collect();
-        assert_eq!(names.len(), all.len());
-        assert!(all.iter().all(|module| module.description.ends_with('.')));
-        assert!(all.iter().all(|module| module.create_process(&[]).is_ok()));
-    }
-}

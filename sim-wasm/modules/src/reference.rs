@@ -39,22 +39,3 @@ fn describe(module: &Module, text: &mut String) {
     let _ = write!(text, "\n### `{}`\n\n{role} {}\n", module.name, module.description);
     text.push_str(&options_table(module.settings, str::to_owned));
 }
-
-#[cfg(test)]
-mod tests {
-    use super::reference;
-    use std::path::Path;
-
-    #[test]
-    fn the_reference_page_is_up_to_date() {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/modules.md");
-        if std::env::var_os("BLESS").is_some() {
-            std::fs::write(&path, reference()).expect("docs/ is writable");
-        }
-        let actual = std::fs::read_to_string(&path).unwrap_or_default();
-        assert!(
-            actual == reference(),
-            "docs/modules.md is out of date. Run BLESS=1 cargo test -p netsplit-modules to update it"
-        );
-    }
-}

@@ -1,9 +1,7 @@
 //! Tests the consistency models: seq-kv has stale but monotonic reads, lww-kv loses writes, and lin-kv has no
 //! anomalies. The checks also run against the other stores, to show that they can fail.
 
-mod support;
-
-use support::{ScriptStep, error_code, number_read, request, run_service};
+use crate::support::{ScriptStep, error_code, number_read, request, run_service};
 
 const SEEDS: std::ops::Range<u64> = 0..200;
 

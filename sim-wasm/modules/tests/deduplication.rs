@@ -1,9 +1,7 @@
 //! Tests the servers that deduplicate requests by the sequence numbers of their clients.
 
-mod support;
-
-use support::cluster::{ClusterAction, ClusterRun, request, run_cluster};
-use support::json;
+use crate::support::cluster::{ClusterAction, ClusterRun, request, run_cluster};
+use crate::support::json;
 use trace::Value;
 
 const LATENCY_MS: u64 = 10;

@@ -1,10 +1,8 @@
 //! Tests the property that each demo claims for its module, under random requests and faults.
 
-mod support;
-
+use crate::support::cluster::{ClusterAction, ClusterRun, request, run_cluster};
+use crate::support::{error_code, json};
 use rand::prelude::*;
-use support::cluster::{ClusterAction, ClusterRun, request, run_cluster};
-use support::{error_code, json};
 use trace::Value;
 
 type TimedActions = Vec<(u64, ClusterAction)>;

@@ -1,8 +1,8 @@
 //! Tests the guarantees, costs and limits of the modules that flood over a topology or a tree.
 
-mod support;
-
-use support::cluster::{ClusterAction, ClusterRun, broadcast, read_all, request, request_all, run_cluster};
+use crate::support::cluster::{
+    ClusterAction, ClusterRun, broadcast, read_all, request, request_all, run_cluster,
+};
 use trace::Value;
 
 /// Maelstrom's grid of five: n1 - n2 - n3 over n4 - n5, with 5 links.
@@ -69,7 +69,8 @@ fn unknown_and_malformed_requests_are_rejected() {
     let unknown = request(0, r#"{"type": "fly", "msg_id": 1}"#);
     let empty = request(0, r#"{"type": "broadcast", "msg_id": 2}"#);
     let run = run_cluster(&["flood"], 1, 10, &[(0, unknown), (0, empty)], 10);
-    let codes: Vec<_> = run.responses.iter().map(|(_, response)| support::error_code(response)).collect();
+    let codes: Vec<_> =
+        run.responses.iter().map(|(_, response)| crate::support::error_code(response)).collect();
     assert_eq!(codes, [Some(10), Some(12)]);
 }
 

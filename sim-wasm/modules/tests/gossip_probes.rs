@@ -1,8 +1,6 @@
 //! Tests SWIM's probes, suspicions and updates. The test names cite sections of the paper.
 
-mod support;
-
-use support::cluster::{ClusterAction, ClusterRun, NodeMessage, run_cluster};
+use crate::support::cluster::{ClusterAction, ClusterRun, NodeMessage, run_cluster};
 use trace::Value;
 
 fn periodic_views(from_ms: u64, until_ms: u64, every_ms: usize) -> Vec<(u64, ClusterAction)> {

@@ -1,11 +1,9 @@
 //! Tests the coverage, speed and repair of the gossip modules that pick random peers.
 
-mod support;
-
-use std::collections::BTreeSet;
-use support::cluster::{
+use crate::support::cluster::{
     ClusterAction, ClusterRun, NodeMessage, broadcast, read_all, request, request_all, run_cluster,
 };
+use std::collections::BTreeSet;
 use trace::Value;
 
 // ---- random-cast -- ------------------------------------------------------------------------------

@@ -1,9 +1,9 @@
 //! Tests the self-repairing trees: their cost without faults, how they bypass crashed nodes, and their
 //! limits.
 
-mod support;
-
-use support::cluster::{ClusterAction, ClusterRun, broadcast, read_all, request, request_all, run_cluster};
+use crate::support::cluster::{
+    ClusterAction, ClusterRun, broadcast, read_all, request, request_all, run_cluster,
+};
 
 /// Returns a `topology` request with links between these node indices.
 fn topology(nodes: usize, links: &[(usize, usize)]) -> String {
@@ -172,7 +172,7 @@ fn leitao_2007_the_node_that_detects_a_crash_bypasses_the_crashed_node() {
     actions.extend(live.iter().map(|node| (2_900, request(*node, r#"{"type": "read"}"#))));
     let run = run_cluster(&TREE, 1, 50, &actions, 100);
     assert!(live.iter().all(|node| run.responses.iter().any(|(from, response)| from == node
-        && support::json("[0, 1]") == *response.get("messages").unwrap_or(&trace::Value::Null))));
+        && crate::support::json("[0, 1]") == *response.get("messages").unwrap_or(&trace::Value::Null))));
     // Both values go once to each of the 23 other live nodes. The first also goes to the root, and waits 150
     // ms for the timeout.
     assert_eq!(per_second(&run, "gossip", 2), [24, 23]);

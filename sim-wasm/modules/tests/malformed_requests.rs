@@ -1,9 +1,7 @@
 //! Tests that services reject malformed requests with error 12 and an explanation, and never panic.
 
-mod support;
-
+use crate::support::{SERVICES, ScriptStep, error_code, json, request, run_service};
 use rand::prelude::*;
-use support::{SERVICES, ScriptStep, error_code, json, request, run_service};
 use trace::Value;
 
 /// Each entry is a body and a fragment of the expected error text.

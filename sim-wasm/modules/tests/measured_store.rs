@@ -1,10 +1,8 @@
 //! Tests the gossip period of `measured-store`, and the statistics that it computes from measurements.
 
-mod support;
-
+use crate::support::cluster::{ClusterAction, ClusterRun, request, run_cluster};
+use crate::support::{ScriptStep, json, run_process};
 use modules::{ModuleRole, module};
-use support::cluster::{ClusterAction, ClusterRun, request, run_cluster};
-use support::{ScriptStep, json, run_process};
 use trace::Value;
 
 fn report(measurements: &str, now_ms: i64) -> Value {
@@ -52,7 +50,7 @@ fn empty_measurements_give_null_statistics() {
         report(r#"{"n1": {"heard": [[1, 2], 3, "x"], "gets": 7, "sent": []}}"#, 5_000),
         json(expected)
     );
-    assert_eq!(support::error_code(&report("7", 5_000)), Some(12));
+    assert_eq!(crate::support::error_code(&report("7", 5_000)), Some(12));
 }
 
 /// Starts the nodes with an expected loss rate, puts a value, and reads all nodes two seconds later.

@@ -1,9 +1,7 @@
 //! Tests the guarantees of the nodes of the messages track, with and without network faults.
 
-mod support;
-
-use support::cluster::{ClusterAction, ClusterRun, request, run_cluster, run_with_services};
-use support::{error_code, json};
+use crate::support::cluster::{ClusterAction, ClusterRun, request, run_cluster, run_with_services};
+use crate::support::{error_code, json};
 use trace::Value;
 
 /// Runs a cluster with 10 ms latency, and returns its responses to the client.

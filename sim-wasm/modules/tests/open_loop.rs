@@ -1,9 +1,7 @@
 //! Tests that `open-loop` keeps its rate and measures latency correctly when its server pauses or crashes.
 
-mod support;
-
-use support::cluster::{ClusterAction, ClusterRun, request, run_cluster};
-use support::json;
+use crate::support::cluster::{ClusterAction, ClusterRun, request, run_cluster};
+use crate::support::json;
 use trace::Value;
 
 const LATENCY_MS: u64 = 10;

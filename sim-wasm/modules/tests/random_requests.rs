@@ -1,10 +1,8 @@
 //! Tests that no node module panics on strange requests, which anybody can type into the sandbox.
 
-mod support;
-
+use crate::support::cluster::{ClusterAction, run_with_services};
 use modules::{ModuleRole, modules};
 use rand::prelude::*;
-use support::cluster::{ClusterAction, run_with_services};
 use trace::Value;
 
 const NODES: usize = 4;

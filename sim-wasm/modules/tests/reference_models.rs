@@ -1,13 +1,11 @@
 //! Compares the stores with simple reference models that copy their whole state for each request. The same
 //! random choices must give the same responses.
 
-mod support;
-
+use crate::support::{ScriptStep, error_code, json, request, run_process, run_service};
 use engine::{Context, Effect, Input, Process};
 use rand::prelude::*;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
-use support::{ScriptStep, error_code, json, request, run_process, run_service};
 use trace::{Payload, ProcessId, Value};
 
 type KvSnapshot = BTreeMap<String, Value>;

@@ -1,10 +1,8 @@
 //! Tests that the merges of the replicated stores give the same result for late, duplicated and reordered
 //! states.
 
-mod support;
-
+use crate::support::{ScriptStep, json, request, run_process};
 use modules::{ModuleRole, module};
-use support::{ScriptStep, json, request, run_process};
 use trace::Value;
 
 fn last_response(name: &str, steps: &[ScriptStep]) -> Value {

@@ -1,9 +1,7 @@
 //! Tests the exact responses of the Maelstrom services, including their error texts.
 
-mod support;
-
+use crate::support::{SERVICES, ScriptStep, error_code, json, request, run_process, run_service};
 use modules::{ModuleRole, module, modules};
-use support::{SERVICES, ScriptStep, error_code, json, request, run_process, run_service};
 use trace::Value;
 
 const STORES: [&str; 3] = ["lin-kv", "seq-kv", "lww-kv"];
@@ -123,7 +121,7 @@ fn different_json_values_are_different_keys() {
     steps.extend(keys.iter().map(read));
     steps.push(read(&r#"{"b": 2, "a": 1}"#));
     let actual = run_service("lin-kv", 0, &steps);
-    let read: Vec<i64> = actual[keys.len()..].iter().map(support::number_read).collect();
+    let read: Vec<i64> = actual[keys.len()..].iter().map(crate::support::number_read).collect();
     assert_eq!(read, [0, 1, 2, 3, 4, 5, 6, 7, 8, 8]);
 }
 
@@ -188,5 +186,5 @@ fn a_fork_continues_from_the_state_at_which_it_was_made() {
         copy: None,
     });
     let actual = run_process(program, 0, &steps.map(|body| request(0, body)));
-    assert_eq!([support::number_read(&actual[3]), support::number_read(&actual[5])], [2, 1]);
+    assert_eq!([crate::support::number_read(&actual[3]), crate::support::number_read(&actual[5])], [2, 1]);
 }

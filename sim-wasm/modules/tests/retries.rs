@@ -1,9 +1,7 @@
 //! Tests the nodes that retry: the timing and number of attempts, and the outcomes that they report.
 
-mod support;
-
-use support::cluster::{ClusterAction, ClusterRun, request, run_with_services};
-use support::json;
+use crate::support::cluster::{ClusterAction, ClusterRun, request, run_with_services};
+use crate::support::json;
 use trace::Value;
 
 const LATENCY_MS: u64 = 10;

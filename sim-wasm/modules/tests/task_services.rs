@@ -1,9 +1,7 @@
 //! Tests the task services `store` and `auditor`.
 
-mod support;
-
+use crate::support::{ScriptStep, json, request, run_process};
 use modules::{ModuleRole, module};
-use support::{ScriptStep, json, request, run_process};
 use trace::Value;
 
 fn run_with_options(name: &str, options: &[(&str, &str)], bodies: &[&str]) -> Vec<Value> {

@@ -1,9 +1,7 @@
 //! Tests the version vectors of `version-store`, and its audit of lost puts.
 
-mod support;
-
+use crate::support::{ScriptStep, error_code, json, request, run_process};
 use modules::{ModuleRole, module};
-use support::{ScriptStep, error_code, json, request, run_process};
 use trace::Value;
 
 fn last_response(steps: &[ScriptStep]) -> Value {

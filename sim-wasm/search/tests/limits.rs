@@ -1,6 +1,8 @@
 //! Tests limits, resumption and interruption on a grid, whose counts are easy to calculate. The crate `models`
 //! tests the reductions and the published counts.
 
+#![cfg(test)]
+
 use search::{Model, PropertyKind, Search, SearchCounts, SearchOptions, SearchStatus};
 
 const SIDE: u8 = 3;

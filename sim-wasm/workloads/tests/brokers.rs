@@ -1,17 +1,15 @@
 //! Tests with stateful nodes: the Kafka workload against a broker, and the proxy workload against a ledger.
 
-mod support;
-
+use crate::support::broker::InMemoryBroker;
+use crate::support::cluster::LoadedCluster;
 use engine::{Director, DirectorInput, Engine, Latency, Limits, Process, Random, World};
 use std::collections::BTreeMap;
-use support::broker::InMemoryBroker;
-use support::cluster::LoadedCluster;
 use trace::{ProcessId, ProcessKind, Time, Value};
 use workloads::{
     EffectLedger, Load, LoadPlan, OperationPurpose, Rate, RetryPolicy, ServiceTime, build_workload,
 };
 
-fn run_kafka(seed: u64) -> support::cluster::LoadRun {
+fn run_kafka(seed: u64) -> crate::support::cluster::LoadRun {
     let plan = LoadPlan::maelstrom(Rate::per_second(100), Time::from_ms(60_000));
     let program = || Box::new(InMemoryBroker::default()) as Box<dyn Process>;
     let mut cluster = LoadedCluster::with_options(1, Box::new(program), "kafka", &[], plan);

@@ -3,13 +3,11 @@
 //! doc/03-broadcast/02-performance.md. It was measured in February 2021 at a rate of 100 for 20 s, with 5 or
 //! 25 nodes and as many clients.
 
-mod support;
-
+use crate::support::cluster::{LoadRun, LoadedCluster};
+use crate::support::flood::{Forwarding, TutorialNode};
+use crate::support::receiver::{CLIENT_LATENCY, MaelstromReceiver};
+use crate::support::set_full::{entries, quantiles, stabilities};
 use engine::{Latency, Process};
-use support::cluster::{LoadRun, LoadedCluster};
-use support::flood::{Forwarding, TutorialNode};
-use support::receiver::{CLIENT_LATENCY, MaelstromReceiver};
-use support::set_full::{entries, quantiles, stabilities};
 use trace::{Time, Value};
 use workloads::{ClientSelection, LoadPlan, OperationPurpose, Pace, Rate};
 

@@ -1,12 +1,10 @@
 //! Tests the rates, concurrency, limits, setup, final requests and determinism of a load.
 
-mod support;
-
+use crate::support::cluster::LoadedCluster;
+use crate::support::plans::{SECOND, assert_completed, closed, echo, ms, open, periodic, staggered};
+use crate::support::stub::StubBehaviour;
 use engine::{Latency, StopReason};
 use std::sync::Arc;
-use support::cluster::LoadedCluster;
-use support::plans::{SECOND, assert_completed, closed, echo, ms, open, periodic, staggered};
-use support::stub::StubBehaviour;
 use trace::{Digest, EventKind, Payload, Phase, Time, Value};
 use workloads::{Arrivals, BusyPolicy, ClientOperation, FinishMode, LoadPlan, OperationPurpose, Pace};
 

@@ -1,11 +1,9 @@
 //! Tests that every workload behaves as its table entry describes, and that invalid options are explained.
 
-mod support;
-
+use crate::support::cluster::LoadedCluster;
+use crate::support::stub::StubBehaviour;
 use engine::StopReason;
 use settings::SettingType;
-use support::cluster::LoadedCluster;
-use support::stub::StubBehaviour;
 use trace::{Time, Value};
 use workloads::{ClientOperation, FieldType, LoadPlan, Rate, WORKLOADS, WorkloadInfo, build_workload};
 
@@ -117,8 +115,8 @@ fn every_count_works_at_its_minimum_and_maximum() {
             for value in [min, max] {
                 let value = Value::Int(value as i64);
                 let plan = LoadPlan::maelstrom(Rate::per_second(50), Time::from_ms(500));
-                let stub = support::stub::StubNode::new(info.name, StubBehaviour::Responds);
-                let program: support::cluster::NodeFactory = Box::new(move || Box::new(stub.clone()));
+                let stub = crate::support::stub::StubNode::new(info.name, StubBehaviour::Responds);
+                let program: crate::support::cluster::NodeFactory = Box::new(move || Box::new(stub.clone()));
                 let run =
                     LoadedCluster::with_options(2, program, info.name, &[(setting.name, value)], plan).run(1);
                 assert!(!run.load().operations().is_empty(), "{} {}", info.name, setting.name);

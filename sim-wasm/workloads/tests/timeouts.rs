@@ -1,11 +1,9 @@
 //! Tests how clients handle timeouts, errors, stale and malformed responses, retries and deadlines.
 
-mod support;
-
+use crate::support::cluster::{LoadRun, LoadedCluster};
+use crate::support::plans::{SECOND, assert_completed, echo, ms, open, periodic};
+use crate::support::stub::StubBehaviour;
 use std::collections::BTreeSet;
-use support::cluster::{LoadRun, LoadedCluster};
-use support::plans::{SECOND, assert_completed, echo, ms, open, periodic};
-use support::stub::StubBehaviour;
 use trace::{EventKind, OpOutcome, Payload, Value};
 use workloads::{Arrivals, BusyPolicy, LoadPlan, MALFORMED_RESPONSE, RetryPolicy};
 

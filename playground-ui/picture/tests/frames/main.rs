@@ -1,5 +1,7 @@
 //! Draws small traces and checks the resulting shapes.
 
+#![cfg(test)]
+
 mod cluster;
 mod connections;
 mod faults;

@@ -1,7 +1,7 @@
 //! Tests that the delivery and progress checks reject malformed evidence with a message, and never panic on
 //! mutated runs.
 
-use crate::golden::golden_texts;
+use crate::support::golden::golden_texts;
 use checkers::formats::netsplit;
 use checkers::{Check, CheckError, Evidence, Verdict, delivery, find_check, progress};
 use rand::rngs::SmallRng;

@@ -1,9 +1,9 @@
 //! Compares the delivery checks with naive reference models on small random runs. Each model applies the
 //! definition to all pairs of facts.
 
-use crate::comparison::{VerdictComparison, run_check};
-use crate::records::next_record;
-use crate::{evidence, int};
+use crate::delivery::{evidence, int};
+use crate::support::comparison::{VerdictComparison, run_check};
+use crate::support::records::next_record;
 use checkers::Record;
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;

@@ -1,6 +1,6 @@
 //! Generates random histories of containers with distinct values.
 
-use crate::reference::ContainerKind;
+use crate::distinct::reference::ContainerKind;
 use checkers::linear::distinct::ContainerAction::{
     self, Contains, Insert, Remove, RemoveEmpty, RemoveUnknown,
 };

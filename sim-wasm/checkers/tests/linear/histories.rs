@@ -1,6 +1,6 @@
 //! Generates random histories for the linearizability checks, and decides them by trying all orders.
 
-use crate::objects::{self, apply, initial_state, response_matches};
+use crate::linear::objects::{self, apply, initial_state, response_matches};
 use checkers::{Completion, Evidence, History, Location, Operation};
 use rand::Rng;
 use rand::rngs::SmallRng;

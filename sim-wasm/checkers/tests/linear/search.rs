@@ -1,8 +1,10 @@
 //! Compares `linearizable` and `sequential` with brute force on small random histories of each model. The
 //! verdict and the length of the longest order must match, and the reported order must be valid.
 
-use crate::histories::{apply_operation, brute_force, evidence, format_history, options, random_history};
-use crate::objects::MODELS;
+use crate::linear::histories::{
+    apply_operation, brute_force, evidence, format_history, options, random_history,
+};
+use crate::linear::objects::MODELS;
 use checkers::formats::netsplit;
 use checkers::{Check, Finding, History, Operation, Verdict};
 use rand::SeedableRng;

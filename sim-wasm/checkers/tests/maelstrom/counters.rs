@@ -1,6 +1,6 @@
 //! Compares the counter checks with a reference model that enumerates all subsets of the indeterminate adds.
 
-use crate::generator::{
+use crate::maelstrom::generator::{
     FakeCluster, RUNS, VerdictCounts, describe_history, failed, map, random_history, result, run_check,
     verdict,
 };

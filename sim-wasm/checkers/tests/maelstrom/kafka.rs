@@ -1,6 +1,6 @@
 //! A fake Kafka cluster that returns wrong responses at a configurable rate.
 
-use crate::generator::{FakeCluster, failed, map};
+use crate::maelstrom::generator::{FakeCluster, failed, map};
 use checkers::{Completion, Operation};
 use rand::Rng;
 use rand::rngs::SmallRng;

@@ -1,7 +1,9 @@
 //! Compares `kafka` with a reference model that scans the whole history for each candidate anomaly.
 
-use crate::generator::{RUNS, VerdictCounts, describe_history, random_history, result, run_check, verdict};
-use crate::kafka::FakeKafka;
+use crate::maelstrom::generator::{
+    RUNS, VerdictCounts, describe_history, random_history, result, run_check, verdict,
+};
+use crate::maelstrom::kafka::FakeKafka;
 use checkers::{History, Operation, find_check};
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;

@@ -1,6 +1,6 @@
 //! Tests that the checks reject malformed evidence with a message, and never panic on mutated histories.
 
-use crate::golden::golden_texts;
+use crate::support::golden::golden_texts;
 use checkers::formats::netsplit;
 use checkers::{Check, CheckError, Completion, Evidence, Location, find_check};
 use rand::rngs::SmallRng;

@@ -1,6 +1,6 @@
 //! Compares the set checks with a reference model that tests every element against every read.
 
-use crate::generator::{
+use crate::maelstrom::generator::{
     FakeCluster, RUNS, VerdictCounts, describe_history, failed, map, random_history, result, run_check,
     verdict,
 };

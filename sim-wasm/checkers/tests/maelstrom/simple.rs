@@ -1,6 +1,6 @@
 //! Compares `echo`, `unique_ids` and `stats` with reference models.
 
-use crate::generator::{
+use crate::maelstrom::generator::{
     FakeCluster, RUNS, VerdictCounts, describe_history, failed, map, random_history, result, run_check,
     verdict,
 };

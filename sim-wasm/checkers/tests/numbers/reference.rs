@@ -1,6 +1,6 @@
 //! Reference models of the metrics, which compute each one directly from its definition.
 
-use crate::generator::{GeneratedCall, GeneratedMessage, GeneratedRun};
+use crate::numbers::generator::{GeneratedCall, GeneratedMessage, GeneratedRun};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns `None` if the denominator is 0.

@@ -1,7 +1,7 @@
 //! Compares happened-before with a transitive closure, and `happened` with a count of events by name.
 
-use crate::comparison::{VerdictComparison, run_check};
-use crate::{empty_payload, processes};
+use crate::progress::{empty_payload, processes};
+use crate::support::comparison::{VerdictComparison, run_check};
 use checkers::Evidence;
 use checkers::delivery::causality::Causality;
 use rand::rngs::SmallRng;

@@ -1,8 +1,8 @@
 //! Compares the temporal checks with naive reference models on small random runs. Each model applies the
 //! definition to every record or at every millisecond.
 
-use crate::comparison::{VerdictComparison, run_check};
-use crate::records::next_record;
+use crate::support::comparison::{VerdictComparison, run_check};
+use crate::support::records::next_record;
 use checkers::{Evidence, Location, Record};
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;

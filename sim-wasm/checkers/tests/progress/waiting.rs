@@ -1,7 +1,7 @@
 //! Compares `progress` and `bounded_wait` with reference models that scan all calls or all pairs of events.
 
-use crate::comparison::{VerdictComparison, run_check};
-use crate::{empty_payload, processes};
+use crate::progress::{empty_payload, processes};
+use crate::support::comparison::{VerdictComparison, run_check};
 use checkers::Evidence;
 use rand::rngs::SmallRng;
 use rand::{Rng, SeedableRng};

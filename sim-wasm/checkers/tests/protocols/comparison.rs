@@ -1,6 +1,6 @@
 //! Helpers that build records, read their fields, and compare a check with its reference model.
 
-use crate::verdict::has_passed;
+use crate::support::verdict::has_passed;
 use checkers::{Evidence, Location, Record, find_check};
 use rand::SeedableRng;
 use rand::rngs::SmallRng;

@@ -1,6 +1,6 @@
 //! Compares `mutual_exclusion`, `leases` and `fencing` with reference models.
 
-use crate::comparison::*;
+use crate::protocols::comparison::*;
 use checkers::Record;
 use rand::Rng;
 use rand::rngs::SmallRng;

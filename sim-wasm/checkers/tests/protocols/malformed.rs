@@ -1,6 +1,6 @@
 //! Tests that malformed evidence gives an error with its location instead of a verdict.
 
-use crate::comparison::options;
+use crate::protocols::comparison::options;
 use checkers::formats::netsplit;
 use checkers::{CheckError, Location, find_check};
 

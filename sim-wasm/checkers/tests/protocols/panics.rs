@@ -1,6 +1,6 @@
 //! Tests that no check panics on golden histories with dropped, duplicated, swapped or corrupted records.
 
-use crate::golden::golden_texts;
+use crate::support::golden::golden_texts;
 use checkers::formats::netsplit;
 use checkers::{Evidence, Record};
 use rand::rngs::SmallRng;

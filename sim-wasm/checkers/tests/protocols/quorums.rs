@@ -1,6 +1,6 @@
 //! Compares `quorum` and `membership_agreement` with reference models.
 
-use crate::comparison::*;
+use crate::protocols::comparison::*;
 use checkers::Record;
 use rand::Rng;
 use rand::rngs::SmallRng;

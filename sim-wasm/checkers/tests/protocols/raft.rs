@@ -1,6 +1,6 @@
 //! Compares the Raft checks with reference models.
 
-use crate::comparison::*;
+use crate::protocols::comparison::*;
 use checkers::{Evidence, Record, find_check};
 use rand::Rng;
 use rand::rngs::SmallRng;

@@ -1,6 +1,6 @@
 //! Tests the session checks on malformed evidence, ambiguous values, large histories and mutated files.
 
-use crate::golden::golden_texts;
+use crate::support::golden::golden_texts;
 use checkers::formats::netsplit;
 use checkers::{Check, CheckError, Evidence, Finding, Verdict, find_check};
 use rand::rngs::SmallRng;

@@ -1,7 +1,7 @@
 //! Reference models of the session checks that try every order. They are slow, and share no code with the
 //! checks.
 
-use crate::generator::{SmallHistory, SmallOutcome, SmallStep, SmallTransaction};
+use crate::sessions::generator::{SmallHistory, SmallOutcome, SmallStep, SmallTransaction};
 
 /// A read from another transaction. `from` is `None` for the initial value.
 #[derive(Debug, Clone, Copy)]

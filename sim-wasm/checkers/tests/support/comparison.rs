@@ -1,6 +1,6 @@
 //! Helpers that run a check and compare its verdicts with those of a reference model.
 
-use crate::verdict::has_passed;
+use crate::support::verdict::has_passed;
 use checkers::{Evidence, find_check};
 use trace::Value;
 

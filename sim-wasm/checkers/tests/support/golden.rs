@@ -9,6 +9,7 @@ pub fn golden_texts(check: &str) -> Vec<String> {
     let folders = ["ok", "bad", "unknown"].map(|kind| root.join(kind).join(check));
     let entries = folders.iter().filter_map(|folder| fs::read_dir(folder).ok()).flatten();
     let mut paths: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
+    assert!(!paths.is_empty(), "{check} has no golden histories");
     paths.sort();
     paths.iter().map(|path| fs::read_to_string(path).unwrap()).collect()
 }

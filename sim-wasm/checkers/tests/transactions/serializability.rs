@@ -4,7 +4,7 @@
 //! A history that fails must have no serial order (soundness). If the version order is known, a history
 //! without a serial order must fail (completeness).
 
-use crate::store::{
+use crate::transactions::store::{
     KEYS, SimulatedOutcome, SimulatedTxn, StoreDataType, StoreExecution, simulate, to_history,
 };
 use checkers::{Evidence, Finding, History, Verdict, find_check};

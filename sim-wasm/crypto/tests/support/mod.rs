@@ -1,8 +1,5 @@
 //! Test helpers that parse test vectors and generate random data.
 
-// Each test binary uses only some of the helpers.
-#![allow(dead_code)]
-
 use rand::prelude::*;
 
 /// Decodes the hex digits of a test vector, ignoring whitespace.

@@ -9,11 +9,9 @@ use trace::Trace;
 const WITHOUT: &str = "\n---- without\n";
 const WITH: &str = "\n---- with\n";
 
-/// Returns the script and both transcripts. A missing transcript is empty.
-pub fn split_file(text: &str) -> (&str, &str, &str) {
-    let (script, rest) = text.split_once(WITHOUT).unwrap_or((text.trim_end(), ""));
-    let (without, with) = rest.split_once(WITH).unwrap_or((rest, ""));
-    (script, without, with)
+/// Returns the text above the transcripts, which a new file doesn't have yet.
+pub fn script_of(file: &str) -> &str {
+    file.split_once(WITHOUT).map_or(file.trim_end(), |(script, _)| script)
 }
 
 pub fn render_file(script: &str, runs: &GoldenRuns) -> String {

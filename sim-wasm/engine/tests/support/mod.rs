@@ -1,8 +1,6 @@
 //! Shared code for the engine's tests: scripted scenarios, test programs, a disk model, and an observer that
 //! checks the invariants of traces.
 
-#![allow(dead_code, reason = "each test file uses a part of this")]
-
 pub mod claims;
 pub mod commands;
 pub mod disk;

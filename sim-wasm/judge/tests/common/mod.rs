@@ -1,9 +1,5 @@
 //! Helpers that the judge's tests share.
 
-// Each test binary uses only some of the helpers.
-#![allow(dead_code)]
-
-pub mod cases;
 pub mod handler;
 pub mod timeline;
 

@@ -1,6 +1,6 @@
 //! Tests how actors respond to requests.
 
-use crate::support::{assert_passes, fatal_error_and_line};
+use crate::director_api::support::{assert_passes, fatal_error_and_line};
 
 #[test]
 fn replying_as_a_node_needs_the_way_back() {

@@ -1,6 +1,6 @@
 //! Tests background tasks in scenarios: `load = start(...)`, then faults, then `await load`.
 
-use crate::support::{assert_passes, fatal_error_and_line, spec};
+use crate::director_api::support::{assert_passes, fatal_error_and_line, spec};
 
 #[test]
 fn a_background_task_runs_concurrently_and_returns_its_result() {

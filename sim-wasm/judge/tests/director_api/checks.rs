@@ -1,6 +1,6 @@
 //! Tests the built-in checks in scenarios: their inputs, their recorded outcomes and their return values.
 
-use crate::support::{assert_passes, scenarios};
+use crate::director_api::support::{assert_passes, scenarios};
 use protocol::TaskSpec;
 use trace::{EventKind, Outcome, ScenarioReport};
 

@@ -1,7 +1,7 @@
 //! Tests the setup of a scenario (cluster options, services, programs and clients) and its access to the
 //! trace.
 
-use crate::support::{NODE, assert_passes, spec};
+use crate::director_api::support::{NODE, assert_passes, spec};
 use python::{
     NodeProgram, NodeRules, ProgramProvider, ProvidedProgram, Scenarios, ScriptDirector, ScriptNodes,
 };
@@ -44,7 +44,7 @@ await heal(10)
 works((await c.call("lin-kv", {"type": "read", "key": "a"})).code == 20, "the crash erased the data")
 "#,
     );
-    crate::support::assert_faults_ended(&report);
+    crate::director_api::support::assert_faults_ended(&report);
 }
 
 #[test]

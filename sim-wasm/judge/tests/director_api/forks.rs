@@ -1,6 +1,6 @@
 //! Tests forks and snapshots of a run that has a Python scenario and Python nodes.
 
-use crate::support::{NODE, spec};
+use crate::director_api::support::{NODE, spec};
 use engine::{Engine, Limits, Random, Snapshots, StopReason, World};
 use python::{
     NodeProgram, NodeRules, ProgramProvider, ProvidedProgram, Scenarios, ScriptDirector, ScriptNodes,

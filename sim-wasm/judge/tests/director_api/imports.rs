@@ -1,7 +1,7 @@
 //! Tests imports from `lib`. Each file has its own namespace, and an exception names both the module's line
 //! and the scenario's.
 
-use crate::support::NODE;
+use crate::director_api::support::NODE;
 use protocol::TaskSpec;
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 

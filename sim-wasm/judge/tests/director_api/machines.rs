@@ -1,6 +1,6 @@
 //! Tests how scenarios control and inspect clocks and disks.
 
-use crate::support::{NODE, assert_faults_ended, assert_passes, spec};
+use crate::director_api::support::{NODE, assert_faults_ended, assert_passes, spec};
 
 #[test]
 fn clocks_can_skew_drift_jump_and_smear() {

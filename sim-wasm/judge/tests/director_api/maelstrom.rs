@@ -1,6 +1,6 @@
 //! Tests each Maelstrom workload and its check, with a small correct program and a variant that has one bug.
 
-use crate::support::scenarios;
+use crate::director_api::support::scenarios;
 use protocol::TaskSpec;
 use trace::Outcome;
 

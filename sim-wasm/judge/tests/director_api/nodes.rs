@@ -1,6 +1,6 @@
 //! Tests what a scenario sees of a node's program, and which rules it can set for the program.
 
-use crate::support::{assert_passes, spec};
+use crate::director_api::support::{assert_passes, spec};
 use protocol::{NodePrograms, TaskSpec};
 use trace::{EventKind, ScenarioReport};
 

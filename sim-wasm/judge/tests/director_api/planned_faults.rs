@@ -1,6 +1,6 @@
 //! Tests crashes and pauses that are planned for an operation in the middle of a handler.
 
-use crate::support::assert_passes;
+use crate::director_api::support::assert_passes;
 
 /// `steps` makes n1 perform sends and disk operations in one handler.
 const SETUP: &str = r#"

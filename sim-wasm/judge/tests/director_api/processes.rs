@@ -1,6 +1,6 @@
 //! Tests that each process fault takes effect and ends with `heal`.
 
-use crate::support::{assert_faults_ended, assert_passes};
+use crate::director_api::support::{assert_faults_ended, assert_passes};
 use trace::{EventKind, FaultKind};
 
 #[test]

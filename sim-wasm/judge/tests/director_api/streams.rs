@@ -1,6 +1,6 @@
 //! Tests connections from a scenario's clients to an echo server written in Rust.
 
-use crate::support::spec;
+use crate::director_api::support::spec;
 use engine::{Context, Engine, Input, Limits, Notice, Process, Random, ReadResult, Socket, World};
 use python::{NodeRules, ProgramProvider, ProvidedProgram, Scenarios, ScriptDirector};
 use std::collections::{BTreeMap, BTreeSet};

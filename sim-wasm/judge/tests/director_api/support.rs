@@ -42,7 +42,6 @@ pub fn assert_passes_with(program: &str, body: &str) -> ScenarioReport {
 
 /// Asserts that at least one fault started and that all ended. Byzantine faults and disabled authentication
 /// are ignored.
-#[allow(dead_code, reason = "not every test file needs it")]
 pub fn assert_faults_ended(report: &ScenarioReport) {
     let mut active = Vec::new();
     let mut started = 0;
@@ -64,7 +63,6 @@ pub fn assert_faults_ended(report: &ScenarioReport) {
 }
 
 /// Returns the error that ended the run, and the text of its line.
-#[allow(dead_code, reason = "not every test file needs it")]
 pub fn fatal_error_and_line(body: &str) -> (Diagnostic, String) {
     let spec = spec(body);
     let report = judge::run(&spec, NODE, "play", 1).expect("the scenario loads");

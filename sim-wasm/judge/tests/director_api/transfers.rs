@@ -1,6 +1,6 @@
 //! Tests connections between two nodes that run `transfers.py`: slow links, resets and exits.
 
-use crate::support::assert_passes_with;
+use crate::director_api::support::assert_passes_with;
 
 /// Runs `setup`, lets n1 connect to n2, and runs `body`.
 fn assert_passes_over(setup: &str, body: &str) {

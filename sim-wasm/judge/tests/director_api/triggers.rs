@@ -1,6 +1,6 @@
 //! Tests triggers. A scenario that waits for an event resumes before simulated time advances.
 
-use crate::support::assert_passes;
+use crate::director_api::support::assert_passes;
 
 #[test]
 fn every_kind_of_trigger_fires_at_the_time_of_its_event() {

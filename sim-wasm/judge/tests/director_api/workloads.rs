@@ -1,6 +1,6 @@
 //! Tests how scenarios start, run, finish and inspect workloads.
 
-use crate::support::{assert_faults_ended, assert_passes};
+use crate::director_api::support::{assert_faults_ended, assert_passes};
 
 #[test]
 fn a_workload_sends_requests_at_its_rate_and_exposes_its_operations() {

@@ -1,6 +1,6 @@
 //! Tests repeated errors, and errors in given code, fault schedules and scenarios.
 
-use crate::{diagnostics, marked_code, task};
+use crate::errors::{diagnostics, marked_code, task};
 use protocol::{Submission, TaskSpec};
 use trace::Diagnostic;
 

@@ -1,6 +1,6 @@
 //! Runs the mistakes in `tests/golden/errors`.
 
-use crate::{diagnostics, marked_code, task};
+use crate::errors::{diagnostics, marked_code, task};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

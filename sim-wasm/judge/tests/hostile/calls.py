@@ -1,5 +1,5 @@
 # Invalid arguments to the node API.
-# ../common/cases.rs describes the format.
+# cases.rs describes the format.
 
 #### send without arguments
 #> dest is a name such as "n2", not nothing

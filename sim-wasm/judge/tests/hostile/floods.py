@@ -1,5 +1,5 @@
 # Programs that exceed a limit on a count.
-# ../common/cases.rs describes the format.
+# cases.rs describes the format.
 
 #### a loop of calls
 #> it made more than 200,000 calls without waiting

@@ -1,5 +1,5 @@
 # Infinite loops that only the time limit can stop.
-# ../common/cases.rs describes the format.
+# cases.rs describes the format.
 
 #### a loop in a handler
 #> a handler didn't end

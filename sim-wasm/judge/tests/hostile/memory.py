@@ -1,5 +1,5 @@
 # Programs that allocate without bound. They run alone, because the limit covers the whole process.
-# ../common/cases.rs describes the format.
+# cases.rs describes the format.
 
 #### a list that doubles
 #> the program ran out of memory

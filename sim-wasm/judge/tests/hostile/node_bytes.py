@@ -1,5 +1,5 @@
 # Invalid calls of pack, unpack, compress and decompress.
-# ../common/cases.rs describes the format.
+# cases.rs describes the format.
 
 #### packing a negative number
 #> pack: number is 0 or more, not -1

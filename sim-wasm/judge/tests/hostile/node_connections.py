@@ -1,5 +1,5 @@
 # Invalid uses of connections.
-# ../common/cases.rs describes the format.
+# cases.rs describes the format.
 
 #### connecting to an unknown node
 #> ValueError: there is no process "n9"; the processes are n1, n2

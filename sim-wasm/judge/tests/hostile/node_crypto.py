@@ -1,5 +1,5 @@
 # Invalid calls of crypto.
-# ../common/cases.rs describes the format.
+# cases.rs describes the format.
 
 #### hashing a number
 #> crypto.sha256: what is hashed is text or bytes, not 5

@@ -1,5 +1,5 @@
 # Invalid disk operations.
-# ../common/cases.rs describes the format.
+# cases.rs describes the format.
 
 #### a negative offset
 #> disk.read: at, a place in the file, is 0 or more, not -5

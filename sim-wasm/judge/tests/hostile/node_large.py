@@ -1,5 +1,5 @@
 # Data that exceeds a size limit. These cases run alone, because the memory limit covers the whole process.
-# ../common/cases.rs describes the format.
+# cases.rs describes the format.
 
 #### forty megabytes written to a file
 #> OSError: the disk is full

@@ -1,5 +1,5 @@
 # Forged senders, invalid signatures, and other invalid calls.
-# ../common/cases.rs describes the format.
+# cases.rs describes the format.
 
 #### a message with a forged sender
 #- a message in the name of n2 was not sent

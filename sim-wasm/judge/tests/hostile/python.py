@@ -1,5 +1,5 @@
 # Exceptions, misuse of await, and unsupported Python features.
-# ../common/cases.rs describes the format.
+# cases.rs describes the format.
 
 #### an await that was forgotten, and its value used
 #> 'coroutine' object is not subscriptable

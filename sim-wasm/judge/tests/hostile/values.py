@@ -1,5 +1,5 @@
 # Values that a message, a log line or a view can't hold.
-# ../common/cases.rs describes the format.
+# cases.rs describes the format.
 
 #### a very long list
 #> a message cannot hold more than 25000 values

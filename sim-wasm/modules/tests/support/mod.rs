@@ -1,8 +1,5 @@
 //! A test harness that sends requests to one process, one at a time, and collects the responses.
 
-// Each test binary uses only some of the helpers.
-#![allow(dead_code)]
-
 pub mod cluster;
 
 use engine::{Director, DirectorInput, Engine, Limits, Process, Random, World};

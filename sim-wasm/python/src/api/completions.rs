@@ -1,8 +1,8 @@
 //! Generates the editor's completions from the node API, and tests that `www/editor/api.json` is up to date.
 
-use super::reference::assert_up_to_date;
 use super::{ApiEntry, NODE, NODE_PAGE};
 use crate::arguments::PySignature;
+use expect_test::expect_file;
 use trace::Value;
 
 /// The exports that are objects. Only their members have entries.
@@ -48,7 +48,8 @@ fn entry_completion(entry: &'static ApiEntry) -> String {
 fn the_editor_completions_match_the_reference() {
     let objects = OBJECTS.iter().map(|(name, info)| completion("", name, name, "", info));
     let completions: Vec<String> = objects.chain(NODE_PAGE.entries().map(entry_completion)).collect();
-    assert_up_to_date("www/editor/api.json", &format!("[\n  {}\n]\n", completions.join(",\n  ")));
+    expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/editor/api.json")]
+        .assert_eq(&format!("[\n  {}\n]\n", completions.join(",\n  ")));
 }
 
 #[test]

@@ -81,26 +81,16 @@ fn render_check(check: &Check, text: &mut String) {
     text.push_str(&options_table(check.settings, keyword_for_setting));
 }
 
-/// Compares a generated file of the repository with `expected`. If `BLESS` is set, it rewrites the file first.
-#[cfg(test)]
-pub fn assert_up_to_date(file: &str, expected: &str) {
-    let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(file);
-    if std::env::var_os("BLESS").is_some() {
-        std::fs::write(&path, expected).expect("the repository is writable");
-    }
-    let actual = std::fs::read_to_string(&path).unwrap_or_default();
-    assert!(actual == expected, "{file} is out of date. Run BLESS=1 ./dev unit reference to update it");
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::api::{Export, NODE};
+    use expect_test::expect_file;
 
     #[test]
     fn the_reference_pages_are_up_to_date() {
         for (file, page) in reference() {
-            assert_up_to_date(&format!("docs/{file}"), &page);
+            expect_file![format!("{}/../../docs/{file}", env!("CARGO_MANIFEST_DIR"))].assert_eq(&page);
         }
     }
 

@@ -1,6 +1,6 @@
 //! Tests that Maelstrom's workloads generate requests with the same distributions as in Maelstrom.
 
-use crate::{RequestGenerator, SAMPLES, assert_share, count, histogram, request_type};
+use crate::generators::{RequestGenerator, SAMPLES, assert_share, count, histogram, request_type};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
 

@@ -1,6 +1,6 @@
 //! Tests that the request mixes generate and follow up requests as documented.
 
-use crate::{RequestGenerator, SAMPLES, assert_share, request_type};
+use crate::generators::{RequestGenerator, SAMPLES, assert_share, request_type};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Time, Value};
 use workloads::PlannedRequest;

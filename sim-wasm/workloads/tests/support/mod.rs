@@ -1,8 +1,6 @@
 //! Shared test code: a director that runs one load, test nodes, and Maelstrom's calculation of stable
 //! latencies.
 
-#![allow(dead_code, reason = "each test file uses a part of this")]
-
 pub mod broker;
 pub mod cluster;
 pub mod flood;

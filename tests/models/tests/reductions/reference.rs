@@ -1,6 +1,6 @@
 //! A plain search that shares no code with the `search` crate. It compares whole states, level by level.
 
-use crate::random_model::{ToyModel, ToyState};
+use crate::reductions::random_model::{ToyModel, ToyState};
 use search::{Model, PropertyKind, SearchCounts};
 use std::collections::BTreeMap;
 

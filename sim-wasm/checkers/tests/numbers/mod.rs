@@ -3,9 +3,8 @@
 
 mod generator;
 mod reference;
-#[path = "../support/verdict.rs"]
-mod verdict;
 
+use crate::support::verdict::has_passed;
 use checkers::formats::netsplit;
 use checkers::{Check, Evidence, Verdict, find_check};
 use generator::{GeneratedRun, random_run};
@@ -15,7 +14,6 @@ use rand::{Rng, SeedableRng};
 use reference::reference_value;
 use std::collections::BTreeMap;
 use trace::Value;
-use verdict::has_passed;
 
 const RUNS: usize = 20_000;
 

@@ -1,20 +1,17 @@
-//! Tests that hostile and broken programs get a helpful diagnostic, and never crash or hang the judge. The
-//! programs are in `hostile/*.py`, and `common/cases.rs` describes their format.
+//! Tests hostile programs of nodes. They are in the Python files of this folder, and `cases.rs` describes
+//! their format.
 
-mod common;
-
-use common::cases::{
-    HostileCase, RESOURCE_LOCK, SCENARIO, assert_correct_program_passes, check_case, check_cases,
-    check_cases_exclusively, init_allocator, parse_cases,
+use crate::cases::{
+    HostileCase, SCENARIO, assert_correct_program_passes, check_case, check_cases, check_cases_exclusively,
+    parse_cases,
 };
-use common::spec;
-use std::sync::PoisonError;
+use crate::common::spec;
+use crate::resources::{own_process, share_process};
 
 #[test]
 fn infinite_loops_are_stopped() {
-    init_allocator();
-    let _exclusive = RESOURCE_LOCK.write().unwrap_or_else(PoisonError::into_inner);
-    let cases = parse_cases(include_str!("hostile/loops.py"));
+    let _exclusive = own_process();
+    let cases = parse_cases(include_str!("loops.py"));
     // Each case runs until a wall-time limit, so running them concurrently saves time.
     std::thread::scope(|scope| {
         let running: Vec<_> = cases.iter().map(|case| scope.spawn(|| check_case(case))).collect();
@@ -27,27 +24,27 @@ fn infinite_loops_are_stopped() {
 
 #[test]
 fn floods_are_limited() {
-    check_cases(&parse_cases(include_str!("hostile/floods.py")));
+    check_cases(&parse_cases(include_str!("floods.py")));
 }
 
 #[test]
 fn unsupported_values_are_rejected() {
-    check_cases(&parse_cases(include_str!("hostile/values.py")));
+    check_cases(&parse_cases(include_str!("values.py")));
 }
 
 #[test]
 fn invalid_arguments_are_reported_with_the_expected_form() {
-    check_cases(&parse_cases(include_str!("hostile/calls.py")));
+    check_cases(&parse_cases(include_str!("calls.py")));
 }
 
 #[test]
 fn python_errors_are_explained() {
-    check_cases(&parse_cases(include_str!("hostile/python.py")));
+    check_cases(&parse_cases(include_str!("python.py")));
 }
 
 #[test]
 fn unbounded_allocation_is_stopped() {
-    check_cases_exclusively(&parse_cases(include_str!("hostile/memory.py")));
+    check_cases_exclusively(&parse_cases(include_str!("memory.py")));
 }
 
 #[test]
@@ -100,6 +97,7 @@ fn invalid_sources() -> Vec<(&'static str, String, &'static str)> {
 
 #[test]
 fn inspected_variables_are_truncated() {
+    let _shared = share_process();
     let program = "v = [1]\nfor i in range(60):\n    v = [v, v]\nw = 'x' * 10000000\nf = lambda: v\n";
     let program = protocol::failure::TaskProgram { spec: spec(SCENARIO), source: program.to_owned() };
     let nodes = judge::RunInspector::new(program, protocol::failure::RunPlan::whole("visit", 1))

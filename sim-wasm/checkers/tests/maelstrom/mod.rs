@@ -3,8 +3,6 @@
 
 mod counters;
 mod generator;
-#[path = "../support/golden.rs"]
-mod golden;
 mod kafka;
 mod kafka_reference;
 mod malformed;

@@ -1,13 +1,7 @@
 //! Tests the progress checks against naive reference models. `delivery/malformed.rs` covers their errors.
 
-#[path = "../support/comparison.rs"]
-mod comparison;
 mod events;
-#[path = "../support/records.rs"]
-mod records;
 mod temporal;
-#[path = "../support/verdict.rs"]
-mod verdict;
 mod waiting;
 
 use std::sync::Arc;

@@ -9,26 +9,10 @@
 //! source of the program
 //! ```
 
-use super::{format_diagnostics, spec};
+use crate::common::{format_diagnostics, spec};
+use crate::resources::{on_worker_stack, own_process, share_process};
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::mpsc::{self, RecvTimeoutError};
-use std::sync::{Once, PoisonError, RwLock};
-use std::thread::Builder;
-use std::time::Duration;
 use trace::{Diagnostic, Digest, Severity};
-
-/// Memory limits only work with the interpreter's allocator, which the page's worker also uses.
-#[global_allocator]
-static ALLOCATOR: monty_alloc::LimitedAllocator = monty_alloc::LimitedAllocator;
-
-/// Tests that exhaust the memory or CPU time of the whole process hold this lock for writing.
-pub static RESOURCE_LOCK: RwLock<()> = RwLock::new(());
-
-/// This is the stack size of a worker in the browser.
-const STACK_BYTES: usize = 1024 * 1024;
-
-/// The timeout per program is generous because the machine may be busy.
-const TIMEOUT: Duration = Duration::from_secs(60);
 
 pub const SCENARIO: &str = r#"
 from sim import scenario, cluster, client, check, activity, sleep, view, constant
@@ -112,18 +96,8 @@ pub fn parse_cases(text: &str) -> Vec<HostileCase> {
 
 /// Runs a case on its own thread. Returns the trace digest unless there was a fatal error.
 pub fn check_case(case: &HostileCase) -> Option<Digest> {
-    let (sender, receiver) = mpsc::channel();
     let program = case.program.clone();
-    let judge = move || {
-        let _ = sender.send(run_program(&program));
-    };
-    let thread = Builder::new().stack_size(STACK_BYTES).spawn(judge).expect("the thread starts");
-    let result = match receiver.recv_timeout(TIMEOUT) {
-        Ok(result) => result,
-        Err(RecvTimeoutError::Timeout) => panic!("{}: the judge timed out", case.name),
-        Err(RecvTimeoutError::Disconnected) => panic!("{}: the judge panicked", case.name),
-    };
-    thread.join().expect("the thread has sent its result");
+    let result = on_worker_stack(&case.name, move || run_program(&program));
     assert_diagnostic(case, &result);
     result
         .digest
@@ -161,16 +135,9 @@ pub fn assert_correct_program_passes() {
     assert!(result.passed, "the correct program fails:\n{}", format_diagnostics(&result.diagnostics));
 }
 
-/// Initialises the allocator once, before the tests have allocated much.
-pub fn init_allocator() {
-    static INIT: Once = Once::new();
-    INIT.call_once(|| monty_alloc::set_hard_limit(None).expect("the allocator is installed"));
-}
-
 /// Checks every case. Runs without a fatal error are repeated to test determinism.
 pub fn check_cases(cases: &[HostileCase]) {
-    init_allocator();
-    let _shared = RESOURCE_LOCK.read().unwrap_or_else(PoisonError::into_inner);
+    let _shared = share_process();
     let check_twice = |case: &HostileCase| {
         if let Some(digest) = check_case(case) {
             assert_eq!(Some(digest), check_case(case), "{}: the second run differs", case.name);
@@ -182,8 +149,7 @@ pub fn check_cases(cases: &[HostileCase]) {
 
 /// Checks cases that exhaust the resources of the process, while no other test runs.
 pub fn check_cases_exclusively(cases: &[HostileCase]) {
-    init_allocator();
-    let _exclusive = RESOURCE_LOCK.write().unwrap_or_else(PoisonError::into_inner);
+    let _exclusive = own_process();
     let check_once = |case: &HostileCase| {
         check_case(case);
         assert_correct_program_passes();

@@ -1,25 +1,10 @@
 //! Tests that an invalid call in a scenario is reported with its line and a helpful message, and never
 //! crashes or hangs the judge.
 
-#[path = "director_api/support.rs"]
-mod support;
-
+use crate::resources::{on_worker_stack, own_process, share_process};
+use crate::support::{NODE, assert_passes, spec};
 use protocol::TaskSpec;
-use std::sync::mpsc;
-use std::thread::Builder;
-use std::time::Duration;
-use support::{NODE, assert_passes, spec};
 use trace::{Origin, ScenarioReport, Severity};
-
-/// Memory limits only work with the interpreter's allocator, which the page's worker also uses.
-#[global_allocator]
-static ALLOCATOR: monty_alloc::LimitedAllocator = monty_alloc::LimitedAllocator;
-
-/// This is the stack size of a worker in the browser.
-const STACK_BYTES: usize = 1024 * 1024;
-
-/// The timeout per scenario is generous because the machine may be busy.
-const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// This code runs before each call.
 const SETUP: &str = "cluster(nodes=3)\nc = client()\nactor('spy', print)\nawait c.rpc('n1', {'type': 'put', 'file': 'wal', 'text': 'abc'})";
@@ -252,20 +237,13 @@ const HARMLESS_CALLS: &[&str] = &[
     "workload.echo(clients=1, rate=0, until=50); workload.echo(clients=1, until=0)",
 ];
 
-/// Runs `work` on a thread with a small stack, and panics after `TIMEOUT`.
-fn run_with_timeout<T: Send + 'static>(label: &str, work: impl FnOnce() -> T + Send + 'static) -> T {
-    let (sender, receiver) = mpsc::channel();
-    let thread = Builder::new().stack_size(STACK_BYTES);
-    thread.spawn(move || sender.send(work())).expect("a thread starts");
-    receiver.recv_timeout(TIMEOUT).unwrap_or_else(|error| panic!("{label}: {error}"))
-}
-
 fn run(spec: TaskSpec, label: &str) -> ScenarioReport {
-    run_with_timeout(label, move || judge::run(&spec, NODE, "play", 1)).expect("the scenario loads")
+    on_worker_stack(label, move || judge::run(&spec, NODE, "play", 1)).expect("the scenario loads")
 }
 
 #[test]
 fn every_invalid_call_is_reported_with_its_line_and_the_expected_form() {
+    let _shared = share_process();
     assert!(INVALID_CALLS.len() >= 50);
     let mut failures = Vec::new();
     for (call, expected) in INVALID_CALLS {
@@ -288,6 +266,7 @@ fn every_invalid_call_is_reported_with_its_line_and_the_expected_form() {
 
 #[test]
 fn redundant_and_extreme_calls_are_harmless() {
+    let _shared = share_process();
     for calls in HARMLESS_CALLS {
         assert_passes(&format!("{SETUP}\n{calls}\nworks(True, '')"));
     }
@@ -302,6 +281,7 @@ fn fatal_message(report: &ScenarioReport) -> String {
 
 #[test]
 fn a_trigger_that_never_fires_is_reported_when_events_run_out() {
+    let _shared = share_process();
     let report = run(spec("cluster(nodes=1)\nawait wait_for(sent='never')"), "a trigger that never fires");
     assert!(fatal_message(&report).contains("ran out of events"), "{}", fatal_message(&report));
     assert!(fatal_message(&report).contains("something that may never happen"), "{}", fatal_message(&report));
@@ -310,8 +290,8 @@ fn a_trigger_that_never_fires_is_reported_when_events_run_out() {
 
 #[test]
 fn endless_scenarios_are_stopped() {
+    let _exclusive = own_process();
     let cases = [
-        ("while True:\n    pass", "it computed for 30 s"),
         ("while True:\n    now()", "it makes calls without waiting"),
         ("while True:\n    await sleep(0)", "waits again and again at the same instant"),
         ("while True:\n    await sleep(0.001)", "waited a million times"),
@@ -326,18 +306,27 @@ fn endless_scenarios_are_stopped() {
 }
 
 #[test]
-fn an_infinite_loop_at_the_top_level_is_stopped() {
-    let endless = TaskSpec { scenarios: "while True:\n    pass\n".to_owned(), ..spec("pass") };
-    let copy = endless.clone();
-    let errors =
-        run_with_timeout("listing", move || judge::list(&endless)).expect_err("the top level loops forever");
+fn infinite_loops_in_a_scenario_and_at_the_top_level_are_stopped() {
+    let _shared = share_process();
+    let top_level = || TaskSpec { scenarios: "while True:\n    pass\n".to_owned(), ..spec("pass") };
+    // Each loop runs until a wall-time limit, so running them concurrently saves time.
+    let (in_scenario, in_run, in_listing) = std::thread::scope(|scope| {
+        let in_scenario = scope.spawn(|| run(spec("while True:\n    pass"), "a loop in a scenario"));
+        let in_run = scope.spawn(|| run(top_level(), "a loop at the top level"));
+        let in_listing = on_worker_stack("listing", move || judge::list(&top_level()));
+        (in_scenario.join().unwrap(), in_run.join().unwrap(), in_listing)
+    });
+    for (report, expected) in [(in_scenario, "it computed for 30 s"), (in_run, "does not come to an end")] {
+        assert!(fatal_message(&report).contains(expected), "{}", fatal_message(&report));
+        assert!(!report.passed());
+    }
+    let errors = in_listing.expect_err("the top level loops forever");
     assert!(errors[0].message.contains("does not come to an end"), "{errors:?}");
-    let report = run(copy, "an infinite loop at the top level");
-    assert!(fatal_message(&report).contains("does not come to an end"), "{}", fatal_message(&report));
 }
 
 #[test]
 fn an_exception_in_an_actor_and_an_unknown_scenario_are_reported() {
+    let _shared = share_process();
     let report = run(
         spec(
             "def broken(msg):\n    return msg['nope']\nactor('spy', broken)\nclient().send('spy', {'type': 'x'})\nawait sleep(10)",
@@ -347,14 +336,14 @@ fn an_exception_in_an_actor_and_an_unknown_scenario_are_reported() {
     assert!(fatal_message(&report).contains("KeyError"), "{}", fatal_message(&report));
     for name in ["nope", "a\"b", ""] {
         let spec = spec("pass");
-        let report =
-            run_with_timeout(name, move || judge::run(&spec, NODE, name, 1)).expect("the file loads");
+        let report = on_worker_stack(name, move || judge::run(&spec, NODE, name, 1)).expect("the file loads");
         assert!(fatal_message(&report).contains("there is no scenario"), "{}", fatal_message(&report));
     }
 }
 
 #[test]
 fn invalid_imports_and_syntax_errors_are_reported_at_load_time() {
+    let _shared = share_process();
     let cases = [
         ("from sim import scenaro\n", "`sim` has no `scenaro`"),
         ("from sim import node\n", "`sim` has no `node`"),

@@ -2,18 +2,14 @@
 
 mod evidence;
 mod generator;
-#[path = "../support/golden.rs"]
-mod golden;
 mod reference;
-#[path = "../support/verdict.rs"]
-mod verdict;
 
+use crate::support::verdict::has_passed;
 use checkers::find_check;
 use generator::{HistoryShape, describe_history, random_history, to_evidence};
 use rand::SeedableRng;
 use rand::rngs::SmallRng;
 use reference::SessionReference;
-use verdict::has_passed;
 
 /// The number of histories per check.
 const HISTORIES: usize = 20_000;

@@ -1,16 +1,8 @@
 //! Tests the delivery checks against naive reference models, and on malformed and mutated evidence.
 
-#[path = "../support/comparison.rs"]
-mod comparison;
 mod convergence;
-#[path = "../support/golden.rs"]
-mod golden;
 mod malformed;
 mod messages;
-#[path = "../support/records.rs"]
-mod records;
-#[path = "../support/verdict.rs"]
-mod verdict;
 
 use checkers::{Evidence, Record};
 use trace::Value;

@@ -3,13 +3,9 @@
 
 mod comparison;
 mod decisions;
-#[path = "../support/golden.rs"]
-mod golden;
 mod locks;
 mod malformed;
 mod panics;
 mod paxos;
 mod quorums;
 mod raft;
-#[path = "../support/verdict.rs"]
-mod verdict;

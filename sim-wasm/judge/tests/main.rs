@@ -1,0 +1,21 @@
+//! Tests the judge with programs and scenarios in Python. `hostile/` is a separate binary.
+
+#![cfg(test)]
+
+mod aliases;
+mod common;
+mod consensus;
+mod director_api;
+mod errors;
+mod fault_schedules;
+mod given;
+mod load_services;
+mod node_api;
+mod node_crypto;
+mod node_faults;
+mod node_limits;
+mod node_streams;
+mod programs;
+mod python_language;
+mod recording;
+mod storage;
