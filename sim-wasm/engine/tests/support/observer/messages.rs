@@ -49,10 +49,6 @@ impl MessageTracker {
         self.messages.get(message.index()).map(|sent| sent.link.1)
     }
 
-    pub fn link(&self, message: MessageId) -> Option<ProcessPair> {
-        self.messages.get(message.index()).map(|sent| sent.link)
-    }
-
     /// Returns the numbers of sends, deliveries and drops.
     pub const fn counts(&self) -> (u64, u64, u64) {
         (self.messages.len() as u64, self.delivered, self.dropped)
