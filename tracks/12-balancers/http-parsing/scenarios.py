@@ -44,6 +44,10 @@ async def exchange(caller, node, text, chunk=WHOLE_SEGMENTS):
     return response, trace.connections()[-1:] + forwarded
 
 
+def is_refused(response):
+    return not arrived and response.startswith(b"HTTP/1.1 400")
+
+
 def show(requests, index):
     if index >= len(requests):
         return "nothing"
@@ -92,9 +96,11 @@ async def pipelining():
     lines = "\r\nHost: shop:8080\r\nAccept: text/HTML\r\nX-Empty:\r\nACCEPT:\ta  b \t\r\naccept: */*"
     for text, expected in [(lines, {"host": "shop:8080", "accept": "text/HTML, a  b, */*", "x-empty": ""}), ("", {})]:
         context = f"At {now():,.0f} ms, n1 got a request with the header lines {text[2:]!r}. "
-        _, witness = await exchange(caller, "n1", f"GET / HTTP/1.1{text}\r\n\r\n")
+        response, witness = await exchange(caller, "n1", f"GET / HTTP/1.1{text}\r\n\r\n")
         got = arrived[0].get("headers") if arrived else "no request"
-        check("right-headers", got == expected, context + f"The server got {got} (expected: {expected}).", witness)
+        # RFC 9112, section 3.2, refuses a request without a host. The lesson allows both.
+        is_right = got == expected or ("host" not in expected and is_refused(response))
+        check("right-headers", is_right, context + f"The server got {got} (expected: {expected}).", witness)
 
 
 @scenario("Requests arrive in small pieces, and a balancer crashes inside one", checks=["any-pieces"])
@@ -109,8 +115,7 @@ async def pieces():
     await expect_requests("any-pieces", caller, first, [note, note], (1, 20))
 
 
-@scenario("A client sends ambiguous requests", checks=["refuses-unclear-length", "refuses-bad-lines"], seeds=1)
-async def ambiguous():
+async def expect_refusals(has_host):
     _, caller = setup(1)
     post = "POST /comments HTTP/1.1\r\n"
     values = ["+5", "-1", "1_0", "5x", "5\x0b", "", "\u0665", "5\r\ncontent-length: 0", "5\r\nContent-Length: 5"]
@@ -120,9 +125,21 @@ async def ambiguous():
     heads = [post + line for line in lines] + ["GET /a b HTTP/1.1", "GET /", "GET / HTTP/1.1\nContent-Length: 5"]
     heads.append("POST /a b HTTP/1.1\r\nContent-Length: 5")  # The announced body never comes.
     for name, cases in [("refuses-unclear-length", [post + line for line in lengths]), ("refuses-bad-lines", heads)]:
-        for head in cases:
+        for case in cases:
+            head = case.replace("Host:", "Via:") + "\r\nHost: shop" if has_host else case
             context = f"At {now():,.0f} ms, n1 got the complete head {head!r}. "
             response, witness = await exchange(caller, "n1", head + "\r\n\r\n")
             result = "forwarded the request" if arrived else "didn't respond within 50 ms"
             reason = context + f"It {result} (expected: status 400, bad request)."
-            check(name, not arrived and response.startswith(b"HTTP/1.1 400"), reason, witness)
+            check(name, is_refused(response), reason, witness)
+
+
+@scenario("A client sends ambiguous requests", checks=["refuses-unclear-length", "refuses-bad-lines"], seeds=1)
+async def ambiguous():
+    await expect_refusals(has_host=False)
+
+
+@scenario("The ambiguous requests name their host", checks=["refuses-unclear-length", "refuses-bad-lines"], seeds=1)
+async def ambiguous_with_host():
+    """A parser that demands a host refuses the requests above for that reason alone."""
+    await expect_refusals(has_host=True)

@@ -6,8 +6,12 @@ def parse_headers(lines: list[str]) -> dict[str, str]:
             raise ValueError(f"bad header line: {line!r}")
         name, value = match[1].lower(), match[2].strip(" \t")
         if name in headers:
+            if name == "host":
+                raise ValueError("more than one host")
             value = f"{headers[name]}, {value}"
         headers[name] = value
+    if "host" not in headers:
+        raise ValueError("no host")
     return headers
 
 
