@@ -5,6 +5,7 @@ from sim import mailbox
 
 ISSUER = "https://login.example"
 AUDIENCE = "documents"
+ALGORITHMS = ("Ed25519", "EdDSA")  # one algorithm, and its deprecated name
 ACCESS_TYPES = ("at+jwt", "application/at+jwt")
 LEEWAY_S = 2
 COOLDOWN_MS = 1000
@@ -92,7 +93,9 @@ async def key_for(kid: str) -> bytes | None:
 
 async def verify(token: str) -> dict | None:
     header, claims = parse(token)
-    if header.get("alg") != "EdDSA" or header.get("typ") not in ACCESS_TYPES:
+    if header.get("alg") not in ALGORITHMS:
+        return None
+    if header.get("typ") not in ACCESS_TYPES:
         return None
     key = await key_for(str(header.get("kid")))
     if key is None or not is_signed(token, key):

@@ -1,5 +1,5 @@
 # fails: forgeries-refused
-# why: Your node lets the token choose the algorithm, so the public key becomes an HS256 secret. Accept only `EdDSA`.
+# why: Your node lets the token choose the algorithm, so the public key becomes an HS256 secret. Accept only the names in `ALGORITHMS`.
 async def verify(token: str) -> dict | None:
     header, claims = parse(token)
     if header.get("typ") not in ACCESS_TYPES:

@@ -2,7 +2,9 @@
 # why: Your node doesn't test `aud`, so any service that gets a user's token can use it here. Require `AUDIENCE`.
 async def verify(token: str) -> dict | None:
     header, claims = parse(token)
-    if header.get("alg") != "EdDSA" or header.get("typ") not in ACCESS_TYPES:
+    if header.get("alg") not in ALGORITHMS:
+        return None
+    if header.get("typ") not in ACCESS_TYPES:
         return None
     key = await key_for(str(header.get("kid")))
     if key is None or not is_signed(token, key):
