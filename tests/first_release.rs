@@ -94,7 +94,7 @@ fn old_programs_pass_the_old_scenarios_with_the_current_library() {
     assert_drafts_pass(|task| {
         let mut spec = archived_spec(task);
         for (name, text) in &mut spec.library {
-            *text = read(&format!("../tracks/lib/{name}.py"));
+            *text = read(&format!("../tracks/03-gossip/lib/{name}.py"));
         }
         spec
     });

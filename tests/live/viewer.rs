@@ -9,7 +9,7 @@ pub const N2: ProcessId = ProcessId(1);
 pub const N3: ProcessId = ProcessId(2);
 pub const C1: ProcessId = ProcessId(3);
 pub const FIRST_REQUEST: MessageRef = MessageRef { message: MessageId(0), from: C1, to: N1 };
-pub const STARTER: &str = include_str!("../../tracks/demos/gossip.py");
+pub const STARTER: &str = include_str!("../../tracks/demos/messaging/gossip.py");
 
 pub struct TestViewer {
     pub run: LiveRun,

@@ -150,7 +150,7 @@ pub struct Task {
     pub solution: String,
     /// The source of `scenarios.py`.
     pub scenarios: String,
-    /// The modules of `tracks/lib` that the scenarios import, as (name, source).
+    /// The modules of `lib` that the scenarios import, as (name, source).
     pub library: Vec<(String, String)>,
     pub mistakes: Vec<Mistake>,
 }

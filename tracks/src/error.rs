@@ -74,8 +74,8 @@ pub enum LintRule {
     MistakeHeader,
     /// No program is a copy of another.
     DuplicateProgram,
-    /// Every module that a scenario imports from `lib` exists.
+    /// Every module that a scenario imports from `lib` exists, and only once.
     Imports,
-    /// No placeholder from `./dev new` is left.
+    /// No placeholder from `netsplit new` is left.
     Placeholder,
 }

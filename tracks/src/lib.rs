@@ -33,7 +33,9 @@ pub use course::{
 #[cfg(not(target_arch = "wasm32"))]
 pub use error::{AuthorError, LintRule};
 #[cfg(not(target_arch = "wasm32"))]
-pub use folder::{CourseScan, read_course, read_track, scan_course, scan_demos};
+pub use folder::{
+    CourseScan, CourseSource, FileTree, FolderEntry, read_course, read_track, scan_course, scan_demos,
+};
 #[cfg(not(target_arch = "wasm32"))]
 pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug};
 pub use pack::{INDEX_NAME, PackError, decode, encode, pack_name};

@@ -10,7 +10,7 @@ pub const HINT_COUNT: RangeInclusive<usize> = 3..=5;
 pub const MISTAKES_MIN: usize = 3;
 /// A lesson of this length fits on one screen.
 pub const LESSON_WORDS_MAX: usize = 600;
-/// `./dev new` writes this text wherever the author has to fill something in.
+/// `netsplit new` writes this text wherever the author has to fill something in.
 pub const PLACEHOLDER: &str = "WRITE ME";
 /// The name of the implicit check of every scenario. It passes if enough happened to test the program.
 pub const ACTIVITY: &str = "activity";

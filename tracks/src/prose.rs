@@ -1,5 +1,5 @@
 //! Readability advice for a task's texts: long lessons, long sentences, unmentioned concepts and repeated
-//! check descriptions. `./dev verify` prints the advice below a task's problems.
+//! check descriptions. `netsplit verify` prints the advice below a task's problems.
 //!
 //! Architecture Invariant: advice never fails a task, because some long sentences are fine.
 

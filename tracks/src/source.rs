@@ -65,12 +65,47 @@ pub fn without_functions(source: &str, names: &[&str]) -> String {
 }
 
 /// Joins two files into one program. A function of the later file replaces the earlier one of the same name.
+/// A top-level timer for such a function moves to the end, because the function must exist first.
 #[must_use]
 pub fn join(earlier: &str, later: &str) -> String {
-    format!("{}\n\n{later}", without_functions(earlier, &functions(later)))
+    let names = functions(later);
+    let earlier = without_functions(earlier, &names);
+    let needs_later = |line: &&str| timer_function(line.trim_end()).is_some_and(|name| names.contains(&name));
+    let (timers, kept): (Vec<&str>, Vec<&str>) = earlier.split_inclusive('\n').partition(needs_later);
+    let joined = format!("{}\n\n\n{}", kept.concat().trim_end(), later.trim_start_matches('\n'));
+    if timers.is_empty() { joined } else { format!("{}\n\n\n{}", joined.trim_end(), timers.concat()) }
 }
 
-/// Returns every use of `tracks/lib` in source order: imported modules, and node programs such as
+/// Returns `gossip` for the line `every(100, gossip)`.
+fn timer_function(line: &str) -> Option<&str> {
+    let arguments = line.strip_prefix("every(").or_else(|| line.strip_prefix("after("))?.strip_suffix(')')?;
+    arguments.rsplit(',').next().map(str::trim)
+}
+
+/// Removes the docstring from the start of a file, and returns it with a blank line. The result is empty if
+/// there is none.
+pub fn take_docstring(source: &mut String) -> String {
+    const QUOTES: &str = "\"\"\"";
+    let parts = source.strip_prefix(QUOTES).and_then(|rest| rest.split_once(QUOTES));
+    let Some((text, code)) = parts else { return String::new() };
+    let docstring = format!("{QUOTES}{text}{QUOTES}\n\n");
+    *source = code.to_owned();
+    docstring
+}
+
+/// Replaces the value in each top-level line `NAME = value`, and keeps its comment. Returns `None` if there
+/// is no such line.
+#[must_use]
+pub fn with_constant(source: &str, name: &str, value: &str) -> Option<String> {
+    let start = format!("{name} = ");
+    let replace = |line: &str| match line.strip_prefix(&start) {
+        Some(old) => format!("{start}{value}{}\n", old.find("  #").map_or("", |at| &old[at..])),
+        None => format!("{line}\n"),
+    };
+    source.lines().any(|line| line.starts_with(&start)).then(|| source.lines().map(replace).collect())
+}
+
+/// Returns every use of `lib` in source order: imported modules, and node programs such as
 /// `cluster(programs={"n2": "lib/worker.py"})`.
 #[must_use]
 pub fn imports(source: &str) -> Vec<LibraryImport> {
@@ -156,6 +191,12 @@ mod tests {
     fn a_joined_program_has_only_the_last_definition_of_a_function() {
         let joined = join(SOURCE, "def a():\n    b()\n");
         assert_eq!(joined, "x = 1\n\n\n# About b.\ndef b():\n    pass\n\n\ndef a():\n    b()\n");
+    }
+
+    #[test]
+    fn a_timer_follows_the_function_that_a_later_file_defines() {
+        let joined = join("every(5, a)\nevery(5, b)\n", "def a():\n    pass\n");
+        assert_eq!(joined, "every(5, b)\n\n\ndef a():\n    pass\n\n\nevery(5, a)\n");
     }
 
     #[test]

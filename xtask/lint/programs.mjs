@@ -1,6 +1,7 @@
 // Lists the Python programs of the course. Given code and a solution share one namespace, so tools must see them as one text.
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { basename, dirname } from "node:path";
 import { parse } from "smol-toml";
 
 const read = (path) => readFileSync(path, "utf8");
@@ -21,8 +22,11 @@ export function givenFiles(track, folder) {
   return [...shared, ...pythonIn(`${folder}/given`)];
 }
 
+/** Returns the paths of the files that together are a task's solved program. */
+const solutionFiles = (track, folder) => [...givenFiles(track, folder), `${folder}/solution.py`].filter(existsSync);
+
 function taskPrograms(track, folder) {
-  const solution = [...givenFiles(track, folder), `${folder}/solution.py`].filter(existsSync);
+  const solution = solutionFiles(track, folder);
   return [
     program("source", solution),
     program("unfinished", [...solution, `${folder}/starter.py`, ...pythonIn(`${folder}/mistakes`)]),
@@ -30,23 +34,37 @@ function taskPrograms(track, folder) {
   ];
 }
 
-/** A demo's starter builds on the given files that its TOML file lists. */
-function withDemoFiles(path) {
-  const demo = path.replace(/\.py$/, ".toml");
-  const given = existsSync(demo) ? (parse(read(demo)).given ?? []) : [];
-  return [...given.map(givenPath), path];
+/**
+ * A demo's starter builds on the given files and tasks that its TOML file lists.
+ * @param {string} path
+ * @returns {string[]}
+ */
+function starterFiles(path) {
+  const { given = [], starter = given.length === 0 && `${basename(path, ".toml")}.py` } = parse(read(path));
+  const filesOf = (name) => (name.endsWith(".py") ? givenPath(name) : solutionFiles(dirname(name), `tracks/${name}`));
+  return [...new Set(given.flatMap(filesOf)), ...(starter ? [`${dirname(path)}/${starter}`] : [])];
 }
 
-/** Returns the programs whose folder or file starts with one of the prefixes, such as `03-gossip` or `lib/faults`. */
+const tracks = namesIn("tracks").filter((name) => existsSync(`tracks/${name}/track.toml`));
+
+/** Each of these folders may have a `lib`. Together they are the package `lib`. */
+export const libraryOwners = ["tracks", ...tracks.map((track) => `tracks/${track}`)];
+
+/** Returns the programs whose folder or file starts with one of the prefixes, such as `03-gossip`, `lib/faults` or `demos/paxos`. */
 export function programs(prefixes) {
   const isChosen = (path) => prefixes.length === 0 || prefixes.some((prefix) => path.startsWith(`tracks/${prefix}`));
-  const tracks = namesIn("tracks").filter((name) => existsSync(`tracks/${name}/track.toml`));
   const tasks = tracks.flatMap((track) =>
     namesIn(`tracks/${track}`)
       .map((name) => `tracks/${track}/${name}`)
       .filter((folder) => isChosen(folder) && existsSync(`${folder}/task.toml`))
       .flatMap((folder) => taskPrograms(track, folder)),
   );
-  const others = ["tracks/lib", "tracks/demos"].flatMap(pythonIn).filter(isChosen);
-  return [...tasks, ...others.map((path) => program("source", withDemoFiles(path)))];
+  // A module or demo can also be named without its track or topic.
+  const isNamed = (kind) => (path) => isChosen(path) || isChosen(`tracks/${kind}/${basename(path)}`);
+  const modules = libraryOwners.flatMap((owner) => pythonIn(`${owner}/lib`)).filter(isNamed("lib"));
+  const demos = readdirSync("tracks/demos", { recursive: true })
+    .filter((name) => name.endsWith(".toml"))
+    .map((name) => `tracks/demos/${name}`)
+    .filter(isNamed("demos"));
+  return [...tasks, ...[...modules.map((path) => [path]), ...demos.map(starterFiles)].map((paths) => program("source", paths))];
 }

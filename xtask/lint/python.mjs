@@ -6,10 +6,10 @@ import { tmpdir } from "node:os";
 import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import ruff from "@astral-sh/ruff-wasm-nodejs";
-import { programs } from "./programs.mjs";
+import { libraryOwners, programs } from "./programs.mjs";
 
 // These files have no annotations. Learners' saved drafts and older scenarios build on them as they are.
-const UNTYPED = /^tracks\/(01-messages|03-gossip|lib\/(answers|evidence|faults|requests|spread|tradeoff)\.py)/;
+const UNTYPED = /^tracks\/(01-messages|03-gossip|lib\/(evidence|faults|requests)\.py)/;
 
 const ANNOTATIONS = ["ANN001", "ANN201", "ANN202", "ANN204"];
 // Given code imports names for the learner (F401), and later files replace functions (F811).
@@ -35,7 +35,8 @@ function checkTypes(sources) {
   if (sources.length === 0) return [];
   const folder = mkdtempSync(join(tmpdir(), "netsplit-lint-"));
   try {
-    const settings = { pythonVersion: "3.14", typeCheckingMode: "basic", extraPaths: [resolve("tracks")], reportRedeclaration: false };
+    const extraPaths = libraryOwners.map((owner) => resolve(owner));
+    const settings = { pythonVersion: "3.14", typeCheckingMode: "basic", extraPaths, reportRedeclaration: false };
     writeFileSync(join(folder, "pyrightconfig.json"), JSON.stringify(settings));
     // The simulator checks the calls of its own functions when they run.
     writeFileSync(join(folder, "sim.py"), "from typing import Any\ndef __getattr__(name: str) -> Any: ...\n");

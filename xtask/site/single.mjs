@@ -25,7 +25,7 @@ const root = fileURLToPath(new URL("../../", import.meta.url));
 function pages() {
   const files = readdirSync(join(root, "tracks"), { recursive: true }).sort();
   return files.flatMap((file) => {
-    if (/^demos\/[^/]+\.toml$/.test(file)) return `demo/${basename(file, ".toml")}`;
+    if (/^demos\/.+\.toml$/.test(file)) return `demo/${basename(file, ".toml")}`;
     return /\/(task|track)\.toml$/.test(file) ? dirname(file) : [];
   });
 }
@@ -33,7 +33,7 @@ function pages() {
 // A demo wins over a task of the same name, because the task can also be named with its track.
 function findPage(name) {
   const all = pages();
-  const wanted = name.replace(/^tracks\/|\/$|\.toml$/g, "").replace(/^demos\//, "demo/");
+  const wanted = name.replace(/^tracks\/|\/$|\.toml$/g, "").replace(/^demos\/(.+\/)?/, "demo/");
   const tasks = all.filter((page) => basename(page) === wanted);
   const found = [wanted, `demo/${wanted}`].find((page) => all.includes(page)) ?? (tasks.length === 1 && tasks[0]);
   if (found) return found;

@@ -11,7 +11,7 @@ use trace::{EventKind, MessageRef, ProcessId, Time};
 const MOVES: usize = 24;
 /// These modules keep sending messages, so half of the sessions use one. The others use any module.
 const BUSY_MODULES: [&str; 4] = ["push-gossip", "push-pull", "stubborn-flood", "member-list"];
-const PYTHON: &str = include_str!("../../tracks/demos/gossip.py");
+const PYTHON: &str = include_str!("../../tracks/demos/messaging/gossip.py");
 
 #[derive(Debug)]
 pub struct RandomSession {

@@ -55,7 +55,9 @@ fn git(root: &Path, arguments: &[&str]) -> Result<Vec<String>, String> {
 #[must_use]
 pub fn affects(files: &[String], task: &Task) -> bool {
     let folder = format!("{}/", task.id);
-    let imports = |file: &String| task.library.iter().any(|(name, _)| *file == format!("lib/{name}.py"));
+    let imports = |file: &String| {
+        task.library.iter().any(|(name, _)| Path::new(file).ends_with(format!("lib/{name}.py")))
+    };
     let loads = |file: &String| {
         let in_track = file.split_once('/').and_then(|(_, rest)| rest.strip_prefix("given/"));
         task.given.iter().any(|given| Some(given.name.as_str()) == in_track)

@@ -14,6 +14,7 @@ pub struct DemoFile {
     pub order: i32,
     pub starter: Option<String>,
     pub given: Vec<String>,
+    pub constants: IndexMap<String, toml::Value>,
     title: String,
     summary: String,
     task: Option<String>,

@@ -1,44 +1,63 @@
-//! Reads the demos of a course with their starters.
+//! Reads the demos of a course. They lie in `demos/`, or in its folders for topics.
 
-use super::CourseReader;
 use super::demo_file::DemoFile;
+use super::{CourseReader, CourseSource, FolderEntry};
 use crate::demo::{DEMOS_FOLDER, Demo};
 use crate::error::{AuthorError, LintRule};
-use crate::{format, is_slug, source};
+use crate::{format, is_slug};
+use std::collections::BTreeMap;
 use std::path::Path;
 
 const FIX: &str = "tracks/demos/README.md describes the format";
 
-/// Returns the valid demos in their order, and the errors of the others. A course doesn't need to have demos.
+/// Returns [`CourseSource::scan_demos`] for the course in a folder.
 #[must_use]
 pub fn scan_demos(root: &Path) -> (Vec<Demo>, Vec<AuthorError>) {
-    let mut reader = CourseReader::new(root);
-    let folder = format!("{}/{DEMOS_FOLDER}", reader.course_name);
-    let entries = if root.join(DEMOS_FOLDER).exists() { reader.read_folder(&folder) } else { Vec::new() };
-    let slugs = entries.iter().filter_map(|entry| entry.name.strip_suffix(".toml"));
-    let mut demos: Vec<_> = slugs.filter_map(|slug| reader.read_demo(&folder, slug)).collect();
-    demos.sort_by_key(|(order, _)| *order);
-    (demos.into_iter().map(|(_, demo)| demo).collect(), reader.errors)
+    CourseSource::folder(root).scan_demos()
+}
+
+impl CourseSource {
+    /// Returns the valid demos in their order, and the errors of the others. A course doesn't need to have demos.
+    #[must_use]
+    pub fn scan_demos(&self) -> (Vec<Demo>, Vec<AuthorError>) {
+        let mut reader = CourseReader::new(self);
+        let folders = if self.files.is_folder(DEMOS_FOLDER) { reader.find_demos() } else { BTreeMap::new() };
+        let read = |(name, folder): (&String, &String)| reader.read_demo(folder, name.strip_suffix(".toml")?);
+        let mut demos: Vec<_> = folders.iter().filter_map(read).collect();
+        demos.sort_by_key(|(order, _)| *order);
+        (demos.into_iter().map(|(_, demo)| demo).collect(), reader.errors)
+    }
 }
 
 impl CourseReader {
-    fn read_starter(&mut self, folder: &str, slug: &str, file: &DemoFile) -> Option<String> {
-        let given = file
-            .given
-            .iter()
-            .map(|name| format!("{}/{}", self.course_name, name.replacen('/', "/given/", 1)));
-        let own = file.starter.clone().or_else(|| file.given.is_empty().then(|| format!("{slug}.py")));
-        let paths: Vec<String> = given.chain(own.map(|name| format!("{folder}/{name}"))).collect();
-        let texts: Vec<String> = paths.iter().map(|path| self.read_text(path)).collect::<Option<_>>()?;
-        texts.into_iter().reduce(|earlier, later| source::join(&earlier, &later))
+    /// Returns the folder of each TOML file by the file's name, so that a topic affects neither slug nor order.
+    fn find_demos(&mut self) -> BTreeMap<String, String> {
+        let top = format!("{}/{DEMOS_FOLDER}", self.course_name);
+        let topics = self.read_folder(&top).into_iter().filter(|entry| entry.is_folder);
+        let topics = topics.map(|topic| format!("{top}/{}", topic.name));
+        let mut found: BTreeMap<String, String> = BTreeMap::new();
+        for folder in std::iter::once(top.clone()).chain(topics) {
+            for FolderEntry { name, .. } in self.read_folder(&folder) {
+                if let Some(first) = found.get(&name) {
+                    let (path, message) =
+                        (format!("{folder}/{name}"), format!("{first} has a demo of this name"));
+                    self.report(AuthorError::new(LintRule::Naming, path, message, "rename one of them"));
+                } else if name.strip_suffix(".toml").is_some() {
+                    found.insert(name, folder.clone());
+                }
+            }
+        }
+        found
     }
 
     fn read_demo(&mut self, folder: &str, slug: &str) -> Option<(i32, Demo)> {
         let path = format!("{folder}/{slug}.toml");
         let parsed = format::parse::<DemoFile>(&path, &self.read_text(&path)?);
         let file = parsed.map_err(|error| self.report(AuthorError { fix: FIX.to_owned(), ..error })).ok()?;
-        let (order, starter) = (file.order, self.read_starter(folder, slug, &file)?);
-        let is_task = |task: &str| self.base.join(&self.course_name).join(task).join("task.toml").exists();
+        let starter = self.read_starter(folder, slug, &file);
+        let report = |problem| self.report(AuthorError::new(LintRule::Fields, &path, problem, FIX));
+        let (order, starter) = (file.order, starter.map_err(report).ok()?);
+        let is_task = |task: &str| self.is_file(&format!("{}/{task}/task.toml", self.course_name));
         let problem = match file.into_demo(slug, starter) {
             Err(problem) => problem,
             Ok(Demo { task: Some(task), .. }) if !is_task(&task) => format!("there is no task {task}"),

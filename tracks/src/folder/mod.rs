@@ -4,20 +4,23 @@
 
 mod demo_file;
 mod demos;
+mod file_tree;
+mod files;
 mod library;
 mod path;
+mod starter;
 mod task;
 
 pub use demos::scan_demos;
+pub use file_tree::{FileTree, FolderEntry};
 
 use crate::course::{LearningPath, Task, Track, TrackCard};
 use crate::error::{AuthorError, LintRule};
-use crate::format::{self, TrackFile};
+use crate::format::TrackFile;
 use crate::lint;
+use library::ModuleFiles;
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
-
-const FILE_BYTES_MAX: usize = 64 * 1024;
+use std::path::Path;
 
 const NON_TRACK_ENTRIES: [&str; 6] = [path::PATH_FILE, "Cargo.toml", "README.md", "demos", "lib", "src"];
 
@@ -33,15 +36,48 @@ pub struct CourseScan {
     pub errors: Vec<AuthorError>,
 }
 
-/// Reads and lints a course.
+/// The place from which a course is read.
+#[derive(Debug, Clone)]
+pub struct CourseSource {
+    pub files: FileTree,
+    /// Another course, which supplies the `lib` modules, given files and tracks of `builds_on` that `files`
+    /// lacks. It isn't linted.
+    pub base: Option<FileTree>,
+}
+
+impl CourseSource {
+    fn folder(root: &Path) -> Self {
+        Self { files: FileTree::Folder(root.to_owned()), base: None }
+    }
+
+    /// Reads and lints the course.
+    #[must_use]
+    pub fn scan(&self) -> CourseScan {
+        let mut reader = CourseReader::new(self);
+        reader.find_modules();
+        let tracks = reader.read_tracks();
+        let path = reader.read_path(&tracks);
+        reader.into_scan(tracks, path)
+    }
+
+    /// Reads and lints one track by its folder name. The scan is empty if there is no such track.
+    #[must_use]
+    pub fn scan_track(&self, slug: &str) -> CourseScan {
+        let is_track = |entry: &FolderEntry| entry.is_folder && entry.name == slug;
+        if NON_TRACK_ENTRIES.contains(&slug) || !self.files.list("").unwrap_or_default().iter().any(is_track)
+        {
+            return CourseScan::default();
+        }
+        let mut reader = CourseReader::new(self);
+        let track = reader.read_only_track(slug);
+        reader.into_scan(track.into_iter().collect(), None)
+    }
+}
+
+/// Reads and lints the course in a folder.
 #[must_use]
 pub fn scan_course(root: &Path) -> CourseScan {
-    let mut reader = CourseReader::new(root);
-    let tracks = reader.read_tracks();
-    let path = reader.read_path(&tracks);
-    let mut errors = reader.errors;
-    errors.sort();
-    CourseScan { tracks, path, errors }
+    CourseSource::folder(root).scan()
 }
 
 /// Reads a valid course, or returns all its errors.
@@ -52,8 +88,8 @@ pub fn read_course(root: &Path) -> Result<Vec<Track>, Vec<AuthorError>> {
 
 /// Reads one valid track by its folder name, or returns all its errors.
 pub fn read_track(root: &Path, slug: &str) -> Result<Track, Vec<AuthorError>> {
-    let mut reader = CourseReader::new(root);
-    let track = reader.read_track(slug);
+    let mut reader = CourseReader::new(&CourseSource::folder(root));
+    let track = reader.read_only_track(slug);
     match track {
         Some(track) if reader.errors.is_empty() => Ok(track),
         _ => Err(reader.errors),
@@ -61,25 +97,39 @@ pub fn read_track(root: &Path, slug: &str) -> Result<Track, Vec<AuthorError>> {
 }
 
 struct CourseReader {
-    /// The parent of the course's folder. Paths in errors are relative to it.
-    base: PathBuf,
+    source: CourseSource,
+    /// The name of the course's folder. Paths in errors begin with it.
     course_name: String,
     errors: Vec<AuthorError>,
+    module_files: ModuleFiles,
+    base_module_files: ModuleFiles,
     modules_used: BTreeSet<String>,
 }
 
-struct FolderEntry {
-    name: String,
-    is_folder: bool,
-}
-
 impl CourseReader {
-    fn new(root: &Path) -> Self {
-        let root = root.canonicalize().unwrap_or_else(|_| root.to_owned());
-        let course_name =
-            root.file_name().map_or_else(|| ".".to_owned(), |name| name.to_string_lossy().into_owned());
-        let base = root.parent().map_or_else(|| root.clone(), Path::to_owned);
-        Self { base, course_name, errors: Vec::new(), modules_used: BTreeSet::new() }
+    fn new(source: &CourseSource) -> Self {
+        let course_name = match &source.files {
+            FileTree::Folder(root) => {
+                let root = root.canonicalize().unwrap_or_else(|_| root.clone());
+                root.file_name().map_or_else(|| ".".to_owned(), |name| name.to_string_lossy().into_owned())
+            }
+            FileTree::Embedded(_) => "tracks".to_owned(),
+        };
+        Self {
+            source: source.clone(),
+            course_name,
+            errors: Vec::new(),
+            module_files: ModuleFiles::new(),
+            base_module_files: ModuleFiles::new(),
+            modules_used: BTreeSet::new(),
+        }
+    }
+
+    fn into_scan(mut self, tracks: Vec<Track>, path: Option<LearningPath>) -> CourseScan {
+        self.errors.sort();
+        // Several tasks can run into the same error in a shared file.
+        self.errors.dedup();
+        CourseScan { tracks, path, errors: self.errors }
     }
 
     fn report(&mut self, error: AuthorError) {
@@ -107,6 +157,14 @@ impl CourseReader {
     }
 
     // ---- a track -------------------------------------------------------------------------------
+
+    /// Reads one track, and reports nothing about files that it doesn't use.
+    fn read_only_track(&mut self, slug: &str) -> Option<Track> {
+        self.find_modules();
+        let folder = format!("{}/{slug}/", self.course_name);
+        self.errors.retain(|error| error.path.starts_with(&folder));
+        self.read_track(slug)
+    }
 
     fn read_track(&mut self, slug: &str) -> Option<Track> {
         let path = format!("{}/{slug}", self.course_name);
@@ -147,9 +205,13 @@ impl CourseReader {
             if !is_folder && name != "track.toml" {
                 self.report_unexpected_file(
                     &entry_path,
-                    "a track's folder may contain only track.toml, given/ and tasks",
+                    "a track's folder may contain only track.toml, given/, lib/ and tasks",
                 );
-            } else if *is_folder && name != GIVEN_FOLDER && !listed.contains(name) {
+            } else if *is_folder
+                && name != GIVEN_FOLDER
+                && !self.is_library(&entry_path)
+                && !listed.contains(name)
+            {
                 let fix = "add it to `tasks` of track.toml, or delete it";
                 self.report(AuthorError::new(
                     LintRule::TaskList,
@@ -167,76 +229,12 @@ impl CourseReader {
             } else if !entries.iter().any(|entry| entry.is_folder && entry.name == *task) {
                 let message = format!("the task {task} has no folder");
                 let fix = format!(
-                    "create it with `./dev new {}/{task}`, or remove it from the list",
+                    "create it with `netsplit new {}/{task}`, or remove it from the list",
                     file_name(path)
                 );
                 self.report(AuthorError::new(LintRule::TaskList, &file, message, fix));
             }
         }
-    }
-
-    // ---- files ---------------------------------------------------------------------------------
-
-    fn report_unexpected_file(&mut self, path: &str, message: &str) {
-        let message = format!("unexpected file: {message}");
-        self.report(AuthorError::new(LintRule::UnexpectedFile, path, message, "delete or rename it"));
-    }
-
-    fn read_toml<T: serde::de::DeserializeOwned>(&mut self, path: &str) -> Option<T> {
-        let text = self.read_text(path)?;
-        format::parse(path, &text).map_err(|error| self.report(error)).ok()
-    }
-
-    /// Reports an error and returns `None` if the file is missing, empty, too large or not UTF-8.
-    fn read_text(&mut self, path: &str) -> Option<String> {
-        let error = match std::fs::read(self.base.join(path)) {
-            Err(error) if error.kind() == std::io::ErrorKind::NotFound => {
-                let fix = format!("write it; {} is described in tracks/README.md", file_name(path));
-                AuthorError::new(LintRule::MissingFile, path, "this file is missing", fix)
-            }
-            Err(error) => AuthorError::new(
-                LintRule::UnreadableFile,
-                path,
-                format!("cannot be read ({error})"),
-                "check its permissions",
-            ),
-            Ok(bytes) if bytes.len() > FILE_BYTES_MAX => {
-                let message =
-                    format!("this file has {} bytes, but the limit is {FILE_BYTES_MAX}", bytes.len());
-                AuthorError::new(LintRule::FileSize, path, message, "shorten it")
-            }
-            Ok(bytes) => match String::from_utf8(bytes) {
-                Ok(text) if !text.trim().is_empty() => return Some(text.replace("\r\n", "\n")),
-                Ok(_) => AuthorError::new(LintRule::FileSize, path, "this file is empty", "write it"),
-                Err(_) => AuthorError::new(
-                    LintRule::UnreadableFile,
-                    path,
-                    "this is not UTF-8 text",
-                    "save it as UTF-8",
-                ),
-            },
-        };
-        self.report(error);
-        None
-    }
-
-    fn read_folder(&mut self, path: &str) -> Vec<FolderEntry> {
-        let mut entries: Vec<FolderEntry> = match std::fs::read_dir(self.base.join(path)) {
-            Ok(listing) => listing
-                .flatten()
-                .map(|entry| FolderEntry {
-                    name: entry.file_name().to_string_lossy().into_owned(),
-                    is_folder: entry.path().is_dir(),
-                })
-                .collect(),
-            Err(error) => {
-                let message = format!("this folder cannot be read ({error})");
-                self.report(AuthorError::new(LintRule::UnreadableFile, path, message, "check its path"));
-                Vec::new()
-            }
-        };
-        entries.sort_by(|a, b| a.name.cmp(&b.name));
-        entries
     }
 }
 

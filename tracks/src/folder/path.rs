@@ -2,6 +2,7 @@
 //! on.
 
 use super::CourseReader;
+use super::files::BASE_NAME;
 use crate::course::{LearningPath, Track};
 use crate::error::{AuthorError, LintRule};
 
@@ -11,7 +12,7 @@ impl CourseReader {
     /// A course doesn't need to have a path.
     pub(super) fn read_path(&mut self, tracks: &[Track]) -> Option<LearningPath> {
         let file = format!("{}/{PATH_FILE}", self.course_name);
-        if !self.base.join(&file).exists() {
+        if !self.is_file(&file) {
             return None;
         }
         let path: LearningPath = self.read_toml(&file)?;
@@ -31,11 +32,12 @@ impl CourseReader {
         Some(path)
     }
 
-    /// A track can build only on earlier ones, which rules out cycles.
+    /// A track can build only on earlier ones, which rules out cycles. All tracks of the base count as earlier.
     pub(super) fn check_builds_on(&mut self, slug: &str, builds_on: &[String]) {
         for other in builds_on {
-            let exists = self.base.join(&self.course_name).join(other).join("track.toml").exists();
-            if !exists || other.as_str() >= slug {
+            let track = self.own_or_base(&format!("{other}/track.toml"));
+            let is_earlier = track.starts_with(BASE_NAME) || other.as_str() < slug;
+            if !is_earlier || !self.is_file(&track) {
                 let file = format!("{}/{slug}/track.toml", self.course_name);
                 let message = format!("`builds_on` names {other}, which isn't an earlier track");
                 self.report(AuthorError::new(LintRule::Fields, file, message, "correct or remove the name"));

@@ -18,7 +18,7 @@ const SOLUTION_FILE: &str = "solution.py";
 impl CourseReader {
     pub(super) fn read_task(&mut self, track: &str, slug: &str) -> Option<Task> {
         let path = format!("{}/{track}/{slug}", self.course_name);
-        if !self.base.join(&path).is_dir() {
+        if !self.is_folder(&path) {
             return None;
         }
         self.check_task_files(&path);
@@ -30,7 +30,7 @@ impl CourseReader {
             self.read_library(&format!("{path}/scenarios.py"), scenarios.as_deref().unwrap_or_default());
         let mistakes = self.read_mistakes(&path);
         let file = file?;
-        let (given, solution) = self.read_given_and_solution(track, &path, &file);
+        let (given, solution) = self.read_given_and_solution(&path, &file);
         let TaskFile { title, level, minutes, achievement, .. } = file;
         let task = Task {
             id: format!("{track}/{slug}"),
@@ -72,28 +72,38 @@ impl CourseReader {
         }
     }
 
-    /// Moves the functions that the learner writes out of the given code. Together with `solution.py`, they
-    /// form the solution.
-    fn read_given_and_solution(
-        &mut self,
-        track: &str,
-        path: &str,
-        file: &TaskFile,
-    ) -> (Vec<GivenFile>, String) {
-        let shared = file.given.iter().map(|name| {
-            let (track, name) = name.split_once('/').unwrap_or((track, name));
-            format!("{}/{track}/{GIVEN_FOLDER}/{name}", self.course_name)
+    /// Returns the paths of a task's given files, in the order of loading.
+    fn given_paths(&mut self, path: &str, file: &TaskFile) -> Vec<String> {
+        let shared = file.given.iter().map(|name| match name.split_once('/') {
+            Some((other, name)) => self.own_or_base(&format!("{other}/{GIVEN_FOLDER}/{name}")),
+            None => {
+                format!("{}/{GIVEN_FOLDER}/{name}", path.rsplit_once('/').map_or(path, |(track, _)| track))
+            }
         });
         let mut paths: Vec<String> = shared.collect();
         let task_given_folder = format!("{path}/{GIVEN_FOLDER}");
-        if self.base.join(&task_given_folder).is_dir() {
+        if self.is_folder(&task_given_folder) {
             let entries = self.read_folder(&task_given_folder);
             paths.extend(
                 entries.into_iter().map(|FolderEntry { name, .. }| format!("{task_given_folder}/{name}")),
             );
         }
+        paths
+    }
+
+    /// Returns the paths of the files that together are a task's solved program, in the order of loading.
+    pub(super) fn program_paths(&mut self, path: &str) -> Option<Vec<String>> {
+        let file = self.read_toml::<TaskFile>(&format!("{path}/task.toml"))?;
+        let mut paths = self.given_paths(path, &file);
+        paths.extend(Some(format!("{path}/{SOLUTION_FILE}")).filter(|path| self.is_file(path)));
+        Some(paths)
+    }
+
+    /// Moves the functions that the learner writes out of the given code. Together with `solution.py`, they
+    /// form the solution.
+    fn read_given_and_solution(&mut self, path: &str, file: &TaskFile) -> (Vec<GivenFile>, String) {
         let mut given: Vec<GivenFile> = Vec::new();
-        for path in paths {
+        for path in self.given_paths(path, file) {
             let text = self.read_text(&path);
             given.extend(text.map(|text| GivenFile { name: file_name(&path).to_owned(), text }));
         }
@@ -105,7 +115,7 @@ impl CourseReader {
         let functions: Vec<&str> = file.functions.iter().map(String::as_str).collect();
         given.iter_mut().for_each(|file| file.text = source::without_functions(&file.text, &functions));
         let solution_path = format!("{path}/{SOLUTION_FILE}");
-        if solution.len() < functions.len() || self.base.join(&solution_path).is_file() {
+        if solution.len() < functions.len() || self.is_file(&solution_path) {
             // `solution.py` comes first because it holds imports and state.
             solution.splice(0..0, self.read_text(&solution_path));
         }
@@ -114,7 +124,7 @@ impl CourseReader {
 
     fn read_mistakes(&mut self, path: &str) -> Vec<Mistake> {
         let folder = format!("{path}/mistakes");
-        if !self.base.join(&folder).is_dir() {
+        if !self.is_folder(&folder) {
             let fix = "create it, with at least 3 typical wrong solutions";
             self.report(AuthorError::new(LintRule::MissingFile, folder, "this folder is missing", fix));
             return Vec::new();
@@ -136,7 +146,7 @@ impl CourseReader {
         }
         if let Some(slug) = signatures.keys().next() {
             let message = format!("this file lists the mistake {slug}, which doesn't exist");
-            let fix = "regenerate it with `./dev verify <task> --bless`";
+            let fix = "regenerate it with `netsplit verify <task> --bless`";
             self.report(AuthorError::new(
                 LintRule::UnexpectedFile,
                 format!("{folder}/{SIGNATURES_FILE}"),
@@ -150,7 +160,7 @@ impl CourseReader {
     /// Returns the recorded signatures by mistake. The map is empty before the first `verify --bless`.
     fn read_signatures(&mut self, folder: &str) -> IndexMap<String, Vec<FailureSignature>> {
         let path = format!("{folder}/{SIGNATURES_FILE}");
-        if !self.base.join(&path).is_file() {
+        if !self.is_file(&path) {
             return IndexMap::new();
         }
         self.read_toml(&path).unwrap_or_default()

@@ -3,6 +3,7 @@
 
 use super::*;
 use std::fs;
+use std::path::PathBuf;
 
 const TRACK: &str = "title = \"Messages\"\nblurb = \"B\"\ncategory = \"foundations\"\ntasks = [\"echo\"]\n";
 const TASK: &str = "title = \"Echo\"\nlevel = 1\nminutes = 5\nconcepts = [\"c\"]\nfunctions = [\"receive\"]\n\
@@ -77,6 +78,8 @@ fn unexpected_files_are_reported() {
         "01-messages/echo/notes.txt",
         "01-messages/echo/mistakes/x.txt",
         "lib/y.py",
+        "01-messages/lib/y.py",
+        "01-messages/lib/notes.txt",
     ] {
         course.write(path, "x");
         assert_eq!(course.errors(), single_error(LintRule::UnexpectedFile, &format!("tracks/{path}"), None));
@@ -168,6 +171,37 @@ fn an_unresolved_import_is_reported_with_its_line() {
 }
 
 #[test]
+fn a_module_has_the_same_name_in_the_lib_of_any_track() {
+    let course = TempCourse::valid("track-lib");
+    course.write("02-other/track.toml", TRACK);
+    let library = |course: &TempCourse| read_track(&course.0, "01-messages").unwrap().tasks.remove(0).library;
+    let expected = library(&course);
+    for (from, to) in [("lib", "01-messages/lib"), ("01-messages/lib", "02-other/lib")] {
+        fs::create_dir(course.0.join(to)).unwrap();
+        fs::rename(course.0.join(from).join("base.py"), course.0.join(to).join("base.py")).unwrap();
+        assert_eq!(library(&course), expected, "{to}");
+        assert!(course.errors().iter().all(|(_, path, _)| !path.contains("/lib")), "{:?}", course.errors());
+    }
+}
+
+#[test]
+fn two_modules_of_one_name_are_an_error() {
+    let course = TempCourse::valid("twice");
+    course.write("01-messages/lib/base.py", "x = 2\n");
+    assert_eq!(course.errors(), single_error(LintRule::Imports, "tracks/lib/load.py", Some(1)));
+    let message = scan_course(&course.0).errors.remove(0).message;
+    assert_eq!(message, "lib.base is ambiguous: tracks/lib/base.py and tracks/01-messages/lib/base.py");
+}
+
+#[test]
+fn a_task_may_be_called_lib() {
+    let course = TempCourse::valid("task-lib");
+    fs::rename(course.0.join("01-messages/echo"), course.0.join("01-messages/lib")).unwrap();
+    course.write("01-messages/track.toml", &TRACK.replace("echo", "lib"));
+    assert_eq!(read_course(&course.0).unwrap()[0].tasks[0].id, "01-messages/lib");
+}
+
+#[test]
 fn functions_to_write_are_cut_out_of_the_given_code_and_become_the_solution() {
     let course = TempCourse::valid("given");
     let echo = "01-messages/echo";
@@ -214,5 +248,86 @@ fn a_track_builds_only_on_earlier_tracks() {
     for other in ["00-missing", "01-messages"] {
         course.write("01-messages/track.toml", &format!("{TRACK}builds_on = ['{other}']"));
         assert_eq!(course.errors(), single_error(LintRule::Fields, "tracks/01-messages/track.toml", None));
+    }
+}
+
+#[test]
+fn an_embedded_course_equals_its_folder() {
+    let course = TempCourse::valid("embedded");
+    for ignored in [".git/config", "01-messages/.DS_Store", "lib/__pycache__/base.pyc"] {
+        course.write(ignored, "x");
+    }
+    let folder = FileTree::Folder(course.0.clone());
+    let embed = |path: String| (&*path.clone().leak(), &*folder.read(&path).unwrap().into_owned().leak());
+    let files = FileTree::Embedded(folder.paths().into_iter().map(embed).collect::<Vec<_>>().leak());
+    assert_eq!((files.paths(), files.is_folder("li"), files.is_file("lib")), (folder.paths(), false, false));
+    let source = CourseSource { files, base: None };
+    let expected = CourseScan { tracks: read_course(&course.0).unwrap(), ..CourseScan::default() };
+    assert_eq!((source.scan(), source.scan_track("01-messages")), (expected.clone(), expected));
+    assert_eq!(["02-none", "lib"].map(|slug| source.scan_track(slug)), <[CourseScan; 2]>::default());
+}
+
+#[test]
+fn the_base_supplies_only_what_a_course_lacks() {
+    const BASE: FileTree = FileTree::Embedded(&[
+        ("05-base/given/wire.py", b"w = 1\n"),
+        ("05-base/lib/base.py", b"x = 2\n"),
+        ("05-base/lib/load.py", b"from lib.base import x  # built in\n"),
+        ("05-base/track.toml", b"unread"),
+        ("lib/unused.py", b"u = 1\n"),
+    ]);
+    let course = TempCourse::valid("base");
+    fs::remove_file(course.0.join("lib/load.py")).unwrap();
+    course.write("01-messages/track.toml", &format!("{TRACK}builds_on = ['05-base']"));
+    course.write("01-messages/echo/task.toml", &TASK.replace("hints", "given = ['05-base/wire.py']\nhints"));
+    let scan = CourseSource { files: FileTree::Folder(course.0.clone()), base: Some(BASE) }.scan();
+    assert_eq!((scan.errors, scan.tracks.len()), (vec![], 1));
+    let task = &scan.tracks[0].tasks[0];
+    let library: Vec<&str> = task.library.iter().map(|(_, text)| text.as_str()).collect();
+    assert_eq!(library, ["x = 1\n", "from lib.base import x  # built in\n"]);
+    assert_eq!(task.given[0].text, "w = 1\n");
+}
+
+fn demo(fields: &str) -> String {
+    format!(
+        "title='T'\nsummary='S'\nmodule='echo'\nnodes=1\n{fields}\nsteps=[{{text='T',result='R',for_ms=1}}]"
+    )
+}
+
+#[test]
+fn a_topic_changes_neither_the_slug_nor_the_order_of_a_demo() {
+    let course = TempCourse::valid("topics");
+    for (path, order) in [("z/a", 0), ("b", 0), ("y/c", 0), ("z/d", -1)] {
+        course.write(&format!("demos/{path}.toml"), &demo(&format!("order={order}")));
+        course.write(&format!("demos/{path}.py"), "x = 1\n");
+    }
+    course.write("demos/y/b.toml", &demo(""));
+    let (demos, errors) = scan_demos(&course.0);
+    assert_eq!(demos.iter().map(|demo| demo.card.slug.as_str()).collect::<Vec<_>>(), ["d", "a", "b", "c"]);
+    let errors: Vec<_> = errors.into_iter().map(|error| (error.rule, error.path, error.line)).collect();
+    assert_eq!(errors, single_error(LintRule::Naming, "tracks/demos/y/b.toml", None));
+}
+
+#[test]
+fn a_starter_joins_a_solved_task_and_the_demos_own_file() {
+    let course = TempCourse::valid("starter");
+    course.write("01-messages/given/wire.py", "PEERS = []  # by name\n\n\ndef view():\n    pass\n");
+    course.write("01-messages/echo/task.toml", &TASK.replace("hints", "given = ['wire.py']\nhints"));
+    course.write("demos/a/own.py", "\"\"\"Try it.\"\"\"\n\n\ndef view():\n    return 1\n");
+    let fields =
+        "given=['01-messages/echo','01-messages/wire.py']\nstarter='own.py'\nconstants={PEERS=['a',1]}";
+    course.write("demos/a/b.toml", &demo(fields));
+    let expected = "\"\"\"Try it.\"\"\"\n\nPEERS = [\"a\", 1]  # by name\n\n\n\
+        def receive(text):\n    emit(text)\n\n\ndef view():\n    return 1\n";
+    assert_eq!(scan_demos(&course.0).0[0].starter, expected);
+    for (right, wrong, problem) in [
+        ("PEERS", "PEER", "`constants` names PEER"),
+        ("['a',1]", "true", "PEERS must be"),
+        ("/echo", "/ohce", "`given` names 01-messages/ohce"),
+        ("own.py", "none.py", "the starter needs tracks/demos/a/none.py"),
+    ] {
+        course.write("demos/a/b.toml", &demo(&fields.replace(right, wrong)));
+        let error = scan_demos(&course.0).1.pop().unwrap();
+        assert!(error.path == "tracks/demos/a/b.toml" && error.message.contains(problem), "{error}");
     }
 }

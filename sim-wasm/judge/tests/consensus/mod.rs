@@ -10,9 +10,31 @@ const PYTHON_SHARE: u64 = 50;
 /// The variants of Raft share most of its code, so each gets one in this many seeds.
 const VARIANT_SHARE: u64 = 10;
 
-const RAFT: &str = include_str!("../../../../tracks/demos/raft.py");
-const PAXOS: &str = include_str!("../../../../tracks/demos/paxos.py");
-const TWO_PHASE_COMMIT: &str = include_str!("../../../../tracks/demos/two-phase-commit.py");
+/// Joins files of the course, as a demo does for its starter.
+macro_rules! program {
+    ($($file:literal),+ $(,)?) => { concat!($(include_str!(concat!("../../../../tracks/", $file))),+) };
+}
+
+const RAFT: &str = program!(
+    "06-elections/given/server.py",
+    "06-elections/given/election.py",
+    "06-elections/given/storage.py",
+    "07-consensus/given/log.py",
+    "07-consensus/given/replication.py",
+    "07-consensus/given/safety.py",
+    "08-store/given/store.py",
+    "08-store/given/requests.py",
+    "demos/consensus/raft.py",
+);
+const PAXOS: &str = program!("demos/consensus/paxos.py");
+const TWO_PHASE_COMMIT: &str = program!(
+    "17-transactions/given/log.py",
+    "17-transactions/given/accounts.py",
+    "17-transactions/participant-recovery/given/participant.py",
+    "17-transactions/given/votes.py",
+    "17-transactions/two-phase-commit/given/coordinator.py",
+    "demos/consensus/two-phase-commit.py",
+);
 
 fn run(scenario: &str, node_programs: NodePrograms, program: &str, seed: u64) -> ScenarioReport {
     let spec =
@@ -77,16 +99,10 @@ fn two_phase_commit_is_atomic_under_faults_and_recovers() {
 #[test]
 fn the_faults_expose_planted_bugs() {
     let bugs = [
-        ("raft", RAFT, r#"and last >= (log[-1]["term"], last_index())"#, "", "raft"),
-        ("raft", RAFT, "sorted(stored)[-MAJORITY]", "max(stored)", "linearizable"),
+        ("raft", RAFT, "up_to_date(request) and ", "", "raft"),
+        ("raft", RAFT, "stored[len(node.ids) // 2]", "max(stored)", "linearizable"),
         ("paxos", PAXOS, "if not found:", "if True:", "agreement"),
-        (
-            "two-phase-commit",
-            TWO_PHASE_COMMIT,
-            "in_doubt.add(txn)",
-            r#"await decide(txn, "abort")"#,
-            "atomic",
-        ),
+        ("two-phase-commit", TWO_PHASE_COMMIT, "overdue.add(txn)", r#"finish(txn, "abort")"#, "atomic"),
     ];
     for (module, program, correct, wrong, name) in bugs {
         assert!(program.contains(correct), "{module} has no {correct:?}");

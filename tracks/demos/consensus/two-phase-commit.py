@@ -1,0 +1,130 @@
+"""Two-phase commit: the first node coordinates, and the others are banks.
+
+Try any() instead of all() in pay(), and pay too much.
+Do the balances still add up to 300?
+"""
+from collections import defaultdict
+
+from sim import sleep
+
+DOUBT_MS = 100
+
+balances = defaultdict(int, {"a0": 100})
+undecided: set[int] = set()  # payments that the view shows without a decision
+own_votes: dict[int, str] = {}
+overdue: set[int] = set()  # the vote is at least DOUBT_MS old
+latest = 0  # the payment in the view
+
+
+# ---- A coordinator that survives crashes ----
+
+
+@node.on("pay")
+async def pay(msg: dict) -> None:
+    global latest
+    txn, changes = msg["body"]["txn"], msg["body"]["changes"]
+    if txn not in decisions and txn not in undecided:
+        undecided.add(txn)
+        latest = txn
+        votes = await gather(*[get_vote(txn, p, changes[p]) for p in changes])
+        await decide(txn, all(vote == "yes" for vote in votes))
+    while txn in undecided:  # a repeated request
+        await sleep(RETRY_MS)
+    respond(msg, decisions[txn])
+    await gather(*[announce(txn, p, decisions[txn]) for p in changes])
+
+
+async def decide(txn: int, commits: bool) -> None:
+    decision = "commit" if commits else "abort"
+    await log_decision(txn, decision)
+    finish(txn, decision)
+    undecided.remove(txn)
+
+
+@node.on("inquire")
+async def on_inquire(msg: dict) -> None:
+    """Without a record, no bank has heard of a commit."""
+    txn = msg["body"]["txn"]
+    if txn not in decisions and txn not in undecided:
+        undecided.add(txn)
+        await decide(txn, False)
+    decision = decisions.get(txn, "unknown")
+    reply(msg, {"type": "inquire_ok", "txn": txn, "decision": decision})
+
+
+@node.on("ack")
+def on_ack(msg: dict) -> None:
+    """A bank also acknowledges the response to its inquiry."""
+
+
+# ---- A log that survives torn writes ----
+
+
+def append(record: dict) -> None:
+    """Both line breaks keep a torn record apart from the others."""
+    global latest
+    latest = record["txn"]
+    disk.append(LOG, f"\n{json.dumps(record)}\n")
+
+
+def read_log() -> list[dict]:
+    records = []
+    for line in disk.read_lines(LOG):
+        try:
+            records.append(json.loads(line))
+        except ValueError:
+            pass  # the line is empty or torn
+    return records
+
+
+# ---- The view ----
+
+
+@node.on("prepare")
+async def show_vote(msg: dict) -> None:
+    global latest
+    txn = msg["body"]["txn"]
+    is_new = txn not in prepared and txn not in decisions
+    await on_prepare(msg)
+    if is_new:
+        latest = txn
+        own_votes[txn] = "yes" if txn in prepared else "no"
+        undecided.add(txn)
+        await sleep(DOUBT_MS)
+        overdue.add(txn)
+
+
+@node.on("decide")
+@node.on("inquire_ok")
+async def show_decision(msg: dict) -> None:
+    await on_decision(msg)
+    undecided.discard(msg["body"]["txn"])
+
+
+@node.start
+def show_log() -> None:
+    global latest
+    for record in read_log():
+        latest = record["txn"]
+        if "account" in record:
+            own_votes[latest] = "yes"
+    overdue.update(prepared)
+
+
+@node.view
+def view() -> dict:
+    payment = {
+        "decision": None if latest in undecided else decisions.get(latest),
+        "transaction": latest or None,
+    }
+    if node.id == COORDINATOR:
+        return {"role": "coordinator", **payment}
+    return {
+        "role": "participant",
+        "balance": sum(balances.values()),
+        "vote": own_votes.get(latest),
+        **payment,
+        "locks": len(prepared),
+        "in_doubt": len([txn for txn in prepared if txn in overdue]),
+        "highlight": "holds a lock" if prepared else None,
+    }

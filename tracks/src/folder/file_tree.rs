@@ -1,0 +1,93 @@
+//! The files of a course, in a folder or inside the program.
+
+use std::borrow::Cow;
+use std::io;
+use std::path::PathBuf;
+
+/// All paths are relative, with `/` between their parts. The empty path is the root.
+#[derive(Debug, Clone)]
+pub enum FileTree {
+    Folder(PathBuf),
+    /// The path and content of each file, sorted by path.
+    Embedded(&'static [(&'static str, &'static [u8])]),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct FolderEntry {
+    pub name: String,
+    pub is_folder: bool,
+}
+
+impl FileTree {
+    /// Fails with [`io::ErrorKind::NotFound`] if there is no such file.
+    pub fn read(&self, path: &str) -> io::Result<Cow<'static, [u8]>> {
+        match self {
+            Self::Folder(root) => std::fs::read(root.join(path)).map(Cow::Owned),
+            Self::Embedded(files) => match files.iter().find(|(name, _)| *name == path) {
+                Some((_, content)) => Ok(Cow::Borrowed(content)),
+                None => Err(io::ErrorKind::NotFound.into()),
+            },
+        }
+    }
+
+    /// Returns the entries of a folder, sorted by name. It omits what editors and tools leave behind: hidden
+    /// entries and `__pycache__`. Fails if the folder can't be read.
+    pub fn list(&self, path: &str) -> io::Result<Vec<FolderEntry>> {
+        let mut entries: Vec<FolderEntry> = match self {
+            Self::Folder(root) => std::fs::read_dir(root.join(path))?
+                .flatten()
+                .map(|entry| FolderEntry {
+                    name: entry.file_name().to_string_lossy().into_owned(),
+                    is_folder: entry.path().is_dir(),
+                })
+                .collect(),
+            Self::Embedded(_) if !self.is_folder(path) => return Err(io::ErrorKind::NotFound.into()),
+            Self::Embedded(files) => files.iter().filter_map(|(file, _)| entry_for(path, file)).collect(),
+        };
+        entries.retain(|entry| !entry.name.starts_with('.') && entry.name != "__pycache__");
+        entries.sort();
+        entries.dedup();
+        Ok(entries)
+    }
+
+    #[must_use]
+    pub fn is_file(&self, path: &str) -> bool {
+        match self {
+            Self::Folder(root) => root.join(path).is_file(),
+            Self::Embedded(_) => self.read(path).is_ok(),
+        }
+    }
+
+    #[must_use]
+    pub fn is_folder(&self, path: &str) -> bool {
+        match self {
+            Self::Folder(root) => root.join(path).is_dir(),
+            Self::Embedded(files) => files.iter().any(|(file, _)| below(path, file).is_some()),
+        }
+    }
+
+    /// Returns the sorted paths of all files that [`Self::list`] leads to.
+    #[must_use]
+    pub fn paths(&self) -> Vec<String> {
+        let (mut files, mut folders) = (Vec::new(), vec![String::new()]);
+        while let Some(folder) = folders.pop() {
+            for FolderEntry { name, is_folder } in self.list(&folder).unwrap_or_default() {
+                let path = if folder.is_empty() { name } else { format!("{folder}/{name}") };
+                if is_folder { folders.push(path) } else { files.push(path) }
+            }
+        }
+        files.sort();
+        files
+    }
+}
+
+/// Returns the rest of a path that lies in the folder.
+pub(super) fn below<'a>(folder: &str, path: &'a str) -> Option<&'a str> {
+    if folder.is_empty() { Some(path) } else { path.strip_prefix(folder)?.strip_prefix('/') }
+}
+
+/// Returns the entry of the folder that is the file or leads to it.
+fn entry_for(folder: &str, file: &str) -> Option<FolderEntry> {
+    let rest = below(folder, file)?;
+    Some(FolderEntry { name: rest.split('/').next()?.to_owned(), is_folder: rest.contains('/') })
+}

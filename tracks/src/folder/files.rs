@@ -1,0 +1,93 @@
+//! The reader's access to files. A path begins with the name of its course, as it does in errors.
+
+use super::file_tree::{FileTree, FolderEntry, below};
+use super::{CourseReader, file_name};
+use crate::error::{AuthorError, LintRule};
+use crate::format;
+
+const FILE_BYTES_MAX: usize = 64 * 1024;
+
+/// The first part of each path in the base course.
+pub(super) const BASE_NAME: &str = "<built-in course>";
+
+impl CourseReader {
+    /// Returns the tree that holds a path, and the path inside it.
+    fn locate<'a>(&self, path: &'a str) -> (&FileTree, &'a str) {
+        let inside = |name: &str| if path == name { Some("") } else { below(name, path) };
+        match (&self.source.base, inside(BASE_NAME)) {
+            (Some(base), Some(rest)) => (base, rest),
+            _ => (&self.source.files, inside(&self.course_name).unwrap_or(path)),
+        }
+    }
+
+    pub(super) fn is_file(&self, path: &str) -> bool {
+        let (tree, path) = self.locate(path);
+        tree.is_file(path)
+    }
+
+    pub(super) fn is_folder(&self, path: &str) -> bool {
+        let (tree, path) = self.locate(path);
+        tree.is_folder(path)
+    }
+
+    /// Returns the full path of a file in the course, or in the base if only the base has it.
+    pub(super) fn own_or_base(&self, file: &str) -> String {
+        let is_in_base = self.source.base.as_ref().is_some_and(|base| base.is_file(file));
+        let course =
+            if is_in_base && !self.source.files.is_file(file) { BASE_NAME } else { &self.course_name };
+        format!("{course}/{file}")
+    }
+
+    pub(super) fn report_unexpected_file(&mut self, path: &str, message: &str) {
+        let message = format!("unexpected file: {message}");
+        self.report(AuthorError::new(LintRule::UnexpectedFile, path, message, "delete or rename it"));
+    }
+
+    pub(super) fn read_toml<T: serde::de::DeserializeOwned>(&mut self, path: &str) -> Option<T> {
+        let text = self.read_text(path)?;
+        format::parse(path, &text).map_err(|error| self.report(error)).ok()
+    }
+
+    /// Reports an error and returns `None` if the file is missing, empty, too large or not UTF-8.
+    pub(super) fn read_text(&mut self, path: &str) -> Option<String> {
+        let (tree, inside) = self.locate(path);
+        let error = match tree.read(inside) {
+            Err(error) if error.kind() == std::io::ErrorKind::NotFound => {
+                let fix = format!("write it; {} is described in tracks/README.md", file_name(path));
+                AuthorError::new(LintRule::MissingFile, path, "this file is missing", fix)
+            }
+            Err(error) => AuthorError::new(
+                LintRule::UnreadableFile,
+                path,
+                format!("cannot be read ({error})"),
+                "check its permissions",
+            ),
+            Ok(bytes) if bytes.len() > FILE_BYTES_MAX => {
+                let message =
+                    format!("this file has {} bytes, but the limit is {FILE_BYTES_MAX}", bytes.len());
+                AuthorError::new(LintRule::FileSize, path, message, "shorten it")
+            }
+            Ok(bytes) => match str::from_utf8(&bytes) {
+                Ok(text) if !text.trim().is_empty() => return Some(text.replace("\r\n", "\n")),
+                Ok(_) => AuthorError::new(LintRule::FileSize, path, "this file is empty", "write it"),
+                Err(_) => AuthorError::new(
+                    LintRule::UnreadableFile,
+                    path,
+                    "this is not UTF-8 text",
+                    "save it as UTF-8",
+                ),
+            },
+        };
+        self.report(error);
+        None
+    }
+
+    pub(super) fn read_folder(&mut self, path: &str) -> Vec<FolderEntry> {
+        let (tree, inside) = self.locate(path);
+        tree.list(inside).unwrap_or_else(|error| {
+            let message = format!("this folder cannot be read ({error})");
+            self.report(AuthorError::new(LintRule::UnreadableFile, path, message, "check its path"));
+            Vec::new()
+        })
+    }
+}
