@@ -5,7 +5,9 @@
 //! - `recorded/` has runs that were recorded by that commit's `./dev run --record`.
 //! - `first_release_course/` is a copy of that commit's canary course.
 
+use clap::Parser as _;
 use judge::RecordedRun;
+use netsplit::cli::{Cli, CliCommand};
 use netsplit::judging::{in_parallel, list, replay, run};
 use netsplit::report::failure_reason;
 use netsplit::verify::{VerifyOptions, summary, verify};
@@ -13,7 +15,7 @@ use protocol::TaskSpec;
 use std::fs;
 use std::path::{Path, PathBuf};
 use tracks::Task;
-use xtask::arguments::DevCommand;
+use xtask::cli::XtaskCommand;
 
 const TASK_COUNT: usize = 31;
 
@@ -27,7 +29,7 @@ const COMMAND_LINES: [&str; 9] = [
     "pack folder --root c",
     "digests --count 2 --json --root c",
     "tidy folder",
-    "bench --json a.json",
+    "check kv a.edn --format edn --set absent=1 b.edn --budget 5 --long --wasm --json a.json",
 ];
 
 fn path(relative: &str) -> PathBuf {
@@ -118,16 +120,19 @@ fn old_recordings_of_every_kind_of_random_choice_replay_exactly() {
 
 #[test]
 fn an_old_task_folder_passes_verification() {
-    let options = VerifyOptions { root: path("first_release_course"), ..VerifyOptions::default() };
+    let options = VerifyOptions { course: path("first_release_course").into(), ..VerifyOptions::default() };
     let report = verify(&options).unwrap();
     assert_eq!((report.tasks.len(), report.failed()), (1, 0), "{}", summary::text(&report));
 }
 
 #[test]
 fn old_command_lines_are_accepted() {
-    let parse = |line: &str| xtask::arguments::parse(line.split(' ').map(Into::into)).unwrap();
+    let parse = |line: &str| Cli::try_parse_from(["netsplit"].into_iter().chain(line.split(' ')));
     for line in COMMAND_LINES {
-        assert_ne!(parse(line), DevCommand::Help, "{line}");
+        let is_for_maintainers =
+            XtaskCommand::try_parse_from(["xtask"].into_iter().chain(line.split(' '))).is_ok();
+        assert!(is_for_maintainers || parse(line).is_ok(), "{line}");
     }
-    assert_eq!(parse("run a/b a.py --storm a.json"), parse("run a/b a.py --replay a.json"));
+    let CliCommand::Run(options) = parse("run a/b a.py --storm a.json").unwrap().command else { panic!() };
+    assert_eq!(options.replay, Some("a.json".into()));
 }

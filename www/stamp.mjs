@@ -1,11 +1,13 @@
 // Computes the build ID, a hash of all served files, and writes it into index.html and the workers' glue scripts. A page
 // that stays open across a release can then detect that its worker is from another build. It also writes files.json,
-// the list of files for browser/offline.js. Trunk runs this script after staging, before it replaces dist/.
+// the list of files for browser/offline.js, and the template of the single file. Trunk runs this script after staging,
+// before it replaces dist/.
 
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { fileHash } from "./browser/file-hash.js";
+import { singleFileTemplate } from "./single/template.mjs";
 
 const staging = process.env.TRUNK_STAGING_DIR;
 if (!staging) throw new Error("www/stamp.mjs is run by Trunk, see Trunk.toml");
@@ -43,3 +45,4 @@ for (const name of ["netsplit-worker.js", "netsplit-live-worker.js", "netsplit-h
   rewrite(name, (glue) => `self.netsplitBuild = "${id}";\n${glue}`);
 }
 await writeManifest(id);
+writeFileSync(join(staging, "single.template"), singleFileTemplate(staging));

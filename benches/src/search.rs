@@ -2,7 +2,8 @@
 //! lock that opens after nine events in one order.
 
 use crate::rows::{Baseline, BenchRow};
-use netsplit::run::{format_diagnostics, on_judge_thread};
+use netsplit::judging::on_judge_thread;
+use netsplit::report::format_diagnostics;
 use netsplit::stopwatch::CpuClock;
 use protocol::failure::{FailingRun, ProgramPair, RunPlan, SearchReport, TaskProgram};
 use protocol::{FailureRequest, TaskSpec};

@@ -63,28 +63,38 @@ pub fn replay(
 pub fn guarded<T>(judge: impl Fn() -> Result<T, Vec<Diagnostic>>) -> Result<T, Vec<Diagnostic>> {
     let judge =
         || catch_unwind(AssertUnwindSafe(&judge)).unwrap_or_else(|panic| Err(vec![panic_diagnostic(&panic)]));
-    retry_on_contention(|time_factor| python::with_time_factor(time_factor, judge))
+    retry_on_contention(|time_factor| {
+        let (clock, stopwatch) = (CpuClock::start(), Stopwatch::start());
+        let (result, exceeded) = python::with_time_factor(time_factor, judge);
+        JudgeAttempt { result, exceeded, cpu_time: clock.elapsed(), wall_time: stopwatch.elapsed() }
+    })
+}
+
+struct JudgeAttempt<T> {
+    result: T,
+    exceeded: Option<ExceededLimit>,
+    cpu_time: Duration,
+    wall_time: Duration,
 }
 
 /// Retries a run that reached a limit: with more time if it waited for a core, or exclusively if other runs
 /// shared its memory.
-fn retry_on_contention<T>(judge: impl Fn(u32) -> (T, Option<ExceededLimit>)) -> T {
+fn retry_on_contention<T>(judge: impl Fn(u32) -> JudgeAttempt<T>) -> T {
     let mut time_factor = 1;
     loop {
-        let (clock, stopwatch) = (CpuClock::start(), Stopwatch::start());
-        let (result, exhausted) = {
+        let JudgeAttempt { result, exceeded, cpu_time, wall_time } = {
             let _shared = MEMORY_LOCK.read();
             judge(time_factor)
         };
-        match exhausted {
+        match exceeded {
             None => return result,
-            Some(ExceededLimit::Memory) => return run_exclusively(|| judge(time_factor).0).unwrap_or(result),
-            Some(ExceededLimit::Time) => {
-                match next_time_factor(time_factor, clock.elapsed(), stopwatch.elapsed()) {
-                    Some(larger) => time_factor = larger,
-                    None => return result,
-                }
+            Some(ExceededLimit::Memory) => {
+                return run_exclusively(|| judge(time_factor).result).unwrap_or(result);
             }
+            Some(ExceededLimit::Time) => match next_time_factor(time_factor, cpu_time, wall_time) {
+                Some(larger) => time_factor = larger,
+                None => return result,
+            },
         }
     }
 }
@@ -148,6 +158,21 @@ pub fn in_parallel<J: Sync, R: Send>(jobs: &[J], work: impl Fn(&J) -> R + Sync) 
     results.into_iter().map(|(_, result)| result).collect()
 }
 
+/// Works like [`in_parallel`], with a progress bar that counts the jobs in `unit`.
+pub fn with_progress<J: Sync, R: Send>(unit: &str, jobs: &[J], work: impl Fn(&J) -> R + Sync) -> Vec<R> {
+    let progress = crate::terminal::progress(unit, jobs.len());
+    in_parallel(jobs, |job| {
+        let result = work(job);
+        progress.inc(1);
+        result
+    })
+}
+
+/// Runs `work` on a thread whose stack is large enough for the interpreter.
+pub fn on_judge_thread<T: Send>(work: impl Fn() -> T + Sync) -> T {
+    in_parallel(&[()], |()| work()).pop().expect("one job gives one result")
+}
+
 #[must_use]
 pub fn cores() -> usize {
     std::thread::available_parallelism().map_or(1, usize::from)
@@ -165,27 +190,25 @@ mod tests {
         assert_eq!(next_time_factor(4, ms(4_000), ms(12_000)), None, "a factor of 4 covers a slowdown of 3");
         assert_eq!(next_time_factor(1, ms(1), ms(3_000)), Some(TIME_FACTOR_MAX));
         assert_eq!(next_time_factor(TIME_FACTOR_MAX, ms(1), ms(3_000)), None);
-        let result = retry_on_contention(|time_factor| {
-            std::thread::sleep(ms(50));
-            (time_factor, (time_factor == 1).then_some(ExceededLimit::Time))
+        let result = retry_on_contention(|time_factor| JudgeAttempt {
+            result: time_factor,
+            exceeded: (time_factor == 1).then_some(ExceededLimit::Time),
+            cpu_time: ms(1_000),
+            wall_time: ms(3_000),
         });
-        assert!(result > 1);
+        assert_eq!(result, 4);
     }
 
     #[test]
     fn a_run_that_ran_out_of_memory_is_retried_exclusively() {
-        let running = AtomicUsize::new(0);
-        let concurrent_runs = in_parallel(&[true, false, false, false], |is_large| {
-            let attempts = AtomicUsize::new(0);
-            retry_on_contention(|_| {
-                let is_first = attempts.fetch_add(1, Ordering::Relaxed) == 0;
-                let others = running.fetch_add(1, Ordering::SeqCst);
-                std::thread::sleep(Duration::from_millis(50));
-                running.fetch_sub(1, Ordering::SeqCst);
-                (others, (*is_large && is_first).then_some(ExceededLimit::Memory))
-            })
+        python::set_parallel_runs(2);
+        let others_could_run = std::cell::RefCell::new(Vec::new());
+        let attempts = retry_on_contention(|_| {
+            others_could_run.borrow_mut().push(MEMORY_LOCK.try_read().is_ok());
+            let (result, exceeded) = (others_could_run.borrow().clone(), Some(ExceededLimit::Memory));
+            JudgeAttempt { result, exceeded, cpu_time: Duration::ZERO, wall_time: Duration::ZERO }
         });
-        assert_eq!(concurrent_runs[0], 0);
+        assert_eq!(attempts, [true, false]);
     }
 
     #[test]

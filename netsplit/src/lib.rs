@@ -1,13 +1,26 @@
-//! The `netsplit` program.
+//! The program `netsplit`: the course, its site and the simulator, for learners, teachers and authors of tasks.
+//!
+//! [`cli`] lists the commands. Each has a module with its options and a function `command`, which returns whether
+//! its checks passed, or a message if it couldn't run.
+//!
+//! Architecture Invariant: only `judge` runs programs, so a task behaves the same here and on the page. Wall
+//! time is reported but never decides a result.
 
-pub mod failures;
+mod built_in;
+mod check;
+pub mod cli;
+pub mod course;
 pub mod files;
+mod init;
 pub mod judging;
+mod list;
 pub mod mutate;
 pub mod new;
 pub mod release1;
 pub mod report;
 pub mod run;
+mod site;
 pub mod stopwatch;
 pub mod table;
+pub mod terminal;
 pub mod verify;

@@ -1,22 +1,25 @@
-//! `./dev mutate`: mutation testing of a task's scenarios. It makes mutants of the solution, each with one small change to a
+//! `netsplit mutate`: mutation testing of a task's scenarios. It makes mutants of the solution, each with one small change to a
 //! function that the learner writes, and judges each as the page judges a program.
 //!
 //! A mutant whose traces equal the solution's doesn't count. The scenarios must catch nine in ten of the others. Survivors
 //! are listed until the task's `mutants.toml` explains them: `equivalent: ...` for one that does the same in another way,
 //! which doesn't count either, and `allowed: ...` for one that does worse but still solves the task.
 
-use crate::files;
-use crate::judging::{in_parallel, list, run};
+use crate::course::{self, CourseOption};
+use crate::judging::{in_parallel, list, run, with_progress};
 use crate::table::table;
+use crate::terminal;
 use indexmap::IndexMap;
 use protocol::TaskSpec;
 use python::{Mutant, function_names, mutants};
-use std::path::{Path, PathBuf};
+use serde::Serialize;
 use trace::Digest;
-use tracks::{MUTANTS_FILE, Task};
+use tracks::{FileTree, MUTANTS_FILE, Task};
 
-/// Each scenario runs on as many seeds as one press of Run tries.
-const SEEDS: u64 = 3;
+pub const EXAMPLES: &str = "\
+Examples:
+  netsplit mutate 01-messages/call
+  netsplit mutate 03-gossip --json";
 
 /// The prefix of an explanation for a mutant that behaves like the solution.
 const EQUIVALENT: &str = "equivalent: ";
@@ -27,12 +30,31 @@ const ALLOWED: &str = "allowed: ";
 /// The scenarios must catch this share of the mutants that behave differently.
 const CAUGHT_PERCENT_MIN: usize = 90;
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, clap::Args)]
 pub struct MutateOptions {
-    /// The folder of the course.
-    pub root: PathBuf,
-    /// The ID of a track or a task.
-    pub filter: String,
+    /// The track or task
+    #[arg(value_name = "TRACK[/TASK]")]
+    filter: String,
+    /// Print the results as JSON
+    #[arg(long)]
+    json: bool,
+    #[command(flatten)]
+    course: CourseOption,
+}
+
+/// The results for one task.
+#[derive(Debug, Serialize)]
+struct MutationReport {
+    task: String,
+    passed: bool,
+    mutants: usize,
+    same_as_solution: usize,
+    caught: usize,
+    allowed: usize,
+    survived: usize,
+    caught_percent: usize,
+    /// A sentence for each unexplained survivor and each stale explanation.
+    problems: Vec<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,93 +70,107 @@ enum MutantOutcome {
 /// Runs the mutants of each task and prints the survivors. Returns whether every task catches enough of them.
 /// Fails if the task doesn't exist or its scenarios can't be loaded.
 pub fn command(options: &MutateOptions) -> Result<bool, String> {
-    let scan = files::scan_course(&options.root)?;
-    let prefix = format!("{}/", options.filter);
-    let tasks = scan.tracks.iter().flat_map(|track| &track.tasks);
-    let tasks: Vec<&Task> =
-        tasks.filter(|task| task.id == options.filter || task.id.starts_with(&prefix)).collect();
-    if tasks.is_empty() {
-        return Err(format!("There is no track or task called {:?}.", options.filter));
+    let source = options.course.open()?;
+    let (scan, filter) = (source.scan(), course::find_track_or_task(&source, &options.filter)?);
+    let is_selected = |task: &&Task| task.id == filter || task.id.starts_with(&format!("{filter}/"));
+    let mut reports = Vec::new();
+    for task in course::tasks(&scan).filter(is_selected) {
+        let report = test_task(&source.files, task)?;
+        if !options.json {
+            terminal::print(&report.problems.join("\n"));
+        }
+        reports.push(report);
     }
-    let heading = ["task", "mutants", "same as solution", "caught", "allowed", "survived", "caught %"];
-    let mut rows = vec![heading.map(str::to_owned).to_vec()];
-    let mut all_passed = true;
-    for task in tasks {
-        let (row, passed) = test_task(&options.root, task)?;
-        rows.push(row);
-        all_passed &= passed;
+    if reports.is_empty() {
+        return Err(format!("{filter} can't be read. `netsplit verify {filter}` says why."));
     }
-    print!("{}", table(&rows));
-    Ok(all_passed)
+    if options.json {
+        terminal::print_json(&reports);
+    } else {
+        terminal::print(&format_table(&reports));
+    }
+    Ok(reports.iter().all(|report| report.passed))
 }
 
-/// Returns the task's row of the table, and whether its scenarios catch enough mutants.
-fn test_task(root: &Path, task: &Task) -> Result<(Vec<String>, bool), String> {
-    let explanations = read_explanations(root, task)?;
+fn format_table(reports: &[MutationReport]) -> String {
+    let heading = ["task", "mutants", "same as solution", "caught", "allowed", "survived", "caught %"];
+    let mut rows = vec![heading.map(str::to_owned).to_vec()];
+    for MutationReport {
+        task, mutants, same_as_solution, caught, allowed, survived, caught_percent, ..
+    } in reports
+    {
+        let numbers =
+            [mutants, same_as_solution, caught, allowed, survived, caught_percent].map(usize::to_string);
+        rows.push([task.clone()].into_iter().chain(numbers).collect());
+    }
+    table(&rows)
+}
+
+fn test_task(files: &FileTree, task: &Task) -> Result<MutationReport, String> {
+    let explanations = read_explanations(files, task)?;
     let spec = task.spec();
     let runs = scenario_seeds(&spec)?;
     let solution_digests: Vec<Option<Digest>> =
         in_parallel(&runs, |(scenario, seed)| passing_digest(&spec, &task.solution, scenario, *seed).ok());
     let task_mutants = mutants_of(task);
-    let outcomes = in_parallel(&task_mutants, |mutant| run_mutant(&spec, mutant, &runs, &solution_digests));
+    let outcomes = with_progress(&format!("mutants of {}", task.id), &task_mutants, |mutant| {
+        run_mutant(&spec, mutant, &runs, &solution_digests)
+    });
     let count = |outcome| outcomes.iter().filter(|other| **other == outcome).count();
     let survivors: Vec<&Mutant> = task_mutants
         .iter()
         .zip(&outcomes)
         .filter_map(|(mutant, outcome)| (*outcome == MutantOutcome::Survived).then_some(mutant))
         .collect();
-    let unexplained = print_survivors(&task.id, &survivors, &explanations);
+    let unexplained =
+        survivors.iter().filter(|mutant| !explanations.contains_key(&mutant_key(mutant))).count();
     let equivalent = survivors.iter().filter(|mutant| {
         explanations.get(&mutant_key(mutant)).is_some_and(|explanation| explanation.starts_with(EQUIVALENT))
     });
     let (caught, equivalent) = (count(MutantOutcome::Caught), equivalent.count());
     let survived = count(MutantOutcome::Survived) - equivalent;
     let percent = 100 * caught / (caught + survived).max(1);
-    let row = [
-        task.id.clone(),
-        task_mutants.len().to_string(),
-        (count(MutantOutcome::SameTraces) + equivalent).to_string(),
-        caught.to_string(),
-        (survived - unexplained).to_string(),
-        unexplained.to_string(),
-        percent.to_string(),
-    ];
-    Ok((row.to_vec(), unexplained == 0 && percent >= CAUGHT_PERCENT_MIN))
+    Ok(MutationReport {
+        task: task.id.clone(),
+        passed: unexplained == 0 && percent >= CAUGHT_PERCENT_MIN,
+        mutants: task_mutants.len(),
+        same_as_solution: count(MutantOutcome::SameTraces) + equivalent,
+        caught,
+        allowed: survived - unexplained,
+        survived: unexplained,
+        caught_percent: percent,
+        problems: problems(&task.id, &survivors, &explanations),
+    })
 }
 
-/// Prints unexplained survivors and stale explanations. Returns the number of unexplained survivors.
-fn print_survivors(task: &str, survivors: &[&Mutant], explanations: &IndexMap<String, String>) -> usize {
-    let mut unexplained = 0;
-    for mutant in survivors {
-        let key = mutant_key(mutant);
-        if !explanations.contains_key(&key) {
-            println!("{task}: no scenario notices this change of line {}: \"{key}\"", mutant.line);
-            unexplained += 1;
-        }
-    }
-    for key in stale_keys(explanations, survivors.iter().copied()) {
-        println!(
+fn problems(task: &str, survivors: &[&Mutant], explanations: &IndexMap<String, String>) -> Vec<String> {
+    let keys = survivors.iter().map(|mutant| (mutant_key(mutant), mutant.line));
+    let unexplained = keys
+        .filter(|(key, _)| !explanations.contains_key(key))
+        .map(|(key, line)| format!("{task}: no scenario notices this change of line {line}: \"{key}\""));
+    let stale = stale_keys(explanations, survivors.iter().copied()).into_iter().map(|key| {
+        format!(
             "{task}: {MUTANTS_FILE} explains a mutant that doesn't survive. Remove the line of \"{key}\"."
-        );
-    }
-    unexplained
+        )
+    });
+    unexplained.chain(stale).collect()
 }
 
 /// Reads the task's `mutants.toml`, which maps mutant keys to explanations.
-fn read_explanations(root: &Path, task: &Task) -> Result<IndexMap<String, String>, String> {
-    let path = root.join(&task.id).join(MUTANTS_FILE);
-    if !path.is_file() {
+fn read_explanations(files: &FileTree, task: &Task) -> Result<IndexMap<String, String>, String> {
+    let path = format!("{}/{MUTANTS_FILE}", task.id);
+    if !files.is_file(&path) {
         return Ok(IndexMap::new());
     }
-    let explanations: IndexMap<String, String> = toml::from_str(&files::read(&path)?)
-        .map_err(|error| format!("{}: {}", path.display(), error.message()))?;
+    let bytes = files.read(&path).map_err(|error| format!("{path}: cannot be read: {error}"))?;
+    let explanations: IndexMap<String, String> = toml::from_str(&crate::files::decode(&path, &bytes)?)
+        .map_err(|error| format!("{path}: {}", error.message()))?;
     let invalid = explanations
         .iter()
         .find(|(_, explanation)| !explanation.starts_with(EQUIVALENT) && !explanation.starts_with(ALLOWED));
     match invalid {
         Some((key, _)) => Err(format!(
-            "{}: the explanation of \"{key}\" must begin with {EQUIVALENT:?} or {ALLOWED:?}.",
-            path.display()
+            "{path}: the explanation of \"{key}\" must begin with {EQUIVALENT:?} or {ALLOWED:?}."
         )),
         None => Ok(explanations),
     }
@@ -172,7 +208,7 @@ fn scenario_seeds(spec: &TaskSpec) -> Result<Vec<(String, u64)>, String> {
     let scenarios =
         list(spec).map_err(|errors| errors.first().map(|error| error.message.clone()).unwrap_or_default())?;
     let with_seed = |seed| scenarios.iter().map(move |scenario| (scenario.name.clone(), seed));
-    Ok((1..=SEEDS).flat_map(with_seed).collect())
+    Ok((1..=u64::from(protocol::SEEDS_PER_RUN)).flat_map(with_seed).collect())
 }
 
 /// Returns the trace digest if the run passes.

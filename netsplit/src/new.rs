@@ -1,9 +1,29 @@
-//! `./dev new`: creates a task with all required files and adds it to its track. Placeholders mark the texts
+//! `netsplit new`: creates a task with all required files and adds it to its track. Placeholders mark the texts
 //! that the author must write, and `verify` fails until they are replaced.
 
-use crate::files;
-use std::path::Path;
-use tracks::{PLACEHOLDER, is_slug};
+use crate::{course, files, terminal};
+use std::path::{Path, PathBuf};
+use tracks::{PLACEHOLDER, is_slug, is_track_slug};
+
+pub const EXAMPLES: &str = "\
+Examples:
+  netsplit new 01-mine/double    writes tracks/01-mine/double, and the track if it is new";
+
+#[derive(Debug, clap::Args)]
+pub struct NewOptions {
+    /// The name of the new task
+    #[arg(value_name = "TRACK/TASK")]
+    pub task: String,
+    /// The folder of your course
+    #[arg(long, value_name = "DIR", default_value = course::DEFAULT_ROOT)]
+    pub root: PathBuf,
+}
+
+const TRACK: &str = r#"title = "WRITE ME: the topic of the track"
+blurb = "WRITE ME: what learners can build after it"
+category = "foundations"
+tasks = []
+"#;
 
 const TASK: &str = r#"title = "WRITE ME: what the learner builds"
 level = 1
@@ -85,25 +105,32 @@ const MISTAKES: [(&str, &str); 4] = [
 ];
 
 /// Creates the files, adds the task to its track, and prints the next steps. Fails if the ID is invalid or
-/// taken, or if the track has no `track.toml`.
+/// taken.
 pub fn command(root: &Path, id: &str) -> Result<bool, String> {
     let (track, task) =
-        id.split_once('/').filter(|(track, task)| is_slug(track) && is_slug(task)).ok_or_else(|| {
-            format!("{id:?} can't be the name of a task. Write <track>/<task>, like 01-messages/echo.")
-        })?;
+        id.split_once('/').filter(|(track, task)| is_track_slug(track) && is_slug(task)).ok_or_else(
+            || format!("{id:?} can't be the name of a task. Write <track>/<task>, like 01-messages/echo."),
+        )?;
     let folder = root.join(track).join(task);
     if folder.exists() {
         return Err(format!("{} exists already. Choose another name.", folder.display()));
     }
     let track_file = root.join(track).join("track.toml");
-    let updated = append_task(&files::read(&track_file)?, task).ok_or_else(|| {
+    let track_text = if track_file.exists() { files::read(&track_file)? } else { TRACK.to_owned() };
+    let updated = append_task(&track_text, task).ok_or_else(|| {
         format!("{} has no list `tasks = [...]`. Add one and try again.", track_file.display())
     })?;
     for (name, text) in files_of_task(task) {
         files::write(&folder.join(name), text)?;
     }
     files::write(&track_file, updated)?;
-    println!("Created {}. Replace every {PLACEHOLDER:?}, then run ./dev verify {id}", folder.display());
+    let option =
+        if root == course::DEFAULT_ROOT { String::new() } else { format!(" --root {}", root.display()) };
+    let (folder, track_file) = (folder.display(), track_file.display());
+    terminal::print(&format!(
+        "Created {folder}, and listed it in {track_file}.\n\
+         Replace every {PLACEHOLDER:?}, then run: netsplit verify {id} --bless{option}"
+    ));
     Ok(true)
 }
 

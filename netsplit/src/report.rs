@@ -1,6 +1,7 @@
-//! Formats a report as plain text: the statistics, every check with its reason and witness, and every error
-//! with its line.
+//! Formats a report as plain text or JSON: the statistics, every check with its reason and witness, and every
+//! error with its line. `file` is always the name under which the learner knows the program.
 
+use serde_json::{Value as Json, json};
 use std::fmt::Write as _;
 use trace::{
     CheckReport, Diagnostic, EventId, Origin, Outcome, ScenarioReport, Severity, Statistics, Time, Trace,
@@ -11,7 +12,7 @@ use trace::{
 const WITNESS_EVENTS_MAX: usize = 12;
 
 #[must_use]
-pub fn format_report(report: &ScenarioReport) -> String {
+pub fn format_report(file: &str, report: &ScenarioReport) -> String {
     let mut out = String::new();
     let _ = writeln!(out, "{}: {}", report.scenario, report.title);
     let _ = writeln!(out, "  seed {}, {}", report.seed, format_statistics(&report.statistics));
@@ -22,9 +23,7 @@ pub fn format_report(report: &ScenarioReport) -> String {
         let line = format!("  {}: {} {}", figure.name, figure.value, figure.unit);
         let _ = writeln!(out, "{}", line.trim_end());
     }
-    for diagnostic in &report.diagnostics {
-        write_diagnostic(&mut out, diagnostic, Some(&report.trace));
-    }
+    out += &format_diagnostics_in(file, &report.diagnostics, Some(&report.trace));
     let _ = writeln!(out, "  digest {}", report.digest);
     out
 }
@@ -58,13 +57,38 @@ fn write_check(out: &mut String, trace: &Trace, check: &CheckReport) {
     }
 }
 
-/// Appends a diagnostic with its stack frames. Process names come from the trace.
-pub fn write_diagnostic(out: &mut String, diagnostic: &Diagnostic, trace: Option<&Trace>) {
-    let severity = match diagnostic.severity {
+/// Returns the exceptions and other errors of the learner's program, without notes.
+pub fn program_errors(report: &ScenarioReport) -> impl Iterator<Item = &Diagnostic> {
+    report
+        .diagnostics
+        .iter()
+        .filter(|found| found.origin == Origin::Program && found.severity != Severity::Note)
+}
+
+/// Formats diagnostics about a program that has no file.
+#[must_use]
+pub fn format_diagnostics(diagnostics: &[Diagnostic]) -> String {
+    format_diagnostics_in("program", diagnostics, None)
+}
+
+/// Formats diagnostics with their stack frames. Process names come from the trace.
+#[must_use]
+pub fn format_diagnostics_in(file: &str, diagnostics: &[Diagnostic], trace: Option<&Trace>) -> String {
+    let mut out = String::new();
+    diagnostics.iter().for_each(|diagnostic| write_diagnostic(&mut out, file, diagnostic, trace));
+    out
+}
+
+const fn severity_name(severity: Severity) -> &'static str {
+    match severity {
         Severity::Note => "note",
         Severity::Error => "error",
         Severity::Fatal => "fatal",
-    };
+    }
+}
+
+fn write_diagnostic(out: &mut String, file: &str, diagnostic: &Diagnostic, trace: Option<&Trace>) {
+    let severity = severity_name(diagnostic.severity);
     let process = diagnostic.process.zip(trace).and_then(|(id, trace)| trace.processes.get(id.index()));
     // Equal errors of several nodes are counted together.
     let first = if diagnostic.count > 1 { ", first" } else { "" };
@@ -72,22 +96,68 @@ pub fn write_diagnostic(out: &mut String, diagnostic: &Diagnostic, trace: Option
     let times = if diagnostic.count > 1 { format!(", {} times", diagnostic.count) } else { String::new() };
     let _ = writeln!(out, "  {severity}{times}{in_process}: {}", diagnostic.message);
     for frame in &diagnostic.frames {
-        let _ = writeln!(out, "          {}", frame_line(diagnostic.origin, frame));
+        let function = frame.function.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
+        let file = file_of(frame, diagnostic.origin, file);
+        let _ = writeln!(out, "          {file}:{}{function}: {}", frame.line, frame.code);
     }
     if let Some(advice) = &diagnostic.advice {
         let _ = writeln!(out, "          {advice}");
     }
 }
 
-fn frame_line(origin: Origin, frame: &TracebackFrame) -> String {
-    let file = match origin {
-        _ if frame.file.is_some() => frame.file.as_deref().unwrap_or_default(),
-        Origin::Program => "program",
+fn file_of<'a>(frame: &'a TracebackFrame, origin: Origin, program_file: &'a str) -> &'a str {
+    frame.file.as_deref().unwrap_or(match origin {
+        Origin::Program => program_file,
         Origin::Scenario => "scenarios.py",
         Origin::Playground => "playground",
+    })
+}
+
+/// `docs/command-line.md` describes the fields.
+#[must_use]
+pub fn report_as_json(file: &str, report: &ScenarioReport, with_events: bool) -> Json {
+    let mut fields = json!({
+        "scenario": report.scenario,
+        "title": report.title,
+        "seed": report.seed,
+        "passed": report.passed(),
+        "checks": report.checks.iter().map(|check| outcome_as_json(&check.name, &check.outcome)).collect::<Json>(),
+        "errors": diagnostics_as_json(file, &report.diagnostics),
+        "figures": report.figures,
+        "statistics": report.statistics,
+        "digest": report.digest.to_string(),
+    });
+    if with_events {
+        let event = |(event, id): (&trace::Event, u32)| json!({"at_us": event.at.0, "text": describe(&report.trace, EventId(id))});
+        fields["events"] = report.trace.events.iter().zip(0..).map(event).collect();
+    }
+    fields
+}
+
+#[must_use]
+pub fn outcome_as_json(check: &str, outcome: &Outcome) -> Json {
+    let (verdict, reason) = match outcome {
+        Outcome::Pass => ("pass", None),
+        Outcome::Fail { reason, .. } => ("fail", Some(reason)),
+        Outcome::Unknown { reason } => ("unknown", Some(reason)),
     };
-    let function = frame.function.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
-    format!("{file} line {}{function}: {}", frame.line, frame.code)
+    json!({"check": check, "verdict": verdict, "reason": reason})
+}
+
+#[must_use]
+pub fn diagnostics_as_json(file: &str, diagnostics: &[Diagnostic]) -> Json {
+    let as_json = |diagnostic: &Diagnostic| {
+        let frame = diagnostic.own_frame().or(diagnostic.frames.last());
+        json!({
+            "severity": severity_name(diagnostic.severity),
+            "message": diagnostic.message,
+            "advice": diagnostic.advice,
+            "file": frame.map(|frame| file_of(frame, diagnostic.origin, file)),
+            "line": frame.map(|frame| frame.line),
+            "count": diagnostic.count,
+        })
+    };
+    diagnostics.iter().map(as_json).collect()
 }
 
 /// Formats an event as its time, ID and description.
@@ -175,7 +245,7 @@ mod tests {
 
     #[test]
     fn a_report_has_messages_events_and_lines() {
-        let text = format_report(&report());
+        let text = format_report("mine.py", &report());
         let expected = "calm: Nothing goes wrong
   seed 7, 0 ms simulated, 0 events, 0 messages sent, 0 delivered, 0 dropped, 0 of 0 operations succeeded
   ?     activity: undecided: never asked
@@ -183,7 +253,7 @@ mod tests {
                 1.5 ms  #0     n1 starts
   pass  other
   error, 2 times, first in n1: IndexError: list index out of range
-          program line 3 in f: x[0]
+          mine.py:3 in f: x[0]
           Look at the length first.
 ";
         assert!(text.starts_with(expected), "{text}");

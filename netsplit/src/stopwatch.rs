@@ -59,16 +59,3 @@ pub fn format_duration(duration: Duration) -> String {
         format!("{:.1} s", duration.as_secs_f64())
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn waiting_costs_no_cpu_time() {
-        let (clock, stopwatch) = (CpuClock::start(), Stopwatch::start());
-        std::thread::sleep(Duration::from_millis(200));
-        assert!(stopwatch.elapsed() >= Duration::from_millis(200));
-        assert!(clock.elapsed() < Duration::from_millis(100), "{:?}", clock.elapsed());
-    }
-}

@@ -119,7 +119,7 @@ async def only():
     }
 
     fn options(&self, seeds: u32) -> VerifyOptions {
-        VerifyOptions { root: self.0.clone(), seeds: Some(seeds), ..VerifyOptions::default() }
+        VerifyOptions { course: self.0.clone().into(), seeds: Some(seeds), ..VerifyOptions::default() }
     }
 }
 

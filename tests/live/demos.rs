@@ -1,10 +1,14 @@
-//! Tests that `verify` rejects broken demos, and that demos survive packing.
+//! Tests that `verify` rejects broken demos, that demos survive packing, and that starters look like their modules.
 
-use crate::live::viewer::STARTER;
+use crate::live::viewer::{STARTER, TestViewer};
+use links::SessionLink;
 use netsplit::verify::{VerifyOptions, verify};
+use protocol::live::{LiveSetup, Place};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use trace::Digest;
-use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, demo_pack_name};
+use std::rc::Rc;
+use trace::{Digest, Time};
+use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, Guide, StepOutcome, demo_pack_name};
 
 const HEADER: &str = "title = 'T'\nsummary = 'S'\nmodule = 'push-gossip'\nnodes = 3\nlatency_ms = [10, 10]\ntimeout_ms = 100\n";
 pub const SPREAD: &str = "{ request = { to = 'n1', body = { type = 'spread', rumor = '{n}' } } }";
@@ -30,7 +34,8 @@ pub fn with_course<T>(body: &str, starter: &str, test: impl FnOnce(&Path) -> T) 
 
 fn problems(body: &str, starter: &str) -> String {
     with_course(body, starter, |root| {
-        let report = verify(&VerifyOptions { root: root.to_owned(), ..VerifyOptions::default() }).unwrap();
+        let report =
+            verify(&VerifyOptions { course: root.to_owned().into(), ..VerifyOptions::default() }).unwrap();
         assert_eq!(report.failed(), usize::from(!report.demos[0].problems.is_empty()));
         report.demos[0].problems.join("\n")
     })
@@ -83,4 +88,63 @@ fn a_packed_demo_equals_its_files() {
             assert_eq!(tracks::decode::<Demo>(&read(&demo_pack_name("test"))), Ok(demo));
         },
     );
+}
+
+/// Returns each demo of the course, with a setup in which the starter runs wherever it can.
+fn edited_demos() -> impl Iterator<Item = (Rc<Demo>, LiveSetup)> {
+    let (demos, errors) = tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks"));
+    assert_eq!(errors, []);
+    demos.into_iter().map(|demo| {
+        let setup =
+            demo.setup.with_program(&demo.starter, |name| demo.editable.iter().any(|node| node == name));
+        (Rc::new(demo), setup)
+    })
+}
+
+/// Follows all steps. Returns the viewer, the last place, and the titles of the captions that appeared.
+fn follow_steps(demo: &Rc<Demo>, setup: LiveSetup) -> (TestViewer, Place, BTreeSet<String>) {
+    let (mut viewer, mut guide) = (TestViewer::new(setup), Guide::new(Rc::clone(demo)));
+    let (mut place, mut titles) = (viewer.watch(0), BTreeSet::new());
+    for index in 0..demo.steps.len() {
+        guide.start_step(&mut viewer.run, place).unwrap();
+        place = loop {
+            let until = viewer.run.known_until() + Time::from_ms(100);
+            while let Some(request) = viewer.run.request(until) {
+                for change in viewer.run.apply(viewer.simulator.slice(request)).views {
+                    let shown =
+                        demo.captions.iter().find(|it| it.describe(&viewer.run.trace, &change).is_some());
+                    titles.extend(shown.map(|caption| caption.title.clone()));
+                }
+            }
+            match guide.outcome(&viewer.run, index) {
+                StepOutcome::Pending => assert_eq!(viewer.run.end, None),
+                StepOutcome::Reached { place, .. } => break place,
+                StepOutcome::Missed { .. } => panic!("{} misses step {}", demo.card.slug, index + 1),
+            }
+        };
+    }
+    (viewer, place, titles)
+}
+
+#[test]
+fn a_starter_shows_the_captions_of_its_module() {
+    let mut missing = Vec::new();
+    for (demo, edited) in edited_demos() {
+        let [expected, actual] = [demo.setup.clone(), edited].map(|setup| follow_steps(&demo, setup).2);
+        missing.extend(expected.difference(&actual).map(|title| format!("{}: {title}", demo.card.slug)));
+    }
+    assert!(missing.is_empty(), "{missing:#?}");
+}
+
+#[test]
+fn a_link_has_room_for_a_starter_and_all_steps() {
+    let mut too_long = Vec::new();
+    for (demo, edited) in edited_demos() {
+        let (viewer, place, _) = follow_steps(&demo, edited);
+        let (text, omits_program) = SessionLink::new(&viewer.run, place).encode().unwrap();
+        println!("{} {} {}", demo.card.slug, demo.starter.len(), text.len());
+        too_long.extend(omits_program.then(|| demo.card.slug.clone()));
+    }
+    // This starter is a whole Raft with snapshots, sessions and ReadIndex.
+    assert_eq!(too_long, ["replicated-store"]);
 }

@@ -37,7 +37,7 @@ pub use folder::{
     CourseScan, CourseSource, FileTree, FolderEntry, read_course, read_track, scan_course, scan_demos,
 };
 #[cfg(not(target_arch = "wasm32"))]
-pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug};
+pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug, is_track_slug};
 pub use pack::{INDEX_NAME, PackError, decode, encode, pack_name};
 pub use signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE, likely_mistakes};
 #[cfg(not(target_arch = "wasm32"))]

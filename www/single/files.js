@@ -1,4 +1,4 @@
-// Reads the site's files from the page itself, where xtask/site/single-file.mjs has put them as gzip in base64.
+// Reads the site's files from the page itself, where `netsplit single` has put them as gzip in base64.
 // A file is unpacked only when the app asks for it, so a demo doesn't wait for Python.
 
 function decodeBase64(text) {

@@ -1,11 +1,11 @@
 //! Prints the trace digests of the solutions. The table must be identical on every machine and in every
 //! browser.
 
+use netsplit::course::{self, CourseOption};
 use netsplit::judging::{in_parallel, list, run};
-use netsplit::{files, table::table};
+use netsplit::{table::table, terminal};
 use protocol::TaskSpec;
 use serde::Serialize;
-use std::path::Path;
 use tracks::Task;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -18,21 +18,17 @@ pub struct DigestRow {
     pub digest: String,
 }
 
-/// Prints the table for the task `id`, or for all tasks if `id` is empty. Fails if there is no such task or a
-/// solution can't be loaded.
-pub fn command(root: &Path, id: &str, count: usize, json: bool) -> Result<bool, String> {
-    let scan = files::scan_course(root)?;
-    let tasks: Vec<&Task> = scan
-        .tracks
-        .iter()
-        .flat_map(|track| &track.tasks)
-        .filter(|task| id.is_empty() || task.id == id)
-        .collect();
-    let rows = rows(&tasks, count)?;
+/// Prints the table for one task, or for all. Fails if there is no such task or a solution can't be loaded.
+pub fn command(course: &CourseOption, task: Option<&str>, count: usize, json: bool) -> Result<bool, String> {
+    let tasks: Vec<Task> = match task {
+        Some(name) => vec![course.find_task(name)?],
+        None => course::tasks(&course.open()?.scan()).cloned().collect(),
+    };
+    let rows = rows(&tasks.iter().collect::<Vec<_>>(), count)?;
     if json {
-        println!("{}", serde_json::to_string_pretty(&rows).map_err(|error| error.to_string())?);
+        terminal::print_json(&rows);
     } else {
-        print!("{}", table(&rows.iter().map(cells).collect::<Vec<_>>()));
+        terminal::print_plain(&table(&rows.iter().map(cells).collect::<Vec<_>>()));
     }
     Ok(true)
 }

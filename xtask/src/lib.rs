@@ -1,13 +1,9 @@
-//! The command-line tool behind `./dev`: it verifies tasks, runs programs, packs the course for the page, and
-//! checks the style.
+//! Commands that only maintainers use. Learners and authors use the crate `netsplit`.
 //!
-//! [`verify`] defines when a task is valid, [`report`] formats the result of a run, and [`tidy`] checks the
-//! style rules.
-//!
-//! Architecture Invariant: only `judge` runs programs, so a task behaves the same here and on the page. Wall
-//! time is reported but never decides a result.
+//! [`digests`] and [`random_sessions`] print native results for the browser tests to compare, and [`tidy`] checks
+//! the style rules that no lint covers.
 
-pub mod arguments;
+pub mod cli;
 pub mod digests;
 pub mod random_sessions;
 pub mod tidy;

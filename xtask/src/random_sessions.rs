@@ -35,7 +35,8 @@ pub fn command(count: usize) -> Result<bool, String> {
         let encode = |(request, response): &(Request, Response)| [hex(request), hex(response)];
         let exchanges: Vec<_> =
             session.exchanges.iter().map(|exchange| exchange.as_ref().map(encode)).collect();
-        println!("{}", serde_json::json!({ "seed": seed, "python": has_python, "exchanges": exchanges }));
+        let line = serde_json::json!({ "seed": seed, "python": has_python, "exchanges": exchanges });
+        netsplit::terminal::print_plain(&format!("{line}\n"));
     }
     Ok(true)
 }

@@ -1,76 +1,41 @@
-//! Runs a command line and produces its output and exit code.
+//! Checks the files that a user named, and formats the results.
 
-use crate::arguments::{CheckArguments, HistoriesCommand, USAGE, parse};
+use crate::arguments::CheckArguments;
 use crate::judging::judge_by_name;
 use crate::request::CheckRequest;
-use crate::{CaseReport, CaseVerdict, CheckFamilies, SelectedCheck, WallClock, list_checks, node};
-use std::ffi::OsString;
+use crate::{CaseReport, CheckFamilies, SelectedCheck, WallClock, node};
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
 use trace::Value;
 
-const ALL_PASS: u8 = 0;
-const SOME_FAIL: u8 = 1;
-/// The exit code for an unknown verdict, an unreadable history or an invalid command line.
-const NOT_JUDGED: u8 = 2;
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct CommandOutput {
-    pub stdout: String,
-    pub stderr: String,
-    pub code: u8,
-}
-
-#[must_use]
-pub fn run(
-    arguments: impl IntoIterator<Item = OsString>,
-    checks: CheckFamilies<'_>,
-    clock: WallClock<'_>,
-) -> CommandOutput {
-    let out = |stdout: String| CommandOutput { stdout, stderr: String::new(), code: ALL_PASS };
-    let err = |stderr: String| CommandOutput { stdout: String::new(), stderr, code: NOT_JUDGED };
-    match parse(arguments) {
-        Err(message) => err(format!("{message}\nRun ./dev check --help for the usage.\n")),
-        Ok(HistoriesCommand::Help) => out(format!("{USAGE}\n\n{}\n", list_checks(checks))),
-        Ok(HistoriesCommand::List) => out(format!("{}\n", list_checks(checks))),
-        Ok(HistoriesCommand::Check(arguments)) => match check_files(&arguments, checks, clock) {
-            Ok(reports) => render(&arguments, &reports),
-            Err(message) => err(format!("{message}\n")),
-        },
-    }
-}
-
 fn display_name(path: &Path) -> String {
     path.to_string_lossy().into_owned()
 }
 
-fn check_files(
+/// Returns a report for each case, and calls `on_file` after each file.
+///
+/// # Errors
+/// Fails if there is no such check, or if the WebAssembly can't be built or run.
+pub fn check_files(
     arguments: &CheckArguments,
     checks: CheckFamilies<'_>,
     clock: WallClock<'_>,
+    on_file: &dyn Fn(),
 ) -> Result<Vec<CaseReport>, String> {
+    let (check, options) = (&arguments.check, arguments.options());
     // An unknown check is reported once, not for each file.
-    SelectedCheck::resolve(checks, &arguments.check, &arguments.options)?;
-    if arguments.wasm { check_in_wasm(arguments) } else { Ok(check_natively(arguments, checks, clock)) }
-}
-
-fn check_natively(
-    arguments: &CheckArguments,
-    checks: CheckFamilies<'_>,
-    clock: WallClock<'_>,
-) -> Vec<CaseReport> {
+    SelectedCheck::resolve(checks, check, &options)?;
+    if arguments.wasm {
+        return check_in_wasm(arguments);
+    }
     let check_file = |path: &PathBuf| match fs::read(path) {
-        Ok(bytes) => judge_by_name(
-            checks,
-            &arguments.check,
-            &arguments.options,
-            (arguments.format, &display_name(path), &bytes),
-            clock,
-        ),
+        Ok(bytes) => {
+            judge_by_name(checks, check, &options, (arguments.format, &display_name(path), &bytes), clock)
+        }
         Err(error) => vec![unreadable(path, &error)],
     };
-    arguments.files.iter().flat_map(check_file).collect()
+    Ok(arguments.files.iter().map(check_file).inspect(|_| on_file()).flatten().collect())
 }
 
 fn unreadable(path: &Path, error: &std::io::Error) -> CaseReport {
@@ -85,7 +50,7 @@ fn unreadable(path: &Path, error: &std::io::Error) -> CaseReport {
 
 fn check_in_wasm(arguments: &CheckArguments) -> Result<Vec<CaseReport>, String> {
     let request = |path: &PathBuf| {
-        let (check, options) = (arguments.check.clone(), arguments.options.clone());
+        let (check, options) = (arguments.check.clone(), arguments.options());
         let request = CheckRequest { check, options, format: arguments.format, name: display_name(path) };
         (path.clone(), request)
     };
@@ -106,31 +71,17 @@ fn check_in_wasm(arguments: &CheckArguments) -> Result<Vec<CaseReport>, String> 
     Ok(reports)
 }
 
-fn render(arguments: &CheckArguments, reports: &[CaseReport]) -> CommandOutput {
-    let mut stdout = String::new();
-    for report in reports {
-        print(&mut stdout, report, arguments.long);
-    }
-    let code = reports.iter().map(|report| exit_code(report.verdict)).max().unwrap_or(NOT_JUDGED);
-    if let Some(path) = &arguments.json {
-        let all = Value::List(reports.iter().map(CaseReport::as_value).collect());
-        if let Err(error) = fs::write(path, all.to_json()) {
-            return CommandOutput {
-                stdout,
-                stderr: format!("can't write {}: {error}\n", path.display()),
-                code: NOT_JUDGED,
-            };
-        }
-    }
-    CommandOutput { stdout, stderr: String::new(), code }
+/// Returns one line per report. With `long`, the whole reason follows the line.
+#[must_use]
+pub fn format_reports(reports: &[CaseReport], long: bool) -> String {
+    let mut text = String::new();
+    reports.iter().for_each(|report| print(&mut text, report, long));
+    text
 }
 
-const fn exit_code(verdict: CaseVerdict) -> u8 {
-    match verdict {
-        CaseVerdict::Pass => ALL_PASS,
-        CaseVerdict::Fail => SOME_FAIL,
-        CaseVerdict::Unknown | CaseVerdict::Error => NOT_JUDGED,
-    }
+#[must_use]
+pub fn reports_as_json(reports: &[CaseReport]) -> String {
+    Value::List(reports.iter().map(CaseReport::as_value).collect()).to_json()
 }
 
 fn print(out: &mut String, report: &CaseReport, long: bool) {

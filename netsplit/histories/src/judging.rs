@@ -187,7 +187,7 @@ impl CaseReport {
         }
     }
 
-    /// The keys are those of `./dev check --json`, so they don't follow the names of the fields.
+    /// The keys are those of `netsplit check --json`, so they don't follow the names of the fields.
     #[must_use]
     pub fn as_value(&self) -> Value {
         Value::map([

@@ -1,13 +1,15 @@
-//! Implements `./dev check`, which checks histories that were recorded elsewhere. It returns a [`CaseReport`]
+//! Implements `netsplit check`, which checks histories that were recorded elsewhere. It returns a [`CaseReport`]
 //! for each case in a file, natively or as WebAssembly that `node.mjs` runs in Node.
 //!
-//! [`judge`] checks a file, [`request`] is the protocol that both targets share, and [`command`] prints the
+//! [`judge`] checks a file, [`request`] is the protocol that both targets share, and [`command`] formats the
 //! results.
 //!
 //! Architecture Invariant: this crate depends on neither the engine nor the interpreter, so it builds in
 //! seconds. The caller supplies the clock, which affects only the reported durations.
 
+#[cfg(not(target_arch = "wasm32"))]
 pub mod arguments;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod command;
 mod judging;
 pub mod node;

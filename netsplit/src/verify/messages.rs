@@ -140,7 +140,7 @@ impl MistakeProblem {
             }
             Self::NotRecorded { check, scenario, seed } => format!(
                 "{file} fails the check {check} in the scenario {scenario} on seed {seed}, but mistakes/{SIGNATURES_FILE} says \
-                 something else. To update that file: ./dev verify {task} --bless"
+                 something else. To update that file: netsplit verify {task} --bless"
             ),
             Self::NoMessage { check } => format!(
                 "{file} fails the check {check}, but the check has no message. Pass it a sentence with the values that it \
@@ -187,7 +187,7 @@ fn describe_programs(node_programs: &NodePrograms) -> String {
 
 fn run_command(task: &str, scenario: &str, seeds: &[u64]) -> String {
     let seed = seeds.first().copied().unwrap_or(1);
-    format!("./dev run {task} tracks/{task}/solution.py --scenario {scenario} --seed {seed} --trace")
+    format!("netsplit run {task} tracks/{task}/solution.py --scenario {scenario} --seed {seed} --trace")
 }
 
 /// Adds a final period if needed, so that another sentence can follow.
@@ -226,7 +226,7 @@ mod tests {
         assert_eq!(
             problem.message("01-messages/call"),
             "solution.py fails the scenario lossy on seeds 2, 4, 5, 6, 8 and 2 more. answered: n2 never responded. To see \
-             the run: ./dev run 01-messages/call tracks/01-messages/call/solution.py --scenario lossy --seed 2 --trace"
+             the run: netsplit run 01-messages/call tracks/01-messages/call/solution.py --scenario lossy --seed 2 --trace"
         );
     }
 

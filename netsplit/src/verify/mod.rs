@@ -1,13 +1,15 @@
-//! `./dev verify`: tests that tasks are valid. Trivial programs must fail, the solution must pass, and every
+//! `netsplit verify`: tests that tasks are valid. Trivial programs must fail, the solution must pass, and every
 //! mistake must fail its check. `tracks/README.md` lists the rules.
 //!
 //! [`selection`] chooses the tasks, [`probe`] runs them on all cores, [`results`] collects each task's
 //! problems, and [`summary`] prints them.
 
+mod cache;
 pub mod changed;
 pub mod coverage;
 pub mod demos;
 pub mod messages;
+mod options;
 pub mod probe;
 pub mod problem;
 pub mod results;
@@ -17,22 +19,21 @@ pub mod signatures;
 pub mod stub;
 pub mod summary;
 
-use crate::files;
-use crate::judging::{in_parallel, list};
+use crate::course::did_you_mean;
+use crate::judging::{in_parallel, list, with_progress};
+use crate::{files, terminal};
+use cache::ProofCache;
 use probe::{ProbeResult, TaskContext, TaskProbe};
 use problem::Problem;
 use protocol::{NodePrograms, ScenarioInfo, TaskSpec};
 use results::{CourseReport, TaskReport, task_report};
 use selection::{belongs_to, select_tasks};
-use std::io::IsTerminal as _;
-use std::path::PathBuf;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, Ordering};
 use tracks::{AuthorError, CourseScan, Task};
 
+pub use options::{EXAMPLES, VerifyOptions};
 pub use selection::Shard;
 
-/// The default number of seeds on which the solution runs in each scenario.
-pub const SEEDS: u32 = 3;
 /// With `--changed`, changed tasks run on this many seeds.
 pub const SEEDS_CHANGED: u32 = 20;
 /// A module runs on one seed for every three seeds of the solution.
@@ -40,31 +41,6 @@ const MODULE_SEEDS_DIVISOR: u64 = 3;
 const MODULE_SEEDS_MAX: u64 = 20;
 /// `verify` tries at least this many seeds to find a mistake's failure.
 const MISTAKE_SEEDS_MIN: u64 = 10;
-
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct VerifyOptions {
-    /// The folder of the course.
-    pub root: PathBuf,
-    /// The ID of a track, a task or a demo, or `None` for the whole course.
-    pub filter: Option<String>,
-    /// The number of unchanged tasks to sample, or `None` for all.
-    pub sample: Option<usize>,
-    pub shard: Shard,
-    /// Overrides [`SEEDS`].
-    pub seeds: Option<u32>,
-    /// Whether tasks that differ from the last commit run on [`SEEDS_CHANGED`] seeds.
-    pub changed: bool,
-    /// Whether to run solutions only.
-    pub solutions: bool,
-    /// The only scenario to run. It implies `solutions`, because a mistake may need any scenario to fail.
-    pub scenario: Option<String>,
-    /// Whether to update the failure signatures of all mistakes first.
-    pub bless: bool,
-    /// The output file for the report as JSON.
-    pub json: Option<PathBuf>,
-    /// The output file for the table as Markdown.
-    pub table: Option<PathBuf>,
-}
 
 /// Prints the report and returns whether every task is valid. Fails like [`verify`], or if an output file
 /// can't be written.
@@ -74,34 +50,47 @@ pub fn command(options: &VerifyOptions) -> Result<bool, String> {
     }
     let report = verify(options)?;
     if let Some(path) = &options.json {
-        files::write(path, summary::json(&report))?;
+        terminal::write_or_print(path, &summary::json(&report))?;
     }
     if let Some(path) = &options.table {
         files::write(path, summary::markdown(&report))?;
     }
-    print!("{}", summary::text(&report));
+    if options.json.as_ref().is_none_or(|path| path != terminal::STDOUT) {
+        terminal::print(&summary::text(&report));
+    }
     Ok(report.failed() == 0)
 }
 
 /// Verifies the selected tasks. Fails if the course or task doesn't exist, or if git can't list the changes.
 pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
-    let scan = files::scan_course(&options.root)?;
-    let demos = demos::verify(options)?;
-    let prepared = if demos::selects_only_demos(options) { Vec::new() } else { prepare(&scan, options)? };
-    let mut reports = run_probes(&prepared);
+    let source = options.course.open()?;
+    let options = &options.with_full_id(&source)?;
+    let (scan, demos) = (source.scan(), demos::verify(&source, options)?);
+    let mut tasks =
+        if demos::selects_only_demos(options) { Vec::new() } else { select_tasks(&scan, options)? };
+    let cache = options.cache.as_deref().map(|folder| ProofCache::open(folder, options)).transpose()?;
+    let selected_count = tasks.len();
+    tasks.retain(|task| {
+        let has_errors = scan.errors.iter().any(|error| belongs_to(error, &task.id));
+        has_errors || !cache.as_ref().is_some_and(|cache| cache.has(task))
+    });
+    let mut reports = run_probes(&prepare(&tasks, options)?);
     let course_errors = assign_file_errors(&scan, options, &mut reports);
-    Ok(CourseReport { course_errors, tasks: reports, demos })
+    if let Some(cache) = cache {
+        let mut valid = tasks.iter().zip(&reports).filter(|(_, report)| report.problems.is_empty());
+        valid.try_for_each(|(task, _)| cache.add(task))?;
+    }
+    Ok(CourseReport { course_errors, tasks: reports, demos, proved_before: selected_count - tasks.len() })
 }
 
 /// Loads the scenarios of the selected tasks. A task comes with a problem if loading fails.
 fn prepare<'a>(
-    scan: &'a CourseScan,
+    tasks: &[&'a Task],
     options: &VerifyOptions,
 ) -> Result<Vec<(TaskContext<'a>, Option<Problem>)>, String> {
-    let tasks = select_tasks(scan, options)?;
-    let seeds = seed_counts(&tasks, options)?;
+    let seeds = seed_counts(tasks, options)?;
     let specs: Vec<TaskSpec> = tasks.iter().map(|task| task.spec()).collect();
-    let scenarios = in_parallel(&specs, list);
+    let scenarios = with_progress("tasks loaded", &specs, list);
     let mut prepared = Vec::new();
     for (((task, spec), seeds), scenarios) in tasks.iter().zip(specs).zip(seeds).zip(scenarios) {
         let problem =
@@ -118,7 +107,9 @@ fn prepare<'a>(
         };
         if let (Some(name), None, None) = (&options.scenario, &problem, context.selected_scenarios().next()) {
             let names: Vec<&str> = context.scenarios.iter().map(|scenario| scenario.name.as_str()).collect();
-            return Err(format!("{} has no scenario {name:?}. It has: {}.", task.id, names.join(", ")));
+            let question = did_you_mean(name, names.iter().copied()).map(|question| question + " ");
+            let (id, question) = (&task.id, question.unwrap_or_default());
+            return Err(format!("{id} has no scenario {name:?}. {question}It has: {}.", names.join(", ")));
         }
         prepared.push((context, problem));
     }
@@ -127,15 +118,17 @@ fn prepare<'a>(
 
 /// Runs every mistake and records its failure signatures.
 fn bless(options: &VerifyOptions) -> Result<(), String> {
-    let scan = files::scan_course(&options.root)?;
-    let prepared = prepare(&scan, options)?;
+    let (root, source) = (options.course.folder("--bless")?, options.course.open()?);
+    let (scan, options) = (source.scan(), &options.with_full_id(&source)?);
+    let prepared = prepare(&select_tasks(&scan, options)?, options)?;
     in_parallel(&prepared, |(context, _)| probe::run_probe(context, &TaskProbe::Empty));
     let jobs: Vec<_> = prepared
         .iter()
         .filter(|(context, _)| !context.is_aborted.load(Ordering::Relaxed))
         .flat_map(|(context, _)| context.task.mistakes.iter().map(move |mistake| (context, mistake)))
         .collect();
-    let signatures = in_parallel(&jobs, |(context, mistake)| signatures::collect(context, mistake));
+    let signatures =
+        with_progress("mistakes", &jobs, |(context, mistake)| signatures::collect(context, mistake));
     for (context, _) in prepared.iter().filter(|(context, _)| !context.is_aborted.load(Ordering::Relaxed)) {
         let task_signatures = jobs
             .iter()
@@ -144,17 +137,17 @@ fn bless(options: &VerifyOptions) -> Result<(), String> {
         let task_signatures: Vec<_> = task_signatures
             .map(|((_, mistake), signatures)| (mistake.slug.clone(), signatures.clone()))
             .collect();
-        signatures::write(&options.root, context.task, &task_signatures)?;
+        signatures::write(&root, context.task, &task_signatures)?;
     }
     Ok(())
 }
 
 fn seed_counts(tasks: &[&Task], options: &VerifyOptions) -> Result<Vec<u32>, String> {
-    let default_seeds = options.seeds.unwrap_or(SEEDS);
+    let default_seeds = options.seeds.unwrap_or(protocol::SEEDS_PER_RUN);
     if !options.changed {
         return Ok(vec![default_seeds; tasks.len()]);
     }
-    let files = changed::changed_files(&options.root)?;
+    let files = changed::changed_files(&options.course.folder("--changed")?)?;
     let changed_seeds = default_seeds.max(SEEDS_CHANGED);
     Ok(tasks
         .iter()
@@ -196,39 +189,14 @@ fn run_probes(prepared: &[(TaskContext<'_>, Option<Problem>)]) -> Vec<TaskReport
             jobs.extend(probes(context).into_iter().map(|probe| (index, probe)));
         }
     }
-    let progress = ProgressLine::new(jobs.len());
-    let results = in_parallel(&jobs, |(index, probe)| {
-        let result = probe::run_probe(&prepared[*index].0, probe);
-        progress.advance();
-        result
-    });
+    let results =
+        with_progress("tests", &jobs, |(index, probe)| probe::run_probe(&prepared[*index].0, probe));
     let mut results_by_task: Vec<Vec<ProbeResult>> = prepared.iter().map(|_| Vec::new()).collect();
     for ((index, _), result) in jobs.iter().zip(results) {
         results_by_task[*index].push(result);
     }
     let parts = prepared.iter().zip(results_by_task);
     parts.map(|((context, problem), results)| task_report(context, problem.clone(), results)).collect()
-}
-
-/// Shows the number of finished probes if stderr is a terminal.
-struct ProgressLine {
-    done: AtomicUsize,
-    total: usize,
-    is_shown: bool,
-}
-
-impl ProgressLine {
-    fn new(jobs: usize) -> Self {
-        Self { done: AtomicUsize::new(0), total: jobs, is_shown: std::io::stderr().is_terminal() }
-    }
-
-    fn advance(&self) {
-        let done = self.done.fetch_add(1, Ordering::Relaxed) + 1;
-        if self.is_shown {
-            let end = if done == self.total { "\n" } else { "" };
-            eprint!("\r{done} of {} probes done{end}", self.total);
-        }
-    }
 }
 
 /// Adds each file error to the report of its task, and returns the errors that belong to no task.

@@ -18,13 +18,15 @@ pub struct CourseReport {
     pub course_errors: Vec<AuthorError>,
     pub tasks: Vec<TaskReport>,
     pub demos: Vec<DemoReport>,
+    /// The number of valid tasks that `--cache` has skipped. They have no report.
+    pub proved_before: usize,
 }
 
 impl CourseReport {
     /// Returns the number of valid tasks and demos. The course's own files count as one more task.
     #[must_use]
     pub fn passed(&self) -> usize {
-        self.tasks.len() + self.demos.len() + 1 - self.failed()
+        self.tasks.len() + self.proved_before + self.demos.len() + 1 - self.failed()
     }
 
     #[must_use]

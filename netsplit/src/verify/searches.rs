@@ -1,9 +1,9 @@
 //! Runs the searches of a task. Each must visit all states of the solution and find no fault, and must not accept the
 //! starter.
 
-use crate::failures::format_search;
 use crate::judging::guarded;
-use crate::run::format_diagnostics;
+use crate::report::format_diagnostics;
+use crate::run::failures::format_search;
 use crate::stopwatch::CpuClock;
 use crate::verify::probe::{ProbeResult, TaskContext};
 use crate::verify::problem::Problem;

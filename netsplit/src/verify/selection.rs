@@ -49,8 +49,9 @@ pub fn select_tasks<'a>(scan: &'a CourseScan, options: &VerifyOptions) -> Result
         tasks.retain(matches_filter);
     }
     if let Some(size) = options.sample {
-        let commit = changed::head_commit(&options.root).unwrap_or_default();
-        let is_required = required_tasks(scan, &options.root);
+        let root = options.course.folder("--sample")?;
+        let commit = changed::head_commit(&root).unwrap_or_default();
+        let is_required = required_tasks(scan, &root);
         tasks = sample(tasks, size, &commit, is_required);
     }
     let in_shard = tasks.into_iter().enumerate().filter(|(position, _)| options.shard.contains(*position));

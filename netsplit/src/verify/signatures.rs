@@ -13,7 +13,7 @@ use std::path::Path;
 use tracks::{FailureSignature, Mistake, SIGNATURES_FILE, Task, likely_mistakes};
 
 /// One press of Run on the page tries this many seeds in every scenario.
-pub const SEEDS_PER_RUN: u64 = 3;
+pub const SEEDS_PER_RUN: u64 = protocol::SEEDS_PER_RUN as u64;
 
 const FILE_HEADER: &str = "\
 # How each mistake fails: scenario, seed, check, and digests of the message without and with its numbers.

@@ -50,6 +50,10 @@ fn advice(task: &TaskReport) -> Vec<String> {
 
 fn results_table(report: &CourseReport) -> String {
     let totals = format!("{} passed, {} failed\n", report.passed(), report.failed());
+    let totals = match report.proved_before {
+        0 => totals,
+        count => format!("unchanged tasks that passed before: {count}\n{totals}"),
+    };
     let demos: Vec<&str> = report.demos.iter().map(|demo| demo.id.as_str()).collect();
     let totals = if demos.is_empty() { totals } else { format!("played {}\n{totals}", demos.join(", ")) };
     if report.tasks.is_empty() {

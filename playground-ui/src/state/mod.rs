@@ -17,5 +17,5 @@ pub use run_view::{
     EventFilter, IndexedRun, Inspection, RunViewAction, RunViewState, RunViewTab, ViewportChange,
     WitnessCursor, failure_event,
 };
-pub use runs::{RunConfig, RunFigures, RunResults, RunStatus, SEEDS_PER_RUN, ScenarioResult, ScenarioStatus};
+pub use runs::{RunConfig, RunFigures, RunResults, RunStatus, ScenarioResult, ScenarioStatus};
 pub use task::{EditorNotice, Panel, SolutionVisibility, TaskAction, TaskState};

@@ -9,9 +9,6 @@ use std::rc::Rc;
 use trace::{Diagnostic, Figure, Origin, Outcome, ScenarioReport, Severity};
 use tracks::Task;
 
-/// The Run button tests every scenario with this many seeds.
-pub const SEEDS_PER_RUN: u32 = 3;
-
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct RunResults {
     pub status: RunStatus,
@@ -50,7 +47,7 @@ pub enum RunStatus {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RunConfig {
     pub program: Rc<str>,
-    /// The first of [`SEEDS_PER_RUN`] consecutive seeds.
+    /// The first of [`protocol::SEEDS_PER_RUN`] consecutive seeds.
     pub seed: u64,
     pub node_programs: NodePrograms,
     /// The functions that are taken from the reference solution.

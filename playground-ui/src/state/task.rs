@@ -3,9 +3,10 @@
 use super::failures::{FailureAction, FailureTools, PlannedReport};
 use super::report::SharedReport;
 use super::run_view::{Inspection, RunViewAction, RunViewState};
-use super::runs::{RunConfig, RunResults, RunStatus, SEEDS_PER_RUN};
+use super::runs::{RunConfig, RunResults, RunStatus};
 use crate::store::{BestResults, Draft, TaskProgress};
 use crate::supervisor::JobUpdate;
+use protocol::SEEDS_PER_RUN;
 use protocol::failure::{FailingRun, RunPlan};
 use protocol::{NodePrograms, Response};
 use std::rc::Rc;

@@ -28,6 +28,7 @@ pub mod story {
     pub const NOT_MINIMAL: &str = "An even shorter run may exist.";
     pub const PASSES: &str =
         "This run doesn't fail with this program. The task may have changed since the link was made.";
+    pub const NO_FAILURE: &str = "No check fails in this run. You can watch it in the run view.";
     pub const STEPS: &str = "The steps that lead to the failure";
     pub const LINES: &str = "The marked lines ran in this step:";
     pub const HAS_RUN: &str = "(ran)";

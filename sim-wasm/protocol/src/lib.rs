@@ -20,6 +20,10 @@ use crate::live::{Catalog, LiveSlice, SliceRequest};
 use serde::{Deserialize, Serialize};
 use trace::{Diagnostic, DiskCrash, Event, ProcessId, ScenarioReport, Variable, ViewSnapshot};
 
+/// **Run** tries each scenario on this many seeds, beginning with [`FIRST_SEED`].
+pub const SEEDS_PER_RUN: u32 = 3;
+pub const FIRST_SEED: u64 = 1;
+
 /// A message from the page to the worker. `program` is the learner's source, and scenarios are identified by
 /// name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -24,6 +24,8 @@ mod mutants;
 mod node;
 mod outline;
 mod polyfill;
+#[cfg(test)]
+mod prelude;
 mod print_buffer;
 mod program;
 mod resource_limits;
@@ -33,7 +35,7 @@ mod values;
 mod variables;
 mod withheld;
 
-pub use api::reference;
+pub use api::{ApiEntry, ApiPage, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NODE_PAGE, reference};
 pub use director::{
     LibraryNodes, ProgramProvider, ProvidedProgram, ScenarioDeclaration, Scenarios, ScriptDirector,
     outcome_of,

@@ -2,6 +2,7 @@
 
 #![cfg(test)]
 
+mod command;
 mod node;
 mod published;
 mod recorded;

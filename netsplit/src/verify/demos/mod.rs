@@ -27,10 +27,10 @@ pub fn selects_only_demos(options: &VerifyOptions) -> bool {
 
 /// Plays the selected demos. They are quick, so the first shard takes all. Fails if the filter names a demo
 /// that doesn't exist.
-pub fn verify(options: &VerifyOptions) -> Result<Vec<DemoReport>, String> {
+pub fn verify(source: &tracks::CourseSource, options: &VerifyOptions) -> Result<Vec<DemoReport>, String> {
     let filter = options.filter.as_deref().unwrap_or(DEMOS_FOLDER);
     let is_selected = |id: &str| filter == id || (filter == DEMOS_FOLDER && options.shard.index == 1);
-    let (demos, errors) = tracks::scan_demos(&options.root);
+    let (demos, errors) = source.scan_demos();
     let mut reports = Vec::new();
     for error in errors {
         let slug = std::path::Path::new(&error.path).file_stem().unwrap_or_default();
@@ -41,8 +41,8 @@ pub fn verify(options: &VerifyOptions) -> Result<Vec<DemoReport>, String> {
     }
     // A demo has one seed. Other seeds only show its author how much the steps depend on luck.
     let seeds = options.seeds.filter(|_| selects_only_demos(options)).unwrap_or(1);
-    for demo in demos {
-        let id = format!("{DEMOS_FOLDER}/{}", demo.card.slug);
+    let ids: Vec<String> = demos.iter().map(|demo| format!("{DEMOS_FOLDER}/{}", demo.card.slug)).collect();
+    for (demo, id) in demos.into_iter().zip(ids.clone()) {
         if is_selected(&id) {
             let (problems, transcript) = play(&Rc::new(demo), seeds);
             reports.push(DemoReport {
@@ -53,7 +53,9 @@ pub fn verify(options: &VerifyOptions) -> Result<Vec<DemoReport>, String> {
         }
     }
     if reports.is_empty() && selects_only_demos(options) && filter != DEMOS_FOLDER {
-        return Err(format!("There is no demo called {filter:?}."));
+        let question =
+            crate::course::did_you_mean(filter, ids.iter().map(String::as_str)).unwrap_or_default();
+        return Err(format!("There is no demo called {filter:?}. {question}").trim_end().to_owned());
     }
     Ok(reports)
 }

@@ -53,7 +53,8 @@ pub fn StoryView(props: &StoryViewProps) -> Html {
 
 fn story_view(story: &Story, props: &StoryViewProps) -> Html {
     let Some(reason) = &story.reason else {
-        return html! { <p data-test="story-passes">{ texts::PASSES }</p> };
+        let text = if props.state.run.check.is_empty() { texts::NO_FAILURE } else { texts::PASSES };
+        return html! { <p data-test="story-passes">{ text }</p> };
     };
     let item = |(index, step): (usize, &StoryStep)| {
         let is_suspect = story.suspect == Some(index);

@@ -5,13 +5,11 @@ use super::failure_jobs::use_failure_jobs;
 use crate::hooks::use_storage_revision;
 use crate::services::AppServices;
 use crate::session::SessionOptions;
-use crate::state::{
-    Inspection, Panel, RunViewAction, SEEDS_PER_RUN, TaskAction, TaskState, join_report_parts,
-};
+use crate::state::{Inspection, Panel, RunViewAction, TaskAction, TaskState, join_report_parts};
 use crate::store::{self, BestResults, Draft, TaskProgress};
 use crate::supervisor::{JobId, JobUpdate, Supervisor};
 use crate::view::PageView;
-use protocol::{Request, TaskSpec};
+use protocol::{FIRST_SEED, Request, SEEDS_PER_RUN, TaskSpec};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::EventId;
@@ -41,8 +39,6 @@ struct SubmittedJobs {
     run: Option<JobId>,
     others: Vec<JobId>,
 }
-
-pub const INITIAL_SEED: u64 = 1;
 
 #[hook]
 pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
@@ -77,7 +73,7 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
 fn initial_state(task: &Task) -> TaskState {
     let starter = || Draft { text: task.starter.clone() };
     let draft = Draft::load(&task.id).unwrap_or_else(starter);
-    let seed = SessionOptions::current().seed.unwrap_or(INITIAL_SEED);
+    let seed = SessionOptions::current().seed.unwrap_or(FIRST_SEED);
     let mut state = TaskState::new(draft, seed, TaskProgress::load(&task.id).unwrap_or_default());
     if PageView::current().is_bare() {
         state.panel = Panel::Code;

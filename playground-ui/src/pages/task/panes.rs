@@ -1,6 +1,6 @@
 //! Connects the controller to the components. Each pane gets only the state that it shows.
 
-use super::controller::{INITIAL_SEED, TaskController};
+use super::controller::TaskController;
 use crate::components::{
     EditorPane, EmbedMenu, EmbedStart, FocusPane, Lesson, NodeProgramsSelect, RareFailures, Results, RunBar,
     RunProgress, RunView, SeedField, ToolContext,
@@ -33,7 +33,7 @@ impl Panes<'_> {
     }
 
     pub fn embed_menu(&self) -> Html {
-        let seed = self.controller.state.seed().filter(|seed| *seed != INITIAL_SEED);
+        let seed = self.controller.state.seed().filter(|seed| *seed != protocol::FIRST_SEED);
         let on_open = move |()| {
             let parameters = seed.map(|seed| format!("&seed={seed}")).unwrap_or_default();
             vec![EmbedStart { label: String::new(), parameters }]

@@ -1,11 +1,10 @@
-// Turns a built site into one HTML file. Scripts and styles go inline, and www/single/files.js serves everything else.
-// The file holds the whole site, so that every link and button in it works.
+// Turns a built site into the template from which `netsplit single` makes one HTML file. Scripts and styles go inline.
+// Every other file gets an empty element, which that command fills and files.js reads.
 
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { gzipSync } from "node:zlib";
 import { buildSync } from "esbuild";
 
 const SCRIPTS = ["generated/browser.js", "generated/editor.js"];
@@ -13,9 +12,8 @@ const NO_SCRIPT = "<p>Save this file and open it in a web browser, with JavaScri
 // The snippets of the Embed dialog need a hosted site, even if the file is uploaded to a server.
 const NO_EMBED = ".embed-button { display: none !important }";
 
-const source = (name) => fileURLToPath(new URL(`../../www/single/${name}`, import.meta.url));
+const source = (name) => fileURLToPath(new URL(name, import.meta.url));
 const hashSource = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
-const attribute = (text) => text.replaceAll("&", "&amp;").replaceAll('"', "&quot;");
 
 // The HTML parser changes line ends, which would break the hash, and looks for these tags even inside strings.
 const inlineScript = (text) => text.replaceAll("\r\n", "\n").replace(/<(?=!--|\/?script)/gi, "\\x3C");
@@ -35,15 +33,18 @@ function policy(scripts, styles) {
   return rules.join("; ");
 }
 
-function packedFiles(read, inlined) {
+function fileSlots(read, inlined) {
   const paths = Object.keys(JSON.parse(read("files.json")).files);
   return paths
     .filter((path) => !inlined.includes(path) && !/\.(css|woff2)$/.test(path))
-    .map((path) => `<script type="text/plain" data-file="${path}">${gzipSync(read(path)).toString("base64")}</script>`);
+    .map((path) => `<script type="text/plain" data-file="${path}"></script>`);
 }
 
-// Returns the HTML for the site in the folder `site`. It opens at `route`, such as "#/demo/gossip".
-export function singleFile(site, route) {
+/**
+ * @param {string} site The folder of the built site.
+ * @returns {string}
+ */
+export function singleFileTemplate(site) {
   const read = (path, encoding) => readFileSync(resolve(site, path), encoding);
   const page = read("index.html", "utf8");
   const [, glue, wasm] = page.match(/data-js="\.\/(.+?)" data-wasm="\.\/(.+?)"/);
@@ -59,9 +60,9 @@ export function singleFile(site, route) {
     .split(/<\/head>|<\/body>/);
   return [
     `${head}${icon}<style>${styles}</style></head>${body}`,
-    `<script id="boot" data-route="${attribute(route)}" data-wasm="${wasm}">${boot}</script>`,
+    `<script id="boot" data-route="{route}" data-wasm="${wasm}">${boot}</script>`,
     ...modules.map((script) => `<script type="module">${script}</script>`),
-    ...packedFiles(read, ["boot.js", "start.js", "embed.js", glue, ...SCRIPTS]),
+    ...fileSlots(read, ["boot.js", "start.js", "embed.js", glue, ...SCRIPTS]),
     '<template id="end-of-file"></template></body></html>\n',
   ].join("\n");
 }

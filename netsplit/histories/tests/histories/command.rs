@@ -1,8 +1,11 @@
-//! Tests the output and exit codes of `./dev check` with a small file in every format. The two checks are
+//! Tests the output of `netsplit check` with a small file in every format. The two checks are
 //! fakes, so that the messages of real checks can change.
 
 use checkers::{Check, Evidence, EvidenceKind, Family, Finding, MalformedEvidence, Verdict};
-use histories::command::{CommandOutput, run};
+use clap::{Args as _, FromArgMatches as _};
+use histories::arguments::CheckArguments;
+use histories::command::{check_files, format_reports};
+use histories::{CaseReport, CaseVerdict, list_checks};
 use settings::{Setting, SettingType, Settings};
 use std::ffi::OsString;
 use std::fs;
@@ -85,94 +88,74 @@ fn folder() -> PathBuf {
 }
 
 /// Runs `check` with these arguments. Those that contain a dot are files in [`folder`].
-fn check(words: &str) -> CommandOutput {
+fn check(words: &str) -> Result<Vec<CaseReport>, String> {
     let word = |word: &str| {
         if word.contains('.') { folder().join(word).into_os_string() } else { OsString::from(word) }
     };
-    run(["check".into()].into_iter().chain(words.split_whitespace().map(word)), CHECKS, &|| 0.0)
+    let parser = CheckArguments::augment_args(clap::Command::new("check").no_binary_name(true));
+    let matches =
+        parser.try_get_matches_from(words.split_whitespace().map(word)).map_err(|error| error.to_string())?;
+    check_files(&CheckArguments::from_arg_matches(&matches).unwrap(), CHECKS, &|| 0.0, &|| ())
 }
 
-/// Returns the standard output with the folder removed from paths.
-fn printed(output: &CommandOutput) -> String {
-    output.stdout.replace(&format!("{}/", folder().display()), "")
+/// Returns the output with the folder removed from paths.
+fn printed(words: &str) -> String {
+    let text = format_reports(&check(words).unwrap(), words.contains("--long"));
+    text.replace(&format!("{}/", folder().display()), "")
 }
 
-/// The arguments, standard output and exit code of each command.
-const EXAMPLES: &[(&str, &str, u8)] = &[
-    ("cas-register etcd.log", "pass          0.00 ms       6 ops  etcd.log\n", 0),
-    (
-        "cas-register etcd-stale.log",
-        "fail          0.00 ms       2 ops  etcd-stale.log: c1 read nothing.\n",
-        1,
-    ),
+/// The arguments and the output of each command.
+const EXAMPLES: &[(&str, &str)] = &[
+    ("cas-register etcd.log", "pass          0.00 ms       6 ops  etcd.log\n"),
+    ("cas-register etcd-stale.log", "fail          0.00 ms       2 ops  etcd-stale.log: c1 read nothing.\n"),
     (
         "cas-register --long etcd-stale.log",
         "fail          0.00 ms       2 ops  etcd-stale.log\n    c1 read nothing. That was written at 2.\n    It is gone.\n",
-        1,
     ),
     (
         "register etcd-twice.log",
         "error         0.00 ms       0 ops  etcd-twice.log: line 2: c0 calls `write` before its `write` returned \
          (detected format: etcd)\n",
-        2,
     ),
-    ("linearizable kv.txt", "pass          0.00 ms       3 ops  kv.txt\n", 0),
-    ("cas_register lin-kv.edn", "pass          0.00 ms       3 ops  lin-kv.edn\n", 0),
+    ("linearizable kv.txt", "pass          0.00 ms       3 ops  kv.txt\n"),
+    ("cas_register lin-kv.edn", "pass          0.00 ms       3 ops  lin-kv.edn\n"),
     (
         "register truncated.edn --format edn",
         "error         0.00 ms       0 ops  truncated.edn: line 2: the bracket that opens here has no closing `}` \
          (format: jepsen)\n",
-        2,
     ),
     (
         "register netsplit.txt",
         "error         0.00 ms       3 ops  netsplit.txt: line 6: unknown function `jump`; the check judges read, write and cas.\n",
-        2,
     ),
-    ("list-append transactions.json", "pass          0.00 ms       2 ops  transactions.json\n", 0),
+    ("list-append transactions.json", "pass          0.00 ms       2 ops  transactions.json\n"),
     (
         "list-append cases.jsonl",
         "pass          0.00 ms       2 ops  cases.jsonl:1 one after the other\n\
          fail          0.00 ms       2 ops  cases.jsonl:2 from the future: There is no append.\n",
-        1,
     ),
     (
         "register etcd.log etcd-stale.log missing.log",
         "pass          0.00 ms       6 ops  etcd.log\n\
          fail          0.00 ms       2 ops  etcd-stale.log: c1 read nothing.\n\
          error         0.00 ms       0 ops  missing.log: can't read this file: No such file or directory (os error 2)\n",
-        2,
     ),
 ];
 
 #[test]
 fn every_format_prints_one_line_per_case() {
-    for &(words, expected, code) in EXAMPLES {
-        let output = check(words);
-        assert_eq!(
-            (printed(&output).as_str(), output.stderr.as_str(), output.code),
-            (expected, "", code),
-            "{words}"
-        );
+    for &(words, expected) in EXAMPLES {
+        assert_eq!(printed(words), expected, "{words}");
     }
 }
 
 #[test]
 fn options_of_a_case_apply_unless_the_user_overrides_them() {
     let results = |words: &str| {
-        let path =
-            std::env::temp_dir().join(format!("netsplit-histories-{}-{}", std::process::id(), words.len()));
-        let mut words: Vec<OsString> =
-            format!("check {words} --json").split_whitespace().map(OsString::from).collect();
-        words.push(path.clone().into_os_string());
-        words.push(folder().join("cases.jsonl").into_os_string());
-        let output = run(words, CHECKS, &|| 0.0);
-        assert_eq!(output.stderr, "");
-        let lines = Value::from_json(&fs::read_to_string(&path).unwrap()).unwrap();
-        fs::remove_file(path).unwrap();
-        let Value::List(lines) = lines else { panic!("expected a list of reports") };
-        let models = |line: &Value| line.get("results").unwrap().get("models").unwrap().to_json();
-        lines.iter().map(models).collect::<Vec<String>>().join(" ")
+        let reports = check(&format!("{words} cases.jsonl")).unwrap();
+        let models =
+            |report: &CaseReport| report.as_value().get("results").unwrap().get("models").unwrap().to_json();
+        reports.iter().map(models).collect::<Vec<String>>().join(" ")
     };
     assert_eq!(results("list_append"), r#"["serializable"] []"#);
     assert_eq!(results(r#"list_append --set models=["causal"]"#), r#"["causal"] ["causal"]"#);
@@ -180,8 +163,7 @@ fn options_of_a_case_apply_unless_the_user_overrides_them() {
 
 #[test]
 fn options_of_a_case_for_another_check_are_ignored() {
-    let output = check("register cases.jsonl");
-    assert!(output.stdout.contains("operation 0: unknown function `txn`"), "{}", output.stdout);
+    assert!(printed("register cases.jsonl").contains("operation 0: unknown function `txn`"));
 }
 
 #[test]
@@ -192,40 +174,35 @@ fn an_invalid_argument_is_reported_once() {
             "there is no check or model \"list-apend\"; did you mean \"list_append\"?",
         ),
         ("regster etcd.log", "did you mean \"register\"?"),
-        ("register", "`register` needs at least one file"),
+        ("register", "<FILE>"),
         ("register etcd.log --format etc", "did you mean \"etcd\"?"),
-        ("register etcd.log --lng", "did you mean --long?"),
+        ("register etcd.log --lng", "'--long'"),
+        ("register etcd.log --set model", "write NAME=JSON"),
     ];
     for (words, expected) in table {
-        let output = check(words);
-        assert!(output.stderr.contains(expected), "{words}: {}", output.stderr);
-        assert_eq!((output.stdout.as_str(), output.code), ("", 2), "{words}");
+        let message = check(words).unwrap_err();
+        assert!(message.contains(expected), "{words}: {message}");
     }
-    let output = check("register etcd.log --set modle=3");
-    assert!(output.stdout.contains("has no option \"modle\"; did you mean \"model\"?"), "{}", output.stdout);
-}
-
-#[test]
-fn help_lists_checks_models_and_formats() {
-    let help = check("--help");
-    assert_eq!(help.code, 0);
-    for word in
-        ["Exit code", "Made up: linearizable, list_append", "register, cas-register", "jepsen", "awdit"]
-    {
-        assert!(help.stdout.contains(word), "{word}: {}", help.stdout);
-    }
-}
-
-#[test]
-fn an_unknown_verdict_has_exit_code_2() {
-    let path = std::env::temp_dir().join(format!("netsplit-histories-{}.txt", std::process::id()));
-    fs::write(&path, "c1 calls read\nc1 ok {\"value\": 3}\n").unwrap();
-    let output = run(["check".into(), "register".into(), path.clone().into_os_string()], CHECKS, &|| 0.0);
-    fs::remove_file(path).unwrap();
     assert!(
-        output.stdout.starts_with("unknown ") && output.stdout.ends_with(": One is too few\n"),
-        "{}",
-        output.stdout
+        printed("register etcd.log --set modle=3")
+            .contains("has no option \"modle\"; did you mean \"model\"?")
     );
-    assert_eq!(output.code, 2);
+    assert!(printed("register etcd.log --budget 5").contains("has no option \"budget\""));
+}
+
+#[test]
+fn the_list_has_checks_models_and_formats() {
+    for word in ["Made up: linearizable, list_append", "register, cas-register", "jepsen", "awdit"] {
+        assert!(list_checks(CHECKS).contains(word), "{word}");
+    }
+}
+
+#[test]
+fn an_undecided_check_is_unknown() {
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("one-operation.txt");
+    fs::write(&path, "c1 calls read\nc1 ok {\"value\": 3}\n").unwrap();
+    let reports = check(&format!("register {}", path.display())).unwrap();
+    assert_eq!(reports[0].verdict, CaseVerdict::Unknown);
+    let text = format_reports(&reports, false);
+    assert!(text.starts_with("unknown ") && text.ends_with(": One is too few\n"), "{text}");
 }

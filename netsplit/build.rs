@@ -1,0 +1,91 @@
+//! Puts the course and the site into the program.
+//!
+//! `NETSPLIT_SITE` names a built site. Without it, a release build, such as that of `cargo install`, builds the
+//! site first. Other builds embed nothing and read the checkout, so that editing a task recompiles nothing. An
+//! empty `NETSPLIT_SITE` asks for that in any profile.
+
+use std::error::Error;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::{env, fs};
+
+type BuildResult<T> = Result<T, Box<dyn Error>>;
+
+/// These entries of `tracks/` belong to the crate and not to the course.
+const NOT_COURSE: [&str; 2] = ["Cargo.toml", "src"];
+
+/// Cargo sets variables with these prefixes for this build. They would select the wrong compiler and flags for
+/// the site.
+const BUILD_VARIABLES: [&str; 9] = [
+    "CARGO_BUILD_",
+    "CARGO_CFG_",
+    "CARGO_ENCODED_",
+    "CARGO_FEATURE_",
+    "CARGO_MANIFEST_",
+    "CARGO_PKG_",
+    "RUSTC",
+    "RUSTDOC",
+    "RUSTUP_TOOLCHAIN",
+];
+
+fn main() -> BuildResult<()> {
+    println!("cargo::rerun-if-env-changed=NETSPLIT_SITE");
+    let checkout = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?).join("..");
+    let output = PathBuf::from(env::var("OUT_DIR")?);
+    let site = match env::var_os("NETSPLIT_SITE") {
+        Some(site) => (!site.is_empty()).then(|| checkout.join(site)),
+        None if env::var("PROFILE")? == "release" => Some(build_site(&checkout, &output.join("site"))?),
+        None => None,
+    };
+    let code = match site {
+        Some(site) if !site.join("files.json").is_file() => {
+            return Err(format!("there is no built site in {}: run ./dev build", site.display()).into());
+        }
+        Some(site) => {
+            let course = table(&checkout.join("tracks"))?;
+            format!("Some(EmbeddedFiles {{ course: {course}, site: {} }})", table(&site)?)
+        }
+        None => "None".to_owned(),
+    };
+    Ok(fs::write(output.join("embedded.rs"), code)?)
+}
+
+fn build_site(checkout: &Path, site: &Path) -> BuildResult<PathBuf> {
+    for source in ["playground-ui", "sim-wasm", "www"] {
+        println!("cargo::rerun-if-changed={}", checkout.join(source).display());
+    }
+    let mut build = Command::new("bash");
+    build.arg(checkout.join("dev")).arg("build").env("NETSPLIT_DIST", site).env_remove("CARGO");
+    for (name, _) in env::vars_os() {
+        if BUILD_VARIABLES.iter().any(|prefix| name.to_string_lossy().starts_with(prefix)) {
+            build.env_remove(name);
+        }
+    }
+    let status = build.status().map_err(|error| format!("building the site needs bash: {error}"))?;
+    if status.success() { Ok(site.to_owned()) } else { Err("the site couldn't be built".into()) }
+}
+
+/// Returns Rust code for a sorted table of the folder's files.
+fn table(folder: &Path) -> BuildResult<String> {
+    println!("cargo::rerun-if-changed={}", folder.display());
+    let mut paths = Vec::new();
+    collect_paths(folder, "", &mut paths)?;
+    paths.sort();
+    let row = |path: &String| format!("({path:?}, include_bytes!({:?})),\n", folder.join(path));
+    Ok(format!("&[\n{}]", paths.iter().map(row).collect::<String>()))
+}
+
+fn collect_paths(folder: &Path, prefix: &str, paths: &mut Vec<String>) -> BuildResult<()> {
+    for entry in fs::read_dir(folder.join(prefix))? {
+        let path = format!("{prefix}{}", entry?.file_name().display());
+        if NOT_COURSE.contains(&path.as_str()) {
+            continue;
+        }
+        if folder.join(&path).is_dir() {
+            collect_paths(folder, &format!("{path}/"), paths)?;
+        } else {
+            paths.push(path);
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,170 @@
+//! Finds the course that a command works on, and tasks by the names that people type.
+
+use crate::built_in;
+use std::path::{Path, PathBuf};
+use tracks::{CourseScan, CourseSource, FileTree, Task};
+
+/// An author's own course is in this folder, unless `--root` names another.
+pub const DEFAULT_ROOT: &str = "tracks";
+
+const SUGGESTIONS_MAX: usize = 5;
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, clap::Args)]
+pub struct CourseOption {
+    /// The folder of your own course [default: ./tracks if it has a track, or else the built-in course]
+    #[arg(long, value_name = "DIR")]
+    pub root: Option<PathBuf>,
+}
+
+impl From<PathBuf> for CourseOption {
+    fn from(root: PathBuf) -> Self {
+        Self { root: Some(root) }
+    }
+}
+
+impl CourseOption {
+    /// An author's course may use the library and the given code of the built-in one.
+    pub fn open(&self) -> Result<CourseSource, String> {
+        match self.own_folder() {
+            Some(root) if !root.is_dir() => {
+                Err(format!("There is no folder {}. Name the course's folder with --root.", root.display()))
+            }
+            Some(root) => Ok(CourseSource { files: FileTree::Folder(root), base: Some(built_in::course()) }),
+            None => Ok(built_in_course()),
+        }
+    }
+
+    /// Returns the folder of the course, for an option that needs one.
+    pub fn folder(&self, option: &str) -> Result<PathBuf, String> {
+        self.own_folder().ok_or_else(|| format!("{option} needs a course in a folder. Name it with --root."))
+    }
+
+    fn own_folder(&self) -> Option<PathBuf> {
+        let has_track = || {
+            let mut entries = Path::new(DEFAULT_ROOT).read_dir().into_iter().flatten().flatten();
+            entries.any(|entry| entry.path().join("track.toml").is_file())
+        };
+        self.root.clone().or_else(|| has_track().then(|| DEFAULT_ROOT.into()))
+    }
+
+    /// Finds a task in the author's course or else in the built-in one. The track can be left out of a unique
+    /// name. The error lists the problems of the task's files, or similar names.
+    pub fn find_task(&self, name: &str) -> Result<Task, String> {
+        let name = normalize(name);
+        let sources = [self.open()?, built_in_course()];
+        let mut ids: Vec<String> = sources.iter().flat_map(|source| task_ids(&source.files)).collect();
+        ids.sort();
+        ids.dedup();
+        let id = resolve("task", &name, &ids)?;
+        let is_in = |source: &&CourseSource| task_ids(&source.files).iter().any(|other| other == id);
+        let source = sources.iter().find(is_in).expect("each ID comes from one of the sources");
+        let scan = source.scan_track(id.split('/').next().unwrap_or_default());
+        tasks(&scan).find(|task| task.id == id).cloned().ok_or_else(|| {
+            let errors: Vec<String> = scan.errors.iter().map(ToString::to_string).collect();
+            format!("The task {id} can't be read:\n{}", errors.join("\n"))
+        })
+    }
+}
+
+#[must_use]
+pub fn built_in_course() -> CourseSource {
+    CourseSource { files: built_in::course(), base: None }
+}
+
+pub fn tasks(scan: &CourseScan) -> impl Iterator<Item = &Task> {
+    scan.tracks.iter().flat_map(|track| &track.tasks)
+}
+
+/// Returns the IDs of the folders that look like tasks, even if their files have errors.
+fn task_ids(files: &FileTree) -> Vec<String> {
+    let is_task =
+        |id: &String| ["task.toml", "scenarios.py"].iter().any(|name| files.is_file(&format!("{id}/{name}")));
+    let in_track = |track: String| folders(files, &track).map(move |task| format!("{track}/{task}"));
+    folders(files, "").flat_map(in_track).filter(is_task).collect()
+}
+
+fn folders(files: &FileTree, path: &str) -> impl Iterator<Item = String> + use<> {
+    files.list(path).unwrap_or_default().into_iter().filter(|entry| entry.is_folder).map(|entry| entry.name)
+}
+
+/// Returns the IDs of all tracks and tasks.
+#[must_use]
+pub fn track_and_task_ids(files: &FileTree) -> Vec<String> {
+    let is_track = |name: &String| files.is_file(&format!("{name}/track.toml"));
+    folders(files, "").filter(is_track).chain(task_ids(files)).collect()
+}
+
+/// Returns the ID of the track or task that a user named.
+pub fn find_track_or_task(source: &CourseSource, name: &str) -> Result<String, String> {
+    resolve("track or task", &normalize(name), &track_and_task_ids(&source.files)).map(str::to_owned)
+}
+
+/// Removes what shell completion and the page's address add to the ID of a track or a task.
+#[must_use]
+pub fn normalize(name: &str) -> String {
+    let name = name.replace('\\', "/");
+    let name = name.rsplit_once("#/").map_or(name.as_str(), |(_, route)| route);
+    name.trim_start_matches("./").trim_start_matches("tracks/").trim_matches('/').to_owned()
+}
+
+/// Returns the ID that equals `name`, or the only one whose last part does.
+pub fn resolve<'a>(kind: &str, name: &str, ids: &'a [String]) -> Result<&'a str, String> {
+    let ids = || ids.iter().map(String::as_str);
+    if let Some(id) = ids().find(|id| *id == name) {
+        return Ok(id);
+    }
+    match ids().filter(|id| last_part(id) == name).collect::<Vec<_>>().as_slice() {
+        [id] => Ok(id),
+        [] => {
+            let advice =
+                did_you_mean(name, ids()).unwrap_or_else(|| "`netsplit list` shows all tasks.".to_owned());
+            Err(format!("There is no {kind} called {name:?}. {advice}"))
+        }
+        several => Err(format!("Several tasks are called {name:?}. Did you mean {}?", several.join(" or "))),
+    }
+}
+
+/// Returns a question that offers the candidates that resemble `name`, if any does.
+pub fn did_you_mean<'a>(name: &str, candidates: impl Iterator<Item = &'a str>) -> Option<String> {
+    let name = name.to_lowercase();
+    let word = last_part(&name);
+    let typos_max = word.len().div_ceil(4).clamp(2, 4);
+    let score = |candidate: &'a str| {
+        let typos = spelling::distance(word, last_part(candidate));
+        let is_part = word.len() > 2 && last_part(candidate).contains(word);
+        (typos <= typos_max || is_part).then_some((typos.min(typos_max + 1), candidate))
+    };
+    let scored: Vec<(usize, &str)> = candidates.filter_map(score).collect();
+    let fewest = scored.iter().map(|(typos, _)| *typos).min()?;
+    let best = scored.iter().filter(|(typos, _)| *typos == fewest).map(|(_, candidate)| *candidate);
+    Some(format!("Did you mean {}?", best.take(SUGGESTIONS_MAX).collect::<Vec<_>>().join(" or ")))
+}
+
+fn last_part(id: &str) -> &str {
+    id.rsplit('/').next().unwrap_or(id)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_is_resolved_or_gets_suggestions() {
+        let ids = ["01-messages/echo", "08-store/mvcc", "16-indexes/mvcc", "06-elections/persistent-vote"];
+        let ids = ids.map(str::to_owned);
+        let find =
+            |name: &str| resolve("task", &normalize(name), &ids).map_or_else(|error| error, str::to_owned);
+        for name in ["echo", "tracks/01-messages/echo/", "http://127.0.0.1:8080/#/01-messages/echo"] {
+            assert_eq!(find(name), "01-messages/echo");
+        }
+        for (name, ending) in [
+            ("01-messages/ehco", "Did you mean 01-messages/echo?"),
+            ("1-message/Echo", "Did you mean 01-messages/echo?"),
+            ("persistent", "Did you mean 06-elections/persistent-vote?"),
+            ("mvcc", "Did you mean 08-store/mvcc or 16-indexes/mvcc?"),
+            ("blockchain", "`netsplit list` shows all tasks."),
+        ] {
+            assert!(find(name).ends_with(ending), "{}", find(name));
+        }
+    }
+}

@@ -1,0 +1,90 @@
+//! `netsplit init`: writes a task into a folder, for learners who prefer their own editor.
+
+mod stubs;
+
+use crate::course::CourseOption;
+use crate::{files, terminal};
+use std::path::{Path, PathBuf};
+use tracks::Task;
+
+pub const EXAMPLES: &str = "\
+Examples:
+  netsplit init 01-messages/echo    writes the folder echo
+  netsplit init echo week-1         writes the folder week-1
+
+It never replaces a file.";
+
+/// The file that the learner edits.
+pub const PROGRAM_FILE: &str = "program.py";
+
+#[derive(Debug, clap::Args)]
+pub struct InitOptions {
+    /// The task, such as 01-messages/echo or echo
+    task: String,
+    /// The folder to write [default: the task's name]
+    #[arg(value_name = "DIR")]
+    folder: Option<PathBuf>,
+    #[command(flatten)]
+    course: CourseOption,
+}
+
+pub fn command(options: &InitOptions) -> Result<bool, String> {
+    let task = options.course.find_task(&options.task)?;
+    let folder = options.folder.clone().unwrap_or_else(|| task.card.slug.clone().into());
+    let contents = files_of(&task);
+    if let Some(taken) = contents.iter().map(|(name, _)| folder.join(name)).find(|path| path.exists()) {
+        let (taken, id) = (taken.display(), &task.id);
+        return Err(format!(
+            "{taken} exists already. To start again, name a new folder: netsplit init {id} DIR"
+        ));
+    }
+    for (name, text) in &contents {
+        files::write(&folder.join(name), text)?;
+    }
+    terminal::print(&next_steps(&task, &folder));
+    Ok(true)
+}
+
+fn next_steps(task: &Task, folder: &Path) -> String {
+    let program = folder.join(PROGRAM_FILE).display().to_string();
+    let quoted = if program.contains(' ') { format!("\"{program}\"") } else { program.clone() };
+    format!(
+        "Wrote the task \"{}\". Read {}, and edit {program}. Then run it:\n\n  netsplit run {} {quoted} --watch",
+        task.card.title,
+        folder.join("lesson.md").display(),
+        task.id,
+    )
+}
+
+fn files_of(task: &Task) -> Vec<(String, String)> {
+    let fixed = [
+        (PROGRAM_FILE, task.starter.clone()),
+        ("lesson.md", lesson(task)),
+        ("sim.pyi", stubs::sim_module(task.submission)),
+        ("__builtins__.pyi", stubs::given_names(&task.given)),
+        // `sim` exists only in the simulator.
+        ("pyrightconfig.json", "{ \"reportMissingModuleSource\": false }\n".to_owned()),
+    ];
+    let given = task.given.iter().map(|file| (format!("given/{}", file.name), file.text.clone()));
+    fixed.into_iter().map(|(name, text)| (name.to_owned(), text)).chain(given).collect()
+}
+
+/// Adds what the page shows around a lesson.
+fn lesson(task: &Task) -> String {
+    let checks = task.checks.iter().map(|(name, sentence)| format!("- `{name}`: {sentence}\n"));
+    let hint =
+        |(hint, number)| format!("<details><summary>Hint {number}</summary>\n\n{hint}\n\n</details>\n");
+    let sources = task.citations.iter().map(|source| format!("- {} {}", source.title, source.url));
+    format!(
+        "{}\n\n## Run your program\n\n\
+         Where the lesson says **Run**, use `netsplit run {}` in this folder. Add `--open` to see the run in your browser.\n\
+         You write `{PROGRAM_FILE}`. It can use all names of the files in `given/` without an import. Those files are\n\
+         copies to read; to change a given function, define it again in your program.\n\n\
+         ## Checks\n\n{}\n## Hints\n\n{}\n## Sources\n\n{}",
+        task.lesson.trim_end(),
+        task.id,
+        checks.collect::<String>(),
+        task.hints.iter().zip(1..).map(hint).collect::<String>(),
+        sources.map(|line| line.trim_end().to_owned() + "\n").collect::<String>(),
+    )
+}

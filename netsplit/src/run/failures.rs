@@ -1,0 +1,194 @@
+//! The options that find and explain failures, as the page does: `--seeds`, `--story` and `--search`.
+
+use super::scenarios::{run_all, run_of, select, summarize};
+use super::{RunError, RunJob, RunResult};
+use crate::course::did_you_mean;
+use crate::judging::{cores, guarded, in_parallel, on_judge_thread};
+use crate::report::{format_diagnostics, program_errors};
+use crate::terminal;
+use judge::SeedRunner;
+use protocol::failure::{
+    FailingRun, ProgramPair, RunPlan, RunSize, SearchEnd, SearchReport, SeedResult, Story,
+};
+use protocol::{ScenarioInfo, TaskSpec};
+use serde_json::{Value as Json, json};
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+use trace::{Diagnostic, Outcome};
+
+fn judged<T: Send>(work: impl Fn() -> Result<T, Vec<Diagnostic>> + Sync) -> Result<T, Vec<Diagnostic>> {
+    on_judge_thread(|| guarded(&work))
+}
+
+/// Reports the first failure of each check.
+pub(super) fn many_seeds(job: &RunJob<'_>, count: u32) -> Result<RunResult, RunError> {
+    let results = try_seeds(&job.programs, job.options.first_seed(), count)?;
+    let mut firsts = BTreeMap::new();
+    for (run, reason) in results.iter().flat_map(|result| &result.failures) {
+        firsts.entry(&run.check).or_insert((run, reason, 0)).2 += 1;
+    }
+    let mut result = RunResult { passed: firsts.is_empty(), ..RunResult::default() };
+    let mut failures = Vec::new();
+    for (check, (run, reason, count)) in &firsts {
+        let RunPlan::Seeded { scenario, seed, .. } = &run.plan else { continue };
+        result.text +=
+            &format!("{check} fails in {count} runs, first in {scenario} with seed {seed}: {reason}\n");
+        let story = if job.options.story { add_story(&job.programs, run, &mut result)? } else { Json::Null };
+        result.shown.get_or_insert_with(|| (*run).clone());
+        failures.push(
+            json!({"check": check, "runs": count, "scenario": scenario, "seed": seed, "reason": reason, "story": story}),
+        );
+    }
+    let runs: u32 = results.iter().map(|result| result.runs).sum();
+    result.text += &format!("{runs} runs, {} checks failed", firsts.len());
+    result.details = vec![("run_count", runs.into()), ("failures", failures.into())];
+    Ok(result)
+}
+
+fn try_seeds(programs: &ProgramPair, first: u64, count: u32) -> Result<Vec<SeedResult>, Vec<Diagnostic>> {
+    let seeds: Vec<u64> = (0..count).map(|offset| first.wrapping_add(offset.into())).collect();
+    let progress = terminal::progress("seeds", seeds.len());
+    let run_part = |seeds: &&[u64]| -> Result<Vec<SeedResult>, Vec<Diagnostic>> {
+        let runner = guarded(|| SeedRunner::new(programs.clone()))?;
+        seeds.iter().map(|seed| guarded(|| runner.run(*seed)).inspect(|_| progress.inc(1))).collect()
+    };
+    let parts = in_parallel(&seeds.chunks(seeds.len().div_ceil(cores())).collect::<Vec<_>>(), run_part);
+    Ok(parts.into_iter().collect::<Result<Vec<_>, _>>()?.concat())
+}
+
+/// Tells the story of the first failed check. A run that fails without one is reported as usual.
+pub(super) fn first_story(job: &RunJob<'_>) -> Result<RunResult, RunError> {
+    let (spec, names) = select(job)?;
+    let results = run_all(job, &spec, &names)?;
+    let mut result = summarize(job, &results);
+    let mut runs = results.iter().map(|result| (&result.report, run_of(&result.report)));
+    if let Some((report, failing)) = runs.find(|(_, run)| !run.check.is_empty()) {
+        let errors: Vec<Diagnostic> = program_errors(report).cloned().collect();
+        result.text = crate::report::format_diagnostics_in(&job.file, &errors, Some(&report.trace));
+        result.text += &format!("{}: {} (seed {})\n", report.scenario, report.title, report.seed);
+        result.shown = None;
+        let story = add_story(&with_scenarios_of(&spec, &job.programs), &failing, &mut result)?;
+        result.details.push(("story", story));
+    } else if result.passed {
+        let seeds: Vec<String> = job.options.seeds_per_scenario().iter().map(u64::to_string).collect();
+        result.text = format!("No check fails with seed {}.", seeds.join(" or "));
+    }
+    Ok(result)
+}
+
+fn with_scenarios_of(spec: &TaskSpec, programs: &ProgramPair) -> ProgramPair {
+    let mut programs = programs.clone();
+    for program in [&mut programs.own, &mut programs.reference] {
+        (program.spec.scenarios, program.spec.library) = (spec.scenarios.clone(), spec.library.clone());
+    }
+    programs
+}
+
+/// Runs the task's searches. The program passes if every property holds.
+pub(super) fn all_orders(job: &RunJob<'_>) -> Result<RunResult, RunError> {
+    let mut result = RunResult { passed: true, ..RunResult::default() };
+    let mut searches = Vec::new();
+    for ScenarioInfo { name, title, .. } in select_searches(job)? {
+        let counter = terminal::counter("states");
+        let report = judged(|| {
+            let mut show = |report: SearchReport| counter.set_position(report.states);
+            judge::search_orders(&job.programs.own, &name, !job.options.no_reductions, &mut show)
+        })?;
+        drop(counter);
+        result.text += &format!("{name}: {title}\n{}\n", format_search(&report));
+        let mut properties = Vec::new();
+        for property in &report.properties {
+            let mut fields = crate::report::outcome_as_json(&property.name, &property.outcome);
+            result.passed &= property.outcome.is_pass();
+            if let Some(moves) = property.moves.clone().filter(|_| !property.outcome.is_pass()) {
+                let plan = RunPlan::Moves { search: name.clone(), moves };
+                let failing = FailingRun { plan, check: property.name.clone() };
+                fields["story"] = add_story(&job.programs, &failing, &mut result)?;
+            }
+            properties.push(fields);
+        }
+        let is_complete = report.end == Some(SearchEnd::AllStates);
+        searches.push(
+            json!({"search": name, "states": report.states, "complete": is_complete, "checks": properties}),
+        );
+    }
+    result.details = vec![("searches", searches.into())];
+    Ok(result)
+}
+
+fn select_searches(job: &RunJob<'_>) -> Result<Vec<ScenarioInfo>, RunError> {
+    let spec = &job.programs.own.spec;
+    let mut searches = judged(|| judge::list_searches(spec))?;
+    if searches.is_empty() {
+        return Err(format!("{} has no search over all orders. Try --seeds 1000 instead.", spec.task).into());
+    }
+    let Some(name) = &job.options.scenario else { return Ok(searches) };
+    let names: Vec<String> = searches.iter().map(|search| search.name.clone()).collect();
+    searches.retain(|search| search.name == *name);
+    if searches.is_empty() {
+        let advice = did_you_mean(name, names.iter().map(String::as_str));
+        let advice = advice.unwrap_or_else(|| format!("The searches are {}.", names.join(", ")));
+        return Err(format!("There is no search called {name:?}. {advice}").into());
+    }
+    Ok(searches)
+}
+
+#[must_use]
+pub fn format_search(report: &SearchReport) -> String {
+    let states = match report.end {
+        Some(SearchEnd::AllStates) => format!("all {} states", report.states),
+        _ => format!("{} states, not all", report.states),
+    };
+    let mut text = format!("  {states}, {} moves tried, depth {}", report.moves, report.depth);
+    // Writing to a String cannot fail.
+    if !report.symmetric.is_empty() {
+        let _ = write!(text, ", {} interchangeable", report.symmetric.join(" and "));
+    }
+    for property in &report.properties {
+        let _ = match &property.outcome {
+            Outcome::Pass => write!(text, "\n  pass  {}", property.name),
+            Outcome::Fail { reason, .. } => write!(text, "\n  FAIL  {}: {reason}", property.name),
+            Outcome::Unknown { reason } => write!(text, "\n  ?     {}: {reason}", property.name),
+        };
+    }
+    format!("{text}\n{}", format_diagnostics(&report.exceptions)).trim_end().to_owned()
+}
+
+/// Shrinks a failing run and appends its story to the text. Returns the story as JSON.
+fn add_story(programs: &ProgramPair, failing: &FailingRun, result: &mut RunResult) -> Result<Json, RunError> {
+    let counter = terminal::counter("runs while shrinking");
+    let shrunk =
+        judged(|| judge::shrink(programs, failing, &mut |shrunk| counter.set_position(shrunk.runs.into())))?;
+    drop(counter);
+    if let Some(shrunk) = &shrunk {
+        let size = |RunSize { faults, requests, nodes, delays }| {
+            format!("{faults} faults, {requests} requests, {nodes} nodes, {delays} delays")
+        };
+        let (before, after) = (size(shrunk.original_size), size(shrunk.size));
+        let limit = if shrunk.is_minimal { "" } else { " (stopped at the limit)" };
+        result.text += &format!("  shrunk from {before} to {after} in {} runs{limit}\n", shrunk.runs);
+    }
+    let smallest = shrunk.as_ref().map_or(failing, |shrunk| &shrunk.smallest);
+    let (_, story) = judged(|| judge::explain(programs, smallest))?;
+    result.text += &(format_story(&story, &failing.check, &programs.own.source) + "\n");
+    result.shown.get_or_insert_with(|| smallest.clone());
+    let steps = story.steps.iter().map(|step| json!({"at_us": step.at.0, "text": step.text}));
+    Ok(json!({"check": failing.check, "reason": story.reason, "steps": steps.collect::<Json>()}))
+}
+
+#[must_use]
+pub fn format_story(story: &Story, check: &str, source: &str) -> String {
+    let mut lines = Vec::new();
+    for (index, step) in story.steps.iter().enumerate() {
+        lines.extend((step.untold_before > 0).then(|| format!("{:14}({} more)", "", step.untold_before)));
+        lines.push(format!("  {:>10}  {}", step.at.to_string(), step.text));
+        if story.suspect == Some(index) {
+            let code =
+                |(number, text, has_run)| format!("{number:>18} {} {text}", if has_run { '>' } else { '|' });
+            lines.extend(step.excerpt(source).into_iter().map(code));
+            lines.extend(story.reference.iter().map(|reference| format!("{:14}{reference}", "")));
+        }
+    }
+    lines.extend(story.reason.iter().map(|reason| format!("  {check} fails: {reason}")));
+    lines.join("\n")
+}

@@ -1,0 +1,117 @@
+//! `netsplit run`: runs a program in a task's scenarios, as the page does.
+//!
+//! [`scenarios`] is the ordinary run. [`recording`] records and replays one run, and [`failures`] finds and explains
+//! failures. Each returns a [`RunResult`], which this module prints, as text or as JSON, and shows in the page.
+
+pub mod failures;
+mod options;
+mod page;
+mod recording;
+mod scenarios;
+mod watch;
+
+pub use options::{EXAMPLES, RunOptions};
+
+use crate::init::PROGRAM_FILE;
+use crate::report::{diagnostics_as_json, format_diagnostics_in};
+use crate::{files, terminal};
+use protocol::failure::{FailingRun, ProgramPair};
+use serde_json::{Value as Json, json};
+use std::path::{Path, PathBuf};
+use trace::Diagnostic;
+use tracks::Task;
+
+/// A program with its task and the options of the command.
+struct RunJob<'a> {
+    programs: ProgramPair,
+    /// The name of the program's file, for messages.
+    file: String,
+    options: &'a RunOptions,
+}
+
+#[derive(Debug, Default)]
+struct RunResult {
+    passed: bool,
+    text: String,
+    /// The fields that `--json` prints beside the task and the verdict.
+    details: Vec<(&'static str, Json)>,
+    /// The run that `--open` shows. Its check is empty if none fails.
+    shown: Option<FailingRun>,
+}
+
+enum RunError {
+    /// The program can't be judged, for example because of a syntax error.
+    Program(Vec<Diagnostic>),
+    /// The command can't run.
+    Command(String),
+}
+
+impl From<Vec<Diagnostic>> for RunError {
+    fn from(diagnostics: Vec<Diagnostic>) -> Self {
+        Self::Program(diagnostics)
+    }
+}
+
+impl From<String> for RunError {
+    fn from(message: String) -> Self {
+        Self::Command(message)
+    }
+}
+
+/// Returns whether the program passed. Fails if the task, program or scenario doesn't exist.
+pub fn command(options: &RunOptions) -> Result<bool, String> {
+    let task = options.course.find_task(&options.task)?;
+    let path = options.program.clone().map_or_else(|| default_program(&task), Ok)?;
+    let run = |is_first| run_once(&task, &path, options, is_first);
+    if options.watch { watch::on_every_change(&path, run) } else { run(true) }
+}
+
+/// Finds the program that `init` has written, from its folder or from the one above.
+fn default_program(task: &Task) -> Result<PathBuf, String> {
+    let candidates = [Path::new(&task.card.slug).join(PROGRAM_FILE), PROGRAM_FILE.into()];
+    candidates.into_iter().find(|path| path.is_file()).ok_or_else(|| {
+        format!(
+            "There is no {PROGRAM_FILE} here. Name your program's file, or start with: netsplit init {}",
+            task.id
+        )
+    })
+}
+
+fn run_once(task: &Task, path: &Path, options: &RunOptions, is_first: bool) -> Result<bool, String> {
+    // A mistake holds only what differs from the solution.
+    let is_mistake = path.parent().is_some_and(|folder| folder.ends_with("mistakes"));
+    let spec = if is_mistake { task.spec_for_mistakes() } else { task.spec() };
+    let programs = task.program_pair(spec, &files::read(path)?);
+    let job = RunJob { programs, file: path.display().to_string(), options };
+    let result = match judge(&job) {
+        Ok(result) => result,
+        Err(RunError::Command(message)) => return Err(message),
+        Err(RunError::Program(errors)) => RunResult {
+            text: format!("{}The program can't be run.", format_diagnostics_in(&job.file, &errors, None)),
+            details: vec![("errors", diagnostics_as_json(&job.file, &errors))],
+            ..RunResult::default()
+        },
+    };
+    if options.json {
+        let fields =
+            [("task", json!(task.id)), ("passed", json!(result.passed))].into_iter().chain(result.details);
+        terminal::print_json(&fields.collect::<Json>());
+    } else {
+        terminal::print(&result.text);
+    }
+    if let Some(run) = result.shown.filter(|_| options.open) {
+        page::show(task, &job, run, is_first)?;
+    }
+    Ok(result.passed)
+}
+
+fn judge(job: &RunJob<'_>) -> Result<RunResult, RunError> {
+    match job.options {
+        RunOptions { replay: Some(file), .. } => recording::replay(job, file),
+        RunOptions { search: true, .. } => failures::all_orders(job),
+        RunOptions { seeds: Some(count), .. } => failures::many_seeds(job, *count),
+        RunOptions { story: true, .. } => failures::first_story(job),
+        RunOptions { record: Some(file), .. } => recording::record(job, file),
+        _ => scenarios::run(job),
+    }
+}

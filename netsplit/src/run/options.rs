@@ -1,0 +1,75 @@
+//! The command line of `netsplit run`.
+
+use crate::course::CourseOption;
+use protocol::{FIRST_SEED, SEEDS_PER_RUN};
+use std::path::PathBuf;
+
+pub const EXAMPLES: &str = "\
+Examples:
+  netsplit run 01-messages/echo my_echo.py
+  netsplit run echo --watch                       run the program of `netsplit init` whenever you save it
+  netsplit run echo --open                        show the first failure in the page
+  netsplit run persistent-vote mine.py --story    shrink the first failure, and tell it step by step
+  netsplit run call mine.py --scenario slow_network --record run.json
+  netsplit run call fixed.py --replay run.json";
+
+const SEEDS_MAX: i64 = 1_000_000;
+
+#[derive(Debug, Clone, PartialEq, Eq, clap::Args)]
+pub struct RunOptions {
+    /// The task, such as 01-messages/echo or echo
+    pub task: String,
+    /// Your Python file [default: the program.py that `netsplit init` wrote]
+    pub program: Option<PathBuf>,
+    /// Run only this scenario
+    #[arg(long, value_name = "NAME")]
+    pub scenario: Option<String>,
+    /// Run with this seed [default: seeds 1 to 3, as in the page]
+    #[arg(long, value_name = "N")]
+    pub seed: Option<u64>,
+    /// Run again whenever the program's file changes
+    #[arg(long)]
+    pub watch: bool,
+    /// Show the run in the page: write netsplit-run.html, and open it in your browser
+    #[arg(long, conflicts_with = "replay")]
+    pub open: bool,
+    /// Print every event and every check
+    #[arg(long)]
+    pub trace: bool,
+    /// Print the results as JSON
+    #[arg(long)]
+    pub json: bool,
+    #[command(flatten)]
+    pub course: CourseOption,
+
+    /// Shrink the first failure, and tell it step by step
+    #[arg(long, help_heading = "Finding failures")]
+    pub story: bool,
+    /// Try N seeds, each with a subset of the faults, and print the first failure of each check
+    #[arg(long, value_name = "N", help_heading = "Finding failures")]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=SEEDS_MAX))]
+    pub seeds: Option<u32>,
+    /// Try all orders of events in the task's searches
+    #[arg(long, help_heading = "Finding failures")]
+    pub search: bool,
+    /// Search without sleep sets and symmetry
+    #[arg(long, help_heading = "Finding failures")]
+    pub no_reductions: bool,
+    /// Record the random choices of one run, such as losses and latencies
+    #[arg(long, value_name = "FILE", help_heading = "Finding failures")]
+    pub record: Option<PathBuf>,
+    /// Run with recorded choices
+    // `--storm` is the name in the first release.
+    #[arg(long, alias = "storm", value_name = "FILE", help_heading = "Finding failures")]
+    pub replay: Option<PathBuf>,
+}
+
+impl RunOptions {
+    pub(super) fn first_seed(&self) -> u64 {
+        self.seed.unwrap_or(FIRST_SEED)
+    }
+
+    pub(super) fn seeds_per_scenario(&self) -> Vec<u64> {
+        self.seed.map_or_else(|| (FIRST_SEED..).take(SEEDS_PER_RUN as usize).collect(), |seed| vec![seed])
+    }
+}

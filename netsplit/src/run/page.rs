@@ -1,0 +1,52 @@
+//! `--open`: shows a run in the page. It writes the site as one file that opens at a link to the run, so that no
+//! server has to keep running.
+
+use super::RunJob;
+use crate::site::{SiteOption, open_in_browser, single};
+use crate::{course, files, terminal};
+use links::FailureLink;
+use protocol::NodePrograms;
+use protocol::failure::FailingRun;
+use std::path::Path;
+use tracks::Task;
+
+/// The file is in the current folder, because browsers in a sandbox can't read the temporary one.
+const PAGE_FILE: &str = "netsplit-run.html";
+
+pub(super) fn show(
+    task: &Task,
+    job: &RunJob<'_>,
+    run: FailingRun,
+    starts_browser: bool,
+) -> Result<(), String> {
+    let built_in = course::built_in_course().scan_track(task.id.split('/').next().unwrap_or_default());
+    if !course::tasks(&built_in).any(|known| known.spec() == task.spec()) {
+        return Err(format!("--open can't show {}, because the page has only the built-in tasks.", task.id));
+    }
+    let own = &job.programs.own;
+    // A mistake builds on the solution.
+    let program = if own.spec == task.spec() {
+        own.source.clone()
+    } else {
+        format!("{}\n\n{}", task.solution, own.source)
+    };
+    let link = FailureLink {
+        run,
+        program: Some(program),
+        node_programs: NodePrograms::Learner,
+        reference: Vec::new(),
+    };
+    let link = link.encode().ok_or_else(|| {
+        format!("{} is too long for --open. Run `netsplit serve`, and paste it into the page.", job.file)
+    })?;
+    let html = single::html(&SiteOption::default().open()?, &format!("{}?failure={link}", task.id))?;
+    files::write(Path::new(PAGE_FILE), html)?;
+    terminal::note(&format!(
+        "{PAGE_FILE} shows this run.{}",
+        if starts_browser { "" } else { " Open it again to see it." }
+    ));
+    if starts_browser {
+        open_in_browser(std::path::absolute(PAGE_FILE).unwrap_or_else(|_| PAGE_FILE.into()).as_os_str());
+    }
+    Ok(())
+}

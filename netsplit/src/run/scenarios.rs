@@ -1,0 +1,135 @@
+//! The ordinary run: every scenario on the seeds of the page, until one of them fails.
+
+use super::{RunError, RunJob, RunResult};
+use crate::course::did_you_mean;
+use crate::judging::{self, with_progress};
+use crate::report::{self, format_diagnostics, format_diagnostics_in, program_errors};
+use crate::{release1, terminal};
+use protocol::TaskSpec;
+use protocol::failure::{FailingRun, RunPlan};
+use trace::{Diagnostic, Outcome, ScenarioReport};
+
+/// The report of the first seed that fails, or else that of the first seed.
+pub(super) struct ScenarioResult {
+    pub report: ScenarioReport,
+    pub other_passing_seeds: Vec<u64>,
+}
+
+pub(super) fn run(job: &RunJob<'_>) -> Result<RunResult, RunError> {
+    let (spec, names) = select(job)?;
+    let results = run_all(job, &spec, &names)?;
+    let mut result = summarize(job, &results);
+    let passed = results.iter().filter(|result| result.report.passed()).count();
+    result.text += &format!("{passed} passed, {} failed", results.len() - passed);
+    Ok(result)
+}
+
+pub(super) fn run_all(
+    job: &RunJob<'_>,
+    spec: &TaskSpec,
+    names: &[String],
+) -> Result<Vec<ScenarioResult>, RunError> {
+    let seeds = job.options.seeds_per_scenario();
+    let run_scenario = |name: &String| -> Result<ScenarioResult, Vec<Diagnostic>> {
+        let run = |seed: u64| judging::run(spec, &job.programs.own.source, name, seed);
+        let mut result = ScenarioResult { report: run(seeds[0])?, other_passing_seeds: Vec::new() };
+        for &seed in &seeds[1..] {
+            if !result.report.passed() {
+                break;
+            }
+            match run(seed)? {
+                report if report.passed() => result.other_passing_seeds.push(seed),
+                report => result = ScenarioResult { report, other_passing_seeds: Vec::new() },
+            }
+        }
+        Ok(result)
+    };
+    Ok(with_progress("scenarios", names, run_scenario).into_iter().collect::<Result<_, _>>()?)
+}
+
+/// Puts the errors of the program first, because they are the likely cause of every failed check in their run.
+pub(super) fn summarize(job: &RunJob<'_>, results: &[ScenarioResult]) -> RunResult {
+    let reports = || results.iter().map(|result| &result.report);
+    let failed = || reports().filter(|report| !report.passed());
+    let mut errors: Vec<&Diagnostic> = Vec::new();
+    let mut text = String::new();
+    for (report, error) in
+        failed().flat_map(|report| program_errors(report).map(move |error| (report, error)))
+    {
+        if !errors.iter().any(|earlier| is_same_error(earlier, error)) {
+            text += &format_diagnostics_in(&job.file, std::slice::from_ref(error), Some(&report.trace));
+            text.push('\n');
+            errors.push(error);
+        }
+    }
+    text.extend(results.iter().map(|result| format_result(job, result)));
+    let runs = reports().map(|report| report::report_as_json(&job.file, report, job.options.trace));
+    RunResult {
+        passed: failed().next().is_none(),
+        text,
+        details: vec![("runs", runs.collect())],
+        shown: failed().chain(reports()).next().map(run_of),
+    }
+}
+
+/// Messages often differ only in a key or a number, so an error is identified by its place.
+fn is_same_error(a: &Diagnostic, b: &Diagnostic) -> bool {
+    let kind = |error: &Diagnostic| error.message.split(':').next().map(str::to_owned);
+    a.frames == b.frames && kind(a) == kind(b)
+}
+
+fn format_result(
+    job: &RunJob<'_>,
+    ScenarioResult { report, other_passing_seeds }: &ScenarioResult,
+) -> String {
+    let has_error = !report.passed() && program_errors(report).next().is_some();
+    let mut text = match (job.options.trace, has_error) {
+        (true, _) => report::transcript(&report.trace) + &report::format_report(&job.file, report),
+        (false, false) => report::format_report(&job.file, report),
+        (false, true) => format!(
+            "{}: {}\n  error with seed {}. Fix it first, or add --trace to see the checks.\n",
+            report.scenario, report.title, report.seed
+        ),
+    };
+    if !other_passing_seeds.is_empty() {
+        let seeds: Vec<String> = other_passing_seeds.iter().map(u64::to_string).collect();
+        text += &format!("  Seeds {} pass too.\n", seeds.join(" and "));
+    }
+    text + "\n"
+}
+
+/// Names a run and its first failed check, if any.
+pub(super) fn run_of(report: &ScenarioReport) -> FailingRun {
+    let check = report.checks.iter().find(|check| matches!(check.outcome, Outcome::Fail { .. }));
+    let check = check.map(|check| check.name.clone()).unwrap_or_default();
+    FailingRun { plan: RunPlan::whole(&report.scenario, report.seed), check }
+}
+
+/// Returns the scenarios to run and their spec. A scenario that no longer exists is looked up in the first
+/// release.
+pub(super) fn select(job: &RunJob<'_>) -> Result<(TaskSpec, Vec<String>), String> {
+    let spec = job.programs.own.spec.clone();
+    let names = names_in(&spec)?;
+    let Some(name) = &job.options.scenario else { return Ok((spec, names)) };
+    if names.contains(name) {
+        return Ok((spec, vec![name.clone()]));
+    }
+    let all = names.join(", ");
+    if let Some(old_spec) = release1::spec(&spec)
+        && names_in(&old_spec)?.contains(name)
+    {
+        terminal::note(&format!("{name} is a scenario of the first release; the task now has {all}"));
+        return Ok((old_spec, vec![name.clone()]));
+    }
+    let question = did_you_mean(name, names.iter().map(String::as_str)).map(|question| question + " ");
+    Err(format!(
+        "There is no scenario called {name:?}. {}The scenarios are {all}.",
+        question.unwrap_or_default()
+    ))
+}
+
+fn names_in(spec: &TaskSpec) -> Result<Vec<String>, String> {
+    let scenarios = judging::on_judge_thread(|| judging::list(spec))
+        .map_err(|errors| format!("scenarios.py can't be loaded:\n{}", format_diagnostics(&errors)))?;
+    Ok(scenarios.into_iter().map(|scenario| scenario.name).collect())
+}

@@ -1,0 +1,165 @@
+//! `netsplit serve`: a web server for the site alone, with the headers that `docs/hosting.md` recommends.
+
+use super::{SiteOption, open_in_browser};
+use crate::terminal;
+use http_body_util::Full;
+use hyper::body::{Bytes, Incoming};
+use hyper::server::conn::http1;
+use hyper::{Method, Request, Response, StatusCode, header};
+use hyper_util::rt::TokioIo;
+use std::convert::Infallible;
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::io::ErrorKind;
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use tokio::net::TcpListener;
+use tracks::FileTree;
+
+pub const EXAMPLES: &str = "\
+Examples:
+  netsplit serve --open
+  netsplit serve --address 0.0.0.0    also for other computers, such as those of a classroom
+
+The browser keeps your work per address, so use the same port every time.";
+
+/// The encodings of the files that the build has compressed, best first, each with its suffix.
+const ENCODINGS: [(&str, &str); 2] = [("br", ".br"), ("gzip", ".gz")];
+
+#[derive(Debug, clap::Args)]
+pub struct ServeOptions {
+    /// The port to listen on; 0 chooses a free one
+    #[arg(long, short, default_value_t = 8080)]
+    port: u16,
+    /// The address to listen on
+    #[arg(long, short, default_value_t = Ipv4Addr::LOCALHOST.into())]
+    address: IpAddr,
+    /// Open the site in your browser
+    #[arg(long)]
+    open: bool,
+    #[command(flatten)]
+    site: SiteOption,
+}
+
+/// Serves until the process is ended.
+pub fn command(options: &ServeOptions) -> Result<bool, String> {
+    let site = options.site.open()?;
+    let address = SocketAddr::new(options.address, options.port);
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build();
+    runtime.and_then(|runtime| runtime.block_on(serve(site, address, options.open))).map_err(|error| {
+        match error.kind() {
+            ErrorKind::AddrInUse => {
+                format!("Another program uses port {}. Choose one with --port.", options.port)
+            }
+            _ => format!("The server can't listen on {address}: {error}"),
+        }
+    })
+}
+
+async fn serve(site: FileTree, address: SocketAddr, opens_browser: bool) -> std::io::Result<bool> {
+    let listener = TcpListener::bind(address).await?;
+    let mut local = listener.local_addr()?;
+    let others = if local.ip().is_unspecified() { " and on this computer's other addresses" } else { "" };
+    if local.ip().is_unspecified() {
+        local.set_ip(Ipv4Addr::LOCALHOST.into());
+    }
+    let url = format!("http://{local}/");
+    terminal::print(&format!("Netsplit is on {url}{others} (Ctrl-C stops it)"));
+    if opens_browser {
+        open_in_browser(url.as_ref());
+    }
+    loop {
+        // An error concerns one connection, such as one that the browser has already closed.
+        let Ok((stream, _)) = listener.accept().await else {
+            tokio::task::yield_now().await;
+            continue;
+        };
+        let site = site.clone();
+        let service = hyper::service::service_fn(move |request| {
+            std::future::ready(Ok::<_, Infallible>(respond(&site, &request)))
+        });
+        tokio::spawn(http1::Builder::new().serve_connection(TokioIo::new(stream), service));
+    }
+}
+
+fn respond(site: &FileTree, request: &Request<Incoming>) -> Response<Full<Bytes>> {
+    let plain = |status: StatusCode| Response::builder().status(status).body(format!("{status}\n").into());
+    let response = match file_path(request.uri().path()) {
+        _ if ![Method::GET, Method::HEAD].contains(request.method()) => plain(StatusCode::METHOD_NOT_ALLOWED),
+        Some(path) if site.is_file(&path) => file_response(site, &path, request),
+        _ => plain(StatusCode::NOT_FOUND),
+    };
+    response.expect("all headers are valid")
+}
+
+fn file_response(
+    site: &FileTree,
+    path: &str,
+    request: &Request<Incoming>,
+) -> hyper::http::Result<Response<Full<Bytes>>> {
+    let header_text =
+        |name| request.headers().get(name).and_then(|value| value.to_str().ok()).unwrap_or_default();
+    let is_accepted =
+        |name: &str| header_text(header::ACCEPT_ENCODING).split(',').any(|item| item.trim() == name);
+    let encoding =
+        ENCODINGS.iter().find(|(name, suffix)| is_accepted(name) && site.is_file(&format!("{path}{suffix}")));
+    let Ok(content) = site.read(&format!("{path}{}", encoding.map_or("", |(_, suffix)| suffix))) else {
+        return Response::builder().status(StatusCode::INTERNAL_SERVER_ERROR).body(Full::default());
+    };
+    let mut hasher = DefaultHasher::new();
+    content.hash(&mut hasher);
+    let tag = format!("\"{:x}\"", hasher.finish());
+    // A sandboxed frame has an opaque origin, so all its requests are cross-origin.
+    let mut response = Response::builder()
+        .header(header::ACCESS_CONTROL_ALLOW_ORIGIN, "*")
+        .header(header::CACHE_CONTROL, "no-cache")
+        .header(header::CONTENT_TYPE, content_type(path))
+        .header(header::ETAG, &tag)
+        .header(header::VARY, "Accept-Encoding");
+    if header_text(header::IF_NONE_MATCH) == tag {
+        return response.status(StatusCode::NOT_MODIFIED).body(Full::default());
+    }
+    if let Some((name, _)) = encoding {
+        response = response.header(header::CONTENT_ENCODING, *name);
+    }
+    response.body(Full::from(content))
+}
+
+/// Returns the file for the path of an address, or `None` if it could lead out of the site. The site's files have
+/// only characters that need no escaping.
+fn file_path(path: &str) -> Option<String> {
+    let path = path.strip_prefix('/')?;
+    let path = if path.is_empty() { "index.html" } else { path };
+    let is_plain = |part: &str| {
+        part.starts_with(|first| first != '.')
+            && part.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
+    };
+    path.split('/').all(is_plain).then(|| path.to_owned())
+}
+
+fn content_type(path: &str) -> &'static str {
+    match path.rsplit('.').next().unwrap_or_default() {
+        "css" => "text/css; charset=utf-8",
+        "html" => "text/html; charset=utf-8",
+        "js" => "text/javascript; charset=utf-8",
+        "json" => "application/json",
+        "png" => "image/png",
+        "svg" => "image/svg+xml",
+        "txt" => "text/plain; charset=utf-8",
+        "wasm" => "application/wasm",
+        "woff2" => "font/woff2",
+        _ => "application/octet-stream",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::file_path;
+
+    #[test]
+    fn no_path_leads_out_of_the_site() {
+        assert_eq!(file_path("/").as_deref(), Some("index.html"));
+        assert_eq!(file_path("/generated/packs/course.pack").as_deref(), Some("generated/packs/course.pack"));
+        for path in ["/../x", "/a/../../x", "//x", "/%2e%2e/x", "/a\\..\\x", "/C:/x", "/.git/config", "*"] {
+            assert_eq!(file_path(path), None, "{path}");
+        }
+    }
+}

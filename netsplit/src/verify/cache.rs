@@ -1,0 +1,40 @@
+//! Remembers which tasks were valid. Runs are deterministic, so a proof holds as long as the task's content, the
+//! options and the executable stay the same. Each proof is an empty file, named after a hash of all three.
+
+use super::VerifyOptions;
+use crate::files;
+use sha2::{Digest as _, Sha256};
+use std::path::{Path, PathBuf};
+use tracks::Task;
+
+pub struct ProofCache {
+    folder: PathBuf,
+    /// This hasher has read the executable and the options.
+    context: Sha256,
+}
+
+impl ProofCache {
+    pub fn open(folder: &Path, options: &VerifyOptions) -> Result<Self, String> {
+        let executable = std::env::current_exe().and_then(std::fs::read);
+        let executable = executable.map_err(|error| format!("--cache can't read this program: {error}"))?;
+        let depth = format!("{:?}", (options.seeds, options.solutions, &options.scenario));
+        Ok(Self {
+            folder: folder.to_owned(),
+            context: Sha256::new().chain_update(executable).chain_update(depth),
+        })
+    }
+
+    pub fn has(&self, task: &Task) -> bool {
+        self.path(task).is_file()
+    }
+
+    pub fn add(&self, task: &Task) -> Result<(), String> {
+        files::write(&self.path(task), "")
+    }
+
+    /// A task holds the text of every file that it uses, also of those that it shares.
+    fn path(&self, task: &Task) -> PathBuf {
+        let hash = self.context.clone().chain_update(tracks::encode(task)).finalize();
+        self.folder.join(base16ct::lower::encode_string(&hash))
+    }
+}

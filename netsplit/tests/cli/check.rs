@@ -1,0 +1,37 @@
+//! Tests the exit codes and the JSON of `netsplit check`. The crate `histories` tests its lines.
+
+use crate::{UserFolder, checkout_file};
+
+fn with_histories(test: &str) -> UserFolder {
+    let folder = UserFolder::empty(test);
+    for (name, source) in [("good.log", "etcd.log"), ("stale.log", "etcd-stale.log")] {
+        folder.write(name, checkout_file(&format!("tests/golden/histories/formats/{source}")));
+    }
+    folder
+}
+
+#[test]
+fn the_worst_verdict_is_the_exit_code() {
+    let folder = with_histories("check");
+    folder.expect("check cas-register good.log", 0, "pass ");
+    folder.expect("check cas-register good.log stale.log", 1, "fail ");
+    folder.expect("check cas-register good.log stale.log missing.log", 2, "can't read this file");
+    folder.expect("check cas-register good.log --budget 1", 2, "unknown ");
+    folder.expect("check cas-register", 2, "<FILE>");
+    for line in ["check --list", "check --help", "check"] {
+        folder.expect(line, 0, "Models of linearizable");
+    }
+}
+
+#[test]
+fn json_goes_to_a_file_or_to_the_output_but_never_over_a_history() {
+    let folder = with_histories("check-json");
+    assert_eq!(folder.json("check cas-register stale.log --json", 1)[0]["verdict"], "fail");
+    for _ in 0..2 {
+        folder.expect("check cas-register good.log --json report", 0, "pass ");
+    }
+    assert!(folder.read("report").contains("\"verdict\":\"pass\""));
+    let history = folder.read("good.log");
+    folder.expect("check cas-register --json good.log stale.log", 2, "would replace good.log");
+    assert_eq!(folder.read("good.log"), history);
+}

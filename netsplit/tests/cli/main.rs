@@ -1,0 +1,66 @@
+//! Runs the executable as people do, each test in an empty folder of its own.
+
+#![cfg(test)]
+
+mod authoring;
+mod check;
+mod init;
+mod run;
+mod shell;
+mod site;
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+struct UserFolder(PathBuf);
+
+impl UserFolder {
+    fn empty(test: &str) -> Self {
+        let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("cli").join(test);
+        _ = std::fs::remove_dir_all(&path);
+        std::fs::create_dir_all(&path).unwrap();
+        Self(path)
+    }
+
+    fn write(&self, name: &str, content: impl AsRef<[u8]>) {
+        netsplit::files::write(&self.0.join(name), content).unwrap();
+    }
+
+    fn read(&self, name: &str) -> String {
+        std::fs::read_to_string(self.0.join(name)).unwrap()
+    }
+
+    fn command(&self, line: &str) -> Command {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
+        command.args(line.split_whitespace()).current_dir(&self.0).env_clear();
+        command
+    }
+
+    /// Checks the exit code, and returns standard output followed by standard error.
+    #[track_caller]
+    fn run(&self, line: &str, code: i32) -> String {
+        let output = self.command(line).output().unwrap();
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert_eq!(output.status.code(), Some(code), "{line}:\n{text}");
+        text
+    }
+
+    #[track_caller]
+    fn expect(&self, line: &str, code: i32, part: &str) {
+        let text = self.run(line, code);
+        assert!(text.contains(part), "{line}: {part:?} is missing from:\n{text}");
+    }
+
+    #[track_caller]
+    fn json(&self, line: &str, code: i32) -> serde_json::Value {
+        serde_json::from_str(&self.run(line, code)).unwrap()
+    }
+}
+
+fn checkout_file(path: &str) -> String {
+    std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path)).unwrap()
+}
+
+fn echo_solution() -> String {
+    checkout_file("tracks/01-messages/echo/solution.py")
+}

@@ -1,0 +1,118 @@
+//! Tests `netsplit run`.
+
+use crate::{UserFolder, checkout_file, echo_solution};
+use std::io::{BufRead as _, BufReader};
+use std::process::Stdio;
+
+#[test]
+fn a_program_runs_on_the_seeds_of_the_page_unless_one_is_named() {
+    let folder = UserFolder::empty("seeds");
+    folder.write("mine.py", echo_solution());
+    let text = folder.run("run 01-messages/echo mine.py", 0);
+    assert_eq!(text.matches("Seeds 2 and 3 pass too.").count(), 2, "{text}");
+    assert!(text.ends_with("\n2 passed, 0 failed\n"), "{text}");
+    let text = folder.run("run echo mine.py --seed 7 --scenario one_client", 0);
+    assert!(
+        text.contains("seed 7,") && !text.contains("too") && text.ends_with("1 passed, 0 failed\n"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_failure_on_a_later_seed_fails_the_run() {
+    let folder = UserFolder::empty("later-seed");
+    folder.run("new 01-mine/double", 0);
+    let scenarios =
+        folder.read("tracks/01-mine/double/scenarios.py").replace("scenario\n", "random, scenario\n");
+    let draw = "    check(\"doubled\", False, f\"drew {random.randint(0, 10**9)}.\")\n";
+    folder.write("tracks/01-mine/double/scenarios.py", scenarios.clone() + draw);
+    let line = "run double tracks/01-mine/double/solution.py --json";
+    let reason = folder.json(&format!("{line} --seed 3"), 1)["runs"][0]["checks"].to_string();
+    let drawn = reason.split("drew ").nth(1).unwrap().split('.').next().unwrap();
+    let unlucky = format!("    check(\"doubled\", random.randint(0, 10**9) != {drawn}, \"Unlucky.\")\n");
+    folder.write("tracks/01-mine/double/scenarios.py", scenarios + &unlucky);
+    assert_eq!(folder.json(line, 1)["runs"][0]["seed"], 3);
+}
+
+#[test]
+fn an_exception_comes_first_and_hides_the_checks_that_it_fails() {
+    let folder = UserFolder::empty("exception");
+    folder.write("mine.py", echo_solution().replace("request[\"echo\"]", "request[\"ecko\"]"));
+    let text = folder.run("run echo mine.py", 1);
+    assert!(text.lines().next().unwrap().contains("KeyError"), "{text}");
+    assert_eq!(text.matches("mine.py:7 in receive").count(), 1, "{text}");
+    assert!(!text.contains("FAIL") && text.ends_with("0 passed, 2 failed\n"), "{text}");
+    folder.expect("run echo mine.py --trace", 1, "FAIL  responds");
+    let run = &folder.json("run echo mine.py --json", 1)["runs"][0];
+    assert_eq!((&run["errors"][0]["file"], &run["errors"][0]["line"]), (&"mine.py".into(), &7.into()));
+}
+
+#[test]
+fn a_syntax_error_fails_the_program_in_every_mode() {
+    let folder = UserFolder::empty("syntax");
+    folder.write("mine.py", "def save_vote(:\n");
+    for option in ["", "--story", "--seeds 2", "--search"] {
+        folder.expect(&format!("run persistent-vote mine.py {option}"), 1, "mine.py:1");
+        let report = folder.json(&format!("run persistent-vote mine.py --json {option}"), 1);
+        assert_eq!((&report["passed"], &report["errors"][0]["line"]), (&false.into(), &1.into()));
+    }
+}
+
+#[test]
+fn stories_seeds_and_searches_find_the_failure_of_a_starter() {
+    let folder = UserFolder::empty("failures");
+    folder.write("mine.py", checkout_file("tracks/06-elections/persistent-vote/starter.py"));
+    let json = |option: &str| folder.json(&format!("run persistent-vote mine.py --json {option}"), 1);
+    assert!(json("--story")["story"]["steps"][0]["text"].is_string());
+    assert!(json("--seeds 5")["failures"][0]["reason"].is_string());
+    assert!(json("--search")["searches"][0]["checks"].to_string().contains("\"steps\""));
+}
+
+#[test]
+fn a_recorded_run_is_replayed_with_another_program() {
+    let folder = UserFolder::empty("record");
+    folder.write("mine.py", echo_solution());
+    folder.write("empty.py", "pass\n");
+    folder.expect("run echo mine.py --record run.json", 2, "--scenario");
+    folder.expect("run echo mine.py --record run.json --scenario one_client", 0, "are in run.json");
+    folder.expect("run echo mine.py --replay run.json", 0, "is the same as the recorded one");
+    folder.expect("run echo empty.py --replay run.json", 1, "differs from the recorded one");
+}
+
+#[test]
+fn a_wrong_name_gets_a_suggestion() {
+    let folder = UserFolder::empty("names");
+    folder.write("mine.py", echo_solution());
+    folder.expect("run 01-messages/ehco mine.py", 2, "Did you mean 01-messages/echo?");
+    folder.expect("run echo mine.py --scenario one_clint", 2, "Did you mean one_client?");
+    folder.expect("run echo other.py", 2, "other.py: there is no such file");
+    folder.expect("run echo", 2, "netsplit init 01-messages/echo");
+    folder.expect("verify 03-gosip", 2, "Did you mean 03-gossip?");
+    folder.expect("verify demos/gosip", 2, "Did you mean demos/gossip?");
+    folder.expect("mutate ehco", 2, "Did you mean 01-messages/echo?");
+}
+
+#[test]
+fn watch_runs_again_after_a_save_and_survives_a_missing_file() {
+    let folder = UserFolder::empty("watch");
+    folder.write("mine.py", "pass\n");
+    let (reader, writer) = std::io::pipe().unwrap();
+    let mut command = folder.command("run echo mine.py --watch");
+    let mut child =
+        command.stdin(Stdio::null()).stdout(writer.try_clone().unwrap()).stderr(writer).spawn().unwrap();
+    drop(command);
+    let mut lines = BufReader::new(reader).lines().map(Result::unwrap);
+    let mut next_output =
+        || lines.by_ref().take_while(|line| !line.starts_with("Waiting")).collect::<String>();
+    let first = next_output();
+    std::fs::remove_file(folder.0.join("mine.py")).unwrap();
+    let second = next_output();
+    folder.write("mine.py~", echo_solution());
+    std::fs::rename(folder.0.join("mine.py~"), folder.0.join("mine.py")).unwrap();
+    let third = next_output();
+    child.kill().unwrap();
+    child.wait().unwrap();
+    assert!(first.ends_with("0 passed, 2 failed"), "{first}");
+    assert!(second.contains("there is no such file"), "{second}");
+    assert!(third.ends_with("2 passed, 0 failed"), "{third}");
+}

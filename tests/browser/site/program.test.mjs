@@ -1,0 +1,70 @@
+// Tests the parts of the program `netsplit` that need a browser or an editor: `serve`, `run --open` and `init`.
+
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { appendFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { program, run, setProgram } from "../support/course.mjs";
+import { temporaryFolder } from "../support/folders.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { dist, executable } from "../support/paths.mjs";
+import { part } from "../support/session.mjs";
+
+const ECHO = "01-messages/echo";
+
+// `true` stands in for the user's browser.
+function netsplit(cwd, ...words) {
+  const env = { ...process.env, BROWSER: "true", NETSPLIT_DIST: dist };
+  return spawnSync(executable("NETSPLIT_BIN"), words, { cwd, env, encoding: "utf8" });
+}
+
+test("a task is solved on the program's own server", async ({ page, allowOrigin }) => {
+  const server = spawn(executable("NETSPLIT_BIN"), ["serve", "--port", "0", "--from", dist], { cwd: temporaryFolder() });
+  try {
+    const [url] = String(await once(server.stdout, "data")).match(/http:\S+/);
+    allowOrigin(url);
+    await page.goto(`${url}#/${ECHO}`);
+    await setProgram(page, program(ECHO, "solution"));
+    await run(page);
+    await expect(part(page, "solved")).toBeVisible();
+    await page.close();
+  } finally {
+    server.kill();
+  }
+});
+
+for (const [name, testId] of [["starter", "story-reason"], ["solution", "story-passes"]]) {
+  test(`run --open shows the run of the ${name}`, async ({ page, allowOrigin }) => {
+    const folder = temporaryFolder();
+    writeFileSync(join(folder, "mine.py"), program(ECHO, name));
+    const { stdout, stderr } = netsplit(folder, "run", ECHO, "mine.py", "--open", "--json");
+    expect(stderr).toContain("netsplit-run.html shows this run");
+    const { title, checks } = JSON.parse(stdout).runs[0];
+    const url = pathToFileURL(join(folder, "netsplit-run.html")).href;
+    allowOrigin(url);
+    await page.goto(url);
+    const reason = checks.find(({ verdict }) => verdict === "fail")?.reason ?? "No check fails";
+    await expect(part(page, testId)).toContainText(reason);
+    await expect(part(page, "run-view")).toContainText(title);
+  });
+}
+
+test("an editor knows sim and the given code after init", () => {
+  const folder = temporaryFolder();
+  const pyright = createRequire(import.meta.url).resolve("pyright/index.js");
+  const misspelt = {
+    "06-elections/persistent-vote": ["disk.snyc('vote')", "reset_timr()"],
+    "17-transactions/three-phase-partition": ["net.isloate('n1')"],
+  };
+  for (const [task, lines] of Object.entries(misspelt)) {
+    const cwd = join(folder, task);
+    expect(netsplit(folder, "init", task, cwd).status).toBe(0);
+    writeFileSync(join(cwd, "program.py"), program(task, "solution"));
+    appendFileSync(join(cwd, "program.py"), `\n${lines.join("\n")}\n`);
+    const { stdout } = spawnSync(process.execPath, [pyright, "--outputjson", "program.py", "sim.pyi"], { cwd, encoding: "utf8" });
+    const messages = JSON.parse(stdout).generalDiagnostics.map(({ message }) => message);
+    expect(messages).toEqual(lines.map((line) => expect.stringContaining(`"${line.match(/(\w+)\(/)[1]}"`)));
+  }
+});
