@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 const UTILITIES: &str =
-    "awk basename bash cat chmod cmp cp dirname find grep gzip head mkdir mktemp mv rm sed tar tee tr";
+    "awk basename bash cat chmod cmp cp dirname find grep gzip head mkdir mktemp mv rm sed sh sha256sum tar tee tr";
 
 struct FakeMachine {
     root: PathBuf,
@@ -19,7 +19,7 @@ impl FakeMachine {
         let machine = Self { root };
         machine.shell(&format!(
             r#"mkdir bin xtask node_modules; project="{}/.."
-            for file in dev xtask/setup.sh rust-toolchain.toml; do cp "$project/$file" $file; done
+            for file in dev xtask/setup.sh xtask/stages.sh rust-toolchain.toml; do cp "$project/$file" $file; done
             for name in {UTILITIES}; do ln -s "$(command -v $name)" bin/$name; done
             echo 'trunk-version = "=1.2.3"' >Trunk.toml; echo 'wasm-bindgen = "=4.5.6"' >Cargo.toml
             touch package-lock.json; echo '{os_release}' >os-release"#,
@@ -104,10 +104,35 @@ fn tools_on_the_path_are_used_only_in_the_pinned_version() {
 fn a_released_binary_is_downloaded_once_instead_of_being_built() {
     let machine = FakeMachine::equipped("download", "ID=fedora");
     machine.shell("mkdir release; mv bin/trunk release");
-    machine.install("curl", "tar -czf - release");
+    machine.shell("tar -czf release.tgz release; sha256sum release.tgz >release.sha256");
+    machine.install("curl", r#"case "$*" in *.sha256) cat release.sha256 ;; *) cat release.tgz ;; esac"#);
     let url = "v1.2.3/trunk-x86_64-unknown-linux-musl.tar.gz";
     assert!(!machine.expect("build", 0, &[url]).contains("cargo install"));
     assert!(!machine.expect("build", 0, &[]).contains(url));
+}
+
+#[test]
+fn a_download_with_a_wrong_checksum_is_not_used() {
+    let machine = FakeMachine::equipped("checksum", "ID=fedora");
+    machine.shell("mkdir release; cp bin/trunk release; tar -czf release.tgz release");
+    machine.install("trunk", "echo trunk 0.0.1");
+    machine.install("curl", r#"case "$*" in *.sha256) echo 0123 ;; *) cat release.tgz ;; esac"#);
+    machine.expect("build", 0, &["doesn't match its checksum", "cargo install"]);
+}
+
+#[test]
+fn windows_is_told_to_build_the_site_in_wsl() {
+    FakeMachine::fresh("windows", "MINGW64_NT-10.0", "").expect("serve", 1, &["WSL"]);
+}
+
+#[test]
+fn run_finds_files_in_the_callers_folder_and_in_the_checkout() {
+    let machine = FakeMachine::equipped("folders", "ID=fedora");
+    machine.shell("mkdir -p elsewhere .cache/netsplit/target/preview; touch elsewhere/mine.py");
+    machine.install("netsplit", "cat $3 $5 && echo found both");
+    machine.shell("mv bin/netsplit .cache/netsplit/target/preview");
+    machine.install("mine", "cd elsewhere && ../dev run a/b mine.py --replay xtask/setup.sh");
+    machine.shell("HOME=$PWD PATH=$PWD/bin NETSPLIT_CACHE= mine >output; grep -q 'found both' output");
 }
 
 #[test]
@@ -131,5 +156,5 @@ fn a_failed_installation_of_npm_packages_stops_every_command() {
 #[test]
 fn all_stages_run_and_a_failed_one_fails_the_command() {
     let machine = FakeMachine::equipped("stages", "ID=fedora");
-    machine.expect("test", 1, &["--- fmt", "--- lint", "--- unit", "--- browser", "5 passed, 4 failed"]);
+    machine.expect("test", 1, &["--- fmt", "--- lint", "--- unit", "--- browser", "5 passed, 6 failed"]);
 }

@@ -3,7 +3,10 @@
 # Like `dev`, this file must run under bash 3.2, which macOS ships.
 
 system_name() {
-  if [ "$(uname -s)" = Darwin ]; then echo macos && return; fi
+  case "$(uname -s)" in
+    Darwin) echo macos && return ;;
+    MINGW* | MSYS* | CYGWIN*) echo windows && return ;;
+  esac
   # ID_LIKE covers derived systems. Ubuntu is like Debian, so it comes first.
   case "$(grep -E '^ID(_LIKE)?=' "${OS_RELEASE:-/etc/os-release}" 2>/dev/null)" in
     *ubuntu*) echo ubuntu ;;
@@ -11,6 +14,8 @@ system_name() {
     *fedora*) echo fedora ;;
   esac
 }
+
+windows_suffix() { [ "$(system_name)" != windows ] || echo .exe; }
 
 install_advice() {
   case "$1 $(system_name)" in
@@ -41,7 +46,8 @@ problem_with() {
   local version
   case "$1" in
     rustup) command -v rustup >/dev/null || echo "rustup is missing" ;;
-    cc) works cc || echo "the C compiler cc, which Rust needs for linking, is missing" ;;
+    # On Windows, rustup sets up Microsoft's linker.
+    cc) [ "$(system_name)" = windows ] || works cc || echo "the C compiler cc, which Rust needs for linking, is missing" ;;
     npm) ! works node || command -v npm >/dev/null || echo "npm is missing" ;;
     node)
       version=$(node --version 2>/dev/null) || { echo "Node is missing" && return; }
@@ -109,14 +115,24 @@ release_url() {
   esac
 }
 
+fetch() { curl --fail --silent --show-error --location --proto =https --connect-timeout 10 --max-time 300 "$1"; }
+
+sha256_of() { { sha256sum "$1" 2>/dev/null || shasum -a 256 "$1"; } | awk '{ print $1 }'; }
+
+# Each release publishes a checksum beside its archive. Nothing is unpacked or run unless it matches.
 download_tool() {
-  local binary=$1 version=$2 folder="$cache/tools-target/download" url file
+  local binary=$1 version=$2 folder="$cache/tools-target/download" url suffix=sha256sum expected file
   [ -z "${NETSPLIT_BUILD_TOOLS:-}" ] || return 1
   url=$(release_url "$binary" "$version") || return 1
+  [ "$binary" != trunk ] || suffix=sha256
   info "downloading $url"
   mkdir -p "$folder" "$tools/bin"
-  curl --fail --silent --show-error --location --proto =https --connect-timeout 10 --max-time 300 "$url" |
-    tar -xzf - -C "$folder" 2>/dev/null || return 1
+  fetch "$url" >"$folder/archive" && expected=$(fetch "$url.$suffix" | awk '{ print $1; exit }') || return 1
+  if [ -z "$expected" ] || [ "$(sha256_of "$folder/archive")" != "$expected" ]; then
+    info "the download doesn't match its checksum"
+    return 1
+  fi
+  tar -xzf "$folder/archive" -C "$folder" || return 1
   file=$(find "$folder" -type f -name "$binary")
   has_tool "$file" "$version" && mv "$file" "$tools/bin/"
 }
@@ -161,6 +177,11 @@ as_root() {
   if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
 }
 
+apt_install() {
+  as_root apt-get update -qq
+  as_root env DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-install-recommends "$@"
+}
+
 find_chromium() {
   local name
   for name in chromium chromium-browser google-chrome \
@@ -177,13 +198,19 @@ need_chromium() {
   [ -z "$CHROMIUM" ] || die "CHROMIUM is set to $CHROMIUM, which is not a program"
   [ "$(system_name)" = debian ] || die "the browser tests need Chromium or Chrome: $(install_advice chromium)"
   info "installing Chromium for the browser tests"
-  as_root apt-get update -qq
-  as_root env DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-install-recommends \
-    chromium fonts-dejavu-core fonts-liberation
+  apt_install chromium fonts-dejavu-core fonts-liberation
   CHROMIUM=$(find_chromium)
 }
 
+# Elsewhere than on Debian, the journeys of a missing browser are skipped.
+need_other_browsers() {
+  if [ "$(system_name)" != debian ] || type firefox-esr WebKitWebDriver Xvfb >/dev/null 2>&1; then return; fi
+  info "installing Firefox and WebKit for the journeys"
+  apt_install firefox-esr webkit2gtk-driver xvfb
+}
+
 need_site() {
+  [ "$(system_name)" != windows ] || die "on Windows, build the site in WSL: https://learn.microsoft.com/windows/wsl/install"
   need_programs rustup cc node npm
   need_rust
   need_site_tools
