@@ -1,4 +1,4 @@
-# Builds the site and publishes it on GitHub Pages. docs/hosting.md says how to turn it on in a fork.
+# Publishes the site on GitHub Pages once it has passed all tests. docs/hosting.md says how to turn it on in a fork.
 name: Pages
 
 on:
@@ -12,31 +12,13 @@ permissions:
 concurrency: pages
 
 jobs:
-  build:
-    # A push to a fork without Pages should neither build nor fail.
-    if: github.event_name == 'workflow_dispatch' || github.event.repository.has_pages
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 22
-      - uses: actions/cache@v4
-        with:
-          path: |
-            ~/.cache/netsplit
-            ~/.cargo/registry
-          key: site-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', 'Trunk.toml') }}
-      - run: ./dev build
-      - uses: actions/upload-pages-artifact@v4
-        with:
-          path: dist
+  test:
+    uses: ./.github/workflows/test.yml
 
   publish:
-    needs: build
+    needs: test
+    # A push to a fork without Pages should not fail.
+    if: github.event_name == 'workflow_dispatch' || github.event.repository.has_pages
     runs-on: ubuntu-latest
     permissions:
       pages: write
@@ -45,5 +27,12 @@ jobs:
       name: github-pages
       url: ${{ steps.publish.outputs.page_url }}
     steps:
+      - uses: actions/download-artifact@v7
+        with:
+          name: site
+          path: dist
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: dist
       - id: publish
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -1,0 +1,77 @@
+# Publishes a release for a tag such as v0.3.0. Every archive holds the site that passed the tests, and is tried on its
+# own system first.
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  version:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Compare the tag with Cargo.toml and the changelog
+        run: |
+          grep -Fx "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
+          grep -Fx "## ${GITHUB_REF_NAME#v}" CHANGELOG.md
+
+  test:
+    needs: version
+    uses: ./.github/workflows/test.yml
+
+  archive:
+    needs: test
+    strategy:
+      matrix:
+        # A program from an old Linux also runs on newer ones.
+        system: [ubuntu-22.04, ubuntu-22.04-arm, macos-latest, macos-15-intel, windows-latest]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 60
+    steps:
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v7
+        with:
+          name: site
+          path: dist
+      - run: NETSPLIT_SITE=dist ./dev package archives
+      - run: tests/archive.sh archives/*.tar.gz dist
+      - uses: actions/upload-artifact@v6
+        with:
+          name: archive-${{ matrix.system }}
+          path: archives
+
+  publish:
+    needs: archive
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v7
+        with:
+          pattern: archive-*
+          path: downloads
+      - name: Publish the archives with their checksums
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          mkdir release
+          cp downloads/*/*.tar.gz downloads/archive-ubuntu-22.04/*.zip release
+          (cd release && sha256sum netsplit-* >SHA256SUMS)
+          awk -v version="${GITHUB_REF_NAME#v}" '/^## / { is_wanted = $2 == version; next } is_wanted' CHANGELOG.md >notes.md
+          gh release create "$GITHUB_REF_NAME" --verify-tag --title "Netsplit ${GITHUB_REF_NAME#v}" --notes-file notes.md release/*
