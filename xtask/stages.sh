@@ -76,6 +76,8 @@ test_all() {
   need_rust
   logs=$(mktemp -d)
   trap 'rm -rf "$logs"' EXIT
+  # A lane in the background ignores Ctrl-C.
+  trap 'trap - INT; kill 0' INT
   in_background site_lane
   native_lane
   wait

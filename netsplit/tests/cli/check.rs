@@ -30,8 +30,19 @@ fn json_goes_to_a_file_or_to_the_output_but_never_over_a_history() {
     for _ in 0..2 {
         folder.expect("check cas-register good.log --json report", 0, "pass ");
     }
-    assert!(folder.read("report").contains("\"verdict\":\"pass\""));
+    assert_eq!(
+        serde_json::from_str::<serde_json::Value>(&folder.read("report")).unwrap()[0]["verdict"],
+        "pass"
+    );
     let history = folder.read("good.log");
     folder.expect("check cas-register --json good.log stale.log", 2, "would replace good.log");
     assert_eq!(folder.read("good.log"), history);
+}
+
+#[test]
+fn a_closed_pipe_does_not_change_the_verdict() {
+    let (_, writer) = std::io::pipe().unwrap();
+    let output =
+        with_histories("check-pipe").command("check cas-register stale.log").stdout(writer).output().unwrap();
+    assert_eq!((output.status.code(), output.stderr), (Some(1), Vec::new()));
 }

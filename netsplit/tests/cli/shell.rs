@@ -37,7 +37,7 @@ fn a_pipe_gets_colours_only_on_request() {
 fn help_and_completions_name_the_commands() {
     let folder = UserFolder::empty("help");
     folder.expect("--help", 0, "Exit codes:");
-    folder.expect("rnu", 2, "'run'");
+    folder.expect("verfy", 2, "'verify'");
     for shell in ["bash", "zsh", "fish", "powershell"] {
         folder.expect(&format!("completions {shell}"), 0, "no-reductions");
     }

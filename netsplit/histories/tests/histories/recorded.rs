@@ -1,7 +1,6 @@
 //! Judges histories in the shapes that other tools write, with the real checks and detected formats.
 
 use histories::judge;
-use std::process::Command;
 use trace::Value;
 
 /// Asserts that `verdict: reason` contains `expected`.
@@ -210,11 +209,4 @@ fn names_of_other_tools_give_a_verdict_or_a_true_message() {
     expect("multi-register", "", "no check or model \"multi-register\"; --help");
     expect("register", "{:stats {:count 3}, :valid? true}", "these are the results of a test");
     expect("echo", r#"{"src": "c1", "dest": "n1", "body": {}}"#, "this is a message between nodes");
-}
-
-#[test]
-fn a_closed_pipe_is_no_error() {
-    let (_, writer) = std::io::pipe().unwrap();
-    let output = Command::new(env!("CARGO_BIN_EXE_netsplit-histories")).stdout(writer).output().unwrap();
-    assert_eq!((output.status.code(), output.stderr), (Some(0), Vec::new()));
 }
