@@ -77,12 +77,10 @@ fn cargo(arguments: &str) -> String {
     String::from_utf8(output.stdout).unwrap()
 }
 
-/// Leaves out this crate, which has only tests.
 fn workspace_graph() -> CrateGraph {
     let metadata: serde_json::Value =
         serde_json::from_str(&cargo("metadata --no-deps --format-version 1")).unwrap();
-    let packages = metadata["packages"].as_array().unwrap().iter();
-    packages.filter(|package| package["name"] != env!("CARGO_PKG_NAME")).map(package).collect()
+    metadata["packages"].as_array().unwrap().iter().map(package).collect()
 }
 
 fn package(package: &serde_json::Value) -> (String, BTreeSet<String>) {
