@@ -10,6 +10,7 @@ use generator::{HistoryShape, describe_history, random_history, to_evidence};
 use rand::SeedableRng;
 use rand::rngs::SmallRng;
 use reference::SessionReference;
+use std::collections::BTreeMap;
 
 /// The number of histories per check.
 const HISTORIES: usize = 20_000;
@@ -168,11 +169,13 @@ fn stronger_models_imply_weaker_ones() {
     let mut rng = SmallRng::seed_from_u64(9);
     for _ in 0..HISTORIES {
         let history = random_history(&mut rng, &larger);
+        let mut verdicts = BTreeMap::new();
+        let mut verdict = |name| *verdicts.entry(name).or_insert_with(|| verdict(name, &history));
         for (strong, weak) in implied {
-            if verdict(strong, &history) == Some(true) {
+            if verdict(strong) == Some(true) {
                 for weak in weak {
                     assert_ne!(
-                        verdict(weak, &history),
+                        verdict(weak),
                         Some(false),
                         "{strong} without {weak}:\n{}",
                         describe_history(&history)

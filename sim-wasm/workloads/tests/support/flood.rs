@@ -58,7 +58,7 @@ impl Process for TutorialNode {
         let Input::Message(delivery) = input else { return };
         let Payload::Body(body) = &**delivery.payload else { return };
         let request = body.get("type").and_then(Value::as_text).unwrap();
-        let mut response = vec![("type".to_owned(), Value::Text(format!("{request}_ok")))];
+        let mut response = Vec::new();
         match request {
             "topology" => self.topology(body.get("topology").unwrap(), context),
             "broadcast" => self.broadcast(delivery.from, body.get("message").unwrap(), context),
@@ -67,6 +67,7 @@ impl Process for TutorialNode {
         }
         // Messages from neighbours have no `msg_id` and need no response.
         let Some(id) = body.get("msg_id") else { return };
+        response.insert(0, ("type".to_owned(), Value::Text(format!("{request}_ok"))));
         response.push(("in_reply_to".to_owned(), id.clone()));
         let payload = Arc::new(Payload::Body(Value::Map(response)));
         context.effects.push(Effect::Send { to: delivery.from, payload });

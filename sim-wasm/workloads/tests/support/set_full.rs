@@ -1,7 +1,7 @@
 //! The stable latency of Jepsen's set-full checker: the time from an element becoming known to the start of
 //! the last read that missed it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use trace::{EventId, Time, Value};
 use workloads::ClientOperation;
 
@@ -16,7 +16,26 @@ pub struct SetHistoryEntry {
 #[derive(Debug, Clone)]
 pub enum SetAction {
     Add(i64),
-    Read(BTreeSet<i64>),
+    Read(ElementSet),
+}
+
+/// The elements are small integers, so they serve as indices. A run looks up a million of them.
+#[derive(Debug, Clone, Default)]
+pub struct ElementSet(Vec<bool>);
+
+impl ElementSet {
+    fn new(elements: impl Iterator<Item = i64>) -> Self {
+        let mut flags = Vec::new();
+        for index in elements.map(|element| usize::try_from(element).unwrap()) {
+            flags.resize(flags.len().max(index + 1), false);
+            flags[index] = true;
+        }
+        Self(flags)
+    }
+
+    fn contains(&self, element: i64) -> bool {
+        self.0.get(element as usize) == Some(&true)
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -42,10 +61,10 @@ pub fn entries(operations: &[ClientOperation]) -> Vec<SetHistoryEntry> {
     operations.iter().filter_map(entry).collect()
 }
 
-fn elements(response: &Value) -> BTreeSet<i64> {
+fn elements(response: &Value) -> ElementSet {
     match response.get("messages") {
-        Some(Value::List(messages)) => messages.iter().filter_map(Value::as_int).collect(),
-        _ => BTreeSet::new(),
+        Some(Value::List(messages)) => ElementSet::new(messages.iter().filter_map(Value::as_int)),
+        _ => ElementSet::default(),
     }
 }
 
@@ -79,7 +98,7 @@ pub fn stabilities(entries: &[SetHistoryEntry]) -> BTreeMap<i64, Stability> {
             (SetAction::Read(seen), true) => {
                 elements
                     .iter_mut()
-                    .for_each(|(element, state)| state.record_read(entry, seen.contains(element)));
+                    .for_each(|(element, state)| state.record_read(entry, seen.contains(*element)));
             }
         }
     }
@@ -129,7 +148,7 @@ mod tests {
     }
 
     fn read(invoked: u32, completed: u32, seen: &[i64]) -> SetHistoryEntry {
-        entry(invoked, Some(completed), SetAction::Read(seen.iter().copied().collect()))
+        entry(invoked, Some(completed), SetAction::Read(ElementSet::new(seen.iter().copied())))
     }
 
     fn add(invoked: u32, completed: Option<u32>, element: i64) -> SetHistoryEntry {
