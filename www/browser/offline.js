@@ -41,9 +41,15 @@ async function fetchAndRemember(...request) {
   return response;
 }
 
+// In a private window, WebKit can lose an entry on a reload but keep its key. It then ignores `put` for that key.
+async function store(cache, url, response) {
+  await cache.delete(url, { ignoreVary: true });
+  await cache.put(url, response);
+}
+
 async function saveIfIntact(cache, path, hash, { response, body }) {
   const isIntact = (await fileHash(await body)) === hash;
-  if (isIntact) await cache.put(root + path, response);
+  if (isIntact) await store(cache, root + path, response);
   return isIntact;
 }
 
@@ -61,7 +67,7 @@ async function fetchAndSave(cache, path, hash) {
 async function saveStartPage(cache) {
   const response = await nativeFetch(location.pathname, { cache: "no-cache", redirect: "error" });
   if (!(await response.clone().text()).includes(build)) throw new Error("the site has been updated");
-  await cache.put(root, response);
+  await store(cache, root, response);
 }
 
 // The last complete build keeps its files for tabs that are still open, but no new tab starts with it.
