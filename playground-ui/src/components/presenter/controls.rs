@@ -7,9 +7,19 @@ use picture::SLOWDOWNS;
 use std::cell::Cell;
 use std::rc::Rc;
 use trace::{ProcessId, Time};
-use wasm_bindgen::JsCast as _;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
+
+#[wasm_bindgen]
+extern "C" {
+    type FullScreenElement;
+
+    /// The binding in web-sys drops the promise, so a refusal would be an uncaught error.
+    #[wasm_bindgen(method, catch, js_name = requestFullscreen)]
+    fn request_full_screen(this: &FullScreenElement) -> Result<js_sys::Promise, JsValue>;
+}
 
 /// An input whose meaning differs between live sessions and recorded runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -56,6 +66,13 @@ pub fn use_presenter_controls(player: &Player, on_move: &Callback<PresenterMove>
         move || drop(listener)
     });
     controls
+}
+
+/// There is no full screen on iPhones, or in a frame without that permission.
+pub fn has_full_screen() -> bool {
+    web_sys::window()
+        .and_then(|window| window.document())
+        .is_some_and(|document| document.fullscreen_enabled())
 }
 
 /// Leads through a run that has no prepared steps.
@@ -146,9 +163,13 @@ impl PresenterControls {
 
     fn toggle_full_screen(&self) -> Option<()> {
         let document = web_sys::window()?.document().filter(web_sys::Document::fullscreen_enabled)?;
-        match document.fullscreen_element() {
-            Some(_) => document.exit_fullscreen(),
-            None => find(&self.dialog, ".presenter-screen")?.request_fullscreen().ok()?,
+        if document.fullscreen_element().is_some() {
+            document.exit_fullscreen();
+        } else {
+            let screen: FullScreenElement = find(&self.dialog, ".presenter-screen")?.unchecked_into();
+            let request = JsFuture::from(screen.request_full_screen().ok()?);
+            // After a refusal, the presentation still fills the window.
+            spawn_local(async move { _ = request.await });
         }
         Some(())
     }

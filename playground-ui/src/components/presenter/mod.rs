@@ -11,7 +11,7 @@ use super::cluster::{ClusterView, ClusterViewProps};
 use super::controls::icon::{Icon, IconKind};
 use super::header::help::shortcut_list;
 use crate::strings::presenter as texts;
-use controls::{PresenterControls, ScreenCover};
+use controls::{PresenterControls, ScreenCover, has_full_screen};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -34,7 +34,7 @@ pub fn Presenter(props: &PresenterProps) -> Html {
     let cover = controls.cover.get().map(|cover| {
         let (class, content) = match cover {
             ScreenCover::Black => ("is-black", html! { <p class="visually-hidden">{ texts::BLACK }</p> }),
-            ScreenCover::Keys => ("is-keys", shortcut_list(&[&texts::KEYS, props.keys].concat())),
+            ScreenCover::Keys => ("is-keys", key_list(props)),
         };
         html! { <div class={classes!("presenter-cover", class)} role="alert" onclick={controls.on_click("")}>{ content }</div> }
     });
@@ -48,6 +48,12 @@ pub fn Presenter(props: &PresenterProps) -> Html {
             </div>
         </dialog>
     }
+}
+
+fn key_list(props: &PresenterProps) -> Html {
+    let mut keys = [&texts::KEYS, props.keys].concat();
+    keys.retain(|(key, _)| *key != "F" || has_full_screen());
+    shortcut_list(&keys)
 }
 
 fn footer(props: &PresenterProps, controls: &PresenterControls) -> Html {
@@ -64,7 +70,7 @@ fn footer(props: &PresenterProps, controls: &PresenterControls) -> Html {
             <button type="button" class="button is-primary presenter-next" title={texts::NEXT_KEY}
                 onclick={controls.on_click("PageDown")}>{ &props.next }</button>
             { button("?", IconKind::Help, texts::HELP) }
-            { button("F", IconKind::FullScreen, texts::FULL_SCREEN) }
+            if has_full_screen() { { button("F", IconKind::FullScreen, texts::FULL_SCREEN) } }
             { button("Escape", IconKind::Close, texts::EXIT) }
         </>
     }
