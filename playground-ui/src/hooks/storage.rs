@@ -55,6 +55,8 @@ pub fn use_unload_warning() {
             EventListener::new_with_options(&window, "beforeunload", options, |event| {
                 if store::has_unsaved_work() && !PageView::current().is_embed() {
                     event.prevent_default();
+                    // Before version 119, Chrome asks only if this is set.
+                    let _ = js_sys::Reflect::set(event, &"returnValue".into(), &true.into());
                 }
             })
         });

@@ -56,9 +56,18 @@ pub mod editor {
     pub const RESET_TITLE: &str = "Replace your code with the starter code. You can undo this.";
     pub const RESET_DONE: &str =
         "Your code was replaced with the starter code. Press Ctrl+Z in the editor to get it back.";
-    pub const SAVED: &str = "Saved in this browser only";
+    pub const SAVED_IN_TAB: &str = "Edits stay in this tab, and don't change your file";
     pub const NOT_SAVED: &str = "Couldn't save your code, because this browser's storage is full or blocked. \
         Copy your code before you close the page.";
+
+    /// WebKit keeps the storage of a frame on another site only until the browser quits.
+    pub const fn saved(is_embed: bool) -> &'static str {
+        if is_embed {
+            "Saved, but some browsers delete it when they quit"
+        } else {
+            "Saved in this browser only"
+        }
+    }
 
     pub fn given_label(file: &str) -> String {
         format!("{file}, given code. Press Escape and then Tab to leave the editor.")

@@ -9,6 +9,7 @@ use crate::editor::{EditorEvent, EditorHandle, EditorMark};
 use crate::hooks::{ProgramSlot, Theme};
 use crate::state::{EditorNotice, TaskAction};
 use crate::strings::task::editor as texts;
+use crate::view::{PageView, has_tab_storage};
 use std::rc::Rc;
 use tracks::{Task, source};
 use yew::prelude::*;
@@ -146,7 +147,8 @@ fn EditorFooter(props: &EditorPaneProps) -> Html {
         _ if !props.saved => texts::NOT_SAVED,
         _ if props.file.is_some() => texts::GIVEN_TITLE,
         Some(EditorNotice::Reset) => texts::RESET_DONE,
-        None => texts::SAVED,
+        None if has_tab_storage() => texts::SAVED_IN_TAB,
+        None => texts::saved(PageView::current().is_embed()),
     };
     html! {
         <>

@@ -19,6 +19,7 @@ use crate::session::{LiveSession, SessionCommand};
 use crate::store::Draft;
 use crate::strings::session::code as texts;
 use crate::strings::task::editor as editor_texts;
+use crate::view::PageView;
 use protocol::live::{LiveRun, LiveSetup};
 use std::rc::Rc;
 use trace::EventKind;
@@ -76,7 +77,7 @@ pub fn CodePanel(props: &CodePanelProps) -> Html {
                 { controls.button("is-quiet", texts::BUILT_IN, built_in_intent(state.setup())) }
             </div>
             <p class={classes!("editor-status", (!*is_saved).then_some("is-unsaved"))} role="status">
-                { if *is_saved { editor_texts::SAVED } else { editor_texts::NOT_SAVED } }
+                { if *is_saved { editor_texts::saved(PageView::current().is_embed()) } else { editor_texts::NOT_SAVED } }
             </p>
         </section>
     }
