@@ -1,0 +1,31 @@
+// Drives an ordinary Firefox through Puppeteer and WebDriver BiDi. Playwright would need its own patched build.
+
+import { launch } from "puppeteer-core";
+import { openPage } from "./page.mjs";
+import { findProgram } from "./programs.mjs";
+
+const PREFERENCES = {
+  // Without names to look up and without a proxy, Firefox reaches none of Mozilla's services.
+  "network.dns.disabled": true,
+  "network.proxy.type": 0,
+  "network.trr.mode": 5,
+  "network.captive-portal-service.enabled": false,
+  "network.connectivity-service.enabled": false,
+  // Automation would otherwise relax rules that hold for visitors.
+  "remote.prefs.recommended": false,
+  "security.fileuri.strict_origin_policy": true,
+  "ui.prefersReducedMotion": 1,
+};
+
+const executablePath = process.env.FIREFOX ?? findProgram("firefox-esr", "firefox");
+
+export const missing = executablePath ? undefined : "firefox-esr";
+
+export async function start(defaultViewport) {
+  const noTimeouts = { timeout: 0, protocolTimeout: 0 };
+  const browser = await launch({ browser: "firefox", executablePath, defaultViewport, extraPrefsFirefox: PREFERENCES, ...noTimeouts });
+  return {
+    newDriver: async () => openPage(await browser.createBrowserContext()),
+    stop: () => browser.close(),
+  };
+}

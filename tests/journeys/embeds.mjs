@@ -1,0 +1,52 @@
+// The journeys of a reader in an article on another site.
+
+import assert from "node:assert/strict";
+import { element, iframe } from "../browser/support/host.mjs";
+import { ECHO, ELECTION, electLeader, openEmbed, solveEcho } from "./steps.mjs";
+
+const SANDBOX = 'sandbox="allow-scripts"';
+const DEMO = `#/demo/${ELECTION}&view=embed`;
+const TASK = `#/${ECHO}?view=embed&controls=none`;
+
+// Returns how far the middle of the title's text is from the middle of the bar, in pixels.
+function titleOffset(title) {
+  const text = new Range();
+  text.selectNodeContents(title);
+  const [own, bar] = [text, document.querySelector(".bar")].map((part) => part.getBoundingClientRect());
+  return { pixels: Math.abs(own.top + own.bottom - bar.top - bar.bottom) / 2 };
+}
+
+// The site is asked for nothing else, because an embed saves no offline copy.
+function assertDownloadedOnce({ requests }) {
+  assert.ok(requests.some((path) => path.endsWith("worker_bg.wasm")));
+  assert.deepEqual(requests.filter((path, index) => requests.indexOf(path) !== index), [], "files that were requested twice");
+}
+
+async function playDemo(fixtures, html, frame) {
+  await openEmbed(fixtures, html, frame);
+  await electLeader(fixtures.tab);
+  assertDownloadedOnce(fixtures.site);
+  const { pixels } = await fixtures.tab.read(".session h1", titleOffset);
+  assert.ok(pixels <= 2, `the title is ${pixels} px off the middle of the bar`);
+}
+
+export const embeds = {
+  "a demo plays in a plain frame": (fixtures) => playDemo(fixtures, iframe(fixtures.site, DEMO)),
+
+  "a demo plays in a sandboxed frame": (fixtures) => playDemo(fixtures, iframe(fixtures.site, DEMO, SANDBOX)),
+
+  "a demo plays in the element": (fixtures) =>
+    playDemo(fixtures, element(fixtures.site, "demo=raft-election step=2"), "netsplit-demo >>> iframe:not([inert])"),
+
+  async "a task is solved in a sandboxed frame"(fixtures) {
+    await openEmbed(fixtures, iframe(fixtures.site, TASK, SANDBOX));
+    await solveEcho(fixtures.tab);
+    await fixtures.tab.see("[data-test=editor-remark]", "Couldn't save your code");
+    assertDownloadedOnce(fixtures.site);
+  },
+
+  async "an embedded task warns that its storage may not last"(fixtures) {
+    await openEmbed(fixtures, iframe(fixtures.site, TASK));
+    await fixtures.tab.see("[data-test=editor-remark]", "some browsers delete it");
+  },
+};

@@ -1,0 +1,88 @@
+// The journeys of a learner on the site.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { nativeDigests, program } from "../browser/support/course.mjs";
+import { temporaryFolder } from "../browser/support/folders.mjs";
+import { dist, executable } from "../browser/support/paths.mjs";
+import { CODE, ECHO, ELECTION, electLeader, pressRun, setProgram, solveEcho } from "./steps.mjs";
+
+// Between them, these tasks use timers, lost messages, random numbers and cryptography.
+const DIGEST_TASKS = ["01-messages/retry", "28-security/key-exchange"];
+const DIGESTS_PER_TASK = 4;
+const COMMENT = "# my draft";
+
+async function typeComment(tab) {
+  await tab.read(CODE, (content) => (content.focus(), content.matches(":focus")));
+  await tab.type(COMMENT);
+  await tab.read("html", (_, text) => Object.values(localStorage).some((record) => record.includes(text)), COMMENT);
+}
+
+async function reloadAndSeeComment(tab) {
+  await tab.reload();
+  await tab.see(CODE, COMMENT);
+}
+
+// The offline copy is complete when it has the start page and the last file of the course.
+async function hasOfflineCopy() {
+  const files = await Promise.all(["./", "generated/packs/search.pack"].map((file) => caches.match(file)));
+  return Boolean(navigator.serviceWorker.controller) && files.every(Boolean);
+}
+
+// The page shows the digest of each scenario's first seed.
+async function compareDigests(tab, task) {
+  const rows = nativeDigests(task, DIGESTS_PER_TASK).filter(({ seed }) => seed === 1);
+  assert.notEqual(rows.length, 0);
+  await setProgram(tab, program(task, "solution"));
+  await pressRun(tab);
+  for (const { scenario, seed, digest } of rows) {
+    const row = `[data-scenario="${scenario}"][data-seed="${seed}"]`;
+    assert.equal(await tab.read(row, ({ dataset }) => dataset.digest), digest, `${scenario}, seed ${seed}`);
+  }
+}
+
+export const site = {
+  async "a task goes from red to green"({ tab, site }) {
+    await tab.open(`${site.url}#/${ECHO}`);
+    await tab.see(CODE);
+    await pressRun(tab);
+    await tab.see("[data-test=run-progress].is-failed");
+    await tab.see("[data-check][data-outcome=fail] [data-test=reason]");
+    await solveEcho(tab);
+  },
+
+  async "a demo elects a new leader"({ tab, site }) {
+    await tab.open(`${site.url}#/demo/${ELECTION}`);
+    await electLeader(tab);
+  },
+
+  async "a reload keeps the draft, also without a server"({ tab, site }) {
+    await tab.open(`${site.url}#/${ECHO}`);
+    await typeComment(tab);
+    await tab.read("html", hasOfflineCopy);
+    await reloadAndSeeComment(tab);
+    // WebKit's tabs are private ones, which may have to save the copy again.
+    await tab.read("html", hasOfflineCopy);
+    await site.close();
+    await reloadAndSeeComment(tab);
+    await solveEcho(tab);
+  },
+
+  async "a single file keeps the draft and runs a task"({ tab }) {
+    const file = join(temporaryFolder(), "echo.html");
+    execFileSync(executable("NETSPLIT_BIN"), ["single", ECHO, "--from", dist, "--out", file], { stdio: "pipe" });
+    await tab.open(pathToFileURL(file).href);
+    await typeComment(tab);
+    await reloadAndSeeComment(tab);
+    await solveEcho(tab);
+  },
+};
+
+for (const task of DIGEST_TASKS) {
+  site[`${task} has the digests of the native runner`] = async ({ tab, site }) => {
+    await tab.open(`${site.url}#/${task}`);
+    await compareDigests(tab, task);
+  };
+}
