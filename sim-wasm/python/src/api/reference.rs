@@ -85,6 +85,7 @@ fn render_check(check: &Check, text: &mut String) {
 mod tests {
     use super::*;
     use crate::api::{Export, NODE};
+    use crate::prelude::{public_fields, public_methods};
     use expect_test::expect_file;
 
     #[test]
@@ -120,24 +121,6 @@ mod tests {
 
     const PRELUDE: &str = include_str!("../prelude/node.py");
 
-    /// Returns the public fields and methods of a prelude class.
-    fn members(class: &str) -> Vec<&'static str> {
-        let body = PRELUDE.split(&format!("class {class}:\n")).nth(1).expect("the prelude defines the class");
-        let body = body.split("\n\n\n").next().unwrap_or_default();
-        let mut names: Vec<&str> =
-            body.lines().filter_map(member).filter(|name| !name.starts_with('_')).collect();
-        names.sort_unstable();
-        names.dedup();
-        names
-    }
-
-    fn member(line: &'static str) -> Option<&'static str> {
-        let method = line.strip_prefix("    async def ").or_else(|| line.strip_prefix("    def "));
-        let field = line.trim_start().strip_prefix("self.").filter(|field| field.contains(" = "));
-        let end = |rest: &'static str| rest.split(['(', ' ', '.', '[']).next();
-        method.or(field).and_then(end)
-    }
-
     #[test]
     fn prelude_members_and_entries_match() {
         let objects = [
@@ -150,9 +133,8 @@ mod tests {
         for (class, object) in objects {
             let documented =
                 NODE_PAGE.entries().filter_map(|entry| entry.name.strip_prefix(object)?.strip_prefix('.'));
-            let mut documented: Vec<&str> = documented.collect();
-            documented.sort_unstable();
-            assert_eq!(members(class), documented, "{object}");
+            let members = &public_methods(PRELUDE, class) | &public_fields(PRELUDE, class);
+            assert_eq!(members, documented.map(str::to_owned).collect(), "{object}");
         }
     }
 }

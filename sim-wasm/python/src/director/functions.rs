@@ -308,15 +308,11 @@ mod tests {
     fn prelude_methods_and_entries_match() {
         let prelude = include_str!("../prelude/director.py");
         for (class, object) in [("_SimClient", "c"), ("_SimConn", "conn"), ("_SimLoad", "w")] {
-            let body =
-                prelude.split(&format!("class {class}:\n")).nth(1).expect("the prelude defines the class");
-            let body = body.split("\n\n\n").next().unwrap_or_default();
-            let defined = body.lines().filter_map(|line| line.split("def ").nth(1)?.split('(').next());
-            let defined: BTreeSet<&str> = defined.filter(|name| !name.starts_with('_')).collect();
+            let defined = crate::prelude::public_methods(prelude, class);
             let documented = DIRECTOR_PAGE.entries().filter(|entry| !entry.signature.is_empty());
             let documented =
                 documented.filter_map(|entry| entry.name.strip_prefix(object)?.strip_prefix('.'));
-            assert_eq!(defined, documented.collect(), "{object}");
+            assert_eq!(defined, documented.map(str::to_owned).collect(), "{object}");
         }
     }
 
