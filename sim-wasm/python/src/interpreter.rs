@@ -28,7 +28,8 @@ pub fn set_parallel_runs(runs: usize) -> usize {
 /// Tracebacks name each source with this prefix and a number.
 const SCRIPT_NAME: &str = "netsplit";
 
-/// Each Python call uses native stack, and a web worker has little of it.
+/// Bounds the depth of calls and of nested data. Comparing or printing such data uses native stack, and a web worker
+/// has little of it. The interpreter has a fixed limit of 12 for the calls that it makes itself, such as `__eq__`.
 const RECURSION_MAX: usize = 200;
 
 /// Serves the calls that a program makes to the simulation.

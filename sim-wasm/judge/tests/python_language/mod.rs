@@ -1,4 +1,6 @@
 //! Tests that ordinary Python works in every kind of program.
 
+mod hashes;
+mod limits;
 mod simulation;
 mod snippets;

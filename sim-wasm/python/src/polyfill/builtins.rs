@@ -44,6 +44,7 @@ impl Polyfiller<'_> {
         let special = self.facts.special_methods;
         match name {
             "callable" => Some("builtins"),
+            "hash" => Some("hashing"),
             "len" if special.has_truth || special.has_enums => Some("truth"),
             "any" | "all" | "filter" if special.has_truth => Some("truth"),
             "sorted" | "min" | "max" if special.has_order => Some("sorting"),

@@ -25,6 +25,7 @@ const FILES: &[(&str, &str)] = files![
     "deletion",
     "enum",
     "functools",
+    "hashing",
     "methods",
     "numbers",
     "operator",
@@ -42,8 +43,9 @@ const FILES: &[(&str, &str)] = files![
 ];
 
 /// The built-ins that the files use. A program may rebind these names, so each file keeps its own references.
-const BUILTINS: &str = "any bin bool bytes chr dict divmod enumerate float frozenset getattr hasattr hex int \
-    isinstance iter len list map max min next ord range round set setattr slice sorted str sum tuple type zip";
+const BUILTINS: &str = "any bin bool bytes chr complex dict divmod enumerate float frozenset getattr hasattr \
+    hash hex id int isinstance iter len list map max min next ord range round set setattr slice sorted str sum \
+    tuple type zip";
 
 /// A set of files, by their index in [`FILES`].
 #[derive(Debug, Clone, Default)]

@@ -5,6 +5,7 @@
 # A node is one long-lived coroutine. Its workers, 64 by default, wait for jobs, so a handler that waits
 # doesn't block the next one.
 import asyncio as _sim_asyncio
+import hashlib as _sim_hashlib
 
 # A program may shadow these built-in names, so the prelude keeps its own references.
 _sim_type, _sim_str, _sim_dict, _sim_len, _sim_range = type, str, dict, len, range
@@ -34,10 +35,17 @@ def _sim_check_handler(handler, usage):
         raise _sim_TypeError(usage + ", not " + ("None" if kind == "NoneType" else kind))
 
 
-# As in CPython, the hash of text and bytes differs in each incarnation of a process.
+_sim_salt = _sim_hash_salt()
+
+
+# As in CPython, the hash of text and bytes differs in each incarnation of a process. This function can't call
+# the host, because it may run inside a `__hash__` method. Programs reach it through ../polyfill/library/hashing.py.
 def hash(value):
     if _sim_isinstance(value, (_sim_str, _sim_bytes)):
-        return _sim_salted_hash(value)
+        data = value.encode() if _sim_isinstance(value, _sim_str) else value
+        # The first 8 bytes are a signed little-endian number. A prelude has no `int.from_bytes`.
+        word = _sim_int(_sim_hashlib.sha256(_sim_salt + data).digest()[7::-1].hex(), 16)
+        return ((word ^ 2**63) - 2**63) >> 2
     if _sim_isinstance(value, _sim_tuple):
         return _sim_builtin_hash(_sim_tuple([_sim_hash(part) for part in value]))
     return _sim_builtin_hash(value)

@@ -149,7 +149,7 @@ impl NodeHost<'_> {
             "_sim_wake" => self.wake_mailbox_waiter(raw_args),
             "_sim_peer" => self.peer(raw_args),
             "_sim_wait_for_socket" => self.wait_for_socket(id, raw_args),
-            "_sim_salted_hash" => self.salted_hash(raw_args),
+            "_sim_hash_salt" => Ok(self.hash_salt()),
             "_sim_tick" => self.count_iteration(raw_args),
             "_sim_recurse" => Ok(self.count_recursive_call()),
             "_sim_starts" => self.enqueue_start_handlers(raw_args),

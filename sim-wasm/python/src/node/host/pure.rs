@@ -1,12 +1,12 @@
-//! Host functions without I/O: signatures, integer packing, compression and salted hashes.
+//! Host functions without I/O: signatures, integer packing, compression and the salt of `hash`.
 
 use super::NodeHost;
 use crate::arguments::Arguments;
 use crate::crypto_call::crypto_error;
 use crate::interpreter::{HostResponse, HostResult, PyError};
-use crate::values::{data_of, from_python};
+use crate::values::from_python;
 use engine::Limits;
-use monty_types::{CallArgs, ExcType, MontyObject};
+use monty_types::{ExcType, MontyObject};
 use trace::{Time, Value};
 
 /// The simulated throughput of one core.
@@ -81,14 +81,9 @@ impl NodeHost<'_> {
         self.occupy_core(id, cost, Some(MontyObject::bytes(plain)))
     }
 
-    /// Implements `hash` for text and bytes. As in CPython, the result differs in each incarnation.
-    pub(super) fn salted_hash(&mut self, raw_args: &CallArgs) -> HostResult {
-        let value = raw_args.arg(0);
-        let data = value.and_then(data_of).unwrap_or_default();
-        let salt = self.state.random.0.to_le_bytes();
-        let hash = crypto::sha256(&[b"netsplit hash ".as_slice(), &salt, data].concat());
-        let [a, b, c, d, e, f, g, h, ..] = hash;
-        Ok(HostResponse::Value(MontyObject::int(i64::from_le_bytes([a, b, c, d, e, f, g, h]) >> 2)))
+    /// Returns the salt with which `hash` treats text and bytes in this incarnation.
+    pub(super) fn hash_salt(&self) -> HostResponse {
+        bytes([b"netsplit hash ".as_slice(), &self.state.random.0.to_le_bytes()].concat())
     }
 }
 

@@ -1,0 +1,44 @@
+//! Tests the limits on depth that the manual names.
+
+use crate::common::first_error;
+use crate::common::handler::{assert_passes, program, run};
+
+const LINKED_LIST: &str = r#"
+class Link:
+    def __init__(self, length):
+        self.next = Link(length - 1) if length > 1 else None
+    def __eq__(self, other):
+        return self.next is None or self.next == other.next
+    def __repr__(self):
+        return f"Link({self.next!r})"
+    def length(self):
+        return 1 if self.next is None else 1 + self.next.length()
+"#;
+
+fn assert_too_deep(body: &str, limit: &str) {
+    let report = run(&program(LINKED_LIST, body), "go");
+    let error = first_error(&report.diagnostics).expect("the handler fails");
+    assert!(error.message.starts_with("RecursionError"), "{error:?}");
+    assert!(error.advice.as_ref().is_some_and(|advice| advice.contains(limit)), "{error:?}");
+}
+
+#[test]
+fn calls_nest_about_200_deep() {
+    assert_passes(LINKED_LIST, "assert Link(190).length() == 190");
+    assert_too_deep("Link(200)", "about 200 deep");
+}
+
+#[test]
+fn calls_that_python_makes_nest_12_deep() {
+    assert_passes(LINKED_LIST, "assert Link(12) == Link(12) and repr(Link(12)).count('Link') == 12");
+    assert_too_deep("Link(13) == Link(13)", "only 12 deep");
+    assert_too_deep("repr(Link(13))", "only 12 deep");
+}
+
+/// The interpreter allows only 30 levels if it is compiled with debug assertions.
+#[test]
+fn a_handler_can_have_100_elifs() {
+    let branches: Vec<String> = (1..=100).map(|n| format!("elif n == {n}:\n    taken = {n}")).collect();
+    let chain = branches.join("\n");
+    assert_passes("", &format!("n = 100\nif n == 0:\n    taken = 0\n{chain}\nassert taken == 100"));
+}
