@@ -1,11 +1,10 @@
 // Builds a post from each recipe of docs/embedding.md with the real generator, and plays its demo from another origin.
 
-import assert from "node:assert/strict";
 import { symlinkSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { temporaryFolder } from "../browser/support/folders.mjs";
-import { test } from "../browser/support/harness.mjs";
+import { expect, test } from "../browser/support/harness.mjs";
 import { demoFrame } from "../browser/support/host.mjs";
 import { RAFT, leader, phase, playStep } from "../browser/support/session.mjs";
 import { codeBlocks, npmPackages, runIn } from "./tools.mjs";
@@ -24,11 +23,10 @@ async function playEmbeds(page, site, count) {
     await phase(frame, 2, "ready");
     await playStep(frame);
     await leader(frame).waitFor();
-    const { width, height } = await element.boundingBox();
-    assert.ok(width >= 600 && height >= 600, `the frame is ${width} by ${height} pixels`);
+    await expect.poll(() => element.boundingBox().then(({ width, height }) => Math.min(width, height))).toBeGreaterThanOrEqual(600);
   }
-  assert.equal(await page.locator(`a[href^="${site.url}${RAFT}"]`).count(), count, "each embed has a fallback link");
-  assert.doesNotMatch(await page.locator("body").innerText(), /netsplit-demo|iframe/);
+  await expect(page.locator(`a[href^="${site.url}${RAFT}"]`), "each embed has a fallback link").toHaveCount(count);
+  await expect(page.locator("body")).not.toHaveText(/netsplit-demo|iframe/, { useInnerText: true });
 }
 
 // `build` returns the folder of the finished blog, whose start page has `count` embeds.
@@ -102,6 +100,6 @@ test("WordPress keeps an editor's embeds, and only the links of an author's", ({
     await page.goto(url);
     await playEmbeds(page, site, 2);
     await page.goto(await publishAs("author", block));
-    assert.equal(await page.locator("iframe, netsplit-demo").count(), 0);
-    assert.equal(await page.getByRole("link", { name: "Open the demo" }).count(), 2);
+    await expect(page.locator("iframe, netsplit-demo")).toHaveCount(0);
+    await expect(page.getByRole("link", { name: "Open the demo" })).toHaveCount(2);
   }));

@@ -6,7 +6,8 @@ import { join } from "node:path";
 import { openTask, program, run, setProgram } from "../browser/support/course.mjs";
 import { temporaryFolder } from "../browser/support/folders.mjs";
 import { test } from "../browser/support/harness.mjs";
-import { SIMULATOR, waitUntilSaved } from "../browser/support/offline.mjs";
+import { SIMULATOR, WITH_COPY, waitUntilSaved } from "../browser/support/offline.mjs";
+import { dist } from "../browser/support/paths.mjs";
 import { settled } from "../browser/support/session.mjs";
 import { ECHO } from "../browser/support/work.mjs";
 import { LOOPBACK, codeBlocks, freePort, withServer } from "./tools.mjs";
@@ -26,7 +27,7 @@ const SERVERS = {
   },
 };
 
-async function assertHeaders(url, dist) {
+async function assertHeaders(url) {
   for (const encoding of ["br", "gzip", null]) {
     const response = await fetch(url + SIMULATOR, { headers: { "Accept-Encoding": encoding ?? "identity" } });
     const names = ["Content-Encoding", "Content-Type", "Cache-Control", "Access-Control-Allow-Origin"];
@@ -52,24 +53,24 @@ async function reloadAndSolve(page) {
 }
 
 for (const [name, { command, config }] of Object.entries(SERVERS)) {
-  test(`${name} sends the headers and 404.html, and a task runs after it stops`, async (fixtures) => {
-    const [{ page, dist }, port] = [fixtures, await freePort()];
+  test(`${name} sends the headers and 404.html, and a task runs after it stops`, async ({ page, allowOrigin, expectProblem }) => {
+    const port = await freePort();
     const [folder, url] = [temporaryFolder({ config: config(port) }), `http://${LOOPBACK}:${port}/netsplit/`];
     symlinkSync(dist, join(folder, "netsplit"));
-    fixtures.allowOrigin(url);
-    fixtures.expectProblem(/status of 404.*\/netsplit\/demo\//);
+    allowOrigin(url);
+    expectProblem(/status of 404.*\/netsplit\/demo\//);
     await withServer({ folder, port, command }, async () => {
-      await assertHeaders(url, dist);
+      await assertHeaders(url);
       await page.goto(`${url}demo/gossip`, { waitUntil: "commit" });
       await page.waitForURL(`${url}#/demo/gossip`);
       await settled(page);
       await visitTask(page, url);
     });
     await reloadAndSolve(page);
-  });
+  }, WITH_COPY);
 }
 
-test("Python serves the site, and a task runs after it stops", async ({ page, dist, allowOrigin }) => {
+test("Python serves the site, and a task runs after it stops", async ({ page, allowOrigin }) => {
   const [folder, port] = [temporaryFolder(), await freePort()];
   const [url, command] = [`http://${LOOPBACK}:${port}/`, recipe("Python").trim().replace("8000", port).split(" ")];
   symlinkSync(dist, join(folder, "dist"));
@@ -79,4 +80,4 @@ test("Python serves the site, and a task runs after it stops", async ({ page, di
     await visitTask(page, url);
   });
   await reloadAndSolve(page);
-});
+}, WITH_COPY);

@@ -2,9 +2,11 @@
 
 import assert from "node:assert/strict";
 import { program, run, setProgram } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
-import { ARTICLE, demoFrame, element, frameOf, iframe, openArticle } from "../support/host.mjs";
-import { RAFT, button, clock, digest, openSession, part, phase, playStep, rendered } from "../support/session.mjs";
+import { MOVING, painted, rendered, takeOverFrames } from "../support/frames.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { ARTICLE, demoFrame, element, frameOf, iframe } from "../support/host.mjs";
+import { WITH_COPY } from "../support/offline.mjs";
+import { RAFT, button, clockMoves, digest, openSession, part, phase, playStep } from "../support/session.mjs";
 import { ECHO } from "../support/work.mjs";
 
 const SANDBOX = 'sandbox="allow-scripts"';
@@ -24,23 +26,22 @@ async function post(sender, target, receiver, message) {
   await receiver.evaluate(() => globalThis.delivery).then(() => rendered(receiver));
 }
 
-test("both forms, sandboxed or not, follow all parameters and leave the focus alone", async (fixtures) => {
-  const { page, site } = fixtures;
+test("both forms, sandboxed or not, follow all parameters and leave the focus alone", async ({ page, site, open, openArticle }) => {
   const query = "step=2&seed=7&speed=20&theme=dark&accent=fc0&controls=full";
-  await openSession(fixtures, `${RAFT}?step=2&seed=7`);
+  await openSession({ page, open }, `${RAFT}?step=2&seed=7`);
   const expected = await digest(page);
   for (const sandbox of ["", SANDBOX]) {
     const attributes = `demo=raft-election ${query.replaceAll("&", " ")} ${sandbox}`;
-    await openArticle(fixtures, `<input autofocus>${iframe(site, `${RAFT}?view=embed&${query}`, sandbox)}${element(site, attributes)}`);
+    await openArticle(`<input autofocus>${iframe(site, `${RAFT}?view=embed&${query}`, sandbox)}${element(site, attributes)}`);
     const frames = [await demoFrame(page, 0), await demoFrame(page, 1)];
     await page.getByText("Fallback").waitFor({ state: "hidden" });
-    assert.equal(await page.evaluate(() => document.activeElement.tagName), "INPUT");
+    await expect(page.locator("input")).toBeFocused();
     for (const frame of frames) {
       assert.equal(await frame.evaluate(() => origin), sandbox ? "null" : site.origin);
       assert.equal(await digest(frame), expected);
-      assert.equal(await frame.getByLabel("Speed").inputValue(), "20");
+      await expect(frame.getByLabel("Speed")).toHaveValue("20");
       const leader = frame.locator("[data-theme=dark] .glyph-leader .glyph-body");
-      assert.equal(await leader.evaluate((body) => getComputedStyle(body).fill), "rgb(255, 204, 0)");
+      await expect(leader).toHaveCSS("fill", "rgb(255, 204, 0)");
       await button(frame, "Edit the code").waitFor();
       await playStep(frame).then(() => phase(frame, 2, "reached"));
     }
@@ -57,54 +58,50 @@ const TASK_FORMS = {
   "an element": (site) => element(site, `task=${ECHO} seed=7 speed=20 controls=none`),
 };
 for (const [name, form] of Object.entries(TASK_FORMS)) {
-  test(`a task in ${name} is solved without storage, and the article stays in place`, async (fixtures) => {
-    const { page, site, context } = fixtures;
+  test(`a task in ${name} is solved without storage, and the article stays in place`, async ({ page, site, context, openArticle }) => {
     await context.addInitScript(blockStorage);
-    await openArticle(fixtures, "<br>".repeat(20) + form(site) + GAP);
+    await openArticle("<br>".repeat(20) + form(site) + GAP);
     const frame = await frameOf(page.locator("iframe"));
     await frame.locator("[data-test=editor][data-state=ready]").waitFor();
+    await painted(frame);
     assert.equal(await page.evaluate(() => document.activeElement.tagName), "BODY");
     await setProgram(frame, program(ECHO, "solution"));
     await frame.getByText("Couldn't save your code").waitFor();
     await run(frame);
     await frame.locator(".notice.is-solved").waitFor();
-    assert.match(await frame.locator(".run-seed").innerText(), / 7$/);
-    assert.equal(await frame.getByLabel("Speed").inputValue(), "20");
+    await expect(frame.locator(".run-seed")).toHaveText(/ 7$/);
+    await expect(frame.getByLabel("Speed")).toHaveValue("20");
+    await painted(page);
     assert.equal(await page.evaluate(() => scrollY), 0);
   }, ARTICLE);
 }
 
-test("of four demos on a page only the last started one runs, and none loads the course", async (fixtures) => {
-  const { page, site } = fixtures;
+test("of four demos on a page only the last started one runs, and none loads the course", async ({ page, site, openArticle }) => {
   const elements = ["", SANDBOX].map((sandbox) => element(site, `demo=raft-election speed=2000 ${sandbox}`));
-  await openArticle(fixtures, iframe(site, SLOW) + iframe(site, SLOW, SANDBOX) + elements.join(""));
+  await openArticle(iframe(site, SLOW) + iframe(site, SLOW, SANDBOX) + elements.join(""));
   const frames = await Promise.all([0, 1, 2, 3].map((index) => demoFrame(page, index)));
   for (const index of [0, 1, 2, 3, 0]) {
     await button(frames[index], "Play").click();
     for (const frame of frames) await playing(frame, frame === frames[index]);
   }
   assert.deepEqual(site.requests.filter((path) => /netsplit-worker|editor|files\.json|service-worker/.test(path)), []);
-}, { viewport: { width: 716, height: 2500 } });
+}, { viewport: { width: 716, height: 2500 }, ...WITH_COPY });
 
-test("a demo loads when it comes near, and its clock stands while it is out of sight", async (fixtures) => {
-  const { page, site } = fixtures;
-  const waitFrames = () => page.evaluate(async () => {
-    for (let count = 0; count < 20; count += 1) await new Promise(requestAnimationFrame);
-  });
-  await openArticle(fixtures, GAP + element(site, "demo=raft-election controls=none"));
-  await waitFrames();
+test("a demo loads when it comes near, and its clock stands while it is out of sight", async ({ page, site, openArticle }) => {
+  await openArticle(GAP + element(site, "demo=raft-election controls=none"));
+  await page.locator("iframe").waitFor();
+  await painted(page);
   assert.deepEqual(site.requests, ["/embed.js"]);
+  await page.addInitScript(takeOverFrames);
   await page.locator("iframe").scrollIntoViewIfNeeded();
   const frame = await demoFrame(page);
   await button(frame, "Start the cluster").click();
-  const leaves = (ms) => frame.locator(`[data-ms]:not([data-ms="${ms}"])`).waitFor({ state: "attached" });
-  await leaves(0);
-  await page.evaluate(() => scrollTo(0, 0)).then(waitFrames);
-  const stoppedAt = await clock(frame);
-  assert.equal(await waitFrames().then(() => clock(frame)), stoppedAt);
+  await expect.poll(() => clockMoves(frame)).toBe(true);
+  await page.evaluate(() => scrollTo(0, 0));
+  await expect.poll(() => clockMoves(frame)).toBe(false);
   await page.locator("iframe").scrollIntoViewIfNeeded();
-  await leaves(stoppedAt);
-});
+  await expect.poll(() => clockMoves(frame)).toBe(true);
+}, MOVING);
 
 test("without controls, each press of Play runs one step, and then the first one again", async ({ page, open }) => {
   const ends = [];
@@ -117,27 +114,25 @@ test("without controls, each press of Play runs one step, and then the first one
   await openSession({ page, open }, "#/demo/gossip?view=embed&controls=none&speed=2");
   await button(page, "Start the cluster").click();
   await page.locator(`[data-digest="${ends[2]}"]`).waitFor();
-});
+}, MOVING);
 
-test("the element takes heights only from its own frame, and clamps them", async (fixtures) => {
-  const { page, site } = fixtures;
-  await openArticle(fixtures, `<iframe></iframe>${element(site)}`);
+test("the element takes heights only from its own frame, and clamps them", async ({ page, site, openArticle }) => {
+  await openArticle(`<iframe></iframe>${element(site)}`);
   const [frame, stranger] = [await demoFrame(page, 1), await frameOf(page.locator("body > iframe"))];
-  const height = () => page.locator("netsplit-demo iframe").getAttribute("height");
+  const expectHeight = (height) => expect(page.locator("netsplit-demo iframe")).toHaveAttribute("height", height);
   await page.setViewportSize({ width: 390, height: 2000 });
   await page.locator("iframe[height='770']").waitFor();
   const cases = [[stranger, 400, "770"], [page, 400, "770"], [frame, "400", "770"], [frame, NaN, "770"], [frame, 1e9, "1200"], [frame, -5, "320"]];
   for (const [sender, wanted, expected] of cases) {
     await post(sender, () => ({ to: top }), page, { subject: "lti.frameResize", height: wanted });
-    assert.equal(await height(), expected);
+    await expectHeight(expected);
   }
   await setAttribute(page, "height", "555");
-  assert.equal(await height(), "555");
+  await expectHeight("555");
 }, ARTICLE);
 
-test("only the host can change the theme or pause a demo", async (fixtures) => {
-  const { page, site } = fixtures;
-  await openArticle(fixtures, `${iframe(site, SLOW)}<iframe></iframe>`);
+test("only the host can change the theme or pause a demo", async ({ page, site, openArticle }) => {
+  await openArticle(`${iframe(site, SLOW)}<iframe></iframe>`);
   const [frame, stranger] = [await demoFrame(page), await frameOf(page.locator("iframe").nth(1))];
   await button(frame, "Play").click();
   for (const [sender, state] of [[stranger, "[data-theme=light] [data-playing=true]"], [page, "[data-theme=dark] [data-playing=false]"]]) {
@@ -148,10 +143,9 @@ test("only the host can change the theme or pause a demo", async (fixtures) => {
   }
 });
 
-test("the element follows its attributes, and its link opens the site in a new tab", async (fixtures) => {
-  const { page, context } = fixtures;
-  const site = await fixtures.serveSite({ base: "/some/path/" });
-  await openArticle({ ...fixtures, site }, element(site, "demo=gossip step=2"));
+test("the element follows its attributes, and its link opens the site in a new tab", async ({ page, context, serveSite, openArticle }) => {
+  const site = await serveSite({ base: "/some/path/" });
+  await openArticle(element(site, "demo=gossip step=2"), { site });
   const frame = await demoFrame(page);
   await setAttribute(page, "theme", "dark");
   await frame.locator("[data-theme=dark]").waitFor();
@@ -162,27 +156,26 @@ test("the element follows its attributes, and its link opens the site in a new t
   await phase(await demoFrame(page), 3, "ready");
 });
 
-test("if the sandbox forbids new tabs, the site opens in the frame", async (fixtures) => {
-  fixtures.expectProblem(/allow-popups/);
-  await openArticle(fixtures, iframe(fixtures.site, SLOW, SANDBOX));
-  const frame = await demoFrame(fixtures.page);
+test("if the sandbox forbids new tabs, the site opens in the frame", async ({ page, site, openArticle, expectProblem }) => {
+  expectProblem(/allow-popups/);
+  await openArticle(iframe(site, SLOW, SANDBOX));
+  const frame = await demoFrame(page);
   await frame.getByText("Open in Netsplit").click();
   await frame.locator("html:not(.embed) .has-panel").waitFor();
   await part(frame, "help-button").waitFor();
 });
 
-test("if the host forbids frames, the fallback stays usable", async (fixtures) => {
-  fixtures.expectProblem(/frame-src/);
-  await openArticle(fixtures, element(fixtures.site), "frame-src 'none'");
-  await fixtures.page.locator("iframe").waitFor();
-  await fixtures.page.getByText("Fallback").click();
+test("if the host forbids frames, the fallback stays usable", async ({ page, site, openArticle, expectProblem }) => {
+  expectProblem(/frame-src/);
+  await openArticle(element(site), { policy: "frame-src 'none'" });
+  await page.locator("iframe").waitFor();
+  await page.getByText("Fallback").click();
 });
 
-test("three tasks in one article can all run, even if the browser's cache is too small", async (fixtures) => {
-  const { page, site } = fixtures;
+test("three tasks in one article can all run, even if the browser's cache is too small", async ({ page, site, openArticle, allowProblem }) => {
   // Chromium reports this only if the downloads happen to overlap.
-  fixtures.allowProblem(/ERR_CACHE_WRITE_FAILURE/);
-  await openArticle(fixtures, iframe(site, `#/${ECHO}?view=embed&controls=none`).repeat(3));
+  allowProblem(/ERR_CACHE_WRITE_FAILURE/);
+  await openArticle(iframe(site, `#/${ECHO}?view=embed&controls=none`).repeat(3));
   for (const index of [0, 1, 2]) {
     const frame = await frameOf(page.locator("iframe").nth(index));
     await run(frame);

@@ -4,8 +4,9 @@
 import assert from "node:assert/strict";
 import { deflateSync } from "node:zlib";
 import { openTask } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
-import { element, openArticle } from "../support/host.mjs";
+import { rendered } from "../support/frames.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { element } from "../support/host.mjs";
 import { RAFT, button, keys, openSession, part, says, settled } from "../support/session.mjs";
 import { ECHO, loadBackup, storeRecords } from "../support/work.mjs";
 
@@ -22,7 +23,8 @@ const ALL = TEXTS.join(" ");
 const PARAMETERS = ["view", "step", "seed", "speed", "theme", "accent", "controls", "session"];
 const INJECTED = "[hit], [href^=javascript], [src^=javascript]";
 
-const assertOnlyText = async (page) => assert.equal(await page.locator(INJECTED).count(), 0);
+// This must not wait until an element has gone, so it counts once, after the page has rendered.
+const assertOnlyText = async (page) => assert.equal(await rendered(page).then(() => page.locator(INJECTED).count()), 0);
 const storage = (page) => page.evaluate(() => ({ ...localStorage }));
 
 // Returns the routes that have created an element or a style sheet.
@@ -54,9 +56,9 @@ test("in the parameters and the path of an address", async ({ page, open }) => {
   assert.deepEqual(await storage(page), before);
 });
 
-test("in the attributes of the element", async (fixtures) => {
-  const { page, site } = fixtures;
-  await openArticle(fixtures, element(site, "hidden"));
+test("in the attributes of the element", async ({ page, site, openArticle }) => {
+  await openArticle(element(site, "hidden"));
+  await page.locator("netsplit-demo:defined").waitFor({ state: "attached" });
   const names = PARAMETERS.slice(1);
   const addresses = await page.evaluate(([texts, names]) => texts.map((text, index) => {
     const demo = document.createElement("netsplit-demo");
@@ -91,7 +93,7 @@ test("in the fields of a link", async ({ page, open }) => {
     const names = TEXTS.slice(start, start + 50);
     await visit({ names });
     await button(page, "As text").click();
-    assert.deepEqual(await part(page, "cluster-text").locator("tbody th").allTextContents(), [...names, "c1"]);
+    await expect.poll(() => part(page, "cluster-text").locator("tbody th").allTextContents()).toEqual([...names, "c1"]);
     await assertOnlyText(page);
   }
   const json = JSON.stringify({ [ALL]: ALL });

@@ -4,15 +4,19 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { assertAccessible } from "../support/accessibility.mjs";
 import { openTask, run } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
-import { ARTICLE, demoFrame, openArticle } from "../support/host.mjs";
+import { painted, rendered } from "../support/frames.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { ARTICLE, demoFrame } from "../support/host.mjs";
 import { CLIPBOARD, RAFT, button, digest, keys, openSession, part, phase, says } from "../support/session.mjs";
 import { ECHO } from "../support/work.mjs";
 
 async function copySnippet(page, fields) {
   for (const [name, label] of Object.entries(fields)) await page.locator(`[name="${name}"]`).selectOption({ label });
+  await rendered(page);
+  const snippet = (await part(page, "snippet").textContent()).trim();
   await button(page, "Copy the snippet").click();
-  return page.evaluate(() => navigator.clipboard.readText());
+  await expect.poll(() => page.evaluate(async () => (await navigator.clipboard.readText()).trim())).toBe(snippet);
+  return snippet;
 }
 
 async function savePicture(page, format) {
@@ -20,9 +24,8 @@ async function savePicture(page, format) {
   return readFile(await download.path());
 }
 
-test("the snippets open a step, or the author's own session", async (fixtures) => {
-  const { page } = fixtures;
-  await openSession(fixtures, `${RAFT}?step=2`);
+test("the snippets open a step, or the author's own session", async ({ page, open, openArticle }) => {
+  await openSession({ page, open }, `${RAFT}?step=2`);
   await keys(page, "1", "p");
   const expected = await digest(page);
   await button(page, "Embed").click();
@@ -31,7 +34,7 @@ test("the snippets open a step, or the author's own session", async (fixtures) =
   await page.getByLabel("Accent colour").fill("#aa0044");
   const scripted = await copySnippet(page, { "Opens at": "This moment, with my actions and code", Format: "Script, with automatic height" });
   assert.match(scripted, /theme="dark" accent="aa0044"/);
-  await openArticle(fixtures, plain + scripted);
+  await openArticle(plain + scripted);
   await phase(await demoFrame(page, 0), 4, "ready");
   assert.equal(await digest(await demoFrame(page, 1)), expected);
 }, { ...CLIPBOARD, ...ARTICLE });
@@ -76,17 +79,19 @@ test("a narrow task opens with its lesson, and Run in view", async ({ page, open
   await run(page);
   await part(page, "stage").waitFor();
   await assertAccessible(page);
-}, { ...ARTICLE, reducedMotion: "reduce" });
+}, ARTICLE);
 
 test("a demo fits frames of any size, and stays readable with any accent", async ({ page, open }) => {
   for (const query of ["controls=steps&accent=ff0", "controls=full&accent=00f&theme=dark", "controls=none&accent=fff"]) {
     await openSession({ page, open }, `${RAFT}?view=embed&step=3&${query}`);
     for (const [width, height] of [[320, 480], [360, 770], [1200, 400], [700, 780]]) {
       await page.setViewportSize({ width, height });
-      const size = await page.locator("html").evaluate((root) => [root.scrollWidth, root.scrollHeight]);
-      assert.deepEqual(size, [width, height], query);
-      assert.ok((await part(page, "stage").boundingBox()).height > height * 0.3, `${query} at ${width} px`);
+      await painted(page);
+      await expect(async () => {
+        expect(await page.locator("html").evaluate((root) => [root.scrollWidth, root.scrollHeight])).toEqual([width, height]);
+        expect((await part(page, "stage").boundingBox()).height).toBeGreaterThan(height * 0.3);
+      }, `${query} at ${width} px`).toPass();
     }
     await assertAccessible(page);
   }
-}, { reducedMotion: "reduce" });
+});

@@ -1,8 +1,8 @@
 // Tests that live sessions suit every screen and every visitor.
 
-import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { test } from "../support/harness.mjs";
+import { painted } from "../support/frames.mjs";
+import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, PHONE, RAFT, button, configure, keys, node, openSession, part, playStep } from "../support/session.mjs";
 
 for (const [name, options] of [["light, on a laptop", LAPTOP], ["dark, on a phone", { ...PHONE, colorScheme: "dark" }]]) {
@@ -16,7 +16,7 @@ for (const [name, options] of [["light, on a laptop", LAPTOP], ["dark, on a phon
       () => keys(page, "e").then(() => page.locator(".cm-content").waitFor()),
     ];
     for (const reach of states) await reach().then(() => assertAccessible(page));
-  }, { ...options, reducedMotion: "reduce" });
+  }, options);
 }
 
 test("from 390 to 1920 px, the stage and its first button are in view", async ({ page, open }) => {
@@ -25,10 +25,11 @@ test("from 390 to 1920 px, the stage and its first button are in view", async ({
     await openSession({ page, open }, route);
     for (const [width, height] of [[390, 844], [768, 1024], [1024, 768], [1366, 768], [1920, 1080]]) {
       await page.setViewportSize({ width, height });
-      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, route);
+      await painted(page);
+      await expect(page.locator("html"), route).toHaveJSProperty("scrollWidth", width);
       for (const selector of [".stage", start, ...(width > 1000 ? [".transport"] : [])]) {
-        const box = await page.locator(selector).boundingBox();
-        assert.ok(box.y >= 0 && box.y + box.height <= height, `${route}: ${selector} at ${width} px`);
+        const isInView = () => page.locator(selector).boundingBox().then((box) => box.y >= 0 && box.y + box.height <= height);
+        await expect.poll(isInView, `${route}: ${selector} at ${width} px`).toBe(true);
       }
     }
   }
@@ -45,7 +46,7 @@ test("with forced colours, shapes show the progress, the prediction and a crash"
   await page.locator(".guide-choice").first().click();
   for (const [selector, pseudo] of [[".guide-mark", null], [".guide-progress button", "::before"]]) {
     const read = (all, pseudo) => all.map((one) => getComputedStyle(one, pseudo).borderTopWidth);
-    assert.equal(new Set(await page.locator(selector).evaluateAll(read, pseudo)).size, 2);
+    await expect.poll(async () => new Set(await page.locator(selector).evaluateAll(read, pseudo)).size).toBe(2);
   }
   await keys(page, "1", "c");
   await node(page, "n1").filter({ hasText: "crashed" }).waitFor();

@@ -1,7 +1,8 @@
 // Performs every action of a live session by mouse, touch, buttons and keys, and checks its effect on the run.
 
 import assert from "node:assert/strict";
-import { test } from "../support/harness.mjs";
+import { MOVING, painted } from "../support/frames.mjs";
+import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, PHONE, RAFT, button, centre, clock, configure, digest, keys, node } from "../support/session.mjs";
 import { openSession, part, says, settled, type } from "../support/session.mjs";
 
@@ -47,6 +48,7 @@ function byPointer(page, { press, point, drag }) {
     ...buttons,
     node: async (name) => point(await centre(page, name)),
     async message() {
+      await painted(page);
       const { x, y, width, height } = await page.locator(".stage .dot-request").boundingBox();
       await point({ x: x + width / 2, y: y + height / 2 });
     },
@@ -74,12 +76,11 @@ function byMouse(page) {
 function byTouch(page) {
   async function drag(from, to) {
     const devtools = await page.context().newCDPSession(page);
-    const touches = [["touchStart", from], ["touchMove", between(from, to)], ["touchMove", to], ["touchEnd"]];
-    for (const [type, ...touchPoints] of touches) {
-      // The finger rests before it lifts. After a flick, Chromium would swallow the next tap.
-      if (type === "touchEnd") await page.waitForTimeout(300);
-      await devtools.send("Input.dispatchTouchEvent", { type, touchPoints });
-    }
+    // By the timestamps, the finger rests before it lifts. After a flick, Chromium would swallow the next tap.
+    const touches = [["touchStart", 360, from], ["touchMove", 330, between(from, to)], ["touchMove", 300, to], ["touchEnd", 0]];
+    const now = Date.now();
+    await Promise.all(touches.map(([type, msAgo, ...touchPoints]) =>
+      devtools.send("Input.dispatchTouchEvent", { type, touchPoints, timestamp: (now - msAgo) / 1000 })));
   }
   return byPointer(page, { press: (target) => target.tap(), point: ({ x, y }) => page.touchscreen.tap(x, y), drag });
 }
@@ -112,10 +113,10 @@ async function checkSettings(page, input) {
 }
 
 // The cluster is silent, so the next event is the end of the request's journey.
-async function nextEventAt(page) {
+async function expectNextEventAt(page, ms) {
   await settled(page);
   await keys(page, "ArrowRight");
-  return clock(page);
+  await expect.poll(() => clock(page)).toBe(ms);
 }
 
 async function checkMessages(page, input) {
@@ -124,12 +125,12 @@ async function checkMessages(page, input) {
   await page.getByLabel("Request, as JSON").fill('{"type": "read"}');
   await input.submit();
   await node(page, "c1").filter({ hasText: "read" }).waitFor();
-  assert.equal(await nextEventAt(page), 40);
+  await expectNextEventAt(page, 40);
   await page.getByRole("slider").fill("12");
   await settled(page);
   await input.message();
   await input.choose("Delay by 50 ms", "w");
-  assert.equal(await nextEventAt(page), 90);
+  await expectNextEventAt(page, 90);
   await input.undo();
   await settled(page);
   await input.message();
@@ -154,7 +155,7 @@ for (const [name, createInput, options] of INPUTS) {
     await part(page, "wall").waitFor();
     await input.main("Heal the network", "h");
     await part(page, "wall").waitFor({ state: "detached" });
-  }, options);
+  }, { ...options, ...MOVING });
 }
 
 test("an action in the past replaces the later events, and undo brings them back", async ({ page, open }) => {
@@ -177,17 +178,18 @@ test("an action replaces one that the viewer has just stepped back over", async 
   await openSession({ page, open }, `${RAFT}?step=2`);
   await keys(page, "ArrowRight", "1", "c");
   await settled(page);
+  await node(page, "n1", ":not([data-status=running])").waitFor();
   while (await node(page, "n1", ":not([data-status=running])").count()) await keys(page, "ArrowLeft");
   await keys(page, "3", "c");
   await node(page, "n3", ":not([data-status=running])").waitFor();
-  assert.equal(await node(page, "n1").getAttribute("data-status"), "running");
+  await expect(node(page, "n1")).toHaveAttribute("data-status", "running");
 });
 
 test("several cuts before the start stay faults, and none is announced as healed", async ({ page, open }) => {
   await openSession({ page, open }, "#/sandbox");
   await configure(page, { Nodes: 4 });
   for (const link of ["1l3", "1l4", "2l4"]) await keys(page, ...link).then(() => settled(page));
-  assert.doesNotMatch(await part(page, "session").innerText(), /healed/);
+  await expect(part(page, "session")).not.toHaveText(/healed/, { useInnerText: true });
   await keys(page, "h");
   await says(page, "session-status", "You healed");
 });

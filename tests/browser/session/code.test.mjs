@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { setProgram } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
+import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, RAFT, button, configure, copyLink, digest, keys, node, openSession } from "../support/session.mjs";
 import { part, phase, playStep, says, settled } from "../support/session.mjs";
 
@@ -29,13 +29,13 @@ test("edited code replays the session, with error marks and skipped actions", as
   await replayWith(page, `${withRole("hermit")}print("hello")`);
   await says(page, "printed", "n2: hello");
   await node(page, "n2", "[data-role=hermit]").waitFor();
-  assert.equal(await page.locator("[data-role=hermit]").count(), 1);
+  await expect(page.locator("[data-role=hermit]")).toHaveCount(1);
   await page.getByLabel("Run on").selectOption("all nodes");
   await replayWith(page);
   await says(page, "skipped", /At \d+ ms, you dropped a message from n\d to n\d/);
   await button(page, "Use the built-in code").click();
   await node(page, "n2", "[data-role=follower]").waitFor();
-  assert.equal(await part(page, "skipped").count(), 0);
+  await expect(part(page, "skipped")).toHaveCount(0);
 });
 
 test("the sandbox's program survives a reload and the program of a link", async ({ page, open }) => {
@@ -67,7 +67,7 @@ test("each choice of the sandbox changes the cluster, and a link carries them", 
   await configure(page, { "/fanout": -1 });
   await says(page, "session-problem", "n1 can't start");
   await keys(page, "u");
-  assert.equal(await page.locator("[name$='/fanout']").inputValue(), "3");
+  await expect(page.locator("[name$='/fanout']")).toHaveValue("3");
   const choices = { "Module on the nodes": "flood", Workload: "broadcast", Topology: "line", Seed: 9, "lin-kv": true,
     "Lowest latency (ms)": 20, "Requests per second": 9, "Your clients": 2, "Module on the last nodes": "echo" };
   const digests = [];
@@ -79,7 +79,7 @@ test("each choice of the sandbox changes the cluster, and a link carries them", 
   assert.deepEqual([...new Set(digests)], digests);
   await openSession({ page, open }, await copyLink(page));
   assert.equal(await digest(page), digests.at(-1));
-  assert.equal(await page.locator("[name=Topology]").inputValue(), "line");
+  await expect(page.locator("[name=Topology]")).toHaveValue("line");
 }, CLIPBOARD);
 
 test("the guide can return to its script from code that never elects a leader", async ({ page, open }) => {

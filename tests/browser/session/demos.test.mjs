@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { deflateSync, inflateSync } from "node:zlib";
-import { test } from "../support/harness.mjs";
+import { MOVING, painted } from "../support/frames.mjs";
+import { expect, test } from "../support/harness.mjs";
 import { demos, sample } from "../support/sample.mjs";
 import { CLIPBOARD, LAPTOP, RAFT, button, clock, copyLink, digest, keys, leader } from "../support/session.mjs";
-import { openSession, part, phase, playStep, says, settled, withoutOfflineCopy } from "../support/session.mjs";
+import { openSession, part, phase, playStep, says, settled } from "../support/session.mjs";
 
-test("the home page shows its nodes at once, runs after one click, and loads little", async ({ page, open, context }) => {
-  await withoutOfflineCopy(context);
+test("the home page shows its nodes at once, runs after one click, and loads little", async ({ page, open }) => {
   const files = [];
   page.on("request", (request) => files.push(request.url()));
   let release;
@@ -16,7 +16,7 @@ test("the home page shows its nodes at once, runs after one click, and loads lit
   await page.route("**/netsplit-home-worker_bg.wasm*", (route) => released.then(() => route.continue()));
   await open();
   await page.locator("[data-process=n5]").waitFor();
-  assert.equal(await page.evaluate(() => document.activeElement.tagName), "BODY");
+  await expect.poll(() => page.evaluate(() => document.activeElement.tagName)).toBe("BODY");
   await button(page, "Start the cluster").click();
   release();
   const first = await leader(page).getAttribute("data-process");
@@ -29,8 +29,8 @@ test("the home page shows its nodes at once, runs after one click, and loads lit
   await phase(page, 1, "ready");
   assert.deepEqual(files.filter((url) => /netsplit-(live-)?worker|editor\.js|packs\/.*\d\d-/.test(url)), []);
   assert.equal(files.filter((url) => url.includes("home-worker_bg")).length, 1);
-  assert.equal(page.workers().length, 1);
-});
+  await expect.poll(() => page.workers().length).toBe(1);
+}, MOVING);
 
 const inPixels = (box) => Object.values(box).map(Math.round);
 const layout = (page) => Promise.all(["proceed", "stage"].map((name) => part(page, name).boundingBox().then(inPixels)));
@@ -39,15 +39,15 @@ const overflow = (page) => page.locator(".guide-body").evaluate((body) => body.s
 for (const slug of sample(demos, 6, "demos/")) {
   test(`the steps of ${slug} lead to the end, and nothing moves`, async ({ page, open }) => {
     await openSession({ page, open }, `#/demo/${slug}`);
-    await page.evaluate(() => document.fonts.ready);
+    await page.evaluate(() => document.fonts.ready).then(() => painted(page));
     const [steps, before] = [await page.locator(".guide-progress button").count(), await layout(page)];
     for (let step = 1; step <= steps; step += 1) {
       await phase(page, step, "ready");
       await playStep(page);
       await phase(page, step, "reached");
-      assert.doesNotMatch(await part(page, "guide").innerText(), /\(unknown\)|\*\*/);
-      assert.deepEqual(await layout(page), before);
-      assert.equal(await overflow(page), 0, `step ${step} doesn't fit`);
+      await expect(part(page, "guide")).not.toHaveText(/\(unknown\)|\*\*/);
+      await expect.poll(() => layout(page)).toEqual(before);
+      await expect.poll(() => overflow(page), `step ${step} fits`).toBe(0);
       await page.keyboard.press("PageDown");
     }
     await phase(page, steps + 1, "finished");
@@ -56,8 +56,8 @@ for (const slug of sample(demos, 6, "demos/")) {
 
 test("a step plays to its result, stops there, and reveals the answer", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}?step=2&speed=2`);
-  await page.locator(".guide-choice").first().click();
-  assert.equal(await page.locator(".is-right").count(), 0);
+  await page.locator(".guide-choice").first().click().then(() => painted(page));
+  await expect(page.locator(".is-right")).toHaveCount(0);
   await part(page, "proceed").click();
   await says(page, "step-result", "It turned out differently");
   await page.locator(".is-wrong + .is-right").waitFor();
@@ -70,7 +70,7 @@ test("a step plays to its result, stops there, and reveals the answer", async ({
   assert.equal(await digest(page), played);
   await openSession({ page, open }, `${RAFT}?step=3&seed=2`);
   assert.notEqual(await digest(page), played);
-});
+}, MOVING);
 
 test("doing by hand what a step does starts that step", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}?speed=2`);
@@ -82,7 +82,7 @@ test("doing by hand what a step does starts that step", async ({ page, open }) =
   await phase(page, 2, "ready");
   await keys(page, (await leader(page).getAttribute("data-process")).slice(1), "c");
   await phase(page, 2, "reached");
-});
+}, MOVING);
 
 test("the guide leads back after the viewer has left the script", async ({ page, open }) => {
   await openSession({ page, open }, RAFT);
@@ -115,9 +115,9 @@ test("a link reproduces a session, and a bad link says what is wrong", async ({ 
   const state = async () => [await digest(page), await clock(page), await part(page, "guide").innerText()];
   const [shared, link] = [await state(), await copyLink(page)];
   await openSession({ page, open }, link);
-  assert.deepEqual(await state(), shared);
-  assert.equal(await page.getByLabel("Speed").inputValue(), "20");
-  assert.equal(await part(page, "session-problem").count(), 0);
+  await expect.poll(state).toEqual(shared);
+  await expect(page.getByLabel("Speed")).toHaveValue("20");
+  await expect(part(page, "session-problem")).toHaveCount(0);
   await open(withOtherDigest(link));
   await says(page, "session-problem", "the run differs");
   await open(link.replace("session=1", "session=2"));

@@ -4,12 +4,12 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "../support/harness.mjs";
-import { executable } from "../support/paths.mjs";
+import { executable, root } from "../support/paths.mjs";
 
 const COUNT = 100;
 
 function nativeSessions() {
-  const options = { encoding: "utf8", cwd: new URL("../../../", import.meta.url), maxBuffer: 2 ** 28 };
+  const options = { encoding: "utf8", cwd: root, maxBuffer: 2 ** 28 };
   const output = execFileSync(executable("NETSPLIT_XTASK"), ["digests", "--live", "--count", String(COUNT)], options);
   return output.split("\n").filter((line) => line.startsWith("{")).map((line) => JSON.parse(line));
 }

@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
 import { openTask, run } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
+import { MOVING } from "../support/frames.mjs";
+import { expect, test } from "../support/harness.mjs";
 import { demos, sample } from "../support/sample.mjs";
 import { RAFT, button, clock, digest, node, openSession, part, phase, says, settled, type } from "../support/session.mjs";
 
@@ -27,17 +28,18 @@ function measure(presenter) {
   };
 }
 
-async function assertReadable(page) {
-  const sizes = await part(page, "presenter").evaluate(measure);
-  assert.ok(sizes.text >= 26.6 && sizes.labels >= 16 && sizes.labels < Infinity && sizes.overflow === 0, JSON.stringify(sizes));
-}
+const assertReadable = (page) =>
+  expect(async () => {
+    const sizes = await part(page, "presenter").evaluate(measure);
+    assert.ok(sizes.text >= 26.6 && sizes.labels >= 16 && sizes.labels < Infinity && sizes.overflow === 0, JSON.stringify(sizes));
+  }).toPass();
 
 for (const slug of sample(demos, 4, "demos/")) {
   test(`Page Down leads through ${slug}, readably at 800x600`, async ({ page, open }) => {
     await openSession({ page, open }, `#/demo/${slug}${SLOWLY}`);
     await says(page, "progress", "Step 1 of");
     while (await part(page, "progress").innerText()) {
-      assert.doesNotMatch(await part(page, "caption").innerText(), /^$|\(unknown\)|\*\*|This step d/);
+      await expect(part(page, "caption")).not.toHaveText(/^$|\(unknown\)|\*\*|This step d/);
       await assertReadable(page);
       await press(page, "PageDown");
     }
@@ -50,7 +52,7 @@ test("the room predicts before the answer appears, unless questions are off", as
   await press(page, "PageDown").then(() => says(page, "caption", /What happens\?\s*A They wait .*B They elect/));
   assert.equal(await digest(page), start);
   await press(page, "PageDown").then(() => playing(page, true));
-  assert.equal(await answer.count(), 0);
+  await expect(answer).toHaveCount(0);
   await press(page, "PageDown").then(() => answer.getByText("B", { exact: true }).waitFor());
   await assertReadable(page).then(() => assertAccessible(page));
   await press(page, "PageUp");
@@ -67,7 +69,7 @@ test("keys crash nodes, pause, blank the screen, open menus and lead back to the
   await press(page, "9", "4").then(() => node(page, "n4", "[data-status=running]").waitFor());
   await press(page, ".").then(() => playing(page, false));
   await press(page, ".", "b").then(() => playing(page, false));
-  assert.deepEqual(await page.locator(".is-black").boundingBox(), { x: 0, y: 0, ...SVGA.viewport });
+  await expect.poll(() => page.locator(".is-black").boundingBox()).toEqual({ x: 0, y: 0, ...SVGA.viewport });
   await press(page, "PageDown").then(() => says(page, "caption", "keeps sending heartbeats"));
   await press(page, "f").then(() => page.locator(":fullscreen .stage").waitFor());
   await press(page, "a", "Escape", "s", "Enter").then(() => page.locator(".presenter .stage-wall-name").waitFor());
@@ -78,7 +80,8 @@ test("keys crash nodes, pause, blank the screen, open menus and lead back to the
   await press(page, "Escape", "+", "Escape");
   await page.locator("button:focus", { hasText: "Present" }).waitFor();
   await phase(page, 2, "ready");
-  assert.deepEqual([await digest(page), await page.getByLabel("Speed").inputValue()], [shown, "1000"]);
+  assert.equal(await digest(page), shown);
+  await expect(page.getByLabel("Speed")).toHaveValue("1000");
 }, { ...SVGA, colorScheme: "dark" });
 
 test("a recorded run plays from its start to its failure, also after the screen has changed", async ({ page, open }) => {
@@ -91,10 +94,10 @@ test("a recorded run plays from its start to its failure, also after the screen 
   await assertReadable(page).then(() => assertAccessible(page));
   await type(page, "2").then(() => says(page, "caption", /^n2running/));
   await type(page, "PageUp").then(() => says(page, "caption", "Page Down plays"));
-  assert.equal(await clock(page), 0);
+  await expect.poll(() => clock(page)).toBe(0);
   await type(page, "Escape");
   await page.locator("[aria-label=Present]:focus").waitFor();
-}, FULL_HD);
+}, { ...FULL_HD, ...MOVING });
 
 test("the menu has the demo's own buttons", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}${SLOWLY}&step=2`);

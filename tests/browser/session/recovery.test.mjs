@@ -1,13 +1,12 @@
 // Tests how a live session handles failed downloads, dead workers and limits.
 
 import assert from "node:assert/strict";
-import { test } from "../support/harness.mjs";
+import { expect, test } from "../support/harness.mjs";
 import { RAFT, button, clock, digest, keys, node, openSession, part, phase, playStep } from "../support/session.mjs";
-import { says, settled, withoutOfflineCopy } from "../support/session.mjs";
+import { says, settled } from "../support/session.mjs";
 
-test("failed downloads can be retried, and an unknown demo leads to the list", async ({ page, open, context, expectProblem }) => {
+test("failed downloads can be retried, and an unknown demo leads to the list", async ({ page, open, expectProblem }) => {
   expectProblem(/Failed to load resource/);
-  await withoutOfflineCopy(context);
   const [pack, worker] = ["**/demo-*.pack*", "**/netsplit-home-worker_bg.wasm*"];
   for (const file of [pack, worker]) await page.route(file, (route) => route.abort());
   await open(RAFT);
@@ -47,7 +46,7 @@ test("a dead worker is replaced unnoticed, but not for ever", async ({ page, ope
   await says(page, "session-problem", "ran out of memory");
   await button(page, "Try again").click();
   await part(page, "wall").waitFor();
-  assert.equal(await clock(page), time);
+  await expect.poll(() => clock(page)).toBe(time);
 });
 
 test("an endless loop ends the session with a notice, and the built-in code runs again", async ({ page, open }) => {

@@ -1,13 +1,12 @@
 // Tests that a page that can't start shows the reason and what to do.
 
-import assert from "node:assert/strict";
-import { test } from "../support/harness.mjs";
+import { expect, test } from "../support/harness.mjs";
 
 async function assertFailure(page, title) {
   const notice = page.locator("[role=alert]");
   await notice.waitFor({ state: "visible" });
-  assert.equal(await notice.locator("h1").innerText(), title);
-  assert.ok(await notice.locator("li").count(), "the notice should say what to do");
+  await expect(notice.locator("h1")).toHaveText(title);
+  await expect(notice.locator("li").first(), "the notice says what to do").toBeVisible();
   await notice.getByRole("button", { name: "Reload the page" }).waitFor();
 }
 
@@ -21,7 +20,7 @@ test("a browser without modules gets an explanation", async ({ page, open }) => 
   await page.addInitScript(() => delete HTMLScriptElement.prototype.noModule);
   await open();
   await assertFailure(page, "This browser can't start Netsplit");
-  await page.getByText("Firefox 110").waitFor();
+  await page.getByText("Firefox 121").waitFor();
 });
 
 test("a WebAssembly compile error is reported as an unsupported browser", async ({ page, open }) => {
@@ -52,7 +51,7 @@ test("a server that sends scripts as plain text is named as the cause", async ({
   await page.route(/\.js\b/, async (route) => route.fulfill({ response: await route.fetch(), contentType: "text/plain" }));
   await open();
   await assertFailure(page, "The web server sends scripts with the wrong type");
-  assert.match(await page.locator("pre").innerText(), /start\.js.*text\/plain/);
+  await expect(page.locator("pre")).toHaveText(/start\.js.*text\/plain/);
 });
 
 test("a browser without JavaScript shows what the page needs", async ({ page, open }) => {

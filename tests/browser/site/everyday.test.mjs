@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { openTask, program, run, setProgram } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
+import { expect, test } from "../support/harness.mjs";
 import { RAFT, keys, openSession, playStep } from "../support/session.mjs";
 import { ECHO, press } from "../support/work.mjs";
 
@@ -27,7 +27,7 @@ test("the reason of a failed check can be selected", async ({ page, open }) => {
   await run(page);
   const reason = page.locator("[data-check][data-outcome=fail]:has(button) [data-test=reason]").first();
   await reason.click({ clickCount: 3, position: { x: 5, y: 5 } });
-  assert.ok((await selectedText(page)).includes(await reason.innerText()));
+  await expect.poll(() => selectedText(page)).toContain(await reason.innerText());
 });
 
 test("copying works without the APIs that plain HTTP lacks", async ({ page, open }) => {
@@ -40,7 +40,7 @@ test("copying works without the APIs that plain HTTP lacks", async ({ page, open
   await page.locator("[data-test=solution-yes]").click();
   await press(page.locator("[data-test=solution]"), "Copy");
   await page.getByText("Copied", { exact: true }).waitFor();
-  assert.equal(await selectedText(page), program(ECHO, "solution").trim());
+  await expect.poll(() => selectedText(page)).toBe(program(ECHO, "solution").trim());
 });
 
 test("portrait paper gets the lesson, the whole program and the results, in light colours", async ({ page, open }) => {
@@ -51,23 +51,29 @@ test("portrait paper gets the lesson, the whole program and the results, in ligh
   await page.setViewportSize({ width: 720, height: 1000 });
   await page.emulateMedia({ media: "print" });
   const parts = ["[data-test=lesson]", ".printed-program", "[data-test=results]"];
-  const [lesson, code, results] = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));
-  assert.ok(lesson.y + lesson.height <= code.y && code.y + code.height <= results.y);
-  assert.ok(code.height > lines * 12, `the program is ${code.height} px high`);
+  await expect(async () => {
+    const [lesson, code, results] = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));
+    assert.ok(lesson.y + lesson.height <= code.y && code.y + code.height <= results.y);
+    assert.ok(code.height > lines * 12, `the program is ${code.height} px high`);
+  }).toPass();
   await page.evaluate(() => addEventListener("beforeprint", () => (window.printed = document.documentElement.dataset.theme)));
   await page.pdf();
-  assert.deepEqual(await page.evaluate(() => [window.printed, document.documentElement.dataset.theme]), ["light", "dark"]);
+  await expect.poll(() => page.evaluate(() => [window.printed, document.documentElement.dataset.theme])).toEqual(["light", "dark"]);
 }, { colorScheme: "dark" });
 
 test("a printed demo has the whole step, or the whole program", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}?step=2`);
   await playStep(page);
   await page.emulateMedia({ media: "print" });
-  for (const text of await page.locator(".guide-text, .guide-choice, .guide-result").all()) assert.ok(await text.isVisible());
+  const texts = page.locator(".guide-text, .guide-choice, .guide-result");
+  await expect(texts.first()).toBeVisible();
+  await expect(texts.filter({ visible: false })).toHaveCount(0);
   await page.setViewportSize({ width: 1000, height: 720 });
   await keys(page, "2", "e");
-  const [code, panel] = await Promise.all([".printed-program", ".session-code"].map((part) => page.locator(part).boundingBox()));
-  assert.ok(code.height > 720 && panel.height >= code.height, `${panel.height} of ${code.height} px are printed`);
+  await expect(async () => {
+    const [code, panel] = await Promise.all([".printed-program", ".session-code"].map((part) => page.locator(part).boundingBox()));
+    assert.ok(code.height > 720 && panel.height >= code.height, `${panel.height} of ${code.height} px are printed`);
+  }).toPass();
 }, { viewport: { width: 720, height: 1000 } });
 
 test("the editor's help says that disk.append adds data, not a line", async ({ page, open }) => {

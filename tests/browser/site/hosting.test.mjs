@@ -25,12 +25,13 @@ test("404.html leads from a damaged link into the site", async ({ page, serveSit
     await page.locator(".bar").waitFor();
   }
   await part(page, "missing").waitFor();
-  await page.goto(`${site.origin}/outside/the/site`, { waitUntil: "networkidle" });
+  // The page looks for the site in each parent folder, and last at the root.
+  await Promise.all([page.waitForResponse(`${site.origin}/files.json`), page.goto(`${site.origin}/outside/the/site`)]);
   await page.getByRole("link", { name: "the start of this website" }).waitFor();
 });
 
 test("compressed copies match their files, even if the cache is outdated or damaged", () => {
-  const script = fileURLToPath(new URL("../../../xtask/site/precompress.mjs", import.meta.url));
+  const script = fileURLToPath(new URL("../../../www/precompress.mjs", import.meta.url));
   const [site, cache] = [temporaryFolder({ "deep/font.woff2": "" }), temporaryFolder({ "app.wasm.br": "damaged" })];
   const file = join(site, "deep/app.wasm");
   for (const content of ["first", "first", "other"]) {

@@ -2,18 +2,19 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { appendFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { openTask, program, run, setProgram } from "../support/course.mjs";
 import { temporaryFolder } from "../support/folders.mjs";
-import { test } from "../support/harness.mjs";
-import { SIMULATOR, buildOf, waitUntilSaved } from "../support/offline.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { SIMULATOR, WITH_COPY, buildOf, waitUntilSaved } from "../support/offline.mjs";
+import { dist } from "../support/paths.mjs";
 import { ECHO, openTab, waitForProgram } from "../support/work.mjs";
 
 const downloadsOf = (site, name) => site.requests.filter((path) => path.endsWith(name)).length;
 
-function copyOf(dist) {
+function copyOfSite() {
   const root = temporaryFolder();
   cpSync(dist, root, { recursive: true, filter: (file) => !/\.(br|gz)$/.test(file) });
   return root;
@@ -26,6 +27,7 @@ function release(root) {
   rewrite("index.html", (html) => html.replaceAll(build, "{build}"));
   for (const name of ["netsplit-worker.js", "netsplit-live-worker.js", "netsplit-home-worker.js"]) rewrite(name, (glue) => glue.replace(/^.*\n/, ""));
   rewrite("generated/editor.js", (script) => `${script}\nglobalThis.isNewRelease = true;`);
+  rmSync(join(root, "single.template"), { force: true });
   const stamp = fileURLToPath(new URL("../../../www/stamp.mjs", import.meta.url));
   execFileSync(process.execPath, [stamp], { env: { TRUNK_STAGING_DIR: root } });
 }
@@ -41,7 +43,7 @@ test("after one visit and one download of the simulator, tasks run without a ser
   await run(page);
   await page.locator("[data-test=run-progress].is-passed").waitFor();
   await openTask(page, (route) => page.goto(`${site.url}index.html?from=mail${route}`), "03-gossip/flood");
-});
+}, WITH_COPY);
 
 test("the home page doesn't download simulator or tasks, and other pages of the host stay", async ({ page, open, site }) => {
   site.pages.set("/notes", '<!doctype html><link rel="icon" href="data:,"><h1>Notes</h1>');
@@ -50,10 +52,10 @@ test("the home page doesn't download simulator or tasks, and other pages of the 
   assert.equal(downloadsOf(site, SIMULATOR), 0);
   assert.equal(downloadsOf(site, "03-gossip.pack") + downloadsOf(site, "search.pack"), 0);
   assert.equal((await page.goto(`${site.url}notes`)).fromServiceWorker(), false);
-});
+}, WITH_COPY);
 
-test("a reload starts a new release, and an open tab keeps its own", async ({ page, context, dist, serveSite }) => {
-  const root = copyOf(dist);
+test("a reload starts a new release, and an open tab keeps its own", async ({ page, context, serveSite }) => {
+  const root = copyOfSite();
   const site = await serveSite({ root });
   const tab = await openTab(context, site);
   await setProgram(tab, "# mine");
@@ -71,18 +73,18 @@ test("a reload starts a new release, and an open tab keeps its own", async ({ pa
   await site.close();
   await page.reload();
   await waitForProgram(page, "# mine");
-  assert.equal(await page.evaluate(() => globalThis.isNewRelease), true);
-});
+  await expect.poll(() => page.evaluate(() => globalThis.isNewRelease)).toBe(true);
+}, WITH_COPY);
 
-test("a half-uploaded release is not used offline, and old releases are deleted", async ({ page, dist, serveSite }) => {
-  const root = copyOf(dist);
+test("a half-uploaded release is not used offline, and old releases are deleted", async ({ page, serveSite }) => {
+  const root = copyOfSite();
   const site = await serveSite({ root });
   for (let count = 0; count < 3; count += 1) {
     release(root);
     await page.goto(site.url);
     await waitUntilSaved(page);
   }
-  assert.equal((await page.evaluate(() => caches.keys())).length, 2);
+  await expect.poll(() => page.evaluate(() => caches.keys())).toHaveLength(2);
   const complete = await buildOf(page);
   release(root);
   appendFileSync(join(root, "generated/editor.js"), "// from another build");
@@ -91,10 +93,10 @@ test("a half-uploaded release is not used offline, and old releases are deleted"
   await page.reload();
   await page.locator("[data-track]").first().waitFor();
   assert.equal(await buildOf(page), complete);
-});
+}, WITH_COPY);
 
-test("a visit to the home page renews the saved simulator", async ({ context, dist, serveSite }) => {
-  const root = copyOf(dist);
+test("a visit to the home page renews the saved simulator", async ({ context, serveSite }) => {
+  const root = copyOfSite();
   const site = await serveSite({ root });
   const page = await openTab(context, site);
   await waitUntilSaved(page, SIMULATOR);
@@ -102,4 +104,4 @@ test("a visit to the home page renews the saved simulator", async ({ context, di
   await page.goto(site.url);
   await waitUntilSaved(page, SIMULATOR);
   assert.equal(downloadsOf(site, SIMULATOR), 2);
-});
+}, WITH_COPY);

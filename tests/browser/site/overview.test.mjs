@@ -2,9 +2,10 @@
 
 import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { checks, openTask, program, run, sampledTasks, setProgram, tasks, toml, tracks } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
-import { PHONE, button, part, says, withoutOfflineCopy } from "../support/session.mjs";
+import { failureReason, openTask, program, run, sampledTasks, setProgram, tasks, toml, tracks } from "../support/course.mjs";
+import { rendered } from "../support/frames.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { PHONE, button, part, says } from "../support/session.mjs";
 import { storeRecords } from "../support/work.mjs";
 
 const SOLVED = { seeds: 3, tried: true };
@@ -14,12 +15,11 @@ const results = (page) => part(page, "search").locator("[data-task]");
 const idsOf = (rows) => rows.evaluateAll((rows) => rows.map((row) => row.dataset.task));
 const titleOf = (task) => toml(`${task}/task`).title;
 
-test("all tracks are listed, and only a search loads its index", async ({ page, open, context, site }) => {
+test("all tracks are listed, and only a search loads its index", async ({ page, open, site }) => {
   const downloads = () => site.requests.filter((path) => /search\.pack|\d\d-.*\.pack/.test(path)).length;
-  await withoutOfflineCopy(context);
   await open();
   await field(page).waitFor();
-  assert.equal(await page.locator("[data-track]").count(), tracks.length);
+  await expect(page.locator("[data-track]")).toHaveCount(tracks.length);
   assert.equal(downloads(), 0);
   await field(page).pressSequentially("gossip rumor");
   await part(page, "search").getByRole("link", { name: "Gossip spreads a rumor" }).waitFor();
@@ -40,25 +40,26 @@ test("time and level select tasks, stay after a visit to one, and can be cleared
   await part(page, "lesson").waitFor();
   await page.goBack();
   await says(page, "search", `Found ${expected.length + 1} tasks`);
-  while (await button(page, "Show more").count()) await button(page, "Show more").click();
-  assert.deepEqual(await idsOf(results(page)), [...expected, solved]);
+  await expect(async () => {
+    while (await button(page, "Show more").count()) await button(page, "Show more").click().then(() => rendered(page));
+    expect(await idsOf(results(page))).toEqual([...expected, solved]);
+  }).toPass();
   await field(page).fill("retry");
   await button(page, "Clear").click();
-  const values = await part(page, "search").locator(".field").evaluateAll((all) => all.map((one) => one.value));
-  assert.deepEqual([values, await results(page).count()], [["", "0", "0"], 0]);
+  await expect.poll(() => part(page, "search").locator(".field").evaluateAll((all) => all.map((one) => one.value))).toEqual(["", "0", "0"]);
+  await expect(results(page)).toHaveCount(0);
 });
 
 test("a pasted failure message finds its task", async ({ page, open }) => {
   await openTask(page, open, "03-gossip/resend");
   await run(page);
-  const { reason } = (await checks(page)).find((row) => row.outcome === "fail");
+  const reason = await failureReason(page);
   await open("#/course");
   await field(page).fill(reason);
-  assert.equal(await results(page).first().getAttribute("data-task"), "03-gossip/resend");
+  await expect(results(page).first()).toHaveAttribute("data-task", "03-gossip/resend");
 });
 
-test("after a failed download and a retry, titles find their tasks", async ({ page, open, context, expectProblem }) => {
-  await withoutOfflineCopy(context);
+test("after a failed download and a retry, titles find their tasks", async ({ page, open, expectProblem }) => {
   expectProblem(/search\.pack/);
   await page.route("**/search.pack*", (route) => route.abort(), { times: 1 });
   await open("#/course");
@@ -83,7 +84,7 @@ test("search results fit a phone, and axe finds nothing", async ({ page, open })
   await open("#/course");
   await field(page).fill("timeout");
   await results(page).first().waitFor();
-  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
+  await expect(page.locator("html")).toHaveJSProperty("scrollWidth", PHONE.viewport.width);
   await assertAccessible(page);
 }, PHONE);
 
@@ -92,7 +93,7 @@ test("the path lists its tasks, and a solved one leads to the next", async ({ pa
   const skip = path.findIndex((task, index) => tasks[tasks.indexOf(task) + 1] !== path[index + 1]);
   await open("#/course");
   await part(page, "path").locator("summary").click();
-  assert.deepEqual(await idsOf(part(page, "path").locator("[data-task]")), path);
+  await expect.poll(() => idsOf(part(page, "path").locator("[data-task]"))).toEqual(path);
   await openTask(page, open, path[skip]);
   await setProgram(page, program(path[skip], "solution"));
   await run(page);

@@ -38,7 +38,7 @@ test("a task is solved on the program's own server", async ({ page, allowOrigin 
 for (const [name, testId] of [["starter", "story-reason"], ["solution", "story-passes"]]) {
   test(`run --open shows the run of the ${name}`, async ({ page, allowOrigin }) => {
     const folder = temporaryFolder();
-    writeFileSync(join(folder, "mine.py"), program(ECHO, name));
+    writeFileSync(join(folder, "mine.py"), `# from my file\n${program(ECHO, name)}`);
     const { stdout, stderr } = netsplit(folder, "run", ECHO, "mine.py", "--open", "--json");
     expect(stderr).toContain("netsplit-run.html shows this run");
     const { title, checks } = JSON.parse(stdout).runs[0];
@@ -48,6 +48,8 @@ for (const [name, testId] of [["starter", "story-reason"], ["solution", "story-p
     const reason = checks.find(({ verdict }) => verdict === "fail")?.reason ?? "No check fails";
     await expect(part(page, testId)).toContainText(reason);
     await expect(part(page, "run-view")).toContainText(title);
+    await expect(part(page, "editor").locator(".cm-content")).toContainText("# from my file");
+    expect(await page.evaluate(() => localStorage.length), "the work in the browser is untouched").toBe(0);
   });
 }
 

@@ -1,24 +1,26 @@
-// Tests the file that ./dev single writes. Chromium opens it from the disk, with the network turned off.
+// Tests the file that `netsplit single` writes. Chromium opens it from the disk, with the network turned off.
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync, statSync, truncateSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import { URL as RouteUrl } from "../../../www/single/route-url.js";
 import { checks, program, run, setProgram } from "../support/course.mjs";
 import { temporaryFolder } from "../support/folders.mjs";
-import { test } from "../support/harness.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { WITH_COPY } from "../support/offline.mjs";
+import { dist, executable } from "../support/paths.mjs";
 import { LAPTOP, RAFT, digest, leader, openSession, part, playStep, says, settled, type } from "../support/session.mjs";
 import { ECHO, saveBackup } from "../support/work.mjs";
 
-const OFFLINE = { ...LAPTOP, offline: true };
+// The page may try to save an offline copy, because a single file must decide against it by itself.
+const OFFLINE = { ...LAPTOP, ...WITH_COPY, offline: true };
 
-const dev = fileURLToPath(new URL("../../../dev", import.meta.url));
-const single = (...words) => spawnSync(dev, ["single", ...words], { encoding: "utf8" });
+const single = (...words) => spawnSync(executable("NETSPLIT_BIN"), ["single", ...words], { encoding: "utf8" });
 const editorReady = (page) => page.locator("[data-test=editor][data-state=ready] .cm-content").waitFor();
 
-function writeSingleFile(dist, name) {
+function writeSingleFile(name) {
   const file = join(temporaryFolder(), "week #1 (ü).html");
   const { status, stderr } = single(name, "--from", dist, "--out", file);
   assert.equal(status, 0, stderr);
@@ -26,47 +28,44 @@ function writeSingleFile(dist, name) {
 }
 
 // Returns a list that collects all requests for anything but the file.
-async function openFile({ page, context, dist, allowOrigin }, name) {
-  const [url, requests] = [pathToFileURL(writeSingleFile(dist, name)).href, []];
+async function openFile({ page, allowOrigin }, name) {
+  const [url, requests] = [pathToFileURL(writeSingleFile(name)).href, []];
   const isInside = (address) => address.startsWith(url) || /^(blob|data):/.test(address);
   allowOrigin(url);
-  context.on("request", (request) => isInside(request.url()) || requests.push(request.url()));
+  page.context().on("request", (request) => isInside(request.url()) || requests.push(request.url()));
   await page.goto(url);
   return requests;
 }
 
-test("a demo gives the same run as on the site, without any request", async (fixtures) => {
-  const { page, context } = fixtures;
+test("a demo gives the same run as on the site, without any request", async ({ page, context, open, allowOrigin }) => {
   async function electLeader() {
     await settled(page);
     await playStep(page);
     await leader(page).waitFor();
     return digest(page);
   }
-  const requests = await openFile(fixtures, "raft-election?step=2");
+  const requests = await openFile({ page, allowOrigin }, "raft-election?step=2");
   const inFile = await electLeader();
   assert.deepEqual(requests, []);
   await context.setOffline(false);
-  await openSession(fixtures, `${RAFT}?step=2`);
+  await openSession({ page, open }, `${RAFT}?step=2`);
   assert.equal(await electLeader(), inFile);
 }, OFFLINE);
 
-test("a file opens in presenter mode, and follows the clicker", async (fixtures) => {
-  const { page } = fixtures;
-  const requests = await openFile(fixtures, "raft-election?view=present&step=2&speed=2000");
+test("a file opens in presenter mode, and follows the clicker", async ({ page, allowOrigin }) => {
+  const requests = await openFile({ page, allowOrigin }, "raft-election?view=present&step=2&speed=2000");
   await says(page, "progress", "Step 2 of");
   for (let count = 0; count < 3; count += 1) await settled(page).then(() => type(page, "PageDown"));
   await page.locator(".slide-choice.is-right").waitFor();
   assert.deepEqual(requests, []);
 }, OFFLINE);
 
-test("a task fails, is solved, and keeps its program after a reload", async (fixtures) => {
-  const { page } = fixtures;
-  const requests = await openFile(fixtures, ECHO);
+test("a task fails, is solved, and keeps its program after a reload", async ({ page, allowOrigin }) => {
+  const requests = await openFile({ page, allowOrigin }, ECHO);
   await editorReady(page);
   await part(page, "lesson").waitFor();
   await run(page);
-  assert.ok((await checks(page)).some(({ outcome }) => outcome === "fail"));
+  await expect(checks(page, "[data-outcome=fail]").first()).toBeAttached();
   await setProgram(page, program(ECHO, "solution"));
   await run(page);
   await page.locator("[data-test=run-progress].is-passed").waitFor();
@@ -76,10 +75,9 @@ test("a task fails, is solved, and keeps its program after a reload", async (fix
   assert.deepEqual(requests, []);
 }, OFFLINE);
 
-test("links to the other pages work, and so does the way back", async (fixtures) => {
-  const { page } = fixtures;
+test("links to the other pages work, and so does the way back", async ({ page, allowOrigin }) => {
   const follow = (route) => page.locator(`a[href$="${route}"]:visible`).first().click();
-  const requests = await openFile(fixtures, "gossip");
+  const requests = await openFile({ page, allowOrigin }, "gossip");
   for (const route of ["#/demos", "#/demo/paxos", "#/sandbox", "#/", "#/course", "#/03-gossip", "#/03-gossip/flood"]) {
     await follow(route);
     await page.locator("[data-settled=true], .demo-card, [data-track], [data-task], [data-test=lesson]").filter({ visible: true }).first().waitFor();
@@ -87,21 +85,21 @@ test("links to the other pages work, and so does the way back", async (fixtures)
   await editorReady(page);
   await page.evaluate(() => history.go(-7));
   await settled(page);
-  assert.match(page.url(), /#\/demo\/gossip$/);
+  await expect(page).toHaveURL(/#\/demo\/gossip$/);
   assert.deepEqual(requests, []);
 }, OFFLINE);
 
-test("the file also works as an upload on a web server", async ({ page, dist, site }) => {
-  site.pages.set("/uploads/42", readFileSync(writeSingleFile(dist, "gossip")));
+test("the file also works as an upload on a web server", async ({ page, site }) => {
+  site.pages.set("/uploads/42", readFileSync(writeSingleFile("gossip")));
   await page.goto(`${site.url}uploads/42?download=0`);
   await settled(page);
   await playStep(page);
   assert.deepEqual(site.requests, ["/uploads/42"]);
-  assert.equal(await page.getByRole("button", { name: "Embed" }).count(), 0);
-});
+  await expect(page.getByRole("button", { name: "Embed" })).toHaveCount(0);
+}, WITH_COPY);
 
-test("a file that was cut short says so", async ({ page, dist, allowOrigin }) => {
-  const file = writeSingleFile(dist, "gossip");
+test("a file that was cut short says so", async ({ page, allowOrigin }) => {
+  const file = writeSingleFile("gossip");
   truncateSync(file, statSync(file).size - 100_000);
   allowOrigin(pathToFileURL(file));
   await page.goto(pathToFileURL(file).href);
@@ -114,19 +112,4 @@ test("a Windows drive letter doesn't become part of the route", () => {
   assert.equal(new URL("/demos", address).pathname, "/E:/demos");
   assert.equal(new RouteUrl("/demos", address).pathname, "/demos");
   assert.equal(new RouteUrl(address).href, address);
-});
-
-test("the command explains wrong arguments", () => {
-  const empty = temporaryFolder();
-  const cases = [
-    [[], /name one demo, task or track/],
-    [["raft-el"], /no demo, task or track is named raft-el.*demo\/raft-election/s],
-    [["gossip", "--out", join(empty, "missing/file.html")], /there is no folder/],
-    [["tracks/03-gossip/"], /there is no built site/],
-  ];
-  for (const [words, message] of cases) {
-    const { status, stderr } = single(...words, "--from", empty);
-    assert.equal(status, 1);
-    assert.match(stderr, message);
-  }
 });

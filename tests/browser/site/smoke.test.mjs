@@ -1,13 +1,12 @@
 // Tests that the page starts at the root of a site, under a sub-path, and in a sandboxed iframe.
 
-import assert from "node:assert/strict";
-import { test } from "../support/harness.mjs";
+import { expect, test } from "../support/harness.mjs";
 
 async function assertStarted(frame) {
   const heading = frame.locator("h1").first();
   await heading.waitFor({ state: "visible" });
-  assert.notEqual((await heading.innerText()).trim(), "");
-  assert.equal(await frame.locator(".boot").count(), 0, "the loading state should be gone");
+  await expect(heading).toHaveText(/\S/);
+  await expect(frame.locator(".boot"), "the loading state is gone").toHaveCount(0);
 }
 
 test("the home page renders a heading", async ({ page, open }) => {

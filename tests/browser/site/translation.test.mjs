@@ -1,9 +1,9 @@
 // Tests the page under a stand-in for a browser's translator, which replaces text nodes with <font> elements.
 
-import assert from "node:assert/strict";
-import { openTask, program, run, setProgram } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
-import { ECHO, waitForSolved } from "../support/work.mjs";
+import { program, run, setProgram } from "../support/course.mjs";
+import { rendered } from "../support/frames.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { ECHO, openTab, waitForSolved } from "../support/work.mjs";
 
 // Puts all translatable text between « and ».
 function translate() {
@@ -32,27 +32,29 @@ const STEPS = [
   run,
 ];
 
-// Returns the page's words after each step.
-async function wordsAfterSteps(page, site, beforeStep) {
-  await openTask(page, (route) => page.goto(site.url + route), ECHO);
+async function wordsOf(page) {
   const parts = page.locator("[data-test=lesson], [data-test=run-bar], [data-test=results], [data-test=statistics]");
-  const words = [];
-  for (const step of STEPS) {
-    await beforeStep(page);
-    await step(page);
-    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))));
-    words.push((await parts.allTextContents()).map((text) => text.replace(/[«»]/g, "")));
-  }
-  return words;
+  return (await parts.allTextContents()).map((text) => text.replace(/[«»]/g, ""));
 }
 
-test("a translated page shows the same as the original, and code is left alone", async ({ page, serveSite }) => {
-  const expected = await wordsAfterSteps(page, await serveSite(), () => {});
-  for (const translator of [translateInIsolation, (page) => page.evaluate(translate)]) {
-    assert.deepEqual(await wordsAfterSteps(page, await serveSite(), translator), expected);
-    assert.match(await page.locator(".prose p").first().innerText(), /^«/);
-    assert.equal(await page.locator("code font, pre font, kbd font").count(), 0);
-    assert.equal(await page.locator("[data-test=editor] .cm-content").getAttribute("translate"), "no");
+const TRANSLATORS = [translateInIsolation, (page) => page.evaluate(translate)];
+
+test("a translated page shows the same as the original, and code is left alone", async ({ context, serveSite }) => {
+  // Each tab has its own origin, and so its own storage.
+  const newTab = async () => openTab(context, await serveSite());
+  const [original, ...translated] = [await newTab(), await newTab(), await newTab()];
+  for (const step of STEPS) {
+    await step(original).then(() => rendered(original));
+    for (const [index, page] of translated.entries()) {
+      await TRANSLATORS[index](page);
+      await step(page).then(() => rendered(page));
+      await expect(async () => expect(await wordsOf(page)).toEqual(await wordsOf(original))).toPass();
+    }
+  }
+  for (const page of translated) {
+    await expect(page.locator(".prose p").first()).toHaveText(/^«/);
+    await expect(page.locator("code font, pre font, kbd font")).toHaveCount(0);
+    await expect(page.locator("[data-test=editor] .cm-content")).toHaveAttribute("translate", "no");
     await page.locator(".bar-home").click();
     await waitForSolved(page, 1);
   }

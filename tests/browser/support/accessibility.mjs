@@ -1,9 +1,15 @@
 // Checks a page with axe.
 
-import assert from "node:assert/strict";
 import { AxeBuilder } from "@axe-core/playwright";
+import { expect } from "@playwright/test";
+import { rendered } from "./frames.mjs";
 
-export async function assertAccessible(page) {
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
-  assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), []);
+async function violations(page, selector) {
+  await rendered(page);
+  const axe = new AxeBuilder({ page }).options({ resultTypes: ["violations"] }).setLegacyMode();
+  const results = await (selector ? axe.include(selector) : axe).analyze();
+  return results.violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`);
 }
+
+// `selector` limits the check to a part of the page.
+export const assertAccessible = (page, selector) => expect.poll(() => violations(page, selector)).toEqual([]);

@@ -13,7 +13,7 @@ const ARGS = [
   "--disable-sync",
 ];
 
-const OPTIONS = { executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ARGS };
+export const OPTIONS = { executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ARGS };
 
 export const launch = () => chromium.launch(OPTIONS);
 

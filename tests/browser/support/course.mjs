@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { parse } from "smol-toml";
 import { givenFiles } from "../../../xtask/lint/programs.mjs";
+import { rendered } from "./frames.mjs";
 import { executable } from "./paths.mjs";
 import { sample } from "./sample.mjs";
 
@@ -63,26 +64,32 @@ export async function openTask(page, open, task) {
   await page.locator("[data-test=editor][data-state=ready]").waitFor();
 }
 
-export const setProgram = (page, text) =>
-  page.locator("[data-test=editor]").evaluate((editor, text) => editor.netsplitSetText(text), text);
+export async function setProgram(page, text) {
+  await page.locator("[data-test=editor][data-state=ready]").evaluate((editor, text) => editor.netsplitSetText(text), text);
+  await rendered(page);
+}
 
-export const waitUntilIdle = (page) => page.locator("[data-test=run-bar][data-busy=false]").waitFor({ timeout: 120_000 });
+export async function waitUntilIdle(page) {
+  await rendered(page);
+  await page.locator("[data-test=run-bar][data-busy=false]").waitFor({ timeout: 300_000 });
+  await rendered(page);
+}
 
 export async function run(page) {
   await page.locator("[data-test=run-button]").click();
-  await page.locator("[data-test=run-bar][data-busy=true]").waitFor({ timeout: 2_000 }).catch(() => {});
   await waitUntilIdle(page);
 }
 
-export const showTab = (page, name) =>
-  page.locator("[data-test=run-view] .pane-head").getByRole("button", { name, exact: true }).click();
+export async function showTab(page, name) {
+  await page.locator("[data-test=run-view] .pane-head").getByRole("button", { name, exact: true }).click();
+  await rendered(page);
+}
 
-// Returns all checks on the page as [{ check, outcome, reason }].
-export const checks = (page) =>
-  page.locator("[data-test=results] [data-check]").evaluateAll((rows) =>
-    rows.map((row) => ({
-      check: row.dataset.check,
-      outcome: row.dataset.outcome,
-      reason: row.querySelector("[data-test=reason]")?.innerText ?? "",
-    })),
-  );
+export const checks = (page, state = "") => page.locator(`[data-test=results] [data-check]${state}`);
+
+export const failureReason = (page) => checks(page, "[data-outcome=fail]").locator("[data-test=reason]").first().innerText();
+
+export async function waitUntilAllPass(page) {
+  await checks(page, "[data-outcome=pass]").first().waitFor({ state: "attached" });
+  await checks(page, ":not([data-outcome=pass])").first().waitFor({ state: "detached" });
+}

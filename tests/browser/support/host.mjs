@@ -11,7 +11,7 @@ export const element = (site, attributes = 'demo="raft-election"') =>
   `<script src="${site.url}embed.js" async></script><netsplit-demo ${attributes}><p>Fallback</p></netsplit-demo>`;
 
 // The default policy allows only the script and the frame.
-export async function openArticle({ page, site, serveSite }, body, policy = `frame-src ${site.origin}`) {
+export async function openArticle({ page, site, serveSite, policy = `frame-src ${site.origin}` }, body) {
   const strict = `default-src 'none'; img-src data:; require-trusted-types-for 'script'; script-src ${site.origin}`;
   const html = `<!doctype html><html lang="en"><meta http-equiv="Content-Security-Policy" content="${strict}; ${policy}">
     <link rel="icon" href="data:,"><title>An article</title><body>${body}`;

@@ -1,7 +1,8 @@
 // Test helpers for the saved copy of the site.
 
-import assert from "node:assert/strict";
+import { expect } from "@playwright/test";
 
+export const WITH_COPY = { offlineCopy: true };
 export const SIMULATOR = "netsplit-worker_bg.wasm";
 
 export const buildOf = (page) => page.locator("meta[name=netsplit-build]").getAttribute("content");
@@ -13,8 +14,6 @@ export async function waitUntilSaved(page, file = "./") {
     const isLatest = (await start?.text())?.includes(build);
     return Boolean(navigator.serviceWorker.controller && isLatest && (await caches.match(file, { cacheName })));
   };
-  for (let attempt = 0; !(await page.evaluate(isSaved, [file, await buildOf(page)])); attempt += 1) {
-    assert.ok(attempt < 60, `${file} was not saved`);
-    await page.waitForTimeout(500);
-  }
+  const build = await buildOf(page);
+  await expect.poll(() => page.evaluate(isSaved, [file, build]), { message: `${file} is saved`, intervals: [250] }).toBe(true);
 }

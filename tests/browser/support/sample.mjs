@@ -8,7 +8,8 @@ import { existsSync, readdirSync } from "node:fs";
 import { basename } from "node:path";
 
 const course = new URL("../../../tracks/", import.meta.url);
-const commit = spawnSync("git", ["rev-parse", "HEAD"], { cwd: course, encoding: "utf8" }).stdout;
+// The runner's processes inherit the variable, so they agree on the sample even if someone commits during the run.
+const commit = (process.env.NETSPLIT_SAMPLE_COMMIT ??= spawnSync("git", ["rev-parse", "HEAD"], { cwd: course, encoding: "utf8" }).stdout);
 const names = (process.env.NETSPLIT_SAMPLE ?? "").split(/\/?(?:,|$)/).filter(Boolean);
 
 const demoFiles = readdirSync(new URL("demos/", course), { recursive: true }).filter((name) => name.endsWith(".toml"));

@@ -1,5 +1,7 @@
 // Test helpers that operate a live session. They wait for states and never for time.
 
+import { advance, painted, rendered } from "./frames.mjs";
+
 export const RAFT = "#/demo/raft-election";
 export const LAPTOP = { viewport: { width: 1366, height: 768 } };
 export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -11,7 +13,14 @@ export const node = (page, name, state = "") => page.locator(`.stage [data-proce
 export const leader = (page) => page.locator(".stage [data-role=leader]");
 export const says = (page, name, hasText) => part(page, name).filter({ hasText }).waitFor();
 export const phase = (page, step, name) => page.locator(`[data-step="${step}"][data-phase=${name}]`).waitFor();
-export const clock = async (page) => Number(await part(page, "clock").getAttribute("data-ms"));
+
+export async function clock(page) {
+  await rendered(page);
+  return Number(await part(page, "clock").getAttribute("data-ms"));
+}
+
+// Returns whether the clock moves during a few frames. The test must have taken over the frames.
+export const clockMoves = async (page) => (await clock(page)) !== (await advance(page, 3).then(() => clock(page)));
 
 // A new document rules out that the previous session is still on screen.
 export async function openSession({ page, open }, route) {
@@ -25,9 +34,6 @@ export async function digest(page) {
   await settled(page);
   return page.locator("[data-test=session][data-digest]").getAttribute("data-digest");
 }
-
-// After a slow render, Yew finishes its work in a timer. A later timer comes after that.
-export const rendered = (page) => page.evaluate(() => new Promise((resolve) => setTimeout(() => setTimeout(resolve))));
 
 export async function settled(page) {
   await rendered(page);
@@ -75,6 +81,7 @@ export async function configure(page, fields) {
 }
 
 export async function centre(page, name) {
+  await painted(page);
   const { x, y, width, height } = await node(page, name).locator(".glyph-body").boundingBox();
   return { x: x + width / 2, y: y + height / 2 };
 }

@@ -3,12 +3,12 @@
 import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
 import { mistakes, openTask, program, run, setProgram } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
+import { rendered } from "../support/frames.mjs";
+import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, button, part, says } from "../support/session.mjs";
 
 const VOTE = "06-elections/persistent-vote";
 const COUNTER = "05-counters/lost-update";
-const SLOW = { timeout: 120_000 };
 
 const mistake = (task, slug) => mistakes(task).find((found) => found.slug === slug).text;
 
@@ -20,7 +20,7 @@ async function runProgram(page, open, task, text) {
 
 async function explainFirstFailure(page) {
   await page.locator("[data-check][data-outcome=fail]").getByRole("button", { name: "Explain" }).first().click();
-  await part(page, "story").waitFor(SLOW);
+  await part(page, "story").waitFor();
 }
 
 async function repeatWith(page, text, verdict) {
@@ -47,14 +47,14 @@ test("a failure becomes a story, and the same faults judge each edit", async ({ 
 test("a link opens the same story and leaves the visitor's program alone", async ({ page, open, context }) => {
   await runProgram(page, open, COUNTER, mistake(COUNTER, "acknowledges-failed-cas"));
   await explainFirstFailure(page);
-  const [story, link] = await Promise.all([part(page, "story").innerText(), part(page, "story-link").locator("code").textContent()]);
+  const link = await part(page, "story-link").locator("code").textContent();
+  const story = await part(page, "story").innerText();
   assert.ok(link.length < 800, link);
   await setProgram(page, "# My own program.\n");
   await page.close({ runBeforeUnload: true });
   const visitor = await context.newPage();
   await visitor.goto(link);
-  await part(visitor, "story").waitFor(SLOW);
-  assert.equal(await part(visitor, "story").innerText(), story);
+  await expect(part(visitor, "story")).toHaveText(story, { useInnerText: true });
   await part(visitor, "editor").getByText("# My own program.").waitFor();
   await visitor.goto(link.slice(0, -4));
   await says(visitor, "bad-link", "incomplete or damaged");
@@ -62,13 +62,16 @@ test("a link opens the same story and leaves the visitor's program alone", async
 
 test("many seeds keep the first failure, can be stopped, and end their workers", async ({ page, open }) => {
   await runProgram(page, open, COUNTER, mistake(COUNTER, "acknowledges-failed-cas"));
-  const workers = page.workers().length;
+  // The page keeps one worker for runs, and a spare.
+  const workers = () => page.workers().length;
+  await expect.poll(workers).toBe(2);
   await button(page, "Try 1,000 seeds").click();
-  await part(page, "seeds-progress").getByText("left").waitFor(SLOW);
+  await part(page, "seeds-progress").getByText("left").waitFor();
+  await expect.poll(workers).toBeGreaterThan(2);
   await part(page, "many-seeds").getByRole("button", { name: "Stop" }).click();
   await says(page, "seeds-result", "1 check failed");
-  assert.equal(await page.locator("[data-failed-check=total]").getAttribute("data-seed"), "1");
-  while (page.workers().length > workers) await page.waitForTimeout(100);
+  await expect(page.locator("[data-failed-check=total]")).toHaveAttribute("data-seed", "1");
+  await expect.poll(workers).toBe(2);
   await part(page, "many-seeds").getByRole("button", { name: "Explain" }).click();
   await says(page, "story-reason", "total fails");
   await assertAccessible(page);
@@ -77,11 +80,11 @@ test("many seeds keep the first failure, can be stopped, and end their workers",
 test("all orders prove the solution, and find the shortest run that breaks a mistake", async ({ page, open }) => {
   await runProgram(page, open, VOTE, program(VOTE, "solution"));
   await button(page, "Try all orders").first().click();
-  await part(page, "search-meter").getByText(/Checked all [\d,]+ states/).waitFor(SLOW);
+  await part(page, "search-meter").getByText(/Checked all [\d,]+ states/).waitFor();
   await setProgram(page, mistake(VOTE, "responds-before-sync"));
   await says(page, "search-meter", "You have changed the program");
   await button(page, "Try all orders").first().click();
-  await part(page, "story").waitFor(SLOW);
+  await part(page, "story").waitFor();
   await says(page, "search-meter", "not all");
   await says(page, "story", "crashes");
   await repeatWith(page, program(VOTE, "solution"), "Passes now");
@@ -91,7 +94,7 @@ test("all orders prove the solution, and find the shortest run that breaks a mis
 test("a player who follows the suggestions breaks the program", async ({ page, open }) => {
   await runProgram(page, open, VOTE, mistake(VOTE, "responds-before-sync"));
   await button(page, "Play the network").first().click();
-  const isReady = () => page.locator("[data-test=moves][aria-busy=false]").waitFor({ state: "attached" });
+  const isReady = () => rendered(page).then(() => expect(part(page, "moves")).toHaveAttribute("aria-busy", "false"));
   await part(page, "moves").getByRole("button", { name: "Crash" }).first().click();
   await says(page, "moves-made", "1 move so far");
   await assertAccessible(page);
@@ -99,7 +102,8 @@ test("a player who follows the suggestions breaks the program", async ({ page, o
   for (let left = Infinity; left > 1; ) {
     await isReady();
     await button(page, "Suggest a move").click();
-    const steps = Number((await part(page, "play-status").getByText(/within/).innerText(SLOW)).match(/within (\d+)/)[1]);
+    await isReady();
+    const steps = Number((await part(page, "play-status").getByText(/within/).innerText()).match(/within (\d+)/)[1]);
     assert.ok(steps < left, `${steps} steps after ${left}`);
     left = steps;
     await page.locator("[data-test=moves] .is-primary").press("Enter");

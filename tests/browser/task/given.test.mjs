@@ -1,9 +1,8 @@
 // Tests a task's given code: its tabs, copying its functions, and running functions of the reference solution.
 
-import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { checks, openTask, program, run, setProgram } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
+import { openTask, program, run, setProgram, toml, waitUntilAllPass } from "../support/course.mjs";
+import { expect, test } from "../support/harness.mjs";
 
 const task = "01-messages/call";
 const tabs = (page) => page.locator(".file-tab");
@@ -22,13 +21,13 @@ test("given code is shown in a tab, and a copied function becomes part of the pr
 
 test("using functions of the reference solution does not solve the task", async ({ page, open }) => {
   await openTask(page, open, task);
-  for (const name of await page.locator("[data-reference]").evaluateAll((items) => items.map((item) => item.dataset.reference))) {
-    await page.locator(`[data-reference=${name}]`).click();
-  }
+  const functions = page.locator("[data-reference]");
+  await expect(functions).toHaveCount(toml(`${task}/task`).functions.length);
+  for (const toggle of await functions.all()) await toggle.click();
   await run(page);
-  assert.deepEqual((await checks(page)).filter((row) => row.outcome !== "pass"), []);
+  await waitUntilAllPass(page);
   await page.locator("[data-test=assisted-pass]").waitFor();
-  assert.equal(await page.locator("[data-test=solved]").count(), 0);
+  await expect(page.locator("[data-test=solved]")).toHaveCount(0);
 });
 
 test("an error in given code names its file", async ({ page, open }) => {
@@ -36,7 +35,7 @@ test("an error in given code names its file", async ({ page, open }) => {
   await openTask(page, open, "01-messages/retry");
   await setProgram(page, "# nothing yet\n");
   await run(page);
-  assert.match(await page.locator("[data-test=given-line]").first().innerText(), /\.py, line \d+/);
+  await expect(page.locator("[data-test=given-line]").first()).toHaveText(/\.py, line \d+/);
 });
 
 test("a draft of the first release opens completely and passes", async ({ page, context, open }) => {

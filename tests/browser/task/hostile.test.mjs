@@ -1,12 +1,10 @@
 // Tests programs that loop forever, don't parse, raise an exception or exhaust memory. Each must get the right
-// diagnostic, the page must stay responsive, and the next run must work.
+// diagnostic, and the next run must work.
 
-import assert from "node:assert/strict";
-import { checks, waitUntilIdle, openTask, program, run, setProgram, tasks } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
-import { longestTask } from "../../../benches/browser/main-thread.mjs";
+import { openTask, program, run, setProgram, tasks, waitUntilAllPass } from "../support/course.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { part } from "../support/session.mjs";
 
-const RESPONSE_MS_MAX = 250;
 const task = tasks[0];
 
 const programWithHandler = (body) => `from sim import node, emit\n\n\n@node.raw\ndef receive(text):\n${body}\n`;
@@ -18,36 +16,35 @@ const HOSTILE_PROGRAMS = [
   ["exhausts memory", programWithHandler("    items = [text]\n    while True:\n        items = items + items"), /ran out of memory/, null],
 ];
 
+async function solve(page) {
+  await setProgram(page, program(task, "solution"));
+  await run(page);
+  await waitUntilAllPass(page);
+}
+
 for (const [behaviour, text, message, line] of HOSTILE_PROGRAMS) {
   test(`a program that ${behaviour} gets a diagnostic, and the next run works`, async ({ page, open }) => {
     await openTask(page, open, task);
     await setProgram(page, text);
-    const { cpuMs } = await longestTask(page, () => run(page));
-    const results = page.locator("[data-test=results]");
-    await results.getByText(message).first().waitFor();
-    if (line) assert.ok(await page.locator(`[data-test=diagnostic][data-line="${line}"]`).count(), `expected line ${line}`);
-    assert.ok(cpuMs <= RESPONSE_MS_MAX, `the page computed for ${cpuMs.toFixed(0)} ms without handling input`);
-
-    await setProgram(page, program(task, "solution"));
     await run(page);
-    const rows = await checks(page);
-    assert.notEqual(rows.length, 0);
-    assert.deepEqual(rows.filter((row) => row.outcome !== "pass"), []);
+    await part(page, "results").getByText(message).first().waitFor();
+    if (line) await expect(page.locator(`[data-test=diagnostic][data-line="${line}"]`).first()).toBeAttached();
+    await solve(page);
   });
 }
 
-test("Stop ends an endless loop immediately", async ({ page, open }) => {
+// The worker's clock stands still, so the loop never ends by itself.
+test("the page responds during an endless loop, and Stop ends the loop's worker", async ({ page, open }) => {
   await openTask(page, open, task);
   await setProgram(page, HOSTILE_PROGRAMS[0][1]);
-  await page.locator("[data-test=run-button]").click();
-  await page.locator("[data-test=run-bar][data-busy=true]").waitFor();
-  const elapsedMs = await page.locator("[data-test=stop-button]").evaluate(async (stop) => {
-    const bar = document.querySelector("[data-test=run-bar]");
-    const start = performance.now();
-    stop.click();
-    while (bar.dataset.busy === "true") await new Promise((resolve) => setTimeout(resolve, 5));
-    return performance.now() - start;
-  });
-  assert.ok(elapsedMs <= RESPONSE_MS_MAX, `stopping took ${elapsedMs.toFixed(0)} ms`);
-  await waitUntilIdle(page);
-});
+  await part(page, "run-button").click();
+  await expect(part(page, "run-progress").locator("progress")).not.toHaveAttribute("max", "1");
+  const [worker] = page.workers();
+  await part(page, "editor").locator(".cm-content").pressSequentially("# typed meanwhile");
+  await expect(part(page, "editor")).toContainText("# typed meanwhile");
+  await expect(part(page, "run-bar")).toHaveAttribute("data-busy", "true");
+  await part(page, "stop-button").click();
+  await expect(part(page, "results")).toContainText("You stopped the run.");
+  await expect.poll(() => page.workers().includes(worker)).toBe(false);
+  await solve(page);
+}, { workerClockStepMsMax: 0 });

@@ -1,19 +1,19 @@
 // Tests that the run bar fits on laptops and phones.
 
-import assert from "node:assert/strict";
 import { openTask, run, setProgram, tasks } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
+import { expect, test } from "../support/harness.mjs";
 
 test("the editor stays in place when the run status changes", async ({ page, open }) => {
   // At this width, a short status fits on one line beside the controls, and a long one barely does.
   await page.setViewportSize({ width: 1440, height: 900 });
   await openTask(page, open, tasks[0]);
   const editorTop = async () => (await page.locator(".editor-pane").boundingBox()).y;
+  await page.evaluate(() => document.fonts.ready);
   const before = await editorTop();
   await run(page);
   await setProgram(page, "# changed\n");
   await page.getByText("Press Run to test your changes").waitFor();
-  assert.equal(await editorTop(), before);
+  await expect.poll(editorTop).toBe(before);
 });
 
 test("all controls of the run bar fit on a phone", async ({ page, open }) => {
@@ -24,8 +24,7 @@ test("all controls of the run bar fit on a phone", async ({ page, open }) => {
   for (const control of ["select", "[data-test=run-button]", "[data-test=seed-input]", "[data-test=new-seed]"]) {
     const locator = page.locator(`[data-test=run-bar] ${control}`);
     await locator.waitFor();
-    const box = await locator.boundingBox();
-    assert.ok(box.x + box.width <= width, `${control} ends at ${box.x + box.width} px`);
+    await expect.poll(() => locator.boundingBox().then((box) => box.x + box.width), control).toBeLessThanOrEqual(width);
   }
 });
 
@@ -33,7 +32,9 @@ test("a wrapped line keeps its indentation", async ({ page, open }) => {
   await openTask(page, open, tasks[0]);
   await setProgram(page, `def f():\n    # ${"many words ".repeat(30)}\n`);
   const comment = page.locator("[data-test=editor] .cm-line span", { hasText: "many words" });
-  const starts = await comment.evaluate((span) => [...span.getClientRects()].map((row) => row.left));
-  assert.ok(starts.length > 1);
-  assert.ok(Math.min(...starts) > starts[0] - 3, `the rows start at ${starts} px`);
+  await expect(async () => {
+    const starts = await comment.evaluate((span) => [...span.getClientRects()].map((row) => row.left));
+    expect(starts.length).toBeGreaterThan(1);
+    expect(Math.min(...starts)).toBeGreaterThan(starts[0] - 3);
+  }).toPass();
 });

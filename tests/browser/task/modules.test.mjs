@@ -1,20 +1,18 @@
 // Tests running a prebuilt module in place of the learner's program, on all nodes or on some.
 
-import assert from "node:assert/strict";
-import { checks, openTask, program, run, setProgram } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
+import { openTask, program, run, setProgram, waitUntilAllPass } from "../support/course.mjs";
+import { expect, test } from "../support/harness.mjs";
 
 test("running a module instead of the program does not solve the task", async ({ page, open }) => {
   await openTask(page, open, "03-gossip/flood");
   await page.locator("[data-test=node-programs]").selectOption({ label: "flood on all nodes" });
   await run(page);
-  const rows = await checks(page);
-  assert.deepEqual(rows.filter((row) => row.outcome !== "pass"), []);
+  await waitUntilAllPass(page);
   await page.locator("[data-test=assisted-pass]").waitFor();
-  assert.equal(await page.locator("[data-test=solved]").count(), 0);
+  await expect(page.locator("[data-test=solved]")).toHaveCount(0);
   await open("#/03-gossip");
   await page.locator("[data-test=track-tasks]").waitFor();
-  assert.equal(await page.locator("[data-solved=true]").count(), 0);
+  await expect(page.locator("[data-solved=true]")).toHaveCount(0);
 });
 
 test("the solution passes in a cluster that also runs a module", async ({ page, open }) => {

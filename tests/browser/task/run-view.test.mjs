@@ -1,13 +1,10 @@
 // Tests navigation from a failed check to its events in the diagram and the table, and the saving of drafts.
 
-import assert from "node:assert/strict";
 import { openTask, run, setProgram, showTab, tasks } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
+import { painted } from "../support/frames.mjs";
+import { expect, test } from "../support/harness.mjs";
 
 const task = tasks[0];
-
-// Yew may render in a later task than the input event.
-const nextFrame = (page) => page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))));
 
 test("a click on a failed check leads to its witness in the diagram and in the table", async ({ page, open }) => {
   await openTask(page, open, task);
@@ -26,16 +23,14 @@ test("a click in the diagram selects the event under the pointer", async ({ page
   await showTab(page, "Timeline");
   const diagram = page.locator("[data-test=diagram]");
   await diagram.press("0");
-  await nextFrame(page);
+  await painted(page);
   // The start of the last arrow is a send event. `position` is relative to the diagram, and `x` to its lanes.
   const { x, position } = await diagram.locator(".is-request").evaluate((arrows) => {
     const [x, y] = arrows.getAttribute("d").split("M").at(-1).split(/[ L]/).map(Number);
     return { x, position: { x: x + arrows.ownerSVGElement.x.baseVal.value, y } };
   });
   await diagram.click({ position });
-  await nextFrame(page);
-  const cursor = Number(await diagram.locator(".cursor").getAttribute("x1"));
-  assert.ok(Math.abs(cursor - x) < 12, `clicked at ${x}, but the cursor is at ${cursor}`);
+  await expect.poll(async () => Math.abs((await diagram.locator(".cursor").getAttribute("x1")) - x)).toBeLessThan(12);
 });
 
 test("an event of the table shows its body and the node's variables just after it", async ({ page, open }) => {
@@ -48,13 +43,12 @@ test("an event of the table shows its body and the node's variables just after i
   await page.locator("[data-test=variables-button]").first().click();
   const variables = page.locator("[data-test=variables]").first();
   await variables.waitFor();
-  assert.match(await variables.innerText(), /greetings/);
+  await expect(variables).toHaveText(/greetings/, { useInnerText: true });
 });
 
 test("a draft survives a reload, and reset restores the starter", async ({ page, open }) => {
   await openTask(page, open, task);
   await setProgram(page, "from sim import node\n# my own words\n");
-  await page.waitForTimeout(1_000);
   await page.reload();
   await page.locator("[data-test=editor][data-state=ready]").waitFor();
   await page.getByText("# my own words").first().waitFor();

@@ -1,33 +1,76 @@
-// Tests sampled tasks from end to end: the starter fails a check with a reason, the solution passes all checks, and the
-// progress is saved.
+// Tests each sampled task from end to end in one visit, because loading the simulator costs more than most runs.
+// NETSPLIT_EVERY_MISTAKE selects all tasks and all their mistakes, instead of one mistake per sampled task.
 
-import assert from "node:assert/strict";
-import { checks, openTask, program, run, sampledTasks, setProgram, toml } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
+import { checks, mistakes, nativeDigests, openTask, program, run, sampledTasks, setProgram } from "../support/course.mjs";
+import { tasks, toml, waitUntilAllPass, waitUntilIdle } from "../support/course.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { shuffled } from "../support/sample.mjs";
+import { part } from "../support/session.mjs";
 
-for (const task of sampledTasks) {
-  test(`${task}: the starter fails with a reason`, async ({ page, open }) => {
-    await openTask(page, open, task);
-    await run(page);
-    const failed = (await checks(page)).filter((row) => row.outcome === "fail" && row.check !== "activity");
-    assert.notEqual(failed.length, 0, "a check of the lesson should fail");
-    for (const row of failed) assert.ok(row.reason.length > 15, `${row.check} should give a reason: ${row.reason}`);
-  });
+// The sample has at least 100 digests, which cover every scenario of its tasks.
+const DIGESTS_PER_TASK = 9;
 
-  test(`${task}: the solution passes every check, and the progress is saved`, async ({ page, open }) => {
-    await openTask(page, open, task);
-    await setProgram(page, program(task, "solution"));
-    await run(page);
-    const rows = await checks(page);
-    assert.notEqual(rows.length, 0);
-    assert.deepEqual(rows.filter((row) => row.outcome !== "pass"), []);
-    const achievements = await page.locator("[data-test=solved] [data-earned=true]").count();
-    assert.equal(achievements, toml(`${task}/task`).achievement ? 1 : 0);
-    for (const reload of [false, true]) {
-      await open(`#/${task.split("/")[0]}`);
-      if (reload) await page.reload();
-      await page.locator(`[data-task="${task}"][data-solved=true]`).waitFor();
+const testsAllMistakes = Boolean(process.env.NETSPLIT_EVERY_MISTAKE);
+
+async function starterFailsWithReasons(page) {
+  await run(page);
+  const failed = checks(page, "[data-outcome=fail]:not([data-check=activity])");
+  await expect(failed.first(), "a check of the lesson fails").toBeAttached();
+  const reasons = part(page, "reason").filter({ hasText: /.{16}/ });
+  await expect(failed.filter({ hasNot: reasons }), "every failed check gives a reason").toHaveCount(0);
+}
+
+async function mistakeIsExplained(page, { slug, explanation, text }) {
+  await setProgram(page, text);
+  await run(page);
+  const offer = part(page, "similar-mistakes");
+  const item = offer.locator("li").filter({ hasText: explanation.replaceAll("`", "") }).first();
+  await expect(item, `the page offers the explanation of ${slug}`).toHaveText(explanation.replaceAll("`", ""));
+  if (await item.isHidden()) await offer.locator("summary").click();
+  await expect(item).toBeVisible();
+}
+
+async function solutionPasses(page, task) {
+  await setProgram(page, program(task, "solution"));
+  await run(page);
+  await waitUntilAllPass(page);
+  await expect(part(page, "solved")).toBeVisible();
+  await expect(part(page, "solved").locator("[data-earned=true]")).toHaveCount(toml(`${task}/task`).achievement ? 1 : 0);
+}
+
+// The page shows the digests of a run's first seed. It has just run the solution from seed 1.
+async function digestsMatchNative(page, task) {
+  const rows = nativeDigests(task, DIGESTS_PER_TASK);
+  expect(rows.length).toBeGreaterThanOrEqual(DIGESTS_PER_TASK);
+  for (const seed of new Set(rows.map((row) => row.seed))) {
+    if (seed !== 1) await part(page, "seed-input").fill(String(seed)).then(() => part(page, "run-button").click());
+    for (const { scenario, digest } of rows.filter((row) => row.seed === seed)) {
+      const result = page.locator(`[data-scenario="${scenario}"][data-seed="${seed}"][data-digest]`);
+      await result.waitFor({ state: "attached" });
+      await expect(result).toHaveAttribute("data-digest", digest);
     }
-    assert.equal(await page.locator("[data-solved=true]").count(), 1, "only this task should be solved");
+    // The run may already have ended, and `click()` would then wait for the disabled button.
+    await part(page, "stop-button").dispatchEvent("click");
+    await waitUntilIdle(page);
+  }
+}
+
+async function progressIsSaved({ page, open }, task) {
+  const solved = page.locator("[data-solved=true]");
+  await open(`#/${task.split("/")[0]}`);
+  await expect(solved).toHaveAttribute("data-task", task);
+  await page.reload();
+  await expect(solved).toHaveAttribute("data-task", task);
+}
+
+for (const task of testsAllMistakes ? tasks : sampledTasks) {
+  test(`${task}: the starter fails, mistakes are explained, and the solution passes with native determinism`, async ({ page, open }) => {
+    await openTask(page, open, task);
+    await expect(part(page, "similar-mistakes"), "nothing is offered before a run").toHaveCount(0);
+    await starterFailsWithReasons(page);
+    for (const mistake of shuffled(mistakes(task)).slice(0, testsAllMistakes ? Infinity : 1)) await mistakeIsExplained(page, mistake);
+    await solutionPasses(page, task);
+    await digestsMatchNative(page, task);
+    await progressIsSaved({ page, open }, task);
   });
 }

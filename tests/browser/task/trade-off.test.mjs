@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { openTask, program, run, setProgram } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
+import { expect, test } from "../support/harness.mjs";
 import { loadBackup, openTab, saveBackup } from "../support/work.mjs";
 
 test("a run with a changed parameter adds a second point to the chart", async ({ page, open }) => {
@@ -14,14 +14,13 @@ test("a run with a changed parameter adds a second point to the chart", async ({
     await run(page);
   }
   const points = page.locator("[data-scenario=rush] [data-test=trade] circle");
-  const xPositions = await points.evaluateAll((circles) => circles.map((circle) => Number(circle.getAttribute("cx"))));
-  assert.equal(xPositions.length, 2);
-  assert.ok(xPositions[1] < xPositions[0], `a longer flush interval should cost fewer messages: ${xPositions}`);
-  assert.match(await page.locator("[data-scenario=rush] .trade svg").getAttribute("aria-label"), /2 runs since you opened this page/);
+  await expect(points).toHaveCount(2);
+  const xOf = async (index) => Number(await points.nth(index).getAttribute("cx"));
+  await expect.poll(async () => (await xOf(1)) - (await xOf(0)), "a longer flush interval costs fewer messages").toBeLessThan(0);
+  await expect(page.locator("[data-scenario=rush] .trade svg")).toHaveAttribute("aria-label", /2 runs since you opened this page/);
 });
 
-test("the best result of a passing program reaches other tabs, a reload and a backup", async (fixtures) => {
-  const { page, open, context, site, serveSite } = fixtures;
+test("the best result of a passing program reaches other tabs, a reload and a backup", async ({ page, open, context, site, serveSite }) => {
   const task = "03-gossip/batch";
   const solution = program(task, "solution");
   const best = (tab) => tab.locator("[data-scenario=rush] [data-test=best]").first();
@@ -29,17 +28,17 @@ test("the best result of a passing program reaches other tabs, a reload and a ba
   const other = await openTab(context, site, task);
   await openTask(page, open, task);
   await runWith(100);
-  const expected = await best(page).innerText();
+  const expected = await best(page).textContent();
   // This run sends fewer messages, but it is too slow to pass.
   await runWith(1000);
   await page.locator("[data-scenario=rush][data-outcome=fail] .trade-best").first().waitFor();
-  assert.equal(await best(other).innerText(), expected);
+  await expect(best(other)).toHaveText(expected);
   await page.reload();
-  assert.equal(await best(page).innerText(), expected);
+  await expect(best(page)).toHaveText(expected);
   const backup = JSON.stringify(await saveBackup(page));
   const elsewhere = await openTab(context, await serveSite(), task);
   await loadBackup(elsewhere, backup);
-  assert.equal(await best(elsewhere).innerText(), expected);
+  await expect(best(elsewhere)).toHaveText(expected);
   assert.match(await loadBackup(elsewhere, backup), /already has everything/);
 });
 
@@ -49,7 +48,7 @@ test("a run with a module doesn't count as a best result", async ({ page, open }
   await run(page);
   await page.locator("[data-test=assisted-pass]").waitFor();
   await page.locator(".trade-point").first().waitFor();
-  assert.equal(await page.locator("[data-test=best]").count(), 0);
+  await expect(page.locator("[data-test=best]")).toHaveCount(0);
 });
 
 for (const [name, task, fromTop] of [
@@ -62,7 +61,9 @@ for (const [name, task, fromTop] of [
     await run(page);
     const plot = page.locator(".trade-plot", { hasText: "optimum" }).first();
     const yOf = (shape) => Number(shape.getAttribute("cy") ?? shape.getAttribute("d").match(/([\d.]+)H/)[1]);
-    const [upper, lower] = await Promise.all(fromTop.map((part) => plot.locator(`.trade-${part}`).evaluate(yOf)));
-    assert.ok(upper > 0 && upper < lower, `${fromTop} are at ${[upper, lower]}`);
+    await expect(async () => {
+      const [upper, lower] = await Promise.all(fromTop.map((part) => plot.locator(`.trade-${part}`).evaluate(yOf)));
+      assert.ok(upper > 0 && upper < lower, `${fromTop} are at ${[upper, lower]}`);
+    }).toPass();
   });
 }

@@ -5,12 +5,12 @@ import { mkdirSync, statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { launch } from "../support/chromium.mjs";
 import { openTask, run } from "../support/course.mjs";
+import { FRAME_MS, advance, takeOverFrames } from "../support/frames.mjs";
 import { dist } from "../support/paths.mjs";
 import { serve } from "../support/serve.mjs";
-import { LAPTOP, RAFT, button, leader, openSession, part, playStep, rendered, says, settled } from "../support/session.mjs";
+import { LAPTOP, RAFT, button, leader, openSession, part, playStep, says, settled } from "../support/session.mjs";
 
 const folder = fileURLToPath(new URL("../../../docs/pictures/", import.meta.url));
-const FRAME_MS = 80;
 const GIF_BYTES_MAX = 1_000_000;
 
 async function save(page, name) {
@@ -21,25 +21,9 @@ async function save(page, name) {
   await page.screenshot({ path: `${folder}${name}.png` });
 }
 
-// Replaces the browser's frames with ones that the script triggers, so that every machine records the same.
-function takeOverFrames() {
-  const callbacks = new Map();
-  let [now, lastId] = [0, 0];
-  globalThis.requestAnimationFrame = (callback) => callbacks.set((lastId += 1), callback) && lastId;
-  globalThis.cancelAnimationFrame = (id) => callbacks.delete(id);
-  globalThis.nextFrame = (ms) => {
-    now += ms;
-    for (const [id, callback] of [...callbacks]) if (callbacks.delete(id)) callback(now);
-  };
-}
-
 async function openWithStoppedClock(fixtures, route) {
   await fixtures.page.addInitScript(takeOverFrames);
   await openSession(fixtures, route);
-}
-
-async function advance(page, frames = 1) {
-  for (let frame = 0; frame < frames; frame += 1) await page.evaluate(`nextFrame(${FRAME_MS})`).then(() => rendered(page));
 }
 
 async function home({ page, open }) {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { openTask, setProgram } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
+import { expect, test } from "../support/harness.mjs";
 import { ECHO, loadBackup, saveBackup, storeRecords, waitForProgram, waitForSolved } from "../support/work.mjs";
 
 const backupOf = (tasks, version = 1) => JSON.stringify({ format: "netsplit-backup", version, tasks }, null, 2);
@@ -19,7 +19,7 @@ test("all data of the first release opens, and moves to another site in a file",
     expected[task] = work(text, 3);
   }
   await openTask(page, open, ECHO);
-  assert.equal(await page.locator(".printed-program").getAttribute("data-text"), expected[ECHO].program.current);
+  await expect(page.locator(".printed-program")).toHaveAttribute("data-text", expected[ECHO].program.current);
   const backup = await saveBackup(page);
   assert.deepEqual(backup.tasks, expected);
   await page.goto((await serveSite()).url);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { openTask, program, run, setProgram } from "../support/course.mjs";
-import { test } from "../support/harness.mjs";
+import { expect, test } from "../support/harness.mjs";
 import { ECHO, openTab, press, saveBackup, waitForProgram, waitForSolved } from "../support/work.mjs";
 
 const versionsOf = (page) => page.locator("[data-test=other-versions]");
@@ -66,16 +66,16 @@ test("with blocked storage, work lasts as long as the page and goes into a file"
   await page.addInitScript(() =>
     Object.defineProperty(window, "localStorage", { get() { throw new DOMException("denied", "SecurityError"); } }));
   await openTask(page, open, ECHO);
-  assert.equal(await asksBeforeClosing(page), false);
+  await expect.poll(() => asksBeforeClosing(page)).toBe(false);
   await setProgram(page, "# mine");
   await page.getByText("Couldn't save your code").waitFor();
   await open();
   await page.locator("[data-test=storage-blocked]").waitFor();
   await openTask(page, open, ECHO);
   await waitForProgram(page, "# mine");
-  assert.equal(await asksBeforeClosing(page), true);
+  await expect.poll(() => asksBeforeClosing(page)).toBe(true);
   assert.equal((await savedProgram(page)).current, "# mine");
-  assert.equal(await asksBeforeClosing(page), false);
+  await expect.poll(() => asksBeforeClosing(page)).toBe(false);
 });
 
 test("full storage is reported, and the open program is saved once it is cleared", async ({ page, open, context, site }) => {

@@ -1,0 +1,28 @@
+// The settings of Playwright's runner. NETSPLIT_WORKERS sets how many tests run at once; the default is one per core.
+
+import { OPTIONS } from "./support/chromium.mjs";
+
+// These limits only end a test that hangs. They are far above what a passing test needs on a busy machine.
+const WAIT_MS_MAX = 120_000;
+const TEST_MS_MAX = Number(process.env.TEST_MS_MAX ?? 600_000);
+
+export default {
+  // ./dev recipes runs the tests of a folder beside this one.
+  testDir: `../${process.env.TEST_FOLDER ?? "browser"}`,
+  testMatch: "*.test.mjs",
+  outputDir: "../../target/browser-tests",
+  reporter: "./support/reporter.mjs",
+  fullyParallel: true,
+  workers: Number(process.env.NETSPLIT_WORKERS) || "100%",
+  timeout: TEST_MS_MAX,
+  expect: { timeout: WAIT_MS_MAX, toPass: { timeout: WAIT_MS_MAX } },
+  // The tests are plain JavaScript, which Babel needn't translate.
+  build: { external: ["**"] },
+  use: {
+    launchOptions: OPTIONS,
+    actionTimeout: WAIT_MS_MAX,
+    navigationTimeout: WAIT_MS_MAX,
+    // Painting animations without a GPU is expensive. Tests that watch one use MOVING.
+    reducedMotion: "reduce",
+  },
+};
