@@ -90,17 +90,6 @@ fn a_packed_demo_equals_its_files() {
     );
 }
 
-/// Returns each demo of the course, with a setup in which the starter runs wherever it can.
-fn edited_demos() -> impl Iterator<Item = (Rc<Demo>, LiveSetup)> {
-    let (demos, errors) = tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks"));
-    assert_eq!(errors, []);
-    demos.into_iter().map(|demo| {
-        let setup =
-            demo.setup.with_program(&demo.starter, |name| demo.editable.iter().any(|node| node == name));
-        (Rc::new(demo), setup)
-    })
-}
-
 /// Follows all steps. Returns the viewer, the last place, and the titles of the captions that appeared.
 fn follow_steps(demo: &Rc<Demo>, setup: LiveSetup) -> (TestViewer, Place, BTreeSet<String>) {
     let (mut viewer, mut guide) = (TestViewer::new(setup), Guide::new(Rc::clone(demo)));
@@ -127,24 +116,20 @@ fn follow_steps(demo: &Rc<Demo>, setup: LiveSetup) -> (TestViewer, Place, BTreeS
 }
 
 #[test]
-fn a_starter_shows_the_captions_of_its_module() {
-    let mut missing = Vec::new();
-    for (demo, edited) in edited_demos() {
-        let [expected, actual] = [demo.setup.clone(), edited].map(|setup| follow_steps(&demo, setup).2);
-        missing.extend(expected.difference(&actual).map(|title| format!("{}: {title}", demo.card.slug)));
-    }
-    assert!(missing.is_empty(), "{missing:#?}");
-}
-
-#[test]
-fn a_link_has_room_for_a_starter_and_all_steps() {
-    let mut too_long = Vec::new();
-    for (demo, edited) in edited_demos() {
-        let (viewer, place, _) = follow_steps(&demo, edited);
-        let (text, omits_program) = SessionLink::new(&viewer.run, place).encode().unwrap();
-        println!("{} {} {}", demo.card.slug, demo.starter.len(), text.len());
+fn a_starter_shows_the_captions_of_its_module_and_fits_into_a_link() {
+    let (demos, errors) = tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks"));
+    assert_eq!(errors, []);
+    let (mut missing, mut too_long) = (Vec::new(), Vec::new());
+    for demo in demos.into_iter().map(Rc::new) {
+        let edited =
+            demo.setup.with_program(&demo.starter, |name| demo.editable.iter().any(|node| node == name));
+        let (viewer, place, shown) = follow_steps(&demo, edited);
+        let (_, _, expected) = follow_steps(&demo, demo.setup.clone());
+        missing.extend(expected.difference(&shown).map(|title| format!("{}: {title}", demo.card.slug)));
+        let (_, omits_program) = SessionLink::new(&viewer.run, place).encode().unwrap();
         too_long.extend(omits_program.then(|| demo.card.slug.clone()));
     }
+    assert!(missing.is_empty(), "these captions don't appear: {missing:#?}");
     // This starter is a whole Raft with snapshots, sessions and ReadIndex.
     assert_eq!(too_long, ["replicated-store"]);
 }

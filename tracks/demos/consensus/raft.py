@@ -4,6 +4,16 @@ Try a majority of 2 in count_vote() and advance_commit(), and
 split the network. Can both sides commit a write now?
 """
 timeout = 0
+former_role: str | None = None  # shown until a new term is saved
+
+
+async def receive(handler: Callable, msg: dict) -> None:
+    global former_role
+    former_role = role
+    observe_term(msg["body"]["term"])
+    await persist_vote()
+    former_role = None
+    await handler(msg)
 
 
 def reset_timer() -> None:
@@ -24,6 +34,7 @@ def on_elected() -> None:
 def view() -> dict:
     return {
         **raft_view(),
+        "role": former_role or role,
         "store": store,
         "votes": [] if role == "follower" else sorted(votes),
         "deadline": None if role == "leader" else deadline,
