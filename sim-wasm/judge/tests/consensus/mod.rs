@@ -98,13 +98,14 @@ fn two_phase_commit_is_atomic_under_faults_and_recovers() {
 
 #[test]
 fn the_faults_expose_planted_bugs() {
+    // The last number is a seed that exposes the bug. It is tried first, because Raft is slow in Python.
     let bugs = [
-        ("raft", RAFT, "up_to_date(request) and ", "", "raft"),
-        ("raft", RAFT, "stored[len(node.ids) // 2]", "max(stored)", "linearizable"),
-        ("paxos", PAXOS, "if not found:", "if True:", "agreement"),
-        ("two-phase-commit", TWO_PHASE_COMMIT, "overdue.add(txn)", r#"finish(txn, "abort")"#, "atomic"),
+        ("raft", RAFT, "up_to_date(request) and ", "", "raft", 0),
+        ("raft", RAFT, "stored[len(node.ids) // 2]", "max(stored)", "linearizable", 49),
+        ("paxos", PAXOS, "if not found:", "if True:", "agreement", 0),
+        ("two-phase-commit", TWO_PHASE_COMMIT, "overdue.add(txn)", r#"finish(txn, "abort")"#, "atomic", 0),
     ];
-    for (module, program, correct, wrong, name) in bugs {
+    for (module, program, correct, wrong, name, seed) in bugs {
         assert!(program.contains(correct), "{module} has no {correct:?}");
         let fails = |seed| {
             let report = run(module, NodePrograms::Learner, &program.replace(correct, wrong), seed);
@@ -113,7 +114,7 @@ fn the_faults_expose_planted_bugs() {
                 .iter()
                 .any(|check| check.name == name && matches!(check.outcome, Outcome::Fail { .. }))
         };
-        assert!((0..50).any(fails), "the check {name} passes without {correct:?}");
+        assert!(fails(seed) || (0..50).any(fails), "the check {name} passes without {correct:?}");
     }
 }
 
