@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { iframe } from "../browser/support/host.mjs";
-import { ECHO, ELECTION, RUN, openEmbed, setProgram } from "./steps.mjs";
+import { CODE, ECHO, ELECTION, RUN, openEmbed, setProgram } from "./steps.mjs";
 
 const FULL_SCREEN = ".presenter [aria-label^='Full screen']";
 
@@ -38,6 +38,12 @@ function flushRejections() {
   });
 }
 
+// Only Chromium can emulate a touch screen, so this turns on the rules for one.
+function applyTouchRules() {
+  const rules = [...document.styleSheets].flatMap((sheet) => [...sheet.cssRules]);
+  for (const { media } of rules) if (/pointer: ?coarse/.test(media?.mediaText)) media.mediaText = "all";
+}
+
 export const differences = {
   async "the policy refuses other origins on the site"(fixtures) {
     await fixtures.tab.open(`${fixtures.site.url}#/demo/${ELECTION}`);
@@ -56,6 +62,15 @@ export const differences = {
     await tab.click(`${RUN}[aria-disabled=true]`);
     const background = (button) => !button.getAnimations().length && getComputedStyle(button).backgroundColor;
     assert.equal(await tab.read(`${RUN}:hover`, background), "rgba(0, 0, 0, 0)");
+  },
+
+  async "on a touch screen, fields have the 16 px at which iOS doesn't zoom"({ tab, site }) {
+    await tab.open(`${site.url}#/${ECHO}`);
+    await tab.see(CODE);
+    await tab.evaluate(applyTouchRules);
+    for (const field of [CODE, "[data-test=seed-input]"]) {
+      await tab.read(field, (field) => getComputedStyle(field).fontSize === "16px");
+    }
   },
 
   async "unsaved work sets the return value of beforeunload"({ tab, site }) {

@@ -22,8 +22,9 @@ const executablePath = process.env.FIREFOX ?? findProgram("firefox-esr", "firefo
 export const missing = executablePath ? undefined : "firefox-esr";
 
 export async function start(defaultViewport) {
-  const noTimeouts = { timeout: 0, protocolTimeout: 0 };
-  const browser = await launch({ browser: "firefox", executablePath, defaultViewport, extraPrefsFirefox: PREFERENCES, ...noTimeouts });
+  const options = { browser: "firefox", executablePath, defaultViewport, extraPrefsFirefox: PREFERENCES };
+  // The runner limits the time.
+  const browser = await launch({ ...options, timeout: 0, protocolTimeout: 0 });
   return {
     newDriver: async () => openPage(await browser.createBrowserContext()),
     stop: () => browser.close(),
