@@ -1,6 +1,7 @@
 // Tests how a live session handles failed downloads, dead workers and limits.
 
 import assert from "node:assert/strict";
+import { setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { RAFT, button, clock, digest, keys, node, openSession, part, phase, playStep } from "../support/session.mjs";
 import { says, settled } from "../support/session.mjs";
@@ -52,9 +53,7 @@ test("a dead worker is replaced unnoticed, but not for ever", async ({ page, ope
 test("an endless loop ends the session with a notice, and the built-in code runs again", async ({ page, open }) => {
   await openSession({ page, open }, RAFT);
   await keys(page, "1", "e");
-  await page.locator("[data-test=editor][data-state=ready]").evaluate((editor) => {
-    editor.netsplitSetText("from sim import every\ndef spin():\n    while True:\n        pass\nevery(5, spin)\n");
-  });
+  await setProgram(page, "from sim import every\ndef spin():\n    while True:\n        pass\nevery(5, spin)\n");
   await button(page, "Replay with this code").click();
   await settled(page);
   await part(page, "session-problem").getByRole("button", { name: "Start again" }).waitFor();

@@ -65,7 +65,9 @@ export async function openTask(page, open, task) {
 }
 
 export async function setProgram(page, text) {
-  await page.locator("[data-test=editor][data-state=ready]").evaluate((editor, text) => editor.netsplitSetText(text), text);
+  // The editor reports that it is ready just before it opens CodeMirror, and ignores a new text until then.
+  await page.locator("[data-test=editor] .cm-content").waitFor({ state: "attached" });
+  await page.locator("[data-test=editor]").evaluate((editor, text) => editor.netsplitSetText(text), text);
   await rendered(page);
 }
 

@@ -12,7 +12,7 @@ export const rendered = (page) =>
     for (let previous = await nextTimer(), id; (id = await nextTimer()) !== previous + 1; ) previous = id;
   });
 
-/** Waits until the browser has laid out and painted the page, and the page has reacted to its observers. */
+/** Waits until the browser has laid out and painted the page, and the page has reacted. It needs the browser's own frames. */
 export async function painted(page) {
   await rendered(page);
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
