@@ -4,11 +4,11 @@
 use std::path::Path;
 use tracks::FileTree;
 
-type FileTable = &'static [(&'static str, &'static [u8])];
+type EmbeddedTable = &'static [(&'static str, &'static [u8])];
 
 struct EmbeddedFiles {
-    course: FileTable,
-    site: FileTable,
+    course: EmbeddedTable,
+    site: EmbeddedTable,
 }
 
 static EMBEDDED: Option<EmbeddedFiles> = include!(concat!(env!("OUT_DIR"), "/embedded.rs"));

@@ -50,6 +50,15 @@ pub fn fragment() -> String {
     web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
+/// Returns whether the page was opened with `storage=tab`, as `netsplit run --open` does. It then shows a copy of the
+/// learner's file, and must not mix that with the work that the browser keeps.
+pub fn has_tab_storage() -> bool {
+    thread_local! {
+        static AT_START: bool = parameter(&fragment(), "storage") == Some("tab");
+    }
+    AT_START.with(|has| *has)
+}
+
 pub fn parameter<'a>(query: &'a str, name: &str) -> Option<&'a str> {
     query.split(['?', '&']).find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }

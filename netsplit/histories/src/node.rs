@@ -16,7 +16,7 @@ const CRATE_DIR: &str = env!("CARGO_MANIFEST_DIR");
 pub fn build() -> Result<PathBuf, String> {
     if !Path::new(CRATE_DIR).is_dir() {
         return Err(
-            "--wasm needs Netsplit's sources. Run netsplit check in a clone of the repository.".to_owned()
+            "--wasm needs Netsplit's sources. Run ./dev check in a clone of the repository.".to_owned()
         );
     }
     let target = std::env::var_os("CARGO_TARGET_DIR");

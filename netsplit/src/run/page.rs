@@ -39,7 +39,8 @@ pub(super) fn show(
     let link = link.encode().ok_or_else(|| {
         format!("{} is too long for --open. Run `netsplit serve`, and paste it into the page.", job.file)
     })?;
-    let html = single::html(&SiteOption::default().open()?, &format!("{}?failure={link}", task.id))?;
+    let html =
+        single::html(&SiteOption::default().open()?, &format!("{}?storage=tab&failure={link}", task.id))?;
     files::write(Path::new(PAGE_FILE), html)?;
     terminal::note(&format!(
         "{PAGE_FILE} shows this run.{}",

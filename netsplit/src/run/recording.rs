@@ -1,6 +1,6 @@
 //! `--record` and `--replay`: the random choices of one run, in a file.
 
-use super::scenarios::{ScenarioResult, select, summarize};
+use super::scenarios::{ScenarioVerdict, select, summarize};
 use super::{RunError, RunJob, RunResult};
 use crate::judging::{self, on_judge_thread};
 use crate::{files, release1};
@@ -45,7 +45,7 @@ pub(super) fn replay(job: &RunJob<'_>, file: &Path) -> Result<RunResult, RunErro
 }
 
 fn result_of(job: &RunJob<'_>, report: ScenarioReport, last_line: &str) -> RunResult {
-    let mut result = summarize(job, &[ScenarioResult { report, other_passing_seeds: Vec::new() }]);
+    let mut result = summarize(job, &[ScenarioVerdict { report, other_passing_seeds: Vec::new() }]);
     result.text += last_line;
     result
 }

@@ -10,7 +10,7 @@ use protocol::failure::{FailingRun, RunPlan};
 use trace::{Diagnostic, Outcome, ScenarioReport};
 
 /// The report of the first seed that fails, or else that of the first seed.
-pub(super) struct ScenarioResult {
+pub(super) struct ScenarioVerdict {
     pub report: ScenarioReport,
     pub other_passing_seeds: Vec<u64>,
 }
@@ -28,18 +28,18 @@ pub(super) fn run_all(
     job: &RunJob<'_>,
     spec: &TaskSpec,
     names: &[String],
-) -> Result<Vec<ScenarioResult>, RunError> {
+) -> Result<Vec<ScenarioVerdict>, RunError> {
     let seeds = job.options.seeds_per_scenario();
-    let run_scenario = |name: &String| -> Result<ScenarioResult, Vec<Diagnostic>> {
+    let run_scenario = |name: &String| -> Result<ScenarioVerdict, Vec<Diagnostic>> {
         let run = |seed: u64| judging::run(spec, &job.programs.own.source, name, seed);
-        let mut result = ScenarioResult { report: run(seeds[0])?, other_passing_seeds: Vec::new() };
+        let mut result = ScenarioVerdict { report: run(seeds[0])?, other_passing_seeds: Vec::new() };
         for &seed in &seeds[1..] {
             if !result.report.passed() {
                 break;
             }
             match run(seed)? {
                 report if report.passed() => result.other_passing_seeds.push(seed),
-                report => result = ScenarioResult { report, other_passing_seeds: Vec::new() },
+                report => result = ScenarioVerdict { report, other_passing_seeds: Vec::new() },
             }
         }
         Ok(result)
@@ -48,7 +48,7 @@ pub(super) fn run_all(
 }
 
 /// Puts the errors of the program first, because they are the likely cause of every failed check in their run.
-pub(super) fn summarize(job: &RunJob<'_>, results: &[ScenarioResult]) -> RunResult {
+pub(super) fn summarize(job: &RunJob<'_>, results: &[ScenarioVerdict]) -> RunResult {
     let reports = || results.iter().map(|result| &result.report);
     let failed = || reports().filter(|report| !report.passed());
     let mut errors: Vec<&Diagnostic> = Vec::new();
@@ -80,7 +80,7 @@ fn is_same_error(a: &Diagnostic, b: &Diagnostic) -> bool {
 
 fn format_result(
     job: &RunJob<'_>,
-    ScenarioResult { report, other_passing_seeds }: &ScenarioResult,
+    ScenarioVerdict { report, other_passing_seeds }: &ScenarioVerdict,
 ) -> String {
     let has_error = !report.passed() && program_errors(report).next().is_some();
     let mut text = match (job.options.trace, has_error) {

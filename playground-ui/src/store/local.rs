@@ -25,7 +25,10 @@ thread_local! {
 }
 
 fn storage() -> Option<Storage> {
-    web_sys::window()?.local_storage().ok().flatten()
+    let window = web_sys::window()?;
+    if crate::view::has_tab_storage() { window.session_storage() } else { window.local_storage() }
+        .ok()
+        .flatten()
 }
 
 fn unsaved(key: &str) -> Option<UnsavedRecord> {

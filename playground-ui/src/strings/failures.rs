@@ -21,6 +21,7 @@ pub mod story {
     use super::{RunSize, count};
 
     pub const TITLE: &str = "Why it fails";
+    pub const PASSING_TITLE: &str = "Your run";
     pub const SHRINKING: &str = "Looking for the shortest run that fails like this…";
     pub const USE_THIS: &str = "Use the shortest run so far";
     pub const EXPLAINING: &str = "Repeating the run…";
@@ -28,7 +29,7 @@ pub mod story {
     pub const NOT_MINIMAL: &str = "An even shorter run may exist.";
     pub const PASSES: &str =
         "This run doesn't fail with this program. The task may have changed since the link was made.";
-    pub const NO_FAILURE: &str = "No check fails in this run. You can watch it in the run view.";
+    pub const NO_FAILURE: &str = "No check fails in this run. Press Play to watch it.";
     pub const STEPS: &str = "The steps that lead to the failure";
     pub const LINES: &str = "The marked lines ran in this step:";
     pub const HAS_RUN: &str = "(ran)";

@@ -73,7 +73,9 @@ pub fn FocusPane(FocusPaneProps { focus, context }: &FocusPaneProps) -> Html {
     let heading = use_node_ref();
     let (title, body) = match focus.clone() {
         FailureFocus::Story(state) => {
-            (texts::story::TITLE, html! { <StoryView state={*state} context={context.clone()} /> })
+            let title =
+                if state.run.check.is_empty() { texts::story::PASSING_TITLE } else { texts::story::TITLE };
+            (title, html! { <StoryView state={*state} context={context.clone()} /> })
         }
         FailureFocus::Play(state) => {
             (texts::search::PLAY, html! { <PlayView state={*state} context={context.clone()} /> })

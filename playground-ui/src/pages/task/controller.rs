@@ -8,7 +8,8 @@ use crate::session::SessionOptions;
 use crate::state::{Inspection, Panel, RunViewAction, TaskAction, TaskState, join_report_parts};
 use crate::store::{self, BestResults, Draft, TaskProgress};
 use crate::supervisor::{JobId, JobUpdate, Supervisor};
-use crate::view::PageView;
+use crate::view::{PageView, fragment, has_tab_storage, parameter};
+use links::FailureLink;
 use protocol::{FIRST_SEED, Request, SEEDS_PER_RUN, TaskSpec};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -71,7 +72,7 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
 }
 
 fn initial_state(task: &Task) -> TaskState {
-    let starter = || Draft { text: task.starter.clone() };
+    let starter = || Draft { text: copied_program().unwrap_or_else(|| task.starter.clone()) };
     let draft = Draft::load(&task.id).unwrap_or_else(starter);
     let seed = SessionOptions::current().seed.unwrap_or(FIRST_SEED);
     let mut state = TaskState::new(draft, seed, TaskProgress::load(&task.id).unwrap_or_default());
@@ -79,6 +80,12 @@ fn initial_state(task: &Task) -> TaskState {
         state.panel = Panel::Code;
     }
     state
+}
+
+/// Returns the program that `netsplit run --open` has put into the address.
+fn copied_program() -> Option<String> {
+    let fragment = fragment();
+    FailureLink::decode(parameter(&fragment, "failure").filter(|_| has_tab_storage())?).ok()?.program
 }
 
 /// Requests the list of scenarios on mount, and cancels all jobs on unmount.
