@@ -198,9 +198,12 @@ need_chromium() {
   [ -z "$CHROMIUM" ] || die "CHROMIUM is set to $CHROMIUM, which is not a program"
   [ "$(system_name)" = debian ] || die "the browser tests need Chromium or Chrome: $(install_advice chromium)"
   info "installing Chromium for the browser tests"
-  apt_install chromium fonts-dejavu-core fonts-liberation
+  apt_install chromium chromium-headless-shell fonts-dejavu-core fonts-liberation
   CHROMIUM=$(find_chromium)
 }
+
+# Without the parts that draw windows, each test takes about half a second less of CPU time.
+prefer_headless_shell() { export CHROMIUM="${CHROMIUM:-$(command -v chromium-headless-shell || true)}"; }
 
 # Elsewhere than on Debian, the journeys of a missing browser are skipped.
 need_other_browsers() {

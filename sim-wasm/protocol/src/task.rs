@@ -1,4 +1,4 @@
-//! What a worker needs to know about a task.
+//! The parts of a task that a worker needs.
 
 use serde::{Deserialize, Serialize};
 
