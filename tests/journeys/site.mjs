@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { nativeDigests, program } from "../browser/support/course.mjs";
@@ -12,6 +13,15 @@ import { CODE, ECHO, ELECTION, electLeader, pressRun, setProgram, solveEcho } fr
 // Between them, these tasks use timers, lost messages, random numbers and cryptography.
 const DIGEST_TASKS = ["01-messages/retry", "28-security/key-exchange"];
 const DIGESTS_PER_TASK = 4;
+// The interpreter's own hashes of these values depend on the size of a pointer. A log line is part of the digest.
+const LOG_HASHES = `
+class Point:
+    pass
+
+@node.start
+def log_hashes():
+    log("hashes", [hash(value) for value in (2**70, -(2**64), b"ab", "ab", Point(), (1, b"a"), range(3), frozenset([2**70]))])
+`;
 const COMMENT = "# my draft";
 
 async function typeComment(tab) {
@@ -32,10 +42,9 @@ async function hasOfflineCopy() {
 }
 
 // The page shows the digest of each scenario's first seed.
-async function compareDigests(tab, task) {
-  const rows = nativeDigests(task, DIGESTS_PER_TASK).filter(({ seed }) => seed === 1);
+async function compareDigests(tab, source, rows) {
   assert.notEqual(rows.length, 0);
-  await setProgram(tab, program(task, "solution"));
+  await setProgram(tab, source);
   await pressRun(tab);
   for (const { scenario, seed, digest } of rows) {
     const row = `[data-scenario="${scenario}"][data-seed="${seed}"]`;
@@ -70,6 +79,15 @@ export const site = {
     await solveEcho(tab);
   },
 
+  async "hashes are the same as on the command line"({ tab, site }) {
+    const [file, source] = [join(temporaryFolder(), "hashes.py"), program(ECHO, "solution") + LOG_HASHES];
+    writeFileSync(file, source);
+    const output = execFileSync(executable("NETSPLIT_BIN"), ["run", ECHO, file, "--seed", "1", "--json", "--trace"], { encoding: "utf8" });
+    assert.match(output, /hashes \[512, /);
+    await tab.open(`${site.url}#/${ECHO}`);
+    await compareDigests(tab, source, JSON.parse(output).runs);
+  },
+
   async "a single file keeps the draft and runs a task"({ tab }) {
     const file = join(temporaryFolder(), "echo.html");
     execFileSync(executable("NETSPLIT_BIN"), ["single", ECHO, "--from", dist, "--out", file], { stdio: "pipe" });
@@ -83,6 +101,7 @@ export const site = {
 for (const task of DIGEST_TASKS) {
   site[`${task} has the digests of the native runner`] = async ({ tab, site }) => {
     await tab.open(`${site.url}#/${task}`);
-    await compareDigests(tab, task);
+    const rows = nativeDigests(task, DIGESTS_PER_TASK).filter(({ seed }) => seed === 1);
+    await compareDigests(tab, program(task, "solution"), rows);
   };
 }

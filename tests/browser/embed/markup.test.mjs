@@ -74,7 +74,7 @@ test("in the attributes of the element", async ({ page, site, openArticle }) => 
   });
 });
 
-// The postcard encoding of `trace::live::SessionLink`. Published links must keep working, so it doesn't change.
+// The postcard encoding of `links::SessionLink`. Published links must keep working, so it doesn't change.
 function link({ names = ["n1"], module = "echo", options = "", service, topology, load, program, body }) {
   const number = (value) => (value < 128 ? [value] : [(value & 127) | 128, number(value >> 7)]);
   const text = (value) => [number(Buffer.byteLength(value)), ...Buffer.from(value)];
