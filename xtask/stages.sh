@@ -2,7 +2,7 @@
 # `./dev test`. Every stage is a `./dev` command of its own, so that each can be run alone. Stages run in two lanes,
 # because linking and browsers often leave a core idle.
 
-STAGES="fmt clippy tidy unit clippy-wasm lint build archive verify browser journeys"
+STAGES="fmt clippy tidy unit verify clippy-wasm lint build browser journeys archive"
 
 elapsed() { printf '%dm%02ds' $(($1 / 60)) $(($1 % 60)); }
 
@@ -35,30 +35,32 @@ stage() {
 
 has_passed() { grep -q ' 0 failed' "$logs/$1.summary"; }
 
+# Sets up xtask/cached-test. CI runs every test.
+unit_stage() {
+  if [ -n "${CI:-}${BLESS:-}" ] || ! type git >/dev/null 2>&1; then stage unit && return; fi
+  local inputs
+  inputs=$(find tests/golden docs www/editor/api.json -type f | sort | tee "$logs/inputs" | git hash-object --stdin-paths)
+  mkdir -p "$cache/tested"
+  NETSPLIT_TEST_INPUTS=$(echo "$inputs" | cat - "$logs/inputs" | git hash-object --stdin) \
+    NETSPLIT_TEST_CACHE="$cache/tested" NETSPLIT_CHECKOUT=$(pwd -P) \
+    stage unit --config "target.'cfg(unix)'.runner = ['$PWD/xtask/cached-test']"
+}
+
 native_lane() {
   stage fmt
   stage clippy
   stage tidy
-  stage unit
+  unit_stage
+  stage verify --cache "$cache/verified"
   stage clippy-wasm
 }
 
 site_lane() {
   stage lint
   stage build
-}
-
-browser_lane() {
+  has_passed build || return 0
   stage browser
   stage journeys
-}
-
-# Runs a function in the background at a low priority. The other lane has the tests that depend on time limits.
-in_background() {
-  (
-    renice -n 10 -p "$(exec sh -c 'echo $PPID')" >/dev/null 2>&1 || true
-    "$@"
-  ) &
 }
 
 print_summary() {
@@ -78,12 +80,10 @@ test_all() {
   trap 'rm -rf "$logs"' EXIT
   # A lane in the background ignores Ctrl-C.
   trap 'trap - INT; kill 0' INT
-  in_background site_lane
+  site_lane &
   native_lane
   wait
+  # This stage replaces the program that the others use.
   if has_passed build; then stage archive; fi
-  in_background stage verify --cache "$cache/verified"
-  if has_passed build; then browser_lane; fi
-  wait
   print_summary
 }
