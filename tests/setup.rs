@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const UTILITIES: &str = "awk basename bash cat chmod cmp cp dirname find grep gzip head mkdir mktemp mv rm sed sh sha256sum tar tee tr";
+const UTILITIES: &str = "awk basename bash cat chmod cmp cp dirname find grep gzip head mkdir mktemp mv rm sed sh sha256sum tail tar tee tr";
 
 struct FakeMachine {
     root: PathBuf,

@@ -24,7 +24,7 @@ stage() {
   local name=$1 log="$logs/$1" code=0 TIMEFORMAT='%0R %0U %0S' wall user system passed failed skipped
   echo "=== ./dev $*"
   { time ./dev "$@" >"$log" 2>&1 </dev/null || code=$?; } 2>"$log.time"
-  read -r wall user system <"$log.time"
+  read -r wall user system <<<"$(tail -n 1 "$log.time")"
   read -r passed failed skipped <<<"$(count_results "$name" "$log" "$code")"
   if [ "$failed" = 0 ] && { [ "$code" != 0 ] || [ "$passed" = 0 ]; }; then failed=1; fi
   printf '%-12s %7s %7s CPU   %s passed, %s failed, %s skipped\n' \
