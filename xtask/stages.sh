@@ -39,7 +39,7 @@ has_passed() { grep -q ' 0 failed' "$logs/$1.summary"; }
 unit_stage() {
   if [ -n "${CI:-}${BLESS:-}" ] || ! type git >/dev/null 2>&1; then stage unit && return; fi
   local inputs
-  inputs=$(find tests/golden docs www/editor/api.json -type f | sort | tee "$logs/inputs" | git hash-object --stdin-paths)
+  inputs=$(find tests/golden tests/cpython sim-wasm/judge/tests docs www/editor/api.json -type f | sort | tee "$logs/inputs" | git hash-object --stdin-paths)
   mkdir -p "$cache/tested"
   NETSPLIT_TEST_INPUTS=$(echo "$inputs" | cat - "$logs/inputs" | git hash-object --stdin) \
     NETSPLIT_TEST_CACHE="$cache/tested" NETSPLIT_CHECKOUT=$(pwd -P) \

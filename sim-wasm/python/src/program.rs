@@ -8,7 +8,7 @@ use crate::api::NODE;
 use crate::hidden_state::may_hide_state;
 use crate::imports::Imports;
 use crate::outline::Outline;
-use crate::polyfill::{ProgramFacts, SpecialMethods};
+use crate::polyfill::{ProgramFacts, ProgramFeatures};
 use crate::rewrite::{Workarounds, awaitable_names, late_bind_timers};
 use crate::source::{PythonScript, SourceText};
 use protocol::GivenFile;
@@ -108,8 +108,8 @@ impl ParsedFiles<'_> {
         let local_names: Vec<_> =
             imports.iter().flat_map(|imports| imports.local_names.iter().cloned()).collect();
         let awaited = awaitable_names(self.modules.iter().map(|module| module.body.as_slice()), &local_names);
-        let special_methods = SpecialMethods::find(self.sources.iter().map(|source| source.text));
-        let facts = ProgramFacts::of(self.modules, special_methods);
+        let features = ProgramFeatures::find(self.sources.iter().map(|source| source.text));
+        let facts = ProgramFacts::of(self.modules, features);
         let with_edits = imports.into_iter().enumerate().map(|(index, imports)| {
             let (source, module) = (self.sources[index], &self.modules[index]);
             let mut edits = imports.edits.clone();

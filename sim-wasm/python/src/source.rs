@@ -5,7 +5,7 @@
 use crate::api::{self, Export};
 use crate::imports::Imports;
 use crate::outline::assigned_names;
-use crate::polyfill::{self, LibraryFiles, ProgramFacts, SpecialMethods};
+use crate::polyfill::{self, LibraryFiles, ProgramFacts, ProgramFeatures};
 use crate::rewrite::{LoopInstrumenter, TextEdit, Workarounds, apply, awaitable_names, blank_out};
 use ruff_python_ast::visitor::Visitor;
 use ruff_python_ast::{ModModule, Stmt};
@@ -127,8 +127,8 @@ pub struct PythonScript {
 
 impl PythonScript {
     /// Parses a scenario file or a library module.
-    pub(crate) fn scenarios(source: &str, special_methods: SpecialMethods) -> Result<Self, Diagnostic> {
-        Self::parse(SourceText::new(source, Origin::Scenario), api::DIRECTOR, special_methods)
+    pub(crate) fn scenarios(source: &str, features: ProgramFeatures) -> Result<Self, Diagnostic> {
+        Self::parse(SourceText::new(source, Origin::Scenario), api::DIRECTOR, features)
     }
 
     /// Parses a learner's fault schedule.
@@ -136,14 +136,14 @@ impl PythonScript {
         Self::parse(
             SourceText::new(source, Origin::Program),
             api::FAULT_SCHEDULE,
-            SpecialMethods::find([source]),
+            ProgramFeatures::find([source]),
         )
     }
 
     fn parse(
         source: SourceText<'_>,
         table: &'static [Export],
-        special_methods: SpecialMethods,
+        features: ProgramFeatures,
     ) -> Result<Self, Diagnostic> {
         let module = source.parse()?;
         let imports = Imports::collect(source, table, &module)?;
@@ -152,7 +152,7 @@ impl PythonScript {
             let awaitables = awaitable_names([module.body.as_slice()], &imports.local_names);
             edits.append(&mut Workarounds::collect(source, &module.body, &awaitables));
         }
-        let facts = ProgramFacts::of(std::slice::from_ref(&module), special_methods);
+        let facts = ProgramFacts::of(std::slice::from_ref(&module), features);
         Ok(Self::with_edits(source, &module, &facts, imports, edits, &[]))
     }
 
@@ -176,7 +176,7 @@ impl PythonScript {
         let text = apply(source.text, blank_out(source.text, omitted, edits));
         Self {
             file: source.file.map(Into::into),
-            polyfills: LibraryFiles::used_by(&text),
+            polyfills: LibraryFiles::used_by(&text, facts),
             notes,
             text: text.into(),
             instrumented_text: apply(source.text, blank_out(source.text, omitted, instrumenter.edits)).into(),

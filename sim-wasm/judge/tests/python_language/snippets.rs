@@ -4,8 +4,18 @@
 use crate::common::{format_diagnostics, spec};
 use protocol::{GivenFile, Submission, TaskSpec};
 
-const TABLES: [&str; 3] =
-    [include_str!("language.py"), include_str!("classes.py"), include_str!("modules.py")];
+/// Returns the tables whose file names contain `$NETSPLIT_SNIPPETS`, by default all.
+fn tables() -> Vec<String> {
+    let filter = std::env::var("NETSPLIT_SNIPPETS").unwrap_or_default();
+    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/python_language")).unwrap();
+    let mut names: Vec<_> = files.map(|file| file.unwrap()).collect();
+    names.retain(|file| {
+        file.file_name().to_str().is_some_and(|name| name.ends_with(".py") && name.contains(&filter))
+    });
+    assert!(!names.is_empty());
+    names.sort_by_key(std::fs::DirEntry::file_name);
+    names.iter().map(|file| std::fs::read_to_string(file.path()).unwrap()).collect()
+}
 
 const HELPERS: &str = r#"
 printed = []
@@ -56,7 +66,7 @@ fn assert_snippets_pass(scenario: &str, place: fn(String) -> (TaskSpec, String))
         Some(format!("{}\n{problem}", snippet.lines().next().unwrap_or_default()))
     };
     let failures: String =
-        TABLES.iter().flat_map(|table| table.split("\n## ").skip(1)).filter_map(failure).collect();
+        tables().iter().flat_map(|table| table.split("\n## ").skip(1)).filter_map(failure).collect();
     assert!(failures.is_empty(), "{failures}");
 }
 

@@ -5,7 +5,7 @@ use super::mangling::{self, FileNamespace, MissingName};
 use super::script::explain_exception;
 use crate::api::DIRECTOR;
 use crate::explain::shorten_line;
-use crate::polyfill::SpecialMethods;
+use crate::polyfill::ProgramFeatures;
 use crate::source::{PythonScript, SourceText};
 use monty_types::MontyException;
 use std::collections::BTreeSet;
@@ -25,10 +25,8 @@ struct ScenarioFile {
 impl ScenarioFiles {
     /// Parses the source and its imports. `library` holds the name and text of each importable module.
     pub fn parse(source: &str, library: &[(String, String)]) -> Result<Self, Diagnostic> {
-        let special_methods =
-            SpecialMethods::find(library.iter().map(|(_, text)| text.as_str()).chain([source]));
-        let mut resolver =
-            ImportResolver { library, special_methods, files: Vec::new(), import_stack: Vec::new() };
+        let features = ProgramFeatures::find(library.iter().map(|(_, text)| text.as_str()).chain([source]));
+        let mut resolver = ImportResolver { library, features, files: Vec::new(), import_stack: Vec::new() };
         resolver.add(None, source)?;
         mangle_files(&mut resolver.files)?;
         Ok(Self(resolver.files))
@@ -91,7 +89,7 @@ fn import_frame(module: &str, script: &PythonScript) -> Option<TracebackFrame> {
 
 struct ImportResolver<'a> {
     library: &'a [(String, String)],
-    special_methods: SpecialMethods,
+    features: ProgramFeatures,
     files: Vec<ScenarioFile>,
     /// The modules that are being resolved, each imported by the previous one. A repeat means an import
     /// cycle.
@@ -100,7 +98,7 @@ struct ImportResolver<'a> {
 
 impl ImportResolver<'_> {
     fn add(&mut self, module: Option<&str>, text: &str) -> Result<(), Diagnostic> {
-        let script = PythonScript::scenarios(text, self.special_methods)
+        let script = PythonScript::scenarios(text, self.features.clone())
             .map_err(|error| locate_in_module(error, module))?;
         for name in &script.library {
             self.import(name).map_err(|mut error| {

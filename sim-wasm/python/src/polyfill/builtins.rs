@@ -14,7 +14,7 @@ const EAGER_BUILTINS: [&str; 5] = ["enumerate", "filter", "map", "reversed", "zi
 const SELF_CONTAINED_BUILTINS: [&str; 9] =
     ["abs", "float", "int", "len", "list", "repr", "str", "sum", "tuple"];
 
-const BUILTIN_NAMES: &str = "abs all any bin bool bytes chr complex dict divmod enumerate eval exec filter float \
+pub const BUILTIN_NAMES: &str = "abs all any bin bool bytes chr complex dict divmod enumerate eval exec filter float \
     format frozenset getattr hasattr hash hex id int isinstance iter len list locals map max min next object \
     oct open ord pow print property range repr reversed round set setattr slice sorted str sum tuple type zip";
 
@@ -24,6 +24,8 @@ impl Polyfiller<'_> {
         let Some(name) = self.builtin_name(expr) else { return self.protect_loop_variable(expr) };
         if let Some(file) = self.file_for_name(name).or_else(|| self.file_for_call(name, arguments?)) {
             self.edits.replace(expr.range(), &format!("{PREFIX}{file}.{name}_"));
+        } else if let Some(file) = self.file_adding("builtins", name) {
+            self.edits.replace(expr.range(), &format!("{}.{name}", file.variable()));
         }
     }
 
@@ -41,14 +43,14 @@ impl Polyfiller<'_> {
     }
 
     fn file_for_name(&self, name: &str) -> Option<&'static str> {
-        let special = self.facts.special_methods;
+        let special = &self.facts.features;
         match name {
             "callable" => Some("builtins"),
             "hash" => Some("hashing"),
             "len" if special.has_truth || special.has_enums => Some("truth"),
             "any" | "all" | "filter" if special.has_truth => Some("truth"),
             "sorted" | "min" | "max" if special.has_order => Some("sorting"),
-            "isinstance" if special.has_enums => Some("enum"),
+            "isinstance" if special.has_enums && self.facts.file.is_none() => Some("stdlib_enum"),
             _ => None,
         }
     }
@@ -58,7 +60,7 @@ impl Polyfiller<'_> {
             ("object", []) => Some("builtins"),
             ("round", _) if arguments.len() == 2 => Some("builtins"),
             ("bytes", [source]) if arguments.len() == 1 && !source.is_literal_expr() => Some("builtins"),
-            ("bool", _) if self.facts.special_methods.has_truth => Some("truth"),
+            ("bool", _) if self.facts.features.has_truth => Some("truth"),
             ("next", [items, ..]) if self.is_eager_iterator(items) => Some("search"),
             ("sorted" | "min" | "max", _) if self.key_may_call_host(arguments) => Some("callbacks"),
             ("map" | "filter", [function, _, ..]) if self.may_call_host(function) => Some("callbacks"),

@@ -1,72 +1,49 @@
-//! Loads the Python files in `library/`. The file `heapq.py` becomes the object `_sim_py_heapq`, and it is
-//! loaded if a rewritten source or another loaded file contains that name.
+//! Loads the Python files that a program refers to, and those that these files refer to.
 //!
-//! The files aren't rewritten themselves, so they use only what the interpreter has. Their annotations never
-//! run and need no imports.
+//! The files in `stdlib/` are ordinary Python, and are rewritten like the program. Those in `library/` aren't, so they
+//! use only what the interpreter has. Annotations never run.
 
+use super::builtins::BUILTIN_NAMES;
+pub use super::files::PREFIX;
+use super::files::PolyfillFile;
+use super::{ProgramFacts, ProgramFeatures};
 use crate::interpreter::{Host, Interpreter};
-use crate::source::PythonScript;
+use crate::rewrite::apply;
+use crate::source::{PythonScript, SourceText};
 use monty_types::MontyException;
 use std::collections::BTreeSet;
+use std::sync::Arc;
+use trace::Origin;
 
-pub const PREFIX: &str = "_sim_py_";
-
-macro_rules! files {
-    ($($name:literal),*) => { &[$(($name, include_str!(concat!("library/", $name, ".py")))),*] };
-}
-
-/// A file may use only files that come before it.
-const FILES: &[(&str, &str)] = files![
-    "builtins",
-    "callbacks",
-    "collections",
-    "comparisons",
-    "dataclasses",
-    "deletion",
-    "enum",
-    "functools",
-    "hashing",
-    "methods",
-    "numbers",
-    "operator",
-    "random",
-    "search",
-    "sets",
-    "sorting",
-    "heapq",
-    "statistics",
-    "string",
-    "struct",
-    "translation",
-    "truth",
-    "uuid"
-];
-
-/// The built-ins that the files use. A program may rebind these names, so each file keeps its own references.
-const BUILTINS: &str = "any bin bool bytes chr complex dict divmod enumerate float frozenset getattr hasattr \
-    hash hex id int isinstance iter len list map max min next ord range round set setattr slice sorted str sum \
-    tuple type zip";
-
-/// A set of files, by their index in [`FILES`].
+/// Files with the source that loads each. A file comes after those that it uses.
 #[derive(Debug, Clone, Default)]
-pub struct LibraryFiles(BTreeSet<usize>);
+pub struct LibraryFiles(Vec<(PolyfillFile, Arc<str>)>);
 
 impl LibraryFiles {
-    pub fn used_by(text: &str) -> Self {
+    pub fn used_by(text: &str, facts: &ProgramFacts) -> Self {
         let mut files = Self::default();
-        files.add_used_by(text);
+        files.add_used_by(text, &facts.features, &mut BTreeSet::new());
         files
     }
 
-    fn add_used_by(&mut self, text: &str) {
-        for rest in text.split(PREFIX).skip(1) {
-            if let Some(index) = FILES.iter().position(|(name, _)| rest.starts_with(name))
-                && self.0.insert(index)
-            {
-                self.add_used_by(FILES[index].1);
+    fn add_used_by(&mut self, text: &str, features: &ProgramFeatures, seen: &mut BTreeSet<PolyfillFile>) {
+        for file in PolyfillFile::used_by(text) {
+            if seen.insert(file) {
+                let text = rewritten(file, features);
+                self.add_used_by(&text, features, seen);
+                self.0.push((file, module_source(file, &text).into()));
             }
         }
     }
+}
+
+fn rewritten(file: PolyfillFile, features: &ProgramFeatures) -> String {
+    let source = SourceText::new(file.text(), Origin::Program);
+    let Some(module) = file.stdlib_path().and_then(|_| source.parse().ok()) else {
+        return file.text().to_owned();
+    };
+    let facts = ProgramFacts::of(std::slice::from_ref(&module), features.clone());
+    apply(source.text, super::collect(source, &module, &ProgramFacts { file: Some(file), ..facts }).0)
 }
 
 /// Loads the files that the scripts use. Call it before any script runs.
@@ -75,22 +52,26 @@ pub fn load<'a>(
     interpreter: &mut Interpreter,
     host: &mut dyn Host,
 ) -> Result<(), MontyException> {
-    let used: BTreeSet<usize> = scripts.into_iter().flat_map(|script| &script.polyfills.0).copied().collect();
-    if used.is_empty() {
+    let mut seen = BTreeSet::new();
+    let files = scripts.into_iter().flat_map(|script| &script.polyfills.0);
+    let source: String = files.filter(|(file, _)| seen.insert(*file)).map(|(_, source)| &**source).collect();
+    if source.is_empty() {
         return Ok(());
     }
-    let mut source = include_str!("library/modules.py").to_owned();
-    source.extend(used.into_iter().map(|index| module_source(FILES[index])));
-    interpreter.feed(&source, host)
+    interpreter.feed(&(include_str!("module.py").to_owned() + &source), host)
 }
 
-/// Runs a file as the body of a function, which gives it a namespace of its own.
-fn module_source((name, text): (&str, &str)) -> String {
-    let builtins = BUILTINS.split(' ').filter(|builtin| text.contains(builtin)).collect::<Vec<_>>().join(",");
-    let body = text.replace('\n', "\n ");
+/// Runs a file as the body of a function, which gives it a namespace of its own. A program may rebind built-in names,
+/// so the function takes them as arguments.
+fn module_source(file: PolyfillFile, text: &str) -> String {
+    let is_used =
+        |name: &&str| text.contains(name) && !matches!(*name, "eval" | "exec" | "locals" | "property");
+    let builtins = BUILTIN_NAMES.split(' ').filter(is_used).collect::<Vec<_>>().join(",");
+    let body = text.replace('\n', "\n ").replace('\r', "\r ");
+    let (variable, name) = (file.variable(), file.module().unwrap_or_else(|| file.path()));
     format!(
-        "def _sim_module_body({builtins}):\n {body}return locals()\n\
-         {PREFIX}{name} = _sim_module('{name}', _sim_module_body({builtins}))\n"
+        "def _sim_module_body({builtins}):\n {body}\n return locals()\n\
+         {variable} = {PREFIX}module('{name}', _sim_module_body({builtins}))\n"
     )
 }
 
@@ -101,7 +82,7 @@ mod tests {
 
     fn loaded_files(source: &str) -> Vec<&'static str> {
         let program = NodeProgram::single(source).unwrap();
-        program.files[0].polyfills.0.iter().map(|index| FILES[*index].0).collect()
+        program.files[0].polyfills.0.iter().map(|(file, _)| file.path()).collect()
     }
 
     #[test]
@@ -109,22 +90,13 @@ mod tests {
         let plain = "import random\nif a < len(self.items):\n    a.update(b.get(random.randint(1, 6)))\n\
                      sorted(a, key=lambda b: (len(b), b))\n";
         assert_eq!(loaded_files(plain), [""; 0]);
-        assert_eq!(loaded_files("import heapq"), ["comparisons", "sorting", "heapq"]);
+        assert_eq!(loaded_files("import heapq"), ["library/comparisons", "library/sorting", "stdlib/heapq"]);
     }
 
     #[test]
-    fn a_file_uses_only_earlier_files() {
-        for (index, (name, text)) in FILES.iter().enumerate() {
-            assert!(LibraryFiles::used_by(text).0.iter().all(|used| *used < index), "{name}");
-        }
-    }
-
-    #[test]
-    fn the_manual_lists_every_module() {
-        let manual =
-            crate::api::NODE_PAGE.sections.iter().map(|section| section.description).collect::<String>();
-        for name in crate::polyfill::module_names() {
-            assert!(manual.contains(&format!("`{name}`")), "{name}");
+    fn every_file_parses() {
+        for file in PolyfillFile::all() {
+            assert!(SourceText::new(file.text(), Origin::Program).parse().is_ok(), "{}", file.path());
         }
     }
 }

@@ -57,8 +57,8 @@ impl Polyfiller<'_> {
         }
         let is_unbound = !CLASS_METHODS.contains(&name)
             && self.builtin_name(receiver).is_some_and(|kind| owner_types(name).any(|owner| owner == kind));
-        if let Some(module) = self.module_that_gains(attribute) {
-            self.edits.wrap(receiver, &format!("{module}._if_module"));
+        if let Some(file) = self.file_adding_attribute(attribute) {
+            self.edits.wrap(receiver, &format!("{}._if_module", &file.variable()[PREFIX.len()..]));
         } else if is_unbound || (arguments.is_none() && owner_types(name).next().is_some()) {
             self.bind_method(attribute);
         } else if let Some(file) = self.file_for_method(name, arguments) {
@@ -93,7 +93,7 @@ impl Polyfiller<'_> {
             "move_to_end" => Some("collections"),
             "popitem" if !arguments.is_some_and(Arguments::is_empty) => Some("collections"),
             "randint" | "randrange" if self.facts.may_have_big_integers => Some("random"),
-            "sort" if self.facts.special_methods.has_order => Some("sorting"),
+            "sort" if self.facts.features.has_order => Some("sorting"),
             "sort" if arguments.is_none_or(|arguments| self.key_may_call_host(arguments)) => {
                 Some("callbacks")
             }

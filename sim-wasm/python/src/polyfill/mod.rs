@@ -1,11 +1,13 @@
-//! Supplies parts of Python that the interpreter lacks. Edits redirect a construct to a small Python file in
-//! [`library`], and only the files that a program refers to are loaded.
+//! Supplies parts of Python that the interpreter lacks. Edits redirect a construct to a small Python file
+//! ([`files`]), and only the files that a program refers to are loaded.
 //!
 //! No edit moves a line or changes the order of evaluation. A built-in name is redirected only where the
 //! program doesn't rebind it, and a method only after a run-time check of the receiver's type.
 
 mod builtins;
 mod editor;
+mod features;
+mod files;
 mod generators;
 mod library;
 mod methods;
@@ -14,9 +16,9 @@ mod scopes;
 mod special_methods;
 mod statements;
 
+pub use features::ProgramFeatures;
+pub use files::module_names;
 pub use library::{LibraryFiles, load};
-pub use modules::module_names;
-pub use special_methods::SpecialMethods;
 
 use crate::bindings::ScopeBindings;
 use crate::rewrite::TextEdit;
@@ -34,13 +36,15 @@ use trace::Diagnostic;
 pub struct ProgramFacts {
     globals: BTreeSet<String>,
     may_have_big_integers: bool,
-    special_methods: SpecialMethods,
+    features: ProgramFeatures,
+    /// Set if a file of `stdlib/` is edited.
+    file: Option<files::PolyfillFile>,
 }
 
 impl ProgramFacts {
     /// `modules` are the files that share one namespace.
-    pub fn of(modules: &[ModModule], special_methods: SpecialMethods) -> Self {
-        let mut facts = Self { special_methods, ..Self::default() };
+    pub fn of(modules: &[ModModule], features: ProgramFeatures) -> Self {
+        let mut facts = Self { features, ..Self::default() };
         for module in modules {
             let bindings = ScopeBindings::of(&module.body);
             facts.globals.extend(bindings.bound.into_iter().chain(bindings.globals));

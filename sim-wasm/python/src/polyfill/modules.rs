@@ -1,21 +1,11 @@
-//! Resolves imports of the modules that the library adds, and of the names that it adds to the interpreter's
-//! own modules.
+//! Resolves imports of the modules in `stdlib/`, and of the names that it adds to other modules.
 
 use super::Polyfiller;
+use super::files::PolyfillFile;
 use super::library::PREFIX;
 use crate::rewrite::replace_import;
 use ruff_python_ast::{Alias, Expr, ExprAttribute, Number, Operator, StmtImport, StmtImportFrom};
 use ruff_text_size::TextRange;
-
-const ADDED_MODULES: [&str; 7] = ["enum", "heapq", "operator", "statistics", "string", "struct", "uuid"];
-
-/// Returns the names of all modules that a program can import, sorted.
-pub fn module_names() -> Vec<&'static str> {
-    let mut names = monty::builtin_module_names();
-    names.extend(ADDED_MODULES);
-    names.sort_unstable();
-    names
-}
 
 /// Recognizes the usual ways to write a number beyond 64 bits. Other programs keep the faster `randint`.
 pub(super) fn may_be_big_integer(expr: &Expr) -> bool {
@@ -26,25 +16,35 @@ pub(super) fn may_be_big_integer(expr: &Expr) -> bool {
     }
 }
 
-fn local_name(alias: &Alias) -> &str {
+pub(super) fn local_name(alias: &Alias) -> &str {
     alias.asname.as_ref().unwrap_or(&alias.name)
 }
 
-fn is_added_name(module: &str, name: &str) -> bool {
-    matches!(
-        (module, name),
-        ("collections", "OrderedDict")
-            | ("dataclasses", "asdict" | "astuple" | "replace")
-            | ("functools", "cmp_to_key" | "total_ordering" | "wraps")
-    )
-}
-
 impl<'a> Polyfiller<'a> {
+    /// Returns the file that adds a name to a module. That file itself gets the interpreter's version.
+    pub(super) fn file_adding(&self, module: &str, name: &str) -> Option<PolyfillFile> {
+        PolyfillFile::adding(module, name).filter(|file| Some(*file) != self.facts.file)
+    }
+
     pub(super) fn redirect_import(&mut self, import: &'a StmtImport) {
         self.module_aliases.extend(import.names.iter().map(|alias| (local_name(alias), alias.name.as_str())));
-        self.split_import(import.range, "import", &import.names, &|name| {
-            ADDED_MODULES.contains(&name).then(|| name.to_owned())
-        });
+        let replacement = |alias: &Alias| {
+            let file = PolyfillFile::of_module(&alias.name)?;
+            match alias.name.split_once('.').filter(|_| alias.asname.is_none()) {
+                // `import a.b` binds `a`, and `a.b` counts as a name that `a` gains.
+                Some((parent, _)) => Some(PolyfillFile::of_module(parent).map_or_else(
+                    || format!("import {parent}"),
+                    |file| format!("{parent}={}", file.variable()),
+                )),
+                None => Some(format!("{}={}", local_name(alias), file.variable())),
+            }
+        };
+        self.split_import(
+            import.range,
+            "import",
+            &import.names,
+            import.names.iter().map(replacement).collect(),
+        );
     }
 
     pub(super) fn redirect_import_from(&mut self, import: &StmtImportFrom) {
@@ -54,41 +54,45 @@ impl<'a> Polyfiller<'a> {
             return self.edits.replace(name.range, "typing");
         }
         let is_big_random = module == "random" && self.facts.may_have_big_integers;
-        self.split_import(import.range, &format!("from {module} import"), &import.names, &|name| {
-            let is_added = (ADDED_MODULES.contains(&module) && name != "*")
-                || (is_big_random && matches!(name, "randint" | "randrange"))
-                || is_added_name(module, name);
-            is_added.then(|| format!("{module}.{name}"))
-        });
+        let assignment = |alias: &Alias| {
+            let name = alias.name.as_str();
+            let file = self.file_adding(module, name).or_else(|| PolyfillFile::of_module(module));
+            let variable = match file.filter(|_| name != "*") {
+                None if is_big_random && matches!(name, "randint" | "randrange") => format!("{PREFIX}random"),
+                file => file?.variable(),
+            };
+            Some(format!("{}={variable}.{name}", local_name(alias)))
+        };
+        let assignments: Vec<_> = import.names.iter().map(assignment).collect();
+        self.split_import(import.range, &format!("from {module} import"), &import.names, assignments);
     }
 
-    /// `import heapq, json` becomes `import json;heapq=_sim_py_heapq`.
+    /// `import heapq, json` becomes `import json;heapq=_sim_py_stdlib_heapq`. Each alias has its replacement, if any.
     fn split_import(
         &mut self,
         range: TextRange,
         keywords: &str,
         aliases: &[Alias],
-        find_in_library: &dyn Fn(&str) -> Option<String>,
+        replacements: Vec<Option<String>>,
     ) {
-        let (mut statements, mut assignments) = (Vec::new(), Vec::new());
-        for alias in aliases {
-            match (find_in_library(&alias.name), &alias.asname) {
-                (Some(path), _) => assignments.push(format!("{}={PREFIX}{path}", local_name(alias))),
-                (None, Some(local)) => statements.push(format!("{keywords} {} as {local}", alias.name)),
-                (None, None) => statements.push(format!("{keywords} {}", alias.name)),
-            }
+        if replacements.iter().all(Option::is_none) {
+            return;
         }
-        if !assignments.is_empty() {
-            statements.append(&mut assignments);
-            let (range, text) = replace_import(self.source.text, range, statements);
-            self.edits.replace(range, &text);
-        }
+        let kept = aliases.iter().zip(&replacements).filter(|(_, replacement)| replacement.is_none());
+        let import = |(alias, _): (&Alias, _)| match &alias.asname {
+            Some(local) => format!("{keywords} {} as {local}", alias.name),
+            None => format!("{keywords} {}", alias.name),
+        };
+        let mut statements: Vec<String> = kept.map(import).collect();
+        statements.extend(replacements.into_iter().flatten());
+        let (range, text) = replace_import(self.source.text, range, statements);
+        self.edits.replace(range, &text);
     }
 
-    /// Returns `functools` for `functools.wraps`, and `None` if the library doesn't add the attribute.
-    pub(super) fn module_that_gains(&self, attribute: &ExprAttribute) -> Option<String> {
+    /// Returns the file that adds `wraps` for `functools.wraps`.
+    pub(super) fn file_adding_attribute(&self, attribute: &ExprAttribute) -> Option<PolyfillFile> {
         let name = attribute.value.as_name_expr()?.id.as_str();
-        let module = self.module_aliases.get(name).copied().unwrap_or(name);
-        is_added_name(module, &attribute.attr).then(|| module.to_owned())
+        let module = self.module_aliases.get(name).copied();
+        self.file_adding(module.unwrap_or_else(|| self.facts.features.module_behind(name)), &attribute.attr)
     }
 }

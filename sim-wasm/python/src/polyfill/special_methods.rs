@@ -19,31 +19,9 @@ const IGNORED_METHODS: &[(&str, &str)] = &[
     ),
 ];
 
-/// The kinds of objects in a program that need help from the library.
-#[derive(Debug, Clone, Copy, Default)]
-pub struct SpecialMethods {
-    pub(super) has_truth: bool,
-    pub(super) has_order: bool,
-    pub(super) has_enums: bool,
-}
-
-impl SpecialMethods {
-    /// Searches all files that can pass objects to each other. A mention in a comment only costs speed.
-    pub fn find<'a>(texts: impl IntoIterator<Item = &'a str>) -> Self {
-        let mut found = Self::default();
-        for text in texts {
-            let mentions = |words: &[&str]| words.iter().any(|word| text.contains(word));
-            found.has_truth |= mentions(&["__len__", "__bool__"]);
-            found.has_order |= mentions(&["__lt__", "__le__", "__gt__", "__ge__", "cmp_to_key"]);
-            found.has_enums |= mentions(&["import enum", "enum import", "enum.Enum"]);
-        }
-        found
-    }
-}
-
 impl Polyfiller<'_> {
     pub(super) fn redirect_condition(&mut self, condition: &Expr) {
-        if self.facts.special_methods.has_truth && !condition.is_compare_expr() {
+        if self.facts.features.has_truth && !condition.is_compare_expr() {
             self.edits.wrap(condition, "truth.bool_");
         }
     }
@@ -66,7 +44,7 @@ impl Polyfiller<'_> {
     }
 
     pub(super) fn redirect_operators(&mut self, expr: &Expr) {
-        let special = self.facts.special_methods;
+        let special = &self.facts.features;
         match expr {
             Expr::If(choice) => self.redirect_condition(&choice.test),
             Expr::UnaryOp(unary) if unary.op == UnaryOp::Not => self.redirect_condition(&unary.operand),

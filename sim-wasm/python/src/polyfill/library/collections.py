@@ -1,7 +1,4 @@
-# A dict already keeps its order, so it serves as `OrderedDict`, and messages and views can hold it.
-OrderedDict = dict
-
-
+# The methods that `OrderedDict` adds to a dict.
 class _Dict:
     def __init__(self, items: dict) -> None:
         self.items = items

@@ -1,0 +1,33 @@
+//! Lists the Python files of `polyfill`, so that adding or deleting a file needs no other edit.
+
+use std::io;
+use std::path::{Path, PathBuf};
+
+fn main() -> io::Result<()> {
+    let root = Path::new("src/polyfill");
+    let mut files = Vec::new();
+    for folder in ["library", "stdlib"] {
+        println!("cargo::rerun-if-changed=src/polyfill/{folder}");
+        collect(&root.join(folder), &mut files)?;
+    }
+    let mut paths: Vec<String> = files.iter().map(|file| file.to_string_lossy().replace('\\', "/")).collect();
+    paths.sort();
+    let row = |path: &String| {
+        let name = path.trim_start_matches("src/polyfill/").trim_end_matches(".py");
+        format!("({name:?}, include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/{path}\"))),\n")
+    };
+    let table = format!("&[\n{}]", paths.iter().map(row).collect::<String>());
+    std::fs::write(PathBuf::from(std::env::var_os("OUT_DIR").unwrap_or_default()).join("files.rs"), table)
+}
+
+fn collect(folder: &Path, files: &mut Vec<PathBuf>) -> io::Result<()> {
+    for entry in folder.read_dir()? {
+        let path = entry?.path();
+        if path.is_dir() {
+            collect(&path, files)?;
+        } else if path.extension().is_some_and(|extension| extension == "py") {
+            files.push(path);
+        }
+    }
+    Ok(())
+}
