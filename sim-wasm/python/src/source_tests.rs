@@ -57,8 +57,8 @@ fn an_import_over_several_lines_may_be_followed_by_a_statement() {
 #[test]
 fn exception_arguments_are_converted_to_one_string() {
     let text = |source| program(source).unwrap().text.to_string();
-    assert_eq!(text("raise KeyError(k)"), "raise KeyError(_sim_text(k))");
-    assert_eq!(text("e = ValueError(1, x(2),)"), "e = ValueError(_sim_text(1, x(2),))");
+    assert_eq!(text("raise KeyError(k)"), "raise KeyError(_sim_py_builtins.exception_text(k))");
+    assert_eq!(text("e = ValueError(x(2),)"), "e = ValueError(_sim_py_builtins.exception_text(x(2),))");
     assert_eq!(text("raise ValueError(f'{k}')"), "raise ValueError(f'{k}')");
     assert_eq!(text("raise KeyError()"), "raise KeyError()");
 }

@@ -23,6 +23,16 @@ pub fn to_python(value: &Value) -> MontyObject {
     }
 }
 
+fn field<'a>(object: ObjectRef<'a>, name: &str) -> Option<ObjectRef<'a>> {
+    let MontyNode::ClassInstance { .. } = node(object) else { return None };
+    object.pairs()?.into_iter().find(|(key, _)| key.as_str() == Some(name)).map(|(_, value)| value)
+}
+
+/// Returns the built-in value behind an instance of a subclass of `dict`, `int` or the like, or else the object.
+pub fn unwrapped(object: ObjectRef<'_>) -> ObjectRef<'_> {
+    field(object, "_sim_data").unwrap_or(object)
+}
+
 pub fn bytes_of<'a>(object: ObjectRef<'a>) -> Option<&'a [u8]> {
     match node(object) {
         MontyNode::Bytes(bytes) => Some(bytes),
@@ -85,6 +95,7 @@ impl SizeBudget {
 }
 
 fn convert(object: ObjectRef<'_>, depth: usize, budget: &mut SizeBudget) -> Result<Value, String> {
+    let object = unwrapped(object);
     budget.charge_value()?;
     if depth > Value::DEPTH_MAX {
         return Err(format!("values nested deeper than {} levels", Value::DEPTH_MAX));
@@ -139,7 +150,7 @@ fn convert_pair(
     depth: usize,
     budget: &mut SizeBudget,
 ) -> Result<(String, Value), String> {
-    match key.as_str() {
+    match unwrapped(key).as_str() {
         Some(key) => Ok((budget.text(key)?, convert(value, depth + 1, budget)?)),
         None => {
             Err(format!("the key {}, and keys of a message are text: write str(...)", describe_value(key)))
@@ -184,6 +195,7 @@ pub fn to_text(object: ObjectRef<'_>, chars_max: usize) -> String {
 
 /// Works like [`to_text`], but shows only the message of an exception, as `print` does.
 pub fn to_printed_text(object: ObjectRef<'_>, chars_max: usize) -> String {
+    let object = field(object, "_sim_message").unwrap_or(object);
     let MontyNode::Exception { exc_type, arg } = node(object) else { return to_text(object, chars_max) };
     let message = MontyObject::string(arg.as_deref().unwrap_or_default());
     let text = to_text(message.as_ref(), chars_max);

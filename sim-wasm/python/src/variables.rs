@@ -1,6 +1,6 @@
 //! The top-level variables of a Python node, as JSON for the inspector or as Python values for a scenario.
 
-use crate::values::{VIEW_BYTES_MAX, data_of, to_display_value, to_python};
+use crate::values::{VIEW_BYTES_MAX, data_of, to_display_value, to_python, unwrapped};
 use monty_types::{MontyObject, ObjectRef};
 use trace::{Value, Variable};
 
@@ -19,7 +19,7 @@ impl PythonVariables {
         self.0
             .into_iter()
             .map(|(name, value)| {
-                let object = value.as_ref();
+                let object = unwrapped(value.as_ref());
                 let pairs = object.pairs().filter(|_| object.type_name() == "dict");
                 let size = pairs.map(|pairs| pairs.len()).or_else(|| Some(object.items()?.len()));
                 Variable { name, value: to_display_value(object), size }
@@ -43,6 +43,7 @@ fn copy_data(object: ObjectRef<'_>, depth: usize, budget: &mut usize) -> Option<
     if depth > Value::DEPTH_MAX {
         return None;
     }
+    let object = unwrapped(object);
     let mut copy = |item| copy_data(item, depth + 1, budget);
     let mut items = || object.items()?.into_iter().map(&mut copy).collect::<Option<Vec<_>>>();
     let result = match object.type_name() {

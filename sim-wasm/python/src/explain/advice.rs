@@ -120,7 +120,7 @@ const TYPE_MISTAKES: &[(&str, &str)] = &[
 ];
 
 pub fn advice(error: &RaisedError<'_>) -> Option<String> {
-    if is_deliberate(error) {
+    if is_deliberate(error) || crate::polyfill::carried_exception(&error.text).is_some() {
         return None;
     }
     let text = &error.text;

@@ -2,6 +2,7 @@
 
 use crate::director::demangle;
 use crate::interpreter::CONNECTION_ERROR;
+use crate::polyfill::carried_exception;
 use monty_types::{ExcType, MontyException};
 
 /// Trims a source line and truncates it for display.
@@ -17,6 +18,9 @@ pub fn shorten_line(line: &str) -> String {
 /// Returns the type and text of an exception as the author should read them.
 pub fn public_exception(exception: &MontyException) -> (ExcType, String) {
     let text = demangle(exception.message().unwrap_or_default());
+    if carried_exception(&text).is_some() {
+        return (exception.exc_type(), text);
+    }
     let function =
         text.split('\'').nth(1).filter(|_| text.ends_with("cannot suspend in this synchronous context"));
     match function {
@@ -35,6 +39,7 @@ pub fn public_exception(exception: &MontyException) -> (ExcType, String) {
 
 /// Formats an exception as `Kind: text`, using the kind's name in programs.
 pub fn format_exception(kind: &str, text: &str) -> String {
+    let (kind, text) = carried_exception(text).unwrap_or((kind, text));
     let kind = if kind == CONNECTION_ERROR.to_string() { "ConnectionError" } else { kind };
     let (kind, text) = (kind.trim_start_matches("json."), replace_internal_names(text));
     if text.is_empty() { kind.to_owned() } else { format!("{kind}: {text}") }

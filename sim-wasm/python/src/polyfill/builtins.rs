@@ -3,6 +3,7 @@
 
 use super::Polyfiller;
 use super::library::PREFIX;
+use super::object_features::ObjectFeature;
 use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::{Arguments, Expr};
 use ruff_text_size::Ranged;
@@ -50,13 +51,15 @@ impl Polyfiller<'_> {
             "len" if special.has_truth || special.has_enums => Some("truth"),
             "any" | "all" | "filter" if special.has_truth => Some("truth"),
             "sorted" | "min" | "max" if special.has_order => Some("sorting"),
-            "isinstance" if special.has_enums && self.facts.file.is_none() => Some("stdlib_enum"),
-            _ => None,
+            _ => self.file_for_object_builtin(name),
         }
     }
 
     fn file_for_call(&self, name: &str, arguments: &Arguments) -> Option<&'static str> {
         match (name, &*arguments.args) {
+            ("type", [_]) if self.facts.features.has_enums || self.has(ObjectFeature::Exceptions) => {
+                Some("instances")
+            }
             ("object", []) => Some("builtins"),
             ("round", _) if arguments.len() == 2 => Some("builtins"),
             ("bytes", [source]) if arguments.len() == 1 && !source.is_literal_expr() => Some("builtins"),

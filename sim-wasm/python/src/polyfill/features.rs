@@ -2,10 +2,11 @@
 //! to each other, including those of `stdlib/`. A feature that is found without need only costs speed.
 
 use super::files::PolyfillFile;
-use super::modules::local_name;
+use super::modules::{local_name, module_path};
+use super::object_features::{ObjectFeature, ObjectFeatures};
 use crate::source::SourceText;
-use ruff_python_ast::visitor::{Visitor, walk_expr, walk_stmt};
-use ruff_python_ast::{Expr, Stmt};
+use ruff_python_ast::visitor::{Visitor, walk_expr, walk_interpolated_string_element, walk_stmt};
+use ruff_python_ast::{Expr, InterpolatedStringElement, Stmt, StmtImportFrom};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Origin;
 
@@ -17,13 +18,68 @@ pub struct ProgramFeatures {
     /// Maps `b` to `a` after `import a as b`.
     module_aliases: BTreeMap<String, String>,
     stdlib: BTreeSet<PolyfillFile>,
+    pub(super) objects: ObjectFeatures,
+    /// Pairs of a module and a name whose file is searched only if the program needs it, each with its local name.
+    deferred: BTreeSet<(String, String, String)>,
+    /// The names that start with a capital and are read outside annotations.
+    read_classes: BTreeSet<String>,
 }
 
 impl ProgramFeatures {
     pub fn find<'a>(texts: impl IntoIterator<Item = &'a str>) -> Self {
         let mut found = Self::default();
         texts.into_iter().for_each(|text| found.search(text));
+        while let Some(file) = found.needed_deferred_file() {
+            found.search_file(Some(file));
+        }
+        found.objects.finish();
+        let has_containers = found.objects.has(ObjectFeature::Containers);
+        found.has_truth |= has_containers;
+        found.has_order |= has_containers || found.objects.has_ordered_dataclasses;
         found
+    }
+
+    fn needed_deferred_file(&self) -> Option<PolyfillFile> {
+        let needed = self.deferred.iter().filter(|(module, _, local)| match module.as_str() {
+            "collections" => self.objects.shows_ordered_dicts(),
+            _ => self.read_classes.contains(local),
+        });
+        needed
+            .filter_map(|(module, name, _)| PolyfillFile::adding(module, name))
+            .find(|file| !self.stdlib.contains(file))
+    }
+
+    /// Returns whether an imported name needs no value.
+    pub(super) fn is_only_in_annotations(&self, module: &str, name: &str) -> bool {
+        let mut imports =
+            self.deferred.iter().filter(|import| import.0 == module && import.1 == name).peekable();
+        module != "collections"
+            && imports.peek().is_some()
+            && imports.all(|(_, _, local)| !self.read_classes.contains(local))
+    }
+
+    fn search_member(&mut self, module: &str, name: &str, local: Option<&str>) {
+        self.objects.search_module_member(module, name);
+        let Some(file) = PolyfillFile::adding(module, name) else { return };
+        let is_annotation =
+            matches!(module, "typing" | "collections.abc") && local.is_some_and(is_capitalised);
+        if is_annotation || (module, name) == ("collections", "OrderedDict") {
+            self.deferred.insert((module.to_owned(), name.to_owned(), local.unwrap_or(name).to_owned()));
+        } else {
+            self.search_file(Some(file));
+        }
+    }
+
+    fn search_import_from(&mut self, import: &StmtImportFrom) {
+        let module = import.module.as_deref().unwrap_or_default();
+        self.search_file(PolyfillFile::of_module(module));
+        for alias in &import.names {
+            self.search_member(module, &alias.name, Some(local_name(alias)));
+            let submodule = format!("{module}.{}", alias.name);
+            if PolyfillFile::of_module(&submodule).is_some() {
+                self.module_aliases.insert(local_name(alias).to_owned(), submodule);
+            }
+        }
     }
 
     fn search(&mut self, text: &str) {
@@ -48,8 +104,13 @@ impl ProgramFeatures {
     }
 }
 
+fn is_capitalised(name: &str) -> bool {
+    name.starts_with(char::is_uppercase)
+}
+
 impl<'a> Visitor<'a> for ProgramFeatures {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
+        self.objects.search_statement(stmt);
         match stmt {
             Stmt::Import(import) => {
                 for alias in &import.names {
@@ -59,28 +120,32 @@ impl<'a> Visitor<'a> for ProgramFeatures {
                     self.search_file(PolyfillFile::of_module(&alias.name));
                 }
             }
-            Stmt::ImportFrom(import) => {
-                let module = import.module.as_deref().unwrap_or_default();
-                self.search_file(PolyfillFile::of_module(module));
-                import
-                    .names
-                    .iter()
-                    .for_each(|alias| self.search_file(PolyfillFile::adding(module, &alias.name)));
-            }
+            Stmt::ImportFrom(import) => self.search_import_from(import),
             _ => walk_stmt(self, stmt),
         }
     }
 
     fn visit_expr(&mut self, expr: &'a Expr) {
+        self.objects.search_expression(expr);
         match expr {
-            Expr::Name(name) => self.search_file(PolyfillFile::adding("builtins", &name.id)),
+            Expr::Name(name) if name.ctx.is_load() => {
+                self.read_classes.extend(is_capitalised(&name.id).then(|| name.id.to_string()));
+                self.search_file(PolyfillFile::adding("builtins", &name.id));
+            }
             Expr::Attribute(attribute) => {
-                let module = attribute.value.as_name_expr().map(|name| self.module_behind(&name.id));
-                self.search_file(module.and_then(|module| PolyfillFile::adding(module, &attribute.attr)));
+                if let Some(path) = module_path(&attribute.value) {
+                    let module = self.module_aliases.get(&*path).cloned();
+                    self.search_member(module.as_deref().unwrap_or(&path), &attribute.attr, None);
+                }
             }
             _ => {}
         }
         walk_expr(self, expr);
+    }
+
+    fn visit_interpolated_string_element(&mut self, element: &'a InterpolatedStringElement) {
+        self.objects.search_formatted(element);
+        walk_interpolated_string_element(self, element);
     }
 
     /// Annotations never run.

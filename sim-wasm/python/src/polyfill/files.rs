@@ -44,7 +44,8 @@ impl PolyfillFile {
     /// Returns the file that adds a name to a module.
     pub fn adding(module: &str, name: &str) -> Option<Self> {
         let additions: &BTreeMap<(&str, &str), Self> = &ADDITIONS;
-        additions.get(&(module, name)).copied()
+        let abstract_class = || additions.get(&("collections.abc", name)).filter(|_| module == "typing");
+        additions.get(&(module, name)).or_else(abstract_class).copied()
     }
 
     /// Returns the files whose variables appear in a text.

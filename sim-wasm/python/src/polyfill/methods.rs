@@ -51,14 +51,14 @@ impl Polyfiller<'_> {
     /// `arguments` is set if the attribute is called.
     pub(super) fn redirect_attribute(&mut self, attribute: &ExprAttribute, arguments: Option<&Arguments>) {
         let (receiver, name) = (&*attribute.value, attribute.attr.as_str());
-        // Fields such as `self.items` are common, and classes can't inherit from a built-in type.
+        // Fields such as `self.items` are common, and `self` is never of a built-in type.
         if receiver.as_name_expr().is_some_and(|receiver| receiver.id == "self") {
             return;
         }
         let is_unbound = !CLASS_METHODS.contains(&name)
             && self.builtin_name(receiver).is_some_and(|kind| owner_types(name).any(|owner| owner == kind));
-        if let Some(file) = self.file_adding_attribute(attribute) {
-            self.edits.wrap(receiver, &format!("{}._if_module", &file.variable()[PREFIX.len()..]));
+        if let Some(variable) = self.source_of_attribute(attribute) {
+            self.edits.wrap(receiver, &format!("{}._if_module", &variable[PREFIX.len()..]));
         } else if is_unbound || (arguments.is_none() && owner_types(name).next().is_some()) {
             self.bind_method(attribute);
         } else if let Some(file) = self.file_for_method(name, arguments) {

@@ -4,18 +4,27 @@
 //! No edit moves a line or changes the order of evaluation. A built-in name is redirected only where the
 //! program doesn't rebind it, and a method only after a run-time check of the receiver's type.
 
+mod attributes;
 mod builtins;
+mod class_members;
+mod class_patterns;
+mod classes;
+mod containers;
 mod editor;
+mod exceptions;
 mod features;
 mod files;
 mod generators;
 mod library;
 mod methods;
 mod modules;
+mod object_features;
+mod private_names;
 mod scopes;
 mod special_methods;
 mod statements;
 
+pub use exceptions::carried_exception;
 pub use features::ProgramFeatures;
 pub use files::module_names;
 pub use library::{LibraryFiles, load};
@@ -23,10 +32,17 @@ pub use library::{LibraryFiles, load};
 use crate::bindings::ScopeBindings;
 use crate::rewrite::TextEdit;
 use crate::source::SourceText;
+use classes::EnclosingClass;
 use editor::NestedEdits;
+use object_features::ObjectFeature;
 use ruff_python_ast::helpers::any_over_body;
-use ruff_python_ast::visitor::{Visitor, walk_expr, walk_interpolated_string_element, walk_stmt};
-use ruff_python_ast::{Expr, ExprCall, InterpolatedStringElement, ModModule, Pattern, Stmt};
+use ruff_python_ast::visitor::{
+    Visitor, walk_except_handler, walk_expr, walk_interpolated_string_element, walk_stmt,
+};
+use ruff_python_ast::{
+    Arguments, ExceptHandler, Expr, ExprAttribute, ExprCall, InterpolatedStringElement, ModModule, Pattern,
+    Stmt,
+};
 use scopes::ScopeStack;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Diagnostic;
@@ -67,6 +83,7 @@ pub fn collect(
         edits: NestedEdits::new(source.text),
         scopes: ScopeStack::default(),
         module_aliases: BTreeMap::new(),
+        enclosing: None,
         notes: Vec::new(),
     };
     polyfiller.visit_body(&module.body);
@@ -80,6 +97,7 @@ struct Polyfiller<'a> {
     scopes: ScopeStack,
     /// Maps `b` to `a` after `import a as b`.
     module_aliases: BTreeMap<&'a str, &'a str>,
+    enclosing: Option<EnclosingClass<'a>>,
     notes: Vec<Diagnostic>,
 }
 
@@ -91,18 +109,29 @@ impl<'a> Polyfiller<'a> {
     }
 
     fn visit_call(&mut self, call: &'a ExprCall) {
+        self.redirect_exception_call(call);
+        self.redirect_construction(&call.func);
         match &*call.func {
             Expr::Name(_) => {
                 self.stop_generator_early(call);
                 self.redirect_builtin(&call.func, Some(&call.arguments));
             }
-            Expr::Attribute(attribute) => {
-                self.redirect_attribute(attribute, Some(&call.arguments));
-                self.visit_expr(&attribute.value);
-            }
+            Expr::Attribute(attribute) => self.visit_attribute(attribute, Some(&call.arguments)),
             other => self.visit_expr(other),
         }
         self.visit_arguments(&call.arguments);
+    }
+
+    /// `arguments` is set if the attribute is called.
+    fn visit_attribute(&mut self, attribute: &'a ExprAttribute, arguments: Option<&Arguments>) {
+        if self.redirect_object_attribute(attribute) {
+            return;
+        }
+        if attribute.ctx.is_load() {
+            self.redirect_attribute(attribute, arguments);
+            self.redirect_reading(attribute);
+        }
+        self.visit_expr(&attribute.value);
     }
 }
 
@@ -112,29 +141,47 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
         match stmt {
             Stmt::Import(import) => self.redirect_import(import),
             Stmt::ImportFrom(import) => self.redirect_import_from(import),
-            Stmt::Delete(delete) => self.redirect_delete(delete),
-            Stmt::ClassDef(class) => {
-                self.redirect_enum(class);
-                self.note_ignored_methods(class);
-            }
+            Stmt::Delete(delete) => return self.redirect_delete(delete),
+            Stmt::TypeAlias(alias) => return self.redirect_type_alias(alias),
+            Stmt::Raise(raise) => self.redirect_raise(raise),
+            Stmt::ClassDef(class) => self.note_ignored_methods(class),
+            Stmt::Match(block) if self.has(ObjectFeature::Classes) => self.redirect_class_patterns(block),
+            _ if self.has(ObjectFeature::Classes) => self.redirect_writing(stmt),
             _ => {}
         }
         let depth = self.scopes.enter_statement(stmt);
-        walk_stmt(self, stmt);
+        match stmt {
+            Stmt::ClassDef(class) if self.has(ObjectFeature::Classes) => self.visit_class(class, ""),
+            _ => walk_stmt(self, stmt),
+        }
         self.scopes.leave(depth);
     }
 
     fn visit_expr(&mut self, expr: &'a Expr) {
         self.redirect_operators(expr);
+        self.convert_containers(expr);
+        self.record_key(expr);
         match expr {
             Expr::Call(call) => return self.visit_call(call),
+            Expr::Name(name) if name.id.starts_with("__") && self.is_in_class_body() => {
+                self.mangle(&name.id, name.range)
+            }
             Expr::Name(_) => self.redirect_builtin(expr, None),
-            Expr::Attribute(attribute) if attribute.ctx.is_load() => self.redirect_attribute(attribute, None),
+            Expr::Attribute(attribute) => return self.visit_attribute(attribute, None),
+            Expr::Subscript(subscript) if self.has(ObjectFeature::Classes) => {
+                self.redirect_generic(subscript)
+            }
             _ => {}
         }
         let depth = self.scopes.enter_expression(expr);
         walk_expr(self, expr);
         self.scopes.leave(depth);
+    }
+
+    fn visit_except_handler(&mut self, handler: &'a ExceptHandler) {
+        let ExceptHandler::ExceptHandler(clause) = handler;
+        self.redirect_handler(clause);
+        walk_except_handler(self, handler);
     }
 
     /// Annotations never run.

@@ -3,9 +3,11 @@
 use super::Polyfiller;
 use super::files::PolyfillFile;
 use super::library::PREFIX;
+use super::object_features::ObjectFeature;
 use crate::rewrite::replace_import;
 use ruff_python_ast::{Alias, Expr, ExprAttribute, Number, Operator, StmtImport, StmtImportFrom};
 use ruff_text_size::TextRange;
+use std::borrow::Cow;
 
 /// Recognizes the usual ways to write a number beyond 64 bits. Other programs keep the faster `randint`.
 pub(super) fn may_be_big_integer(expr: &Expr) -> bool {
@@ -49,19 +51,19 @@ impl<'a> Polyfiller<'a> {
 
     pub(super) fn redirect_import_from(&mut self, import: &StmtImportFrom) {
         let Some(module) = import.module.as_deref().filter(|_| import.level == 0) else { return };
-        if let Some(name) = import.module.as_ref().filter(|_| module == "collections.abc") {
-            // Annotations use these names, and `typing` has the common ones.
-            return self.edits.replace(name.range, "typing");
-        }
-        let is_big_random = module == "random" && self.facts.may_have_big_integers;
         let assignment = |alias: &Alias| {
-            let name = alias.name.as_str();
-            let file = self.file_adding(module, name).or_else(|| PolyfillFile::of_module(module));
-            let variable = match file.filter(|_| name != "*") {
-                None if is_big_random && matches!(name, "randint" | "randrange") => format!("{PREFIX}random"),
-                file => file?.variable(),
-            };
-            Some(format!("{}={variable}.{name}", local_name(alias)))
+            let (name, local) = (alias.name.as_str(), local_name(alias));
+            if self.facts.features.is_only_in_annotations(module, name) {
+                return Some(format!("{local}=None"));
+            }
+            let is_big_random = module == "random"
+                && self.facts.may_have_big_integers
+                && matches!(name, "randint" | "randrange");
+            let source =
+                self.source_of(module, name).or_else(|| is_big_random.then(|| format!("{PREFIX}random")));
+            let source = source
+                .or_else(|| Some(PolyfillFile::of_module(module).filter(|_| name != "*")?.variable()))?;
+            Some(format!("{local}={source}.{name}"))
         };
         let assignments: Vec<_> = import.names.iter().map(assignment).collect();
         self.split_import(import.range, &format!("from {module} import"), &import.names, assignments);
@@ -89,10 +91,34 @@ impl<'a> Polyfiller<'a> {
         self.edits.replace(range, &text);
     }
 
-    /// Returns the file that adds `wraps` for `functools.wraps`.
-    pub(super) fn file_adding_attribute(&self, attribute: &ExprAttribute) -> Option<PolyfillFile> {
-        let name = attribute.value.as_name_expr()?.id.as_str();
-        let module = self.module_aliases.get(name).copied();
-        self.file_adding(module.unwrap_or_else(|| self.facts.features.module_behind(name)), &attribute.attr)
+    /// Returns the variable of the file that supplies a name of a module.
+    fn source_of(&self, module: &str, name: &str) -> Option<String> {
+        match (module, name) {
+            ("collections", "OrderedDict") if !self.facts.features.objects.shows_ordered_dicts() => {
+                Some(format!("{PREFIX}collections"))
+            }
+            ("dataclasses", "dataclass" | "field" | "fields" | "Field" | "KW_ONLY" | "InitVar") => {
+                self.has(ObjectFeature::Classes).then(|| format!("{PREFIX}dataclasses"))
+            }
+            _ => self.file_adding(module, name).map(PolyfillFile::variable),
+        }
+    }
+
+    /// Returns the variable of the file that adds `wraps` for `functools.wraps`.
+    pub(super) fn source_of_attribute(&self, attribute: &ExprAttribute) -> Option<String> {
+        let name = module_path(&attribute.value)?;
+        let module = self.module_aliases.get(&*name).copied();
+        self.source_of(module.unwrap_or_else(|| self.facts.features.module_behind(&name)), &attribute.attr)
+    }
+}
+
+/// Returns the text of `a` or `a.b`, which may name a module.
+pub(super) fn module_path(expr: &Expr) -> Option<Cow<'_, str>> {
+    match expr {
+        Expr::Name(name) => Some(name.id.as_str().into()),
+        Expr::Attribute(attribute) => {
+            Some(format!("{}.{}", attribute.value.as_name_expr()?.id, attribute.attr).into())
+        }
+        _ => None,
     }
 }

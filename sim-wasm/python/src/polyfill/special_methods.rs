@@ -10,10 +10,9 @@ use trace::{Diagnostic, Severity};
 /// Special methods that never run, without their underscores, and what to do instead.
 const IGNORED_METHODS: &[(&str, &str)] = &[
     ("ne", "Define `__eq__`: `!=` returns its opposite."),
-    ("new", "Use `__init__`, or a function that creates the object."),
     ("format", "Define `__str__` instead."),
     (
-        "del delattr delete get getattr getattribute reversed set set_name setattr iadd iand ifloordiv ilshift \
+        "del class_getitem getattribute reversed iadd iand ifloordiv ilshift \
          imatmul imod imul ior ipow irshift isub itruediv ixor",
         "Give the method an ordinary name, and call it yourself.",
     ),

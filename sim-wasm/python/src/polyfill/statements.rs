@@ -1,47 +1,45 @@
-//! Rewrites two statements that the interpreter rejects: `del` of an item, and a class that inherits `Enum`.
+//! Rewrites two statements that the interpreter rejects: `del` and `type`.
 
 use super::Polyfiller;
-use ruff_python_ast::{Expr, Stmt, StmtClassDef, StmtDelete};
+use super::library::PREFIX;
+use ruff_python_ast::visitor::Visitor;
+use ruff_python_ast::{Expr, StmtDelete, StmtTypeAlias};
 use ruff_text_size::{Ranged, TextRange, TextSize};
 
-impl Polyfiller<'_> {
-    /// `del a[i], b[j]` becomes the tuple `0, Target(a)[i].delete(), Target(b)[j].delete()`.
-    pub(super) fn redirect_delete(&mut self, delete: &StmtDelete) {
-        if !delete.targets.iter().all(Expr::is_subscript_expr) {
-            return;
-        }
+impl<'a> Polyfiller<'a> {
+    /// `del a[i], b.c, d` becomes the tuple `0, Target(a)[i].delete(), delattr(b, 'c'), (d := DELETED)`.
+    pub(super) fn redirect_delete(&mut self, delete: &'a StmtDelete) {
         self.edits.replace(TextRange::at(delete.start(), TextSize::of("del")), "0,");
-        for target in delete.targets.iter().filter_map(Expr::as_subscript_expr) {
-            self.edits.append(target.end(), ".delete()");
-            self.edits.wrap(&*target.value, "deletion.Target");
+        delete.targets.iter().for_each(|target| self.redirect_deleted(target));
+    }
+
+    fn redirect_deleted(&mut self, target: &'a Expr) {
+        match target {
+            Expr::Tuple(targets) => targets.iter().for_each(|target| self.redirect_deleted(target)),
+            Expr::List(targets) => targets.iter().for_each(|target| self.redirect_deleted(target)),
+            Expr::Name(name) => {
+                self.edits.replace(name.range, &format!("({}:={PREFIX}deletion.DELETED)", name.id))
+            }
+            Expr::Attribute(field) => {
+                self.edits.wrap(field, "attributes.delattr_");
+                self.edits.replace_with_comma(&*field.value, ".");
+                self.edits.replace(field.attr.range, &format!("'{}'", self.mangled(&field.attr)));
+                self.visit_expr(&field.value);
+            }
+            Expr::Subscript(item) => {
+                self.edits.append(item.end(), ".delete()");
+                self.edits.wrap(&*item.value, "deletion.Target");
+                self.visit_expr(target);
+            }
+            _ => {}
         }
     }
 
-    /// Replaces the base class `Enum` with a decorator.
-    pub(super) fn redirect_enum(&mut self, class: &StmtClassDef) {
-        let text = self.source.text;
-        let Some(bases) = &class.arguments else { return };
-        let base = text[bases.range()].trim_matches(['(', ' ', ')']);
-        if !matches!(base, "Enum" | "enum.Enum") {
-            return;
-        }
-        let members: Vec<&str> = class.body.iter().flat_map(member_names).collect();
-        let indentation = text[..class.start().to_usize()].rsplit(['\n', '\r']).next().unwrap_or_default();
-        // The parser ends a line at a carriage return, but tracebacks count only line feeds.
-        let decorator = format!("@{base}._define('{}'.split())\r{indentation}", members.join(" "));
-        self.edits.prepend(class.start(), &decorator);
-        self.edits.replace(bases.range(), "");
+    /// CPython evaluates the right side only on request, so the alias stands for any type.
+    pub(super) fn redirect_type_alias(&mut self, alias: &StmtTypeAlias) {
+        let (name, lines) =
+            (&self.source.text[alias.name.range()], self.source.text[alias.range].matches('\n').count());
+        let value = format!("{PREFIX}stdlib_typing_forms.TypeVar('{name}'{})", "\n".repeat(lines));
+        self.edits.replace(alias.range, &format!("{name}={value}"));
     }
-}
-
-fn member_names(stmt: &Stmt) -> impl Iterator<Item = &str> {
-    let targets = match stmt {
-        Stmt::Assign(assignment) => &assignment.targets[..],
-        Stmt::AnnAssign(assignment) if assignment.value.is_some() => {
-            std::slice::from_ref(&*assignment.target)
-        }
-        _ => &[],
-    };
-    let names = targets.iter().filter_map(Expr::as_name_expr).map(|name| name.id.as_str());
-    names.filter(|name| !name.starts_with("__"))
 }

@@ -9,7 +9,7 @@ import hashlib as _sim_hashlib
 
 # A program may shadow these built-in names, so the prelude keeps its own references.
 _sim_type, _sim_str, _sim_dict, _sim_len, _sim_range = type, str, dict, len, range
-_sim_repr, _sim_list = repr, list
+_sim_repr, _sim_list, _sim_getattr = repr, list, getattr
 _sim_isinstance, _sim_int, _sim_float = isinstance, int, float
 _sim_TypeError, _sim_NameError, _sim_BaseException = TypeError, NameError, BaseException
 
@@ -23,10 +23,6 @@ _sim_missing = ["missing"]
 
 # The interpreter has no `callable`, so these types are rejected as handlers by name.
 _sim_uncallable_types = ["NoneType", "bool", "int", "float", "str", "bytes", "list", "tuple", "dict", "set", "coroutine", "type"]
-
-
-def _sim_text(*args):
-    return _sim_str(args[0]) if _sim_len(args) == 1 else _sim_str(args)
 
 
 def _sim_check_handler(handler, usage):
@@ -219,6 +215,7 @@ class _SimMailbox:
 
 
 def _sim_reply(msg=None, body=None):
+    body = _sim_getattr(body, "_sim_data", body)
     if not _sim_isinstance(msg, _sim_dict) or "body" not in msg or "src" not in msg:
         raise _sim_TypeError("reply takes the message that it answers: reply(msg, {...})")
     if not _sim_isinstance(body, _sim_dict):

@@ -1,15 +1,14 @@
-//! Edits calls in a learner's code: those that create an exception, and those that lack `await`.
+//! Finds the calls in a learner's code that lack `await`.
 
 use super::{TextEdit, insert, location_arguments};
 use crate::api::{ApiEntry, NODE_PAGE};
 use crate::source::SourceText;
-use ruff_python_ast::visitor::{Visitor, walk_expr, walk_stmt};
+use ruff_python_ast::visitor::{Visitor, walk_stmt};
 use ruff_python_ast::{Expr, ExprCall, Stmt};
-use ruff_text_size::{Ranged, TextSize};
+use ruff_text_size::Ranged;
 use std::collections::BTreeSet;
 
-/// Works around two gaps in the interpreter. Its exceptions accept only one string, so other arguments are
-/// converted. It also doesn't warn about a missing `await`, so a warning is inserted.
+/// The interpreter doesn't warn about a missing `await`, so a warning is inserted.
 pub struct Workarounds<'a> {
     source: SourceText<'a>,
     awaitables: &'a BTreeSet<String>,
@@ -18,37 +17,6 @@ pub struct Workarounds<'a> {
 
 /// Awaitable methods that the name alone identifies, because no built-in type has a method of that name.
 const AWAITABLE_METHODS: [&str; 4] = ["sync", "pbkdf2", "slow_hash", "writable"];
-
-/// The interpreter's built-in exceptions.
-const EXCEPTIONS: &[&str] = &[
-    "ArithmeticError",
-    "AssertionError",
-    "AttributeError",
-    "BaseException",
-    "ConnectionError",
-    "ConnectionRefusedError",
-    "ConnectionResetError",
-    "Exception",
-    "FileNotFoundError",
-    "ImportError",
-    "IndexError",
-    "KeyError",
-    "KeyboardInterrupt",
-    "LookupError",
-    "NameError",
-    "NotImplementedError",
-    "OSError",
-    "OverflowError",
-    "PermissionError",
-    "RecursionError",
-    "RuntimeError",
-    "StopIteration",
-    "SystemExit",
-    "TimeoutError",
-    "TypeError",
-    "ValueError",
-    "ZeroDivisionError",
-];
 
 impl<'a> Workarounds<'a> {
     /// Returns the edits for a source. `awaitables` comes from [`awaitable_names`].
@@ -72,20 +40,6 @@ impl<'a> Workarounds<'a> {
             _ => None,
         }
     }
-
-    fn stringify_exception_arguments(&mut self, call: &ExprCall) {
-        let Expr::Name(name) = &*call.func else { return };
-        let arguments = &call.arguments;
-        let is_text = matches!(&*arguments.args, [Expr::StringLiteral(_) | Expr::FString(_)]);
-        if is_text || arguments.args.is_empty() || !arguments.keywords.is_empty() {
-            return;
-        }
-        if EXCEPTIONS.contains(&name.id.as_str()) {
-            let parentheses = arguments.range();
-            insert(&mut self.edits, parentheses.start() + TextSize::from(1), "_sim_text(".to_owned());
-            insert(&mut self.edits, parentheses.end() - TextSize::from(1), ")".to_owned());
-        }
-    }
 }
 
 impl<'a> Visitor<'a> for Workarounds<'a> {
@@ -98,13 +52,6 @@ impl<'a> Visitor<'a> for Workarounds<'a> {
             insert(&mut self.edits, stmt.range().end(), format!(";_sim_unawaited(\"{name}\", {location})"));
         }
         walk_stmt(self, stmt);
-    }
-
-    fn visit_expr(&mut self, expr: &'a Expr) {
-        if let Expr::Call(call) = expr {
-            self.stringify_exception_arguments(call);
-        }
-        walk_expr(self, expr);
     }
 }
 

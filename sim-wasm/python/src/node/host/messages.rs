@@ -4,7 +4,7 @@ use super::NodeHost;
 use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
 use crate::node::state::TimerPurpose;
-use crate::values::{describe_value, from_python, view_from_python};
+use crate::values::{describe_value, from_python, unwrapped, view_from_python};
 use engine::Effect;
 use monty_types::{CallArgs, ExcType};
 use std::sync::Arc;
@@ -48,7 +48,7 @@ impl NodeHost<'_> {
                 format!("{function}(dest, body): dest is a name such as \"n2\", not {actual}"),
             ));
         };
-        let body = arguments.get("body");
+        let body = arguments.get("body").map(unwrapped);
         let Some(body) = body.filter(|body| body.type_name() == "dict") else {
             let actual = body.map_or("nothing".to_owned(), describe_value);
             return Err((

@@ -28,3 +28,8 @@ def round_(number: object, ndigits: int | None = None) -> object:
     if isinstance(number, float) and type(ndigits) is int and 0 < ndigits < 324:
         return float(f"{number:.{ndigits}f}")
     return round(number, ndigits)
+
+
+# The interpreter's exceptions take only one text.
+def exception_text(*args: object) -> str:
+    return str(args[0]) if len(args) == 1 else str(args)

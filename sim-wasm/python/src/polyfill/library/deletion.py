@@ -37,3 +37,12 @@ def _delete_slice(items: list, key: slice) -> None:
     else:
         deleted = range(len(items))[key]
         items[:] = [item for index, item in enumerate(items) if index not in deleted]
+
+
+class _Deleted:
+    def __repr__(self) -> str:
+        return "<deleted>"
+
+
+# A variable or field holds this after `del`.
+DELETED = _Deleted()

@@ -1,0 +1,67 @@
+//! Lets `case Base():` accept the instances of subclasses. `library/instances.py` explains how.
+
+use super::Polyfiller;
+use super::library::PREFIX;
+use super::object_features::last_name;
+use ruff_python_ast::visitor::{Visitor, walk_pattern};
+use ruff_python_ast::{Pattern, PatternMatchClass, StmtMatch};
+use ruff_text_size::{Ranged, TextRange};
+use trace::{Diagnostic, Severity};
+
+/// The class patterns of a statement, each with whether it is matched against the subject itself.
+#[derive(Default)]
+struct ClassPatterns<'a> {
+    found: Vec<(&'a PatternMatchClass, bool)>,
+    is_nested: bool,
+}
+
+impl<'a> Visitor<'a> for ClassPatterns<'a> {
+    fn visit_pattern(&mut self, pattern: &'a Pattern) {
+        let is_nested = self.is_nested;
+        self.found.extend(pattern.as_match_class().map(|class| (class, !is_nested)));
+        self.is_nested |= !(pattern.is_match_or() || pattern.is_match_as());
+        walk_pattern(self, pattern);
+        self.is_nested = is_nested;
+    }
+}
+
+impl Polyfiller<'_> {
+    pub(super) fn redirect_class_patterns(&mut self, block: &StmtMatch) {
+        let mut patterns = ClassPatterns::default();
+        block.cases.iter().for_each(|case| patterns.visit_pattern(&case.pattern));
+        let (objects, mut classes) = (&self.facts.features.objects, Vec::new());
+        let variable = format!("_sim_match{}", block.start().to_u32());
+        for (pattern, is_outermost) in patterns.found {
+            let name = last_name(&pattern.cls).unwrap_or_default();
+            if is_outermost && !name.starts_with(char::is_lowercase) {
+                self.edits.replace(pattern.cls.range(), &format!("{variable}.class{}", classes.len()));
+                classes.push(&self.source.text[pattern.cls.range()]);
+            } else if objects.is_base(name) && !name.starts_with(char::is_lowercase) {
+                self.note_pattern(
+                    pattern.cls.range(),
+                    "a class inside another pattern doesn't match its subclasses",
+                );
+            }
+            for field in pattern.arguments.keywords.iter().filter(|field| objects.manages(&field.attr)) {
+                self.note_pattern(field.attr.range, "a pattern can't read a property");
+            }
+        }
+        if !classes.is_empty() {
+            self.edits.prepend(
+                block.subject.start(),
+                &format!("({variable}:={PREFIX}instances.matcher({})((", classes.join(",")),
+            );
+            self.edits.append(block.subject.end(), "))).subject");
+        }
+    }
+
+    fn note_pattern(&mut self, range: TextRange, difference: &str) {
+        let message = format!("in this playground's Python, {difference}");
+        let advice =
+            "Give the value a name, and test it in a guard: `case [x] if isinstance(x, Base):`.".to_owned();
+        self.notes.push(Diagnostic {
+            severity: Severity::Note,
+            ..self.source.diagnostic_at(range, message, advice)
+        });
+    }
+}

@@ -1,0 +1,1 @@
+# The classes of this module are in the folder of the same name.

@@ -1,0 +1,52 @@
+# Enums whose members are bits that can be combined.
+from collections.abc import Iterator
+from enum import Enum
+from typing import Any
+
+
+class Flag(Enum):
+    @staticmethod
+    def _generate_next_value_(name: str, start: int, count: int, values: list) -> object:
+        return 1 << max(values).bit_length() if values else start
+
+    @classmethod
+    def _missing_(cls: Any, value: Any) -> object:
+        parts = [member for member in cls if member._value_ & value]
+        if sum([member._value_ for member in parts]) != value:
+            return None
+        return cls._member("|".join([member._name_ for member in parts]) or None, value)
+
+    def _sim_is_listed(self) -> bool:
+        return self._value_.bit_count() == 1
+
+    def __iter__(self: Any) -> Iterator:
+        return iter([member for member in self._sim_public if member._value_ & self._value_])
+
+    def __contains__(self, other: "Flag") -> bool:
+        return self._value_ & other._value_ == other._value_
+
+    def __bool__(self) -> bool:
+        return self._value_ != 0
+
+    def __or__(self: Any, other: Any) -> "Flag":
+        return self._sim_public(self._value_ | getattr(other, "_value_", other))
+
+    def __and__(self: Any, other: Any) -> "Flag":
+        return self._sim_public(self._value_ & getattr(other, "_value_", other))
+
+    def __xor__(self: Any, other: Any) -> "Flag":
+        return self._sim_public(self._value_ ^ getattr(other, "_value_", other))
+
+    def __invert__(self: Any) -> "Flag":
+        return self ^ sum([member._value_ for member in self._sim_public])
+
+    def __str__(self) -> str:
+        return f"{type(self).__name__}.{self._name_}" if self._name_ else f"{type(self).__name__}(0)"
+
+    def __repr__(self) -> str:
+        return f"<{self if self._name_ else type(self).__name__}: {self._value_}>"
+
+
+class IntFlag(Flag, int):
+    def __str__(self) -> str:
+        return str(self._value_)
