@@ -1,6 +1,7 @@
 //! Formats a report as plain text or JSON: the statistics, every check with its reason and witness, and every
-//! error with its line. `file` is always the name under which the learner knows the program.
+//! error with its line. `file` always has the names under which the learner knows the program's files.
 
+use crate::program_paths::ProgramPaths;
 use serde_json::{Value as Json, json};
 use std::fmt::Write as _;
 use trace::{
@@ -12,7 +13,7 @@ use trace::{
 const WITNESS_EVENTS_MAX: usize = 12;
 
 #[must_use]
-pub fn format_report(file: &str, report: &ScenarioReport) -> String {
+pub fn format_report(file: &ProgramPaths, report: &ScenarioReport) -> String {
     let mut out = String::new();
     let _ = writeln!(out, "{}: {}", report.scenario, report.title);
     let _ = writeln!(out, "  seed {}, {}", report.seed, format_statistics(&report.statistics));
@@ -68,12 +69,16 @@ pub fn program_errors(report: &ScenarioReport) -> impl Iterator<Item = &Diagnost
 /// Formats diagnostics about a program that has no file.
 #[must_use]
 pub fn format_diagnostics(diagnostics: &[Diagnostic]) -> String {
-    format_diagnostics_in("program", diagnostics, None)
+    format_diagnostics_in(&ProgramPaths::single("program"), diagnostics, None)
 }
 
 /// Formats diagnostics with their stack frames. Process names come from the trace.
 #[must_use]
-pub fn format_diagnostics_in(file: &str, diagnostics: &[Diagnostic], trace: Option<&Trace>) -> String {
+pub fn format_diagnostics_in(
+    file: &ProgramPaths,
+    diagnostics: &[Diagnostic],
+    trace: Option<&Trace>,
+) -> String {
     let mut out = String::new();
     diagnostics.iter().for_each(|diagnostic| write_diagnostic(&mut out, file, diagnostic, trace));
     out
@@ -87,35 +92,48 @@ const fn severity_name(severity: Severity) -> &'static str {
     }
 }
 
-fn write_diagnostic(out: &mut String, file: &str, diagnostic: &Diagnostic, trace: Option<&Trace>) {
+fn write_diagnostic(out: &mut String, file: &ProgramPaths, diagnostic: &Diagnostic, trace: Option<&Trace>) {
     let severity = severity_name(diagnostic.severity);
     let process = diagnostic.process.zip(trace).and_then(|(id, trace)| trace.processes.get(id.index()));
     // Equal errors of several nodes are counted together.
     let first = if diagnostic.count > 1 { ", first" } else { "" };
     let in_process = process.map(|info| format!("{first} in {}", info.name)).unwrap_or_default();
     let times = if diagnostic.count > 1 { format!(", {} times", diagnostic.count) } else { String::new() };
-    let _ = writeln!(out, "  {severity}{times}{in_process}: {}", diagnostic.message);
+    let (message, advice) = texts_of(diagnostic, file);
+    let _ = writeln!(out, "  {severity}{times}{in_process}: {message}");
     for frame in &diagnostic.frames {
         let function = frame.function.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
-        let file = file_of(frame, diagnostic.origin, file);
-        let _ = writeln!(out, "          {file}:{}{function}: {}", frame.line, frame.code);
+        let (file, line) = place_of(frame, diagnostic.origin, file);
+        let _ = writeln!(out, "          {file}:{line}{function}: {}", frame.code);
     }
-    if let Some(advice) = &diagnostic.advice {
+    if let Some(advice) = advice {
         let _ = writeln!(out, "          {advice}");
     }
 }
 
-fn file_of<'a>(frame: &'a TracebackFrame, origin: Origin, program_file: &'a str) -> &'a str {
-    frame.file.as_deref().unwrap_or(match origin {
-        Origin::Program => program_file,
-        Origin::Scenario => "scenarios.py",
-        Origin::Playground => "playground",
-    })
+/// Returns the file of a frame, and the line in that file.
+fn place_of<'a>(frame: &'a TracebackFrame, origin: Origin, program: &'a ProgramPaths) -> (&'a str, u32) {
+    match (frame.file.as_deref(), origin) {
+        (Some(given), _) => (given, frame.line),
+        (None, Origin::Program) => program.locate(frame.line),
+        (None, Origin::Scenario) => ("scenarios.py", frame.line),
+        (None, Origin::Playground) => ("playground", frame.line),
+    }
+}
+
+/// Returns the message and the advice, with the lines that they mention counted as in the learner's files. The
+/// message of an exception stays as it is, because a line in it may be one of the program's data.
+fn texts_of(diagnostic: &Diagnostic, program: &ProgramPaths) -> (String, Option<String>) {
+    let Diagnostic { message, advice, origin: Origin::Program, .. } = diagnostic else {
+        return (diagnostic.message.clone(), diagnostic.advice.clone());
+    };
+    let message = if diagnostic.process.is_none() { program.locate_in(message) } else { message.clone() };
+    (message, advice.as_deref().map(|advice| program.locate_in(advice)))
 }
 
 /// `docs/command-line.md` describes the fields.
 #[must_use]
-pub fn report_as_json(file: &str, report: &ScenarioReport, with_events: bool) -> Json {
+pub fn report_as_json(file: &ProgramPaths, report: &ScenarioReport, with_events: bool) -> Json {
     let mut fields = json!({
         "scenario": report.scenario,
         "title": report.title,
@@ -145,15 +163,17 @@ pub fn outcome_as_json(check: &str, outcome: &Outcome) -> Json {
 }
 
 #[must_use]
-pub fn diagnostics_as_json(file: &str, diagnostics: &[Diagnostic]) -> Json {
+pub fn diagnostics_as_json(file: &ProgramPaths, diagnostics: &[Diagnostic]) -> Json {
     let as_json = |diagnostic: &Diagnostic| {
         let frame = diagnostic.own_frame().or(diagnostic.frames.last());
+        let place = frame.map(|frame| place_of(frame, diagnostic.origin, file));
+        let (message, advice) = texts_of(diagnostic, file);
         json!({
             "severity": severity_name(diagnostic.severity),
-            "message": diagnostic.message,
-            "advice": diagnostic.advice,
-            "file": frame.map(|frame| file_of(frame, diagnostic.origin, file)),
-            "line": frame.map(|frame| frame.line),
+            "message": message,
+            "advice": advice,
+            "file": place.map(|(file, _)| file),
+            "line": place.map(|(_, line)| line),
             "count": diagnostic.count,
         })
     };
@@ -245,7 +265,7 @@ mod tests {
 
     #[test]
     fn a_report_has_messages_events_and_lines() {
-        let text = format_report("mine.py", &report());
+        let text = format_report(&ProgramPaths::single("mine.py"), &report());
         let expected = "calm: Nothing goes wrong
   seed 7, 0 ms simulated, 0 events, 0 messages sent, 0 delivered, 0 dropped, 0 of 0 operations succeeded
   ?     activity: undecided: never asked

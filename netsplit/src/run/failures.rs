@@ -4,7 +4,8 @@ use super::scenarios::{run_all, run_of, select, summarize};
 use super::{RunError, RunJob, RunResult};
 use crate::course::did_you_mean;
 use crate::judging::{cores, guarded, in_parallel, on_judge_thread};
-use crate::report::{format_diagnostics, program_errors};
+use crate::program_paths::ProgramPaths;
+use crate::report::{format_diagnostics_in, program_errors};
 use crate::terminal;
 use judge::SeedRunner;
 use protocol::failure::{
@@ -33,7 +34,8 @@ pub(super) fn many_seeds(job: &RunJob<'_>, count: u32) -> Result<RunResult, RunE
         let RunPlan::Seeded { scenario, seed, .. } = &run.plan else { continue };
         result.text +=
             &format!("{check} fails in {count} runs, first in {scenario} with seed {seed}: {reason}\n");
-        let story = if job.options.story { add_story(&job.programs, run, &mut result)? } else { Json::Null };
+        let story =
+            if job.options.story { add_story(job, &job.programs, run, &mut result)? } else { Json::Null };
         result.shown.get_or_insert_with(|| (*run).clone());
         failures.push(
             json!({"check": check, "runs": count, "scenario": scenario, "seed": seed, "reason": reason, "story": story}),
@@ -64,10 +66,10 @@ pub(super) fn first_story(job: &RunJob<'_>) -> Result<RunResult, RunError> {
     let mut runs = results.iter().map(|result| (&result.report, run_of(&result.report)));
     if let Some((report, failing)) = runs.find(|(_, run)| !run.check.is_empty()) {
         let errors: Vec<Diagnostic> = program_errors(report).cloned().collect();
-        result.text = crate::report::format_diagnostics_in(&job.file, &errors, Some(&report.trace));
+        result.text = format_diagnostics_in(job.file, &errors, Some(&report.trace));
         result.text += &format!("{}: {} (seed {})\n", report.scenario, report.title, report.seed);
         result.shown = None;
-        let story = add_story(&with_scenarios_of(&spec, &job.programs), &failing, &mut result)?;
+        let story = add_story(job, &with_scenarios_of(&spec, &job.programs), &failing, &mut result)?;
         result.details.push(("story", story));
     } else if result.passed {
         let seeds: Vec<String> = job.options.seeds_per_scenario().iter().map(u64::to_string).collect();
@@ -95,7 +97,7 @@ pub(super) fn all_orders(job: &RunJob<'_>) -> Result<RunResult, RunError> {
             judge::search_orders(&job.programs.own, &name, !job.options.no_reductions, &mut show)
         })?;
         drop(counter);
-        result.text += &format!("{name}: {title}\n{}\n", format_search(&report));
+        result.text += &format!("{name}: {title}\n{}\n", format_search(job.file, &report));
         let mut properties = Vec::new();
         for property in &report.properties {
             let mut fields = crate::report::outcome_as_json(&property.name, &property.outcome);
@@ -103,7 +105,7 @@ pub(super) fn all_orders(job: &RunJob<'_>) -> Result<RunResult, RunError> {
             if let Some(moves) = property.moves.clone().filter(|_| !property.outcome.is_pass()) {
                 let plan = RunPlan::Moves { search: name.clone(), moves };
                 let failing = FailingRun { plan, check: property.name.clone() };
-                fields["story"] = add_story(&job.programs, &failing, &mut result)?;
+                fields["story"] = add_story(job, &job.programs, &failing, &mut result)?;
             }
             properties.push(fields);
         }
@@ -134,7 +136,7 @@ fn select_searches(job: &RunJob<'_>) -> Result<Vec<ScenarioInfo>, RunError> {
 }
 
 #[must_use]
-pub fn format_search(report: &SearchReport) -> String {
+pub fn format_search(file: &ProgramPaths, report: &SearchReport) -> String {
     let states = match report.end {
         Some(SearchEnd::AllStates) => format!("all {} states", report.states),
         _ => format!("{} states, not all", report.states),
@@ -151,11 +153,16 @@ pub fn format_search(report: &SearchReport) -> String {
             Outcome::Unknown { reason } => write!(text, "\n  ?     {}: {reason}", property.name),
         };
     }
-    format!("{text}\n{}", format_diagnostics(&report.exceptions)).trim_end().to_owned()
+    format!("{text}\n{}", format_diagnostics_in(file, &report.exceptions, None)).trim_end().to_owned()
 }
 
 /// Shrinks a failing run and appends its story to the text. Returns the story as JSON.
-fn add_story(programs: &ProgramPair, failing: &FailingRun, result: &mut RunResult) -> Result<Json, RunError> {
+fn add_story(
+    job: &RunJob<'_>,
+    programs: &ProgramPair,
+    failing: &FailingRun,
+    result: &mut RunResult,
+) -> Result<Json, RunError> {
     let counter = terminal::counter("runs while shrinking");
     let shrunk =
         judged(|| judge::shrink(programs, failing, &mut |shrunk| counter.set_position(shrunk.runs.into())))?;
@@ -170,25 +177,36 @@ fn add_story(programs: &ProgramPair, failing: &FailingRun, result: &mut RunResul
     }
     let smallest = shrunk.as_ref().map_or(failing, |shrunk| &shrunk.smallest);
     let (_, story) = judged(|| judge::explain(programs, smallest))?;
-    result.text += &(format_story(&story, &failing.check, &programs.own.source) + "\n");
+    result.text += &(format_story(&story, &failing.check, &programs.own.source, job.file) + "\n");
     result.shown.get_or_insert_with(|| smallest.clone());
     let steps = story.steps.iter().map(|step| json!({"at_us": step.at.0, "text": step.text}));
     Ok(json!({"check": failing.check, "reason": story.reason, "steps": steps.collect::<Json>()}))
 }
 
 #[must_use]
-pub fn format_story(story: &Story, check: &str, source: &str) -> String {
+pub fn format_story(story: &Story, check: &str, source: &str, file: &ProgramPaths) -> String {
     let mut lines = Vec::new();
     for (index, step) in story.steps.iter().enumerate() {
         lines.extend((step.untold_before > 0).then(|| format!("{:14}({} more)", "", step.untold_before)));
         lines.push(format!("  {:>10}  {}", step.at.to_string(), step.text));
         if story.suspect == Some(index) {
-            let code =
-                |(number, text, has_run)| format!("{number:>18} {} {text}", if has_run { '>' } else { '|' });
-            lines.extend(step.excerpt(source).into_iter().map(code));
+            lines.extend(format_excerpt(&step.excerpt(source), file));
             lines.extend(story.reference.iter().map(|reference| format!("{:14}{reference}", "")));
         }
     }
     lines.extend(story.reason.iter().map(|reason| format!("  {check} fails: {reason}")));
     lines.join("\n")
+}
+
+/// Numbers the lines as in their files. If the program has several, their names stand above the lines.
+fn format_excerpt(excerpt: &[(u32, &str, bool)], file: &ProgramPaths) -> Vec<String> {
+    let (mut lines, mut named) = (Vec::new(), None);
+    for (number, text, has_run) in excerpt {
+        let (path, number) = file.locate(*number);
+        if file.has_several() && named.replace(path) != Some(path) {
+            lines.push(format!("{:14}{path}:", ""));
+        }
+        lines.push(format!("{number:>18} {} {text}", if *has_run { '>' } else { '|' }));
+    }
+    lines
 }

@@ -6,26 +6,28 @@
 pub mod failures;
 mod options;
 mod page;
+mod program;
 mod recording;
 mod scenarios;
 mod watch;
 
 pub use options::{EXAMPLES, RunOptions};
 
-use crate::init::PROGRAM_FILE;
+use crate::program_paths::ProgramPaths;
 use crate::report::{diagnostics_as_json, format_diagnostics_in};
-use crate::{files, terminal};
+use crate::terminal;
+use program::LocalProgram;
 use protocol::failure::{FailingRun, ProgramPair};
 use serde_json::{Value as Json, json};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use trace::Diagnostic;
 use tracks::Task;
 
 /// A program with its task and the options of the command.
 struct RunJob<'a> {
     programs: ProgramPair,
-    /// The name of the program's file, for messages.
-    file: String,
+    /// The names of the program's files, for messages.
+    file: &'a ProgramPaths,
     options: &'a RunOptions,
 }
 
@@ -61,34 +63,27 @@ impl From<String> for RunError {
 /// Returns whether the program passed. Fails if the task, program or scenario doesn't exist.
 pub fn command(options: &RunOptions) -> Result<bool, String> {
     let task = options.course.find_task(&options.task)?;
-    let path = options.program.clone().map_or_else(|| default_program(&task), Ok)?;
-    let run = |is_first| run_once(&task, &path, options, is_first);
-    if options.watch { watch::on_every_change(&path, run) } else { run(true) }
+    let path = program::find_main(&task, options.program.as_deref())?;
+    let read = || program::read(&task, &path);
+    let run = |program: &LocalProgram, is_first| run_once(&task, &path, program, options, is_first);
+    if options.watch { watch::on_every_change(read, run) } else { run(&read()?, true) }
 }
 
-/// Finds the program that `init` has written, from its folder or from the one above.
-fn default_program(task: &Task) -> Result<PathBuf, String> {
-    let candidates = [Path::new(&task.card.slug).join(PROGRAM_FILE), PROGRAM_FILE.into()];
-    candidates.into_iter().find(|path| path.is_file()).ok_or_else(|| {
-        format!(
-            "There is no {PROGRAM_FILE} here. Name your program's file, or start with: netsplit init {}",
-            task.id
-        )
-    })
-}
-
-fn run_once(task: &Task, path: &Path, options: &RunOptions, is_first: bool) -> Result<bool, String> {
-    // A mistake holds only what differs from the solution.
-    let is_mistake = path.parent().is_some_and(|folder| folder.ends_with("mistakes"));
-    let spec = if is_mistake { task.spec_for_mistakes() } else { task.spec() };
-    let programs = task.program_pair(spec, &files::read(path)?);
-    let job = RunJob { programs, file: path.display().to_string(), options };
+fn run_once(
+    task: &Task,
+    path: &Path,
+    program: &LocalProgram,
+    options: &RunOptions,
+    is_first: bool,
+) -> Result<bool, String> {
+    let spec = if program::is_mistake(path) { task.spec_for_mistakes() } else { task.spec() };
+    let job = RunJob { programs: task.program_pair(spec, &program.text), file: &program.paths, options };
     let result = match judge(&job) {
         Ok(result) => result,
         Err(RunError::Command(message)) => return Err(message),
         Err(RunError::Program(errors)) => RunResult {
-            text: format!("{}The program can't be run.", format_diagnostics_in(&job.file, &errors, None)),
-            details: vec![("errors", diagnostics_as_json(&job.file, &errors))],
+            text: format!("{}The program can't be run.", format_diagnostics_in(job.file, &errors, None)),
+            details: vec![("errors", diagnostics_as_json(job.file, &errors))],
             ..RunResult::default()
         },
     };

@@ -19,7 +19,7 @@ const SEEDS_MAX: i64 = 1_000_000;
 pub struct RunOptions {
     /// The task, such as 01-messages/echo or echo
     pub task: String,
-    /// Your Python file [default: the program.py that `netsplit init` wrote]
+    /// Your main Python file, or a folder with main.py [default: the program.py that `netsplit init` wrote]
     pub program: Option<PathBuf>,
     /// Run only this scenario
     #[arg(long, value_name = "NAME")]
@@ -27,7 +27,7 @@ pub struct RunOptions {
     /// Run with this seed [default: seeds 1 to 3, as in the page]
     #[arg(long, value_name = "N")]
     pub seed: Option<u64>,
-    /// Run again whenever the program's file changes
+    /// Run again whenever a file of the program changes
     #[arg(long)]
     pub watch: bool,
     /// Show the run in the page: write netsplit-run.html, and open it in your browser

@@ -37,7 +37,15 @@ pub(super) fn show(
         reference: Vec::new(),
     };
     let link = link.encode().ok_or_else(|| {
-        format!("{} is too long for --open. Run `netsplit serve`, and paste it into the page.", job.file)
+        let how = if job.file.has_several() {
+            " Put a line such as `# file: ring.py` before each further file."
+        } else {
+            ""
+        };
+        format!(
+            "{} is too long for --open. Run `netsplit serve`, and paste it into the page.{how}",
+            job.file.main()
+        )
     })?;
     let html =
         single::html(&SiteOption::default().open()?, &format!("{}?storage=tab&failure={link}", task.id))?;

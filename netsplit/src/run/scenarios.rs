@@ -57,13 +57,13 @@ pub(super) fn summarize(job: &RunJob<'_>, results: &[ScenarioVerdict]) -> RunRes
         failed().flat_map(|report| program_errors(report).map(move |error| (report, error)))
     {
         if !errors.iter().any(|earlier| is_same_error(earlier, error)) {
-            text += &format_diagnostics_in(&job.file, std::slice::from_ref(error), Some(&report.trace));
+            text += &format_diagnostics_in(job.file, std::slice::from_ref(error), Some(&report.trace));
             text.push('\n');
             errors.push(error);
         }
     }
     text.extend(results.iter().map(|result| format_result(job, result)));
-    let runs = reports().map(|report| report::report_as_json(&job.file, report, job.options.trace));
+    let runs = reports().map(|report| report::report_as_json(job.file, report, job.options.trace));
     RunResult {
         passed: failed().next().is_none(),
         text,
@@ -84,8 +84,8 @@ fn format_result(
 ) -> String {
     let has_error = !report.passed() && program_errors(report).next().is_some();
     let mut text = match (job.options.trace, has_error) {
-        (true, _) => report::transcript(&report.trace) + &report::format_report(&job.file, report),
-        (false, false) => report::format_report(&job.file, report),
+        (true, _) => report::transcript(&report.trace) + &report::format_report(job.file, report),
+        (false, false) => report::format_report(job.file, report),
         (false, true) => format!(
             "{}: {}\n  error with seed {}. Fix it first, or add --trace to see the checks.\n",
             report.scenario, report.title, report.seed

@@ -2,6 +2,7 @@
 //! starter.
 
 use crate::judging::guarded;
+use crate::program_paths::ProgramPaths;
 use crate::report::format_diagnostics;
 use crate::run::failures::format_search;
 use crate::stopwatch::CpuClock;
@@ -32,7 +33,7 @@ fn find_problem(context: &TaskContext<'_>, name: &str) -> Result<(), String> {
     {
         return Err(format!(
             "solution.py must pass in all states. Correct it, or lower the bounds.\n{}",
-            format_search(&solution)
+            format_search(&ProgramPaths::single("program"), &solution)
         ));
     }
     let starter = search("starter.py", &context.task.starter)?;

@@ -6,6 +6,7 @@ mod authoring;
 mod check;
 mod init;
 mod run;
+mod several_files;
 mod shell;
 mod site;
 

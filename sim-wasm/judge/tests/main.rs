@@ -15,6 +15,7 @@ mod node_crypto;
 mod node_faults;
 mod node_limits;
 mod node_streams;
+mod own_files;
 mod programs;
 mod python_language;
 mod recording;

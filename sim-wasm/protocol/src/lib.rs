@@ -8,8 +8,10 @@
 
 pub mod failure;
 pub mod live;
+mod program_files;
 mod task;
 
+pub use program_files::{ProgramFile, join_files, split_files};
 pub use task::{GivenFile, NodePrograms, Submission, TaskSpec};
 
 use crate::failure::{

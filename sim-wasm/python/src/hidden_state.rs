@@ -36,7 +36,8 @@ impl<'a> Visitor<'a> for HiddenStateFinder<'_> {
     /// `every` keeps its callback, and a lambda in a function can hold that function's variables.
     fn visit_expr(&mut self, expr: &'a Expr) {
         if let Expr::Call(call) = expr {
-            let is_every = call.func.as_name_expr().is_some_and(|name| name.id == "every");
+            let is_every = call.func.as_name_expr().is_some_and(|name| name.id == "every")
+                || call.func.as_attribute_expr().is_some_and(|attribute| attribute.attr.as_str() == "every");
             self.is_found |=
                 is_every && self.depth > 0 && call.arguments.args.iter().any(Expr::is_lambda_expr);
         }

@@ -2,6 +2,7 @@
 //! of a run. Both use the `monty` interpreter, which can access only what its host provides.
 //!
 //! - `program` combines the files of a node's program.
+//! - `own_files` lets a learner's files import each other.
 //! - `source` parses and rewrites a file before it runs.
 //! - `polyfill` supplies parts of Python that the interpreter lacks.
 //! - `interpreter` suspends and resumes an interpreter.
@@ -23,6 +24,7 @@ mod interpreter;
 mod mutants;
 mod node;
 mod outline;
+mod own_files;
 mod polyfill;
 #[cfg(test)]
 mod prelude;
@@ -43,6 +45,7 @@ pub use director::{
 pub use interpreter::set_parallel_runs;
 pub use mutants::{Mutant, mutants};
 pub use node::{NodeRules, ScriptNodes, ScriptProcess};
+pub use own_files::join_imported_files;
 pub use program::NodeProgram;
 pub use resource_limits::{ExceededLimit, with_time_factor};
 pub use rewrite::with_line_reports;

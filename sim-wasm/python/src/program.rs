@@ -3,11 +3,14 @@
 //!
 //! A function in a later file overrides one of the same name in an earlier file. The earlier function is
 //! blanked out, so its decorators register nothing.
+//!
+//! The learner's source may also hold modules, which have namespaces of their own (see [`crate::own_files`]).
 
 use crate::api::NODE;
 use crate::hidden_state::may_hide_state;
 use crate::imports::Imports;
 use crate::outline::Outline;
+use crate::own_files::OwnFiles;
 use crate::polyfill::{ProgramFacts, ProgramFeatures};
 use crate::rewrite::{Workarounds, awaitable_names, late_bind_timers};
 use crate::source::{PythonScript, SourceText};
@@ -20,7 +23,7 @@ use trace::{Diagnostic, Origin};
 /// The files of a node's program, ready to run.
 #[derive(Debug, Clone)]
 pub struct NodeProgram {
-    /// The files in load order, with the learner's source last.
+    /// The files in load order: the learner's modules, the given files, and the learner's main file.
     pub(crate) files: Vec<PythonScript>,
     /// Whether the program may keep state outside its top-level variables.
     pub(crate) may_hide_state: bool,
@@ -43,28 +46,37 @@ impl NodeProgram {
             text: &file.text,
             origin: Origin::Program,
         });
-        let sources: Vec<SourceText<'_>> = given.chain([SourceText::new(own, Origin::Program)]).collect();
-        let modules = sources.iter().map(|source| source.parse()).collect::<Result<Vec<_>, _>>()?;
+        let own = OwnFiles::parse(own)?;
+        let (texts, module_count) = (own.resolve_imports(replaced), own.module_count());
+        let mut sources: Vec<_> = texts.iter().map(|text| SourceText::new(text, Origin::Program)).collect();
+        let parsed = sources.iter().enumerate().map(|(index, source)| own.syntax_of(index, *source));
+        let mut modules = parsed.collect::<Result<Vec<_>, _>>()?;
+        let given_modules = given.clone().map(SourceText::parse).collect::<Result<Vec<_>, _>>()?;
+        let shared = given_modules.iter().chain(modules.last());
+        if !is_self_contained(&shared.map(|module| Outline::of(&module.body)).collect::<Vec<_>>()) {
+            sources.splice(module_count..module_count, given);
+            modules.splice(module_count..module_count, given_modules);
+        }
         let outlines: Vec<Outline<'_>> = modules.iter().map(|module| Outline::of(&module.body)).collect();
-        let first = if is_self_contained(&outlines) { sources.len() - 1 } else { 0 };
-        let files = ParsedFiles {
-            sources: &sources[first..],
-            modules: &modules[first..],
-            outlines: &outlines[first..],
-        };
+        let files = ParsedFiles { own: &own, sources: &sources, modules: &modules, outlines: &outlines };
         let mut program = Self { files: files.scripts(replaced)?, may_hide_state: true };
-        program.may_hide_state = may_hide_state(files.modules, program.variables());
+        // Any file can add an attribute to a module.
+        program.may_hide_state = module_count > 0 || may_hide_state(&modules, program.variables());
         Ok(program)
     }
 
-    /// Returns notes on mistakes in the learner's source that raise no exception.
+    /// Returns notes on mistakes in the learner's files that raise no exception.
     #[must_use]
     pub fn warnings(&self) -> Vec<Diagnostic> {
-        let Some(source) = self.files.last().map(PythonScript::source) else { return Vec::new() };
-        source
-            .parse()
-            .map(|module| crate::explain::warnings(source, &module.body, &self.variables()))
-            .unwrap_or_default()
+        let warnings = |(index, file): (usize, &PythonScript)| {
+            let in_module = file.variables.iter().filter_map(|name| name.rsplit('.').next());
+            let variables =
+                if index + 1 == self.files.len() { self.variables() } else { in_module.collect() };
+            let module = file.source().parse().ok()?;
+            Some(crate::explain::warnings(file.source(), &module.body, &variables))
+        };
+        let own = self.files.iter().enumerate().filter(|(_, file)| file.file.is_none());
+        own.filter_map(warnings).flatten().collect()
     }
 
     /// Reports the first use of a name in `withheld`.
@@ -80,7 +92,8 @@ impl NodeProgram {
     /// Returns a line without its indentation. `file` names a given file, or is `None` for the learner's
     /// source.
     pub(crate) fn line(&self, file: Option<&str>, line: u32) -> &str {
-        self.files.iter().find(|script| script.file.as_deref() == file).map_or("", |script| script.line(line))
+        let scripts = self.files.iter().filter(|script| script.file.as_deref() == file);
+        scripts.map(|script| script.line(line)).find(|code| !code.is_empty()).unwrap_or_default()
     }
 
     /// Returns notes about special methods that the program defines but the interpreter never calls.
@@ -88,13 +101,15 @@ impl NodeProgram {
         self.files.iter().flat_map(|file| file.notes.iter().cloned())
     }
 
-    /// Returns the top-level variables of all files.
+    /// Returns the top-level variables of all files. Those of a module have names such as `ring.nodes`.
     pub(crate) fn variables(&self) -> BTreeSet<&str> {
         self.files.iter().flat_map(|file| &file.variables).map(String::as_str).collect()
     }
 }
 
+/// The slices are in load order.
 struct ParsedFiles<'a> {
+    own: &'a OwnFiles,
     sources: &'a [SourceText<'a>],
     modules: &'a [ModModule],
     outlines: &'a [Outline<'a>],
@@ -110,6 +125,8 @@ impl ParsedFiles<'_> {
         let awaited = awaitable_names(self.modules.iter().map(|module| module.body.as_slice()), &local_names);
         let features = ProgramFeatures::find(self.sources.iter().map(|source| source.text));
         let facts = ProgramFacts::of(self.modules, features);
+        let module_count = self.own.module_count();
+        let shared_facts = facts.for_namespace(&self.modules[module_count..]);
         let with_edits = imports.into_iter().enumerate().map(|(index, imports)| {
             let (source, module) = (self.sources[index], &self.modules[index]);
             let mut edits = imports.edits.clone();
@@ -117,16 +134,19 @@ impl ParsedFiles<'_> {
             if source.file.is_some() {
                 edits.append(&mut late_bind_timers(&module.body));
             }
-            PythonScript::with_edits(
-                source,
-                module,
-                &facts,
-                imports,
-                edits,
-                &self.overridden_functions(index, replaced),
-            )
+            let mut script = if index < module_count {
+                let facts = facts.for_namespace(std::slice::from_ref(module));
+                PythonScript::with_edits(source, module, &facts, imports, edits, &[])
+            } else {
+                let overridden = self.overridden_functions(index, replaced);
+                PythonScript::with_edits(source, module, &shared_facts, imports, edits, &overridden)
+            };
+            if source.file.is_none() {
+                self.own.finish(index.min(module_count), &mut script, shared_facts.globals())?;
+            }
+            Ok(script)
         });
-        Ok(with_edits.collect())
+        with_edits.collect()
     }
 
     /// Returns the ranges of this file's functions that another file overrides.
@@ -139,7 +159,7 @@ impl ParsedFiles<'_> {
         };
         let functions = self.outlines[index].functions.iter();
         let is_overridden = |name: &str| {
-            (index == last && last > 0 && is_replaced(name))
+            (index == last && last > self.own.module_count() && is_replaced(name))
                 || (index + 1..=last).any(|later| defines(later, name))
         };
         functions.filter(|(name, _)| is_overridden(name)).map(|(_, range)| *range).collect()

@@ -31,12 +31,17 @@ impl<'a> SourceText<'a> {
         Self { file: None, text, origin }
     }
 
-    pub fn parse(self) -> Result<ModModule, Diagnostic> {
-        let source = self.text;
-        if source.len() > SOURCE_BYTES_MAX {
+    pub fn check_length(self) -> Result<(), Diagnostic> {
+        if self.text.len() > SOURCE_BYTES_MAX {
             let message = format!("this program is longer than {} kB", SOURCE_BYTES_MAX / 1024);
             return Err(self.diagnostic(1, (1, 1), message, None));
         }
+        Ok(())
+    }
+
+    pub fn parse(self) -> Result<ModModule, Diagnostic> {
+        let source = self.text;
+        self.check_length()?;
         if !monty::source_within_nesting_bound(source, 0) {
             let message = "brackets or blocks are nested too deeply".to_owned();
             return Err(self.diagnostic(1, (1, 1), message, Some("Split the expression.".to_owned())));

@@ -89,9 +89,7 @@ fn invalid_sources() -> Vec<(&'static str, String, &'static str)> {
         ("an unterminated string", "x = \"\"\"abc\n".to_owned(), "a quote was never closed"),
         ("a backslash at the end", "x = 1\\".to_owned(), "SyntaxError"),
         ("Python 2", "print \"hello\"\n".to_owned(), "SyntaxError"),
-        ("all of sim", "from sim import *\n".to_owned(), "`sim` has no `*`"),
         ("a misspelt import", "from sim import node, sned\n".to_owned(), "`sim` has no `sned`"),
-        ("sim as a whole", "import sim\n".to_owned(), "`import sim` doesn't work"),
     ]
 }
 

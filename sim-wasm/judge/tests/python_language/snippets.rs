@@ -91,6 +91,13 @@ fn in_given_code() {
 }
 
 #[test]
+fn in_an_imported_file() {
+    assert_snippets_pass("starts", |source| {
+        (spec(SCENARIOS), format!("import snippet\n# file: snippet.py\n{source}"))
+    });
+}
+
+#[test]
 fn in_a_scenario() {
     assert_snippets_pass("starts", |source| (spec(&(source + SCENARIOS)), "pass".into()));
 }

@@ -1,5 +1,6 @@
 //! A failing run in a few sentences, and its comparison with the run of another program.
 
+use crate::program_files::marked_path;
 use serde::{Deserialize, Serialize};
 use trace::{EventId, Time};
 
@@ -33,7 +34,8 @@ impl StoryStep {
     /// and with whether it ran.
     #[must_use]
     pub fn excerpt<'a>(&self, source: &'a str) -> Vec<(u32, &'a str, bool)> {
-        let lines = (1..).zip(source.lines()).filter(|(_, text)| !text.trim().is_empty());
+        let is_code = |text: &str| !text.trim().is_empty() && marked_path(text).is_none();
+        let lines = (1..).zip(source.lines()).filter(|(_, text)| is_code(text));
         let lines: Vec<_> =
             lines.map(|(number, text)| (number, text, self.lines.contains(&number))).collect();
         let functions = lines.chunk_by(|_, (_, text, _)| text.starts_with([' ', '\t', ')', '#']));

@@ -56,6 +56,7 @@ pub const NODE_PAGE: ApiPage = ApiPage {
         bytes::BYTES,
         bytes::CRYPTO,
         handlers::OUTPUT,
+        handlers::FILES,
         handlers::PYTHON,
     ],
     example: include_str!("node/example.py"),

@@ -4,6 +4,7 @@
 use super::RaisedError;
 use super::index::{CodeSpan, SyntaxIndex};
 use super::names::similar;
+use super::own_files::is_module;
 use crate::api::{DIRECTOR_PAGE, NODE, NODE_PAGE};
 use ruff_python_ast::{Expr, ExprCall, Stmt, StmtFunctionDef};
 use ruff_text_size::Ranged;
@@ -15,6 +16,8 @@ struct Callee<'a> {
     /// This is `None` for a function of `sim` or Python.
     definition: Option<(&'a SyntaxIndex<'a>, &'a StmtFunctionDef)>,
     is_method: bool,
+    /// Whether it can be called as `module.function(...)`.
+    is_in_module: bool,
 }
 
 impl<'a> Callee<'a> {
@@ -22,22 +25,33 @@ impl<'a> Callee<'a> {
         let (name, _) = error.text.split_once("() ").filter(|(_, rest)| rest.contains("argument"))?;
         let functions =
             error.files.iter().flat_map(|file| file.functions.iter().map(move |function| (file, *function)));
-        let mut named: Vec<Self> =
-            functions.filter(|(_, function)| function.name.as_str() == name).map(Self::defined).collect();
+        let mut named: Vec<Self> = functions
+            .filter(|(_, function)| function.name.as_str() == name)
+            .map(|found| Self::defined(found, error))
+            .collect();
         let is_marked = |callee: &Self| {
             let is_call = |span: CodeSpan<'_>| span.expressions().any(|expr| callee.rejects(expr, error));
             callee.is_reported(error) || error.span().is_some_and(is_call)
         };
         Some(match named.iter().rposition(is_marked) {
             Some(index) => named.swap_remove(index),
-            None => Self { name: name.to_owned(), definition: None, is_method: false },
+            None => Self { name: name.to_owned(), definition: None, is_method: false, is_in_module: false },
         })
     }
 
-    fn defined((file, function): (&'a SyntaxIndex<'a>, &'a StmtFunctionDef)) -> Self {
+    fn defined(
+        (file, function): (&'a SyntaxIndex<'a>, &'a StmtFunctionDef),
+        error: &RaisedError<'_>,
+    ) -> Self {
         let class = file.span(function.name.range).statements().nth(1).and_then(Stmt::as_class_def_stmt);
         let name = class.filter(|_| &function.name == "__init__").map_or(&function.name, |class| &class.name);
-        Self { name: name.to_string(), definition: Some((file, function)), is_method: class.is_some() }
+        let is_in_module = is_module(error, file);
+        Self {
+            name: name.to_string(),
+            definition: Some((file, function)),
+            is_method: class.is_some(),
+            is_in_module,
+        }
     }
 
     /// Returns whether the traceback ends at the function's `def`.
@@ -50,7 +64,7 @@ impl<'a> Callee<'a> {
     /// Returns whether the expression is a call of this function that causes exactly this error.
     fn rejects(&self, expr: &Expr, error: &RaisedError<'_>) -> bool {
         let Some(call) = expr.as_call_expr().filter(|call| self.is_called_by(call)) else { return false };
-        let has_self = self.is_method || call.func.is_attribute_expr();
+        let has_self = self.is_method || (call.func.is_attribute_expr() && !self.is_in_module);
         let given = call.arguments.args.len() + usize::from(has_self);
         let has_keyword = |name: &str| call.arguments.find_keyword(name).is_some();
         if let Some((_, rest)) = error.text.split_once(" but ") {
@@ -70,7 +84,8 @@ impl<'a> Callee<'a> {
         match &*call.func {
             Expr::Name(name) => name.id == self.name,
             Expr::Attribute(method) => {
-                method.attr.as_str() == self.name && (self.is_method || self.definition.is_none())
+                method.attr.as_str() == self.name
+                    && (self.is_method || self.is_in_module || self.definition.is_none())
             }
             _ => false,
         }

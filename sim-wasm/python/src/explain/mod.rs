@@ -3,7 +3,7 @@
 //! - `syntax`, `brackets` and `characters` explain a source that doesn't parse.
 //! - `warnings` finds mistakes that raise no exception.
 //! - `traceback` and `calls` find the code that raised an exception.
-//! - `advice` says what to do about it, with `names`, `attributes` and `calls`.
+//! - `advice` says what to do about it, with `names`, `attributes`, `calls` and `own_files`.
 //! - `limits` explains why the interpreter stopped a program.
 //!
 //! `tests/golden/errors` lists the mistakes with their lines and messages.
@@ -17,6 +17,7 @@ mod index;
 mod limits;
 mod message;
 mod names;
+mod own_files;
 mod syntax;
 mod traceback;
 mod warnings;
@@ -91,7 +92,7 @@ pub fn diagnostic(
         process: None,
         event: None,
         message: format_exception(&kind.to_string(), &error.text),
-        advice: advice::advice(&error),
+        advice: own_files::advice(&error).or_else(|| advice::advice(&error)),
         frames: error.spans.iter().map(|span| span.frame()).collect(),
         count: 1,
     }

@@ -2,6 +2,7 @@
 
 use super::RaisedError;
 use super::index::{CodeSpan, SyntaxIndex};
+use super::own_files::is_module;
 use crate::api;
 use crate::outline::{Outline, assigned_names};
 use crate::polyfill::module_names;
@@ -100,9 +101,12 @@ fn other_function_advice(name: &str, span: CodeSpan<'_>) -> Option<String> {
     Some(format!("`{name}` exists only inside `{}`. {fix}.", owner.name))
 }
 
-/// Returns the files whose top-level names the span can use. Each file of a scenario has its own namespace.
+/// Returns the files whose top-level names the span can use. Each module has its own namespace.
 fn visible_files<'a>(error: &RaisedError<'a>, span: CodeSpan<'a>) -> &'a [SyntaxIndex<'a>] {
-    if error.origin == Origin::Program { error.files } else { std::slice::from_ref(span.file) }
+    if error.origin != Origin::Program || is_module(error, span.file) {
+        return std::slice::from_ref(span.file);
+    }
+    &error.files[error.files.iter().take_while(|file| is_module(error, file)).count()..]
 }
 
 fn spelling_advice<'a>(error: &RaisedError<'a>, name: &str, span: CodeSpan<'a>) -> Option<String> {

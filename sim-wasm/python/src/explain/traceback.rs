@@ -4,6 +4,7 @@ use super::index::{CodeSpan, SyntaxIndex};
 use super::{RaisedError, UnwindPath, calls, limits};
 use crate::director::demangle;
 use crate::interpreter::TOO_MANY_CALLS;
+use crate::own_files::without_namespaces;
 use crate::source::PythonScript;
 use monty_types::{ExcType, MontyException, StackFrame};
 use ruff_python_ast::{ExprName, Stmt};
@@ -33,8 +34,9 @@ fn find_in_line<'a>(frame: &StackFrame, script: &PythonScript, line: CodeSpan<'a
     };
     let start = offset(frame.start.column);
     let end = if frame.start.line == frame.end.line { offset(frame.end.column) } else { rewritten.len() };
-    let marked = demangle(rewritten.get(start..end).filter(|marked| !marked.is_empty())?);
-    let earlier = demangle(&rewritten[..start]).matches(&marked).count();
+    let as_written = |code: &str| demangle(&without_namespaces(code));
+    let marked = as_written(rewritten.get(start..end).filter(|marked| !marked.is_empty())?);
+    let earlier = as_written(&rewritten[..start]).matches(&marked).count();
     let (at, _) = line.text().match_indices(&marked).take(earlier + 1).last()?;
     Some(line.file.span(TextRange::at(line.range.start() + line.text()[..at].text_len(), marked.text_len())))
 }
@@ -46,8 +48,12 @@ pub fn correct(
     unwind_path: &dyn Fn() -> Option<UnwindPath>,
 ) {
     // An exception that passes through `try` or `with` is raised again there, in a frame without a caret.
-    let is_guarded =
-        |span: CodeSpan<'_>| span.statements().any(|stmt| stmt.is_try_stmt() || stmt.is_with_stmt());
+    // The import of a module is such a `try`.
+    let is_guarded = |span: CodeSpan<'_>| {
+        span.statements().any(|stmt| {
+            stmt.is_try_stmt() || stmt.is_with_stmt() || stmt.is_import_stmt() || stmt.is_import_from_stmt()
+        })
+    };
     if exception.traceback().last().is_some_and(|frame| frame.hide_caret)
         && error.span().is_some_and(is_guarded)
     {
@@ -81,7 +87,9 @@ fn follow_path(error: &mut RaisedError<'_>, path: &[(usize, u32)]) {
         .iter()
         .filter_map(|(file, line)| Some(files.get(*file)?.line(*line).with_continuation()))
         .collect();
-    spans.dedup_by_key(|span| span.functions().next().map(std::ptr::from_ref));
+    spans.dedup_by_key(|span| {
+        (std::ptr::from_ref(span.file), span.functions().next().map(std::ptr::from_ref))
+    });
     spans.reverse();
     // The interpreter's frame has exact columns, so it stays if it is in the right statement.
     let statement =

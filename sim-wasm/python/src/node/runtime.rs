@@ -380,8 +380,9 @@ fn socket_response(notice: Notice, interest: SocketInterest, handle: i64) -> Opt
 fn driver_source(program: &NodeProgram, workers: usize) -> String {
     let mut source = String::from("def _sim_variables(_sim_record):\n    pass\n");
     for name in program.variables() {
+        let value = crate::own_files::variable_expression(name);
         // Writing to a String cannot fail.
-        let _ = writeln!(source, "    _sim_variable(_sim_record, \"{name}\", lambda: {name})");
+        let _ = writeln!(source, "    _sim_variable(_sim_record, \"{name}\", lambda: {value})");
     }
     let _ = writeln!(source, "await _sim_main({workers})");
     source

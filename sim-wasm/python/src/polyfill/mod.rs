@@ -48,7 +48,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use trace::Diagnostic;
 
 /// Facts about a whole program that decide how each of its files is edited.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct ProgramFacts {
     globals: BTreeSet<String>,
     may_have_big_integers: bool,
@@ -68,6 +68,23 @@ impl ProgramFacts {
         }
         facts
     }
+
+    /// Returns the facts for those files of the program that share a namespace.
+    pub fn for_namespace(&self, modules: &[ModModule]) -> Self {
+        Self { globals: Self::of(modules, ProgramFeatures::default()).globals, ..self.clone() }
+    }
+
+    pub const fn globals(&self) -> &BTreeSet<String> {
+        &self.globals
+    }
+}
+
+/// Returns whether an edit may depend on this name having its built-in meaning.
+pub fn is_builtin_name(name: &str) -> bool {
+    const REWRITTEN: &str = "callable classmethod delattr dir issubclass staticmethod super vars";
+    builtins::BUILTIN_NAMES.split(' ').chain(REWRITTEN.split(' ')).any(|builtin| builtin == name)
+        || files::PolyfillFile::adding("builtins", name).is_some()
+        || name.parse::<monty_types::ExcType>().is_ok()
 }
 
 /// Returns the edits for one file, and notes about special methods that never run. The edits must come after

@@ -161,3 +161,9 @@ pub const OUTPUT: ApiSection = ApiSection {
 
 pub const PYTHON: ApiSection =
     ApiSection { title: "Python", description: include_str!("python.md").trim_ascii_end(), entries: &[] };
+
+pub const FILES: ApiSection = ApiSection {
+    title: "Several files",
+    description: include_str!("files.md").trim_ascii_end(),
+    entries: &[],
+};

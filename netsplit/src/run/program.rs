@@ -1,0 +1,66 @@
+//! Reads the learner's program: its main file, and the files beside it that it imports.
+
+use crate::files;
+use crate::init::PROGRAM_FILE;
+use crate::judging::on_judge_thread;
+use crate::program_paths::ProgramPaths;
+use protocol::Submission;
+use std::path::{Path, PathBuf};
+use tracks::Task;
+
+const MAIN_FILES: [&str; 2] = [PROGRAM_FILE, "main.py"];
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct LocalProgram {
+    pub text: String,
+    pub paths: ProgramPaths,
+}
+
+/// Returns the main file. Without a path, it looks where `init` writes, from that folder or from the one above.
+pub fn find_main(task: &Task, path: Option<&Path>) -> Result<PathBuf, String> {
+    let main_in = |folder: &Path| MAIN_FILES.iter().map(|name| folder.join(name)).find(|path| path.is_file());
+    match path {
+        Some(folder) if folder.is_dir() => main_in(folder).ok_or_else(|| {
+            format!("{} has no {}. Name your program's main file.", folder.display(), MAIN_FILES.join(" or "))
+        }),
+        Some(file) => Ok(file.to_owned()),
+        None => main_in(Path::new(&task.card.slug)).or_else(|| main_in(Path::new(""))).ok_or_else(|| {
+            format!(
+                "There is no {PROGRAM_FILE} here. Name your program's file, or start with: netsplit init {}",
+                task.id
+            )
+        }),
+    }
+}
+
+/// A mistake holds only what differs from the solution.
+pub fn is_mistake(path: &Path) -> bool {
+    path.parent().is_some_and(|folder| folder.ends_with("mistakes"))
+}
+
+pub fn read(task: &Task, main: &Path) -> Result<LocalProgram, String> {
+    let text = files::read(main)?;
+    let may_import = task.spec().submission == Submission::Node && !is_mistake(main);
+    let joined = if may_import { on_judge_thread(|| join(main, &text))? } else { None };
+    Ok(match joined {
+        Some(text) => LocalProgram { paths: ProgramPaths::joined(main, &text), text },
+        None => LocalProgram { paths: ProgramPaths::single(&main.display().to_string()), text },
+    })
+}
+
+fn join(main: &Path, text: &str) -> Result<Option<String>, String> {
+    let mut errors = Vec::new();
+    let read = |path: &str| {
+        let path = Some(main.with_file_name(path)).filter(|path| is_file(path))?;
+        files::read(&path).map_err(|error| errors.push(error)).ok()
+    };
+    let joined =
+        python::join_imported_files(&main.file_name().unwrap_or_default().to_string_lossy(), text, read);
+    errors.into_iter().next().map_or(Ok(joined), Err)
+}
+
+/// Python tells `Ring.py` from `ring.py`, even if the file system doesn't.
+fn is_file(path: &Path) -> bool {
+    let entries = || path.with_file_name(".").read_dir().into_iter().flatten().flatten();
+    path.is_file() && entries().any(|entry| Some(&*entry.file_name()) == path.file_name())
+}

@@ -1,0 +1,167 @@
+//! Follows the imports of a main file to the other files of its program. Every import counts, even if it never runs.
+
+use super::{OwnFile, OwnFiles, top_name};
+use crate::polyfill::module_names;
+use crate::source::SourceText;
+use ruff_python_ast::helpers::any_over_expr;
+use ruff_python_ast::statement_visitor::{StatementVisitor, walk_stmt};
+use ruff_python_ast::{Expr, ModModule, Stmt};
+use std::collections::BTreeSet;
+use trace::{Diagnostic, Origin};
+
+/// The limit includes the main file. A chain of this many imports stays within the interpreter's depth of calls.
+const FILES_MAX: usize = 50;
+
+/// Returns the text of a file, or `None` if there is no file at this path.
+type ReadFile<'a> = &'a mut dyn FnMut(&str) -> Option<Result<String, Diagnostic>>;
+
+/// Joins a main file and the files that it imports into one program. Returns `None` if it imports none. `read` takes
+/// a path from the main file's folder, and `main_path` is such a path.
+///
+/// A file that doesn't parse is the last one in the text, and loading the program reports it.
+pub fn join_imported_files(
+    main_path: &str,
+    main: &str,
+    mut read: impl FnMut(&str) -> Option<String>,
+) -> Option<String> {
+    if !matches!(OwnFiles::of_several(main), Ok(None)) {
+        return None;
+    }
+    let mut read = |path: &str| (path != main_path || may_import_itself(path)).then(|| read(path))?.map(Ok);
+    let mut finder = ModuleFinder::new(&mut read);
+    _ = finder.follow_imports(&OwnFile::main(main.to_owned()).ok()?);
+    let modules = finder.modules.iter().map(|module| (module.path.as_str(), module.text.as_str()));
+    (!finder.modules.is_empty()).then(|| protocol::join_files(main, modules))
+}
+
+/// A main file called `uuid.py` means the standard module when it imports `uuid`.
+pub(super) fn may_import_itself(main_path: &str) -> bool {
+    !module_names().contains(&main_path.trim_end_matches(".py"))
+}
+
+pub(super) struct ModuleFinder<'a> {
+    read: ReadFile<'a>,
+    tried: BTreeSet<String>,
+    pub modules: Vec<OwnFile>,
+    /// This is also true for a file that gave way to a built-in module.
+    pub has_found_file: bool,
+}
+
+impl<'a> ModuleFinder<'a> {
+    pub fn new(read: ReadFile<'a>) -> Self {
+        Self { read, tried: BTreeSet::new(), modules: Vec::new(), has_found_file: false }
+    }
+
+    pub fn follow_imports(&mut self, main: &OwnFile) -> Result<(), Diagnostic> {
+        let (mut names, mut followed) = (imported_names(main), 0);
+        loop {
+            for name in &names {
+                let mut ends = name.match_indices('.').map(|(end, _)| end).chain([name.len()]);
+                ends.try_for_each(|end| self.try_module(&name[..end]))?;
+            }
+            let Some(module) = self.modules.get(followed) else { return Ok(()) };
+            (names, followed) = (imported_names(module), followed + 1);
+        }
+    }
+
+    fn try_module(&mut self, name: &str) -> Result<(), Diagnostic> {
+        if !self.tried.insert(name.to_owned()) || !self.may_be_own(name) {
+            return Ok(());
+        }
+        let stem = name.replace('.', "/");
+        let mut paths = [format!("{stem}/__init__.py"), format!("{stem}.py")].into_iter();
+        let Some((text, path)) = paths.find_map(|path| Some(((self.read)(&path)?, path))) else {
+            return Ok(());
+        };
+        self.has_found_file = true;
+        let mut text = text?;
+        if is_maelstrom_library(name, &text) {
+            if name == "maelstrom" {
+                return Ok(());
+            }
+            text.truncate(text.len() - text.trim_start_matches('\n').len());
+            text += "from maelstrom import Body, Error, Node, Request\n";
+        }
+        let parsed = self.parse(&text);
+        let empty = || ModModule {
+            node_index: Default::default(),
+            range: Default::default(),
+            body: Default::default(),
+        };
+        let syntax = parsed.as_ref().map_or_else(|_| empty(), Clone::clone);
+        self.modules.push(OwnFile { name: name.to_owned(), path, text, syntax });
+        parsed.map(drop)
+    }
+
+    fn parse(&self, text: &str) -> Result<ModModule, Diagnostic> {
+        let source = SourceText::new(text, Origin::Program);
+        if self.modules.len() + 1 < FILES_MAX {
+            return source.parse();
+        }
+        let line = source.position(text.len() - text.trim_start().len()).0;
+        let message = format!("this program has more than {FILES_MAX} files");
+        Err(source.diagnostic(line, (1, 1), message, Some("Merge some of them.".to_owned())))
+    }
+
+    /// As in CPython, a folder hides a standard module only if it has an `__init__.py`.
+    fn may_be_own(&self, name: &str) -> bool {
+        let module = |name: &str| self.modules.iter().find(|module| module.name == name);
+        let Some((parent, _)) = name.rsplit_once('.') else { return !matches!(name, "sim" | "__future__") };
+        let top = top_name(name);
+        let is_built_in = module(top).is_none() && (top == "sim" || module_names().contains(&top));
+        !is_built_in && module(parent).is_none_or(OwnFile::is_package)
+    }
+}
+
+/// Maelstrom's library reads `sys.stdin`, so the built-in module runs in the place of a copy.
+fn is_maelstrom_library(name: &str, text: &str) -> bool {
+    name.rsplit('.').next() == Some("maelstrom")
+        && ["\nclass Node", "\nclass Request", "asyncio", "stdin"].iter().all(|part| text.contains(part))
+}
+
+/// Returns the names that may be modules. In `from a import b`, both `a` and `a.b` may be.
+fn imported_names(file: &OwnFile) -> Vec<String> {
+    let mut names = Vec::new();
+    for stmt in statements(&file.syntax.body) {
+        match stmt {
+            Stmt::Import(import) => names.extend(import.names.iter().map(|alias| alias.name.to_string())),
+            Stmt::ImportFrom(import) => {
+                let Some(module) = file.absolute_name(import.level, import.module.as_deref()) else {
+                    continue;
+                };
+                let members = import.names.iter().filter(|alias| alias.name.as_str() != "*");
+                names.extend(members.map(|alias| format!("{module}.{}", alias.name)));
+                names.push(module);
+            }
+            Stmt::Assign(assign) if file.is_package() && assign.targets.iter().any(is_all) => {
+                any_over_expr(&assign.value, |expr| {
+                    let member = expr.as_string_literal_expr().map(|literal| literal.value.to_str());
+                    let member =
+                        member.filter(|name| name.chars().all(|next| next.is_alphanumeric() || next == '_'));
+                    names.extend(member.map(|member| format!("{}.{member}", file.name)));
+                    false
+                });
+            }
+            _ => {}
+        }
+    }
+    names
+}
+
+fn is_all(target: &Expr) -> bool {
+    target.as_name_expr().is_some_and(|name| name.id == "__all__")
+}
+
+/// Returns the statements of a body at every depth.
+pub(super) fn statements(body: &[Stmt]) -> Vec<&Stmt> {
+    struct StatementList<'a>(Vec<&'a Stmt>);
+    impl<'a> StatementVisitor<'a> for StatementList<'a> {
+        fn visit_stmt(&mut self, stmt: &'a Stmt) {
+            self.0.push(stmt);
+            walk_stmt(self, stmt);
+        }
+    }
+    let mut list = StatementList(Vec::new());
+    list.visit_body(body);
+    list.0
+}
