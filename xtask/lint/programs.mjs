@@ -1,4 +1,5 @@
-// Lists the Python programs of the course. Given code and a solution share one namespace, so tools must see them as one text.
+// Lists the Python programs of the course and of the library. Given code and a solution share one namespace, so tools must see
+// them as one text.
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname } from "node:path";
@@ -45,6 +46,29 @@ function starterFiles(path) {
   return [...new Set(given.flatMap(filesOf)), ...(starter ? [`${dirname(path)}/${starter}`] : [])];
 }
 
+const LIBRARY = ["sim-wasm/python/src/polyfill/library", "sim-wasm/python/src/polyfill/stdlib"];
+
+/** Declares what a file of the library uses without an import: the names in its annotations, and those from outside. */
+function libraryFile(path) {
+  const { text, places } = program("library", [path]);
+  const isUndefined = (name) => !new RegExp(`^(def |class )?${name}\\b`, "m").test(text);
+  const typing = ["Any", "Awaitable", "Callable", "Coroutine", "Iterable", "Iterator"].filter(isUndefined);
+  const outside = [...new Set(text.match(/(?<![\w."'])_sim_\w+/g))].filter(isUndefined);
+  const header = ["import typing as _typing", ...typing.map((name) => `from typing import ${name}`)];
+  header.push(...outside.map((name) => `${name}: _typing.Any = _typing.cast(_typing.Any, None)`));
+  // The library takes values of any type, and tests them with `hasattr` or by the type's name, which Pyright can't follow.
+  const body = text.replaceAll(/(: |-> )object\b/g, "$1_typing.Any");
+  return { kind: "library", paths: [path], text: [...header, body].join("\n"), places: [...header.map(() => places[0]), ...places] };
+}
+
+/** Returns the files of the library and the generators of tests. The prefix `library` chooses them. */
+function libraryPrograms(prefixes) {
+  if (prefixes.length > 0 && !prefixes.includes("library")) return [];
+  const paths = LIBRARY.flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`));
+  const generators = pythonIn("tests/cpython").map((path) => program("generator", [path]));
+  return [...paths.filter((path) => path.endsWith(".py")).sort().map(libraryFile), ...generators];
+}
+
 const tracks = namesIn("tracks").filter((name) => existsSync(`tracks/${name}/track.toml`));
 
 /** Each of these folders may have a `lib`. Together they are the package `lib`. */
@@ -66,5 +90,6 @@ export function programs(prefixes) {
     .filter((name) => name.endsWith(".toml"))
     .map((name) => `tracks/demos/${name}`)
     .filter(isNamed("demos"));
-  return [...tasks, ...[...modules.map((path) => [path]), ...demos.map(starterFiles)].map((paths) => program("source", paths))];
+  const others = [...modules.map((path) => [path]), ...demos.map(starterFiles)].map((paths) => program("source", paths));
+  return [...tasks, ...others, ...libraryPrograms(prefixes)];
 }

@@ -1,4 +1,5 @@
-// Lints the course's Python with Ruff, and checks its types with Pyright. Arguments choose tracks, tasks or files.
+// Lints the Python of the course and of the library with Ruff, and checks its types with Pyright. Arguments choose tracks,
+// tasks or files.
 
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -18,7 +19,12 @@ const RULES = {
   // Starters and mistakes leave things out on purpose.
   unfinished: { select: ["F821", "W", ...ANNOTATIONS] },
   scenarios: { select: ["F", "E7", "W"] },
+  // The library names short functions with `lambda` (E731), and compares types exactly (E721).
+  library: { select: ["F", "E7", "W", ...ANNOTATIONS], ignore: ["F401", "E721", "E731"] },
+  generator: { select: ["F", "E7", "W"] },
 };
+
+const TYPE_CHECKED = new Set(["source", "library", "generator"]);
 
 const finding = (program, index, message) => ({ ...program.places[index], message });
 
@@ -53,7 +59,7 @@ function checkTypes(sources) {
 }
 
 const all = programs(process.argv.slice(2)).filter(({ paths }) => !UNTYPED.test(paths.at(-1)));
-const sources = new Map(all.filter(({ kind }) => kind === "source").map((program) => [program.text, program]));
+const sources = new Map(all.filter(({ kind }) => TYPE_CHECKED.has(kind)).map((program) => [program.text, program]));
 const findings = [...lint(all), ...checkTypes([...sources.values()])];
 const lines = new Set(findings.map(({ path, line, message }) => `${path}:${line}: ${message}`));
 for (const line of lines) console.log(line);

@@ -43,6 +43,14 @@ pub trait Host {
     /// Returns the time behind `now()` in microseconds. It never jumps.
     fn monotonic_clock(&self) -> u64;
 
+    /// Tells the host that the program reads a clock through `time` or `datetime`.
+    fn notice_clock_reading(&mut self) {}
+
+    /// Moves both clocks forward for `time.sleep`, and returns whether that is possible now.
+    fn skip_time(&mut self, _duration: Duration) -> bool {
+        false
+    }
+
     fn print(&mut self, line: String);
 
     /// Counts a function call, name lookup or OS call, and returns whether the program may continue. Each of
@@ -58,6 +66,8 @@ pub const TOO_MANY_CALLS: &str = "too many host calls";
 
 const TOP_LEVEL_AWAIT: &str =
     "`await` doesn't work at the top level, which runs before simulated time begins";
+
+const BLOCKS: &str = "time.sleep would block the whole node: use `await sleep(ms)` in an `async def`";
 
 /// The type and message of an exception that the host raises at the calling line.
 pub type PyError = (ExcType, String);
@@ -169,7 +179,7 @@ impl Interpreter {
         else {
             return Err(terminated_error());
         };
-        let mut printer = PrintBuffer::default();
+        let mut printer = PrintBuffer::new(None, host);
         let progress = repl.feed_start(source, vec![], printer.writer());
         self.drive(progress, printer, host)
     }
@@ -183,7 +193,7 @@ impl Interpreter {
         host: &mut dyn Host,
     ) -> Result<(), MontyException> {
         let Some(blocked) = self.take_blocked() else { return Err(terminated_error()) };
-        let mut printer = PrintBuffer::default();
+        let mut printer = PrintBuffer::new(Some(id), host);
         let progress = blocked.resume(vec![(id, response.into_result(id))], printer.writer());
         self.drive(progress, printer, host)
     }
@@ -293,6 +303,7 @@ fn serve_request(request: ReplProgress, printer: &mut PrintBuffer, host: &mut dy
         }
         ReplProgress::OsCall(call) => {
             let response = os_call(call.call_id, &call.function_call, host);
+            printer.read_clocks(host);
             call.resume(response, printer.writer())
         }
         ReplProgress::NameLookup(lookup) => {
@@ -333,16 +344,15 @@ fn look_up_name(name: &str) -> NameLookupResult {
     }
 }
 
-fn read_seconds(caller: TimeCaller, host: &dyn Host) -> MontyObject {
+fn read_seconds(caller: TimeCaller, host: &mut dyn Host) -> MontyObject {
     use TimeCaller::{Monotonic, MonotonicNs, PerfCounter, PerfCounterNs};
+    host.notice_clock_reading();
     let is_monotonic = matches!(caller, Monotonic | MonotonicNs | PerfCounter | PerfCounterNs);
     let microseconds = if is_monotonic { host.monotonic_clock() } else { host.wall_clock() };
     MontyObject::float(microseconds as f64 / 1_000_000.0)
 }
 
 fn os_call(id: u32, call: &OsFunctionCall, host: &mut dyn Host) -> ExtFunctionResult {
-    let raise =
-        |kind, message: &str| ExtFunctionResult::Error(MontyException::new(kind, Some(message.to_owned())));
     match call {
         OsFunctionCall::Time(caller) => ExtFunctionResult::Return(read_seconds(*caller, host)),
         OsFunctionCall::AsyncSleep(duration) => {
@@ -351,18 +361,11 @@ fn os_call(id: u32, call: &OsFunctionCall, host: &mut dyn Host) -> ExtFunctionRe
             args.push_arg(MontyObject::int(ms as i64));
             host.call(id, "_sim_sleep", &args).into_result(id)
         }
-        OsFunctionCall::Sleep(_) => raise(
-            ExcType::RuntimeError,
-            "time.sleep would block the whole node: use `await sleep(ms)` in an `async def`",
-        ),
-        OsFunctionCall::DateToday | OsFunctionCall::DateTimeNow(_) => {
-            raise(ExcType::RuntimeError, "use clock() to read the node's wall clock, in milliseconds")
+        OsFunctionCall::Sleep(duration) if host.skip_time(*duration) => HostResponse::none().into_result(id),
+        OsFunctionCall::Sleep(_) => {
+            HostResponse::Raise(ExcType::RuntimeError, BLOCKS.to_owned()).into_result(id)
         }
         OsFunctionCall::Import(name) => ExtFunctionResult::NotFound(name.clone()),
-        OsFunctionCall::Urandom(_) => raise(
-            ExcType::RuntimeError,
-            "randomness from the operating system would make runs differ: use `random`",
-        ),
         other => ExtFunctionResult::Error(other.on_no_handler()),
     }
 }

@@ -34,7 +34,8 @@ pub fn unwrapped(object: ObjectRef<'_>) -> ObjectRef<'_> {
 }
 
 pub fn bytes_of<'a>(object: ObjectRef<'a>) -> Option<&'a [u8]> {
-    match node(object) {
+    // A `bytearray` is an instance that keeps its bytes in this field.
+    match node(field(object, "_sim_buffer").unwrap_or(object)) {
         MontyNode::Bytes(bytes) => Some(bytes),
         _ => None,
     }

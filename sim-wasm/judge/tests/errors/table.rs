@@ -8,6 +8,8 @@ const FIFTY: &str = include_str!("../../../../tests/golden/errors/fifty.toml");
 
 const VARIATIONS: &str = include_str!("../../../../tests/golden/errors/variations.toml");
 
+const MISSING: &str = include_str!("../../../../tests/golden/errors/missing.toml");
+
 #[derive(PartialEq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct MistakeRow {
@@ -51,6 +53,11 @@ fn the_fifty_most_common_mistakes_are_marked_and_explained() {
 #[test]
 fn their_variations_are_marked_and_explained() {
     assert_rows(rows(VARIATIONS), str::to_owned);
+}
+
+#[test]
+fn a_missing_feature_is_called_missing() {
+    assert_rows(rows(MISSING), str::to_owned);
 }
 
 #[test]

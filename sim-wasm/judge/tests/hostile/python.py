@@ -184,7 +184,7 @@ def add(msg):
 import numpy
 
 #### the machine's environment
-#> 'os.environ' is not supported
+#> KeyError: 'HOME'
 import os
 
 @node.on("add")
@@ -197,21 +197,13 @@ def add(msg):
 def add(msg):
     open("/etc/passwd").read()
 
-#### the machine's randomness
-#> would make runs differ: use `random`
-import os
-
-@node.on("add")
-def add(msg):
-    os.urandom(8)
-
 #### the machine's clock
-#> use clock() to read the node's wall clock
+#> ValueError: 2024-01-01 00:00
 import datetime
 
 @node.on("add")
 def add(msg):
-    datetime.datetime.now()
+    raise ValueError(f"{datetime.datetime.now():%F %H:%M}")
 
 #### a name of sim reassigned
 #> 'NoneType' object is not callable

@@ -135,11 +135,6 @@ assert sum([0.1] * 10) == 0.9999999999999999 and list({3, 1, 2}) == [3, 1, 2]
 a = b = {1}
 a |= {2}
 assert b == {1}
-import json
-try:
-    assert json.dumps(1, default=str) is None
-except TypeError:
-    pass
 "#;
     assert_passes("", body);
 }

@@ -2,7 +2,7 @@
 
 use super::index::CodeSpan;
 use super::limits::TOO_MANY_EFFECTS_ADVICE;
-use super::{RaisedError, attributes, calls, names};
+use super::{RaisedError, attributes, calls, missing, names};
 use crate::interpreter::CONNECTION_ERROR;
 use monty_types::ExcType;
 use ruff_text_size::Ranged;
@@ -33,9 +33,15 @@ const MISUSES: &[(&str, &str)] = &[
     ("a message cannot hold that much", "Send only what the receiver doesn't have yet."),
     ("`await` doesn't work at the top level", "Put it into an `async def` with `@node.start` above it."),
     (
-        "module 'asyncio'",
-        "Use only `asyncio.gather` and `asyncio.sleep`. For background work, use `every` and `after`.",
+        "can't wait inside a thread",
+        "Threads that wait are missing from this playground. Write an `async def`, or use `every` or `after`.",
     ),
+    (
+        "Lock.acquire would",
+        "The lock is still held. If a handler holds it across an `await`, use an `asyncio.Lock` instead.",
+    ),
+    ("would wait forever", "Use the class of the same name in `asyncio`, and `await` the call."),
+    ("not yet supported", "This feature is missing from this playground's Python."),
     (
         "'NoneType' object is not callable",
         "You called something that is None. Was the name assigned another value, or did you write `f()` where `f` is expected?",
@@ -116,6 +122,10 @@ const TYPE_MISTAKES: &[(&str, &str)] = &[
     ("'break' outside", "Indent it into a loop. To leave a function, write `return`."),
     ("'continue' not", "Indent it into a loop. To leave a function, write `return`."),
     ("must derive from", "Raise an exception: `raise ValueError(\"...\")`."),
+    (
+        "unexpected keyword argument",
+        "Compare the name with the function's documentation. Some rare arguments are missing from this playground.",
+    ),
     ("takes*one argument", "Pass one value. Brackets make one tuple of several: `(a, b)`."),
 ];
 
@@ -135,10 +145,8 @@ pub fn advice(error: &RaisedError<'_>) -> Option<String> {
         ExcType::KeyError => Some(attributes::key_advice(error)),
         ExcType::AttributeError => look_up(MISUSES, text).or_else(|| attributes::attribute_advice(error)),
         ExcType::NotImplementedError => missing_feature_advice(text),
-        ExcType::ModuleNotFoundError => Some(format!(
-            "You can't install packages here. These modules are available: {}.",
-            crate::polyfill::module_names().join(", ")
-        )),
+        ExcType::ModuleNotFoundError => error.quoted(0).map(missing::module_advice),
+        ExcType::ImportError => missing::import_advice(error),
         ExcType::TypeError | ExcType::RuntimeError | ExcType::ValueError | ExcType::SyntaxError => {
             calls::argument_advice(error)
                 .or_else(|| look_up(MISUSES, text))
@@ -168,7 +176,6 @@ fn general_advice(kind: ExcType, text: &str) -> Option<&'static str> {
         ExcType::IndexError if text.contains("assignment") => "To make a list longer, use `.append(item)`.",
         ExcType::IndexError => "Positions go from 0 to `len(items) - 1`. Check the length first.",
         ExcType::ZeroDivisionError => "Check that the divisor isn't 0 first.",
-        ExcType::ImportError => "Check the spelling. Some modules are incomplete here.",
         ExcType::JsonDecodeError => {
             "Write JSON with `json.dumps`, not `str`. If the text can be empty or cut off, catch `ValueError`."
         }
@@ -197,7 +204,11 @@ fn general_advice(kind: ExcType, text: &str) -> Option<&'static str> {
 /// Suggests a replacement for a Python feature that the interpreter lacks.
 fn missing_feature_advice(message: &str) -> Option<String> {
     const ADVICE: &[(&str, &str)] = &[
-        ("can't run inside", "Call it beforehand and use the result here, or write a loop."),
+        ("logging can't write files", "Remove `filename`. The lines then go to the node's log."),
+        (
+            "can't run inside",
+            "Call it beforehand and use the result here, or write a loop. `time` and `logging` work here.",
+        ),
         ("'del'", "Write `x = None` instead of `del x`."),
         ("yield", "Return a list instead of yielding one item at a time."),
         ("inherit", "Classes can't inherit here. Use functions, or store the other object in a field."),

@@ -1,9 +1,11 @@
 //! Advice for an attribute or a key that a value doesn't have.
 
-use super::RaisedError;
-use super::names::similar;
+use super::index::SyntaxIndex;
+use super::names::{has_word, similar};
+use super::{RaisedError, missing};
 use crate::api::{self, NODE_PAGE};
-use ruff_python_ast::Expr;
+use crate::polyfill::{class_members, module_members};
+use ruff_python_ast::{Expr, StmtClassDef};
 use ruff_text_size::Ranged;
 
 /// The common attributes of built-in types and modules.
@@ -16,6 +18,19 @@ const ATTRIBUTES: &[(&str, &str)] = &[
     ("json", "dumps loads"),
     ("random", "choice randint random randrange sample shuffle uniform"),
     ("math", "ceil floor inf log sqrt"),
+    ("asyncio", "gather run sleep"),
+    ("base64", "b64decode b64encode"),
+    ("bisect", "bisect bisect_left bisect_right insort"),
+    ("collections", "Counter defaultdict deque namedtuple"),
+    ("collections.deque", "append appendleft clear extend pop popleft rotate"),
+    ("copy", "copy deepcopy"),
+    ("dataclasses", "dataclass field"),
+    ("datetime", "date datetime timedelta timezone"),
+    ("functools", "cache lru_cache partial reduce"),
+    ("hashlib", "md5 sha1 sha256 sha512"),
+    ("itertools", "chain combinations count cycle groupby islice product"),
+    ("re", "compile findall fullmatch match search split sub"),
+    ("typing", "Any Callable Dict List Optional Tuple Union"),
 ];
 
 /// Habits from other types, languages and Maelstrom's libraries: the types, the attributes, and what to use.
@@ -41,10 +56,6 @@ const HABITS: &[(&str, &str, &str)] = &[
     ("sys", "stdin", "a handler under `@node.on(type)` to receive messages, or under `@node.raw` for lines"),
 ];
 
-fn has_word(words: &str, word: &str) -> bool {
-    words.split(' ').any(|other| other == word)
-}
-
 pub fn attribute_advice(error: &RaisedError<'_>) -> Option<String> {
     let (owner, name) = (error.quoted(0)?, error.quoted(1)?);
     if owner == "dict" && error.text.contains("setting") {
@@ -65,7 +76,16 @@ pub fn attribute_advice(error: &RaisedError<'_>) -> Option<String> {
         return Some(format!("A dict's fields need square brackets: `[\"{name}\"]`."));
     }
     let known = known_attributes(error, owner);
-    Some(match similar(name, &known) {
+    let advice = missing::attribute_advice(owner, name, &known).filter(|_| !is_own_class(error, owner));
+    advice.or_else(|| Some(spelling_advice(error, owner, name, &known)))
+}
+
+fn is_own_class(error: &RaisedError<'_>, name: &str) -> bool {
+    error.files.iter().any(|file| classes_named(file, name).next().is_some())
+}
+
+fn spelling_advice(error: &RaisedError<'_>, owner: &str, name: &str, known: &[&str]) -> String {
+    match similar(name, known) {
         _ if known.contains(&name) && error.text.starts_with("type object") => {
             format!("Create an object first: `{owner}(...)`.")
         }
@@ -73,25 +93,36 @@ pub fn attribute_advice(error: &RaisedError<'_>) -> Option<String> {
             format!("Call `.{name}(...)` if it's a method. Assign a field in `__init__`.")
         }
         Some(suggestion) => format!("Did you mean `{suggestion}`?"),
-        None if error.text.starts_with("module") => {
-            "Check the spelling. Some modules are incomplete here.".to_owned()
-        }
+        None if error.text.starts_with("module") => "Check the spelling.".to_owned(),
         None if known.is_empty() => {
             format!("The value before `.{name}` has the type `{owner}`. Check where it comes from.")
         }
         None => format!("Did you mean one of these: {}?", known.join(", ")),
-    })
+    }
+}
+
+fn classes_named<'a>(file: &SyntaxIndex<'a>, name: &str) -> impl Iterator<Item = &'a StmtClassDef> {
+    let classes = file.statements.iter().filter_map(|stmt| stmt.as_class_def_stmt());
+    classes.filter(move |class| class.name.as_str() == name)
+}
+
+/// Returns the attributes that a type or a module of Python is known to have.
+pub fn built_in_attributes(owner: &str) -> Vec<&'static str> {
+    let rows = ATTRIBUTES.iter().filter(|(name, _)| *name == owner);
+    rows.flat_map(|(_, names)| names.split(' '))
+        .chain(module_members(owner))
+        .chain(class_members(owner))
+        .collect()
 }
 
 /// Returns the attributes of a built-in type, an object of `sim`, or a class of the program.
-fn known_attributes<'a>(error: &RaisedError<'a>, owner: &str) -> Vec<&'a str> {
-    let built_in =
-        ATTRIBUTES.iter().filter(|(name, _)| *name == owner).flat_map(|(_, names)| names.split(' '));
+pub fn known_attributes<'a>(error: &RaisedError<'a>, owner: &str) -> Vec<&'a str> {
+    let mut known: Vec<&str> =
+        if is_own_class(error, owner) { Vec::new() } else { built_in_attributes(owner) };
     let of_sim = NODE_PAGE.entries().filter_map(|entry| entry.name.strip_prefix(owner)?.strip_prefix('.'));
-    let mut known: Vec<&str> = built_in.chain(of_sim).collect();
+    known.extend(of_sim);
     for file in error.files {
-        let classes = file.statements.iter().filter_map(|stmt| stmt.as_class_def_stmt());
-        for class in classes.filter(|class| class.name.as_str() == owner) {
+        for class in classes_named(file, owner) {
             let methods =
                 class.body.iter().filter_map(|stmt| Some(stmt.as_function_def_stmt()?.name.as_str()));
             let fields = file.span(class.range).expressions().filter_map(|expr| match expr {

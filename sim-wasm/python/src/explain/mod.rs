@@ -3,7 +3,7 @@
 //! - `syntax`, `brackets` and `characters` explain a source that doesn't parse.
 //! - `warnings` finds mistakes that raise no exception.
 //! - `traceback` and `calls` find the code that raised an exception.
-//! - `advice` says what to do about it, with `names`, `attributes`, `calls` and `own_files`.
+//! - `advice` says what to do about it, with `names`, `attributes`, `calls`, `missing` and `own_files`.
 //! - `limits` explains why the interpreter stopped a program.
 //!
 //! `tests/golden/errors` lists the mistakes with their lines and messages.
@@ -16,6 +16,7 @@ mod characters;
 mod index;
 mod limits;
 mod message;
+mod missing;
 mod names;
 mod own_files;
 mod syntax;

@@ -5,7 +5,7 @@ use super::index::{CodeSpan, SyntaxIndex};
 use super::own_files::is_module;
 use crate::api;
 use crate::outline::{Outline, assigned_names};
-use crate::polyfill::module_names;
+use crate::polyfill::{module_members, module_names};
 use ruff_python_ast::Stmt;
 use ruff_text_size::Ranged;
 use trace::Origin;
@@ -14,8 +14,12 @@ const BUILTINS: &str = "True False None abs all any bool bytes dict divmod enume
     isinstance len list map max min next print range repr return reversed round set sorted str sum tuple type zip \
     break continue pass ConnectionError Exception IndexError KeyError RuntimeError TimeoutError TypeError ValueError";
 
-const MISSING_BUILTINS: [&str; 8] =
-    ["globals", "locals", "eval", "exec", "input", "exit", "quit", "__import__"];
+/// A program often has variables of these names.
+const AMBIGUOUS_MODULES: &str = "array numbers queue secrets string types warnings";
+
+pub fn has_word(words: &str, word: &str) -> bool {
+    words.split(' ').any(|other| other == word)
+}
 
 /// Returns the candidate of which `word` is most likely a misspelling.
 pub fn similar<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
@@ -36,8 +40,9 @@ pub fn undefined_name_advice(error: &RaisedError<'_>) -> Option<String> {
         return Some(format!("The given code in {file} uses `{name}`, so your program has to define it."));
     }
     let advice = scope_advice(name, span)
-        .or_else(|| known_name_advice(error, name))
+        .or_else(|| known_name_advice(error, name, span))
         .or_else(|| other_function_advice(name, span))
+        .or_else(|| super::missing::builtin_advice(name))
         .or_else(|| spelling_advice(error, name, span))
         .or_else(|| quotes_advice(name, span));
     advice.or_else(|| {
@@ -64,14 +69,17 @@ fn scope_advice(name: &str, span: CodeSpan<'_>) -> Option<String> {
     (is_field || defines(&class.body)).then(|| format!("Did you mean `{field}`?"))
 }
 
-fn known_name_advice(error: &RaisedError<'_>, name: &str) -> Option<String> {
+fn is_used_as_module(name: &str, span: CodeSpan<'_>) -> bool {
+    let is_used = |member: &&str| span.file.source.text.contains(&format!("{name}.{member}"));
+    module_names().contains(&name)
+        && (!has_word(AMBIGUOUS_MODULES, name) || module_members(name).iter().any(is_used))
+}
+
+fn known_name_advice(error: &RaisedError<'_>, name: &str, span: CodeSpan<'_>) -> Option<String> {
     let module = match name {
         "null" | "nil" | "undefined" => return Some("Did you mean `None`?".to_owned()),
         "self" => return Some("Only a method has `self`, as its first parameter.".to_owned()),
-        _ if module_names().contains(&name) => return Some(format!("Import it: `import {name}`.")),
-        _ if MISSING_BUILTINS.contains(&name) => {
-            return Some(format!("`{name}` is not part of this playground's Python."));
-        }
+        _ if is_used_as_module(name, span) => return Some(format!("Import it: `import {name}`.")),
         _ if api::internal_name(error.exports, name).is_some() => "sim",
         "defaultdict" | "deque" | "Counter" | "namedtuple" => "collections",
         "dataclass" => "dataclasses",

@@ -12,7 +12,9 @@ pub fn advice(error: &RaisedError<'_>) -> Option<String> {
     match error.kind {
         _ if error.origin != Origin::Program => None,
         ExcType::NameError => other_file_advice(error),
-        ExcType::ModuleNotFoundError => Some(missing_file_advice(error, error.quoted(0)?)),
+        ExcType::ModuleNotFoundError if !super::missing::is_standard(error.quoted(0)?) => {
+            Some(missing_file_advice(error, error.quoted(0)?))
+        }
         ExcType::AttributeError => {
             let path = error.quoted(0).filter(|owner| owner.ends_with(".py"))?;
             Some(missing_name_advice(error, path, error.quoted(1)?))
@@ -60,7 +62,7 @@ fn other_file_advice(error: &RaisedError<'_>) -> Option<String> {
     })
 }
 
-/// The module may be a package, a missing part of the standard library, or a file that the learner has left out.
+/// The module may be a package, a misspelling, or a file that the learner has left out.
 fn missing_file_advice(error: &RaisedError<'_>, module: &str) -> String {
     let (path, general) = (module.replace('.', "/"), super::advice::advice(error).unwrap_or_default());
     format!(

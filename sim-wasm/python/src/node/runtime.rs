@@ -82,6 +82,7 @@ impl NodeRuntime {
                 return Err(exception);
             }
         }
+        self.state.has_loaded = true;
         self.feed(&driver_source(program, self.workers), context)?;
         let result = self.run_until_blocked(context);
         self.start_tokens = self.state.next_token;

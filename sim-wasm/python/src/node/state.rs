@@ -95,6 +95,10 @@ pub struct IncarnationState {
     /// The pending call of the inspector coroutine, while it is idle.
     pub inspector: Option<u32>,
     pub is_inspecting: bool,
+    /// Whether the top level of the program has ended.
+    pub has_loaded: bool,
+    /// How long the top level has slept. Python's own clocks are this far ahead of `now()` and `clock()`.
+    pub slept: Time,
     /// The reports of [`super::unwinding`]: the number of an exception, the index of a file, and a line.
     pub unwound: Vec<(i64, usize, u32)>,
     /// The waiting call and its timeout token, by `msg_id`.
@@ -142,6 +146,7 @@ pub struct IncarnationState {
     pub random: (u64, u64),
     pub has_reported_return: bool,
     pub has_reported_backlog: bool,
+    pub has_reported_clocks: bool,
     /// The lines that were already reported for a missing `await`.
     pub unawaited: BTreeSet<SourceLine>,
     pub withheld: Vec<String>,

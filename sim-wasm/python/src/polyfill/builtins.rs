@@ -19,11 +19,17 @@ pub const BUILTIN_NAMES: &str = "abs all any bin bool bytes chr complex dict div
     format frozenset getattr hasattr hash hex id int isinstance iter len list locals map max min next object \
     oct open ord pow print property range repr reversed round set setattr slice sorted str sum tuple type zip";
 
+fn may_name_a_file(arguments: &Arguments) -> bool {
+    arguments.keywords.iter().any(|keyword| keyword.arg.as_ref().is_none_or(|name| name == "file"))
+}
+
 impl Polyfiller<'_> {
     /// `arguments` is set if the name is called.
     pub(super) fn redirect_builtin(&mut self, expr: &Expr, arguments: Option<&Arguments>) {
         let Some(name) = self.builtin_name(expr) else { return self.protect_loop_variable(expr) };
-        if let Some(file) = self.file_for_name(name).or_else(|| self.file_for_call(name, arguments?)) {
+        if name == "print" && arguments.is_none_or(may_name_a_file) {
+            self.edits.replace(expr.range(), &format!("{PREFIX}printing.print_"));
+        } else if let Some(file) = self.file_for_name(name).or_else(|| self.file_for_call(name, arguments?)) {
             self.edits.replace(expr.range(), &format!("{PREFIX}{file}.{name}_"));
         } else if let Some(file) = self.file_adding("builtins", name) {
             self.edits.replace(expr.range(), &format!("{}.{name}", file.variable()));
@@ -60,6 +66,7 @@ impl Polyfiller<'_> {
             ("type", [_]) if self.facts.features.has_enums || self.has(ObjectFeature::Exceptions) => {
                 Some("instances")
             }
+            ("pow", [_, Expr::UnaryOp(_), _]) => Some("inverse"),
             ("object", []) => Some("builtins"),
             ("round", _) if arguments.len() == 2 => Some("builtins"),
             ("bytes", [source]) if arguments.len() == 1 && !source.is_literal_expr() => Some("builtins"),

@@ -15,6 +15,8 @@ pub struct ProgramFeatures {
     pub(super) has_truth: bool,
     pub(super) has_order: bool,
     pub(super) has_enums: bool,
+    pub(super) has_dates: bool,
+    pub(super) has_bytearrays: bool,
     /// Maps `b` to `a` after `import a as b`.
     module_aliases: BTreeMap<String, String>,
     stdlib: BTreeSet<PolyfillFile>,
@@ -87,6 +89,8 @@ impl ProgramFeatures {
         self.has_truth |= mentions(&["__len__", "__bool__"]);
         self.has_order |= mentions(&["__lt__", "__le__", "__gt__", "__ge__", "cmp_to_key"]);
         self.has_enums |= mentions(&["import enum", "enum import", "enum.Enum"]);
+        self.has_dates |= mentions(&["datetime"]);
+        self.has_bytearrays |= mentions(&["bytearray"]);
         if let Ok(module) = SourceText::new(text, Origin::Program).parse() {
             self.visit_body(&module.body);
         }

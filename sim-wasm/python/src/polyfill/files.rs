@@ -84,7 +84,7 @@ impl PolyfillFile {
 }
 
 /// Reads the names from the lines, because every program needs this table and most need none of the files.
-fn public_names(text: &str) -> impl Iterator<Item = &str> {
+pub(super) fn public_names(text: &str) -> impl Iterator<Item = &str> {
     let lines = text.lines().filter(|line| line.starts_with(|first: char| first.is_ascii_alphabetic()));
     let names = lines.flat_map(|line| {
         let definition = ["def ", "async def ", "class "].iter().find_map(|word| line.strip_prefix(word));

@@ -63,6 +63,8 @@ impl Polyfiller<'_> {
             self.bind_method(attribute);
         } else if let Some(file) = self.file_for_method(name, arguments) {
             self.edits.wrap(receiver, &format!("{file}.extend"));
+        } else {
+            self.adapt_receiver(attribute, arguments.is_some());
         }
     }
 

@@ -4,6 +4,7 @@
 //! No edit moves a line or changes the order of evaluation. A built-in name is redirected only where the
 //! program doesn't rebind it, and a method only after a run-time check of the receiver's type.
 
+mod adapters;
 mod attributes;
 mod builtins;
 mod class_members;
@@ -16,6 +17,7 @@ mod features;
 mod files;
 mod generators;
 mod library;
+mod members;
 mod methods;
 mod modules;
 mod object_features;
@@ -28,6 +30,7 @@ pub use exceptions::carried_exception;
 pub use features::ProgramFeatures;
 pub use files::module_names;
 pub use library::{LibraryFiles, load};
+pub use members::{class_members, module_members};
 
 use crate::bindings::ScopeBindings;
 use crate::rewrite::TextEdit;
@@ -128,6 +131,7 @@ impl<'a> Polyfiller<'a> {
     fn visit_call(&mut self, call: &'a ExprCall) {
         self.redirect_exception_call(call);
         self.redirect_construction(&call.func);
+        self.adapt_function(call);
         match &*call.func {
             Expr::Name(_) => {
                 self.stop_generator_early(call);

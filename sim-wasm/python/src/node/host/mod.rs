@@ -22,6 +22,7 @@ use engine::{Directory, Drive, Effect, Limits, Signer, Streams};
 use monty_types::{CallArgs, ExcType, MontyObject};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
+use std::time::Duration;
 use trace::{ProcessId, Time, Value};
 
 /// The limit on one node's timers and pending calls together.
@@ -73,11 +74,19 @@ impl Host for NodeHost<'_> {
     }
 
     fn monotonic_clock(&self) -> u64 {
-        self.now.0
+        self.now.0.saturating_add(self.state.slept.0)
     }
 
     fn wall_clock(&self) -> u64 {
-        self.clock.0
+        self.clock.0.saturating_add(self.state.slept.0)
+    }
+
+    fn notice_clock_reading(&mut self) {
+        self.report_clocks_ahead();
+    }
+
+    fn skip_time(&mut self, duration: Duration) -> bool {
+        self.sleep_at_top_level(duration)
     }
 
     fn print(&mut self, line: String) {

@@ -7,7 +7,8 @@ use crate::node::state::TimerPurpose;
 use engine::Effect;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use std::collections::VecDeque;
-use trace::Time;
+use std::time::Duration;
+use trace::{Severity, Time};
 
 impl NodeHost<'_> {
     pub(super) fn sleep(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
@@ -15,6 +16,29 @@ impl NodeHost<'_> {
         self.check_wait_limit(1)?;
         self.set_timer(after, TimerPurpose::Wake { call: id });
         Ok(HostResponse::Pending)
+    }
+
+    /// The top level runs before simulated time begins, so its sleep concerns no other process.
+    pub(super) fn sleep_at_top_level(&mut self, duration: Duration) -> bool {
+        if !self.state.has_loaded {
+            let microseconds = u64::try_from(duration.as_micros()).unwrap_or(u64::MAX);
+            self.state.slept.0 = self.state.slept.0.saturating_add(microseconds);
+        }
+        !self.state.has_loaded
+    }
+
+    /// Notes once that a handler reads a clock that such a sleep has moved.
+    pub(super) fn report_clocks_ahead(&mut self) {
+        let state = &mut *self.state;
+        let is_ahead = state.slept != Time::ZERO && state.has_loaded && !state.is_inspecting;
+        if is_ahead && !std::mem::replace(&mut state.has_reported_clocks, true) {
+            let ms = state.slept.as_ms();
+            let message =
+                format!("the top level slept, so `time` and `datetime` are {ms} ms ahead of `clock()`");
+            let advice =
+                "Remove that sleep if the node sends these times, or compares them with other clocks.";
+            self.report(Severity::Note, message, Some(advice.to_owned()));
+        }
     }
 
     pub(super) fn work(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {

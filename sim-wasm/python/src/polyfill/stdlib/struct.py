@@ -36,6 +36,7 @@ def _bits_to_float(bits: int, code: str) -> float:
 
 def _encode(value: object, code: str, size: int, order: str) -> bytes:
     if code in "cs":
+        value = _sim_py_buffers.plain(value)
         if not isinstance(value, bytes) or code == "c" and len(value) != 1:
             raise error(f"argument for '{code}' must be {'one byte' if code == 'c' else 'a bytes object'}")
         return (value + bytes(size))[:size]
@@ -95,6 +96,7 @@ class Struct:
         return data + bytes(self.size - len(data))
 
     def unpack(self, buffer: bytes) -> tuple:
+        buffer = _sim_py_buffers.plain(buffer)
         if len(buffer) != self.size:
             raise error(f"unpack requires a buffer of {self.size} bytes")
         return tuple([_decode(buffer[at : at + size], code, self._order) for code, at, size in self._fields])
@@ -109,6 +111,13 @@ def calcsize(format: str) -> int:
 
 def pack(format: str, *values: object) -> bytes:
     return Struct(format).pack(*values)
+
+
+def pack_into(format: str, buffer: Any, offset: int, *values: object) -> None:
+    data = pack(format, *values)
+    if len(buffer[offset:]) < len(data) or offset < -len(buffer):
+        raise error(f"pack_into requires {len(data)} bytes at offset {offset}")
+    buffer[offset : offset + len(data) or None] = data
 
 
 def unpack(format: str, buffer: bytes) -> tuple:

@@ -1,0 +1,40 @@
+# Calls that block, such as `time.sleep` or `Event.wait`. A thread runs to its end inside `start`, so only a timer
+# can change anything during a wait. Only the top level can let time pass, because no message has arrived yet.
+import time
+
+# The threads that are running, innermost last.
+threads = []
+
+# The timers that have neither expired nor been cancelled, in the order of their start.
+timers = []
+
+_now = _sim_py_clocks.monotonic_microseconds
+
+
+def deadline(seconds: float) -> int:
+    return _now() + round(seconds * 1e6)
+
+
+def _sleep_until(end: int, call: str) -> None:
+    try:
+        time.sleep(max(end - _now(), 0) / 1e6)
+    except RuntimeError as error:
+        raise RuntimeError(f"{error}".replace("time.sleep", call)) from None
+
+
+def wait(is_done: Callable, timeout: float | None, call: str) -> object:
+    if (result := is_done()) or (timeout is not None and timeout <= 0):
+        return result
+    if threads:
+        raise RuntimeError(f"{call} can't wait inside a thread, because threads don't take turns here")
+    end = None if timeout is None else deadline(timeout)
+    while due := [timer for timer in timers if end is None or timer._due <= end]:
+        timer = min(due, key=lambda timer: timer._due)
+        _sleep_until(timer._due, call)
+        timer._expire()
+        if result := is_done():
+            return result
+    if end is None:
+        raise RuntimeError(f"{call} would wait forever, because nothing else runs while it waits")
+    _sleep_until(end, call)
+    return is_done()

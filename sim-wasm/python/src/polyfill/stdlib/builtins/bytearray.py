@@ -1,0 +1,141 @@
+# Mutable bytes. Each change copies the content, which is faster here than a list of numbers, and smaller.
+_plain = _sim_py_buffers.plain
+
+
+def _byte(number: int) -> bytes:
+    if not isinstance(number, int):
+        raise TypeError(f"'{type(number).__name__}' object cannot be interpreted as an integer")
+    if not 0 <= number < 256:
+        raise ValueError("byte must be in range(0, 256)")
+    return bytes.fromhex(f"{number:02x}")
+
+
+def _content(items: Any) -> bytes:
+    if isinstance(items, (int, str)):
+        raise TypeError(f"can't put {type(items).__name__} into a bytearray: pass bytes or a list of numbers")
+    return bytes(items)
+
+
+def _wrapped(result: Any) -> Any:
+    if isinstance(result, (list, tuple)):
+        return type(result)([_wrapped(part) for part in result])
+    return bytearray(result) if isinstance(result, bytes) else result
+
+
+def _reading(call: Callable) -> Callable:
+    return lambda self, *args, **options: _wrapped(call(self._sim_buffer, *[_plain(arg) for arg in args], **options))
+
+
+def _searching(call: Callable) -> Callable:
+    return lambda self, part, *span: call(self._sim_buffer, _byte(part) if isinstance(part, int) else _plain(part), *span)
+
+
+class bytearray:
+    def __init__(self, source: Any = b"", encoding: str | None = None) -> None:
+        self._sim_buffer = bytes(source) if encoding is None else source.encode(encoding)
+
+    def __bytes__(self) -> bytes:
+        return self._sim_buffer
+
+    def __repr__(self) -> str:
+        return f"bytearray({self._sim_buffer!r})"
+
+    def __len__(self) -> int:
+        return len(self._sim_buffer)
+
+    def __iter__(self) -> Iterator[int]:
+        return iter(self._sim_buffer)
+
+    def __contains__(self, part: Any) -> bool:
+        return _plain(part) in self._sim_buffer
+
+    def __getitem__(self, index: Any) -> Any:
+        return bytearray(self._sim_buffer[index]) if isinstance(index, slice) else self._sim_buffer[self._position(index)]
+
+    def _position(self, index: int) -> int:
+        size = len(self._sim_buffer)
+        if not -size <= index < size:
+            raise IndexError("bytearray index out of range")
+        return index % size
+
+    def __setitem__(self, index: Any, value: Any) -> None:
+        data = self._sim_buffer
+        if not isinstance(index, slice):
+            at = self._position(index)
+            self._sim_buffer = data[:at] + _byte(value) + data[at + 1 :]
+        elif index.step is None:
+            head = data[: index.start or 0]
+            self._sim_buffer = head + _content(value) + data[len(head) + len(data[index]) :]
+        else:
+            numbers, content = list(data), list(_content(value))
+            if not content:
+                return self.__delitem__(index)
+            numbers[index] = content
+            self._sim_buffer = bytes(numbers)
+
+    def __delitem__(self, index: Any) -> None:
+        if not isinstance(index, slice):
+            self.pop(index)
+        elif index.step is None:
+            self[index] = b""
+        else:
+            numbers = list(self._sim_buffer)
+            del numbers[index]
+            self._sim_buffer = bytes(numbers)
+
+    def append(self, number: int) -> None:
+        self._sim_buffer += _byte(number)
+
+    def extend(self, items: Any) -> None:
+        self._sim_buffer += _content(items)
+
+    def insert(self, index: int, number: int) -> None:
+        self[index:index] = _byte(number)
+
+    def pop(self, index: int = -1) -> int:
+        at = self._position(index)
+        number = self._sim_buffer[at]
+        self[at : at + 1] = b""
+        return number
+
+    def remove(self, number: int) -> None:
+        self.pop(self.index(number))
+
+    def clear(self) -> None:
+        self._sim_buffer = b""
+
+    def reverse(self) -> None:
+        self._sim_buffer = self._sim_buffer[::-1]
+
+    def __iadd__(self, other: Any) -> "bytearray":
+        self._sim_buffer += _plain(other)
+        return self
+
+    def __radd__(self, other: bytes) -> bytes:
+        return other + self._sim_buffer
+
+    def __eq__(self, other: object) -> bool:
+        return self._sim_buffer == _plain(other)
+
+    fromhex = lambda text: bytearray(bytes.fromhex(text))
+    __add__ = _reading(lambda data, other: data + other)
+    __mul__ = _reading(lambda data, count: data * count)
+    __rmul__ = __mul__
+    copy = _reading(lambda data: data)
+    join = _reading(lambda data, parts: data.join([_plain(part) for part in parts]))
+    count = _searching(bytes.count)
+    find = _searching(bytes.find)
+    index = _searching(bytes.index)
+    rfind = _searching(bytes.rfind)
+    decode = _reading(bytes.decode)
+    endswith = _reading(bytes.endswith)
+    hex = _reading(bytes.hex)
+    ljust = _reading(bytes.ljust)
+    lstrip = _reading(bytes.lstrip)
+    partition = _reading(bytes.partition)
+    replace = _reading(bytes.replace)
+    rjust = _reading(bytes.rjust)
+    rstrip = _reading(bytes.rstrip)
+    split = _reading(bytes.split)
+    startswith = _reading(bytes.startswith)
+    strip = _reading(bytes.strip)

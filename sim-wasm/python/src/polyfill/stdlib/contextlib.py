@@ -1,0 +1,67 @@
+# Context managers. `contextmanager` is missing, because it needs generators.
+class suppress:
+    def __init__(self, *exceptions: type) -> None:
+        self._exceptions = exceptions
+
+    def __enter__(self) -> None:
+        pass
+
+    def __exit__(self, kind: type | None, error: object, traceback: object) -> bool:
+        return kind is not None and isinstance(error, self._exceptions)
+
+
+class nullcontext:
+    def __init__(self, enter_result: object = None) -> None:
+        self.enter_result = enter_result
+
+    def __enter__(self) -> object:
+        return self.enter_result
+
+    def __exit__(self, *exception: object) -> None:
+        pass
+
+
+class closing:
+    def __init__(self, thing: Any) -> None:
+        self.thing = thing
+
+    def __enter__(self) -> object:
+        return self.thing
+
+    def __exit__(self, *exception: object) -> None:
+        self.thing.close()
+
+
+class ExitStack:
+    def __init__(self) -> None:
+        self._exits = []
+
+    def enter_context(self, cm: Any) -> object:
+        result = cm.__enter__()
+        self._exits.append(cm.__exit__)
+        return result
+
+    def callback(self, callback: Callable, /, *args: object, **options: object) -> Callable:
+        def call(*exception: object) -> None:
+            callback(*args, **options)
+
+        self._exits.append(call)
+        return callback
+
+    def close(self) -> None:
+        self.__exit__(None, None, None)
+
+    def __enter__(self) -> "ExitStack":
+        return self
+
+    def __exit__(self, kind: type | None, original: BaseException | None, traceback: object) -> bool:
+        error = original
+        while self._exits:
+            try:
+                if self._exits.pop()(None if error is None else type(error), error, None):
+                    error = None
+            except BaseException as raised:
+                error = raised
+        if error is not None and error is not original:
+            raise error
+        return error is None
