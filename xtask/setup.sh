@@ -182,6 +182,14 @@ apt_install() {
   as_root env DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-install-recommends "$@"
 }
 
+# The tests compare random programs with CPython.
+need_python() {
+  if works "${PYTHON:-python3}"; then return; fi
+  [ "$(system_name)" = debian ] || die "the tests need Python 3.11 or later: install it, or set PYTHON to its path"
+  info "installing Python for the tests"
+  apt_install python3
+}
+
 find_chromium() {
   local name
   for name in chromium chromium-browser google-chrome \

@@ -3,5 +3,6 @@
 mod hashes;
 mod library;
 mod limits;
+mod random_programs;
 mod simulation;
 mod snippets;

@@ -21,7 +21,7 @@ pub enum ObjectFeature {
     Containers,
     /// A class defines `__new__`.
     Construction,
-    /// The program reads `vars(x)` or `x.__dict__`.
+    /// The program reads `vars(x)` or `x.__dict__`, or deletes a field.
     Namespaces,
     /// A class defines `__get__`, so any class variable may be a descriptor.
     Descriptors,
@@ -200,7 +200,9 @@ impl ObjectFeatures {
                 "property" | "staticmethod" | "classmethod" | "issubclass" | "super" => {
                     self.add(ObjectFeature::Classes)
                 }
-                "delattr" => self.add(ObjectFeature::AttributeHooks),
+                "delattr" => [ObjectFeature::AttributeHooks, ObjectFeature::Namespaces]
+                    .into_iter()
+                    .for_each(|feature| self.add(feature)),
                 _ => {}
             },
             Expr::Attribute(attribute) => {
@@ -209,7 +211,7 @@ impl ObjectFeatures {
                 match attribute.attr.as_str() {
                     name if attribute.ctx.is_del() => {
                         self.managed.insert(name.to_owned());
-                        self.add(ObjectFeature::Classes);
+                        self.add(ObjectFeature::Namespaces);
                     }
                     "__dict__" => self.add(ObjectFeature::Namespaces),
                     "args" if is_on_exception => self.add(ObjectFeature::MissingKeys),
@@ -228,6 +230,7 @@ impl ObjectFeatures {
                     _ => {}
                 }
             }
+            Expr::StringLiteral(text) if text.value == *"__dict__" => self.add(ObjectFeature::Namespaces),
             Expr::Call(call) => self.search_call(call),
             Expr::Compare(comparison) => self.search_comparison(&comparison.ops, &comparison.operands),
             _ => {}

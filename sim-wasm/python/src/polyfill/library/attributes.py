@@ -64,6 +64,8 @@ def _get(instance: object, name: str) -> object:
 def getattr_(instance: object, name: str, /, *default: object) -> object:
     if not hasattr(instance, "_sim_mro"):
         return getattr(instance, name, *default)
+    if name == "__dict__":
+        return {field: getattr(instance, field) for field in instance._sim_fields}
     if not default:
         return _get(instance, name)
     try:
@@ -99,14 +101,14 @@ def _delete_existing(instance: object, name: str) -> None:
     descriptor = instance._sim_descriptors.get(name)
     if hasattr(descriptor, "__delete__"):
         return descriptor.__delete__(instance)
-    _get_existing(instance, name)
-    object.__setattr__(instance, name, _DELETED if descriptor is None else descriptor)
-    if hasattr(instance, "_sim_fields"):
-        instance._sim_fields = tuple([field for field in instance._sim_fields if field != name])
+    if name not in instance._sim_fields:
+        raise AttributeError(f"'{type(instance).__name__}' object has no attribute '{name}'")
+    object.__setattr__(instance, name, _DELETED)
+    instance._sim_fields = tuple([field for field in instance._sim_fields if field != name])
 
 
 def delattr_(instance: object, name: str, /) -> None:
-    if type(instance) is _CLASS or not hasattr(instance, "_sim_mro"):
+    if type(instance) is _CLASS or not hasattr(instance, "_sim_fields"):
         raise NotImplementedError("This playground's Python can delete only the fields of a program's own objects")
     getattr(type(instance), "__delattr__", _delete_existing)(instance, name)
 
