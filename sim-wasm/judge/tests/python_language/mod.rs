@@ -3,6 +3,7 @@
 mod hashes;
 mod library;
 mod limits;
+mod objects;
 mod random_programs;
 mod simulation;
 mod snippets;

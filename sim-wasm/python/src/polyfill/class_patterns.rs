@@ -5,8 +5,9 @@ use super::library::PREFIX;
 use super::object_features::last_name;
 use ruff_python_ast::visitor::{Visitor, walk_pattern};
 use ruff_python_ast::{Pattern, PatternMatchClass, StmtMatch};
-use ruff_text_size::{Ranged, TextRange};
-use trace::{Diagnostic, Severity};
+use ruff_text_size::Ranged;
+
+const ADVICE: &str = "Give the value a name, and test it in a guard: `case [x] if isinstance(x, Base):`.";
 
 /// The class patterns of a statement, each with whether it is matched against the subject itself.
 #[derive(Default)]
@@ -37,13 +38,14 @@ impl Polyfiller<'_> {
                 self.edits.replace(pattern.cls.range(), &format!("{variable}.class{}", classes.len()));
                 classes.push(&self.source.text[pattern.cls.range()]);
             } else if objects.is_base(name) && !name.starts_with(char::is_lowercase) {
-                self.note_pattern(
+                self.note_object_difference(
                     pattern.cls.range(),
                     "a class inside another pattern doesn't match its subclasses",
+                    ADVICE,
                 );
             }
             for field in pattern.arguments.keywords.iter().filter(|field| objects.manages(&field.attr)) {
-                self.note_pattern(field.attr.range, "a pattern can't read a property");
+                self.note_object_difference(field.attr.range, "a pattern can't read a property", ADVICE);
             }
         }
         if !classes.is_empty() {
@@ -53,15 +55,5 @@ impl Polyfiller<'_> {
             );
             self.edits.append(block.subject.end(), "))).subject");
         }
-    }
-
-    fn note_pattern(&mut self, range: TextRange, difference: &str) {
-        let message = format!("in this playground's Python, {difference}");
-        let advice =
-            "Give the value a name, and test it in a guard: `case [x] if isinstance(x, Base):`.".to_owned();
-        self.notes.push(Diagnostic {
-            severity: Severity::Note,
-            ..self.source.diagnostic_at(range, message, advice)
-        });
     }
 }

@@ -90,6 +90,9 @@ mod tests {
         let plain = "import random\nif a < len(self.items):\n    a.update(b.get(random.randint(1, 6)))\n\
                      sorted(a, key=lambda b: (len(b), b))\n";
         assert_eq!(loaded_files(plain), [""; 0]);
+        let flat = "from dataclasses import dataclass\nfrom typing import Any, Callable\n@dataclass\nclass A:\n    f: Callable\n\
+                    try:\n    raise ValueError('a')\nexcept Exception as error:\n    isinstance(error, A)\n";
+        assert_eq!(loaded_files(flat), [""; 0]);
         assert_eq!(loaded_files("import heapq"), ["library/comparisons", "library/sorting", "stdlib/heapq"]);
     }
 

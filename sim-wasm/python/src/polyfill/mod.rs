@@ -21,6 +21,7 @@ mod members;
 mod methods;
 mod modules;
 mod object_features;
+mod object_notes;
 mod private_names;
 mod scopes;
 mod special_methods;
@@ -159,6 +160,7 @@ impl<'a> Polyfiller<'a> {
 impl<'a> Visitor<'a> for Polyfiller<'a> {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
         self.redirect_conditions(stmt);
+        self.note_object_differences(stmt);
         match stmt {
             Stmt::Import(import) => self.redirect_import(import),
             Stmt::ImportFrom(import) => self.redirect_import_from(import),
