@@ -5,6 +5,9 @@
 //! line moves, and [`demangle`] removes the suffixes from all displayed text.
 //!
 //! The first class of each name stays unmangled, because printing an instance shows its class name.
+//!
+//! A learner's modules need more, such as cycles and module objects, and [`crate::own_files`] pays for that with slower
+//! top-level names. Mangling costs nothing at run time.
 
 use crate::bindings::{ScopeBindings, bound_name, captured_name, exception_name};
 use crate::rewrite::{TextEdit, apply};

@@ -94,31 +94,17 @@ impl<'a> NamespaceEditor<'a> {
         self.own_names.contains(name) && is_global(&self.scopes, name) && !name.starts_with("_sim_")
     }
 
-    fn has_value(&self, name: &ExprName) -> bool {
-        self.certain.get(name.id.as_str()).is_some_and(|from| *from <= name.start())
-    }
-
-    /// `x += 1` reads `x` first, and must raise `NameError` if there is none.
-    fn read_before_update(&mut self, target: &'a Expr, at: TextSize) {
-        if let Some(name) =
-            target.as_name_expr().filter(|name| self.is_own(&name.id) && !self.has_value(name))
-        {
-            let id = name.id.as_str();
-            self.uncertain.insert(id);
-            self.insert(at, format!("{OBJECT}.{id}={OBJECT}_with('{id}').{id};"));
-        }
-    }
-
     /// `x` becomes `object.x`. If it may have no value, `object_with('x').x` falls back on the built-in names.
-    fn qualify(&mut self, name: &'a ExprName) {
+    fn qualify(&mut self, name: &'a ExprName, is_read: bool) {
         let id = name.id.as_str();
         let is_own = self.is_own(id);
         let is_known = self.shared_names.contains(id) || PRESET_NAMES.contains(&id);
         if !is_own && !(is_known && is_global(&self.scopes, id)) {
             return;
         }
+        let has_value = self.certain.get(id).is_some_and(|from| *from <= name.start());
         let owner = match self.is_in_pattern {
-            _ if self.has_value(name) || !name.ctx.is_load() => {
+            _ if has_value || !is_read => {
                 return self.insert(name.start(), format!("{OBJECT}."));
             }
             // A pattern can't contain a call.
@@ -224,9 +210,9 @@ impl<'a> Visitor<'a> for NamespaceEditor<'a> {
                 let names = global.names.iter().filter(|name| !name.starts_with("_sim_"));
                 names.for_each(|name| self.insert(name.start(), "_sim_unused_".to_owned()));
             }
-            Stmt::AugAssign(update) => {
-                self.read_before_update(&update.target, stmt.start());
-                visitor::walk_stmt(self, stmt);
+            Stmt::AugAssign(update) if let Expr::Name(name) = &*update.target => {
+                self.qualify(name, true);
+                self.visit_expr(&update.value);
             }
             _ => visitor::walk_stmt(self, stmt),
         }
@@ -240,7 +226,7 @@ impl<'a> Visitor<'a> for NamespaceEditor<'a> {
 
     fn visit_expr(&mut self, expr: &'a Expr) {
         match expr {
-            Expr::Name(name) => self.qualify(name),
+            Expr::Name(name) => self.qualify(name, name.ctx.is_load()),
             Expr::Named(named) => {
                 let name = named.target.as_name_expr().filter(|name| self.is_own(&name.id));
                 let call = name.map(|name| format!("{IMPORTING}.assign({OBJECT},'{}',", name.id));
