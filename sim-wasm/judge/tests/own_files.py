@@ -199,3 +199,58 @@ def check(bag):
 def smallest(bags):
     return sorted(bags)[0].size
 #> False empty 1
+
+## An importer adds names to a module
+import os, sys
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import a
+def configure(module):
+    module.size = 2
+configure(a)
+a.abs = lambda number: "own"
+from a import *
+print(a.f(), abs(1), a.__doc__)
+# file: a.py
+"""About a."""
+def f():
+    return size, abs(-1)
+#> (2, 'own') own About a.
+
+## A package's name hides its module of the same name
+import p.ring as ring
+print(ring())
+# file: p/__init__.py
+from .ring import ring
+# file: p/ring.py
+def ring():
+    return 1
+#> 1
+
+## Classes and exceptions are inherited across files
+from errors import Refused
+import shapes
+class Square(shapes.Shape):
+    def area(self):
+        return super().area() + 4
+try:
+    shapes.check(Square())
+except Refused as error:
+    print(type(error).__name__, error.code, Square().name, hasattr(shapes, "temporary"))
+# file: errors.py
+class Refused(Exception):
+    def __init__(self, code):
+        super().__init__("refused")
+        self.code = code
+# file: shapes.py
+import errors
+temporary = 1
+del temporary
+class Shape:
+    @property
+    def name(self):
+        return type(self).__name__
+    def area(self):
+        return 1
+def check(shape):
+    raise errors.Refused(shape.area())
+#> Refused 5 Square False

@@ -1,6 +1,6 @@
 //! Follows the imports of a main file to the other files of its program. Every import counts, even if it never runs.
 
-use super::{OwnFile, OwnFiles, top_name};
+use super::{OwnFile, OwnFiles, is_identifier, top_name};
 use crate::polyfill::module_names;
 use crate::source::SourceText;
 use ruff_python_ast::helpers::any_over_expr;
@@ -135,9 +135,10 @@ fn imported_names(file: &OwnFile) -> Vec<String> {
             }
             Stmt::Assign(assign) if file.is_package() && assign.targets.iter().any(is_all) => {
                 any_over_expr(&assign.value, |expr| {
-                    let member = expr.as_string_literal_expr().map(|literal| literal.value.to_str());
-                    let member =
-                        member.filter(|name| name.chars().all(|next| next.is_alphanumeric() || next == '_'));
+                    let member = expr
+                        .as_string_literal_expr()
+                        .map(|literal| literal.value.to_str())
+                        .filter(|name| is_identifier(name));
                     names.extend(member.map(|member| format!("{}.{member}", file.name)));
                     false
                 });

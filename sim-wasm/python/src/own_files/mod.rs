@@ -20,7 +20,9 @@ use crate::outline::assigned_names;
 use crate::source::{PythonScript, SourceText};
 use discovery::ModuleFinder;
 use protocol::{ProgramFile, split_files};
-use ruff_python_ast::ModModule;
+use ruff_python_ast::helpers::any_over_body;
+use ruff_python_ast::{Expr, ModModule};
+use ruff_python_parser::parse_expression;
 use std::collections::BTreeSet;
 use trace::{Diagnostic, Origin};
 
@@ -135,11 +137,27 @@ impl OwnFiles {
         if !file.is_main() {
             script.variables.retain(|name| !name.starts_with("__"));
             script.variables.iter_mut().for_each(|name| *name = format!("{}.{name}", file.name));
+            let hidden_builtins = shared_names | &self.assigned_attributes();
             for text in [&mut script.text, &mut script.instrumented_text] {
-                *text = namespace::enclose(text, file, shared_names)?.into();
+                *text = namespace::enclose(text, file, &hidden_builtins)?.into();
             }
         }
         Ok(())
+    }
+
+    /// Returns the names that a file may add to a module from outside, as in `config.size = 1`.
+    fn assigned_attributes(&self) -> BTreeSet<String> {
+        let statements = self.0.iter().flat_map(|file| discovery::statements(&file.syntax.body));
+        let imported: BTreeSet<&str> = statements.flat_map(scopes::imported_locals).collect();
+        let mut names = BTreeSet::new();
+        for file in &self.0 {
+            any_over_body(&file.syntax.body, |expr| {
+                let assigned = assigned_attribute(expr).filter(|(owner, _)| imported.contains(owner));
+                names.extend(assigned.map(|(_, name)| name.to_owned()));
+                false
+            });
+        }
+        names
     }
 
     fn module(&self, name: &str) -> Option<&OwnFile> {
@@ -158,6 +176,29 @@ pub fn variable_expression(name: &str) -> String {
         Some((module, name)) => format!("{IMPORTING}.variable('{module}', '{name}')"),
         None => name.to_owned(),
     }
+}
+
+/// Returns `a` and `c` for `a.b.c = ...` and for `setattr(a.b, "c", ...)`.
+fn assigned_attribute(expr: &Expr) -> Option<(&str, &str)> {
+    let (mut owner, name) = match expr {
+        Expr::Attribute(attribute) if attribute.ctx.is_store() => {
+            (&*attribute.value, attribute.attr.as_str())
+        }
+        Expr::Call(call) if call.func.as_name_expr()?.id == "setattr" => {
+            let [owner, Expr::StringLiteral(name), _] = &*call.arguments.args else { return None };
+            (owner, Some(name.value.to_str()).filter(|name| is_identifier(name))?)
+        }
+        _ => return None,
+    };
+    while let Expr::Attribute(outer) = owner {
+        owner = &outer.value;
+    }
+    Some((owner.as_name_expr()?.id.as_str(), name))
+}
+
+fn is_identifier(text: &str) -> bool {
+    text.chars().all(|next| next.is_alphanumeric() || next == '_')
+        && parse_expression(text).is_ok_and(|parsed| parsed.expr().is_name_expr())
 }
 
 fn top_name(name: &str) -> &str {

@@ -6,8 +6,10 @@
 use super::scopes::{ScopeNames, certain_bindings, imported_locals, indentation_before, is_global};
 use super::{IMPORTING, OwnFile};
 use crate::bindings::{ScopeBindings, exception_name};
+use crate::polyfill::is_builtin_name;
 use crate::rewrite::{TextEdit, apply};
 use crate::source::SourceText;
+use ruff_python_ast::helpers::is_docstring_stmt;
 use ruff_python_ast::token::TokenKind;
 use ruff_python_ast::visitor::{self, Visitor};
 use ruff_python_ast::{
@@ -25,22 +27,25 @@ const OBJECT: &str = "_sim_namespace";
 /// `importing.py` sets these before the module runs.
 const PRESET_NAMES: [&str; 4] = ["__name__", "__file__", "__package__", "__doc__"];
 
-/// Returns a source that defines the module without running it. It must load before the `shared_names` of the main
-/// file get their values, because these may hide built-in names.
-pub fn enclose(text: &str, file: &OwnFile, shared_names: &BTreeSet<String>) -> Result<String, Diagnostic> {
+/// Returns a source that defines the module without running it. Other files may assign the names in
+/// `hidden_builtins`, so the source must load before these files run.
+pub fn enclose(text: &str, file: &OwnFile, hidden_builtins: &BTreeSet<String>) -> Result<String, Diagnostic> {
     let syntax_error = |error| crate::explain::syntax_error(SourceText::new(text, Origin::Program), &error);
     let module = parse_module(text).map_err(syntax_error)?.into_syntax();
     let mut editor = NamespaceEditor {
         text,
         own_names: ScopeNames::of_module(&module.body),
         certain: certain_bindings(&module.body),
-        shared_names,
+        hidden_builtins,
         scopes: Vec::new(),
         uncertain: BTreeSet::new(),
         is_in_pattern: false,
         edits: Vec::new(),
     };
     editor.certain.extend(PRESET_NAMES.map(|name| (name, TextSize::new(0))));
+    if let Some(docstring) = module.body.first().filter(|stmt| is_docstring_stmt(stmt)) {
+        editor.insert(docstring.start(), format!("{OBJECT}.__doc__="));
+    }
     editor.visit_body(&module.body);
     let save = |name| format!("try: {IMPORTING}.builtins.{name} = {name}\nexcept NameError: pass\n");
     let saved: String = editor.uncertain.iter().map(save).collect();
@@ -77,7 +82,7 @@ struct NamespaceEditor<'a> {
     text: &'a str,
     own_names: BTreeSet<String>,
     certain: BTreeMap<&'a str, TextSize>,
-    shared_names: &'a BTreeSet<String>,
+    hidden_builtins: &'a BTreeSet<String>,
     scopes: Vec<ScopeNames>,
     /// The names that may be read while the module has no value for them.
     uncertain: BTreeSet<&'a str>,
@@ -98,8 +103,8 @@ impl<'a> NamespaceEditor<'a> {
     fn qualify(&mut self, name: &'a ExprName, is_read: bool) {
         let id = name.id.as_str();
         let is_own = self.is_own(id);
-        let is_known = self.shared_names.contains(id) || PRESET_NAMES.contains(&id);
-        if !is_own && !(is_known && is_global(&self.scopes, id)) {
+        let is_built_in = is_builtin_name(id) && !self.hidden_builtins.contains(id);
+        if id.starts_with("_sim_") || !is_global(&self.scopes, id) || (is_built_in && !is_own) {
             return;
         }
         let has_value = self.certain.get(id).is_some_and(|from| *from <= name.start());

@@ -26,6 +26,10 @@ pub(super) fn load(module: &str) -> String {
     format!("{IMPORTING}.load('{module}')")
 }
 
+pub(super) fn member(module: &str, name: &str) -> String {
+    format!("{IMPORTING}.member('{module}','{name}')")
+}
+
 pub(super) fn is_in_sim(name: &str) -> bool {
     internal_name(NODE, canonical_name(name)).is_some()
 }
@@ -38,11 +42,14 @@ fn local_name(alias: &Alias) -> &str {
 fn resolve_import(import: &StmtImport, file: &OwnFile, files: &OwnFiles) -> Option<TextEdit> {
     let resolve = |alias: &Alias| {
         let (name, local) = (alias.name.as_str(), local_name(alias));
-        match alias.asname {
+        match (&alias.asname, name.rsplit_once('.')) {
             _ if name == "sim" => Some(import_sim(local, files)),
             _ if !files.provides(name) => None,
-            None if name != local => Some(format!("{};{local}={}", load(name), load(local))),
-            _ => Some(format!("{local}={}", load(name))),
+            (_, None) => Some(format!("{local}={}", load(name))),
+            (None, Some(_)) => Some(format!("{};{local}={}", load(name), load(local))),
+            (Some(_), Some((parent, child))) => {
+                Some(format!("{};{local}={}", load(name), member(parent, child)))
+            }
         }
     };
     import.names.iter().find_map(resolve)?;
@@ -88,7 +95,7 @@ fn resolve_import_from(
         return wildcards::expand(import, &module, file, files, replaced);
     }
     let statement = |alias: &Alias| {
-        let (local, member) = (local_name(alias), format!("{IMPORTING}.member('{module}','{}')", alias.name));
+        let (local, member) = (local_name(alias), member(&module, &alias.name));
         if replaced.iter().any(|name| name == local) { member } else { format!("{local}={member}") }
     };
     files.provides(&module).then(|| import.names.iter().map(statement).collect())

@@ -3,7 +3,7 @@
 
 use super::discovery::statements;
 use super::scopes::{ScopeNames, indentation_before};
-use super::statements::{is_in_sim, load};
+use super::statements::{is_in_sim, load, member};
 use super::{IMPORTING, OwnFile, OwnFiles};
 use crate::outline::Outline;
 use crate::polyfill::is_builtin_name;
@@ -26,10 +26,8 @@ pub fn expand(
     names.retain(|name| !replaced.contains(name));
     let names = names.iter();
     if files.provides(module) {
-        let bind = |name| {
-            format!(
-                "{IMPORTING}.exports('{module}','{name}') and ({name}:={IMPORTING}.member('{module}','{name}'))"
-            )
+        let bind = |name: &String| {
+            format!("{IMPORTING}.exports('{module}','{name}') and ({name}:={})", member(module, name))
         };
         return Some([load(module)].into_iter().chain(names.map(bind)).collect());
     }
@@ -64,7 +62,9 @@ fn candidates(
     let children = files.0.iter().filter_map(|child| child.name.strip_prefix(module)?.strip_prefix('.'));
     let mut names: BTreeSet<String> = children.map(|child| super::top_name(child).to_owned()).collect();
     if let Some(source) = files.module(module).filter(|_| seen.insert(module.to_owned())) {
-        names.extend(ScopeNames::of_module(&source.syntax.body));
+        names.extend(
+            ScopeNames::of_module(&source.syntax.body).into_iter().chain(files.assigned_attributes()),
+        );
         for (_, inner) in imports_from(source).filter(|(import, _)| is_wildcard(import)) {
             names.append(&mut candidates(&inner, source, files, seen));
         }
