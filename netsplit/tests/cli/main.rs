@@ -4,6 +4,7 @@
 
 mod authoring;
 mod check;
+mod course_notes;
 mod init;
 mod run;
 mod several_files;

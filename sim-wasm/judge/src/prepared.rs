@@ -24,7 +24,7 @@ impl PreparedTask {
             Submission::Node if matches!(spec.node_programs, NodePrograms::Module(_)) => (scenarios, None),
             Submission::Node => {
                 let program = NodeProgram::new(&spec.given, &spec.replaced, program).map_err(single_error)?;
-                notes.extend(program.ignored_methods().chain(program.warnings()));
+                notes.extend(program.differences().chain(program.warnings()));
                 (scenarios, Some(ScriptNodes::new(program)))
             }
             Submission::FaultSchedule => (

@@ -35,6 +35,8 @@ impl<'a> Visitor<'a> for HiddenStateFinder<'_> {
 
     /// `every` keeps its callback, and a lambda in a function can hold that function's variables.
     fn visit_expr(&mut self, expr: &'a Expr) {
+        // Without a class, an assigned attribute belongs to a function.
+        self.is_found |= expr.as_attribute_expr().is_some_and(|attribute| attribute.ctx.is_store());
         if let Expr::Call(call) = expr {
             let is_every = call.func.as_name_expr().is_some_and(|name| name.id == "every")
                 || call.func.as_attribute_expr().is_some_and(|attribute| attribute.attr.as_str() == "every");
@@ -61,6 +63,7 @@ mod tests {
         assert!(!hides("n = 0\ndef f(step=1):\n    global n\n    n += step\n"));
         assert!(hides("def f():\n    global n\n    n = 1\n"));
         assert!(hides("def f(seen=[]):\n    seen.append(1)\n"));
+        assert!(hides("def f():\n    f.calls = 1\n"));
         assert!(hides("class Counter:\n    n = 0\n"));
         assert!(hides("def f():\n    seen = []\n    def g():\n        seen.append(1)\n    return g\n"));
         assert!(hides(

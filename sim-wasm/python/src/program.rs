@@ -96,8 +96,8 @@ impl NodeProgram {
         scripts.map(|script| script.line(line)).find(|code| !code.is_empty()).unwrap_or_default()
     }
 
-    /// Returns notes about special methods that the program defines but the interpreter never calls.
-    pub fn ignored_methods(&self) -> impl Iterator<Item = Diagnostic> {
+    /// Returns notes on the lines that depend on a difference from CPython.
+    pub fn differences(&self) -> impl Iterator<Item = Diagnostic> {
         self.files.iter().flat_map(|file| file.notes.iter().cloned())
     }
 

@@ -125,7 +125,7 @@ pub struct PythonScript {
     /// The imported modules of `lib`.
     pub(crate) library: BTreeSet<String>,
     pub(crate) polyfills: LibraryFiles,
-    /// Notes about special methods that never run.
+    /// Notes on the lines that depend on a difference from CPython.
     pub(crate) notes: Vec<Diagnostic>,
     pub(crate) origin: Origin,
 }

@@ -30,8 +30,8 @@ fn calls_nest_about_200_deep() {
 
 #[test]
 fn calls_that_python_makes_nest_12_deep() {
-    assert_passes(LINKED_LIST, "assert Link(12) == Link(12) and repr(Link(12)).count('Link') == 12");
-    assert_too_deep("Link(13) == Link(13)", "only 12 deep");
+    assert_passes(LINKED_LIST, "assert repr(Link(12)).count('Link') == 12");
+    assert_passes(LINKED_LIST, "assert Link(90) == Link(90)");
     assert_too_deep("repr(Link(13))", "only 12 deep");
 }
 

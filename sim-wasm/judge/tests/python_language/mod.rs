@@ -1,5 +1,6 @@
 //! Tests that ordinary Python works in every kind of program.
 
+mod differences;
 mod hashes;
 mod library;
 mod limits;

@@ -1,10 +1,9 @@
 //! Tests where the language meets the simulation: `sim` functions in callbacks, clocks, several files, and the
 //! lines of errors.
 
-use crate::common::handler::{SCENARIO, assert_passes, error_and_line, program, run};
+use crate::common::handler::{SCENARIO, assert_passes, error_and_line, program};
 use crate::common::{format_diagnostics, spec};
 use protocol::{GivenFile, TaskSpec};
-use trace::Severity;
 
 const EMPTY_CLASS: &str = "class Empty:\n    def __len__(self):\n        return 0\n";
 
@@ -32,11 +31,35 @@ assert names == ["c", "b", "a"]
 }
 
 #[test]
+fn special_methods_and_lazy_iterators_can_call_sim_functions() {
+    let top_level = r"
+class Hashed:
+    def __setitem__(self, key, value):
+        self.key = crypto.hex(key)
+    def __getitem__(self, key):
+        return crypto.hex(key)
+    def __contains__(self, key):
+        return crypto.hex(key) == self.key
+    def __eq__(self, other):
+        return crypto.equal(self.key, other.key)
+";
+    let body = r#"
+a, b = Hashed(), Hashed()
+a["a"] = 1
+b["a"] = 2
+assert a["b"] == "62" and "a" in a and a == b
+codes = (crypto.hex(name) for name in "ab")
+assert next(codes) == "61" and any(map(crypto.hex, "a"))
+"#;
+    assert_passes(top_level, body);
+}
+
+#[test]
 fn rewritten_expressions_can_await() {
     let top_level =
         "asked = []\nasync def ask(value):\n    await sleep(1)\n    asked.append(value)\n    return value\n";
     let body = r"
-assert any(await ask(x) for x in [1, 2]) and asked == [1, 2]
+assert any([await ask(x) for x in [1, 2]]) and asked == [1, 2]
 assert any(1 / x for x in await ask([1, 0]))
 items = [1, 2, 3]
 del (await ask(items))[await ask(1):]
@@ -121,20 +144,9 @@ fn errors_point_at_the_learners_line() {
 }
 
 #[test]
-fn a_special_method_that_never_runs_gets_a_note() {
-    let report = run(&program("class A:\n    def __ne__(self, other):\n        return True\n", "A()"), "go");
-    let note = &report.diagnostics[0];
-    assert!(report.passed() && note.message.ends_with("never calls `__ne__`"), "{note:?}");
-    assert_eq!((note.severity, note.line()), (Severity::Note, Some(3)));
-}
-
-#[test]
 fn the_differences_in_the_manual_still_hold() {
     let body = r#"
-assert sum([0.1] * 10) == 0.9999999999999999 and list({3, 1, 2}) == [3, 1, 2]
-a = b = {1}
-a |= {2}
-assert b == {1}
+assert list({3, 1, 2}) == [3, 1, 2] and type(zip()) is list and repr({1: 0, 1.0: 0}) == '{1.0: 0}'
 "#;
     assert_passes("", body);
 }

@@ -183,7 +183,7 @@ fn general_advice(kind: ExcType, text: &str) -> Option<&'static str> {
             "Waiting can time out. Catch the error with `try:` ... `except TimeoutError:`."
         }
         ExcType::RecursionError => {
-            "Calls can nest about 200 deep, but only 12 deep if Python itself makes them, as with `__eq__` or `__repr__`. If the recursion has no end, add one. Otherwise write a loop."
+            "Calls can nest about 200 deep, but only 12 deep if Python itself makes them, as with `__add__` or `__repr__`. If the recursion has no end, add one. Otherwise write a loop."
         }
         ExcType::FileNotFoundError => {
             "Check with `disk.exists(name)` first. `disk.read_lines` returns [] if the file doesn't exist."

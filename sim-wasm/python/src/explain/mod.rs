@@ -2,6 +2,7 @@
 //!
 //! - `syntax`, `brackets` and `characters` explain a source that doesn't parse.
 //! - `warnings` finds mistakes that raise no exception.
+//! - `differences` finds the lines that work differently in CPython.
 //! - `traceback` and `calls` find the code that raised an exception.
 //! - `advice` says what to do about it, with `names`, `attributes`, `calls`, `missing` and `own_files`.
 //! - `limits` explains why the interpreter stopped a program.
@@ -13,6 +14,7 @@ mod attributes;
 mod brackets;
 mod calls;
 mod characters;
+mod differences;
 mod index;
 mod limits;
 mod message;
@@ -23,6 +25,7 @@ mod syntax;
 mod traceback;
 mod warnings;
 
+pub use differences::differences;
 pub use limits::{limit_explanation, too_many_effects};
 pub use message::{format_exception, shorten_line};
 pub use syntax::syntax_error;

@@ -2,14 +2,12 @@
 //! The library's version has the same name with a trailing underscore.
 
 use super::Polyfiller;
+use super::kinds::ValueKind;
 use super::library::PREFIX;
 use super::object_features::ObjectFeature;
 use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::{Arguments, Expr};
 use ruff_text_size::Ranged;
-
-/// These return an iterator in CPython, but a list in the interpreter.
-const EAGER_BUILTINS: [&str; 5] = ["enumerate", "filter", "map", "reversed", "zip"];
 
 /// Built-ins that are common in keys and never call the host.
 const SELF_CONTAINED_BUILTINS: [&str; 9] =
@@ -27,9 +25,12 @@ impl Polyfiller<'_> {
     /// `arguments` is set if the name is called.
     pub(super) fn redirect_builtin(&mut self, expr: &Expr, arguments: Option<&Arguments>) {
         let Some(name) = self.builtin_name(expr) else { return self.protect_loop_variable(expr) };
+        let lazy = self.lazy.contains(&expr.range()).then_some("lazy");
         if name == "print" && arguments.is_none_or(may_name_a_file) {
             self.edits.replace(expr.range(), &format!("{PREFIX}printing.print_"));
-        } else if let Some(file) = self.file_for_name(name).or_else(|| self.file_for_call(name, arguments?)) {
+        } else if let Some(file) =
+            lazy.or_else(|| self.file_for_name(name)).or_else(|| self.file_for_call(name, arguments?))
+        {
             self.edits.replace(expr.range(), &format!("{PREFIX}{file}.{name}_"));
         } else if let Some(file) = self.file_adding("builtins", name) {
             self.edits.replace(expr.range(), &format!("{}.{name}", file.variable()));
@@ -53,6 +54,10 @@ impl Polyfiller<'_> {
         let special = &self.facts.features;
         match name {
             "callable" => Some("builtins"),
+            "format" if self.formats_objects() => Some("formatting"),
+            "reversed" if special.mentions("__reversed__") || special.mentions("__getitem__") => {
+                Some("items")
+            }
             "hash" => Some("hashing"),
             "len" if special.has_truth || special.has_enums => Some("truth"),
             "any" | "all" | "filter" if special.has_truth => Some("truth"),
@@ -70,17 +75,31 @@ impl Polyfiller<'_> {
             ("object", []) => Some("builtins"),
             ("round", _) if arguments.len() == 2 => Some("builtins"),
             ("bytes", [source]) if arguments.len() == 1 && !source.is_literal_expr() => Some("builtins"),
+            ("sum", [items, ..]) if !self.are_whole_numbers(items) => Some("summation"),
             ("bool", _) if self.facts.features.has_truth => Some("truth"),
-            ("next", [items, ..]) if self.is_eager_iterator(items) => Some("search"),
+            ("next", [items, ..])
+                if self.kinds.kind(items) == ValueKind::Iterator || items.is_generator_expr() =>
+            {
+                Some("search")
+            }
             ("sorted" | "min" | "max", _) if self.key_may_call_host(arguments) => Some("callbacks"),
             ("map" | "filter", [function, _, ..]) if self.may_call_host(function) => Some("callbacks"),
             _ => None,
         }
     }
 
-    fn is_eager_iterator(&self, expr: &Expr) -> bool {
-        let function = expr.as_call_expr().and_then(|call| self.builtin_name(&call.func));
-        expr.is_generator_expr() || function.is_some_and(|name| EAGER_BUILTINS.contains(&name))
+    /// Recognizes the usual ways to count with `sum`, which keep the faster built-in.
+    fn are_whole_numbers(&self, items: &Expr) -> bool {
+        let item = match items {
+            Expr::Generator(generator) => &*generator.elt,
+            Expr::ListComp(list) => &*list.elt,
+            _ => return false,
+        };
+        match item {
+            Expr::NumberLiteral(literal) => literal.value.is_int(),
+            Expr::Call(call) => matches!(self.builtin_name(&call.func), Some("int" | "len" | "ord")),
+            _ => item.is_compare_expr(),
+        }
     }
 
     pub(super) fn key_may_call_host(&self, arguments: &Arguments) -> bool {

@@ -10,6 +10,9 @@ use ruff_python_ast::{Expr, InterpolatedStringElement, Stmt, StmtImportFrom};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Origin;
 
+/// The special methods of `library/containers.py` that need edits.
+const CONTAINER_METHODS: &str = "__iadd__ __ior__ __reversed__ __and__ __sub__ __xor__";
+
 #[derive(Debug, Clone, Default)]
 pub struct ProgramFeatures {
     pub(super) has_truth: bool,
@@ -17,6 +20,12 @@ pub struct ProgramFeatures {
     pub(super) has_enums: bool,
     pub(super) has_dates: bool,
     pub(super) has_bytearrays: bool,
+    pub(super) has_sets: bool,
+    /// Whether an `except` clause can name an `AssertionError`.
+    pub(super) reads_assertions: bool,
+    /// The names such as `__eq__` in all files, and in the program's own files.
+    special_names: BTreeSet<String>,
+    own_special_names: BTreeSet<String>,
     /// Maps `b` to `a` after `import a as b`.
     module_aliases: BTreeMap<String, String>,
     stdlib: BTreeSet<PolyfillFile>,
@@ -30,7 +39,11 @@ pub struct ProgramFeatures {
 impl ProgramFeatures {
     pub fn find<'a>(texts: impl IntoIterator<Item = &'a str>) -> Self {
         let mut found = Self::default();
-        texts.into_iter().for_each(|text| found.search(text));
+        for text in texts {
+            found.own_special_names.extend(special_names(text));
+            found.reads_assertions |= text.contains("AssertionError") || text.contains("Exception as");
+            found.search(text);
+        }
         while let Some(file) = found.needed_deferred_file() {
             found.search_file(Some(file));
         }
@@ -38,6 +51,9 @@ impl ProgramFeatures {
         let has_containers = found.objects.has(ObjectFeature::Containers);
         found.has_truth |= has_containers;
         found.has_order |= has_containers || found.objects.has_ordered_dataclasses;
+        if has_containers {
+            found.special_names.extend(special_names(CONTAINER_METHODS));
+        }
         found
     }
 
@@ -91,6 +107,7 @@ impl ProgramFeatures {
         self.has_enums |= mentions(&["import enum", "enum import", "enum.Enum"]);
         self.has_dates |= mentions(&["datetime"]);
         self.has_bytearrays |= mentions(&["bytearray"]);
+        self.special_names.extend(special_names(text));
         if let Ok(module) = SourceText::new(text, Origin::Program).parse() {
             self.visit_body(&module.body);
         }
@@ -102,6 +119,15 @@ impl ProgramFeatures {
         }
     }
 
+    pub(super) fn mentions(&self, special_name: &str) -> bool {
+        self.special_names.contains(special_name)
+    }
+
+    /// Leaves out the files of `stdlib/`.
+    pub(super) fn program_mentions(&self, special_name: &str) -> bool {
+        self.own_special_names.contains(special_name)
+    }
+
     /// Returns the module that a variable may hold.
     pub(super) fn module_behind<'a>(&'a self, variable: &'a str) -> &'a str {
         self.module_aliases.get(variable).map_or(variable, String::as_str)
@@ -110,6 +136,11 @@ impl ProgramFeatures {
 
 fn is_capitalised(name: &str) -> bool {
     name.starts_with(char::is_uppercase)
+}
+
+fn special_names(text: &str) -> impl Iterator<Item = String> {
+    let words = text.split(|next: char| !next.is_ascii_alphanumeric() && next != '_');
+    words.filter(|word| word.starts_with("__")).map(str::to_owned)
 }
 
 impl<'a> Visitor<'a> for ProgramFeatures {
@@ -131,6 +162,7 @@ impl<'a> Visitor<'a> for ProgramFeatures {
 
     fn visit_expr(&mut self, expr: &'a Expr) {
         self.objects.search_expression(expr);
+        self.has_sets |= super::in_place::may_make_set(expr);
         match expr {
             Expr::Name(name) if name.ctx.is_load() => {
                 self.read_classes.extend(is_capitalised(&name.id).then(|| name.id.to_string()));

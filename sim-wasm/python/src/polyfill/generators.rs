@@ -17,6 +17,9 @@ use ruff_text_size::Ranged;
 impl Polyfiller<'_> {
     pub(super) fn stop_generator_early(&mut self, call: &ExprCall) {
         let Some(argument @ Expr::Generator(generator)) = call.arguments.args.first() else { return };
+        if self.lazy.contains(&argument.range()) {
+            return;
+        }
         let (stop, is_condition) = match self.builtin_name(&call.func) {
             Some("any") => (") and not _sim_search.clear() ", true),
             Some("all") => (") or _sim_search.clear() ", true),

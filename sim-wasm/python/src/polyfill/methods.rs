@@ -5,7 +5,7 @@
 
 use super::Polyfiller;
 use super::library::PREFIX;
-use ruff_python_ast::{Arguments, ExprAttribute};
+use ruff_python_ast::{Arguments, Expr, ExprAttribute, ExprCall};
 use ruff_text_size::Ranged;
 
 /// Names of built-in types, and the methods that they share.
@@ -39,11 +39,27 @@ const METHODS: &[(&str, &str)] = &[
     ("Pattern", "findall fullmatch match search"),
 ];
 
+/// The special methods that programs ask for with `hasattr`.
+const SPECIAL_METHODS: &[(&str, &str)] = &[
+    (
+        "list deque tuple dict defaultdict Counter str bytes range",
+        "__contains__ __getitem__ __iter__ __len__",
+    ),
+    ("set frozenset dict_keys dict_items", "__contains__ __iter__ __len__"),
+    ("dict_values", "__iter__ __len__"),
+    ("list deque dict defaultdict Counter", "__delitem__ __setitem__"),
+    ("function builtin_function_or_method type partial", "__call__"),
+];
+
 /// The interpreter can already call these methods on their type.
 const CLASS_METHODS: [&str; 2] = ["fromhex", "fromkeys"];
 
 fn owner_types(method: &str) -> impl Iterator<Item = &'static str> {
-    let rows = METHODS.iter().filter(move |(_, methods)| methods.split(' ').any(|name| name == method));
+    owners_in(METHODS, method)
+}
+
+fn owners_in(table: &'static [(&str, &str)], method: &str) -> impl Iterator<Item = &'static str> {
+    let rows = table.iter().filter(move |(_, methods)| methods.split(' ').any(|name| name == method));
     rows.flat_map(|(types, _)| types.split(' '))
 }
 
@@ -71,13 +87,32 @@ impl Polyfiller<'_> {
     /// `d.get` becomes `methods.bind(d, "get", ("dict",), lambda o, *a, **k: o.get(*a, **k))`.
     fn bind_method(&mut self, attribute: &ExprAttribute) {
         let name = attribute.attr.as_str();
-        let owners = owner_types(name).collect::<Vec<_>>().join("','");
-        let file = self.file_for_method(name, None);
-        let receiver = file.map_or_else(|| "o".to_owned(), |file| format!("{PREFIX}{file}.extend(o)"));
+        let arguments = self.method_description(name, owner_types(name).collect());
         self.edits.wrap(attribute, "methods.bind");
         self.edits.replace_with_comma(&*attribute.value, ".");
-        let arguments = format!("'{name}',('{owners}',),lambda o,/,*a,**k:{receiver}.{name}(*a,**k)");
         self.edits.replace(attribute.attr.range(), &arguments);
+    }
+
+    /// Lets `hasattr(value, "items")` and `getattr` find the methods of built-in types, and the attributes of functions.
+    pub(super) fn expose_attribute(&mut self, call: &ExprCall) {
+        let (Some("getattr" | "hasattr"), [value, Expr::StringLiteral(name), ..]) =
+            (self.builtin_name(&call.func), &*call.arguments.args)
+        else {
+            return;
+        };
+        let name = name.value.to_str();
+        let owners: Vec<_> = owner_types(name).chain(owners_in(SPECIAL_METHODS, name)).collect();
+        if owners.is_empty() {
+            return self.redirect_function_attribute(value, name);
+        }
+        self.edits.prepend(value.start(), &format!("{PREFIX}methods.expose("));
+        self.edits.append(value.end(), &format!(",{})", self.method_description(name, owners)));
+    }
+
+    fn method_description(&self, name: &str, owners: Vec<&str>) -> String {
+        let file = self.file_for_method(name, None);
+        let receiver = file.map_or_else(|| "o".to_owned(), |file| format!("{PREFIX}{file}.extend(o)"));
+        format!("'{name}',('{}',),lambda o,/,*a,**k:{receiver}.{name}(*a,**k)", owners.join("','"))
     }
 
     /// Returns the library file for a method, unless the interpreter handles these arguments itself.
@@ -91,6 +126,7 @@ impl Polyfiller<'_> {
             }
             "difference_update" | "intersection_update" | "symmetric_difference_update" => Some("sets"),
             "bit_count" | "bit_length" | "from_bytes" | "is_integer" | "to_bytes" => Some("numbers"),
+            "format" if self.formats_objects() => Some("formatting"),
             "maketrans" | "translate" => Some("translation"),
             "move_to_end" => Some("collections"),
             "popitem" if !arguments.is_some_and(Arguments::is_empty) => Some("collections"),

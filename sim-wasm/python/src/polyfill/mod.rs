@@ -10,18 +10,27 @@ mod builtins;
 mod class_members;
 mod class_patterns;
 mod classes;
+mod comparisons;
 mod containers;
+mod display;
 mod editor;
 mod exceptions;
 mod features;
 mod files;
+mod formatting;
+mod functions;
 mod generators;
+mod in_place;
+mod items;
+mod kinds;
+mod lazy;
 mod library;
 mod members;
 mod methods;
 mod modules;
 mod object_features;
 mod object_notes;
+mod patterns;
 mod private_names;
 mod scopes;
 mod special_methods;
@@ -30,6 +39,7 @@ mod statements;
 pub use exceptions::carried_exception;
 pub use features::ProgramFeatures;
 pub use files::module_names;
+pub use kinds::{FileKinds, ValueKind};
 pub use library::{LibraryFiles, load};
 pub use members::{class_members, module_members};
 
@@ -47,9 +57,10 @@ use ruff_python_ast::{
     Arguments, ExceptHandler, Expr, ExprAttribute, ExprCall, InterpolatedStringElement, ModModule, Pattern,
     Stmt,
 };
+use ruff_text_size::TextRange;
 use scopes::ScopeStack;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::Diagnostic;
+use trace::{Diagnostic, Origin};
 
 /// Facts about a whole program that decide how each of its files is edited.
 #[derive(Debug, Clone, Default)]
@@ -57,6 +68,7 @@ pub struct ProgramFacts {
     globals: BTreeSet<String>,
     may_have_big_integers: bool,
     features: ProgramFeatures,
+    kinds: kinds::ProgramKinds,
     /// Set if a file of `stdlib/` is edited.
     file: Option<files::PolyfillFile>,
 }
@@ -64,7 +76,7 @@ pub struct ProgramFacts {
 impl ProgramFacts {
     /// `modules` are the files that share one namespace.
     pub fn of(modules: &[ModModule], features: ProgramFeatures) -> Self {
-        let mut facts = Self { features, ..Self::default() };
+        let mut facts = Self { features, kinds: kinds::ProgramKinds::of(modules), ..Self::default() };
         for module in modules {
             let bindings = ScopeBindings::of(&module.body);
             facts.globals.extend(bindings.bound.into_iter().chain(bindings.globals));
@@ -91,7 +103,7 @@ pub fn is_builtin_name(name: &str) -> bool {
         || name.parse::<monty_types::ExcType>().is_ok()
 }
 
-/// Returns the edits for one file, and notes about special methods that never run. The edits must come after
+/// Returns the edits for one file, and notes about differences from CPython. The edits must come after
 /// all others, so that they nest inside those at the same position.
 pub fn collect(
     source: SourceText<'_>,
@@ -106,7 +118,12 @@ pub fn collect(
         module_aliases: BTreeMap::new(),
         enclosing: None,
         notes: Vec::new(),
+        kinds: FileKinds::of(module, facts.kinds.clone()),
+        lazy: Vec::new(),
     };
+    if source.origin == Origin::Program && facts.file.is_none() {
+        polyfiller.notes = crate::explain::differences(source, &module.body, &polyfiller.kinds);
+    }
     polyfiller.visit_body(&module.body);
     (polyfiller.edits.finish(), polyfiller.notes)
 }
@@ -120,6 +137,9 @@ struct Polyfiller<'a> {
     module_aliases: BTreeMap<&'a str, &'a str>,
     enclosing: Option<EnclosingClass<'a>>,
     notes: Vec<Diagnostic>,
+    kinds: FileKinds,
+    /// The generator expressions and the names of called functions that [`lazy`] redirects.
+    lazy: Vec<TextRange>,
 }
 
 impl<'a> Polyfiller<'a> {
@@ -129,10 +149,34 @@ impl<'a> Polyfiller<'a> {
         (!self.facts.globals.contains(name) && !self.scopes.binds(name)).then_some(name)
     }
 
+    /// Applies the edits that change what a statement does, as opposed to those that make it load.
+    fn redirect_statement(&mut self, stmt: &Stmt) {
+        match stmt {
+            Stmt::Assert(assertion) => self.keep_assertion_message(assertion),
+            Stmt::Assign(assignment) => self.redirect_item_assignment(assignment),
+            Stmt::AugAssign(assignment) => self.redirect_in_place(assignment),
+            Stmt::ClassDef(class) => {
+                self.iterate_by_index(class);
+                self.return_iterator(class);
+            }
+            _ => {}
+        }
+        self.redirect_stored_iterator(stmt);
+    }
+
+    fn redirect_arguments(&mut self, call: &ExprCall) {
+        self.redirect_bool_callback(call);
+        self.expose_attribute(call);
+        self.translate_pattern(call);
+        self.show_arguments(call);
+    }
+
     fn visit_call(&mut self, call: &'a ExprCall) {
         self.redirect_exception_call(call);
         self.redirect_construction(&call.func);
         self.adapt_function(call);
+        self.redirect_bisection(call);
+        self.redirect_arguments(call);
         match &*call.func {
             Expr::Name(_) => {
                 self.stop_generator_early(call);
@@ -151,6 +195,9 @@ impl<'a> Polyfiller<'a> {
         }
         if attribute.ctx.is_load() {
             self.redirect_attribute(attribute, arguments);
+        }
+        self.redirect_function_attribute(&attribute.value, &attribute.attr);
+        if attribute.ctx.is_load() {
             self.redirect_reading(attribute);
         }
         self.visit_expr(&attribute.value);
@@ -172,6 +219,7 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
             _ if self.has(ObjectFeature::Classes) => self.redirect_writing(stmt),
             _ => {}
         }
+        self.redirect_statement(stmt);
         let depth = self.scopes.enter_statement(stmt);
         match stmt {
             Stmt::ClassDef(class) if self.has(ObjectFeature::Classes) => self.visit_class(class, ""),
@@ -184,6 +232,8 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
         self.redirect_operators(expr);
         self.convert_containers(expr);
         self.record_key(expr);
+        self.redirect_item_access(expr);
+        self.redirect_iterator(expr);
         match expr {
             Expr::Call(call) => return self.visit_call(call),
             Expr::Name(name) if name.id.starts_with("__") && self.is_in_class_body() => {
@@ -196,6 +246,7 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
             }
             _ => {}
         }
+
         let depth = self.scopes.enter_expression(expr);
         walk_expr(self, expr);
         self.scopes.leave(depth);
@@ -216,6 +267,10 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
     /// `f"{x=}"` prints its own source, which must stay as it is.
     fn visit_interpolated_string_element(&mut self, element: &'a InterpolatedStringElement) {
         if element.as_interpolation().is_none_or(|field| field.debug_text.is_none()) {
+            if let Some(field) = element.as_interpolation() {
+                self.redirect_format_field(field);
+                self.show(&field.expression);
+            }
             walk_interpolated_string_element(self, element);
         }
     }

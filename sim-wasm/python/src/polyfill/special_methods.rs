@@ -1,27 +1,38 @@
-//! The interpreter ignores some special methods. If a program defines its own truth or order, its conditions
-//! or comparisons go through the library. The other ignored methods get a note.
+//! The interpreter ignores some special methods. If a program defines its own truth, its conditions
+//! go through the library. The other ignored methods get a note.
 
 use super::Polyfiller;
+use super::library::PREFIX;
 use super::scopes::for_clauses;
-use ruff_python_ast::{BoolOp, CmpOp, Expr, ExprBoolOp, ExprCompare, Stmt, StmtClassDef, UnaryOp};
+use ruff_python_ast::{BoolOp, Expr, ExprBoolOp, ExprCall, Stmt, StmtClassDef, UnaryOp};
 use ruff_text_size::Ranged;
 use trace::{Diagnostic, Severity};
 
 /// Special methods that never run, without their underscores, and what to do instead.
 const IGNORED_METHODS: &[(&str, &str)] = &[
-    ("ne", "Define `__eq__`: `!=` returns its opposite."),
-    ("format", "Define `__str__` instead."),
     (
-        "del class_getitem getattribute reversed iadd iand ifloordiv ilshift \
-         imatmul imod imul ior ipow irshift isub itruediv ixor",
-        "Give the method an ordinary name, and call it yourself.",
+        "getstate setstate reduce reduce_ex",
+        "To change how `copy` works, define `__copy__` and `__deepcopy__`.",
     ),
+    ("del class_getitem getattribute", "Give the method an ordinary name, and call it yourself."),
 ];
 
 impl Polyfiller<'_> {
     pub(super) fn redirect_condition(&mut self, condition: &Expr) {
         if self.facts.features.has_truth && !condition.is_compare_expr() {
             self.edits.wrap(condition, "truth.bool_");
+        }
+    }
+
+    /// `filter(bool, queues)` and `key=bool` must ask the objects too. Elsewhere, `bool` may stand for the type.
+    pub(super) fn redirect_bool_callback(&mut self, call: &ExprCall) {
+        let takes_function = matches!(self.builtin_name(&call.func), Some("filter" | "map"));
+        let first = call.arguments.args.first().filter(|_| takes_function);
+        let callback = first.or_else(|| Some(&call.arguments.find_keyword("key")?.value));
+        if let Some(callback) = callback.filter(|callback| self.builtin_name(callback) == Some("bool"))
+            && self.facts.features.has_truth
+        {
+            self.edits.replace(callback.range(), &format!("{PREFIX}truth.bool_"));
         }
     }
 
@@ -48,7 +59,7 @@ impl Polyfiller<'_> {
             Expr::If(choice) => self.redirect_condition(&choice.test),
             Expr::UnaryOp(unary) if unary.op == UnaryOp::Not => self.redirect_condition(&unary.operand),
             Expr::BoolOp(operation) if special.has_truth => self.redirect_and_or(operation),
-            Expr::Compare(comparison) if special.has_order => self.redirect_comparison(comparison),
+            Expr::Compare(comparison) => self.redirect_comparison(comparison),
             _ => {
                 let conditions = for_clauses(expr).iter().flat_map(|clause| &clause.ifs);
                 conditions.for_each(|condition| self.redirect_condition(condition));
@@ -63,20 +74,6 @@ impl Polyfiller<'_> {
         for operand in operation.values.iter().rev().skip(1) {
             self.edits.wrap(operand, &format!("truth.{}_operand", operation.op));
         }
-    }
-
-    /// A chain such as `a < b < c` stays as it is, and raises `TypeError` for objects.
-    fn redirect_comparison(&mut self, comparison: &ExprCompare) {
-        let ([operator], [left, _]) = (&*comparison.ops, &*comparison.operands) else { return };
-        let function = match operator {
-            CmpOp::Lt => "comparisons.lt",
-            CmpOp::LtE => "comparisons.le",
-            CmpOp::Gt => "comparisons.gt",
-            CmpOp::GtE => "comparisons.ge",
-            _ => return,
-        };
-        self.edits.wrap(comparison, function);
-        self.edits.replace_with_comma(left, operator.as_str());
     }
 
     /// The program still runs, because it may never need the method.

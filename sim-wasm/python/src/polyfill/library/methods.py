@@ -9,3 +9,12 @@ def bind(value: object, name: str, owners: tuple[str, ...], call: Callable) -> o
         if is_owner_type or kind in owners:
             return lambda *args, **kwargs: call(value, *args, **kwargs)
     return getattr(value, name)
+
+
+# Returns an object on which `hasattr` and `getattr` find the method.
+def expose(value: object, name: str, owners: tuple[str, ...], call: Callable) -> object:
+    if hasattr(value, name) or type(value).__name__ not in owners:
+        return value
+    holder = type("holder", (), {})()
+    setattr(holder, name, bind(value, name, owners, call))
+    return holder

@@ -1,7 +1,6 @@
 # Additions to `functools`.
 def wraps(wrapped: Callable) -> Callable:
-    # The interpreter's functions have no attributes, so there is nothing to copy.
-    return lambda wrapper: wrapper
+    return lambda wrapper: _sim_py_functions.copy_name(wrapped, wrapper)
 
 
 def cmp_to_key(compare: Callable) -> type:

@@ -1,0 +1,72 @@
+//! The interpreter runs `a |= b` on sets as `a = a | b`, and never calls `__ior__` and its relatives. These edits wrap
+//! only the right side, so the target is still evaluated once. The wrapper's reflected operator does the work.
+
+use super::Polyfiller;
+use super::kinds::ValueKind::{Container, Endless, Iterator, List, ListOfSet, Number, Set};
+use super::kinds::is_set_operator;
+use super::library::PREFIX;
+use ruff_python_ast::{Expr, Operator, StmtAugAssign};
+use ruff_text_size::{Ranged, TextRange, TextSize};
+
+/// Classes rarely define these operators, so the left side leaves them to the wrapper.
+const CARRIERS: [Operator; 4] = [Operator::RShift, Operator::LShift, Operator::FloorDiv, Operator::Pow];
+
+impl Polyfiller<'_> {
+    pub(super) fn redirect_in_place(&mut self, assignment: &StmtAugAssign) {
+        let (features, operator) = (&self.facts.features, assignment.op);
+        let (target, value) = (self.kinds.kind(&assignment.target), self.kinds.kind(&assignment.value));
+        let may_be_set = features.has_sets
+            && is_set_operator(operator)
+            && value != Number
+            && !assignment.value.is_compare_expr()
+            && assignment.value.as_bin_op_expr().is_none_or(|operation| is_set_operator(operation.op));
+        if target == Number || (target == Container && operator == Operator::Add) {
+            return;
+        }
+        if features.mentions(operator.in_place_dunder())
+            || (may_be_set && features.mentions(operator.dunder()))
+            || (target == List && operator == Operator::Mult)
+        {
+            self.carry_operator(assignment);
+        } else if may_be_set {
+            self.wrap_right_side(assignment, "set_operand(");
+        } else if operator == Operator::Add
+            && ((target == List && !matches!(value, List | ListOfSet | Iterator | Endless))
+                || value == Set
+                || is_view(&assignment.value))
+        {
+            self.wrap_right_side(assignment, "list_operand(");
+        }
+    }
+
+    /// `a += b` becomes `a >>= in_place.Operand("__iadd__", b)`.
+    fn carry_operator(&mut self, assignment: &StmtAugAssign) {
+        let is_free = |carrier: &&Operator| !self.facts.features.mentions(carrier.dunder());
+        let carrier = CARRIERS.iter().find(is_free).unwrap_or(&CARRIERS[0]);
+        let start = self.edits.token_after(&*assignment.target);
+        self.edits.replace(TextRange::at(start, TextSize::of(assignment.op.as_str())), carrier.as_str());
+        self.wrap_right_side(assignment, &format!("Operand('{}',", assignment.op.in_place_dunder()));
+    }
+
+    /// The right side may be a tuple without parentheses.
+    fn wrap_right_side(&mut self, assignment: &StmtAugAssign, call: &str) {
+        self.edits.prepend(assignment.value.start(), &format!("{PREFIX}in_place.{call}("));
+        self.edits.append(assignment.value.end(), "))");
+    }
+}
+
+pub(super) fn may_make_set(expr: &Expr) -> bool {
+    match expr {
+        Expr::Set(_) | Expr::SetComp(_) => true,
+        Expr::Name(name) => name.id == "set",
+        Expr::BinOp(operation) => is_view(&operation.left) || is_view(&operation.right),
+        _ => false,
+    }
+}
+
+/// Recognizes a view of a dict. Only a list or a deque can add one with `+=`.
+fn is_view(value: &Expr) -> bool {
+    let call = value.as_call_expr().filter(|call| call.arguments.is_empty());
+    let method = call.and_then(|call| call.func.as_attribute_expr());
+    method.is_some_and(|method| matches!(&*method.attr, "items" | "keys" | "values"))
+}
