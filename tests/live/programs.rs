@@ -3,7 +3,7 @@
 use crate::live::viewer::*;
 use engine::{Context, Effect, Input, Process};
 use live::LiveSimulator;
-use protocol::live::{LiveAction, Place};
+use protocol::live::{LiveAction, LiveSetup, LoadSetup, Place, ProcessSetup};
 use trace::{MessageId, MessageRef, Time};
 
 fn edit(viewer: &mut TestViewer, source: &str) {
@@ -72,4 +72,17 @@ fn a_program_that_cannot_be_copied_goes_back_by_replaying() {
     let mut replayed = TestViewer { simulator: simulator(), ..TestViewer::open(viewer.run.record().clone()) };
     replayed.watch(900);
     assert_eq!((viewer.outcomes(), viewer.run.trace), (vec![(800, Some(0))], replayed.run.trace));
+}
+
+#[test]
+fn a_program_for_maelstrom_serves_a_workload_with_a_service() {
+    let source = include_str!("../../sim-wasm/judge/tests/asyncio/programs/counter.py");
+    let load = LoadSetup { workload: "g-counter".to_owned(), options: String::new(), clients: 2, rate: 20 };
+    let services = vec![ProcessSetup::new("seq-kv", "seq-kv")];
+    let setup = LiveSetup { load: Some(load), services, timeout_ms: 1_000, ..gossip() }
+        .with_program(source, |_| true);
+    let mut viewer = TestViewer::new(setup);
+    viewer.watch(2_000);
+    assert_eq!(viewer.run.diagnostics, []);
+    assert!(!viewer.outcomes().is_empty() && viewer.outcomes().iter().all(|(_, code)| code.is_none()));
 }

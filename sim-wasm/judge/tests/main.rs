@@ -3,6 +3,7 @@
 #![cfg(test)]
 
 mod aliases;
+mod asyncio;
 mod common;
 mod consensus;
 mod director_api;

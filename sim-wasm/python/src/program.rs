@@ -11,7 +11,7 @@ use crate::hidden_state::may_hide_state;
 use crate::imports::Imports;
 use crate::outline::Outline;
 use crate::own_files::OwnFiles;
-use crate::polyfill::{ProgramFacts, ProgramFeatures};
+use crate::polyfill::{ProgramFacts, ProgramFeatures, is_for_maelstrom};
 use crate::rewrite::{Workarounds, awaitable_names, late_bind_timers};
 use crate::source::{PythonScript, SourceText};
 use protocol::GivenFile;
@@ -39,7 +39,7 @@ impl NodeProgram {
     /// `replaced` are omitted, so the given versions run instead.
     ///
     /// A self-contained source runs without the given files, because programs from the first release include
-    /// that code themselves.
+    /// that code themselves. So does a program that was written for Maelstrom.
     pub fn new(given: &[GivenFile], replaced: &[String], own: &str) -> Result<Self, Diagnostic> {
         let given = given.iter().map(|file| SourceText {
             file: Some(&file.name),
@@ -53,7 +53,9 @@ impl NodeProgram {
         let mut modules = parsed.collect::<Result<Vec<_>, _>>()?;
         let given_modules = given.clone().map(SourceText::parse).collect::<Result<Vec<_>, _>>()?;
         let shared = given_modules.iter().chain(modules.last());
-        if !is_self_contained(&shared.map(|module| Outline::of(&module.body)).collect::<Vec<_>>()) {
+        if !texts.iter().any(|text| is_for_maelstrom(text))
+            && !is_self_contained(&shared.map(|module| Outline::of(&module.body)).collect::<Vec<_>>())
+        {
             sources.splice(module_count..module_count, given);
             modules.splice(module_count..module_count, given_modules);
         }
@@ -61,7 +63,8 @@ impl NodeProgram {
         let files = ParsedFiles { own: &own, sources: &sources, modules: &modules, outlines: &outlines };
         let mut program = Self { files: files.scripts(replaced)?, may_hide_state: true };
         // Any file can add an attribute to a module.
-        program.may_hide_state = module_count > 0 || may_hide_state(&modules, program.variables());
+        program.may_hide_state =
+            module_count > 0 || program.has_event_loop() || may_hide_state(&modules, program.variables());
         Ok(program)
     }
 
@@ -101,6 +104,10 @@ impl NodeProgram {
         self.files.iter().flat_map(|file| file.notes.iter().cloned())
     }
 
+    pub(crate) fn has_event_loop(&self) -> bool {
+        self.files.iter().any(|file| file.polyfills.has_event_loop())
+    }
+
     /// Returns the top-level variables of all files. Those of a module have names such as `ring.nodes`.
     pub(crate) fn variables(&self) -> BTreeSet<&str> {
         self.files.iter().flat_map(|file| &file.variables).map(String::as_str).collect()
@@ -123,7 +130,8 @@ impl ParsedFiles<'_> {
         let local_names: Vec<_> =
             imports.iter().flat_map(|imports| imports.local_names.iter().cloned()).collect();
         let awaited = awaitable_names(self.modules.iter().map(|module| module.body.as_slice()), &local_names);
-        let features = ProgramFeatures::find(self.sources.iter().map(|source| source.text));
+        let features =
+            ProgramFeatures::find_in_node(&self.sources.iter().map(|source| source.text).collect::<Vec<_>>());
         let facts = ProgramFacts::of(self.modules, features);
         let module_count = self.own.module_count();
         let shared_facts = facts.for_namespace(&self.modules[module_count..]);

@@ -53,8 +53,19 @@ works(len(w.ops()) > 5 and all(op["ended"] is not None for op in w.ops()), f"{le
 works(view("n1") is not None, f"{view('n1')}")
 "#;
 
+/// With this end, a node has waiting tasks, timers of the event loop and a waiting top level.
+const TASKS: &str = "
+import asyncio
+async def main():
+    while True:
+        _, slow = await asyncio.wait([asyncio.create_task(sleep(ms)) for ms in [30, 90]], timeout=0.05)
+        print(slow.pop().cancel())
+asyncio.run(main())
+";
+
 fn engine(seed: u64) -> Engine<ScriptDirector> {
-    let nodes = ScriptNodes::new(NodeProgram::single(NODE).unwrap());
+    let source = format!("{NODE}{}", if seed == 3 { TASKS } else { "" });
+    let nodes = ScriptNodes::new(NodeProgram::single(&source).unwrap());
     let scenarios = Scenarios::parse(&spec(SCENARIO).scenarios, &[]).unwrap();
     let director = ScriptDirector::new(scenarios, "play", Box::new(SingleProgram(Arc::new(nodes))));
     Engine::new(World::new(Box::new(Random { seed }), Limits::default()), director)

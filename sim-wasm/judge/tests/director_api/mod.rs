@@ -13,7 +13,7 @@ mod nodes;
 mod planned_faults;
 mod processes;
 mod streams;
-mod support;
+pub mod support;
 mod transfers;
 mod triggers;
 mod workloads;

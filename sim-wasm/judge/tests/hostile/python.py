@@ -40,15 +40,6 @@ async def add(msg):
 #> `await` doesn't work at the top level
 await sleep(5)
 
-#### waiting at the top level indirectly
-#> `await` doesn't work at the top level
-import asyncio
-
-async def main():
-    await sleep(5)
-
-asyncio.run(main())
-
 #### gathering numbers
 #> an awaitable is required
 import asyncio
@@ -57,13 +48,13 @@ import asyncio
 async def add(msg):
     await asyncio.gather(1, 2)
 
-#### a task of asyncio
-#> module 'asyncio' has no attribute 'create_task'
+#### a task of something else than a coroutine
+#> a coroutine was expected
 import asyncio
 
 @node.on("add")
 async def add(msg):
-    asyncio.create_task(sleep(5))
+    asyncio.create_task(5)
 
 #### stopping the node to sleep
 #> use `await sleep(ms)`

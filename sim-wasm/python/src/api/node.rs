@@ -56,6 +56,8 @@ pub const NODE_PAGE: ApiPage = ApiPage {
         bytes::BYTES,
         bytes::CRYPTO,
         handlers::OUTPUT,
+        handlers::ASYNCIO,
+        handlers::MAELSTROM,
         handlers::FILES,
         handlers::PYTHON,
     ],

@@ -32,6 +32,7 @@ const MISUSES: &[(&str, &str)] = &[
     ("a message cannot hold more than", "Send only what the receiver doesn't have yet."),
     ("a message cannot hold that much", "Send only what the receiver doesn't have yet."),
     ("`await` doesn't work at the top level", "Put it into an `async def` with `@node.start` above it."),
+    ("unfinished tasks", "Look for a loop that creates tasks without end, or for tasks that wait forever."),
     (
         "can't wait inside a thread",
         "Threads that wait are missing from this playground. Write an `async def`, or use `every` or `after`.",
@@ -213,8 +214,7 @@ fn missing_feature_advice(message: &str) -> Option<String> {
         ("yield", "Return a list instead of yielding one item at a time."),
         ("inherit", "Classes can't inherit here. Use functions, or store the other object in a field."),
         ("base class", "Classes can't inherit here. Use functions, or store the other object in a field."),
-        ("async for", "Write a `for` loop with `await` inside."),
-        ("async with", "Write `try:` ... `finally:` instead."),
+        ("except*", "Write `except ExceptionGroup as group:`, and look at `group.exceptions`."),
         ("import *", "Name what you import: `from sim import node, send`."),
         ("decorator", "Call the function yourself instead of decorating with it."),
     ];

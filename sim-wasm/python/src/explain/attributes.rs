@@ -53,7 +53,6 @@ const HABITS: &[(&str, &str, &str)] = &[
     ("node", "node_ids nodes", "`node.ids`"),
     ("node", "handler handle", "`@node.on(type)`"),
     ("node", "run main", "no main loop: Netsplit calls your handlers"),
-    ("sys", "stdin", "a handler under `@node.on(type)` to receive messages, or under `@node.raw` for lines"),
 ];
 
 pub fn attribute_advice(error: &RaisedError<'_>) -> Option<String> {

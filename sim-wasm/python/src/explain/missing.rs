@@ -18,9 +18,9 @@ const STANDARD_MODULES: &str = "__future__ __main__ _thread abc annotationlib an
     tokenize trace tracemalloc tty turtle turtledemo venv wave weakref webbrowser winreg winsound xml zipapp zipimport";
 
 /// CPython's built-in names that may be missing.
-const BUILTINS: &str = "__import__ aiter anext ascii breakpoint compile copyright credits delattr dir eval exec globals \
+const BUILTINS: &str = "__import__ ascii breakpoint compile copyright credits delattr dir eval exec globals \
     help input issubclass license locals memoryview vars BaseExceptionGroup BytesWarning ChildProcessError \
-    EncodingWarning ExceptionGroup ImportWarning IndentationError ProcessLookupError PythonFinalizationError \
+    EncodingWarning ImportWarning IndentationError ProcessLookupError PythonFinalizationError \
     ReferenceError SyntaxWarning TabError UnicodeError UnicodeTranslateError UnicodeWarning";
 
 /// The attributes of built-in types that are missing.
@@ -44,14 +44,15 @@ const LOOKALIKES: &str = "subn";
 /// Missing modules and names, and what to do instead.
 const REPLACEMENTS: &[(&str, &str)] = &[
     (
-        "ftplib http imaplib poplib smtplib socket socketserver ssl urllib wsgiref xmlrpc",
+        "asyncio.open_connection asyncio.start_server ftplib http imaplib poplib smtplib socket socketserver ssl urllib wsgiref xmlrpc",
         "Nodes talk with `send` and `rpc` from `sim`, or over the streams of `connect`.",
     ),
-    ("select selectors input", "Netsplit calls a handler under `@node.on(type)` for each message."),
+    ("selectors input", "Netsplit calls a handler under `@node.on(type)` for each message."),
     (
         "concurrent multiprocessing subprocess os.fork os.system threading.Barrier",
         "Each node is one process. To do several things at once, use `asyncio`.",
     ),
+    ("asyncio.StreamReader", "To read `sys.stdin`, await `loop.run_in_executor(None, sys.stdin.readline)`."),
     ("sched", "Use `after` and `every` from `sim`."),
     ("marshal pickle", "Use `json.dumps` and `json.loads`."),
     (

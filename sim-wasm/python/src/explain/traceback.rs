@@ -18,6 +18,8 @@ pub fn spans<'a>(
 ) -> Vec<CodeSpan<'a>> {
     let span = |frame: &StackFrame| {
         let index = sources.iter().position(|(_, name)| *name == frame.filename)?;
+        // The statement that keeps the event loop running comes after the last line.
+        sources[index].0.text.split('\n').nth(frame.start.line.saturating_sub(1) as usize)?;
         let line = files[index].line(frame.start.line);
         Some(find_in_line(frame, sources[index].0, line).unwrap_or(line))
     };
@@ -48,11 +50,13 @@ pub fn correct(
     unwind_path: &dyn Fn() -> Option<UnwindPath>,
 ) {
     // An exception that passes through `try` or `with` is raised again there, in a frame without a caret.
-    // The import of a module is such a `try`.
+    // The import of a module is such a `try`, and `wait_for` and `async for` have one inside.
     let is_guarded = |span: CodeSpan<'_>| {
         span.statements().any(|stmt| {
             stmt.is_try_stmt() || stmt.is_with_stmt() || stmt.is_import_stmt() || stmt.is_import_from_stmt()
-        })
+        }) || ["wait_for(", "async for"]
+            .iter()
+            .any(|words| span.file.line(span.line()).text().contains(words))
     };
     if exception.traceback().last().is_some_and(|frame| frame.hide_caret)
         && error.span().is_some_and(is_guarded)

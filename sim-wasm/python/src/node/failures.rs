@@ -1,8 +1,11 @@
 //! Decides which of a node's exceptions get a replay. A replay takes as long as the node has run, so a handler
-//! that keeps failing in the same way reuses the line of an earlier failure.
+//! that keeps failing in the same way reuses the line of an earlier failure. It also decides what each exception causes.
 
+use super::NodeRules;
 use super::state::HandlerFailure;
 use crate::explain::format_exception;
+use engine::Effect;
+use monty_types::MontyException;
 use trace::{Diagnostic, Origin, Severity};
 
 /// The number of different failures per node that get a replay.
@@ -68,6 +71,24 @@ impl KnownFailures {
             diagnostic: diagnostic.clone(),
         });
         diagnostic
+    }
+}
+
+pub fn has_type_of(exception: &MontyException, failure: &HandlerFailure) -> bool {
+    // The interpreter qualifies some names with their module, such as `json.JSONDecodeError`.
+    exception.exc_type().to_string().rsplit('.').next() == Some(failure.exception_type())
+}
+
+/// Decides whether an exception is a note, an error, or the end of the process.
+pub fn failure_effect(failure: &HandlerFailure, mut diagnostic: Diagnostic, rules: &NodeRules) -> Effect {
+    if failure.may_be_retrieved() {
+        diagnostic.severity = Severity::Note;
+        diagnostic.message = format!("a task that nothing has awaited for 1 s raised {}", diagnostic.message);
+        Effect::Note(Box::new(diagnostic))
+    } else if !failure.is_in_view() && (rules.crash_on_error || failure.is_exit()) {
+        Effect::Crash(Box::new(diagnostic))
+    } else {
+        Effect::ProgramError(Box::new(diagnostic))
     }
 }
 

@@ -4,7 +4,7 @@
 //! incarnation, in which the failing job runs uncaught. Programs without errors are never replayed.
 
 use super::NodeRules;
-use super::failures::KnownFailures;
+use super::failures::{KnownFailures, failure_effect, has_type_of};
 use super::input_log::InputLog;
 use super::replay::{NodeRecording, ReplayTarget};
 use super::runtime::NodeRuntime;
@@ -124,10 +124,9 @@ impl ScriptProcess {
         let failures = std::mem::take(&mut runtime.state.failures);
         let (has_dropped_output, has_exited) =
             (std::mem::take(&mut runtime.state.has_dropped_output), runtime.state.has_exited);
+        let top_level_failure = runtime.state.top_level_failure.take();
         for failure in &failures {
-            let crashes = !failure.is_in_view() && (self.rules.crash_on_error || is_exit(failure));
-            let diagnostic = Box::new(self.explain(failure, context));
-            effects.push(if crashes { Effect::Crash(diagnostic) } else { Effect::ProgramError(diagnostic) });
+            effects.push(failure_effect(failure, self.explain(failure, context), &self.rules));
         }
         if has_dropped_output {
             effects.push(Effect::ProgramError(Box::new(explain::too_many_effects(
@@ -140,7 +139,12 @@ impl ScriptProcess {
                 self.take_runtime();
                 effects.push(Effect::Exit);
             }
-            Err(exception) => effects.push(self.termination_effect(&exception, target, context)),
+            Err(exception) => {
+                let in_task = top_level_failure.filter(|failure| has_type_of(&exception, failure));
+                let crash = in_task.and_then(|failure| self.replay_failure(&failure, context));
+                let effect = self.termination_effect(&exception, target, context);
+                effects.push(crash.map_or(effect, |diagnostic| Effect::Crash(Box::new(diagnostic))));
+            }
             Ok(()) => {}
         }
         effects
@@ -223,10 +227,8 @@ impl ScriptProcess {
         };
         let (runtime, replayed) = recording.replay(false, target, context)?;
         let exception = replayed.err()?;
-        // The interpreter qualifies some names with their module, such as `json.JSONDecodeError`.
-        let kind = exception.exc_type().to_string();
         let unwind_path = || recording.unwind_path(&exception, target, context);
-        (kind.rsplit('.').next() == Some(failure.exception_type()))
+        has_type_of(&exception, failure)
             .then(|| self.diagnostic(&exception, &runtime.script_names, &unwind_path))
     }
 
@@ -267,11 +269,6 @@ fn add_counts(totals: &mut BTreeMap<&'static str, u64>, counts: &BTreeMap<&'stat
     for (name, count) in counts {
         *totals.entry(name).or_default() += count;
     }
-}
-
-/// Returns whether the exception escapes `except Exception` and therefore ends the process.
-fn is_exit(failure: &HandlerFailure) -> bool {
-    matches!(failure.exception_type(), "SystemExit" | "KeyboardInterrupt" | "BaseException")
 }
 
 /// An inspection may only report errors, so a crash or an abort becomes an error too.

@@ -1,20 +1,17 @@
 //! Runs one incarnation of a node: turns engine inputs into jobs, and hands the jobs to worker coroutines in
 //! the interpreter.
 
+mod loading;
+
 use super::NodeRules;
 use super::host::{NodeHost, connect_timeout, connection_refused, socket_handle};
 use super::io_log::IoLog;
 use super::state::{HandlerJob, IncarnationState, SocketInterest, TimerPurpose};
-use crate::api::NODE;
-use crate::api::aliases::method_aliases;
 use crate::interpreter::{HostResponse, Interpreter, PyError, TimeLimit};
-use crate::program::NodeProgram;
 use crate::values::to_python;
 use crate::variables::PythonVariables;
 use engine::{Context, Delivery, Effect, Input, Notice, Socket};
 use monty_types::{ExcType, MontyException, MontyObject};
-use std::fmt::Write as _;
-use std::sync::LazyLock;
 use trace::{Payload, ProcessId, Value};
 
 /// The number of jobs that may wait for a worker. Further jobs are dropped.
@@ -22,9 +19,6 @@ const BACKLOG_MAX: usize = 10_000;
 
 /// The exception message for a program that keeps waking up at the same instant.
 pub const TOO_MANY_WAKEUPS: &str = "too many wakeups at one instant";
-
-static PRELUDE: LazyLock<String> =
-    LazyLock::new(|| include_str!("../prelude/node.py").to_owned() + &method_aliases(NODE));
 
 #[derive(Debug)]
 pub struct NodeRuntime {
@@ -56,41 +50,6 @@ impl NodeRuntime {
             uncaught_job,
             script_names: Vec::new(),
         }
-    }
-
-    /// Loads the program and runs its start handlers. `count_iterations` loads the version with instrumented
-    /// loops.
-    pub fn start(
-        &mut self,
-        program: &NodeProgram,
-        count_iterations: bool,
-        context: &mut Context<'_>,
-    ) -> Result<(), MontyException> {
-        self.feed(&PRELUDE, context)?;
-        crate::polyfill::load(&program.files, &mut self.interpreter, &mut host(&mut self.state, context))?;
-        for file in &program.files {
-            let name = self.interpreter.next_script_name();
-            self.script_names.push(name.clone());
-            self.feed(if count_iterations { &file.instrumented_text } else { &file.text }, context)?;
-            if let Some(last) = self.script_names.last_mut()
-                && self.interpreter.next_script_name() == name
-            {
-                // An empty source doesn't use up its name, so the name belongs to the next source.
-                last.clear();
-            }
-            if let Some(exception) = self.interpreter.abort_top_level_await() {
-                return Err(exception);
-            }
-        }
-        self.state.has_loaded = true;
-        self.feed(&driver_source(program, self.workers), context)?;
-        let result = self.run_until_blocked(context);
-        self.start_tokens = self.state.next_token;
-        result
-    }
-
-    fn feed(&mut self, source: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
-        self.interpreter.feed(source, &mut host(&mut self.state, context))
     }
 
     /// Handles one input. An error means that the interpreter has terminated.
@@ -166,6 +125,10 @@ impl NodeRuntime {
                     self.state.timers.insert(token, TimerPurpose::Callback { period });
                     context.effects.push(Effect::SetTimer { token, after });
                 }
+            }
+            Some(TimerPurpose::Alarm) => {
+                self.state.alarm = None;
+                self.state.wake_event_loop();
             }
             Some(TimerPurpose::Synced { .. }) | None => {}
         }
@@ -275,9 +238,12 @@ impl NodeRuntime {
     /// Resumes the inspector coroutine. The request "variables" reports all variables, "view" evaluates the
     /// view, and "uncaught_view" evaluates it without catching exceptions.
     pub fn inspect(&mut self, request: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
-        if request != "uncaught_view" {
-            self.state.inspection_io_log = IoLog::default();
+        if request == "uncaught_view" {
+            // With an event loop, the exception reaches the top level when the loop resumes.
+            self.resume_inspector(MontyObject::string(request), context)?;
+            return self.run_until_blocked(context);
         }
+        self.state.inspection_io_log = IoLog::default();
         self.resume_inspector(MontyObject::string(request), context)
     }
 
@@ -374,17 +340,4 @@ fn socket_response(notice: Notice, interest: SocketInterest, handle: i64) -> Opt
         }
         _ => None,
     }
-}
-
-/// Generates the last source to load. It lists the program's variables for the inspector, and runs the
-/// workers forever.
-fn driver_source(program: &NodeProgram, workers: usize) -> String {
-    let mut source = String::from("def _sim_variables(_sim_record):\n    pass\n");
-    for name in program.variables() {
-        let value = crate::own_files::variable_expression(name);
-        // Writing to a String cannot fail.
-        let _ = writeln!(source, "    _sim_variable(_sim_record, \"{name}\", lambda: {value})");
-    }
-    let _ = writeln!(source, "await _sim_main({workers})");
-    source
 }

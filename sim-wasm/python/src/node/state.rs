@@ -33,6 +33,8 @@ pub enum TimerPurpose {
     Callback {
         period: Option<Time>,
     },
+    /// Wakes the event loop of `asyncio`.
+    Alarm,
 }
 
 /// The condition that a call waits for on a socket.
@@ -70,7 +72,7 @@ pub struct HandlerJob {
 /// An exception that a handler raised and its worker caught.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HandlerFailure {
-    /// The job's number, counted from 1 in each incarnation. The view has number 0.
+    /// The job's number, counted from 1 in each incarnation. The view has number 0, and tasks have numbers far above.
     pub job: u64,
     /// Identifies the handler, such as `message read`. It is empty for the view.
     pub handler: String,
@@ -81,6 +83,16 @@ pub struct HandlerFailure {
 impl HandlerFailure {
     pub const fn is_in_view(&self) -> bool {
         self.job == 0
+    }
+
+    /// Returns whether a task raised the exception, and the program may still await that task.
+    pub fn may_be_retrieved(&self) -> bool {
+        self.handler == "waiting task"
+    }
+
+    /// Returns whether the exception escapes `except Exception` and therefore ends the process.
+    pub fn is_exit(&self) -> bool {
+        matches!(self.exception_type(), "SystemExit" | "KeyboardInterrupt" | "BaseException")
     }
 
     pub fn exception_type(&self) -> &str {
@@ -95,12 +107,22 @@ pub struct IncarnationState {
     /// The pending call of the inspector coroutine, while it is idle.
     pub inspector: Option<u32>,
     pub is_inspecting: bool,
-    /// Whether the top level of the program has ended.
+    /// Whether the top level of the program has ended, or has begun to wait in `asyncio.run`.
     pub has_loaded: bool,
     /// How long the top level has slept. Python's own clocks are this far ahead of `now()` and `clock()`.
     pub slept: Time,
     /// The reports of [`super::unwinding`]: the number of an exception, the index of a file, and a line.
     pub unwound: Vec<(i64, usize, u32)>,
+    /// Whether the exception of a replay has left its task. The top level raises it again, which isn't reported.
+    pub is_unwound: bool,
+    /// The pending call of the event loop, while it is idle.
+    pub idle_event_loop: Option<u32>,
+    /// The time and the token of the event loop's first timer.
+    pub alarm: Option<(Time, u64)>,
+    /// The exception that `asyncio.run` raised last.
+    pub top_level_failure: Option<HandlerFailure>,
+    /// The number of start handlers that have been queued.
+    pub start_count: i64,
     /// The waiting call and its timeout token, by `msg_id`.
     pub pending_rpcs: BTreeMap<i64, (u32, u64)>,
     /// The waiting calls and their timeout tokens, by mailbox.
@@ -175,6 +197,10 @@ impl IncarnationState {
         self.call_count = 0;
         self.wakeups = if self.wakeups.0 == now { (now, self.wakeups.1 + 1) } else { (now, 1) };
         self.wakeups.1 <= WAKEUPS_PER_INSTANT_MAX
+    }
+
+    pub fn wake_event_loop(&mut self) {
+        self.ready.extend(self.idle_event_loop.take().map(|call| (call, HostResponse::none())));
     }
 
     pub fn is_withheld(&self, name: &str) -> bool {

@@ -26,7 +26,9 @@ impl Polyfiller<'_> {
     pub(super) fn redirect_builtin(&mut self, expr: &Expr, arguments: Option<&Arguments>) {
         let Some(name) = self.builtin_name(expr) else { return self.protect_loop_variable(expr) };
         let lazy = self.lazy.contains(&expr.range()).then_some("lazy");
-        if name == "print" && arguments.is_none_or(may_name_a_file) {
+        if name == "print" && self.facts.features.reads_stdin() {
+            self.edits.replace(expr.range(), &format!("{PREFIX}standard_output.print_"));
+        } else if name == "print" && arguments.is_none_or(may_name_a_file) {
             self.edits.replace(expr.range(), &format!("{PREFIX}printing.print_"));
         } else if let Some(file) =
             lazy.or_else(|| self.file_for_name(name)).or_else(|| self.file_for_call(name, arguments?))

@@ -1,6 +1,7 @@
 //! Finds out what the objects of a whole program need from the edits. The search covers all files that can pass objects
 //! to each other, including those of `stdlib/`. A feature that is found without need only costs speed.
 
+use super::event_loop::needs_event_loop;
 use super::files::PolyfillFile;
 use super::modules::{local_name, module_path};
 use super::object_features::{ObjectFeature, ObjectFeatures};
@@ -26,6 +27,7 @@ pub struct ProgramFeatures {
     /// The names such as `__eq__` in all files, and in the program's own files.
     special_names: BTreeSet<String>,
     own_special_names: BTreeSet<String>,
+    pub(super) has_event_loop: bool,
     /// Maps `b` to `a` after `import a as b`.
     module_aliases: BTreeMap<String, String>,
     stdlib: BTreeSet<PolyfillFile>,
@@ -38,7 +40,19 @@ pub struct ProgramFeatures {
 
 impl ProgramFeatures {
     pub fn find<'a>(texts: impl IntoIterator<Item = &'a str>) -> Self {
-        let mut found = Self::default();
+        Self::default().search_all(texts)
+    }
+
+    /// Only a node can have the event loop of `asyncio`.
+    pub fn find_in_node(texts: &[&str]) -> Self {
+        let mut found =
+            Self { has_event_loop: texts.iter().copied().any(needs_event_loop), ..Self::default() };
+        found.search_file(PolyfillFile::adding("asyncio", "Task"));
+        found.search_all(texts.iter().copied())
+    }
+
+    fn search_all<'a>(self, texts: impl IntoIterator<Item = &'a str>) -> Self {
+        let mut found = self;
         for text in texts {
             found.own_special_names.extend(special_names(text));
             found.reads_assertions |= text.contains("AssertionError") || text.contains("Exception as");
@@ -55,6 +69,18 @@ impl ProgramFeatures {
             found.special_names.extend(special_names(CONTAINER_METHODS));
         }
         found
+    }
+
+    pub(super) fn imports_maelstrom(&self) -> bool {
+        self.stdlib.iter().any(|file| file.module() == Some("maelstrom"))
+    }
+
+    pub(super) fn reads_stdin(&self) -> bool {
+        self.has_event_loop && self.stdlib.iter().any(|file| file.defines_stdin())
+    }
+
+    pub(super) fn allows(&self, file: PolyfillFile) -> bool {
+        self.has_event_loop || !file.needs_event_loop()
     }
 
     fn needed_deferred_file(&self) -> Option<PolyfillFile> {
@@ -114,7 +140,7 @@ impl ProgramFeatures {
     }
 
     fn search_file(&mut self, file: Option<PolyfillFile>) {
-        if let Some(file) = file.filter(|file| self.stdlib.insert(*file)) {
+        if let Some(file) = file.filter(|file| self.allows(*file) && self.stdlib.insert(*file)) {
             self.search(file.text());
         }
     }
@@ -146,6 +172,9 @@ fn special_names(text: &str) -> impl Iterator<Item = String> {
 impl<'a> Visitor<'a> for ProgramFeatures {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
         self.objects.search_statement(stmt);
+        if stmt.as_for_stmt().is_some_and(|block| block.is_async) {
+            self.search_file(PolyfillFile::adding("builtins", "aiter"));
+        }
         match stmt {
             Stmt::Import(import) => {
                 for alias in &import.names {
@@ -163,6 +192,9 @@ impl<'a> Visitor<'a> for ProgramFeatures {
     fn visit_expr(&mut self, expr: &'a Expr) {
         self.objects.search_expression(expr);
         self.has_sets |= super::in_place::may_make_set(expr);
+        if super::scopes::for_clauses(expr).iter().any(|clause| clause.is_async) {
+            self.search_file(PolyfillFile::adding("builtins", "aiter"));
+        }
         match expr {
             Expr::Name(name) if name.ctx.is_load() => {
                 self.read_classes.extend(is_capitalised(&name.id).then(|| name.id.to_string()));

@@ -26,6 +26,10 @@ impl LibraryFiles {
         files
     }
 
+    pub fn has_event_loop(&self) -> bool {
+        self.0.iter().any(|(file, _)| file.defines_tasks())
+    }
+
     fn add_used_by(&mut self, text: &str, features: &ProgramFeatures, seen: &mut BTreeSet<PolyfillFile>) {
         for file in PolyfillFile::used_by(text) {
             if seen.insert(file) {

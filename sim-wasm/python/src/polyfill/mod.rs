@@ -5,6 +5,7 @@
 //! program doesn't rebind it, and a method only after a run-time check of the receiver's type.
 
 mod adapters;
+mod asynchronous;
 mod attributes;
 mod builtins;
 mod class_members;
@@ -14,6 +15,7 @@ mod comparisons;
 mod containers;
 mod display;
 mod editor;
+mod event_loop;
 mod exceptions;
 mod features;
 mod files;
@@ -36,6 +38,7 @@ mod scopes;
 mod special_methods;
 mod statements;
 
+pub use event_loop::{RUN_FOREVER, event_loop_setup, is_for_maelstrom};
 pub use exceptions::carried_exception;
 pub use features::ProgramFeatures;
 pub use files::module_names;
@@ -51,11 +54,11 @@ use editor::NestedEdits;
 use object_features::ObjectFeature;
 use ruff_python_ast::helpers::any_over_body;
 use ruff_python_ast::visitor::{
-    Visitor, walk_except_handler, walk_expr, walk_interpolated_string_element, walk_stmt,
+    Visitor, walk_comprehension, walk_except_handler, walk_expr, walk_interpolated_string_element, walk_stmt,
 };
 use ruff_python_ast::{
-    Arguments, ExceptHandler, Expr, ExprAttribute, ExprCall, InterpolatedStringElement, ModModule, Pattern,
-    Stmt,
+    Arguments, Comprehension, ExceptHandler, Expr, ExprAttribute, ExprCall, InterpolatedStringElement,
+    ModModule, Pattern, Stmt,
 };
 use ruff_text_size::TextRange;
 use scopes::ScopeStack;
@@ -206,6 +209,7 @@ impl<'a> Polyfiller<'a> {
 
 impl<'a> Visitor<'a> for Polyfiller<'a> {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
+        self.redirect_async_statement(stmt);
         self.redirect_conditions(stmt);
         self.note_object_differences(stmt);
         match stmt {
@@ -234,6 +238,8 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
         self.record_key(expr);
         self.redirect_item_access(expr);
         self.redirect_iterator(expr);
+        self.redirect_await(expr);
+        self.name_handler(expr);
         match expr {
             Expr::Call(call) => return self.visit_call(call),
             Expr::Name(name) if name.id.starts_with("__") && self.is_in_class_body() => {
@@ -256,6 +262,11 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
         let ExceptHandler::ExceptHandler(clause) = handler;
         self.redirect_handler(clause);
         walk_except_handler(self, handler);
+    }
+
+    fn visit_comprehension(&mut self, clause: &'a Comprehension) {
+        self.redirect_async_clause(clause);
+        walk_comprehension(self, clause);
     }
 
     /// Annotations never run.

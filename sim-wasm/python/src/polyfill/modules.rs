@@ -25,7 +25,8 @@ pub(super) fn local_name(alias: &Alias) -> &str {
 impl<'a> Polyfiller<'a> {
     /// Returns the file that adds a name to a module. That file itself gets the interpreter's version.
     pub(super) fn file_adding(&self, module: &str, name: &str) -> Option<PolyfillFile> {
-        PolyfillFile::adding(module, name).filter(|file| Some(*file) != self.facts.file)
+        PolyfillFile::adding(module, name)
+            .filter(|file| Some(*file) != self.facts.file && self.facts.features.allows(*file))
     }
 
     pub(super) fn redirect_import(&mut self, import: &'a StmtImport) {

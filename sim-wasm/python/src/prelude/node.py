@@ -65,6 +65,8 @@ class _SimNode:
         self._handlers = {}
         self._starts = []
         self._raw = None
+        # The module `maelstrom` sets this handler for all other types.
+        self._fallback = None
         self._on_reply = None
         self._accept = None
         self._intercept = None
@@ -162,6 +164,11 @@ class _SimCrypto:
         self.unhex = _sim_crypto_unhex
 
 
+# The event loop of `asyncio` replaces this function, so that it can cancel a wait.
+def _sim_awaitable(call, mailbox=None):
+    return call
+
+
 class _SimConn:
     def __init__(self, number):
         self._number = number
@@ -172,14 +179,14 @@ class _SimConn:
             data = _sim_conn_read(self._number, *args, **kwargs)
             if data is not None:
                 return data
-            await _sim_wait_for_socket(self._number, False)
+            await _sim_awaitable(_sim_wait_for_socket(self._number, False))
 
     def write(self, *args, **kwargs):
         return _sim_conn_write(self._number, *args, **kwargs)
 
     async def writable(self, *args, **kwargs):
         while not _sim_conn_writable(self._number, *args, **kwargs):
-            await _sim_wait_for_socket(self._number, True)
+            await _sim_awaitable(_sim_wait_for_socket(self._number, True))
 
     def end(self, *args, **kwargs):
         return _sim_conn_end(self._number, *args, **kwargs)
@@ -189,7 +196,7 @@ class _SimConn:
 
 
 async def _sim_open_connection(*args, **kwargs):
-    return _SimConn(await _sim_connect(*args, **kwargs))
+    return _SimConn(await _sim_awaitable(_sim_connect(*args, **kwargs)))
 
 
 class _SimMailbox:
@@ -210,7 +217,7 @@ class _SimMailbox:
         deadline = None if timeout is None else _sim_now() + timeout
         while _sim_len(self._values) == 0:
             remaining = None if deadline is None else deadline - _sim_now()
-            await _sim_wait(self._id, remaining)
+            await _sim_awaitable(_sim_wait(self._id, remaining), self._id)
         return self._values.pop(0)
 
 
@@ -250,7 +257,7 @@ def _sim_after(ms=None, handler=None, *, step=None):
 
 def _sim_call_handler(kind, key, argument):
     if kind == "message":
-        handler = _sim_node._handlers.get(key)
+        handler = _sim_node._handlers.get(key, _sim_node._fallback)
         if handler is None:
             _sim_reject_unhandled(argument)
             return None
@@ -376,9 +383,9 @@ def _sim_ran(line):
     _sim_lines[line] = None
 
 
-async def _sim_main(workers):
+async def _sim_main(workers, worker=_sim_worker):
     _sim_starts(_sim_len(_sim_node._starts))
-    await _sim_asyncio.gather(_sim_inspector(), *[_sim_worker() for _ in _sim_range(workers)])
+    await _sim_asyncio.gather(_sim_inspector(), *[worker() for _ in _sim_range(workers)])
 
 
 _sim_node = _SimNode()

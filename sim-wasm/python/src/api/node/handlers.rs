@@ -159,6 +159,18 @@ pub const OUTPUT: ApiSection = ApiSection {
     ],
 };
 
+pub const ASYNCIO: ApiSection = ApiSection {
+    title: "Tasks with asyncio",
+    description: include_str!("asyncio.md").trim_ascii_end(),
+    entries: &[],
+};
+
+pub const MAELSTROM: ApiSection = ApiSection {
+    title: "Programs for Maelstrom",
+    description: include_str!("maelstrom.md").trim_ascii_end(),
+    entries: &[],
+};
+
 pub const PYTHON: ApiSection =
     ApiSection { title: "Python", description: include_str!("python.md").trim_ascii_end(), entries: &[] };
 

@@ -4,6 +4,7 @@
 mod access;
 mod crypto;
 mod disk;
+mod event_loop;
 mod messages;
 mod output;
 mod pure;
@@ -169,7 +170,7 @@ impl NodeHost<'_> {
             "_sim_failed" => Ok(self.record_failure(raw_args)),
             "_sim_record_variable" => Ok(self.record_variable(raw_args)),
             "_sim_view" => self.record_view(raw_args),
-            other => Err(unknown_function(other)),
+            other => self.call_event_loop(id, other, raw_args),
         }
     }
 
@@ -210,8 +211,10 @@ impl NodeHost<'_> {
         HostResponse::none()
     }
 
+    /// Skips the handlers that have run, because a program can register more after `asyncio.run`.
     fn enqueue_start_handlers(&mut self, raw_args: &CallArgs) -> HostResult {
-        for number in 0..integer_at(raw_args, 0, "start")?.min(START_HANDLERS_MAX) {
+        let count = integer_at(raw_args, 0, "start")?.min(START_HANDLERS_MAX);
+        for number in std::mem::replace(&mut self.state.start_count, count)..count {
             self.state.backlog.push_back(HandlerJob {
                 kind: "start",
                 key: Value::Int(number),

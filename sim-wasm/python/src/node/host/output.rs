@@ -81,14 +81,19 @@ impl NodeHost<'_> {
         };
         let job =
             raw_args.arg(0).and_then(|job| job.as_int()).and_then(|job| u64::try_from(job).ok()).unwrap_or(0);
-        self.state.failures.push(HandlerFailure { job, handler: text(3), exception: (text(1), text(2)) });
+        let failure = HandlerFailure { job, handler: text(3), exception: (text(1), text(2)) };
+        if failure.handler == "top level" {
+            self.state.top_level_failure = Some(failure);
+        } else {
+            self.state.failures.push(failure);
+        }
         HostResponse::none()
     }
 
     pub(super) fn record_unwind(&mut self, raw_args: &CallArgs) -> HostResponse {
         let number = |index: usize| raw_args.arg(index)?.as_int();
         let report = || Some((number(0)?, number(1)?.try_into().ok()?, number(2)?.try_into().ok()?));
-        self.state.unwound.extend(report());
+        self.state.unwound.extend(report().filter(|_| !self.state.is_unwound));
         HostResponse::none()
     }
 

@@ -87,6 +87,14 @@ impl NodeHost<'_> {
         Ok(response)
     }
 
+    /// Resets a connection that its task no longer waits for.
+    pub(super) fn abandon_connection(&mut self, handle: i64) {
+        if let Some(socket) = socket_from_handle(handle) {
+            // The connection may have failed meanwhile.
+            let _ = self.close_socket(socket, Streams::reset);
+        }
+    }
+
     /// Returns the next bytes, or Python's `None` if the read would block.
     fn read_socket(&mut self, socket: Socket, limit: usize) -> HostResult {
         self.check_owner(socket)?;

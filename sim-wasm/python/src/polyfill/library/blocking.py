@@ -8,6 +8,9 @@ threads = []
 # The timers that have neither expired nor been cancelled, in the order of their start.
 timers = []
 
+# The last of these functions lets time pass. A node that reads `sys.stdin` adds one.
+sleepers = [time.sleep]
+
 _now = _sim_py_clocks.monotonic_microseconds
 
 
@@ -17,7 +20,7 @@ def deadline(seconds: float) -> int:
 
 def _sleep_until(end: int, call: str) -> None:
     try:
-        time.sleep(max(end - _now(), 0) / 1e6)
+        sleepers[-1](max(end - _now(), 0) / 1e6)
     except RuntimeError as error:
         raise RuntimeError(f"{error}".replace("time.sleep", call)) from None
 

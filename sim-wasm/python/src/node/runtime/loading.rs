@@ -1,0 +1,77 @@
+//! Starts an incarnation: loads the prelude and the program's files, and sets the workers going.
+
+use super::{NodeRuntime, host};
+use crate::api::NODE;
+use crate::api::aliases::method_aliases;
+use crate::polyfill::{self, RUN_FOREVER, event_loop_setup};
+use crate::program::NodeProgram;
+use engine::Context;
+use monty_types::MontyException;
+use std::fmt::Write as _;
+use std::sync::LazyLock;
+
+static PRELUDE: LazyLock<String> =
+    LazyLock::new(|| include_str!("../../prelude/node.py").to_owned() + &method_aliases(NODE));
+
+impl NodeRuntime {
+    /// Loads the program and runs its start handlers. `count_iterations` loads the version with instrumented
+    /// loops.
+    pub fn start(
+        &mut self,
+        program: &NodeProgram,
+        count_iterations: bool,
+        context: &mut Context<'_>,
+    ) -> Result<(), MontyException> {
+        self.feed(&PRELUDE, context)?;
+        polyfill::load(&program.files, &mut self.interpreter, &mut host(&mut self.state, context))?;
+        let texts: Vec<&str> = program
+            .files
+            .iter()
+            .map(|file| if count_iterations { &*file.instrumented_text } else { &*file.text })
+            .collect();
+        let variables = variables_source(program);
+        if let Some((last, earlier)) = texts.split_last().filter(|_| program.has_event_loop()) {
+            // The interpreter ends all coroutines with their source, so the last file has to keep the node running.
+            self.feed(&(variables + &event_loop_setup(self.workers, self.uncaught_job)), context)?;
+            earlier.iter().try_for_each(|text| self.run_file_to_end(text, context))?;
+            self.script_names.push(self.interpreter.next_script_name());
+            self.feed(&format!("{last}{RUN_FOREVER}"), context)?;
+        } else {
+            texts.iter().try_for_each(|text| self.run_file_to_end(text, context))?;
+            self.state.has_loaded = true;
+            self.feed(&format!("{variables}await _sim_main({})\n", self.workers), context)?;
+        }
+        let result = self.run_until_blocked(context);
+        self.start_tokens = self.state.next_token;
+        result
+    }
+
+    fn run_file_to_end(&mut self, text: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
+        let name = self.interpreter.next_script_name();
+        self.script_names.push(name.clone());
+        self.feed(text, context)?;
+        if let Some(last) = self.script_names.last_mut()
+            && self.interpreter.next_script_name() == name
+        {
+            // An empty source doesn't use up its name, so the name belongs to the next source.
+            last.clear();
+        }
+        self.run_until_blocked(context)?;
+        self.interpreter.abort_top_level_await().map_or(Ok(()), Err)
+    }
+
+    fn feed(&mut self, source: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
+        self.interpreter.feed(source, &mut host(&mut self.state, context))
+    }
+}
+
+/// Defines the function that lists the program's variables for the inspector.
+fn variables_source(program: &NodeProgram) -> String {
+    let mut source = String::from("def _sim_variables(_sim_record):\n    pass\n");
+    for name in program.variables() {
+        let value = crate::own_files::variable_expression(name);
+        // Writing to a String cannot fail.
+        let _ = writeln!(source, "    _sim_variable(_sim_record, \"{name}\", lambda: {value})");
+    }
+    source
+}

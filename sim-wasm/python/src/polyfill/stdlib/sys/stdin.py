@@ -1,0 +1,91 @@
+# Maelstrom's protocol for a node without a library. The first read turns it on: `sys.stdin` gives `init` and then each
+# message as a line of JSON, and the lines of `sys.stdout` are sent. While a read waits, the event loop runs.
+import asyncio
+import json
+import sys
+
+# This client sends `init`. It isn't a process, so the response goes nowhere.
+_STARTER = "c0"
+
+
+async def _await(future: asyncio.Future) -> None:
+    await future
+
+
+def _block_until(future: asyncio.Future) -> None:
+    if asyncio.current_task() is None:
+        asyncio.get_event_loop().run_until_complete(future)
+    else:
+        _sim_py_scheduler.block_on(_await(future))
+
+
+def _sleep(seconds: float) -> None:
+    alarm = asyncio.Future()
+    _sim_py_scheduler.call_later(seconds, alarm._release)
+    _block_until(alarm)
+
+
+def _is_for_starter(line: str) -> bool:
+    try:
+        return "init_ok" in line and json.loads(line)["dest"] == _STARTER
+    except (ValueError, KeyError, TypeError):
+        return False
+
+
+class _StandardInput:
+    def __init__(self) -> None:
+        self._lines: list[str] | None = None
+        self._waiting: list[asyncio.Future] = []
+        self._unsent = ""
+
+    def readline(self) -> str:
+        self._wait(None)
+        return self._lines.pop(0)
+
+    def __iter__(self) -> Iterator:
+        raise RuntimeError("only `for line in sys.stdin:` can loop over this input. Elsewhere, call `sys.stdin.readline()`")
+
+    def read(self) -> str:
+        raise RuntimeError("the input of a node never ends. Call `sys.stdin.readline()` for each message")
+
+    def isatty(self) -> bool:
+        return False
+
+    def _wait(self, seconds: float | None) -> bool:
+        """Returns whether a line has arrived in time."""
+        if self._lines is None:
+            self._open()
+        while not self._lines and seconds != 0:
+            signal = asyncio.Future()
+            self._waiting.append(signal)
+            timer = None if seconds is None else _sim_py_scheduler.call_later(seconds, signal._release)
+            _block_until(signal)
+            self._waiting.remove(signal)
+            if timer is not None:
+                timer.cancel()
+                break
+        return bool(self._lines)
+
+    def _open(self) -> None:
+        _sim_node.raw(self._receive)
+        self._lines = []
+        sys.stdout._print = self._send
+        _sim_py_blocking.sleepers.append(_sleep)
+        # If a task withholds the names, its scenario sends `init`.
+        if hasattr(_sim_node, "id") and hasattr(_sim_node, "ids"):
+            body = {"type": "init", "msg_id": 1, "node_id": _sim_node.id, "node_ids": _sim_node.ids}
+            self._receive(json.dumps({"id": 0, "src": _STARTER, "dest": _sim_node.id, "body": body}))
+
+    def _receive(self, line: str) -> None:
+        self._lines.append(line + "\n")
+        for signal in self._waiting:
+            signal._release()
+
+    def _send(self, text: str) -> None:
+        *lines, self._unsent = (self._unsent + text).split("\n")
+        for line in lines:
+            if line.strip() and not _is_for_starter(line):
+                _sim_emit(line)
+
+
+stdin = _StandardInput()
