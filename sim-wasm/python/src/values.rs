@@ -162,7 +162,9 @@ fn convert_pair(
 /// Converts an object for the inspector. If JSON can't hold it, the result is its truncated Python text.
 pub fn to_display_value(object: ObjectRef<'_>) -> Value {
     const DISPLAY_CHARS_MAX: usize = 4_000;
-    view_from_python(object).unwrap_or_else(|_| Value::Text(to_text(object, DISPLAY_CHARS_MAX)))
+    view_from_python(object).unwrap_or_else(|_| {
+        Value::Text(to_text(field(object, "_sim_message").unwrap_or(object), DISPLAY_CHARS_MAX))
+    })
 }
 
 /// Describes an unexpected value for an error message.

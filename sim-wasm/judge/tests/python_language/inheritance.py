@@ -286,11 +286,11 @@ class Planet(Enum):
 print(Code(13), [Code.ABORT], Code.CRASH + 1, 13 == Code.CRASH, bool(Code.TIMEOUT), Code.parse("abort").is_definite, {13: "x"}[Code.CRASH])
 print(Role.LEADER, Kind.READ, Kind.READ == "read", "a" + Role.LEADER, Role.LEADER.upper(), json.dumps({Kind.READ: [Code.CRASH]}))
 print(Mode.R | Mode.W, [Mode.R & Mode.W], Mode.R in Mode.R | Mode.W, ~Mode.R, list(Mode), Planet.EARTH.density, sorted(Code, reverse=True))
-print(isinstance(Code.CRASH, int), type(Kind.READ) is Kind, list(Enum("Colour", "RED GREEN")), issubclass(Code, Enum))
+print(isinstance(Code.CRASH, int), type(Kind.READ) is Kind, list(Enum("Colour", "RED GREEN")), issubclass(Code, Enum), f"{Code.CRASH:03d}")
 #> 13 [<Code.ABORT: 14>] 14 True False True x
 #> leader Kind.READ True aleader LEADER {"read": [13]}
 #> Mode.R|W [<Mode: 0>] True Mode.W [<Mode.R: 1>, <Mode.W: 2>] 0.5 [<Code.ABORT: 14>, <Code.CRASH: 13>, <Code.TIMEOUT: 0>]
-#> True True [<Colour.RED: 1>, <Colour.GREEN: 2>] True
+#> True True [<Colour.RED: 1>, <Colour.GREEN: 2>] True 013
 
 ## NamedTuple and TypedDict
 from collections import namedtuple
@@ -361,3 +361,92 @@ print(OrderedDict(a=1, b=2) == OrderedDict(b=2, a=1), OrderedDict(a=1, b=2) == {
 #> {'a': 1} {'bc': 2} 4 Seen({1}) {1, 2} Window([2], maxlen=1) [1, 3, 0]
 #> [True, True, False, True, True, True, False, True, False, False, True, True, False, False, True, True, False, False, False, False]
 #> False True OrderedDict()
+
+## enums with methods of their own
+from dataclasses import dataclass, field
+from enum import Enum
+class S(Enum):
+    A = "a"
+    B = "b"
+    def __str__(self): return self.value
+    def __lt__(self, o): return self.value < o.value
+print(sorted([S.B, S.A]), f"{S.A}", S("a").name, list(reversed(S)), {s: 1 for s in S}, S.__members__.keys(), "a" in [s.value for s in S])
+#> [<S.A: 'a'>, <S.B: 'b'>] a A [<S.B: 'b'>, <S.A: 'a'>] {<S.A: 'a'>: 1, <S.B: 'b'>: 1} dict_keys(['A', 'B']) True
+
+## a linked dataclass with properties
+from dataclasses import dataclass, field
+from typing import Optional, Dict, List
+import typing as t
+@dataclass
+class N:
+    key: int
+    next: Optional["N"] = None
+    tags: List[str] = field(default_factory=lambda: ["a"])
+    @property
+    def last(self): return self.next.last if self.next else self
+    @staticmethod
+    def of(n): return N(n, N.of(n-1)) if n else None
+print(N.of(40).last, N.of(3) == N.of(3), N.of(3), t.cast(t.Dict[str, int], 1), t.List[int] is None)
+#> N(key=1, next=None, tags=['a']) True N(key=3, next=N(key=2, next=N(key=1, next=None, tags=['a']), tags=['a']), tags=['a']) 1 False
+
+## copies of objects with slots
+import copy
+class V:
+    __slots__ = ("a", "b")
+    def __init__(self, a): self.a = a; self.b = [a]
+    def __eq__(self, o): return isinstance(o, self.__class__) and self.a == o.a
+    def __hash__(self): return hash(self.a)
+    def __repr__(self): return f"{self.__class__.__name__}({self.a!r})"
+    @classmethod
+    def make(cls, *a, **k): return cls(*a, **k)
+    def clone(self):
+        new = self.__class__.__new__(self.__class__)
+        new.a = self.a
+        return new
+class W(V): pass
+print(W.make(1), {W(1), V(1), W(1)}, copy.deepcopy(W(2)).b, list(map(W.make, [1])), sorted([W(2), W(1)], key=lambda v: v.a), W(3).clone())
+#> W(1) {W(1), V(1)} [2] [W(1)] [W(1), W(2)] W(3)
+
+## a generic cache that shows its OrderedDict
+from collections import defaultdict, OrderedDict
+from typing import Generic, TypeVar, Iterator
+K = TypeVar("K"); V = TypeVar("V")
+class C(Generic[K, V]):
+    count = 0
+    def __init__(self): self.d: OrderedDict[K, V] = OrderedDict(); C.count += 1
+    def __getitem__(self, k): return self.d[k]
+    def __setitem__(self, k, v): self.d[k] = v; self.d.move_to_end(k)
+    def __contains__(self, k): return k in self.d
+    def __iter__(self) -> Iterator[K]: return iter(self.d)
+    def __repr__(self): return f"C({self.d})"
+d = defaultdict(C)
+d[1]["a"] = 2
+d[1]["b"] = 2
+d[1]["a"] += 1
+print(d[1], C.count, next(iter(d[1].d)), list(d[1].d.items()), dict(d[1].d), list(reversed(d[1].d)), max(d[1].d, key=d[1].d.get), d[1].d.pop("z", None))
+#> C(OrderedDict({'b': 2, 'a': 3})) 1 b [('b', 2), ('a', 3)] {'b': 2, 'a': 3} ['a', 'b'] a None
+
+## an object that lives in its __dict__
+class P:
+    def __init__(self, **kw): self.__dict__.update(kw)
+    def __repr__(self): return "P(%s)" % ", ".join(f"{k}={v}" for k, v in self.__dict__.items())
+    def __eq__(self, o): return self.__dict__ == o.__dict__
+import json
+print(P(a=1, b=2), P(a=1) == P(a=1), json.dumps(P(a=1).__dict__), {**vars(P(c=1))})
+#> P(a=1, b=2) True {"a": 1} {'c': 1}
+
+## dispatch by name, and labelled fields
+class Base:
+    registry = []
+    def __init__(self): super().__init__()
+    def handle(self, kind): return getattr(self, "on_" + kind, self.default)()
+    def default(self): return "d"
+class A(Base):
+    def on_x(self): return "x"
+    @property
+    def p(self): return [1]
+a = A()
+a.p.append(2)
+for a.q in [1, 2]: pass
+print(a.handle("x"), a.handle("y"), a.q, f"{a.p=} { a.p[0] = :>3} {a.handle('x')=!s}", A.p.fget(a), callable(A.on_x), A.__name__, type(a).__mro__[1].__name__)
+#> x d 2 a.p=[1]  a.p[0] =   1 a.handle('x')=x [1] True A Base

@@ -36,6 +36,9 @@ impl<'a> Polyfiller<'a> {
         {
             return true;
         }
+        if name == "__new__" && attribute.ctx.is_load() {
+            self.edits.wrap(receiver, "classes.with_new");
+        }
         self.mangle(name, attribute.attr.range);
         false
     }

@@ -65,6 +65,9 @@ impl ProgramFeatures {
         let has_containers = found.objects.has(ObjectFeature::Containers);
         found.has_truth |= has_containers;
         found.has_order |= has_containers || found.objects.has_ordered_dataclasses;
+        if found.has_enums {
+            found.special_names.insert("__reversed__".to_owned());
+        }
         if has_containers {
             found.special_names.extend(special_names(CONTAINER_METHODS));
         }

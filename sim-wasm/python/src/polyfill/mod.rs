@@ -25,6 +25,7 @@ mod generators;
 mod in_place;
 mod items;
 mod kinds;
+mod labelled_fields;
 mod lazy;
 mod library;
 mod members;
@@ -275,14 +276,14 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
     /// A pattern can't contain a call.
     fn visit_pattern(&mut self, _: &'a Pattern) {}
 
-    /// `f"{x=}"` prints its own source, which must stay as it is.
     fn visit_interpolated_string_element(&mut self, element: &'a InterpolatedStringElement) {
-        if element.as_interpolation().is_none_or(|field| field.debug_text.is_none()) {
-            if let Some(field) = element.as_interpolation() {
-                self.redirect_format_field(field);
-                self.show(&field.expression);
-            }
-            walk_interpolated_string_element(self, element);
+        let Some(field) = element.as_interpolation() else { return };
+        if field.debug_text.is_none() {
+            self.redirect_format_field(field);
+            self.show(&field.expression);
+        } else if !self.expand_labelled_field(field) {
+            return;
         }
+        walk_interpolated_string_element(self, element);
     }
 }

@@ -223,7 +223,7 @@ impl ObjectFeatures {
                     {
                         self.add(ObjectFeature::Exceptions);
                     }
-                    "__mro__" | "__bases__" | "__qualname__" | "__subclasses__" => {
+                    "__mro__" | "__new__" | "__bases__" | "__qualname__" | "__subclasses__" => {
                         self.add(ObjectFeature::Classes)
                     }
                     _ if is_on_exception && attribute.ctx.is_store() => self.add(ObjectFeature::Exceptions),

@@ -228,6 +228,10 @@ def constructor(cls: object) -> object:
     return construct
 
 
+def with_new(cls: type) -> type:
+    return cls if hasattr(cls, "__new__") else _stand_ins[object]
+
+
 class _Generic:
     def __init__(self, cls: type) -> None:
         self.cls = cls

@@ -42,6 +42,8 @@ class EnumType:
         member.name = member._name_ = name
         member.value = member._value_ = value
         _classes.look_up(cls._sim_mro, "__init__")(member, *args)
+        # The host shows this text, because it can't call `__str__`.
+        member._sim_message = getattr(member, "_sim_data", f"{self.__name__}.{name}")
         self._members.append(member)
         return member
 
@@ -68,6 +70,9 @@ class EnumType:
 
     def __iter__(self) -> Iterator:
         return iter([member for member in self._members if member._sim_is_listed()])
+
+    def __reversed__(self) -> Iterator:
+        return iter(list(self)[::-1])
 
     def __len__(self) -> int:
         return len(list(self))
