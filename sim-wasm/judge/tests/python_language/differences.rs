@@ -137,7 +137,6 @@ def work(items, flag):
 fn depending_on_a_detail_of_objects_gets_a_note() {
     assert_notes(
         r#"
-import re
 class Session:
     def close(self, listeners, code):
         listeners.append(self.close)
@@ -145,7 +144,7 @@ class Session:
         return code is 1000  # note: identity
     def __exit__(self, kind, error, traceback):
         if traceback is not None:  # note: always `None`
-            return re.match("a", "a", re.ASCII)  # note: no effect
+            return True
         return __doc__  # note: `__doc__`
     def __del__(self):  # note: never calls `__del__`
         pass

@@ -43,7 +43,14 @@ items += {6}
 items += "a"
 items *= 2
 print(alias)
+def grow(row, first, second):
+    row[first] = []
+    row[first] += "ab"
+    row[second] += "c"
+    return row
+print(grow(["", ""], 0, 1), attempt(lambda: grow([0, 0], 0, 1)))
 #> [1, 2, 3, 5, 6, 'a', 1, 2, 3, 5, 6, 'a']
+#> [['a', 'b'], 'c'] TypeError
 
 ## a class defines in-place operators
 from collections import Counter
@@ -236,8 +243,10 @@ line = "ab\n"
 pattern = r"[$\]]?\$?b$"
 print(bool(re.search(pattern, line)), re.search(r"b\Z", line), re.findall(r"\w$", "a\nb\n", re.M), re.findall("a$", "a\n\n"))
 print(repr(re.sub("(a)", r"\1x\n\\1", line)), re.compile("(b)$").sub(r"\1_", line).strip())
+print(re.findall(r"\w+|[\d\s]", "é1a ٣", flags=re.ASCII), bool(re.fullmatch(r"\W", "é", re.A | re.I)))
 #> True None ['a', 'b'] []
 #> 'ax\n\\1b\n' ab_
+#> ['1a', ' '] True
 
 ## a caught assertion has only its own message
 def message(value):

@@ -1,10 +1,12 @@
-//! The interpreter's regular expressions read `$`, `\Z` and the escapes of a replacement differently from CPython's. So
-//! the library translates an argument that may contain one of them.
+//! The interpreter's regular expressions ignore `re.ASCII`, and read `$`, `\Z` and the escapes of a replacement
+//! differently from CPython's. So the library translates an argument that may contain one of them.
 
 use super::Polyfiller;
+use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::{Expr, ExprCall};
 
-const FUNCTIONS: [&str; 8] = ["compile", "findall", "finditer", "match", "search", "split", "sub", "subn"];
+const FUNCTIONS: [&str; 9] =
+    ["compile", "findall", "finditer", "fullmatch", "match", "search", "split", "sub", "subn"];
 
 impl Polyfiller<'_> {
     pub(super) fn translate_pattern(&mut self, call: &ExprCall) {
@@ -17,8 +19,20 @@ impl Polyfiller<'_> {
         if self.facts.file.is_some() || !FUNCTIONS.contains(&&*function.attr) {
             return;
         }
+        if let Some(pattern) =
+            call.arguments.args.first().filter(|first| module == Some("re") && !first.is_starred_expr())
+            && call
+                .arguments
+                .args
+                .iter()
+                .chain(call.arguments.keywords.iter().map(|keyword| &keyword.value))
+                .any(names_ascii_flag)
+        {
+            self.edits.wrap(pattern, "patterns.ascii_only");
+        }
         let mut arguments = call.arguments.args.iter();
         if module == Some("re")
+            && &function.attr != "fullmatch"
             && let Some(pattern) = arguments.next().filter(|pattern| may_contain(pattern, &["$", "\\Z"]))
         {
             self.edits.wrap(pattern, "patterns.pattern");
@@ -31,4 +45,13 @@ impl Polyfiller<'_> {
             self.edits.wrap(replacement, "patterns.replacement");
         }
     }
+}
+
+fn names_ascii_flag(argument: &Expr) -> bool {
+    any_over_expr(argument, |part| {
+        part.as_attribute_expr().is_some_and(|flag| {
+            flag.value.as_name_expr().is_some_and(|module| module.id == "re")
+                && matches!(&*flag.attr, "A" | "ASCII")
+        })
+    })
 }

@@ -19,17 +19,13 @@ const TRACEBACK: Difference = (
 
 const DOCSTRING: Difference = ("a file's `__doc__` is always `None` here", "Keep the text in a variable.");
 
-const ASCII_FLAG: Difference =
-    ("`re.ASCII` has no effect here", "Write `[0-9]` instead of `\\d`, and `[A-Za-z0-9_]` instead of `\\w`.");
-
 impl ExpressionSite<'_> {
     pub(super) fn object_model(&self) -> Option<Difference> {
         match self.expr {
-            Expr::Attribute(_) if matches!(self.text(self.expr), "re.ASCII" | "re.A") => Some(ASCII_FLAG),
             Expr::Attribute(attribute) if self.is_compared() && self.is_method(attribute) => {
                 Some(BOUND_METHOD)
             }
-            Expr::Name(name) if name.id == "__doc__" => Some(DOCSTRING),
+            Expr::Name(name) if name.id == "__doc__" && name.ctx.is_load() => Some(DOCSTRING),
             Expr::Name(name) if self.is_tested_traceback(name) => Some(TRACEBACK),
             Expr::Compare(test) if matches!(&*test.ops, [CmpOp::Is | CmpOp::IsNot]) => {
                 let is_value = |side: &Expr| side.is_number_literal_expr() || side.is_string_literal_expr();
@@ -62,6 +58,7 @@ impl ExpressionSite<'_> {
         methods.any(|method| method.name.id == attribute.attr.id && method.decorator_list.is_empty())
             && !self.file.expressions.iter().any(is_field)
             && !self.text(&*attribute.value).starts_with(char::is_uppercase)
+            && !attribute.attr.starts_with("__")
     }
 
     fn is_tested_traceback(&self, name: &ExprName) -> bool {

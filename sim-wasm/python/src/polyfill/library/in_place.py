@@ -1,6 +1,9 @@
 # In-place operators for sets, lists and the program's own classes (see ../in_place.rs).
 def _add(a: object, b: object) -> object:
-    a += list_operand(b) if type(a) is list else b
+    if type(a) is list:
+        a.extend(list(b))
+    else:
+        a += b
     return a
 
 
@@ -77,13 +80,16 @@ class Operand:
     __rpow__ = __rrshift__
 
 
-class _SetOperand:
-    def __init__(self, items: set | frozenset) -> None:
+class _Items:
+    def __init__(self, items: Iterable) -> None:
         self.items = items
 
     def __iter__(self) -> Iterator:
-        # The keys of a dict take any iterable as their operand.
+        # A deque and the keys of a dict take any iterable as their operand.
         return iter(self.items)
+
+    def __radd__(self, target: object) -> object:
+        return _add(target, self.items)
 
     def __ror__(self, target: object) -> object:
         return _or(target, self.items)
@@ -99,8 +105,8 @@ class _SetOperand:
 
 
 def set_operand(value: object) -> object:
-    return _SetOperand(value) if isinstance(value, (set, frozenset)) else value
+    return _Items(value) if isinstance(value, (set, frozenset)) else value
 
 
-def list_operand(items: Iterable) -> list:
-    return items if type(items) is list else list(items)
+def list_operand(value: object) -> object:
+    return value if isinstance(value, (list, int, float)) else _Items(value)

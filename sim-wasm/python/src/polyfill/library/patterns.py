@@ -5,6 +5,9 @@ import re
 _PATTERN_PIECE = re.compile(r"(?s)\\.|\[\^?\]?(?:\\.|[^\]\\])*\]|.")
 _ANCHORS = {"$": r"(?:$|(?=\n\z))", r"\Z": r"\z"}
 
+_ESCAPE_OR_CHARACTER = re.compile(r"(?s)\\.|.")
+_ASCII_CLASSES = {r"\d": "0-9", r"\w": "0-9A-Za-z_", r"\s": r"\x20\t-\r"}
+
 _REPLACEMENT_PIECE = re.compile(r"(?s)\\[1-9][0-9]?|\\.|.")
 _ESCAPES = {r"\a": "\a", r"\b": "\b", r"\f": "\f", r"\n": "\n", r"\r": "\r", r"\t": "\t", r"\v": "\v"}
 
@@ -13,6 +16,20 @@ def pattern(text: object) -> object:
     if not isinstance(text, str) or ("$" not in text and r"\Z" not in text):
         return text
     return "".join([_ANCHORS.get(piece, piece) for piece in _PATTERN_PIECE.findall(text)])
+
+
+def _ascii_piece(piece: str) -> str:
+    members = _ASCII_CLASSES.get(piece.lower())
+    if members is None:
+        return piece
+    # The interpreter allows a character class inside another one.
+    return f"[{members}]" if piece.islower() else f"[^{members}]"
+
+
+def ascii_only(text: object) -> object:
+    if not isinstance(text, str):
+        return text
+    return "".join([_ascii_piece(piece) for piece in _ESCAPE_OR_CHARACTER.findall(text)])
 
 
 def _replacement_piece(piece: str) -> str:
