@@ -5,7 +5,7 @@ Imports may form cycles and may fail. Most statements catch their exception and 
 
 import random
 
-PATHS = ["ring.py", "clock.py", "heapq.py", "store/__init__.py", "store/journal.py", "store/disk/page.py", "util/text.py"]
+PATHS = ["ring.py", "clock.py", "csv.py", "store/__init__.py", "store/journal.py", "store/disk/page.py", "util/text.py"]
 VARIABLES = ["total", "size", "_hidden", "id", "sum"]
 FUNCTIONS = ["bump", "read", "abs"]
 

@@ -254,3 +254,19 @@ class Shape:
 def check(shape):
     raise errors.Refused(shape.area())
 #> Refused 5 Square False
+
+## Tasks run functions of other files
+import asyncio, worker
+async def main():
+    await asyncio.gather(asyncio.create_task(worker.add(1)), worker.add(2))
+    print(worker.total, worker.add.__name__)
+asyncio.run(main())
+# file: worker.py
+from asyncio import *
+total, lock = 0, Lock()
+async def add(step):
+    global total
+    async with lock:
+        await sleep(0)
+        total += step
+#> 3 add

@@ -184,3 +184,14 @@ fn a_chain_of_fifty_files_runs_and_a_longer_one_is_refused() {
     assert_eq!(printed(&run(&chain(50))), ["1"]);
     assert_error(&chain(51), &[101], "more than 50 files");
 }
+
+#[test]
+fn a_copy_of_maelstroms_library_gives_way_but_another_file_of_that_name_does_not() {
+    let copy = "import asyncio\nprint('copy reads stdin')\nclass Request: pass\nclass Error: pass\nclass Node: pass\n";
+    for module in ["maelstrom", "lib.maelstrom"] {
+        let path = module.replace('.', "/");
+        let main = format!("from {module} import Node\nprint(hasattr(Node, 'handler'))\n# file: {path}.py\n");
+        assert_eq!(printed(&run(&format!("{main}{copy}"))), ["True"]);
+        assert_eq!(printed(&run(&format!("{main}class Node: pass\n"))), ["False"]);
+    }
+}

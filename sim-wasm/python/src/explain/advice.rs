@@ -215,7 +215,7 @@ fn missing_feature_advice(message: &str) -> Option<String> {
         ("inherit", "Classes can't inherit here. Use functions, or store the other object in a field."),
         ("base class", "Classes can't inherit here. Use functions, or store the other object in a field."),
         ("except*", "Write `except ExceptionGroup as group:`, and look at `group.exceptions`."),
-        ("import *", "Name what you import: `from sim import node, send`."),
+        ("import *", "Name what you import: `from math import floor, sqrt`."),
         ("decorator", "Call the function yourself instead of decorating with it."),
     ];
     look_up(ADVICE, message).or_else(|| {

@@ -113,10 +113,12 @@ impl<'a> ModuleFinder<'a> {
     }
 }
 
-/// Maelstrom's library reads `sys.stdin`, so the built-in module runs in the place of a copy.
+/// The built-in module runs in the place of a copy of Maelstrom's library. A learner's own library lacks a part of it.
 fn is_maelstrom_library(name: &str, text: &str) -> bool {
     name.rsplit('.').next() == Some("maelstrom")
-        && ["\nclass Node", "\nclass Request", "asyncio", "stdin"].iter().all(|part| text.contains(part))
+        && ["\nclass Node", "\nclass Request", "\nclass Error", "asyncio", "stdin"]
+            .iter()
+            .all(|part| text.contains(part))
 }
 
 /// Returns the names that may be modules. In `from a import b`, both `a` and `a.b` may be.

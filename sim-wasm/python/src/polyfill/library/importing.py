@@ -22,7 +22,8 @@ def assign(module: object, name: str, value: object) -> object:
 
 def create(name: str, path: str, package: str) -> tuple:
     module = type(path, (), {"__repr__": lambda _: f"<module '{name}'>"})()
-    module.__name__, module.__file__, module.__package__, module.__doc__ = name, path, package, None
+    for key, value in ("__name__", name), ("__file__", path), ("__package__", package), ("__doc__", None):
+        setattr(module, key, value)
 
     def owner_of(variable: str) -> object:
         if hasattr(module, variable):
