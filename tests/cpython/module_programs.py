@@ -6,8 +6,8 @@ Imports may form cycles and may fail. Most statements catch their exception and 
 import random
 
 PATHS = ["ring.py", "clock.py", "csv.py", "store/__init__.py", "store/journal.py", "store/disk/page.py", "util/text.py"]
-VARIABLES = ["total", "size", "_hidden", "id", "sum"]
-FUNCTIONS = ["bump", "read", "abs"]
+VARIABLES = ["total", "size", "_hidden", "id", "oct"]
+FUNCTIONS = ["bump", "read", "bin"]
 
 
 def module_name(path: str) -> str:
@@ -42,7 +42,7 @@ class FileWriter:
                 f"[{name} + 0 for {name} in [{name} + 1, {other} + 2]]",
                 f"(lambda {name}={name}: {name} + {other})()",
                 f"f'{{{name} + 1 = }}'",
-                "sum([1, 2])",
+                "oct(8)",
                 "max([1, 2], key=lambda size: -size)",
             ]
         )
