@@ -2,6 +2,7 @@
 //! server has to keep running.
 
 use super::RunJob;
+use crate::program_paths::ProgramPaths;
 use crate::site::{SiteOption, open_in_browser, single};
 use crate::{course, files, terminal};
 use links::FailureLink;
@@ -36,17 +37,7 @@ pub(super) fn show(
         node_programs: NodePrograms::Learner,
         reference: Vec::new(),
     };
-    let link = link.encode().ok_or_else(|| {
-        let how = if job.file.has_several() {
-            " Put a line such as `# file: ring.py` before each further file."
-        } else {
-            ""
-        };
-        format!(
-            "{} is too long for --open. Run `netsplit serve`, and paste it into the page.{how}",
-            job.file.main()
-        )
-    })?;
+    let link = link.encode().ok_or_else(|| too_long(job.file))?;
     let html =
         single::html(&SiteOption::default().open()?, &format!("{}?storage=tab&failure={link}", task.id))?;
     files::write(Path::new(PAGE_FILE), html)?;
@@ -58,4 +49,13 @@ pub(super) fn show(
         open_in_browser(std::path::absolute(PAGE_FILE).unwrap_or_else(|_| PAGE_FILE.into()).as_os_str());
     }
     Ok(())
+}
+
+fn too_long(file: &ProgramPaths) -> String {
+    let how = if file.has_several() {
+        " Put a line such as `# file: ring.py` before each further file."
+    } else {
+        ""
+    };
+    format!("{} is too long for --open. Run `netsplit serve`, and paste it into the page.{how}", file.main())
 }
