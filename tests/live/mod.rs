@@ -8,4 +8,5 @@ mod links;
 mod mutated_links;
 mod programs;
 mod replay;
+mod verdicts;
 mod viewer;

@@ -28,6 +28,7 @@ pub use lesson::Lesson;
 pub use lesson::achievement::achievement;
 pub use lesson::sources::SourceList;
 pub use results::Results;
+pub use results::check::outcome_look;
 pub use results::node_programs::NodeProgramsSelect;
 pub use results::run_bar::{RunBar, RunProgress, SeedField};
 pub use run_view::RunView;

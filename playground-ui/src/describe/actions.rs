@@ -18,6 +18,7 @@ pub fn action_phrase(trace: &Trace, action: &LiveAction) -> String {
             format!("healed the link between {} and {}", name(one), name(other))
         }
         LiveAction::Split(_) => "split the network".to_owned(),
+        LiveAction::EndLoad => "ended the load".to_owned(),
         LiveAction::HealNetwork => "healed the network".to_owned(),
         LiveAction::Drop(message) => format!("dropped {}", path(message)),
         LiveAction::Delay { message, ms } => format!("delayed {} by {ms} ms", path(message)),

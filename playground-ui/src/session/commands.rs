@@ -3,7 +3,7 @@
 use super::state::{SeekGoal, SessionState};
 use crate::describe::actions::action_phrase;
 use crate::strings::session::status as texts;
-use protocol::live::{LiveAction, LiveRun, LiveSetup, PlacedAction, SessionRecord, TooManyActions};
+use protocol::live::{LiveAction, LiveRun, LiveSetup, Place, PlacedAction, SessionRecord, TooManyActions};
 use std::rc::Rc;
 use trace::Time;
 use tracks::demo::Guide;
@@ -25,6 +25,8 @@ pub enum SessionCommand {
     /// Like `GoToStep`, but also returns to the built-in code.
     ReturnToScript(usize),
     Undo,
+    /// Pauses at this place, which the run may not have reached yet.
+    Seek(Place),
     /// Plays the same actions from the start, with other programs.
     Replay(Box<LiveSetup>),
     /// Starts again with another cluster.
@@ -62,6 +64,7 @@ impl SessionState {
                 self.restart(LiveSetup { seed: self.setup().seed, ..self.demo.setup.clone() }, index)?;
             }
             SessionCommand::Undo => self.undo(),
+            SessionCommand::Seek(place) => self.jump(SeekGoal::Place(place)),
             SessionCommand::Replay(setup) => {
                 self.replace(SessionRecord { setup: *setup, ..self.run.record().clone() })?;
                 self.jump(SeekGoal::Start);

@@ -104,8 +104,9 @@ pub fn at_time(ms: u64) -> String {
     format!("At {ms} ms: ")
 }
 
+/// A response may well be wrong, so it has no check mark.
 pub fn response(values: &str) -> String {
-    format!("✓ {}", if values.is_empty() { "ok" } else { values })
+    format!("got {}", if values.is_empty() { "ok" } else { values })
 }
 
 /// The meanings are shortened to fit under a client.

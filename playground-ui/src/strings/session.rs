@@ -189,3 +189,17 @@ pub mod sandbox {
     pub const RATE: &str = "Requests per second";
     pub const NONE: &str = "none";
 }
+
+/// The lines under the sandbox's cluster.
+pub mod verdict {
+    pub const RUNNING: &str = "No verdict yet, because the load is still running.";
+    pub const END: &str = "End the load and check";
+    pub const CHECKING: &str = "Ending the load and checking the responses…";
+    pub const FAILED: &str = "Couldn't run the checks. Check your connection and try again.";
+    pub const VALUES_UNCHECKED: &str =
+        "This workload doesn't define which values are right, so no check looked at them.";
+
+    pub fn unfinished(reason: &str) -> String {
+        format!("There is no verdict. {reason}")
+    }
+}

@@ -17,6 +17,10 @@ pub struct ViewerCuts {
 /// Returns `false` and changes nothing if the action is impossible.
 pub fn perform(action: &LiveAction, engine: &mut Engine<LiveClients>, cuts: &mut ViewerCuts) -> bool {
     let world = &mut engine.world;
+    // The end of the load heals the network too.
+    if cuts.fault.is_some_and(|fault| !world.is_active(fault)) {
+        *cuts = ViewerCuts::default();
+    }
     match *action {
         LiveAction::Crash(process) if is_in(world, process, &[Starting, Running, Paused]) => {
             world.kill(process)
@@ -41,6 +45,7 @@ pub fn perform(action: &LiveAction, engine: &mut Engine<LiveClients>, cuts: &mut
         }
         LiveAction::SetLatency { min_ms, max_ms } if min_ms <= max_ms => set_latency(world, (min_ms, max_ms)),
         LiveAction::SetClockSkew { process, ms } => return set_clock_skew(world, process, ms),
+        LiveAction::EndLoad => return engine.director.end_load(world),
         _ => return false,
     }
     true

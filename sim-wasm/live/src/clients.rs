@@ -6,11 +6,16 @@ use std::sync::Arc;
 use trace::{OpId, OpOutcome, Payload, ProcessId, Time, Value};
 use workloads::{Load, TIMEOUT, is_definite};
 
+/// A load that is ended early still runs for this long, or for this many operations. So checks have enough to judge.
+const LOAD_TIME_MIN: Time = Time::from_ms(5_000);
+const LOAD_OPERATIONS_MIN: u64 = 200;
+
 #[derive(Debug, Clone)]
 pub struct LiveClients {
     viewer_clients: Vec<ProcessId>,
     timeout: Time,
     load: Option<Load>,
+    is_load_ending: bool,
     /// The viewer's open requests by `msg_id`, which is also the token of the timeout.
     pending: BTreeMap<u64, (ProcessId, OpId)>,
     last_msg_id: u64,
@@ -18,7 +23,26 @@ pub struct LiveClients {
 
 impl LiveClients {
     pub const fn new(viewer_clients: Vec<ProcessId>, timeout: Time, load: Option<Load>) -> Self {
-        Self { viewer_clients, timeout, load, pending: BTreeMap::new(), last_msg_id: 0 }
+        Self {
+            viewer_clients,
+            timeout,
+            load,
+            is_load_ending: false,
+            pending: BTreeMap::new(),
+            last_msg_id: 0,
+        }
+    }
+
+    pub const fn load(&self) -> Option<&Load> {
+        self.load.as_ref()
+    }
+
+    /// Ends the load as Maelstrom does. Returns `false` if there is no load, or if it was ended before.
+    pub fn end_load(&mut self, world: &mut World) -> bool {
+        let Some(load) = self.load.as_mut().filter(|_| !self.is_load_ending) else { return false };
+        self.is_load_ending = true;
+        load.conclude(LOAD_TIME_MIN, LOAD_OPERATIONS_MIN, world);
+        true
     }
 
     /// Sends a request. Returns `false` unless the client is the viewer's and the body is a JSON object.

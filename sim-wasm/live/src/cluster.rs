@@ -25,6 +25,15 @@ pub enum StartError {
     Program(Box<Diagnostic>),
 }
 
+impl StartError {
+    pub fn message(&self) -> String {
+        match self {
+            Self::Setup(message) => message.clone(),
+            Self::Program(_) => "Your program couldn't be loaded.".to_owned(),
+        }
+    }
+}
+
 impl From<String> for StartError {
     fn from(message: String) -> Self {
         Self::Setup(message)

@@ -2,7 +2,8 @@
 //! [`protocol::live`] has the data and the page's side.
 //!
 //! `cluster` builds a world from a setup, `actions` changes it, and `playback` performs each action at its
-//! place. [`LiveSimulator`] keeps snapshots, and goes back to one when the viewer changes the past.
+//! place. [`LiveSimulator`] keeps snapshots, and goes back to one when the viewer changes the past. `ending` plays
+//! a session to the end of its load, for the checks.
 //!
 //! Architecture Invariant: a run depends only on its record, never on slices, snapshots or undone actions.
 //! Records come from links, so no record may cause a panic. This crate doesn't depend on Python.
@@ -11,9 +12,11 @@ mod actions;
 mod catalog;
 mod clients;
 mod cluster;
+mod ending;
 mod playback;
 mod simulator;
 
 pub use catalog::catalog;
 pub use cluster::ProgramLoader;
+pub use ending::EndedLoad;
 pub use simulator::LiveSimulator;

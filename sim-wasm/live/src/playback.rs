@@ -5,6 +5,7 @@ use crate::clients::LiveClients;
 use engine::{Engine, StopReason, World};
 use protocol::live::{ActionResult, Place, PlacedAction};
 use trace::{EventId, Time};
+use workloads::Load;
 
 #[derive(Debug)]
 pub struct LivePlayback {
@@ -28,6 +29,10 @@ impl LivePlayback {
 
     pub const fn world(&self) -> &World {
         &self.engine.world
+    }
+
+    pub const fn load(&self) -> Option<&Load> {
+        self.engine.director.load()
     }
 
     pub const fn event_count(&self) -> u64 {

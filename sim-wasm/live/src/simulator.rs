@@ -3,6 +3,7 @@
 //! are no snapshots, and the replay begins at the start.
 
 use crate::cluster::{LivePrograms, ProgramLoader, StartError, build};
+use crate::ending::{self, EndedLoad};
 use crate::playback::{LivePlayback, limit_message};
 use modules::{FAMILIES, HOME_FAMILIES};
 use protocol::live::{LiveRun, LiveSlice, Place, SLICE_EVENTS_MAX, SessionRecord, SliceRequest, TIME_MAX};
@@ -49,14 +50,22 @@ impl LiveSimulator {
     /// Simulates the next slice. A session that can't start gives a slice without events that says why.
     pub fn slice(&mut self, request: SliceRequest) -> LiveSlice {
         let revision = request.revision;
-        let (end, diagnostics) = match self.try_slice(request) {
-            Ok(slice) => return slice,
-            Err(StartError::Setup(message)) => (message, Vec::new()),
-            Err(StartError::Program(diagnostic)) => {
-                ("Your program couldn't be loaded.".to_owned(), vec![*diagnostic])
-            }
-        };
-        LiveSlice { revision, diagnostics, end: Some(end), ..LiveSlice::default() }
+        self.try_slice(request).unwrap_or_else(|error| {
+            let end = Some(error.message());
+            let diagnostics = match error {
+                StartError::Setup(_) => Vec::new(),
+                StartError::Program(diagnostic) => vec![*diagnostic],
+            };
+            LiveSlice { revision, diagnostics, end, ..LiveSlice::default() }
+        })
+    }
+
+    /// Plays a record from its start to the end of its load. The open session stays as it is.
+    ///
+    /// # Errors
+    /// Returns a sentence for the viewer if the load doesn't reach its end.
+    pub fn play_to_end(&self, record: &SessionRecord) -> Result<EndedLoad, String> {
+        ending::play_to_end(record, self.programs)
     }
 
     /// Feeds slices to a run in the same process, until the run is known up to `until` or has ended.

@@ -18,7 +18,7 @@ use crate::failure::{
     BreakingMove, FailingRun, Move, NextMoves, ProgramPair, RunComparison, RunPlan, SearchReport, SeedResult,
     ShrinkProgress, Story, TaskProgram,
 };
-use crate::live::{Catalog, LiveSlice, SliceRequest};
+use crate::live::{Catalog, LiveSlice, LoadVerdict, SessionRecord, SliceRequest};
 use serde::{Deserialize, Serialize};
 use trace::{Diagnostic, DiskCrash, Event, ProcessId, ScenarioReport, Variable, ViewSnapshot};
 
@@ -81,6 +81,8 @@ pub enum Request {
     /// Lists the choices for the setup of a live session. The response is [`Response::Catalog`].
     Catalog,
     Failure(Box<FailureRequest>),
+    /// Judges a live session whose load has been ended. The response is [`Response::LoadJudged`].
+    JudgeLoad(Box<SessionRecord>),
 }
 
 /// A request that helps to find or understand a failure.
@@ -160,6 +162,7 @@ pub enum Response {
     Searched(SearchReport),
     NextMoves(NextMoves),
     Suggested(BreakingMove),
+    LoadJudged(LoadVerdict),
 }
 
 /// The state of the nodes throughout a run, for the run view. It is no part of the trace or its digest.

@@ -36,6 +36,7 @@ impl WorkerSession {
             }),
             Request::Catalog => post(Response::Catalog(live::catalog())),
             Request::Slice(request) => post(Response::Slice(Box::new(self.simulator().slice(*request)))),
+            Request::JudgeLoad(record) => post(Response::LoadJudged(judge::judge_load(&record))),
             Request::Judge { spec, program, scenarios, seed, seeds } => {
                 judge_all(&JudgeJob { spec, program, seed, seeds }, &scenarios, post);
             }

@@ -3,7 +3,8 @@
 
 use crate::operation::{ClientOperation, LoadCounters, OperationPurpose};
 use crate::pace::ArrivalProcess;
-use crate::plan::LoadPlan;
+use crate::plan::{FinishMode, LoadPlan};
+use crate::rpc::Rpc;
 use crate::timers::{LoadTimers, TimerKey};
 use crate::workload::{ClientInfo, PlannedRequest, Workload};
 use engine::{ChooserRng, Draw, DrawKind, World};
@@ -218,6 +219,18 @@ impl Load {
         }
     }
 
+    /// Gives the load new limits and Maelstrom's ending. A load that has passed one of the limits stops at once.
+    pub fn conclude(&mut self, time_limit: Time, operations: u64, world: &mut World) {
+        let (operations_max, finish_mode) = (Some(operations), FinishMode::MAELSTROM);
+        self.plan = LoadPlan { time_limit, operations_max, finish_mode, ..self.plan };
+        let end = self.started_at + time_limit;
+        if end <= world.now() || self.counts.started >= operations {
+            self.stop(world);
+        } else if self.phase == LoadPhase::Running {
+            self.timers.add(world, end, LoadTimer::TimeLimit);
+        }
+    }
+
     /// Starts the final requests. Returns `false` and does nothing unless the load is drained.
     pub fn finish(&mut self, world: &mut World) -> bool {
         let is_drained = self.phase == LoadPhase::Drained;
@@ -225,6 +238,11 @@ impl Load {
             self.start_finals(world);
         }
         is_drained
+    }
+
+    #[must_use]
+    pub fn rpcs(&self) -> &'static [Rpc] {
+        self.workload.rpcs()
     }
 
     #[must_use]

@@ -63,6 +63,10 @@ pub enum FinishMode {
     },
 }
 
+impl FinishMode {
+    pub(crate) const MAELSTROM: Self = Self::Maelstrom { recovery: Time::from_ms(10_000) };
+}
+
 impl LoadPlan {
     /// Returns Maelstrom's plan: staggered arrivals, then healing, 10 s of recovery, and the final requests.
     #[must_use]
@@ -73,8 +77,7 @@ impl LoadPlan {
             busy: BusyPolicy::Wait,
             selection: ClientSelection::RoundRobin,
         };
-        let finish_mode = FinishMode::Maelstrom { recovery: Time::from_ms(10_000) };
-        Self { pace, finish_mode, ..Self::with_defaults(time_limit) }
+        Self { pace, finish_mode: FinishMode::MAELSTROM, ..Self::with_defaults(time_limit) }
     }
 
     /// Returns a closed loop without think time, which the director finishes manually.

@@ -4,17 +4,10 @@ import assert from "node:assert/strict";
 import { setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, RAFT, button, configure, copyLink, digest, keys, node, openSession } from "../support/session.mjs";
-import { part, phase, playStep, says, settled } from "../support/session.mjs";
+import { part, phase, playStep, replayWith, says } from "../support/session.mjs";
 
 const withRole = (role) => `from sim import node\n@node.view\ndef view():\n    return {"role": "${role}"}\n`;
 const editorShows = (page, hasText) => page.locator(".cm-content", { hasText }).waitFor();
-
-async function replayWith(page, text) {
-  await page.locator("[data-test=editor][data-state=ready]").waitFor();
-  if (text) await setProgram(page, text);
-  await button(page, "Replay with this code").click();
-  await settled(page);
-}
 
 test("edited code replays the session, with error marks and skipped actions", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}?step=2`);

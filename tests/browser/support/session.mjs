@@ -1,5 +1,6 @@
 // Test helpers that operate a live session. They wait for states and never for time.
 
+import { setProgram } from "./course.mjs";
 import { advance, painted, rendered } from "./frames.mjs";
 
 export const RAFT = "#/demo/raft-election";
@@ -88,3 +89,11 @@ export async function centre(page, name) {
 
 // Keeps the page from saving an offline copy, which would fetch and serve files behind a test's back.
 export const withoutOfflineCopy = (context) => context.addInitScript(() => delete Navigator.prototype.serviceWorker);
+
+// The editor must be open.
+export async function replayWith(page, text) {
+  await page.locator("[data-test=editor][data-state=ready]").waitFor();
+  if (text) await setProgram(page, text);
+  await button(page, "Replay with this code").click();
+  await settled(page);
+}

@@ -27,11 +27,7 @@ pub struct CheckRowProps {
 #[component]
 pub fn CheckRow(props: &CheckRowProps) -> Html {
     let CheckReport { name, outcome } = &props.check;
-    let (icon, label, class, slug) = match outcome {
-        Outcome::Pass => (IconKind::Pass, texts::PASS, "is-pass", "pass"),
-        Outcome::Fail { .. } => (IconKind::Fail, texts::FAIL, "is-fail", "fail"),
-        Outcome::Unknown { .. } => (IconKind::Unknown, texts::UNKNOWN, "is-unknown", "unknown"),
-    };
+    let (icon, label, class, slug) = outcome_look(outcome);
     let description = check_description(&props.task, name);
     html! {
         <li class={classes!("check", class)} data-check={name.clone()} data-outcome={slug}>
@@ -45,6 +41,15 @@ pub fn CheckRow(props: &CheckRowProps) -> Html {
                 { reason(props) }
             </div>
         </li>
+    }
+}
+
+/// Returns the icon, the label and the class of a verdict, and its name for tests.
+pub const fn outcome_look(outcome: &Outcome) -> (IconKind, &'static str, &'static str, &'static str) {
+    match outcome {
+        Outcome::Pass => (IconKind::Pass, texts::PASS, "is-pass", "pass"),
+        Outcome::Fail { .. } => (IconKind::Fail, texts::FAIL, "is-fail", "fail"),
+        Outcome::Unknown { .. } => (IconKind::Unknown, texts::UNKNOWN, "is-unknown", "unknown"),
     }
 }
 

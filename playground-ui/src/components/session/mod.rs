@@ -43,6 +43,9 @@ pub struct SessionViewProps {
     /// The content beside the cluster. The editor takes its place, so without it the code can't be edited.
     #[prop_or_default]
     pub panel: Option<Html>,
+    /// The content under the cluster, which stays in view while the code is edited.
+    #[prop_or_default]
+    pub footer: Html,
     /// Shows a button among the nodes until the clock has run.
     #[prop_or_default]
     pub has_start_button: bool,
@@ -84,7 +87,10 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
                 <div class="session-panel" hidden={is_editing}>{ panel.clone() }</div>
             }
             if let Some(editor) = editor { <CodePanel controls={&controls} {editor} /> }
-            <div class="session-card">{ status::status_bar(&controls) }{ cluster(&controls, props) }</div>
+            <div class="session-card">
+                { status::status_bar(&controls) }{ cluster(&controls, props) }
+                if !view.is_bare() { { props.footer.clone() } }
+            </div>
             if has_tools { { tools(&controls, props) } }
         </div>
     }

@@ -2,6 +2,7 @@
 
 mod fields;
 mod setup;
+mod verdict;
 
 use super::demo::{loading, session_heading, session_page, use_session_options};
 use crate::components::form::FormValues;
@@ -16,6 +17,7 @@ use protocol::live::{Catalog, LiveSetup, NODES_MAX};
 use protocol::{Request, Response};
 use std::rc::Rc;
 use tracks::demo::{Demo, DemoCard};
+use verdict::LoadVerdictPanel;
 use web_sys::HtmlFormElement;
 use yew::prelude::*;
 
@@ -28,7 +30,8 @@ pub fn SandboxPage() -> Html {
     session_page(session.map_or_else(loading, |session| {
         html! {
             <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox} {view}
-                heading={session_heading(texts::TITLE)} panel={html! { <SetupForm session={&session} /> }} />
+                heading={session_heading(texts::TITLE)} panel={html! { <SetupForm session={&session} /> }}
+                footer={html! { <LoadVerdictPanel session={&session} /> }} />
         }
     }))
 }

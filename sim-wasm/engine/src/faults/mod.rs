@@ -346,6 +346,11 @@ impl World {
         }
     }
 
+    #[must_use]
+    pub fn is_active(&self, fault: FaultId) -> bool {
+        self.is_fault_active[fault.0 as usize]
+    }
+
     pub(crate) fn start_fault(&mut self, kind: FaultKind) -> FaultId {
         let fault = FaultId(self.is_fault_active.len() as u32);
         self.is_fault_active.push(true);

@@ -81,4 +81,6 @@ pub enum LiveAction {
         process: ProcessId,
         ms: i32,
     },
+    /// Ends the load so that it can be judged: all faults end, the nodes recover, and the final requests follow.
+    EndLoad,
 }

@@ -9,12 +9,14 @@ mod record;
 mod run;
 mod setup;
 mod slice;
+mod verdict;
 
 pub use action::{LiveAction, Place, PlacedAction};
 pub use record::{SessionRecord, StepStart};
 pub use run::{LiveRun, RunChange, TooManyActions, ViewTransition};
 pub use setup::{LiveSetup, LoadSetup, ProcessSetup};
 pub use slice::{ActionResult, Catalog, CatalogEntry, CatalogOption, LiveSlice, SliceRequest};
+pub use verdict::{LoadCheck, LoadVerdict};
 
 use trace::Time;
 

@@ -1,6 +1,6 @@
 //! Everything that is needed to replay a live session.
 
-use super::{ACTIONS_MAX, LiveSetup, Place, PlacedAction, TooManyActions};
+use super::{ACTIONS_MAX, LiveAction, LiveSetup, Place, PlacedAction, TooManyActions};
 use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -23,6 +23,12 @@ impl SessionRecord {
     #[must_use]
     pub const fn new(setup: LiveSetup) -> Self {
         Self { setup, actions: Vec::new(), steps: Vec::new() }
+    }
+
+    /// Returns the index of the action that ends the load.
+    #[must_use]
+    pub fn load_end(&self) -> Option<usize> {
+        self.actions.iter().position(|placed| placed.action == LiveAction::EndLoad)
     }
 
     /// Forgets the actions and steps after `place`.

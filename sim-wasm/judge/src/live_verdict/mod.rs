@@ -1,0 +1,77 @@
+//! Judges a live session by its load. `rules` lists the checks of each workload, and `facts` prepares a history
+//! for those checks that read facts.
+
+mod facts;
+mod rules;
+
+use crate::live_simulator;
+use checkers::{CheckError, Evidence, History, MalformedEvidence, Verdict, find_check};
+use live::EndedLoad;
+use protocol::live::{LoadCheck, LoadVerdict, Place, SessionRecord};
+use rules::{FORMAT, LoadRule, RULES, STATS};
+use trace::{CheckReport, EventId, EventKind, Outcome};
+
+/// Replays a session to the end of its load, and runs the checks of its workload.
+#[must_use]
+pub fn judge_load(record: &SessionRecord) -> LoadVerdict {
+    let load = match live_simulator().play_to_end(record) {
+        Ok(load) => load,
+        Err(reason) => return LoadVerdict::Unfinished(reason),
+    };
+    // The viewer's own requests count too, because they change what the load reads.
+    let history = History::from_trace(&load.trace, |_| true).with_renamed_functions(&[], &load.functions);
+    let rules: Vec<&LoadRule> = RULES.iter().filter(|rule| rule.workload == load.workload).collect();
+    let checks =
+        rules.iter().copied().chain([&STATS]).map(|rule| report(rule, outcome(rule, &history, &load), &load));
+    LoadVerdict::Judged {
+        ended_at: load.ended_at,
+        checks: check_format(&load).into_iter().chain(checks).collect(),
+        are_values_checked: !rules.is_empty(),
+    }
+}
+
+/// A history has a malformed response only as an unknown outcome, which the other checks would excuse.
+fn check_format(load: &EndedLoad) -> Option<LoadCheck> {
+    let (reason, event) = load.malformed.as_ref()?;
+    let outcome = Outcome::Fail { witness: Vec::from_iter(*event), reason: format!("{reason}.") };
+    Some(report(&FORMAT, outcome, load))
+}
+
+fn report(rule: &LoadRule, outcome: Outcome, EndedLoad { trace, .. }: &EndedLoad) -> LoadCheck {
+    let last = if let Outcome::Fail { witness, .. } = &outcome { witness.iter().max() } else { None };
+    let place = |id: &EventId| Some(Place::new(trace, trace.events.get(id.index())?.at, id.index() + 1));
+    LoadCheck {
+        description: rule.description.to_owned(),
+        failed_at: last.and_then(place),
+        report: CheckReport { name: rule.check.to_owned(), outcome },
+    }
+}
+
+fn outcome(rule: &LoadRule, history: &History, load: &EndedLoad) -> Outcome {
+    let records = rule.facts.map(|facts| facts::records(history, facts)).unwrap_or_default();
+    let evidence = Evidence { history: history.clone(), records, ..Evidence::default() };
+    let check = find_check(rule.check).expect("every rule names a check");
+    match check.judge(&evidence, &[]).map(|finding| finding.verdict) {
+        Ok(Verdict::Pass) => Outcome::Pass,
+        Ok(Verdict::Fail(failure)) => {
+            let witness = failure.witness.iter().map(|location| EventId(location.0)).collect();
+            Outcome::Fail { witness, reason: failure.reason }
+        }
+        Ok(Verdict::Unknown { reason }) | Err(CheckError::Settings(reason)) => {
+            Outcome::Unknown { reason: format!("The check has no verdict: {reason}.") }
+        }
+        Err(CheckError::Evidence(error)) => unreadable(error, load),
+    }
+}
+
+/// An unreadable response is the node's mistake. An unreadable request can only be the viewer's.
+fn unreadable(MalformedEvidence { location, message }: MalformedEvidence, load: &EndedLoad) -> Outcome {
+    let reason = format!("The check can't read an operation: {message}.");
+    let is_response = |id: &EventId| {
+        load.trace.events.get(id.index()).is_some_and(|event| matches!(event.kind, EventKind::Return { .. }))
+    };
+    match location.map(|location| EventId(location.0)).filter(is_response) {
+        Some(response) => Outcome::Fail { witness: vec![response], reason },
+        None => Outcome::Unknown { reason },
+    }
+}
