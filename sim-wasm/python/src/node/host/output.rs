@@ -50,12 +50,19 @@ impl NodeHost<'_> {
         Ok(HostResponse::none())
     }
 
+    /// Only a handler of requests gets the note, because its value may be meant as the response.
     pub(super) fn report_ignored_return(&mut self, raw_args: &CallArgs) -> HostResponse {
+        let (handler, advice) = match raw_args.arg(0).and_then(|kind| kind.as_str()) {
+            Some("message") => {
+                let key = raw_args.arg(1).map(describe_value).unwrap_or_default();
+                (format!("handler for {key}"), "To send a response, call `reply(msg, {...})`.")
+            }
+            Some("raw") => ("`@node.raw` handler".to_owned(), "To send a response, call `emit(...)`."),
+            _ => return HostResponse::none(),
+        };
         if !std::mem::replace(&mut self.state.has_reported_return, true) {
-            let key = raw_args.arg(1).map(describe_value).unwrap_or_default();
-            let message = format!("the handler for {key} returned a value, which is ignored");
-            let advice = Some("To send a response, call `reply(msg, {...})`.".to_owned());
-            self.report(Severity::Note, message, advice);
+            let message = format!("the {handler} returned a value, which is ignored");
+            self.report(Severity::Note, message, Some(advice.to_owned()));
         }
         HostResponse::none()
     }
