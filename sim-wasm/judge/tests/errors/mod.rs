@@ -1,6 +1,7 @@
 //! Tests that a mistake in Python is marked at the right code and comes with advice.
 
 mod contexts;
+mod missing;
 mod table;
 
 use protocol::{GivenFile, TaskSpec};

@@ -106,7 +106,7 @@ fn classes_named<'a>(file: &SyntaxIndex<'a>, name: &str) -> impl Iterator<Item =
 }
 
 /// Returns the attributes that a type or a module of Python is known to have.
-pub fn built_in_attributes(owner: &str) -> Vec<&'static str> {
+fn built_in_attributes(owner: &str) -> Vec<&'static str> {
     let rows = ATTRIBUTES.iter().filter(|(name, _)| *name == owner);
     rows.flat_map(|(_, names)| names.split(' '))
         .chain(module_members(owner))

@@ -137,30 +137,3 @@ pub fn attribute_advice(owner: &str, name: &str, known: &[&str]) -> Option<Strin
     let is_missing = is_special || (is_in_library && !has_word(COMPLETE, owner) && !is_misspelled);
     ((is_listed || is_missing) && !known.contains(&name)).then(|| missing(&format!("{owner}.{name}")))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_name_of_cpython_that_is_lacking_is_called_missing() {
-        let rows = include_str!("../../../../tests/golden/errors/cpython_names.txt").lines();
-        let mut mistaken = Vec::new();
-        for (owner, names) in rows.filter(|row| !row.starts_with('#')).filter_map(|row| row.split_once(": "))
-        {
-            let known = super::super::attributes::built_in_attributes(owner);
-            for name in names.split(' ').filter(|name| !known.contains(name)) {
-                let advice = match owner {
-                    "modules" if module_names().contains(&name) => continue,
-                    "modules" => Some(module_advice(name)),
-                    "builtins" => builtin_advice(name),
-                    _ => attribute_advice(owner, name, &known),
-                };
-                if !advice.is_some_and(|advice| advice.contains("is missing")) {
-                    mistaken.push(format!("{owner}.{name}"));
-                }
-            }
-        }
-        assert!(mistaken.is_empty(), "{}", mistaken.join(" "));
-    }
-}
