@@ -44,8 +44,8 @@ for timer in timers + [threading.Timer(5, done.set)]:
     timer.start()
 timers[2].cancel()
 time.sleep(3)
-assert expired == [1, 2] and time.monotonic() == 3
-assert not done.wait(1) and done.wait() and time.monotonic() == 5
+assert expired == [1, 2] and 3 < time.monotonic() < 3.001
+assert not done.wait(1) and done.wait() and 5 < time.monotonic() < 5.001
 ";
     assert_passes(top_level, "assert now() < 10");
 }

@@ -39,7 +39,8 @@ const METHODS: &[(&str, &str)] = &[
 const COMPLETE: &str = "binascii bisect itertools math tomllib collections.deque";
 
 /// Real names that resemble one that exists.
-const LOOKALIKES: &str = "subn";
+const LOOKALIKES: &str = "CodeType UNIQUE aclosing covariance environb getegid getenvb geteuid getgid getpgid getppid \
+    getsid getuid iadd iconcat ifloordiv ilshift imod imul ior ipow irshift isub itruediv ixor setpgid subn";
 
 /// Missing modules and names, and what to do instead.
 const REPLACEMENTS: &[(&str, &str)] = &[

@@ -8,8 +8,11 @@ threads = []
 # The timers that have neither expired nor been cancelled, in the order of their start.
 timers = []
 
+# A real sleep always takes a little longer. Programs rely on that when they sleep until something has expired.
+_OVERSLEEP_SECONDS = 0.0001
+
 # The last of these functions lets time pass. A node that reads `sys.stdin` adds one.
-sleepers = [time.sleep]
+sleepers = [lambda seconds: time.sleep(seconds + _OVERSLEEP_SECONDS)]
 
 _now = _sim_py_clocks.monotonic_microseconds
 

@@ -179,9 +179,12 @@ class Logger(_Filterer):
         record = LogRecord(self.name, level, msg, args, exc_info)
         for field, value in (extra or {}).items():
             setattr(record, field, value)
+        self.handle(record)
+
+    def handle(self, record: LogRecord) -> None:
         if self.filter(record):
             for handler in self._all_handlers() or [lastResort]:
-                if level >= handler.level:
+                if record.levelno >= handler.level:
                     handler.handle(record)
 
     debug, info, warning, error, critical = map(_method, [DEBUG, INFO, WARNING, ERROR, CRITICAL])

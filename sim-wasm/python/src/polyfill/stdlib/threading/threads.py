@@ -4,6 +4,7 @@ import sys
 import traceback
 
 _blocking = _sim_py_blocking
+_MAYBE_MISSING = (NotImplementedError, AttributeError, NameError, ImportError)
 _counts = {"names": 0, "idents": 1}
 
 
@@ -47,7 +48,7 @@ class Thread:
             pass
         except Exception as error:
             # An exception ends only its thread, unless CPython wouldn't have raised it.
-            if isinstance(error, (NotImplementedError, AttributeError, NameError)) or "inside a thread" in str(error):
+            if isinstance(error, _MAYBE_MISSING) or "inside a thread" in str(error):
                 raise
             sys.stderr.write(f"Exception in thread {self.name}:\n{traceback.format_exc()}")
         finally:
