@@ -29,10 +29,34 @@ def bytearrays(rng: random.Random) -> list[str]:
     lines = ["import hashlib, hmac, zlib", f"b = alias = bytearray({rng.choice([3, data(rng), list(data(rng))])!r})"]
     for _ in range(6):
         at, byte, part = rng.randint(-6, 6), rng.choice([0, 97, 255, 256]), data(rng, 3)
-        changes = [f"b[{at}] ^= {byte}", f"b[{span(rng)}] = {part}", f"del b[{span(rng)}]", f"del b[{at}]", f"b += {part}"]
-        changes += [f"b.append({byte})", f"b.extend({part})", f"b.insert({at}, {byte})", f"b.pop({at})", f"b.remove({byte})"]
-        lines += ["try:", f"    {rng.choice(changes)}", "except (IndexError, ValueError) as error:", "    print(type(error).__name__)"]
-        readings = [f"b[{span(rng)}]", f"b.find({part})", f"b.count({part})", f"b.split({part})", f"{part} + b", f"{part} in b"]
+        changes = [
+            f"b[{at}] ^= {byte}",
+            f"b[{span(rng)}] = {part}",
+            f"del b[{span(rng)}]",
+            f"del b[{at}]",
+            f"b += {part}",
+        ]
+        changes += [
+            f"b.append({byte})",
+            f"b.extend({part})",
+            f"b.insert({at}, {byte})",
+            f"b.pop({at})",
+            f"b.remove({byte})",
+        ]
+        lines += [
+            "try:",
+            f"    {rng.choice(changes)}",
+            "except (IndexError, ValueError) as error:",
+            "    print(type(error).__name__)",
+        ]
+        readings = [
+            f"b[{span(rng)}]",
+            f"b.find({part})",
+            f"b.count({part})",
+            f"b.split({part})",
+            f"{part} + b",
+            f"{part} in b",
+        ]
         readings += ["b.strip()", "hashlib.md5(b).hexdigest()", "(zlib.crc32(b), zlib.adler32(b))", "int.from_bytes(b)"]
         readings += [f"hmac.digest({data(rng, 150)}, b, {rng.choice(['md5', 'sha256', 'sha512'])!r}).hex()"]
         lines += [f"show(lambda: (alias, {rng.choice(readings)}))"]
@@ -47,7 +71,15 @@ def files(rng: random.Random) -> list[str]:
 
     def operations() -> list[str]:
         size = rng.randint(0, 8)
-        calls = [f"write({content()})", f"read({size - 1})", "readline()", "readlines()", f"seek({size})", "seek(0, 2)", "truncate()"]
+        calls = [
+            f"write({content()})",
+            f"read({size - 1})",
+            "readline()",
+            "readlines()",
+            f"seek({size})",
+            "seek(0, 2)",
+            "truncate()",
+        ]
         return [f"(file.{call}, file.tell(), file.getvalue())" for call in calls]
 
     return ["import io", f"file = io.{'String' if is_text else 'Bytes'}IO({content()})", *shown(rng, operations)]

@@ -51,10 +51,12 @@ const LIBRARY = ["sim-wasm/python/src/polyfill/library", "sim-wasm/python/src/po
 /** Declares what a file of the library uses without an import: the names in its annotations, and those from outside. */
 function libraryFile(path) {
   const { text, places } = program("library", [path]);
-  const isUndefined = (name) => !new RegExp(`^(def |class )?${name}\\b`, "m").test(text);
+  const isUndefined = (name) => !new RegExp(`^(def |class |from .* import (.* )?)?${name}\\b`, "m").test(text);
   const typing = ["Any", "Awaitable", "Callable", "Coroutine", "Iterable", "Iterator"].filter(isUndefined);
   const outside = [...new Set(text.match(/(?<![\w."'])_sim_\w+/g))].filter(isUndefined);
-  const header = ["import typing as _typing", ...typing.map((name) => `from typing import ${name}`)];
+  // The support for edits builds classes at run time, so Pyright can't know their attributes.
+  const settings = `# pyright: reportSelfClsParameterName=false, reportAttributeAccessIssue=${!path.startsWith(LIBRARY[0])}`;
+  const header = [settings, "import typing as _typing", ...typing.map((name) => `from typing import ${name}`)];
   header.push(...outside.map((name) => `${name}: _typing.Any = _typing.cast(_typing.Any, None)`));
   // The library takes values of any type, and tests them with `hasattr` or by the type's name, which Pyright can't follow.
   const body = text.replaceAll(/(: |-> )object\b/g, "$1_typing.Any");

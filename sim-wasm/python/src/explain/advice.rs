@@ -42,6 +42,10 @@ const MISUSES: &[(&str, &str)] = &[
         "The lock is still held. If a handler holds it across an `await`, use an `asyncio.Lock` instead.",
     ),
     ("would wait forever", "Use the class of the same name in `asyncio`, and `await` the call."),
+    (
+        "'module' object*for setting",
+        "Assigning to a module's names is missing from this playground's Python.",
+    ),
     ("not yet supported", "This feature is missing from this playground's Python."),
     (
         "'NoneType' object is not callable",
@@ -144,9 +148,13 @@ pub fn advice(error: &RaisedError<'_>) -> Option<String> {
         ExcType::NameError => names::undefined_name_advice(error),
         ExcType::UnboundLocalError => names::unbound_local_advice(error),
         ExcType::KeyError => Some(attributes::key_advice(error)),
+        ExcType::AttributeError if error.quoted(0) == Some("types") => attributes::attribute_advice(error),
+        ExcType::SystemExit if error.span().is_some_and(|span| span.functions().next().is_none()) => {
+            Some("Remove this exit. A node keeps running after its top level, to handle messages.".to_owned())
+        }
         ExcType::AttributeError => look_up(MISUSES, text).or_else(|| attributes::attribute_advice(error)),
         ExcType::NotImplementedError => missing_feature_advice(text),
-        ExcType::ModuleNotFoundError => error.quoted(0).map(missing::module_advice),
+        ExcType::ModuleNotFoundError => missing::module_advice(error),
         ExcType::ImportError => missing::import_advice(error),
         ExcType::TypeError | ExcType::RuntimeError | ExcType::ValueError | ExcType::SyntaxError => {
             calls::argument_advice(error)
@@ -210,18 +218,11 @@ fn missing_feature_advice(message: &str) -> Option<String> {
             "can't run inside",
             "Call it beforehand and use the result here, or write a loop. `time` and `logging` work here.",
         ),
-        ("'del'", "Write `x = None` instead of `del x`."),
         ("yield", "Return a list instead of yielding one item at a time."),
-        ("inherit", "Classes can't inherit here. Use functions, or store the other object in a field."),
-        ("base class", "Classes can't inherit here. Use functions, or store the other object in a field."),
         ("except*", "Write `except ExceptionGroup as group:`, and look at `group.exceptions`."),
         ("import *", "Name what you import: `from math import floor, sqrt`."),
-        ("decorator", "Call the function yourself instead of decorating with it."),
     ];
     look_up(ADVICE, message).or_else(|| {
-        Some(
-            "This playground supports only a part of Python, and not this. Write it in a simpler way."
-                .to_owned(),
-        )
+        Some("This feature is missing from this playground's Python. Write it in a simpler way.".to_owned())
     })
 }

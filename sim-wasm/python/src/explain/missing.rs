@@ -104,16 +104,19 @@ pub fn is_standard(module: &str) -> bool {
     has_word(STANDARD_MODULES, package) || replacement(package).is_some() || module_names().contains(&package)
 }
 
-pub fn module_advice(name: &str) -> String {
+pub fn module_advice(error: &RaisedError<'_>) -> Option<String> {
+    let name = error.quoted(0)?;
     if is_standard(name) {
-        return missing(name);
+        // The error names only `logging` for `import logging.config`.
+        let mut words = error.span().map_or("", |span| span.text()).split([' ', ',']);
+        return Some(missing(words.find(|word| word.starts_with(&format!("{name}."))).unwrap_or(name)));
     }
-    match similar(name, &module_names()) {
+    Some(match similar(name, &module_names()) {
         Some(suggestion) => format!("Did you mean `{suggestion}`?"),
         None => {
             format!("`{name}` isn't in Python's standard library, and you can't install packages here.")
         }
-    }
+    })
 }
 
 /// Explains `from module import name`.

@@ -10,6 +10,9 @@ use std::collections::VecDeque;
 use std::time::Duration;
 use trace::{Severity, Time};
 
+/// A top level that sleeps longer in total is probably an endless loop.
+const TOP_LEVEL_SLEEP_MAX: Duration = Duration::from_secs(3_600);
+
 impl NodeHost<'_> {
     pub(super) fn sleep(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
         let after = arguments.duration_or("ms", None)?;
@@ -20,11 +23,12 @@ impl NodeHost<'_> {
 
     /// The top level runs before simulated time begins, so its sleep concerns no other process.
     pub(super) fn sleep_at_top_level(&mut self, duration: Duration) -> bool {
-        if !self.state.has_loaded {
-            let microseconds = u64::try_from(duration.as_micros()).unwrap_or(u64::MAX);
-            self.state.slept.0 = self.state.slept.0.saturating_add(microseconds);
+        let total = Duration::from_micros(self.state.slept.0).saturating_add(duration);
+        let is_allowed = !self.state.has_loaded && total <= TOP_LEVEL_SLEEP_MAX;
+        if is_allowed {
+            self.state.slept = Time(u64::try_from(total.as_micros()).unwrap_or_default());
         }
-        !self.state.has_loaded
+        is_allowed
     }
 
     /// Notes once that a handler reads a clock that such a sleep has moved.

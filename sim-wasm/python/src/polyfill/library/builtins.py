@@ -12,7 +12,7 @@ def bytes_(source: object) -> bytes:
     if hasattr(source, "__bytes__"):
         return source.__bytes__()
     if source is None or isinstance(source, (bytes, int, float, str)) or hasattr(source, "__index__"):
-        return bytes(source)
+        return bytes(source)  # pyright: ignore[reportArgumentType]
     digits = []
     for number in source:
         if not isinstance(number, int):

@@ -6,7 +6,7 @@ def _reorder(data: bytes, byteorder: str) -> bytes:
 
 
 class _Number:
-    def __init__(self, value: int | float) -> None:
+    def __init__(self, value: Any) -> None:
         self.value = value
 
     def is_integer(self) -> bool:

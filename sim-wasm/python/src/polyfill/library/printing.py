@@ -1,5 +1,7 @@
 # The interpreter's `print` accepts only its own two markers as `file`.
-def print_(*values: object, sep: str | None = None, end: str | None = None, file: Any = None, flush: bool = False) -> None:
+def print_(
+    *values: object, sep: str | None = None, end: str | None = None, file: Any = None, flush: bool = False
+) -> None:
     if not hasattr(file, "write"):
         return print(*values, sep=sep, end=end, file=file)
     text = (" " if sep is None else sep).join([str(value) for value in values])

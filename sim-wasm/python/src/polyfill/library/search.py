@@ -27,7 +27,7 @@ def loop(search: list, items: Iterable) -> Iterator:
 
 
 def start(items: Iterable) -> list[list]:
-    search = [None]
+    search: list = [None]
     search.append(loop(search, items))
     return [search]
 

@@ -1,6 +1,6 @@
 # Methods of sets that the interpreter lacks, or has for one argument only.
 class _Set:
-    def __init__(self, items: set | frozenset) -> None:
+    def __init__(self, items: Any) -> None:
         self.items = items
 
     def _fold(self, others: tuple, combine: Callable) -> set | frozenset:
@@ -9,7 +9,7 @@ class _Set:
             result = combine(result, other)
         return result
 
-    def _assign(self, items: set) -> None:
+    def _assign(self, items: Iterable) -> None:
         self.items.clear()
         self.items.update(items)
 

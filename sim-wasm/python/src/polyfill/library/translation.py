@@ -1,6 +1,6 @@
 # `str.maketrans` and `str.translate`.
 class _Text:
-    def __init__(self, text: str) -> None:
+    def __init__(self, text: Any) -> None:
         self.text = text
 
     def maketrans(self, old: str | dict, new: str | None = None, deleted: str = "") -> dict:

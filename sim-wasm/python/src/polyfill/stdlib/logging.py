@@ -168,7 +168,13 @@ class Logger(_Filterer):
         return bool(self._all_handlers())
 
     def log(
-        self, level: int, msg: object, *args: object, exc_info: Any = None, extra: dict | None = None, stacklevel: int = 1
+        self,
+        level: int,
+        msg: object,
+        *args: object,
+        exc_info: Any = None,
+        extra: dict | None = None,
+        stacklevel: int = 1,
     ) -> None:
         if not self.isEnabledFor(level):
             return

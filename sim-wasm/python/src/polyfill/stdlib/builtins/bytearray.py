@@ -27,7 +27,9 @@ def _reading(call: Callable) -> Callable:
 
 
 def _searching(call: Callable) -> Callable:
-    return lambda self, part, *span: call(self._sim_buffer, _byte(part) if isinstance(part, int) else _plain(part), *span)
+    return lambda self, part, *span: call(
+        self._sim_buffer, _byte(part) if isinstance(part, int) else _plain(part), *span
+    )
 
 
 class bytearray:
@@ -50,7 +52,9 @@ class bytearray:
         return _plain(part) in self._sim_buffer
 
     def __getitem__(self, index: Any) -> Any:
-        return bytearray(self._sim_buffer[index]) if isinstance(index, slice) else self._sim_buffer[self._position(index)]
+        return (
+            bytearray(self._sim_buffer[index]) if isinstance(index, slice) else self._sim_buffer[self._position(index)]
+        )
 
     def _position(self, index: int) -> int:
         size = len(self._sim_buffer)

@@ -1,5 +1,6 @@
-# Other names of built-in exceptions. A connection here has only one kind of error.
+# Other names of built-in exceptions. A connection here has only one kind of error, for which the interpreter
+# uses `IsADirectoryError` (see ../../../prelude/node.py).
 IOError = OSError
 EnvironmentError = OSError
-BrokenPipeError = ConnectionError
-ConnectionAbortedError = ConnectionError
+BrokenPipeError = IsADirectoryError
+ConnectionAbortedError = IsADirectoryError

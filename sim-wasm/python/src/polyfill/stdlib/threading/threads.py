@@ -68,7 +68,9 @@ class Thread:
 
 
 class Timer(Thread):
-    def __init__(self, interval: float, function: Callable, args: Iterable | None = None, kwargs: dict | None = None) -> None:
+    def __init__(
+        self, interval: float, function: Callable, args: Iterable | None = None, kwargs: dict | None = None
+    ) -> None:
         Thread.__init__(self, None, function, f"Thread-{_next_number('names')}", args or (), kwargs)
         self.interval, self.function = interval, function
 
