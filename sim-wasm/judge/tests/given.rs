@@ -6,7 +6,7 @@ use protocol::{GivenFile, TaskSpec};
 use trace::{Diagnostic, ScenarioReport, Severity};
 
 const SCENARIOS: &str = r#"
-from sim import activity, check, client, cluster, constant, scenario
+from sim import activity, check, client, cluster, constant, scenario, sleep
 
 @scenario("A client adds to a total", checks=["total"])
 async def adds():
@@ -14,6 +14,7 @@ async def adds():
     c = client()
     for i in range(3):
         op = await c.call("n1", {"type": "add", "delta": 2}, timeout=100)
+    await sleep(10)
     activity(True, "")
     check("total", op.ok and op.body["total"] == 6, f"the total is {op.body}", witness=op)
 "#;
@@ -101,4 +102,35 @@ fn the_reference_solution_can_replace_a_function() {
     assert!(run(&spec, "def add(delta):\n    return None\n").passed());
     spec.replaced.clear();
     assert!(!run(&spec, "def add(delta):\n    return None\n").passed());
+}
+
+const OWN_HANDLER: &str = r#"from sim import node, reply
+
+@node.on("add")
+def mine(msg):
+    reply(msg, {"type": "add_ok", "total": 6})
+
+def add(delta):
+    return 0
+"#;
+
+#[test]
+fn a_program_that_imports_node_and_replaces_a_handler_keeps_the_other_given_code() {
+    let report = run(&spec(), OWN_HANDLER);
+    assert!(report.passed() && report.diagnostics.is_empty(), "{:#?}", report.diagnostics);
+    assert!(report.trace.events.iter().any(|event| matches!(event.kind, trace::EventKind::Timer { .. })));
+}
+
+#[test]
+fn a_program_with_its_own_protocol_gets_a_note_about_the_given_code_that_it_lacks() {
+    let report = run(&spec(), &format!("{OWN_HANDLER}\n@node.on('copy')\ndef copy(msg):\n    pass\n"));
+    let [note] = report.diagnostics.as_slice() else { panic!("{:#?}", report.diagnostics) };
+    assert_eq!((note.severity, note.line()), (Severity::Note, Some(1)));
+    assert_eq!(note.message, "your program runs alone, without the given code and its `every(...)`");
+}
+
+#[test]
+fn the_value_of_a_timer_or_a_start_handler_gets_no_note() {
+    let returns = "def tick():\n    return True\n\n@node.start\ndef begin():\n    return 1\n";
+    assert_eq!(run(&spec(), &format!("{ADD}{returns}")).diagnostics, []);
 }

@@ -18,6 +18,7 @@ mod crypto_call;
 mod depth;
 mod director;
 mod explain;
+mod given_code;
 mod hidden_state;
 mod imports;
 mod interpreter;

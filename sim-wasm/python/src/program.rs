@@ -7,6 +7,7 @@
 //! The learner's source may also hold modules, which have namespaces of their own (see [`crate::own_files`]).
 
 use crate::api::NODE;
+use crate::given_code::{is_self_contained, omission_note};
 use crate::hidden_state::may_hide_state;
 use crate::imports::Imports;
 use crate::outline::Outline;
@@ -27,6 +28,8 @@ pub struct NodeProgram {
     pub(crate) files: Vec<PythonScript>,
     /// Whether the program may keep state outside its top-level variables.
     pub(crate) may_hide_state: bool,
+    /// A note about given code that the program runs without.
+    omission: Option<Diagnostic>,
 }
 
 impl NodeProgram {
@@ -53,15 +56,18 @@ impl NodeProgram {
         let mut modules = parsed.collect::<Result<Vec<_>, _>>()?;
         let given_modules = given.clone().map(SourceText::parse).collect::<Result<Vec<_>, _>>()?;
         let shared = given_modules.iter().chain(modules.last());
-        if !texts.iter().any(|text| is_for_maelstrom(text))
-            && !is_self_contained(&shared.map(|module| Outline::of(&module.body)).collect::<Vec<_>>())
-        {
+        let shared: Vec<Outline<'_>> = shared.map(|module| Outline::of(&module.body)).collect();
+        let has_own_library = texts.iter().any(|text| is_for_maelstrom(text));
+        let runs_alone = has_own_library || is_self_contained(&shared);
+        let main = sources.last().filter(|_| runs_alone && !has_own_library);
+        let omission = main.and_then(|main| omission_note(*main, &shared));
+        if !runs_alone {
             sources.splice(module_count..module_count, given);
             modules.splice(module_count..module_count, given_modules);
         }
         let outlines: Vec<Outline<'_>> = modules.iter().map(|module| Outline::of(&module.body)).collect();
         let files = ParsedFiles { own: &own, sources: &sources, modules: &modules, outlines: &outlines };
-        let mut program = Self { files: files.scripts(replaced)?, may_hide_state: true };
+        let mut program = Self { files: files.scripts(replaced)?, may_hide_state: true, omission };
         // Any file can add an attribute to a module.
         program.may_hide_state =
             module_count > 0 || program.has_event_loop() || may_hide_state(&modules, program.variables());
@@ -79,7 +85,7 @@ impl NodeProgram {
             Some(crate::explain::warnings(file.source(), &module.body, &variables))
         };
         let own = self.files.iter().enumerate().filter(|(_, file)| file.file.is_none());
-        own.filter_map(warnings).flatten().collect()
+        self.omission.clone().into_iter().chain(own.filter_map(warnings).flatten()).collect()
     }
 
     /// Reports the first use of a name in `withheld`.
@@ -172,16 +178,6 @@ impl ParsedFiles<'_> {
         };
         functions.filter(|(name, _)| is_overridden(name)).map(|(_, range)| *range).collect()
     }
-}
-
-/// Returns whether the last source replaces the given files. It must import `node`, repeat one of their
-/// registrations, and use none of their definitions.
-fn is_self_contained(outlines: &[Outline<'_>]) -> bool {
-    let Some((own, given)) = outlines.split_last() else { return true };
-    let shares_registration = given.iter().any(|file| !file.registrations.is_disjoint(&own.registrations));
-    let uses_given_code =
-        own.free_names.iter().any(|name| given.iter().any(|file| file.definitions.contains(*name)));
-    own.definitions.contains("node") && shares_registration && !uses_given_code
 }
 
 #[cfg(test)]
