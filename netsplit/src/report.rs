@@ -17,6 +17,8 @@ pub fn format_report(file: &ProgramPaths, report: &ScenarioReport) -> String {
     let mut out = String::new();
     let _ = writeln!(out, "{}: {}", report.scenario, report.title);
     let _ = writeln!(out, "  seed {}, {}", report.seed, format_statistics(&report.statistics));
+    // Errors and notes come first, because they are the likely cause of a failed check.
+    out += &format_diagnostics_in(file, &report.diagnostics, Some(&report.trace));
     for check in &report.checks {
         write_check(&mut out, &report.trace, check);
     }
@@ -24,7 +26,6 @@ pub fn format_report(file: &ProgramPaths, report: &ScenarioReport) -> String {
         let line = format!("  {}: {} {}", figure.name, figure.value, figure.unit);
         let _ = writeln!(out, "{}", line.trim_end());
     }
-    out += &format_diagnostics_in(file, &report.diagnostics, Some(&report.trace));
     let _ = writeln!(out, "  digest {}", report.digest);
     out
 }
@@ -268,13 +269,13 @@ mod tests {
         let text = format_report(&ProgramPaths::single("mine.py"), &report());
         let expected = "calm: Nothing goes wrong
   seed 7, 0 ms simulated, 0 events, 0 messages sent, 0 delivered, 0 dropped, 0 of 0 operations succeeded
+  error, 2 times, first in n1: IndexError: list index out of range
+          mine.py:3 in f: x[0]
+          Look at the length first.
   ?     activity: undecided: never asked
   FAIL  echoed: got 5
                 1.5 ms  #0     n1 starts
   pass  other
-  error, 2 times, first in n1: IndexError: list index out of range
-          mine.py:3 in f: x[0]
-          Look at the length first.
 ";
         assert!(text.starts_with(expected), "{text}");
     }
