@@ -123,3 +123,32 @@ fn a_task_can_exit_the_node() {
     assert!(!report.passed() && report.diagnostics.is_empty(), "{}", format_diagnostics(&report.diagnostics));
     assert!(report.trace.events.iter().any(|event| matches!(event.kind, EventKind::Exit { .. })));
 }
+
+#[test]
+fn a_handler_that_awaits_a_cancelled_task_is_reported_and_its_node_goes_on() {
+    let source = program(BUGGY, "task = asyncio.create_task(buggy())\ntask.cancel()\nawait task");
+    assert_eq!(error_and_line(&source, "go"), ("CancelledError".to_owned(), "await task".to_owned()));
+    let events = run(&source, "go").trace.events;
+    assert!(!events.iter().any(|event| matches!(event.kind, EventKind::FaultStart { .. })));
+}
+
+#[test]
+fn a_forgotten_await_gets_a_note() {
+    let report = run(&program(BUGGY, "mailbox().put(1)\nasyncio.Queue().put(1)"), "go");
+    let [note] = &report.diagnostics[..] else { panic!("{}", format_diagnostics(&report.diagnostics)) };
+    assert!(note.message.starts_with("`put` was called without `await`"));
+    assert_eq!(note.frames[0].code, "asyncio.Queue().put(1)");
+}
+
+#[test]
+fn only_the_top_level_may_block() {
+    let source = program("import asyncio, time\nasync def nap():\n    time.sleep(0.001)", "pass");
+    let (message, line) = error_and_line(
+        &format!("{source}asyncio.run(asyncio.sleep(0))\ntime.sleep(0)\nasyncio.run(nap())"),
+        "go",
+    );
+    assert!(
+        message.contains("would block the whole node") && line == "time.sleep(0.001)",
+        "{message} at {line}"
+    );
+}

@@ -94,6 +94,7 @@ fn programs_that_read_stdin_pass_their_workloads() {
         (include_str!("programs/stdin_loop.py"), "unique_ids"),
         (include_str!("programs/stdin_tasks.py"), "echo"),
         (include_str!("programs/stdin_polling.py"), "echo"),
+        (&include_str!("programs/stdin_polling.py").replace("time.sleep(0.005)", "pass"), "echo"),
     ] {
         assert_clean(&run_workload(program, workload, workload, ""));
     }

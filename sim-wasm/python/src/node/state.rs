@@ -90,9 +90,12 @@ impl HandlerFailure {
         self.handler == "waiting task"
     }
 
-    /// Returns whether the exception escapes `except Exception` and therefore ends the process.
+    /// Returns whether the exception escapes `except Exception` and therefore ends the process. A cancellation ends only
+    /// its handler.
     pub fn is_exit(&self) -> bool {
         matches!(self.exception_type(), "SystemExit" | "KeyboardInterrupt" | "BaseException")
+            && crate::polyfill::carried_exception(&self.exception.1)
+                .is_none_or(|(class, _)| class != "CancelledError")
     }
 
     pub fn exception_type(&self) -> &str {
@@ -107,7 +110,7 @@ pub struct IncarnationState {
     /// The pending call of the inspector coroutine, while it is idle.
     pub inspector: Option<u32>,
     pub is_inspecting: bool,
-    /// Whether the top level of the program has ended, or has begun to wait in `asyncio.run`.
+    /// Whether the top level of the program has ended, or runs the event loop.
     pub has_loaded: bool,
     /// How long the top level has slept. Python's own clocks are this far ahead of `now()` and `clock()`.
     pub slept: Time,

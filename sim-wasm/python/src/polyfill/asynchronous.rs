@@ -11,7 +11,7 @@
 
 use super::Polyfiller;
 use super::event_loop::{TASKS, is_stdin};
-use super::files::PolyfillFile;
+use super::files::{PREFIX, PolyfillFile};
 use ruff_python_ast::{Comprehension, Expr, Stmt, StmtFor};
 use ruff_text_size::{Ranged, TextRange, TextSize};
 
@@ -37,8 +37,14 @@ impl Polyfiller<'_> {
                 self.edits.prepend(block.iter.start(), "[");
                 self.edits.append(block.iter.end(), ".readline()]");
             }
-            Stmt::Expr(statement) if self.has_tasks() && starts_task(&statement.value) => {
-                self.edits.wrap(&*statement.value, &format!("{TASKS}._discard"));
+            Stmt::Expr(statement)
+                if self.has_tasks() && self.facts.file.is_none() && self.source.file.is_none() =>
+            {
+                if let Some(name) = awaitable_call(&statement.value) {
+                    let line = self.source.position(stmt.start().to_usize()).0;
+                    self.edits.prepend(statement.value.start(), &format!("{PREFIX}{TASKS}._discard("));
+                    self.edits.append(statement.value.end(), &format!(",'{name}',{line})"));
+                }
             }
             _ => {}
         }
@@ -109,11 +115,15 @@ impl Polyfiller<'_> {
     }
 }
 
-fn starts_task(expr: &Expr) -> bool {
-    let name = match expr.as_call_expr().map(|call| &*call.func) {
-        Some(Expr::Name(name)) => name.id.as_str(),
-        Some(Expr::Attribute(attribute)) => attribute.attr.as_str(),
-        _ => return false,
-    };
-    matches!(name, "create_task" | "ensure_future" | "spawn")
+/// Returns the name of a called function that may start a task, or that does nothing without `await`.
+fn awaitable_call(expr: &Expr) -> Option<&str> {
+    const STARTERS: [&str; 4] = ["create_task", "ensure_future", "gather", "spawn"];
+    const METHODS: [&str; 9] = ["_send", "acquire", "join", "log", "put", "rpc", "sleep", "wait", "wait_for"];
+    match &*expr.as_call_expr()?.func {
+        Expr::Name(name) => Some(name.id.as_str()).filter(|name| STARTERS.contains(name)),
+        Expr::Attribute(method) => {
+            Some(method.attr.as_str()).filter(|name| STARTERS.contains(name) || METHODS.contains(name))
+        }
+        _ => None,
+    }
 }

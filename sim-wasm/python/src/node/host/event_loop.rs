@@ -20,11 +20,16 @@ impl NodeHost<'_> {
             "_sim_wake_loop" if self.state.is_inspecting => {
                 return Err((ExcType::RuntimeError, "asyncio: a view can only read state".to_owned()));
             }
-            "_sim_wake_loop" => {}
-            "_sim_end_loop" => self.state.is_unwound = true,
+            "_sim_wake_loop" => self.state.wake_event_loop(),
+            "_sim_set_running" => {
+                self.state.has_loaded = raw_args.arg(0).is_some_and(|flag| flag.is_truthy())
+            }
+            "_sim_end_loop" => {
+                self.state.is_unwound = true;
+                self.state.wake_event_loop();
+            }
             other => return Err(unknown_function(other)),
         }
-        self.state.wake_event_loop();
         Ok(HostResponse::none())
     }
 
@@ -81,7 +86,7 @@ impl NodeHost<'_> {
             self.state.alarm = deadline
                 .map(|at| (at, self.set_timer(at.since(self.now).min(ALARM_DELAY_MAX), TimerPurpose::Alarm)));
         }
-        (self.state.idle_event_loop, self.state.has_loaded) = (Some(id), true);
+        self.state.idle_event_loop = Some(id);
         HostResponse::Pending
     }
 }

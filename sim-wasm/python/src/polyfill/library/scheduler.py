@@ -16,7 +16,7 @@ class State:
         self.timers: list[tuple] = []
         # These functions run once, when no callback is ready.
         self.when_idle: list[Callable] = []
-        self.task: Task | None = None
+        self.task: Any = None
         self.number = FIRST_NUMBER
         self.is_running = False
         self.is_stopping = False
@@ -51,7 +51,7 @@ class Handle:
         return self._is_cancelled
 
     def when(self) -> float:
-        return self._microseconds / 1e6
+        return (self._microseconds or 0) / 1e6
 
 
 def next_number() -> int:
@@ -173,11 +173,13 @@ def run_once() -> None:
 
 def run_until_stopped() -> None:
     state.is_running = True
+    _sim_set_running(True)
     while state.fatal is None:
         run_once()
         if state.is_stopping:
             break
     state.is_running = state.is_stopping = False
+    _sim_set_running(False)
     if state.fatal is not None:
         block_on(state.fatal)
 

@@ -1,5 +1,8 @@
 # The interface of the Python library in Maelstrom's repository (demo/python/maelstrom.py). Public programs also use
 # `_send`, `_run`, `_handlers`, `_next_id` and `_tasks`, so these keep their meaning.
+#
+# Pyright knows only CPython's classes, which have other private members.
+# pyright: reportAttributeAccessIssue=false
 import asyncio
 import json
 from dataclasses import dataclass
@@ -75,7 +78,7 @@ class Node:
     async def log(self, *values: object) -> None:
         print(*values)
 
-    def spawn(self, coro: Awaitable) -> asyncio.Task:
+    def spawn(self, coro: Any) -> asyncio.Task:
         task = asyncio.create_task(coro)
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)

@@ -1,5 +1,5 @@
 # `as_completed`, for `for` and for `async for`.
-from asyncio import Queue, ensure_future
+from asyncio import Future, Queue, ensure_future
 
 _scheduler = _sim_py_scheduler
 

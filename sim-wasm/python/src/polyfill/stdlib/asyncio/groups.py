@@ -1,12 +1,15 @@
 # `TaskGroup`. It raises an ExceptionGroup, as in CPython.
+#
+# Pyright knows only CPython's classes, which have other private members.
+# pyright: reportAttributeAccessIssue=false
 from asyncio import CancelledError, Future, Task, current_task
 
 
 class TaskGroup:
     def __init__(self) -> None:
-        self._parent: Task | None = None
+        self._parent: Any = None
         self._tasks: set[Task] = set()
-        self._errors: list[BaseException] = []
+        self._errors: list = []
         self._first_failed: Task | None = None
         self._all_done: Future | None = None
         self._is_exiting = False
@@ -37,7 +40,7 @@ class TaskGroup:
         if self._errors:
             self._raise_group()
 
-    def create_task(self, coro: Awaitable, *, name: str | None = None, context: object = None) -> Task:
+    def create_task(self, coro: Any, *, name: str | None = None, context: object = None) -> Task:
         if self._parent is None:
             raise RuntimeError("TaskGroup has not been entered")
         if self._is_aborting or (self._is_exiting and not self._tasks):

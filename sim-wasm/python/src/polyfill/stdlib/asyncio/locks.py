@@ -1,4 +1,7 @@
 # Locks, events, conditions and semaphores. Waiting tasks get their turns in the order of arrival.
+#
+# Pyright knows only CPython's classes, which have other private members.
+# pyright: reportAttributeAccessIssue=false
 from asyncio import CancelledError, Future
 
 

@@ -1,4 +1,7 @@
 # The event loop as a program sees it, and `run`. A node has one loop, which goes on after the program's last statement.
+#
+# Pyright knows only CPython's classes, which have other private members.
+# pyright: reportAttributeAccessIssue=false
 from asyncio import Future, Task, all_tasks, ensure_future, iscoroutine, wait
 
 _scheduler = _sim_py_scheduler
@@ -22,22 +25,22 @@ class AbstractEventLoop:
     def time(self) -> float:
         return _sim_microseconds() / 1e6
 
-    def create_task(self, coro: Awaitable, *, name: str | None = None, context: object = None) -> Task:
+    def create_task(self, coro: Any, *, name: str | None = None, context: object = None) -> Task:
         return Task(coro, name=name)
 
     def create_future(self) -> Future:
         return Future()
 
-    def call_soon(self, callback: Callable, *args: object, context: object = None) -> Handle:
+    def call_soon(self, callback: Callable, *args: object, context: object = None) -> Any:
         return _scheduler.call_soon(callback, *args)
 
-    def call_soon_threadsafe(self, callback: Callable, *args: object, context: object = None) -> Handle:
+    def call_soon_threadsafe(self, callback: Callable, *args: object, context: object = None) -> Any:
         return _scheduler.call_soon(callback, *args)
 
-    def call_later(self, delay: float, callback: Callable, *args: object, context: object = None) -> Handle:
+    def call_later(self, delay: float, callback: Callable, *args: object, context: object = None) -> Any:
         return _scheduler.call_later(delay, callback, *args)
 
-    def call_at(self, when: float, callback: Callable, *args: object, context: object = None) -> Handle:
+    def call_at(self, when: float, callback: Callable, *args: object, context: object = None) -> Any:
         return _scheduler.call_later(round(when - self.time(), 6), callback, *args)
 
     def run_in_executor(self, executor: object, func: Callable, *args: object) -> Future:

@@ -62,7 +62,7 @@ class Future:
             raise InvalidStateError("Result is not set.")
         raise self.exception()
 
-    def exception(self) -> BaseException | None:
+    def exception(self) -> Any:
         if self._is_cancelled:
             error, self._error = self._error, None
             raise self._cancelled_error() if error is None else error
@@ -145,7 +145,7 @@ class Future:
         creator.add_done_callback(check_again)
 
     def _report(self, label: str) -> None:
-        if self._needs_report:
+        if self._needs_report and self._origin is not None:
             self._needs_report = False
             _scheduler.call_or_report(self._origin[0], label, _raise, self._origin[1])
 
@@ -301,10 +301,12 @@ def _awaitable(value: object, mailbox: int | None = None) -> object:
     return value._wait() if isinstance(value, Future) else value
 
 
-def _discard(value: object) -> None:
-    """Receives a task that the program keeps no reference to, so nothing will await it."""
+def _discard(value: object, name: str, line: int) -> None:
+    """Receives the result of a call that the program keeps no reference to, so nothing will await it."""
     if isinstance(value, Future):
         value._creator = None
+    elif iscoroutine(value) and _scheduler.host_call_number(value) is None:
+        _sim_unawaited(name, line)
 
 
 async def _call_handler(kind: str, key: object, argument: object) -> None:
@@ -320,6 +322,9 @@ async def _worker() -> None:
         kind, key, argument, number, _ = await _sim_next()
         task = _HandlerTask(number, kind if kind == "after" else f"{kind} {key}")
         await task._run(_call_handler(kind, key, argument))
+        if task._is_cancelled and task._error is not None and task._cancel_count == 0:
+            # The handler has awaited something that was cancelled, and its request would silently get no response.
+            task._origin, task._needs_report = (number, task._error), True
         task._report(task._name)
 
 

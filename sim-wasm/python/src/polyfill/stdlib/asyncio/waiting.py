@@ -1,4 +1,7 @@
 # Ways to wait for several awaitables, or for a limited time.
+#
+# Pyright knows only CPython's classes, which have other private members.
+# pyright: reportAttributeAccessIssue=false
 from asyncio import CancelledError, Future, current_task, ensure_future, iscoroutine, isfuture
 
 _scheduler = _sim_py_scheduler
@@ -117,8 +120,8 @@ def shield(awaitable: Awaitable) -> Future:
 class Timeout:
     def __init__(self, when: float | None) -> None:
         self._when = when
-        self._task: Task | None = None
-        self._timer: Handle | None = None
+        self._task: Any = None
+        self._timer: Any = None
         self._is_expired = False
 
     def when(self) -> float | None:

@@ -1,6 +1,6 @@
 # The exception of `asyncio.TaskGroup`. There is no `except*`, so a program catches the group and reads `exceptions`.
 class ExceptionGroup(Exception):
-    def __init__(self, message: str, exceptions: Sequence[Exception]) -> None:
+    def __init__(self, message: str, exceptions: Iterable[Exception]) -> None:
         super().__init__(message, exceptions)
         self.message = message
         self.exceptions = tuple(exceptions)

@@ -1,11 +1,18 @@
 # Maelstrom's protocol for a node without a library. The first read turns it on: `sys.stdin` gives `init` and then each
 # message as a line of JSON, and the lines of `sys.stdout` are sent. While a read waits, the event loop runs.
+#
+# Pyright knows only CPython's classes, which have other private members.
+# pyright: reportAttributeAccessIssue=false
 import asyncio
 import json
 import sys
 
 # This client sends `init`. It isn't a process, so the response goes nowhere.
 _STARTER = "c0"
+
+# Computing takes no simulated time, so a busy loop would never get a message. After this many empty polls at one
+# instant, the next one waits for up to 1 ms.
+_EMPTY_POLLS_MAX = 3
 
 
 async def _await(future: asyncio.Future) -> None:
@@ -34,9 +41,11 @@ def _is_for_starter(line: str) -> bool:
 
 class _StandardInput:
     def __init__(self) -> None:
-        self._lines: list[str] | None = None
+        self._is_open = False
+        self._lines: list[str] = []
         self._waiting: list[asyncio.Future] = []
         self._unsent = ""
+        self._empty_polls = (0, 0)
 
     def readline(self) -> str:
         self._wait(None)
@@ -51,9 +60,16 @@ class _StandardInput:
     def isatty(self) -> bool:
         return False
 
+    def _poll(self) -> bool:
+        if self._wait(0):
+            return True
+        (instant, count), now = self._empty_polls, _sim_microseconds()
+        self._empty_polls = (now, count + 1 if instant == now else 1)
+        return self._empty_polls[1] > _EMPTY_POLLS_MAX and self._wait(0.001)
+
     def _wait(self, seconds: float | None) -> bool:
         """Returns whether a line has arrived in time."""
-        if self._lines is None:
+        if not self._is_open:
             self._open()
         while not self._lines and seconds != 0:
             signal = asyncio.Future()
@@ -68,7 +84,7 @@ class _StandardInput:
 
     def _open(self) -> None:
         _sim_node.raw(self._receive)
-        self._lines = []
+        self._is_open = True
         sys.stdout._print = self._send
         _sim_py_blocking.sleepers.append(_sleep)
         # If a task withholds the names, its scenario sends `init`.
