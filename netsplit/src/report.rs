@@ -43,6 +43,7 @@ fn write_check(out: &mut String, trace: &Trace, check: &CheckReport) {
     match &check.outcome {
         Outcome::Pass => {
             let _ = writeln!(out, "  pass  {name}");
+            out.extend(check.blind_spots.iter().map(|sentence| format!("          {sentence}\n")));
         }
         Outcome::Unknown { reason } => {
             let _ = writeln!(out, "  ?     {name}: undecided: {reason}");
@@ -140,7 +141,7 @@ pub fn report_as_json(file: &ProgramPaths, report: &ScenarioReport, with_events:
         "title": report.title,
         "seed": report.seed,
         "passed": report.passed(),
-        "checks": report.checks.iter().map(|check| outcome_as_json(&check.name, &check.outcome)).collect::<Json>(),
+        "checks": report.checks.iter().map(check_as_json).collect::<Json>(),
         "errors": diagnostics_as_json(file, &report.diagnostics),
         "figures": report.figures,
         "statistics": report.statistics,
@@ -149,6 +150,14 @@ pub fn report_as_json(file: &ProgramPaths, report: &ScenarioReport, with_events:
     if with_events {
         let event = |(event, id): (&trace::Event, u32)| json!({"at_us": event.at.0, "text": describe(&report.trace, EventId(id))});
         fields["events"] = report.trace.events.iter().zip(0..).map(event).collect();
+    }
+    fields
+}
+
+fn check_as_json(check: &CheckReport) -> Json {
+    let mut fields = outcome_as_json(&check.name, &check.outcome);
+    if !check.blind_spots.is_empty() {
+        fields["blind_spots"] = json!(check.blind_spots);
     }
     fields
 }
@@ -250,7 +259,7 @@ mod tests {
         };
         let fail = Outcome::Fail { witness: vec![EventId(0)], reason: "got 5".to_owned() };
         let unknown = Outcome::Unknown { reason: "never asked".to_owned() };
-        let check = |name: &str, outcome| CheckReport { name: name.to_owned(), outcome };
+        let check = CheckReport::new;
         ScenarioReport {
             scenario: "calm".to_owned(),
             title: "Nothing goes wrong".to_owned(),

@@ -3,7 +3,7 @@
 use crate::arguments::CheckArguments;
 use crate::judging::judge_by_name;
 use crate::request::CheckRequest;
-use crate::{CaseReport, CheckFamilies, SelectedCheck, WallClock, node};
+use crate::{CaseReport, CaseVerdict, CheckFamilies, SelectedCheck, WallClock, node};
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -92,6 +92,8 @@ fn print(out: &mut String, report: &CaseReport, long: bool) {
     let mut sentences = reason.lines();
     if long {
         out.extend(sentences.map(|sentence| format!("\n    {sentence}")));
+    } else if *verdict == CaseVerdict::Pass && !reason.is_empty() {
+        *out += &format!(": {}", reason.replace('\n', " "));
     } else if let Some(first) = sentences.next() {
         *out += &format!(": {}", first_sentence(first));
     }

@@ -37,7 +37,7 @@ pub struct CaseReport {
     pub case: String,
     pub verdict: CaseVerdict,
     pub operations: u64,
-    /// The reason for the verdict. It is empty for a pass.
+    /// The reason for the verdict. For a pass, these are its blind spots, one per line.
     pub reason: String,
     /// The results of the check, starting with `valid`. This is null after an error.
     pub results: Value,
@@ -153,10 +153,10 @@ fn judge_case(
     let (results, explanation) = result
         .as_ref()
         .map_or((Value::Null, Value::Null), |finding| (finding.as_value(), finding.explanation_value()));
-    let (verdict, reason) = match result.map(|finding| finding.verdict) {
-        Ok(Verdict::Pass) => (CaseVerdict::Pass, String::new()),
-        Ok(Verdict::Fail(failure)) => (CaseVerdict::Fail, failure.reason),
-        Ok(Verdict::Unknown { reason }) => (CaseVerdict::Unknown, reason),
+    let (verdict, reason) = match result.map(|finding| (finding.verdict, finding.blind_spots)) {
+        Ok((Verdict::Pass, blind_spots)) => (CaseVerdict::Pass, blind_spots.join("\n")),
+        Ok((Verdict::Fail(failure), _)) => (CaseVerdict::Fail, failure.reason),
+        Ok((Verdict::Unknown { reason }, _)) => (CaseVerdict::Unknown, reason),
         Err(CheckError::Settings(reason)) => (CaseVerdict::Error, reason),
         Err(CheckError::Evidence(error)) => {
             let is_line =

@@ -24,7 +24,7 @@ fn report(witness: Vec<u32>) -> SharedReport {
         scenario: "calm".to_owned(),
         title: "Calm".to_owned(),
         seed: 1,
-        checks: vec![CheckReport { name: "echoed".to_owned(), outcome }],
+        checks: vec![CheckReport::new("echoed", outcome)],
         diagnostics: Vec::new(),
         statistics: Statistics::default(),
         figures: Vec::new(),

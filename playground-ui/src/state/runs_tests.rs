@@ -13,7 +13,7 @@ fn report(scenario: &str, seed: u64, outcome: Outcome) -> Response {
         scenario: scenario.to_owned(),
         title: format!("{scenario}!"),
         seed,
-        checks: vec![CheckReport { name: "echoed".to_owned(), outcome }],
+        checks: vec![CheckReport::new("echoed", outcome)],
         diagnostics: Vec::new(),
         statistics: Statistics::default(),
         figures: Vec::new(),

@@ -111,7 +111,13 @@ impl Check {
         } else {
             None
         };
-        (self.run)(renamed.as_ref().unwrap_or(evidence), &settings).map_err(CheckError::Evidence)
+        let judged = renamed.as_ref().unwrap_or(evidence);
+        let finding = (self.run)(judged, &settings).map_err(CheckError::Evidence)?;
+        // A measurement of some functions claims nothing about the others.
+        let is_partial =
+            !self.is_measurement && judged.history.operations.len() < evidence.history.operations.len();
+        Ok(finding
+            .with_blind_spot(is_partial, "The check didn't look at the operations that `only` leaves out."))
     }
 }
 

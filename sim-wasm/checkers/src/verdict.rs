@@ -34,6 +34,8 @@ pub struct Finding {
     pub results: Vec<(String, Value)>,
     /// Only some checks produce a diagram.
     pub diagram: Option<HistoryDiagram>,
+    /// For a pass, one sentence for each kind of anomaly that the check didn't look for.
+    pub blind_spots: Vec<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -108,13 +110,23 @@ impl Finding {
 
     #[must_use]
     pub const fn new(verdict: Verdict) -> Self {
-        Self { verdict, results: Vec::new(), diagram: None }
+        Self { verdict, results: Vec::new(), diagram: None, blind_spots: Vec::new() }
     }
 
     /// Adds a result field.
     #[must_use]
     pub fn with(mut self, field: &str, value: Value) -> Self {
         self.results.push((field.to_owned(), value));
+        self
+    }
+
+    /// Adds a blind spot if it `applies` and the verdict is a pass. The sentence says what the check didn't look
+    /// for, and which setting or check does.
+    #[must_use]
+    pub fn with_blind_spot(mut self, applies: bool, sentence: &str) -> Self {
+        if applies && self.is_pass() && !self.blind_spots.iter().any(|known| known == sentence) {
+            self.blind_spots.push(sentence.to_owned());
+        }
         self
     }
 
@@ -132,7 +144,7 @@ impl Finding {
     }
 
     /// Returns all results as a map. The first field is `valid` (`true`, `false` or `"unknown"`), as in
-    /// Maelstrom and Elle.
+    /// Maelstrom and Elle. The last is `blind_spots`, if there are any.
     #[must_use]
     pub fn as_value(&self) -> Value {
         let valid = match self.verdict {
@@ -141,7 +153,9 @@ impl Finding {
             Verdict::Unknown { .. } => Value::text("unknown"),
         };
         let results = self.results.iter().map(|(field, value)| (field.clone(), value.clone()));
-        Value::map([("valid".to_owned(), valid)].into_iter().chain(results))
+        let sentences = Value::List(self.blind_spots.iter().map(Value::text).collect());
+        let blind_spots = (!self.blind_spots.is_empty()).then(|| ("blind_spots".to_owned(), sentences));
+        Value::map([("valid".to_owned(), valid)].into_iter().chain(results).chain(blind_spots))
     }
 
     /// Returns a map with `witness` (locations), `anomalies` (`name`, `says`, `witness`) and `picture`.

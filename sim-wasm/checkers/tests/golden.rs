@@ -48,7 +48,7 @@ fn run_check(check: &Check, path: &Path, text: &str) -> Finding {
 /// Formats a finding as the comment lines of a golden file.
 fn expectation_lines(finding: &Finding) -> Vec<String> {
     match &finding.verdict {
-        Verdict::Pass => Vec::new(),
+        Verdict::Pass => finding.blind_spots.iter().map(|sentence| format!("# says: {sentence}")).collect(),
         Verdict::Unknown { reason } => vec![format!("# says: {reason}")],
         Verdict::Fail(failure) => {
             let lines: Vec<String> = failure.witness.iter().map(|location| location.0.to_string()).collect();
@@ -73,7 +73,7 @@ fn assert_matches_golden(path: &Path, text: &str, finding: &Finding) {
 }
 
 #[test]
-fn valid_histories_pass() {
+fn valid_histories_pass_with_the_recorded_blind_spots() {
     for check in all_checks() {
         let files = files("ok", check);
         assert!(!files.is_empty(), "{} has no history that passes", check.name);
@@ -81,6 +81,9 @@ fn valid_histories_pass() {
             let text = fs::read_to_string(&path).unwrap();
             let finding = run_check(check, &path, &text);
             assert!(finding.is_pass(), "{}: {:?}", path.display(), finding.verdict);
+            if !finding.blind_spots.is_empty() || text.lines().any(is_expectation) {
+                assert_matches_golden(&path, &text, &finding);
+            }
         }
     }
 }

@@ -12,11 +12,12 @@ pub fn check_reports(
 ) -> Vec<CheckReport> {
     let check_names = declaration.map(|declaration| declaration.checks.as_slice()).unwrap_or_default();
     let activity = [crate::ACTIVITY.to_owned()];
-    check_names
-        .iter()
-        .chain(&activity)
-        .map(|name| CheckReport { name: name.clone(), outcome: outcome(name, director, stop_reason) })
-        .collect()
+    let report = |name: &String| {
+        let outcome = outcome(name, director, stop_reason);
+        let blind_spots = if outcome.is_pass() { director.blind_spots(name) } else { Vec::new() };
+        CheckReport { name: name.clone(), outcome, blind_spots }
+    };
+    check_names.iter().chain(&activity).map(report).collect()
 }
 
 /// A failed check stays failed, no matter how the run ended. A check that has not failed counts as passed only if the

@@ -30,4 +30,14 @@ pub struct CheckReport {
     /// The check's name, as the task lists it.
     pub name: String,
     pub outcome: Outcome,
+    /// For a pass, one sentence for each kind of anomaly that the check didn't look for.
+    #[serde(default)]
+    pub blind_spots: Vec<String>,
+}
+
+impl CheckReport {
+    #[must_use]
+    pub fn new(name: &str, outcome: Outcome) -> Self {
+        Self { name: name.to_owned(), outcome, blind_spots: Vec::new() }
+    }
 }

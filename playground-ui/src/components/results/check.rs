@@ -26,7 +26,7 @@ pub struct CheckRowProps {
 
 #[component]
 pub fn CheckRow(props: &CheckRowProps) -> Html {
-    let CheckReport { name, outcome } = &props.check;
+    let CheckReport { name, outcome, .. } = &props.check;
     let (icon, label, class, slug) = outcome_look(outcome);
     let description = check_description(&props.task, name);
     html! {
@@ -64,7 +64,11 @@ fn check_description(task: &Task, name: &str) -> String {
 fn reason(props: &CheckRowProps) -> Html {
     let name = props.check.name.clone();
     match &props.check.outcome {
-        Outcome::Pass => Html::default(),
+        Outcome::Pass if props.check.blind_spots.is_empty() => Html::default(),
+        Outcome::Pass => {
+            let sentences = props.check.blind_spots.join(" ");
+            html! { <p class="check-reason" data-test="blind-spots">{ render_code_spans(&sentences) }</p> }
+        }
         Outcome::Unknown { reason } => {
             html! { <p class="check-reason" data-test="reason">{ reason.clone() }</p> }
         }

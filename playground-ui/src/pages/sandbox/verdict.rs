@@ -93,10 +93,11 @@ fn render_verdict(session: &Rc<LiveSession>, verdict: &LoadVerdict) -> Html {
 }
 
 fn check_row(session: &Rc<LiveSession>, check: &LoadCheck) -> Html {
-    let CheckReport { name, outcome } = &check.report;
+    let CheckReport { name, outcome, blind_spots } = &check.report;
     let (icon, label, class, slug) = outcome_look(outcome);
+    let blind_spots = blind_spots.join(" ");
     let reason = match outcome {
-        Outcome::Pass => None,
+        Outcome::Pass => (!blind_spots.is_empty()).then_some(&blind_spots),
         Outcome::Fail { reason, .. } | Outcome::Unknown { reason } => Some(reason),
     };
     let show = check.failed_at.map(|place| {

@@ -205,6 +205,10 @@ fn judge(
     };
     let applied: BTreeSet<u32> = applications.applied.keys().map(|(id, _)| *id).collect();
     Ok(finding
+        .with_blind_spot(
+            at_least_once && settings.flag("per_node") && settings.words("nodes").is_empty(),
+            "The check didn't look for nodes that applied nothing; it does with `nodes`.",
+        )
         .with("sent", int_value(applications.sent.len()))
         .with("applied", int_value(applied.len()))
         .with("lost", applications.id_list(lost.iter().map(|(id, _)| *id)))

@@ -77,7 +77,10 @@ fn judge(evidence: &Evidence, settings: &Settings, is_causal: bool) -> Result<Fi
     let facts = MessageFacts::read(&evidence.records, fields)?;
     let mut checker = DeliveryChecker::new(&facts, is_causal, settings.flag(GAPS.name));
     let violation = facts.all.iter().find_map(|fact| checker.check_fact(*fact));
-    let finding = violation.unwrap_or_else(|| checker.finish());
+    let finding = violation.unwrap_or_else(|| checker.finish()).with_blind_spot(
+        settings.flag(GAPS.name),
+        "The check didn't look for skipped messages; it does if `gaps` is false.",
+    );
     let sent = facts.messages.len();
     Ok(finding.with("sent", int_value(sent)).with("delivered", int_value(facts.all.len() - sent)))
 }

@@ -66,7 +66,9 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     let finding = match duplicate {
         Some(duplicate) => duplicate_failure(duplicate),
         None if settings.flag(PREFIX.name) => checker.check_prefixes(),
-        None => checker.check_pairs(),
+        None => checker
+            .check_pairs()
+            .with_blind_spot(true, "The check didn't look for skipped messages; it does with `prefix`."),
     };
     Ok(finding.with("nodes", int_value(logs.len())).with("delivered", Value::Int(count)))
 }

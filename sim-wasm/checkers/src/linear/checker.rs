@@ -20,6 +20,8 @@ pub(super) enum OrderConstraint {
     ProcessOrder,
 }
 
+const FAILED_CAS: &str = "The check didn't judge whether a `cas` that failed should have succeeded.";
+
 pub(super) struct OrderChecker<'a> {
     pub(super) history: &'a History,
     pub(super) model: Box<dyn ObjectModel>,
@@ -93,7 +95,9 @@ fn check_with_constraint(
         .collect::<Option<Vec<_>>>()
         .and_then(|orders| explain::success_diagram(&checker, &orders));
     let ordered = checker.subhistories.ok_count();
-    Ok(checker.with_results(Finding { diagram, ..Finding::pass() }, states, ordered))
+    let has_failed_cas = history.operations.iter().any(|call| call.function == "cas" && call.is_failed());
+    let finding = Finding { diagram, ..Finding::pass() }.with_blind_spot(has_failed_cas, FAILED_CAS);
+    Ok(checker.with_results(finding, states, ordered))
 }
 
 enum SubhistoryResult {

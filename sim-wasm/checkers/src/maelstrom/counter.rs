@@ -17,6 +17,9 @@ const RANGES_MAX: usize = 256;
 /// A failure message lists at most this many ranges.
 const DESCRIBED_RANGES_MAX: usize = 4;
 
+const EARLY_READS: &str =
+    "The check didn't judge the reads before the final ones; `linearizable` with the model `counter` does.";
+
 const SETTINGS: &[Setting] = &[count(
     "budget",
     1_000_000,
@@ -61,6 +64,7 @@ struct CounterHistory<'a> {
     sum: i128,
     indeterminate: Vec<i64>,
     reads: Vec<(&'a Operation, i64)>,
+    has_early_reads: bool,
     adds: usize,
 }
 
@@ -90,7 +94,7 @@ fn judge(
         None if counter.adds == 0 => {
             Finding::unknown("no client called `add`, so there is no sum to compare")
         }
-        None => Finding::pass(),
+        None => Finding::pass().with_blind_spot(counter.has_early_reads, EARLY_READS),
     };
     let errors = invalid_reads.iter().map(|(read, value)| {
         Value::map([("process", Value::text(history.process(read))), ("value", Value::Int(*value))])
@@ -119,13 +123,15 @@ fn contains(ranges: &SumRanges, sum: i128) -> bool {
 
 impl<'a> CounterHistory<'a> {
     fn read(history: &'a History, allows_decrement: bool) -> Result<Self, MalformedEvidence> {
-        let mut counter = Self { sum: 0, indeterminate: Vec::new(), reads: Vec::new(), adds: 0 };
+        let mut counter =
+            Self { sum: 0, indeterminate: Vec::new(), reads: Vec::new(), has_early_reads: false, adds: 0 };
         for operation in &history.operations {
             match operation.function.as_str() {
                 "add" => counter.add(operation, allows_decrement)?,
                 "read" => {
                     let Some(value) = operation.response_field("value")? else { continue };
                     let value = require_int(value, response_location(operation), "the counter's `value`")?;
+                    counter.has_early_reads |= !operation.is_final;
                     if operation.is_final {
                         counter.reads.push((operation, value));
                     }

@@ -20,6 +20,7 @@ pub(super) fn judge_objects(history: &History, judge: &dyn Fn(&History) -> KeyRe
 /// The results list the keys that fail and those without a verdict.
 pub(super) fn judge_keys(history: &History, judge: &dyn Fn(History) -> KeyResult) -> KeyResult {
     let (mut failures, mut unknown, mut reported) = (Vec::new(), Vec::new(), None);
+    let mut pass = Finding::pass();
     let keys = split_by_key(history)?;
     if keys.is_empty() {
         return Ok(Finding::unknown("no operation succeeded, so there is nothing to judge"));
@@ -27,7 +28,13 @@ pub(super) fn judge_keys(history: &History, judge: &dyn Fn(History) -> KeyResult
     for (key, history) in keys {
         let finding = judge(history)?;
         let key_list = match &finding.verdict {
-            Verdict::Pass => continue,
+            Verdict::Pass => {
+                pass = finding
+                    .blind_spots
+                    .iter()
+                    .fold(pass, |pass, sentence| pass.with_blind_spot(true, sentence));
+                continue;
+            }
             Verdict::Unknown { .. } => &mut unknown,
             Verdict::Fail(_) => &mut failures,
         };
@@ -38,7 +45,7 @@ pub(super) fn judge_keys(history: &History, judge: &dyn Fn(History) -> KeyResult
         }
         key_list.push(key);
     }
-    let finding = reported.unwrap_or_else(Finding::pass);
+    let finding = reported.unwrap_or(pass);
     Ok(finding.with("failures", Value::List(failures)).with("unknown", Value::List(unknown)))
 }
 

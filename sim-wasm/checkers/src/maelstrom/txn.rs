@@ -28,8 +28,8 @@ pub(super) const TXN_RW_REGISTER: Check = Check {
     settings: SETTINGS,
     description: "Transactions `txn` {txn} that write registers and read them are as isolated as `models` demands. See \
            `rw_register`, which also explains the results. As in Maelstrom, a transaction that reads a key and then writes \
-           it replaces the value that it read (`wfr_keys`). The order of the other versions is unknown, so the check can \
-           hardly find a G0: a run that passes may still interleave writes.\n\n\
+           it replaces the value that it read (`wfr_keys`). The order of concurrent writes often stays unknown, so the \
+           check can hardly find a G0: a run that passes may still interleave writes.\n\n\
            Source: Maelstrom's workload `txn-rw-register`.",
     is_measurement: false,
     run: |evidence, settings| delegate(&RW_REGISTER, evidence, settings, &["wfr_keys"]),

@@ -32,6 +32,8 @@ pub const LATENCY: Check = Check {
     run,
 };
 
+const UNSUCCESSFUL: &str = "The check left out the calls that didn't succeed; they count with `failed_ms`.";
+
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let quantile = quantile(settings)?;
     let history = &evidence.history;
@@ -57,7 +59,8 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         witness: locations([*operation]),
     };
     let ok = latencies.iter().filter(|(_, operation)| operation.is_ok()).count();
-    Ok(measurement.judge(settings).with("ok", int_value(ok)))
+    let is_partial = latencies.len() < history.operations.len();
+    Ok(measurement.judge(settings).with_blind_spot(is_partial, UNSUCCESSFUL).with("ok", int_value(ok)))
 }
 
 fn latency_of(operation: &Operation, penalty: Option<Time>) -> Option<Time> {

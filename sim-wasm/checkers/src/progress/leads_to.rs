@@ -130,7 +130,10 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
             "in {}, the run ended or the node crashed before the time limit, so there is nothing to judge",
             pluralize(counts.triggered, "case")
         )),
-        None => Finding::pass(),
+        None => Finding::pass().with_blind_spot(
+            counts.met < counts.triggered,
+            "The check didn't judge the cases in which the run ended or the node crashed before the time limit.",
+        ),
     };
     Ok(counts.add_results(finding))
 }

@@ -42,6 +42,8 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
+const NO_PROPOSALS: &str = "The check didn't look for decisions that no node proposed; it does if records have the field that `proposed` names.";
+
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let (decided, proposed) = (settings.word("decided"), settings.word("proposed"));
     let instance = settings.word("instance");
@@ -75,7 +77,9 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     if first_decisions.is_empty() {
         return Ok(Finding::unknown("no node ever decided, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("instances", int_value(first_decisions.len())))
+    let lacks_proposals = first_decisions.keys().any(|key| !instances_with_proposals.contains(key));
+    let finding = Finding::pass().with_blind_spot(lacks_proposals, NO_PROPOSALS);
+    Ok(finding.with("instances", int_value(first_decisions.len())))
 }
 
 fn instance_suffix(record: &Record, instance: &str) -> String {

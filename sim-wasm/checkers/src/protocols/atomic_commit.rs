@@ -60,6 +60,9 @@ struct CommitState<'a> {
     yes_voters: BTreeSet<&'a str>,
 }
 
+const NO_PARTICIPANTS: &str =
+    "The check didn't look for a commit before all votes were in; it does with `participants`.";
+
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let name_of = |setting| settings.word(setting);
     let participants = settings.words("participants");
@@ -84,7 +87,8 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     if committed + aborted == 0 {
         return Ok(Finding::unknown("no node ever decided, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("committed", int_value(committed)).with("aborted", int_value(aborted)))
+    let finding = Finding::pass().with_blind_spot(committed > 0 && participants.is_empty(), NO_PARTICIPANTS);
+    Ok(finding.with("committed", int_value(committed)).with("aborted", int_value(aborted)))
 }
 
 /// A failure message and its witness.

@@ -55,6 +55,8 @@ struct AcceptorState<'a> {
     accepted: Option<ObservedBallot<'a>>,
 }
 
+const NO_BALLOTS: &str = "The check didn't look for values accepted against a promise; it does if records have the field that `ballot` names.";
+
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let records = live_records(evidence)?;
     require_field(&records, settings, "promised")?;
@@ -81,7 +83,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     if increases == 0 {
         return Ok(Finding::unknown("no acceptor ever promised anything, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("promises", int_value(increases)))
+    Ok(Finding::pass().with_blind_spot(accepted.is_none(), NO_BALLOTS).with("promises", int_value(increases)))
 }
 
 /// Stores `observed` if it is higher than `highest`, and returns whether it was.

@@ -53,6 +53,9 @@ struct EpochQuorums<'a> {
     writes: QuorumUses<'a>,
 }
 
+const DISJOINT_WRITES: &str =
+    "The check didn't look for write quorums without a common node; it does with `writes_meet`.";
+
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let name_of = |setting| settings.word(setting);
     let writes_must_overlap = settings.flag("writes_meet");
@@ -88,7 +91,9 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         ));
     }
     let used: usize = epochs.values().map(|quorums| quorums.reads.len() + quorums.writes.len()).sum();
-    Ok(Finding::pass().with("quorums", int_value(used)))
+    Ok(Finding::pass()
+        .with_blind_spot(!writes_must_overlap, DISJOINT_WRITES)
+        .with("quorums", int_value(used)))
 }
 
 impl<'a> EpochQuorums<'a> {

@@ -19,12 +19,15 @@ pub struct FoundAnomalies {
     /// The total number of cases of each anomaly, and the first `cases_max` of them.
     by_name: BTreeMap<String, (u64, Vec<AnomalyCase>)>,
     cases_max: usize,
+    /// The order of versions rests on the absence of these anomalies. So the cases rule out only models that
+    /// forbid all of them.
+    pub assumed_absent: NameSet,
 }
 
 impl FoundAnomalies {
     #[must_use]
     pub fn new(cases_max: usize) -> Self {
-        Self { by_name: BTreeMap::new(), cases_max }
+        Self { by_name: BTreeMap::new(), cases_max, assumed_absent: NameSet::new() }
     }
 
     /// Counts a case. `describe` runs only if the case is stored.

@@ -51,7 +51,15 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         }
         finding = Finding::pass();
     }
-    Ok(finding)
+    Ok(finding
+        .with_blind_spot(
+            *settings.value("total") == Value::Null,
+            "The check didn't look for money that was lost or created before the first read; it does with `total`.",
+        )
+        .with_blind_spot(
+            settings.flag("negative_balances"),
+            "The check didn't look for overdrawn accounts; it does without `negative_balances`.",
+        ))
 }
 
 /// Describes what is wrong with the balances of one read. Sets `total` if it isn't known yet.

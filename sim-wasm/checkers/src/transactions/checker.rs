@@ -50,32 +50,27 @@ pub fn check_graph(
     let mut checker = IsolationChecker { txns, requirements, dependencies, found, time };
     checker.find_cycles(&graph);
     let is_untimed = required_time == Some(Relation::Realtime) && !txns.history.is_timed;
-    checker.finding(is_untimed)
+    requirements.add_blind_spots(checker.finding(is_untimed))
 }
 
 /// Adds the edges of process order or real-time order.
 fn link_time(txns: &Transactions<'_>, time: Option<Relation>, graph: &mut DependencyGraph) {
-    let committed = || {
-        (0_u32..)
-            .zip(&txns.entries)
-            .filter(|(_, transaction)| transaction.status == TransactionStatus::Committed)
-    };
+    let is_committed = |txn: &u32| txns.status(*txn) == TransactionStatus::Committed;
+    let not_aborted = (0..graph.transactions).filter(|txn| txns.status(*txn) != TransactionStatus::Aborted);
     match time {
         Some(Relation::Realtime) => {
-            let not_aborted = (0_u32..)
-                .zip(&txns.entries)
-                .filter(|(_, transaction)| transaction.status != TransactionStatus::Aborted);
             let mut calls: Vec<(u32, u32)> =
-                not_aborted.map(|(txn, _)| (txns.operation(txn).called.0, txn)).collect();
+                not_aborted.clone().map(|txn| (txns.operation(txn).called.0, txn)).collect();
             let returned = |txn: u32| txns.operation(txn).returned.map(|location| (location.0, txn));
-            let mut returns: Vec<(u32, u32)> = committed().filter_map(|(txn, _)| returned(txn)).collect();
+            let mut returns: Vec<(u32, u32)> =
+                not_aborted.filter(is_committed).filter_map(returned).collect();
             calls.sort_unstable();
             returns.sort_unstable();
             graph.link_realtime(&calls, &returns);
         }
         Some(_) => {
             let mut last: Vec<Option<u32>> = vec![None; txns.history.processes.len()];
-            for (txn, _) in committed() {
+            for txn in not_aborted {
                 let operation = txns.operation(txn);
                 let Some(last) = last.get_mut(operation.process as usize) else { continue };
                 let is_after = |before: &u32| {
@@ -84,7 +79,9 @@ fn link_time(txns: &Transactions<'_>, time: Option<Relation>, graph: &mut Depend
                 if let Some(before) = last.filter(is_after) {
                     graph.link(before, txn, Relation::Process, super::graph::NO_KEY);
                 }
-                *last = Some(txn);
+                if is_committed(&txn) {
+                    *last = Some(txn);
+                }
             }
         }
         None => {}
@@ -195,8 +192,11 @@ impl IsolationChecker<'_> {
         let violations: NameSet = found.iter().filter(is_violation).cloned().collect();
         let reported: NameSet =
             found.iter().filter(|name| is_violation(name) || is_inconclusive(name)).cloned().collect();
-        let impossible_models =
-            if reported.is_empty() { NameSet::new() } else { models::weakest_impossible(&found) };
+        let impossible_models = if reported.is_empty() {
+            NameSet::new()
+        } else {
+            models::weakest_impossible(&found, &self.found.assumed_absent)
+        };
         let verdict = if !violations.is_empty() {
             Verdict::Fail(self.failure(&violations, &impossible_models))
         } else if let Some(reason) = self.unknown_reason(&reported, is_untimed) {
@@ -229,9 +229,11 @@ impl IsolationChecker<'_> {
             let exhausted = crate::budget::BudgetExhausted { limit: self.requirements.budget };
             return Some(format!("no cycle that violates {required} was found, but {}", exhausted.reason()));
         }
-        if self.requirements.proscribed.is_empty() {
+        let unjudged = self.requirements.unjudged_models();
+        if !unjudged.is_empty() {
+            let models = join_and(&unjudged, "");
             return Some(format!(
-                "this check can't judge {required}, because no anomaly of transactions violates it"
+                "this check can't judge {models}, because no anomaly of transactions violates it"
             ));
         }
         is_untimed.then(|| {

@@ -28,7 +28,10 @@ fn run(evidence: &Evidence, _: &Settings) -> Result<Finding, MalformedEvidence> 
     let history = &evidence.history;
     let mut finding =
         Finding::unknown("no two transactions read the same keys, so there is nothing to compare");
-    for mut reads in reads_by_group(history)?.into_values() {
+    let groups = reads_by_group(history)?;
+    let mut keys = BTreeSet::new();
+    let groups_overlap = groups.keys().flatten().any(|key| !keys.insert(key));
+    for mut reads in groups.into_values() {
         // Without a fork, each read contains all smaller ones. So it is enough to compare neighbours.
         reads.sort_by_key(|(_, seen)| seen.len());
         for ((first, smaller), (second, larger)) in reads.iter().zip(&reads[1..]) {
@@ -45,7 +48,10 @@ fn run(evidence: &Evidence, _: &Settings) -> Result<Finding, MalformedEvidence> 
             finding = Finding::pass();
         }
     }
-    Ok(finding)
+    Ok(finding.with_blind_spot(
+        groups_overlap,
+        "The check didn't compare reads that share only some keys; `rw_register` with the model `snapshot-isolation` does.",
+    ))
 }
 
 fn reads_by_group(

@@ -149,6 +149,20 @@ const OTHER_ANOMALIES: &[(&str, &[&str])] = &[
     ("write-skew", &["G2"]),
 ];
 
+/// These models also forbid histories that no anomaly of the tables describes, such as some fractured reads.
+pub const PARTLY_JUDGED: [&str; 10] = [
+    "monotonic-view",
+    "monotonic-snapshot-read",
+    "monotonic-atomic-view",
+    "read-atomic",
+    "causal-cerone",
+    "update-atomic",
+    "prefix",
+    "parallel-snapshot-isolation",
+    "forward-consistent-view",
+    "update-serializable",
+];
+
 /// Resolves a model's name or alias. The error for an unknown name suggests the closest one.
 pub fn canonical_model(name: &str) -> Result<&'static str, String> {
     if let Some((known, ..)) = MODELS.iter().find(|(known, ..)| *known == name) {
@@ -298,10 +312,12 @@ pub fn rules_out_more(found: &NameSet, anomaly: &str) -> bool {
     impossible_set(&NameSet::from([anomaly.to_owned()])) & !impossible_set(found) != 0
 }
 
-/// Returns the weakest models that these anomalies rule out. All stronger models are ruled out too.
+/// Returns the weakest models that these anomalies rule out. All stronger models are ruled out too. Only
+/// models that forbid all of `assumed_absent` count.
 #[must_use]
-pub fn weakest_impossible(anomalies: &NameSet) -> NameSet {
-    let impossible = impossible_set(anomalies);
+pub fn weakest_impossible(anomalies: &NameSet, assumed_absent: &NameSet) -> NameSet {
+    let forbidding = assumed_absent.iter().map(|name| impossible_set(&NameSet::from([name.clone()])));
+    let impossible = forbidding.fold(impossible_set(anomalies), |set, models| set & models);
     let is_weakest = |index: &usize| TABLES.weaker[*index] & impossible == 1 << index;
     members(impossible).filter(is_weakest).map(|index| MODELS[index].0.to_owned()).collect()
 }
@@ -343,7 +359,7 @@ mod tests {
             (&[], &[]),
         ];
         for (found, expected) in table {
-            assert_eq!(weakest_impossible(&names(found)), names(expected), "{found:?}");
+            assert_eq!(weakest_impossible(&names(found), &names(&[])), names(expected), "{found:?}");
         }
     }
 

@@ -3,7 +3,7 @@
 use super::graph::Relation;
 use super::models::{self, NameSet, SUFFIXES};
 use crate::phrases::join_and;
-use crate::verdict::MalformedEvidence;
+use crate::verdict::{Finding, MalformedEvidence};
 use settings::{Setting, SettingType, Settings, count};
 
 pub const SETTINGS: [Setting; 4] = [MODELS, ANOMALIES, BUDGET, CYCLES_MAX];
@@ -65,8 +65,12 @@ impl IsolationRequirements {
         if models.is_empty() && anomalies.is_empty() {
             models.push("strict-serializable");
         }
-        let proscribed =
-            models::proscribed_by(&models).union(&models::implying(&anomalies)).cloned().collect();
+        let mut proscribed = models::proscribed_by(&models);
+        // Two different reads of a key in one transaction are a G-single, but the graph may hold only the first.
+        if proscribed.contains("G-single-item") {
+            proscribed.insert("internal".to_owned());
+        }
+        proscribed.extend(models::implying(&anomalies));
         let cases_max = usize::try_from(settings.count("cycles_max")).unwrap_or(usize::MAX);
         Ok(Self { models, anomalies, proscribed, budget: settings.count("budget"), cases_max })
     }
@@ -80,6 +84,35 @@ impl IsolationRequirements {
             (_, true) => Some(Relation::Process),
             _ => None,
         }
+    }
+
+    pub fn proscribed_by_models(&self) -> NameSet {
+        models::proscribed_by(&self.models)
+    }
+
+    /// Returns the models that no anomaly of transactions violates, unless `strict-serializable` includes them.
+    pub fn unjudged_models(&self) -> Vec<&'static str> {
+        let is_strict = self.models.contains(&"strict-serializable");
+        self.models
+            .iter()
+            .copied()
+            .filter(|model| !is_strict && models::proscribed_by(&[model]).is_empty())
+            .collect()
+    }
+
+    /// Adds what the check doesn't look for with these requirements.
+    pub fn add_blind_spots(&self, finding: Finding) -> Finding {
+        let partly: Vec<&str> =
+            self.models.iter().copied().filter(|model| models::PARTLY_JUDGED.contains(model)).collect();
+        let is_partial = !partly.is_empty() && !self.proscribed.contains("G2-item");
+        let partial = format!(
+            "The check didn't look for all violations of {}; the stronger model `serializable` covers them.",
+            join_and(&partly, "")
+        );
+        finding.with_blind_spot(is_partial, &partial).with_blind_spot(
+            !self.proscribed.contains("G-single-item-realtime"),
+            "The check didn't look for stale reads; it does with the model `strict-serializable`.",
+        )
     }
 
     pub fn describe(&self) -> String {

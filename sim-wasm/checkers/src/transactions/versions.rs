@@ -23,6 +23,8 @@ pub enum VersionOrderSource {
     TransactionOrder,
     /// The setting `wfr_keys`: a transaction read the earlier version and then wrote the later one.
     WritesFollowReads,
+    /// A transaction read the later version, and another key from the writer of the earlier one.
+    AtomicReads,
     /// The setting `sequential_keys`: one process observed the versions in this order.
     Sequential,
     /// The setting `linearizable_keys`: the versions were observed in this order in real time.
@@ -37,10 +39,20 @@ impl VersionOrderSource {
             Self::Declared => "the store's order of versions",
             Self::TransactionOrder => "the given order of transactions",
             Self::WritesFollowReads => "what the writers had read before",
+            Self::AtomicReads => "a transaction that read from both writers",
             Self::Sequential => "the order in which a process saw them",
             Self::Linearizable => "their order in real time",
         }
     }
+}
+
+/// Selects the pairs of accesses whose order in time is the order of their versions.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum AccessPairs {
+    TwoWrites,
+    /// A read or a write, and a later write.
+    BeforeWrite,
+    All,
 }
 
 /// A transaction's external accesses to a key: its first read, unless that follows its own write, and its
@@ -186,7 +198,8 @@ impl<'a> Versions<'a> {
         cycles.into_iter().map(cycle).collect()
     }
 
-    fn version_keys(&self) -> Vec<u32> {
+    /// Returns the key of each version.
+    pub fn version_keys(&self) -> Vec<u32> {
         let written = self.txns.written.keys().map(|version| version.key);
         let initial = 0..u32::try_from(self.txns.keys.len()).unwrap_or(u32::MAX);
         written.chain(initial).chain(self.external.iter().map(|(key, _)| *key)).collect()
@@ -199,7 +212,7 @@ impl<'a> Versions<'a> {
         self.all_accesses().filter_map(|(key, access)| constraint(key, access)).collect()
     }
 
-    fn all_accesses(&self) -> impl Iterator<Item = (u32, &KeyAccess)> {
+    pub fn all_accesses(&self) -> impl Iterator<Item = (u32, &KeyAccess)> {
         (0_u32..)
             .zip(&self.accesses)
             .flat_map(|(key, accesses)| accesses.iter().map(move |access| (key, access)))
@@ -226,39 +239,58 @@ impl<'a> Versions<'a> {
         constraints
     }
 
-    /// Returns the constraints that hold if each transaction sees all that returned before its call. Only
-    /// immediate predecessors in real time are linked, because the rest follows by transitivity.
+    /// Returns the constraints that hold if each transaction sees all that returned before its call.
     #[must_use]
-    pub fn linearizable(&self) -> Vec<VersionConstraint> {
+    pub fn linearizable(&self, pairs: AccessPairs) -> Vec<VersionConstraint> {
+        (0_u32..)
+            .zip(&self.accesses)
+            .flat_map(|(key, accesses)| self.in_real_time(key, accesses, pairs))
+            .collect()
+    }
+
+    /// Orders the versions of these accesses to a key by real time. Only immediate predecessors are linked,
+    /// because the rest follows by transitivity.
+    #[must_use]
+    pub fn in_real_time(
+        &self,
+        key: u32,
+        accesses: &[KeyAccess],
+        pairs: AccessPairs,
+    ) -> Vec<VersionConstraint> {
+        let mut events: Vec<(u32, bool, &KeyAccess)> = Vec::new();
+        for access in
+            accesses.iter().filter(|access| access.write.is_some() || pairs != AccessPairs::TwoWrites)
+        {
+            let operation = self.txns.operation(access.txn);
+            events.push((operation.called.0, false, access));
+            let returned =
+                operation.returned.filter(|_| self.txns.status(access.txn) == TransactionStatus::Committed);
+            events.extend(returned.map(|location| (location.0, true, access)));
+        }
+        // A call and a return at the same location are concurrent.
+        events.sort_by_key(|(location, is_return, access)| (*location, *is_return, access.txn));
         let mut constraints = Vec::new();
-        for (key, accesses) in (0_u32..).zip(&self.accesses) {
-            let mut events: Vec<(u32, bool, &KeyAccess)> = Vec::new();
-            for access in accesses {
-                let operation = self.txns.operation(access.txn);
-                events.push((operation.called.0, false, access));
-                let returned = operation
-                    .returned
-                    .filter(|_| self.txns.status(access.txn) == TransactionStatus::Committed);
-                events.extend(returned.map(|location| (location.0, true, access)));
-            }
-            // A call and a return at the same location are concurrent.
-            events.sort_by_key(|(location, is_return, access)| (*location, *is_return, access.txn));
-            let mut frontier: Vec<(u32, VersionId)> = Vec::new();
-            for (location, is_return, access) in events {
-                let (Some(first), Some(end)) = (access.read.or(access.write), access.write.or(access.read))
-                else {
-                    continue;
-                };
-                if is_return {
+        let mut frontier: Vec<(u32, VersionId)> = Vec::new();
+        for (location, is_return, access) in events {
+            let first = access.read.filter(|_| pairs == AccessPairs::All).or(access.write);
+            if is_return {
+                if first.is_some() {
                     let called = self.txns.operation(access.txn).called.0;
                     frontier.retain(|(returned, _)| *returned >= called);
-                    frontier.push((location, end));
-                } else {
-                    constraints.extend(frontier.iter().map(|(_, before)| (key, *before, first)));
                 }
+                frontier.extend(access.write.or(access.read).map(|end| (location, end)));
+            } else if let Some(first) = first {
+                constraints.extend(frontier.iter().map(|(_, before)| (key, *before, first)));
             }
         }
         constraints
+    }
+
+    /// Returns the known direct successors of each version.
+    #[must_use]
+    pub fn successors(&self) -> AdjacencyList {
+        let size = u32::try_from(self.writers.len()).unwrap_or(u32::MAX);
+        AdjacencyList::from_edges(size, self.edges.iter().map(|edge| (edge.from, edge.to)))
     }
 
     /// Returns the nearest successors of `version` that a transaction installed.
@@ -327,7 +359,7 @@ mod tests {
             spans.sort_unstable();
             let history = write_history(&spans);
             let txns = Transactions::parse(&history, WriteKind::Set).unwrap();
-            let constraints = Versions::new(&txns).linearizable();
+            let constraints = Versions::new(&txns).linearizable(AccessPairs::All);
             let is_before = |one: usize, other: usize| spans[one].1 < spans[other].0;
             assert!(
                 constraints.iter().all(|&(_, one, other)| is_before(one as usize, other as usize)),

@@ -15,25 +15,6 @@ use trace::Value;
 
 const HISTORIES: u64 = 20_000;
 
-/// Returns whether the reads determine the order of every list. At most one append per list may be unread,
-/// and it must then be last.
-fn is_order_known(txns: &[SimulatedTxn]) -> bool {
-    let is_read = |key: usize, element: i64| {
-        let reads = txns
-            .iter()
-            .filter(|txn| txn.outcome == SimulatedOutcome::Ok)
-            .flat_map(|txn| txn.micro_ops.iter().zip(&txn.reads));
-        reads.into_iter().any(|(micro_op, read)| *micro_op == (key, None) && read.contains(&element))
-    };
-    (0..KEYS.len()).all(|key| {
-        let micro_ops =
-            txns.iter().filter(|txn| txn.outcome != SimulatedOutcome::Failed).flat_map(|txn| &txn.micro_ops);
-        let unread = micro_ops
-            .filter(|micro_op| micro_op.0 == key && micro_op.1.is_some_and(|element| !is_read(key, element)));
-        unread.count() < 2
-    })
-}
-
 /// The contents of each key, and the versions installed so far.
 type SerialState = ([Vec<i64>; 2], [Vec<i64>; 2]);
 
@@ -111,7 +92,7 @@ fn is_serializable(
     SerialOrderSearch { txns: &run.txns, store, is_strict, installed }.is_possible()
 }
 
-fn run_check(name: &str, history: &History, options: &[(&str, Value)]) -> Finding {
+pub fn run_check(name: &str, history: &History, options: &[(&str, Value)]) -> Finding {
     let evidence = Evidence { history: history.clone(), ..Evidence::default() };
     let options: Vec<(String, Value)> =
         options.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();
@@ -154,11 +135,8 @@ fn list_append_agrees_with_brute_force() {
         let expected = is_serializable(&run, StoreDataType::Lists, is_strict, None);
         let is_fail = matches!(finding.verdict, Verdict::Fail(_));
         let context = || format!("seed {seed}, serializable: {expected}, {finding:#?}\n{:#?}", run.txns);
-        assert!(!is_fail || !expected, "unsound: {}", context());
-        if is_order_known(&run.txns) {
-            assert_eq!(is_fail, !expected, "{}", context());
-            counts.record(is_fail);
-        }
+        assert_eq!(is_fail, !expected, "{}", context());
+        counts.record(is_fail);
     }
     counts.assert_both_are_common();
 }
@@ -189,7 +167,7 @@ fn rw_register_agrees_with_brute_force_if_versions_are_declared() {
 }
 
 #[test]
-fn rw_register_never_fails_a_serializable_history() {
+fn rw_register_agrees_with_brute_force_or_names_its_blind_spot() {
     let mut counts = SerializabilityCounts::default();
     for seed in 0..HISTORIES {
         let mut rng = SmallRng::seed_from_u64(seed);
@@ -206,6 +184,8 @@ fn rw_register_never_fails_a_serializable_history() {
         let is_fail = matches!(finding.verdict, Verdict::Fail(_));
         let expected = is_serializable(&run, StoreDataType::Registers, is_strict, None);
         assert!(!is_fail || !expected, "unsound: seed {seed}, {finding:#?}\n{:#?}", run.txns);
+        let is_silent = finding.is_pass() && !finding.blind_spots.concat().contains("`versions`");
+        assert!(!is_silent || expected, "missed: seed {seed}, {finding:#?}\n{:#?}", run.txns);
         counts.record(is_fail);
     }
     counts.assert_both_are_common();

@@ -16,7 +16,7 @@ pub struct SimulatedTxn {
     /// The read result of each micro-operation: a register's value, or all elements of a list.
     pub reads: Vec<Vec<i64>>,
     pub outcome: SimulatedOutcome,
-    process: u32,
+    pub process: u32,
     pub called: u32,
     pub returned: u32,
 }

@@ -21,8 +21,7 @@ pub fn judge_load(record: &SessionRecord) -> LoadVerdict {
     // The viewer's own requests count too, because they change what the load reads.
     let history = History::from_trace(&load.trace, |_| true).with_renamed_functions(&[], &load.functions);
     let rules: Vec<&LoadRule> = RULES.iter().filter(|rule| rule.workload == load.workload).collect();
-    let checks =
-        rules.iter().copied().chain([&STATS]).map(|rule| report(rule, outcome(rule, &history, &load), &load));
+    let checks = rules.iter().copied().chain([&STATS]).map(|rule| judge_rule(rule, &history, &load));
     LoadVerdict::Judged {
         ended_at: load.ended_at,
         checks: check_format(&load).into_iter().chain(checks).collect(),
@@ -43,15 +42,17 @@ fn report(rule: &LoadRule, outcome: Outcome, EndedLoad { trace, .. }: &EndedLoad
     LoadCheck {
         description: rule.description.to_owned(),
         failed_at: last.and_then(place),
-        report: CheckReport { name: rule.check.to_owned(), outcome },
+        report: CheckReport::new(rule.check, outcome),
     }
 }
 
-fn outcome(rule: &LoadRule, history: &History, load: &EndedLoad) -> Outcome {
+fn judge_rule(rule: &LoadRule, history: &History, load: &EndedLoad) -> LoadCheck {
     let records = rule.facts.map(|facts| facts::records(history, facts)).unwrap_or_default();
     let evidence = Evidence { history: history.clone(), records, ..Evidence::default() };
     let check = find_check(rule.check).expect("every rule names a check");
-    match check.judge(&evidence, &[]).map(|finding| finding.verdict) {
+    let finding = check.judge(&evidence, &[]);
+    let blind_spots = finding.as_ref().map(|finding| finding.blind_spots.clone()).unwrap_or_default();
+    let outcome = match finding.map(|finding| finding.verdict) {
         Ok(Verdict::Pass) => Outcome::Pass,
         Ok(Verdict::Fail(failure)) => {
             let witness = failure.witness.iter().map(|location| EventId(location.0)).collect();
@@ -61,7 +62,10 @@ fn outcome(rule: &LoadRule, history: &History, load: &EndedLoad) -> Outcome {
             Outcome::Unknown { reason: format!("The check has no verdict: {reason}.") }
         }
         Err(CheckError::Evidence(error)) => unreadable(error, load),
-    }
+    };
+    let mut judged = report(rule, outcome, load);
+    judged.report.blind_spots = blind_spots;
+    judged
 }
 
 /// An unreadable response is the node's mistake. An unreadable request can only be the viewer's.

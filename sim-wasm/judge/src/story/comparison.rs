@@ -73,9 +73,8 @@ fn meaningful_checks(
         None => unreached(),
     };
     let others = failures(&new).filter(|(name, _)| *name != check && is_confirmed(name, &new, &reference));
-    let others = others
-        .map(|(name, _)| CheckReport { name: name.to_owned(), outcome: director.outcomes()[name].clone() });
-    Ok(std::iter::once(CheckReport { name: check.to_owned(), outcome }).chain(others).collect())
+    let others = others.map(|(name, _)| CheckReport::new(name, director.outcomes()[name].clone()));
+    Ok(std::iter::once(CheckReport::new(check, outcome)).chain(others).collect())
 }
 
 fn unreached() -> Outcome {

@@ -48,6 +48,17 @@ b = await c.call("reg", {"type": "read"})
 "#;
 
 #[test]
+fn only_a_pass_reports_the_blind_spots_of_its_check() {
+    let blind_spots = |rest: &str| {
+        let report =
+            run_scenario(&format!("{LOST_WRITE}check.linearizable(\"safe\", only=[\"write\"])\n{rest}"));
+        report.checks[0].blind_spots.clone()
+    };
+    assert_eq!(blind_spots(""), ["The check didn't look at the operations that `only` leaves out."]);
+    assert!(blind_spots("check.linearizable(\"safe\")").is_empty());
+}
+
+#[test]
 fn a_check_of_a_workload_returns_its_results() {
     assert_passes(
         r#"

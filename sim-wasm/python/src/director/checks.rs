@@ -135,6 +135,11 @@ impl DirectorHost<'_> {
                 reason: failure.reason.clone(),
             },
         };
+        self.state
+            .blind_spots
+            .entry(name.to_owned())
+            .or_default()
+            .extend(finding.blind_spots.iter().cloned());
         self.record_outcome(name, outcome);
     }
 

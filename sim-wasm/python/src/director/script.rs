@@ -59,6 +59,12 @@ impl ScriptDirector {
         &self.state.outcomes
     }
 
+    /// Returns what a check didn't look for, in any of its evaluations.
+    #[must_use]
+    pub fn blind_spots(&self, check: &str) -> Vec<String> {
+        self.state.blind_spots.get(check).into_iter().flatten().cloned().collect()
+    }
+
     /// Returns how often a check was evaluated, up to and including its first failure.
     #[must_use]
     pub fn evaluations(&self, check: &str) -> u64 {

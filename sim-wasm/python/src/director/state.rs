@@ -28,6 +28,8 @@ pub(super) enum PendingWait {
 pub struct ScenarioState {
     pub declarations: Vec<ScenarioDeclaration>,
     pub outcomes: BTreeMap<String, Outcome>,
+    /// The sentences of each check about what it didn't look for.
+    pub blind_spots: BTreeMap<String, BTreeSet<String>>,
     /// How often each check was evaluated, up to and including its first failure.
     pub evaluations: BTreeMap<String, u64>,
     pub is_done: bool,

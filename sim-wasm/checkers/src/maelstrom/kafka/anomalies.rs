@@ -91,6 +91,10 @@ impl KafkaAnomalies {
         kinds.map(|(_, name, count, examples)| (name, count, examples))
     }
 
+    pub(super) fn has_lost_commits(&self) -> bool {
+        self.kinds().any(|(kind, ..)| matches!(kind, KafkaAnomaly::CommittedOffsetLost))
+    }
+
     /// Returns a failure if a forbidden anomaly occurred.
     pub(super) fn failure(&self) -> Option<Finding> {
         let anomalies: Vec<Anomaly> = self

@@ -22,6 +22,13 @@ use anomalies::KafkaAnomalies;
 use logs::KafkaLogs;
 use operations::KafkaOps;
 use settings::{Setting, SettingType};
+use trace::Value;
+
+const LOST_COMMITS: &str =
+    "The check allowed the loss of committed offsets; with `durable_commits`, it doesn't.";
+
+const UNSEEN: &str =
+    "The check couldn't see whether the messages that no poll returned were lost; final polls would show it.";
 
 pub(super) const KAFKA: Check = Check {
     name: "kafka",
@@ -93,7 +100,9 @@ pub(super) const KAFKA: Check = Check {
             None if logs.has_no_polled_messages() => Finding::unknown(
                 "no poll returned a message, so nothing shows whether the cluster kept the messages",
             ),
-            None => Finding::pass(),
+            None => Finding::pass()
+                .with_blind_spot(anomalies.has_lost_commits(), LOST_COMMITS)
+                .with_blind_spot(unseen != Value::Map(Vec::new()), UNSEEN),
         };
         Ok(anomalies
             .add_results(finding)

@@ -15,6 +15,9 @@ const WORST_MAX: usize = 8;
 /// The reported quantiles: the name, and the value in percent.
 const QUANTILES: [(&str, usize); 5] = [("0", 0), ("0.5", 50), ("0.95", 95), ("0.99", 99), ("1", 100)];
 
+const UNREAD: &str =
+    "The check couldn't see whether the last acknowledged values were lost; a read after them would show it.";
+
 /// Element IDs with their statuses.
 type ElementStatuses<'a> = Vec<(u32, ElementStatus<'a>)>;
 
@@ -27,7 +30,8 @@ pub(super) fn finding(set: &SetHistory<'_>, analysis: &SetAnalysis<'_>) -> Findi
         with_outcome(ElementOutcome::Lost),
         with_outcome(ElementOutcome::NeverRead),
     );
-    let finding = verdict(set, analysis, &stable, &lost);
+    let has_unread = never_read.iter().any(|(_, status)| status.known.is_some());
+    let finding = verdict(set, analysis, &stable, &lost).with_blind_spot(has_unread, UNREAD);
     let mut stale: ElementStatuses<'_> =
         stable.iter().filter(|(_, status)| status.stable_latency() > 0).copied().collect();
     stale.sort_by_key(|(id, status)| (u64::MAX - status.stable_latency(), *id));
@@ -86,7 +90,14 @@ fn verdict(
             "no value was acknowledged or read before the last read started, so none can be lost"
         });
     }
-    Finding::pass()
+    let is_stale = |(_, status): &(u32, ElementStatus<'_>)| {
+        status.known.zip(status.absent).is_some_and(|(known, absent)| known.returned < Some(absent.called))
+    };
+    // No stricter check knows the functions of a broadcast.
+    Finding::pass().with_blind_spot(
+        set.names.add == "add" && stable.iter().any(is_stale),
+        "The check allowed stale reads; `linearizable` with the model `set` doesn't.",
+    )
 }
 
 /// Returns an entry of `worst_stale`.

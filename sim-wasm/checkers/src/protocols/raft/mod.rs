@@ -16,6 +16,7 @@ mod vote;
 use super::fields::word_setting;
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
+use crate::phrases::join_and;
 use crate::verdict::{Anomaly, Failure, Finding, MalformedEvidence, Verdict};
 use settings::{Setting, SettingType, Settings, count};
 use trace::Value;
@@ -162,5 +163,15 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         None if views.all.iter().any(|view| view.is_leader) => Verdict::Pass,
         None => Verdict::Unknown { reason: election::NO_LEADER.to_owned() },
     };
-    Ok(Finding::new(verdict).with("judged", Value::List(judged)).with("unjudged", Value::List(unjudged)))
+    let hidden: Vec<&str> = PROPERTIES
+        .iter()
+        .filter(|property| !property.can_judge(&views))
+        .map(|property| property.check)
+        .collect();
+    let sentence =
+        format!("The check left out {}, because the nodes don't show the fields.", join_and(&hidden, ""));
+    Ok(Finding::new(verdict)
+        .with_blind_spot(!hidden.is_empty(), &sentence)
+        .with("judged", Value::List(judged))
+        .with("unjudged", Value::List(unjudged)))
 }

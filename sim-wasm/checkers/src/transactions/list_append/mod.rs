@@ -69,7 +69,15 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     let mut graph = DependencyGraph::new(u32::try_from(txns.entries.len()).unwrap_or(u32::MAX));
     graph.edges.reserve(txns.micro_ops.len() * 2);
     analysis.analyze(&mut found, &mut graph);
-    Ok(checker::check_graph(&txns, &requirements, graph, found, &analysis))
+    let is_committed = |write: &&u32| txns.status(analysis.txn_of(**write)) == TransactionStatus::Committed;
+    let has_unordered = |key: &KeyOrder<'_>| {
+        let mut writers = key.unread.iter().filter(is_committed).map(|write| analysis.txn_of(*write));
+        writers.next().is_some_and(|first| writers.any(|other| other != first))
+    };
+    Ok(checker::check_graph(&txns, &requirements, graph, found, &analysis).with_blind_spot(
+        analysis.orders.keys.iter().any(has_unordered),
+        "The check couldn't judge the order of appends that no read shows; a last read of every key would show it.",
+    ))
 }
 
 struct ListAnalysis<'a> {
