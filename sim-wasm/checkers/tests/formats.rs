@@ -193,7 +193,7 @@ fn inconsistent_histories_are_rejected() {
             ("a completion twice", edit_lines(&plain, |lines| lines.insert(completion, lines[completion]))),
             ("a completion before its call", edit_lines(&plain, |lines| lines.swap(call, completion))),
             ("half a line", plain[..plain.trim_end().len() - 12].to_owned()),
-            ("a number beyond 64 bits", plain.replacen('3', "99999999999999999999", 9)),
+            ("an invalid number", plain.replacen('3', "3e999", 9)),
             ("deep nesting", plain.replacen("3", &"[".repeat(5_000), 9)),
         ];
         for (description, text) in cases {

@@ -4,5 +4,6 @@
 
 mod command;
 mod node;
+mod notations;
 mod published;
 mod recorded;

@@ -12,17 +12,17 @@ fn expect_with(check: &str, options: &[(String, Value)], text: &str, expected: &
 }
 
 #[track_caller]
-fn expect(check: &str, text: &str, expected: &str) {
+pub fn expect(check: &str, text: &str, expected: &str) {
     expect_with(check, &[], text, expected);
 }
 
 /// Returns a call and its response in EDN. More fields may follow each value.
-fn call(function: &str, request: &str, response: &str) -> String {
+pub fn call(function: &str, request: &str, response: &str) -> String {
     let line = |kind, value| format!("{{:process 0, :type :{kind}, :f :{function}, :value {value}}}\n");
     line("invoke", request) + &line("ok", response)
 }
 
-fn update(function: &str, value: &str) -> String {
+pub fn update(function: &str, value: &str) -> String {
     call(function, value, value)
 }
 
@@ -52,14 +52,26 @@ fn times_with_fractions_are_seconds_and_latency_needs_times() {
 fn unread_edn_fields_never_matter() {
     let deep = "[".repeat(500) + &"]".repeat(500);
     let object = r#"#object[java.lang.Thread 0x5f3a "a \" ]"]"#;
-    for odd in
-        [object, "1/3", "99999999999999999999N", "##NaN", r#"#"\d+""#, "#'a/b", r#"{:a 1 "a" \}}"#, &deep]
-    {
+    for odd in [
+        object,
+        "1/0",
+        "#",
+        "[1 ...]",
+        "1/3",
+        "99999999999999999999N",
+        "##NaN",
+        r#"#"\d+""#,
+        "#'a/b",
+        r#"{:a 1 "a" \}}"#,
+        &deep,
+    ] {
         let nemesis = format!("#jepsen.history.Op{{:value {odd}, :f [:kill 1], :process :nemesis}}\n");
         let start = nemesis + &update("write", &format!("1, :time {odd}, :error {odd}, :debug {{:key 1}}"));
         expect("register", &format!("{start}{}", call("read", "nil", "1")), "pass:");
         expect("register", &format!("[{start}{}]", call("read", "nil", "2")), "fail:");
-        expect("register", &update("write", odd), "error: line 1");
+    }
+    for invalid in ["1/0", r#"{:a 1 "a" \}}"#, &deep] {
+        expect("register", &update("write", invalid), "error: line 1");
     }
 }
 

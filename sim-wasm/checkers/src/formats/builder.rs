@@ -72,6 +72,9 @@ impl HistoryEntryKind {
 impl HistoryEntry {
     /// Parses one of Jepsen's operation maps.
     fn parse(raw: Value) -> Result<Self, String> {
+        if let Value::Text(word) = &raw {
+            return Err(format!("`{word}` is not an operation; remove the text around the history"));
+        }
         if !matches!(raw, Value::Map(_)) {
             return Err(format!("an operation must be a map, not {raw}"));
         }

@@ -1,15 +1,12 @@
 //! Recognizes the encoding and the format of a file.
 
-use super::{Format, FormatError, content_lines, log};
+use super::{Format, FormatError, content_lines, log, pasted};
 use std::borrow::Cow;
 use trace::{EncodingError, decode_text};
 
 /// Formats are recognized by this many bytes at the start. Logs are the exception, because their first
 /// operation follows the whole setup of a cluster.
 const DETECTION_BYTES_MAX: usize = 4_096;
-
-/// The start of an ANSI escape sequence.
-const COLOUR_CODE: &str = "\u{1b}[";
 
 /// Decodes a file. Bytes that are not Unicode are read as Latin-1, which keeps different values different.
 ///
@@ -24,28 +21,7 @@ pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, FormatError> {
         }
     };
     let text = if text.contains('\n') { text } else { text.replace('\r', "\n").into() };
-    let is_plain = !text.contains(COLOUR_CODE) && !text.lines().any(is_annotation);
-    Ok(if is_plain { text } else { text.split_inclusive('\n').map(clean_line).collect() })
-}
-
-/// Returns whether the line is a Markdown fence or a `//` comment, which come along with copied examples.
-fn is_annotation(line: &str) -> bool {
-    ["```", "//"].iter().any(|start| line.trim_start().starts_with(start))
-}
-
-/// Removes annotations and a terminal's colours, but keeps the line break.
-fn clean_line(line: &str) -> String {
-    if is_annotation(line) {
-        return line.matches('\n').collect();
-    }
-    let mut parts = line.split(COLOUR_CODE);
-    let start = parts.next();
-    let rest = parts.map(|part| {
-        let command =
-            part.trim_start_matches(|character: char| character.is_ascii_digit() || character == ';');
-        command.strip_prefix(['m', 'K']).unwrap_or(part)
-    });
-    start.into_iter().chain(rest).collect()
+    Ok(pasted::clean(text))
 }
 
 const fn describe_binary(bytes: &[u8]) -> &'static str {
@@ -78,6 +54,8 @@ impl Format {
             Self::Plume
         } else if log::has_operations(text) {
             Self::Etcd
+        } else if is_clojure(start) {
+            if is_kv(start) { Self::Kv } else { Self::Jepsen }
         } else {
             match name.rsplit_once('.').map_or("", |(_, extension)| extension) {
                 "edn" => Self::Jepsen,
@@ -93,6 +71,14 @@ impl Format {
 /// Netsplit's format.
 fn is_edn(text: &str) -> bool {
     [";", "#jepsen", "#knossos", "#_"].iter().any(|start| text.starts_with(start))
+}
+
+/// Returns whether the text is code, or has the keyword `:type` outside of a comment of Netsplit's format.
+fn is_clojure(text: &str) -> bool {
+    let has_type = |word: &str| word.contains(':') && (word.ends_with(":type") || word.ends_with("/type"));
+    let mut lines =
+        text.lines().filter(|line| !line.trim_start().starts_with("# ") && !line.contains(" calls "));
+    text.starts_with(['(', '\'', '^']) || lines.any(|line| line.split_whitespace().any(has_type))
 }
 
 fn is_kv(text: &str) -> bool {

@@ -17,7 +17,7 @@ pub struct JepsenDialect<'a> {
 #[derive(Clone, Copy, PartialEq)]
 enum KeyNotation {
     None,
-    /// The value is `[key value]`, as `jepsen.independent` writes it.
+    /// The value is `[key value]`, as `jepsen.independent` writes it. A `cas` may have `[key from to]`.
     Pair,
     /// The operation has a field `key`.
     Field,
@@ -28,6 +28,8 @@ const ACCESSES: [&str; 6] = ["read", "write", "cas", "dequeue", "acquire", "rele
 
 /// These functions can have keys too. Their pairs alone prove nothing, because an element may be a pair.
 const INSERTIONS: [&str; 3] = ["add", "enqueue", "broadcast"];
+
+const KEYED_CAS: &str = "it can be [key [from to]] or [key from to] if all other calls have [key value]";
 
 type RequestFields = Vec<(String, Value)>;
 
@@ -83,12 +85,20 @@ impl<'a> JepsenDialect<'a> {
 
 impl Dialect for JepsenDialect<'_> {
     fn input(&self, entry: &HistoryEntry) -> Result<RequestFields, String> {
+        if let ("cas", KeyNotation::Pair, Value::List(parts)) =
+            (self.name_in_check(&entry.function), self.keys, &entry.value)
+            && parts.len() == 3
+        {
+            return Ok(["key", "from", "to"].map(str::to_owned).into_iter().zip(parts.clone()).collect());
+        }
         let (key, value) = self.key_and_value(entry)?;
         let fields = match (self.name_in_check(&entry.function), value) {
             ("cas", Value::List(pair)) if pair.len() == 2 => {
                 vec![("from".to_owned(), pair[0].clone()), ("to".to_owned(), pair[1].clone())]
             }
-            ("cas", _) => return Err(format!("the value of a `cas` must be [from to], not {value}")),
+            ("cas", _) => {
+                return Err(format!("the value of a `cas` must be [from to], not {value}; {KEYED_CAS}"));
+            }
             ("write" | "enqueue", _) => single_field("value", value),
             ("add", _) => vec![("element".to_owned(), value.clone()), ("delta".to_owned(), value.clone())],
             ("remove", _) => single_field("element", value),
@@ -140,8 +150,12 @@ fn can_have_key(function: &str) -> bool {
 }
 
 fn is_keyed(function: &str, value: &Value) -> bool {
-    let Value::List(pair) = value else { return false };
-    pair.len() == 2 && (function != "cas" || matches!(&pair[1], Value::List(change) if change.len() == 2))
+    let Value::List(parts) = value else { return false };
+    match (function, parts.as_slice()) {
+        ("cas", [_, Value::List(change)]) => change.len() == 2,
+        ("cas", _) => parts.len() == 3,
+        _ => parts.len() == 2,
+    }
 }
 
 /// Returns whether the value is a list of Elle's micro-operations, such as `[[:r 1 nil] [:append 1 2]]`.

@@ -4,7 +4,7 @@
 use super::builder::build;
 use super::functions::JepsenDialect;
 use super::normalize::{RawEntry, by_line, normalize, with_calls};
-use super::{FormatError, FunctionRenames, edn};
+use super::{FormatError, FunctionRenames, content_lines, edn};
 use crate::evidence::Evidence;
 
 /// Parses a history.
@@ -12,6 +12,11 @@ use crate::evidence::Evidence;
 /// # Errors
 /// Reports the first line that is invalid or inconsistent with earlier lines.
 pub fn read(text: &str, functions: FunctionRenames<'_>) -> Result<Evidence, FormatError> {
+    let is_table_header = |line: &str| line.starts_with('|') && line.contains(":type");
+    if let Some((line, _)) = content_lines(text).find(|(_, line)| is_table_header(line)) {
+        let message = "a table doesn't show the types of its values; print the history with `prn`".to_owned();
+        return Err(FormatError { line, message });
+    }
     read_entries(by_line(edn::parse_forms(text)?), functions)
 }
 

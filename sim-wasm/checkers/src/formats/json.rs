@@ -3,6 +3,7 @@
 
 use super::FormatError;
 use super::fields::keep_readable;
+use super::pasted::is_ellipsis;
 use trace::Value;
 
 /// Returns the items of a top-level array, or else all top-level values.
@@ -15,6 +16,9 @@ pub fn parse_values(text: &str) -> Result<Vec<(u32, Value)>, FormatError> {
         }
         let unclosed = || error(line, "the array that starts the file has no closing `]`");
         items = split(inside(array, '[', ']').ok_or_else(unclosed)?, line, b",");
+    }
+    if let Some((line, _)) = items.iter().find(|(_, json)| json.lines().any(is_ellipsis)) {
+        return Err(error(*line, "operations are left out here, but a check needs the whole history"));
     }
     let parse = |(line, json)| match parse_object(json, parse_case_field) {
         Ok(value) => Ok((line, value)),

@@ -5,6 +5,7 @@
 use super::builder::{Dialect, HistoryEntry, build};
 use super::functions::JepsenDialect;
 use super::normalize::{by_line, normalize};
+use super::pasted::is_ellipsis;
 use super::{FormatError, FunctionRenames, content_lines, edn};
 use crate::evidence::Evidence;
 use crate::history::Operation;
@@ -26,11 +27,13 @@ pub fn read(text: &str, functions: FunctionRenames<'_>) -> Result<Evidence, Form
     let mut operations = Vec::new();
     for (line, text) in content_lines(text) {
         let error = |message| FormatError { line, message };
-        if text == "..." {
+        if is_ellipsis(text) {
             return Err(error("lines are left out here, but a check needs the whole history".to_owned()));
         }
         if let Some(columns) = columns(text) {
             operations.push((line, parse_columns(columns).map_err(error)?));
+        } else if !is_log && has_hidden_operation(text) {
+            return Err(error(format!("there is text before this operation; {LINE_FORM}")));
         }
     }
     if operations.is_empty() {
@@ -51,10 +54,26 @@ fn logged_columns(line: &str) -> Option<&str> {
     plain_columns(message.strip_prefix([':', '-']).unwrap_or(message))
 }
 
-/// Returns the line if it starts like a client's operation: with a number and a keyword.
+/// Returns the columns if the line starts like a client's operation: with a number and a keyword. An index may
+/// come first.
 fn plain_columns(line: &str) -> Option<&str> {
-    let mut words = line.split_whitespace();
-    (words.next()?.parse::<i64>().is_ok() && words.next()?.starts_with(':')).then_some(line)
+    let is_number = |word: &str| word.parse::<i64>().is_ok();
+    let (first, rest) = line.trim_start().split_once(char::is_whitespace)?;
+    let mut words = rest.split_whitespace();
+    match words.next().filter(|_| is_number(first))? {
+        ":nemesis" => None,
+        word if word.starts_with(':') => Some(line),
+        word => (is_number(word) && words.next()?.starts_with(':')).then_some(rest),
+    }
+}
+
+/// Skipping a line such as `- 0 :ok :read 3` would silently change the history.
+fn has_hidden_operation(line: &str) -> bool {
+    let words: Vec<&str> = line.split_whitespace().collect();
+    words.windows(2).any(|pair| {
+        pair[0].ends_with(|last: char| last.is_ascii_digit())
+            && matches!(pair[1], ":invoke" | ":ok" | ":fail" | ":info")
+    })
 }
 
 fn parse_columns(mut rest: &str) -> Result<Value, String> {
@@ -175,10 +194,7 @@ mod tests {
             (&["0 :invoke :read"], "line 1: a line must have a process, a type"),
             (&["0 :begin :read nil"], "line 1: `begin` is not a type"),
             (&["-3 :invoke :read nil"], "line 1: -3 is not a process"),
-            (
-                &["0 :invoke :write 99999999999999999999"],
-                "line 1: the number 99999999999999999999 does not fit",
-            ),
+            (&["0 :invoke :write 9z"], "line 1: `9z` is not a valid number"),
             (&["0 :invoke :write [3"], "line 1: the bracket that opens here has no closing `]`"),
         ];
         for (lines, expected) in table {

@@ -14,6 +14,7 @@ mod kv;
 mod log;
 pub mod netsplit;
 mod normalize;
+mod pasted;
 mod plume;
 
 pub use detect::decode;

@@ -1,49 +1,23 @@
-//! Parses EDN, Clojure's data notation (github.com/edn-format/edn), into values.
+//! Parses EDN (github.com/edn-format/edn), and what else Clojure's reader and printer know, into values.
 //!
-//! Types that JSON lacks are approximated. Keywords, symbols and characters become strings, sets become
-//! lists, and tagged values lose their tag. Ratios, numbers beyond 64 bits and infinities are rejected,
-//! because converting them would lose information. `recovery` skips them in fields that no check reads.
+//! Types that JSON lacks are approximated. Keywords, symbols, characters and patterns become strings, sets
+//! become sorted lists, and tagged values lose their tag. `recovery` skips invalid fields that no check reads.
 
+mod document;
+mod literals;
 mod recovery;
 
+pub use document::parse_forms;
+
 use super::FormatError;
+use super::pasted::CURLY_QUOTES;
+use literals::parse_atom;
 use std::collections::BTreeSet;
 use trace::Value;
 
-/// Parses all top-level values, each with its first line. If the whole file is one vector or list, returns
-/// its items.
-pub fn parse_forms(text: &str) -> Result<Vec<(u32, Value)>, FormatError> {
-    let mut parser = EdnParser { rest: text, line: 1 };
-    parser.skip_ignored(0)?;
-    let close = match parser.peek() {
-        Some('[') => Some(']'),
-        Some('(') => Some(')'),
-        _ => None,
-    };
-    let mut forms = Vec::new();
-    if let Some(close) = close {
-        let start_line = parser.line;
-        parser.advance();
-        parser.parse_until(close, start_line, 0, EdnParser::parse_operation, |line, value| {
-            forms.push((line, value))
-        })?;
-        parser.skip_ignored(0)?;
-        return match parser.peek() {
-            None => Ok(forms),
-            Some(_) => Err(parser.error("there is more text after the end of the history")),
-        };
-    }
-    while parser.peek().is_some() {
-        let line = parser.line;
-        forms.push((line, parser.parse_operation(0)?));
-        parser.skip_ignored(0)?;
-    }
-    Ok(forms)
-}
-
 /// Parses the value at the start of a text, and returns it with the rest of the text.
 pub(super) fn parse_first(text: &str) -> Result<(Value, &str), FormatError> {
-    let mut parser = EdnParser { rest: text, line: 1 };
+    let mut parser = EdnParser::new(text);
     Ok((parser.parse_form(0)?, parser.rest))
 }
 
@@ -51,11 +25,37 @@ pub(super) fn parse_first(text: &str) -> Result<(Value, &str), FormatError> {
 struct EdnParser<'a> {
     rest: &'a str,
     line: u32,
+    /// Whether Clojure would evaluate the text, because it is inside of a call.
+    is_code: bool,
 }
+
+const LONE_HASH: &str =
+    "`#` stands for a value that is left out; set `*print-level*` to nil, or start a comment with `;`";
 
 type EdnResult<T> = Result<T, FormatError>;
 
 impl<'a> EdnParser<'a> {
+    const fn new(text: &'a str) -> Self {
+        Self { rest: text, line: 1, is_code: false }
+    }
+
+    fn code_error(&self, function: &str) -> FormatError {
+        self.error(format!(
+            "`{function}` is code, which Netsplit doesn't run; keep only the vector of operations"
+        ))
+    }
+
+    fn unclosed(close: char, line: u32) -> FormatError {
+        FormatError { line, message: format!("the bracket that opens here has no closing `{close}`") }
+    }
+
+    fn check_depth(&self, depth: usize) -> EdnResult<()> {
+        if depth > Value::DEPTH_MAX {
+            return Err(self.error(format!("values are nested more than {} levels deep", Value::DEPTH_MAX)));
+        }
+        Ok(())
+    }
+
     fn error(&self, message: impl Into<String>) -> FormatError {
         FormatError { line: self.line, message: message.into() }
     }
@@ -72,19 +72,23 @@ impl<'a> EdnParser<'a> {
         next
     }
 
-    /// Skips whitespace, commas, comments and forms that `#_` discards.
+    /// Skips whitespace, commas, comments, quote marks, metadata and forms that `#_` discards.
     fn skip_ignored(&mut self, depth: usize) -> EdnResult<()> {
         loop {
             match self.peek() {
-                Some(next) if next.is_whitespace() || next == ',' => {
+                Some(next) if next.is_whitespace() || matches!(next, ',' | '\'' | '`') => {
                     self.advance();
                 }
-                Some(';') => {
+                Some(';' | '#') if self.rest.starts_with(';') || self.rest.starts_with("#!") => {
                     let end = self.rest.find('\n').unwrap_or(self.rest.len());
                     self.rest = &self.rest[end..];
                 }
-                Some('#') if self.rest.starts_with("#_") => {
+                Some('#') if self.rest.starts_with("#_") || self.rest.starts_with("#^") => {
                     self.rest = &self.rest[2..];
+                    self.parse_form(depth + 1)?;
+                }
+                Some('^') => {
+                    self.advance();
                     self.parse_form(depth + 1)?;
                 }
                 _ => return Ok(()),
@@ -93,17 +97,15 @@ impl<'a> EdnParser<'a> {
     }
 
     fn parse_form(&mut self, depth: usize) -> EdnResult<Value> {
-        if depth > Value::DEPTH_MAX {
-            return Err(self.error(format!("values are nested more than {} levels deep", Value::DEPTH_MAX)));
-        }
+        self.check_depth(depth)?;
         self.skip_ignored(depth)?;
         let start_line = self.line;
         match self.peek() {
             None => Err(self.error("the file ends where a value is missing")),
-            Some('[') => self.parse_list(']', start_line, depth),
-            Some('(') => self.parse_list(')', start_line, depth),
+            Some('[') => self.parse_items(']', start_line, depth).map(Value::List),
+            Some('(') => self.parse_list(start_line, depth),
             Some('{') => self.parse_map(start_line, depth),
-            Some('"') => self.parse_string(start_line),
+            Some(quote) if quote == '"' || CURLY_QUOTES.contains(&quote) => self.parse_string(start_line),
             Some('\\') => self.parse_character(),
             Some('#') => self.parse_tagged(start_line, depth),
             Some(close @ (']' | ')' | '}')) => Err(self.error(format!("`{close}` has no opening bracket"))),
@@ -130,10 +132,7 @@ impl<'a> EdnParser<'a> {
                     self.advance();
                     return Ok(());
                 }
-                None => {
-                    let message = format!("the bracket that opens here has no closing `{close}`");
-                    return Err(FormatError { line: start_line, message });
-                }
+                None => return Err(Self::unclosed(close, start_line)),
                 Some(_) => {
                     let line = self.line;
                     visit(line, parse(self, depth + 1)?);
@@ -142,11 +141,11 @@ impl<'a> EdnParser<'a> {
         }
     }
 
-    fn parse_list(&mut self, close: char, start_line: u32, depth: usize) -> EdnResult<Value> {
+    fn parse_items(&mut self, close: char, start_line: u32, depth: usize) -> EdnResult<Vec<Value>> {
         self.advance();
         let mut items = Vec::new();
         self.parse_until(close, start_line, depth, Self::parse_form, |_, value| items.push(value))?;
-        Ok(Value::List(items))
+        Ok(items)
     }
 
     fn parse_map(&mut self, start_line: u32, depth: usize) -> EdnResult<Value> {
@@ -167,72 +166,65 @@ impl<'a> EdnParser<'a> {
         Ok(Value::Map(keys.into_iter().zip(values).collect()))
     }
 
+    /// Parses a form that starts with `#`.
     fn parse_tagged(&mut self, start_line: u32, depth: usize) -> EdnResult<Value> {
         self.advance();
-        if self.peek() == Some('{') {
-            return self.parse_list('}', start_line, depth);
+        match self.peek() {
+            Some('{') => return self.parse_set(start_line, depth),
+            Some('"') => return self.parse_pattern(start_line),
+            Some('<') => return self.parse_unreadable(start_line),
+            _ => {}
         }
         let tag = self.next_token();
-        if !tag.starts_with(|first: char| first.is_alphabetic() || first == ':') {
-            return Err(self.error(format!("`#{tag}` is neither a tag nor a finite number")));
+        match tag {
+            "#Inf" | "#-Inf" | "#NaN" => return Ok(literals::exact_number(&tag[1..])),
+            _ if tag.starts_with('\'') => return Ok(Value::text(&tag[1..])),
+            "" if self.peek() != Some('(') => return Err(self.error(LONE_HASH)),
+            _ if tag.is_empty() || tag.starts_with(['=', '?']) => {
+                return Err(self.code_error(&format!("#{tag}")));
+            }
+            _ if tag.starts_with(|first: char| first.is_alphabetic() || first == ':') => {}
+            _ => return Err(self.error(format!("`#{tag}` is not a tag"))),
         }
-        self.parse_form(depth + 1)
+        Ok(match self.parse_form(depth + 1)? {
+            Value::Map(fields) if tag.starts_with(':') => {
+                let namespace = tag.trim_start_matches(':');
+                Value::Map(fields.into_iter().map(|(key, value)| (qualify(&key, namespace), value)).collect())
+            }
+            // Equal objects have different addresses, which stand between the class and the text.
+            Value::List(parts) if tag == "object" && parts.len() == 3 => {
+                Value::List(parts.into_iter().step_by(2).collect())
+            }
+            value => value,
+        })
     }
 
-    fn parse_string(&mut self, start_line: u32) -> EdnResult<Value> {
-        self.advance();
-        let mut text = String::new();
-        loop {
-            match self.advance() {
-                None => {
-                    let message = "the string that starts here has no end".to_owned();
-                    return Err(FormatError { line: start_line, message });
-                }
-                Some('"') => return Ok(Value::Text(text)),
-                Some('\\') => text.push(self.parse_escape()?),
-                Some(character) => text.push(character),
-            }
-        }
+    /// Sorts the elements, so that equal sets are equal values.
+    fn parse_set(&mut self, start_line: u32, depth: usize) -> EdnResult<Value> {
+        let mut items = self.parse_items('}', start_line, depth)?;
+        items.sort_by_cached_key(|item| item.as_int().ok_or_else(|| item.to_json()));
+        Ok(Value::List(items))
     }
 
-    fn parse_escape(&mut self) -> EdnResult<char> {
-        match self.advance() {
-            Some('n') => Ok('\n'),
-            Some('t') => Ok('\t'),
-            Some('r') => Ok('\r'),
-            Some('b') => Ok('\u{8}'),
-            Some('f') => Ok('\u{c}'),
-            Some(plain @ ('"' | '\\')) => Ok(plain),
-            Some('u') => {
-                let hex = self.rest.get(..4).unwrap_or_default();
-                let character = char_from_hex(hex)
-                    .ok_or_else(|| self.error(format!("`\\u{hex}` is not a valid character")))?;
-                self.rest = &self.rest[4..];
-                Ok(character)
-            }
-            other => {
-                let found = other.map_or(String::new(), String::from);
-                Err(self.error(format!("`\\{}` is not a valid escape in a string", found.escape_debug())))
-            }
-        }
+    /// Returns the symbol at the start of the next form if that is a list.
+    fn called_function(mut self) -> Option<&'a str> {
+        self.rest = self.rest.strip_prefix('(')?.trim_start();
+        let token = self.next_token();
+        let is_symbol = token.starts_with(|first: char| !":#^'".contains(first))
+            && parse_atom(token).is_ok_and(|atom| atom.as_text().is_some());
+        is_symbol.then_some(token)
     }
 
-    fn parse_character(&mut self) -> EdnResult<Value> {
-        self.advance();
-        let line = self.line;
-        // The first character is part of the literal even if it is a delimiter, as in `\(` and `\,`.
-        let first = self.advance().ok_or_else(|| self.error("the file ends where a character is missing"))?;
-        let name = format!("{first}{}", self.next_token());
-        let character = match name.as_str() {
-            "newline" => Some('\n'),
-            "return" => Some('\r'),
-            "space" => Some(' '),
-            "tab" => Some('\t'),
-            _ if name.chars().count() == 1 => Some(first),
-            _ => name.strip_prefix('u').and_then(char_from_hex),
-        };
-        let message = format!("`\\{}` is not a valid character", name.escape_debug());
-        character.map(Value::text).ok_or(FormatError { line, message })
+    /// Parses a list. In code, a list that starts with a symbol is a call, and only constructors are known.
+    fn parse_list(&mut self, start_line: u32, depth: usize) -> EdnResult<Value> {
+        let (start, function) = (*self, self.called_function().filter(|_| self.is_code));
+        let mut items = self.parse_items(')', start_line, depth)?;
+        match (function.map(local_name), items.as_slice()) {
+            (None, _) => Ok(Value::List(items)),
+            (Some("tuple" | "vector" | "list"), [_, ..]) => Ok(Value::List(items.split_off(1))),
+            (Some("op" | "map->Op"), [_, operation @ Value::Map(_)]) => Ok(operation.clone()),
+            (Some(_), _) => Err(start.code_error(function.unwrap_or_default())),
+        }
     }
 
     fn next_token(&mut self) -> &'a str {
@@ -244,11 +236,6 @@ impl<'a> EdnParser<'a> {
     }
 }
 
-fn char_from_hex(hex: &str) -> Option<char> {
-    let is_hex = hex.len() == 4 && hex.bytes().all(|byte| byte.is_ascii_hexdigit());
-    u32::from_str_radix(hex, 16).ok().filter(|_| is_hex).and_then(char::from_u32)
-}
-
 /// Converts a value to a map key. Values other than strings use their JSON text.
 fn map_key(value: Value) -> String {
     match value {
@@ -257,34 +244,18 @@ fn map_key(value: Value) -> String {
     }
 }
 
-fn parse_atom(token: &str) -> Result<Value, String> {
-    let unsigned = token.strip_prefix(['+', '-']).unwrap_or(token);
-    if unsigned.starts_with(|first: char| first.is_ascii_digit()) {
-        return parse_number(token);
-    }
-    match token {
-        "nil" => Ok(Value::Null),
-        "true" => Ok(Value::Bool(true)),
-        "false" => Ok(Value::Bool(false)),
-        ":" => Err("a keyword needs a name after its colon".to_owned()),
-        _ => Ok(Value::text(token.strip_prefix(':').unwrap_or(token))),
-    }
+/// Returns a symbol or keyword without its namespace.
+fn local_name(name: &str) -> &str {
+    name.rsplit_once('/').map_or(name, |(_, local)| local)
 }
 
-fn parse_number(token: &str) -> Result<Value, String> {
-    if token.contains('/') {
-        return Err(format!("`{token}` is a ratio, which this format doesn't support"));
+/// In `#:a{:b 1, :_/c 2}`, the keys are `:a/b` and `:c`.
+fn qualify(key: &str, namespace: &str) -> String {
+    match key.strip_prefix("_/") {
+        Some(plain) => plain.to_owned(),
+        None if key.contains('/') || namespace.is_empty() => key.to_owned(),
+        None => format!("{namespace}/{key}"),
     }
-    let integer = token.strip_suffix('N').unwrap_or(token);
-    let digits = integer.strip_prefix(['+', '-']).unwrap_or(integer);
-    if digits.bytes().all(|byte| byte.is_ascii_digit()) {
-        let int = integer.parse().map_err(|_| format!("the number {token} does not fit in 64 bits"))?;
-        return Ok(Value::Int(int));
-    }
-    let text = token.strip_suffix('M').unwrap_or(token);
-    let is_plain = text.bytes().all(|byte| byte.is_ascii_digit() || b"+-.eE".contains(&byte));
-    let float = text.parse::<f64>().ok().filter(|float| is_plain && float.is_finite());
-    float.map(Value::Float).ok_or_else(|| format!("`{token}` is not a valid number"))
 }
 
 #[cfg(test)]
@@ -301,7 +272,7 @@ mod tests {
     fn every_kind_of_value_is_read() {
         let table = [
             ("1 -2 +3 4N 1.5 -2.5e3 1.25M", "1 -2 3 4 1.5 -2500.0 1.25"),
-            ("nil true false :word :a/b symbol", r#"null true false "word" "a/b" "symbol""#),
+            ("[nil true false :word :a/b symbol]", r#"null true false "word" "a/b" "symbol""#),
             (
                 r#""a\n\"\\ \u00fc" "two
 lines""#,
@@ -345,13 +316,13 @@ lines""#,
             ("\"\\u1", "line 1: `\\u` is not a valid character"),
             ("1 )", "line 1: `)` has no opening bracket"),
             ("[1}", "line 1: `}` has no opening bracket"),
-            ("1/2", "line 1: `1/2` is a ratio"),
-            ("99999999999999999999N", "line 1: the number 99999999999999999999N does not fit in 64 bits"),
-            ("-99999999999999999999", "line 1: the number -99999999999999999999 does not fit in 64 bits"),
+            ("1/0", "line 1: `1/0` is not a valid number"),
+            ("08", "line 1: `08` is not a valid number"),
+            ("37r1", "line 1: `37r1` is not a valid number"),
             ("1e999", "line 1: `1e999` is not a valid number"),
             ("12ab", "line 1: `12ab` is not a valid number"),
-            ("##Inf", "line 1: `##Inf` is neither a tag"),
-            ("#", "line 1: `#` is neither a tag"),
+            ("##Infinity", "line 1: `##Infinity` is not a tag"),
+            ("#", "line 1: `#` stands for a value that is left out"),
             ("#a", "line 1: the file ends where a value is missing"),
             (":", "line 1: a keyword needs a name"),
             ("\\wrong", "line 1: `\\wrong` is not a valid character"),

@@ -2,17 +2,28 @@
 //! objects into its histories, and those follow no grammar except that their brackets and quotes match.
 
 use super::super::fields::keep_readable;
-use super::{EdnParser, EdnResult};
+use super::{EdnParser, EdnResult, local_name};
 use trace::Value;
 
 impl EdnParser<'_> {
     /// Parses a value. If it is a map, only the fields that checks depend on must be valid.
     pub(super) fn parse_operation(&mut self, depth: usize) -> EdnResult<Value> {
         let start = *self;
-        self.parse_form(depth).or_else(|error| {
+        // No operation is a list, so a list is a call such as `(op {...})`.
+        self.is_code |= self.peek() == Some('(');
+        let operation = self.parse_form(depth).or_else(|error| {
             *self = start;
-            keep_readable(self.parse_fields(depth).ok_or(error)?)
-        })
+            let mut fields = self.parse_fields(depth).ok_or(error)?;
+            remove_namespace(&mut fields);
+            keep_readable(fields)
+        });
+        self.is_code = start.is_code;
+        let mut operation = operation?;
+        if let Value::Map(fields) = &mut operation {
+            remove_namespace(fields);
+            fields.iter_mut().for_each(remove_namespace_of_keyword);
+        }
+        Ok(operation)
     }
 
     /// Returns `None` if the next value is not a map with distinct keys.
@@ -29,7 +40,7 @@ impl EdnParser<'_> {
                 self.advance();
                 return Some(fields);
             }
-            let name = self.next_token().strip_prefix(':')?;
+            let name = self.next_token().strip_prefix(':')?.trim_start_matches(':');
             if fields.iter().any(|(known, _)| known == name) {
                 return None;
             }
@@ -40,12 +51,20 @@ impl EdnParser<'_> {
     }
 
     /// Skips one value of any depth without interpreting it.
-    fn skip_form(&mut self) -> Option<()> {
+    pub(super) fn skip_form(&mut self) -> Option<()> {
+        let start = *self;
+        if self.parse_form(0).is_ok() {
+            return Some(());
+        }
+        *self = start;
         let mut open_brackets = 0_usize;
         loop {
             self.skip_ignored(0).ok()?;
             let token = self.next_token();
-            let is_tag = token.strip_prefix('#').is_some_and(|tag| !tag.starts_with(['#', '\'']));
+            let is_tag = match token.strip_prefix('#') {
+                Some("") => self.rest.starts_with(['{', '(', '"']),
+                tag => tag.is_some_and(|tag| !tag.starts_with(['#', '\''])),
+            };
             if token.is_empty() {
                 match self.advance()? {
                     '(' | '[' | '{' => open_brackets += 1,
@@ -63,7 +82,7 @@ impl EdnParser<'_> {
         }
     }
 
-    fn skip_string(&mut self) -> Option<()> {
+    pub(super) fn skip_string(&mut self) -> Option<()> {
         loop {
             match self.advance()? {
                 '"' => return Some(()),
@@ -71,5 +90,31 @@ impl EdnParser<'_> {
                 _ => {}
             }
         }
+    }
+}
+
+/// If an operation has `:op/type` and no `:type`, all its fields in the namespace `op` count as plain ones.
+fn remove_namespace<T>(fields: &mut [(String, T)]) {
+    if fields.iter().any(|(name, _)| name == "type") {
+        return;
+    }
+    let Some(prefix) = fields.iter().find_map(|(name, _)| Some(format!("{}/", name.strip_suffix("/type")?)))
+    else {
+        return;
+    };
+    for (name, _) in fields {
+        if let Some(plain) = name.strip_prefix(&prefix) {
+            *name = plain.to_owned();
+        }
+    }
+}
+
+/// Clojure prints `::ok` as `:user/ok`.
+fn remove_namespace_of_keyword((name, value): &mut (String, Value)) {
+    if let Value::Text(keyword) = value
+        && keyword.contains('/')
+        && (name == "type" || name == "process" && local_name(keyword) == "nemesis")
+    {
+        *keyword = local_name(keyword).to_owned();
     }
 }
