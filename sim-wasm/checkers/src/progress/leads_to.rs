@@ -96,6 +96,9 @@ struct ConsequentSpans {
     crashes: Vec<(usize, Time)>,
 }
 
+const CUT_SHORT: &str =
+    "The check didn't judge the cases in which the run ended or the node crashed before the time limit.";
+
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let (antecedent, consequent) = (Condition::read(settings, "")?, Condition::read(settings, PREFIX)?);
     let (field, nodes) = (settings.word(FIELD.name), settings.words(NODES.name));
@@ -130,10 +133,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
             "in {}, the run ended or the node crashed before the time limit, so there is nothing to judge",
             pluralize(counts.triggered, "case")
         )),
-        None => Finding::pass().with_blind_spot(
-            counts.met < counts.triggered,
-            "The check didn't judge the cases in which the run ended or the node crashed before the time limit.",
-        ),
+        None => Finding::pass().with_blind_spot(counts.met < counts.triggered, CUT_SHORT),
     };
     Ok(counts.add_results(finding))
 }

@@ -62,15 +62,15 @@ fn has_loop(edges: Successors) -> bool {
 }
 
 /// A reader, a key, and the writer of the version, which is `None` for the initial one.
-type ExternalRead = (usize, usize, Option<usize>);
+type ObservedVersion = (usize, usize, Option<usize>);
 
 fn last_write(txn: &SimulatedTxn, steps: usize, key: usize) -> Option<i64> {
     txn.micro_ops[..steps].iter().rev().find_map(|(other, write)| write.filter(|_| *other == key))
 }
 
 /// Returns `None` if a read is wrong under every order of versions, or differs from an earlier one.
-fn external_reads(txns: &[SimulatedTxn]) -> Option<Vec<ExternalRead>> {
-    let mut reads: Vec<ExternalRead> = Vec::new();
+fn external_reads(txns: &[SimulatedTxn]) -> Option<Vec<ObservedVersion>> {
+    let mut reads: Vec<ObservedVersion> = Vec::new();
     for (reader, txn) in txns.iter().enumerate().filter(|(_, txn)| txn.outcome == SimulatedOutcome::Ok) {
         for (step, &(key, _)) in txn.micro_ops.iter().enumerate().filter(|(_, step)| step.1.is_none()) {
             let value = txn.reads[step].first().copied();
@@ -114,7 +114,7 @@ fn relation(count: usize, is_before: impl Fn(usize, usize) -> bool) -> Successor
 
 fn is_valid(
     txns: &[SimulatedTxn],
-    reads: &[ExternalRead],
+    reads: &[ObservedVersion],
     cycle: ForbiddenCycle,
     time: RequiredOrder,
 ) -> bool {

@@ -120,11 +120,12 @@ pub fn parse_atom(token: &str) -> Result<Value, String> {
         "true" => Ok(Value::Bool(true)),
         "false" => Ok(Value::Bool(false)),
         ":" | "::" => Err("a keyword needs a name after its colon".to_owned()),
+        _ if token.starts_with(':') => Ok(Value::text(token.trim_start_matches(':'))),
         _ if is_ellipsis(token) => Err(format!(
             "`{token}` stands for values that are left out, but a check needs the whole history; \
              set `*print-length*` to nil"
         )),
-        _ => Ok(Value::text(token.trim_start_matches(':'))),
+        _ => Ok(Value::text(token)),
     }
 }
 
@@ -134,6 +135,12 @@ pub fn exact_number(text: &str) -> Value {
 }
 
 fn parse_number(sign: &str, unsigned: &str) -> Option<Value> {
+    // Nearly all numbers of a history are plain integers.
+    if !unsigned.starts_with('0')
+        && let Ok(number) = unsigned.parse::<i64>()
+    {
+        return Some(Value::Int(if sign.is_empty() { number } else { -number }));
+    }
     if let Some((numerator, denominator)) = unsigned.split_once('/') {
         return parse_ratio(sign, numerator, denominator);
     }
@@ -154,8 +161,7 @@ fn is_digits(text: &str, radix: u32) -> bool {
 }
 
 fn whole_number(sign: &str, digits: &str) -> Value {
-    let text: std::borrow::Cow<'_, str> =
-        if sign.is_empty() { digits.into() } else { format!("{sign}{digits}").into() };
+    let text = format!("{sign}{digits}");
     text.parse().map_or_else(|_| exact_number(&text), Value::Int)
 }
 

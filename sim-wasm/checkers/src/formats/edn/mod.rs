@@ -105,7 +105,9 @@ impl<'a> EdnParser<'a> {
             Some('[') => self.parse_items(']', start_line, depth).map(Value::List),
             Some('(') => self.parse_list(start_line, depth),
             Some('{') => self.parse_map(start_line, depth),
-            Some(quote) if quote == '"' || CURLY_QUOTES.contains(&quote) => self.parse_string(start_line),
+            Some(quote) if quote == '"' || !quote.is_ascii() && CURLY_QUOTES.contains(&quote) => {
+                self.parse_string(start_line)
+            }
             Some('\\') => self.parse_character(),
             Some('#') => self.parse_tagged(start_line, depth),
             Some(close @ (']' | ')' | '}')) => Err(self.error(format!("`{close}` has no opening bracket"))),
