@@ -3,7 +3,7 @@ from sim import activity, check, fault, gather, measure, now, trace, wait_for
 
 
 def happened(**least):
-    """Requires that enough happened to judge the program: `happened(ok_operations=50, drops=20, kills=1)`."""
+    """Requires that enough happened to judge the program: `happened(ok_operations=50, cuts=2, kills=1)`."""
     found = measure.happened(**least)
     counts = [f"{name.replace('_', ' ')}: {found.get(name)} (at least {number})" for name, number in least.items()]
     activity(found["valid"] is True, f"Too little happened to test the program. {', '.join(counts)}.")

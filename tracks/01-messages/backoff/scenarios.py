@@ -85,7 +85,7 @@ async def outage():
     longest = [part for limit, part in waits if limit == LONGEST_WAIT_MS]
     judge_jitter(longest)
     judge_longest_waits(longest)
-    happened(operations=NODES, drops=NODES, kills=1)
+    happened(operations=NODES, kills=1)
     await final_requests(callers, nodes)
 
 
@@ -101,7 +101,7 @@ async def lossy_network():
 
     ops = [op for some in await gather(*[six_requests(*pair) for pair in zip(callers, nodes)]) for op in some]
     judge_waits(ops)
-    happened(operations=30, drops=10)
+    happened(operations=30)
     for node in nodes:
         net.link(node, SERVER, loss=(0, 1))
     await final_requests(callers, nodes)

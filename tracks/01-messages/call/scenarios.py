@@ -93,7 +93,7 @@ async def slow_network():
         return gather(*[ask(callers[j], shops[j], articles[2 * i + j], waits[j]) for j in range(2)])
 
     pairs, _ = await gather(open_loop(40, 20, two_requests), cut_for(500, net.isolate("n4")))
-    happened(operations=80, drops=5, copies=20)
+    happened(operations=80, faults=1)
     await judge_and_heal(callers, [op for pair in pairs for op in pair])
 
 

@@ -97,4 +97,4 @@ async def late_copies():
     await add(client(), 1, 1, 1)
     await judge()
     check.always("memory", field="answers_for_one_client", at_most=OPEN)
-    happened(operations=96, copies=30, kills=3)
+    happened(operations=96, kills=3)

@@ -65,4 +65,4 @@ async def many_clients():
     await callers[0].call("n1", {"type": "chat", "echo": "not an echo request"}, timeout=100)
     await sleep(500)  # The nodes send each other requests every 250 ms.
     judge(nodes)
-    happened(operations=30, timers=2)
+    happened(operations=30)

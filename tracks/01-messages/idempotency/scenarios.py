@@ -56,7 +56,7 @@ async def lost_response():
     responses = ada.received()
     reason = f"Ada bought once, but n1 sent her {len(responses)} responses. After the first one, the purchase is done."
     check("confirmed", len(responses) <= 1, reason, responses[:2])
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("The ledger gets one charge five times, and its key twice with another amount", SAME_KEY)
@@ -105,7 +105,7 @@ async def crashes():
     await judge_charges(ops)
     judge_confirmed(ops)
     judge_confirmed([await buy(client(), shop, 99) for shop in ["n1", "n2"]], limit=1000)
-    happened(ok_operations=20, drops=20, kills=6)
+    happened(ok_operations=20, kills=6)
 
 
 @scenario("For 12 seconds, the ledger's responses don't reach shop n1", ["unknown", "confirmed"], seeds=1)
@@ -115,7 +115,7 @@ async def no_response():
     right = op.body and op.code == 0 and not op.ok and GIVE_UP_MS - 1 <= op.took() <= LATEST_MS
     reason = f"{describe(op)} got {text(op.body)} after {op.took():,.0f} ms (expected: error 0 after {GIVE_UP_MS:,} ms)."
     check("unknown", right, reason, op)
-    happened(drops=10)
+    happened(faults=1)
     await heal(1000)
     judge_confirmed([await buy(client("ben"), "n1", 50)], limit=1000)
 

@@ -59,7 +59,7 @@ async def paused():
         await pause("n2", 1000)
 
     await gather(load_test(50, 4, timeout=2000), pause_later())
-    happened(messages=10, pauses=1)
+    happened(pauses=1)
 
 
 @scenario("n2 is paused and then crashes, and requests time out. Another load test follows", CHECKS)
@@ -75,7 +75,7 @@ async def timeouts():
     await gather(load_test(random.choice([40, 50]), 4, timeout=300), faults())
     await heal(500)
     await load_test(random.choice([40, 50]), 1, timeout=300)
-    happened(messages=10, pauses=1, kills=1)
+    happened(pauses=1, kills=1)
 
 
 @scenario("A request is due every 62.5 ms, and five of them are lost", CHECKS, seeds=1)
@@ -88,4 +88,4 @@ async def fractions():
 
     # 59 responses in 4 s are 14.75 per second.
     await gather(load_test(16, 4, timeout=300), lose_five())
-    happened(messages=10, cuts=1)
+    happened(cuts=1)

@@ -83,7 +83,7 @@ async def bad_network():
 
     ops, _ = await gather(open_loop(200, 15, lambda i: ask(callers[i % 4], random.choice(nodes[1:]), i)), jump())
     judge(ops)
-    happened(operations=200, drops=80, clock_faults=1)
+    happened(operations=200, clock_faults=1, faults=1)
     net.link("n4", "n1", constant(20))
     await heal(3000)
     for op in await gather(*[ask(callers[i], nodes[i + 1], 200 + i) for i in range(3)]):

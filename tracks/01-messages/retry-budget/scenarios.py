@@ -53,7 +53,7 @@ async def server_down():
     user = client()
     ops = await open_loop(10, EVERY_MS, lambda i: work(user, i))
     judge_amplification(ops, exchanges("server"))
-    happened(operations=10, drops=10)
+    happened(operations=10, faults=1)
 
 
 @scenario("The server is paused for 2 seconds. Later, one message in 30 is lost", CHECKS)

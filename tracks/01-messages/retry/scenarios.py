@@ -77,7 +77,7 @@ def judge_attempts(op, attempts, end):
 async def judge_and_heal(ops, nodes):
     """Judges these requests, ends all faults, and requires that every node works again and keeps no old call."""
     judge(ops)
-    happened(operations=40, drops=10)
+    happened(operations=40)
     for node in nodes:
         net.link("store", node, loss=(0, 1))
     await heal(1000)
@@ -95,7 +95,7 @@ async def lost_response():
     requests = [call(client(), "n1", SHIP), call(client(), "n1", {"type": "get", "key": "order-2"})]
     ops = await gather(*requests, cut_for(150, net.cut_one_way("store", "n1")))
     judge(ops[:2])
-    happened(drops=2)
+    happened(faults=1)
 
 
 @scenario("The store is slow and sometimes busy, and two in five of its responses are lost", checks=CHECKS)

@@ -99,7 +99,7 @@ async def slow_shops():
 
     ops, _ = await gather(open_loop(50, 20, next_request), crash("n6", 600))
     judge(ops)
-    happened(operations=50, drops=20, copies=50)
+    happened(operations=50, faults=1)
     await heal(1000)
     judge(await gather(*[compare(caller, ["n6", "n5", "n2"], 100 + i, 3, 1000) for i, caller in enumerate(callers)]))
     # One response is enough for the first comparison. The second one gets none before its deadline.

@@ -88,7 +88,7 @@ async def second_shop():
     await sleep(1000)
     reason = f"The shops sent Ada {len(ada.received())} responses to {len(ops)} requests (expected: one each)."
     check("responds", len(ada.received()) <= len(ops), reason, ops)
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("Ada sends one purchase to all shops, while the ledger is still deciding it", ["exactly-once", "true-result", "responds"], seeds=1)
@@ -162,7 +162,7 @@ async def crashes():
         size = len(json.dumps(fault.steal(node)["variables"]))
         reason = f"After {len(purchases)} purchases, the variables of {node} hold {size:,} characters of JSON "
         check("memory", size <= MEMORY_MAX * 6, f"{reason}(expected: at most {MEMORY_MAX} per customer).")
-    happened(ok_operations=20, drops=20, kills=8)
+    happened(ok_operations=20, kills=8)
 
 
 @scenario("For 12 seconds, the ledger's responses don't reach any shop", ["true-result", "responds", "retries"], seeds=1)
@@ -177,4 +177,4 @@ async def no_response():
     reason = f"The shops and the ledger sent {count} messages for 2 purchases in 12 s (expected: at most {MESSAGES_MAX} each)."
     check("retries", count <= 2 * MESSAGES_MAX, f"{reason} Wait longer after each attempt.")
     await judge(purchases + await judge_calm(customers, 2))
-    happened(drops=4)
+    happened(faults=1)

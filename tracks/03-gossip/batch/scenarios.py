@@ -104,7 +104,7 @@ async def backlog():
         content = f"still contained price {batch[0]}" if batch else "was sent without any price"
         reason = f"A message from {where} {content}, although all links had worked for 5 s."
         check("stops", message["sent_at"] < since, reason, message)
-    happened(ok_operations=130, drops=1)
+    happened(ok_operations=130, faults=1)
 
 
 @scenario("An acknowledgement takes 550 ms, so prices are sent and acknowledged twice", ["copies", "stops"], seeds=1)

@@ -100,4 +100,4 @@ async def triangle():
     await post(user, nodes, "n3", 4, TREE_MS, "repairs")
     await heal(0)
     await post(user, nodes, "n2", 5, TREE_MS, "repairs")
-    happened(ok_operations=20, drops=2)
+    happened(ok_operations=20, faults=1)

@@ -83,7 +83,7 @@ async def partition():
     for key, op in last.items():
         why = f"{describe(op)} was the last change, while {far} was cut off."
         await judge_value("concurrent-changes", caller, nodes, key, op.request.get("value"), why, op)
-    happened(ok_operations=12, drops=5)
+    happened(ok_operations=12, faults=1)
 
 
 @scenario("A node that other people wrote exchanges tables with one of yours", checks=["merge", "works-alone"])

@@ -87,7 +87,7 @@ async def in_turn():
             await sleep(wait_ms)
     await heal(SPREAD_MS)
     await judge_only("no-false-conflict", caller, nodes, op, "came after all other writes had been read.")
-    happened(ok_operations=20, copies=5)
+    happened(ok_operations=20, faults=1)
 
 
 @scenario("Six clients write at the same time. Nodes are cut off, and one crashes", checks=["no-lost-write", "settles"])
@@ -102,7 +102,7 @@ async def busy():
     op = await writes.write(callers[0], random.choice(nodes), "cart-0")
     await sleep(SPREAD_MS)
     await judge_only("settles", callers[0], nodes, op, "replaced all values.")
-    happened(ok_operations=80, drops=5, kills=1)
+    happened(ok_operations=80, kills=1)
 
 
 @scenario("Two clients write the same value at two nodes, at the same time", checks=["no-lost-write"], seeds=1)

@@ -63,7 +63,7 @@ async def crashes():
     judge_rate(nodes)
     await heal(FOUND_MS)
     check.eventually("comes-back", field="suspects", one_of=[[]], within=FOUND_MS)
-    happened(messages=200, kills=2)
+    happened(kills=2)
 
 
 @scenario("The link between two of 16 nodes is cut", checks=["cut-link", "spread-out"], seeds=2)
@@ -77,7 +77,7 @@ async def cut_link():
         most, begin = most_within(TURN_MS, [ping["sent_at"] for ping in pings])
         reason = f"{node} got {most} pings within a second, from {begin:,.0f} ms on (expected: at most {PINGS_MAX})."
         check("spread-out", most <= PINGS_MAX, reason, pings[:20])
-    happened(messages=200, cuts=1)
+    happened(cuts=1)
 
 
 @scenario(
@@ -103,7 +103,7 @@ async def lossy():
     if measure.load_balance(at_most=2)["valid"] is False:
         explain_load()
     check.load_balance("spread-out", at_most=2)
-    happened(messages=500, drops=50)
+    happened(faults=1)
 
 
 @scenario("A helper pings a node that needs 700 ms to respond", checks=["helper"], seeds=1)
@@ -154,4 +154,4 @@ async def only_through_helpers():
             reason += "Wait 800 ms for them, the rest of the turn."
             asked = trace.messages(src=node, type="ping_req")[-3:]
             check("cut-link", target not in view(node)["suspects"], reason, asked)
-    happened(messages=50, cuts=2)
+    happened(cuts=2)

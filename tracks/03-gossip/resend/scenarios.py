@@ -69,7 +69,7 @@ async def one_cut():
     await heal(SPREAD_MS)
     await judge_reads(user, nodes, [17])
     await judge_silence()
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("Users post 30 values, and all links work", checks=["everywhere", "available", "cost"], seeds=1)
@@ -101,7 +101,7 @@ async def many_cuts():
     if await limited("stops", load(), most=500):
         await judge_reads(user, nodes, range(30))
         await judge_silence()
-        happened(drops=50, cuts=2)
+        happened(cuts=2)
 
 
 @scenario("The link to n3 is down for a minute", checks=["everywhere", "available"], seeds=1)
@@ -112,4 +112,4 @@ async def long_cut():
     if await limited("everywhere", sleep(60_000), most=100):
         await heal(SPREAD_MS)
         await judge_reads(user, nodes, [17])
-        happened(drops=1)
+        happened(faults=1)

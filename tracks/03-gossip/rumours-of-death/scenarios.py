@@ -72,7 +72,7 @@ async def crash():
     for news, function in [("suspect", "accuse"), ("dead", "bury")]:
         reason = f"{victim} crashed twice, but no server ever told another one that it is {news}. "
         check("finds-dead", news in told, f"{reason}`{function}` must call `believe`, which spreads the news.")
-    happened(messages=100, kills=2)
+    happened(kills=2)
 
 
 @scenario("A server is paused until another one suspects it", checks=["false-death", "clears-suspect"])
@@ -93,7 +93,7 @@ async def pause():
         dead = [update["name"] for update in message["body"]["updates"] if update["state"] == "dead"]
         reason = f"At {message['sent_at']:,.0f} ms, {message['src']} told {message['dest']} that {' and '.join(dead)} "
         check("false-death", not dead, reason + "is dead. But no server had crashed.", message)
-    happened(messages=100, pauses=1)
+    happened(pauses=1)
 
 
 @scenario("News about one server arrives in the wrong order", checks=["newer-wins", "refutes"], seeds=1)

@@ -91,7 +91,7 @@ async def one_cut():
     await heal(SETTLE_MS)
     await judge_reads(user, nodes, [changed], "although all links had worked for 5 s")
     await judge_silence()
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("Links fail again and again while 10 prices change", checks=["everywhere", "stops"])
@@ -108,7 +108,7 @@ async def many_cuts():
     if await limited("stops", load(), most=1000):
         await judge_reads(user, nodes, changes, "although all links had worked for 5 s")
         await judge_silence()
-        happened(drops=10, cuts=1)
+        happened(cuts=1)
 
 
 @scenario("The link to a server is down for 40 seconds", checks=["everywhere"], seeds=1)
@@ -119,7 +119,7 @@ async def long_cut():
     if await limited("everywhere", sleep(40_000), most=100):
         await heal(SETTLE_MS)
         await judge_reads(user, nodes, [changed], "although all links had worked for 5 s")
-        happened(drops=1)
+        happened(faults=1)
 
 
 @scenario("A client asks for the fan-out of other clusters", checks=["fan-out"], seeds=1)

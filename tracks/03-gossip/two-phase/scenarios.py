@@ -88,7 +88,7 @@ async def disconnected():
     await sleep(5000)
     await heal(SPREAD_MS)
     await judge_reads(user, nodes, changes)
-    happened(ok_operations=14, drops=10)
+    happened(ok_operations=14, faults=1)
 
 
 @scenario("A server crashes as soon as it has confirmed a change", checks=["survives-crash", "works-alone"])

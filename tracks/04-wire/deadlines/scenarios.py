@@ -84,4 +84,4 @@ async def faults():
     check_on_time(ops + await load)
     await heal(100)
     check_result(await request(9, ENOUGH_MS))
-    happened(kills=1, drops=1)
+    happened(kills=1)

@@ -60,7 +60,7 @@ async def partition():
     await offices.expect("n1 and n3 each had enough rights for one sale of 8, and n3 sold 2 more.", 2, 10, 0)
     await heal(ROUND_MS)
     await offices.sell_out("n1")
-    happened(operations=12, drops=1)
+    happened(operations=12, faults=1)
 
 
 @scenario("Rights are transferred, and passed on", checks=CHECKS, seeds=1)
@@ -79,7 +79,7 @@ async def transfers():
     await offices.expect("n2 asked each peer for 2 rights. n1's transfer can reach n2 only through n3.", 5, 4, 7)
     await heal(0)
     await offices.sell_out("n2")
-    happened(operations=20, drops=1)
+    happened(operations=20, faults=1)
 
 
 @scenario("Old gossip arrives after a sale and a transfer", checks=CHECKS, seeds=1)
@@ -101,7 +101,7 @@ async def late_gossip():
     check("rights-add-up", op.ok and op.body.get("stock") == 20, reason, op)
     await heal(0)
     await offices.sell_out("n3")
-    happened(operations=10, drops=1)
+    happened(operations=10, faults=1)
 
 
 @scenario("Customers buy while messages are lost, duplicated and delayed", checks=CHECKS)
@@ -123,4 +123,4 @@ async def unreliable():
     reason += f"At {reads[0].sent_at:,.0f} ms, they count {rights} rights (expected: {TICKETS - offices.sold} in all)."
     check("rights-add-up", total == TICKETS - offices.sold, reason, reads)
     await offices.sell_out(random.choice(offices.nodes))
-    happened(operations=60, drops=5)
+    happened(operations=60, faults=1)

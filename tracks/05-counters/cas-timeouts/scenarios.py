@@ -81,7 +81,7 @@ async def lost_request():
     net.heal(cut)
     await adding
     await pages.expect("n1 couldn't reach the store for the first 5 s of an add, and had to keep trying.")
-    happened(operations=4, drops=1)
+    happened(operations=4, faults=1)
 
 
 @scenario("A cas arrives just after the read that looked for it", checks=CHECKS, seeds=1)
@@ -141,7 +141,7 @@ async def unreliable():
     # A change ID may have two parts, such as a start time and a counter.
     reason = f"After 18 adds, the record holds {size} values (expected: the sum, and one change ID for each of 3 nodes)."
     check("small-record", size <= 1 + 3 * 2, reason, pages.read)
-    happened(operations=18, drops=1)
+    happened(operations=18)
 
 
 @search("n1 adds, and one of its requests to the store times out", timers=1)

@@ -111,7 +111,7 @@ async def lost_and_late():
     await walls.add("n1", ["10.0.0.9"])
     await walls.expect("n1 added 10.0.0.9 just before an acknowledgement for an earlier delta arrived.")
     walls.check_messages()
-    happened(ok_operations=10, drops=1)
+    happened(ok_operations=10, faults=1)
 
 
 @scenario("A peer misses 20 changes, and later 21", checks=[*CHECKS, "catches-up"], seeds=1)
@@ -130,7 +130,7 @@ async def far_behind():
     await walls.add("n1", ["10.0.0.200"])
     await walls.expect("n1 added an address after n3 had caught up.")
     walls.check_messages()
-    happened(ok_operations=40, drops=1)
+    happened(ok_operations=40, faults=1)
 
 
 @scenario("All nodes change the list while messages are lost, duplicated and delayed", checks=CHECKS)
@@ -148,4 +148,4 @@ async def unreliable():
     await heal(SETTLE_MS)
     await walls.expect("The network has worked for 1 s.")
     walls.check_messages()
-    happened(ok_operations=30, drops=1)
+    happened(ok_operations=30, faults=1)

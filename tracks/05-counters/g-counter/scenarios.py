@@ -25,7 +25,7 @@ async def partition():
     await heal(ROUND_MS)
     await replicas.expect("total", "n1 added 3, n3 added 2, and the partition ended.", 5)
     check.always("never-decreases", field="value", grows=True)
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("n1 counts again while its old number is still in the network", checks=CHECKS, seeds=1)
@@ -40,7 +40,7 @@ async def old_gossip():
     await add(replicas, "n2", 0)
     await replicas.expect("total", "The value was 7, and n2 added a delta of 0.", 7, at="n2")
     check.always("never-decreases", field="value", grows=True)
-    happened(messages=10)
+    happened(messages=1)
 
 
 @scenario("Five nodes count while gossip is lost, duplicated and delayed", checks=CHECKS)
@@ -55,7 +55,7 @@ async def unreliable():
     check.g_counter("total", load)
     check.availability("available", load, at_least=1)
     check.always("never-decreases", field="value", grows=True)
-    happened(operations=50, drops=10)
+    happened(operations=50, faults=1)
 
 
 def wrong_value(state):

@@ -47,7 +47,7 @@ async def sum_or_maximum():
     story = await choose(replicas, [1, 2, 4], ["sum", "maximum"])
     await sleep(3 * ROUND_MS)
     await replicas.expect("converges", story, 4)
-    happened(messages=10)
+    happened(messages=1)
 
 
 @scenario("Four nodes choose again, and gossip is duplicated and delayed", checks=["converges"])
@@ -58,7 +58,7 @@ async def unreliable():
     await sleep(600)
     await heal(SETTLE_MS)
     await replicas.expect("converges", story, 7)
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("Your test judges 38 small functions", checks=["finds-broken-laws", "no-false-alarms"], seeds=1)

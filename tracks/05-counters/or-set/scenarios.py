@@ -38,7 +38,7 @@ async def concurrent():
     await spread(replicas, "n1", "remove", "tea")
     await heal(ROUND_MS)
     await replicas.expect("add-wins", "n3 added tea again, and n1 removed tea without seeing that add.", ["tea"])
-    happened(ok_operations=6, drops=1)
+    happened(ok_operations=6, faults=1)
 
 
 @scenario("A tombstone reaches n2 before its tag", checks=["removed-stays-removed"], seeds=1)
@@ -55,7 +55,7 @@ async def tombstone_first():
     await sleep(ROUND_MS)
     story = "n2 got a tombstone from n1 for a tag that it had never seen. Later it got that tag from n3."
     await replicas.expect("removed-stays-removed", story, [])
-    happened(ok_operations=5, drops=1)
+    happened(ok_operations=5, faults=1)
 
 
 @scenario(
@@ -105,7 +105,7 @@ async def unreliable():
         entries = await change_concurrently(replicas, entries, request)
         story = "All nodes changed the list at once, and the network has worked for 1 s."
         await replicas.expect("converges", story, sorted({element for element, _ in entries}))
-    happened(ok_operations=8, drops=10)
+    happened(ok_operations=8, faults=1)
 
 
 def reads_at(state, name, has_tea):

@@ -83,4 +83,4 @@ async def unreliable():
     await heal(SETTLE_MS)
     await load.finish()
     check.pn_counter("total", load)
-    happened(ok_operations=50, drops=10)
+    happened(ok_operations=50, faults=1)

@@ -31,7 +31,7 @@ async def both_put_in():
     await shop.change("n3", "put_in", item="rice", quantity=3)
     await reconnect()
     await shop.expect("quantities-add-up", "The cart had 1 bag of rice. n1 put in 2, and n3 put in 3.", {"rice": 6})
-    happened(ok_operations=6, drops=1)
+    happened(ok_operations=6, faults=1)
 
 
 @scenario("Jam is taken out on both sides", checks=["quantities-add-up", "removed-stays-removed"], seeds=1)
@@ -44,7 +44,7 @@ async def both_take_out():
     await reconnect()
     await shop.expect("removed-stays-removed", "Both sides took the jam out, and the partition ended.", {"oil": 1})
     await shop.remove_missing("removed-stays-removed", "n2", "take_out", item="figs")
-    happened(ok_operations=13, drops=1)
+    happened(ok_operations=13, faults=1)
 
 
 @scenario("One side takes eggs out, while the other restarts and puts more in", checks=["adds-survive"], seeds=1)
@@ -66,4 +66,4 @@ async def unreliable():
         totals = {item: sum([quantity for name, quantity in entries if name == item]) for item, _ in entries}
         story = "All nodes changed the cart at once, and the network has worked for 1 s."
         await shop.expect("quantities-add-up", story, totals)
-    happened(ok_operations=8, drops=10)
+    happened(ok_operations=8, faults=1)

@@ -90,7 +90,7 @@ async def deletions():
     await editors.edit("n2", 0)
     await editors.edit("n1", 0, "z")
     await editors.expect('n2 typed "xy" and deleted the x, while n1 typed z at the same place.', "yzpqcts", "zypqcts")
-    happened(operations=10, drops=1)
+    happened(operations=10, faults=1)
 
 
 @scenario("Operations reach n4 before the characters that they need", checks=CHECKS, seeds=1)
@@ -113,7 +113,7 @@ async def early_operations():
     await editors.edit("n4", 0, "x")
     await heal(0)
     await editors.expect('n4 typed x before y, without knowing of "efgh".', "xyadcefgh")
-    happened(operations=10, drops=1)
+    happened(operations=10, faults=1)
 
 
 @scenario("Three people edit while operations are lost, duplicated and delayed", checks=CHECKS)
@@ -133,4 +133,4 @@ async def unreliable():
         await sleep(random.randint(0, 80))
     await heal(500)
     await editors.expect("The network works again.", "".join(sorted(kept)), order=None)
-    happened(operations=48, drops=1)
+    happened(operations=48, faults=1)

@@ -50,7 +50,7 @@ async def cut_off():
         await sleep(ms)
         await heal(PURGE_MS)
         await doors.expect(f"n1 removed card-{number} while n3 was cut off for {ms:,} ms.")
-    happened(ok_operations=8, drops=10)
+    happened(ok_operations=8, faults=1)
 
 
 @scenario("Members report some removals, or none at all", checks=CHECKS, seeds=1)
@@ -80,7 +80,7 @@ async def partial_reports():
     await doors.add("n2", 7)
     await sleep(ROUND_MS)
     await doors.expect("n2 added card-7.")
-    happened(ok_operations=15, drops=5)
+    happened(ok_operations=15, faults=1)
 
 
 @scenario("Old gossip arrives after the tombstone is deleted", checks=CHECKS, seeds=1)
@@ -114,7 +114,7 @@ async def leave():
         await doors.expect(f"n1 removed card-{number}, and the unreachable {node} was taken off the members.")
         await heal(ROUND_MS)
         await doors.expect(f"{node} is no longer a member, but it sent its old state.")
-    happened(ok_operations=10, drops=2)
+    happened(ok_operations=10, faults=1)
 
 
 @scenario("Cards change while gossip is lost, duplicated and delayed", checks=CHECKS)
@@ -130,4 +130,4 @@ async def unreliable():
         await sleep(random.randint(0, 300))
     await heal(1000)
     await doors.expect("The network has worked for 1 s.")
-    happened(ok_operations=20, drops=5)
+    happened(ok_operations=20, faults=1)

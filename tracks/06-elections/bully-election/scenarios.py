@@ -36,7 +36,7 @@ async def together():
     nodes, _ = await settled_cluster()
     expect_highest(nodes, "All five nodes started at 0 ms.")
     expect_announcer(0, "n5")
-    happened(messages=4)
+    happened(messages=1)
 
 
 @scenario("n5 crashes and n1 notices it first, and later n4 crashes", checks=[*CHECKS, "message-cost"], seeds=1)

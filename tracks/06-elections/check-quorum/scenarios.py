@@ -21,7 +21,7 @@ async def partial_partition():
     reason = f"From {since:,.0f} ms on, only n2 responded to n1. n1 was still the leader at {now():,.0f} ms "
     check("steps-down", raft.leader() != "n1", reason + "(expected: it steps down after 300 ms).", latest_event())
     await raft.expect_leader("elects", above=1)
-    happened(drops=10)
+    happened(faults=1)
 
 
 @scenario("Two followers are down, and then the leader hears nobody", checks=["stays", "steps-down", "elects"])
@@ -97,4 +97,4 @@ async def three_terms():
     last = await respond(script, ["n3", "n4"], 3, 7)
     await respond(script, ["n4", "n4"], 3, 4)
     await expect_end(script, last, 3, f"Two peers responded until {last:,.0f} ms, and then only n4, which makes 2 of 4 nodes.")
-    happened(messages=50)
+    happened(messages=1)

@@ -76,7 +76,7 @@ async def same_value():
     await sleep(150)
     advice = " n2's write didn't change the value, but it must still raise highest_token."
     await judge_late_write(user, "n1", "n2", 10 if accepted else None, advice)
-    happened(messages=6)
+    happened(messages=1)
 
 
 @scenario("The storage server crashes right after its responses", checks=CHECKS, seeds=1)

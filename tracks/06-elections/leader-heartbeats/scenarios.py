@@ -46,7 +46,7 @@ async def no_faults():
         check("stable-leader", False, reason + f"election at {request['sent_at']:,.0f} ms.", requests)
     check("stable-leader", not requests)
     judge_rate(raft.others(leader)[0])
-    happened(messages=4)
+    happened(messages=1)
 
 
 @scenario("n1 wins against n3, and n2 takes over", checks=["follows", "only-leader-sends", "heartbeat-rate"], seeds=1)

@@ -55,4 +55,4 @@ async def elections_under_faults() -> None:
     await raft.expect_leader("elects")
     judge_one_vote()
     judge_majorities(raft)
-    happened(drops=10)
+    happened(faults=1)

@@ -20,7 +20,7 @@ async def returning_node():
     check("undisturbed", raft.leader() == "n1" and state("n1")["term"] == 1, reason, latest_event())
     kill("n1")
     await raft.expect_leader("elects", above=1)
-    happened(drops=10)
+    happened(faults=1)
 
 
 @scenario("n5 reaches every node but the leader", checks=["undisturbed"], seeds=1)
@@ -35,7 +35,7 @@ async def broken_link():
     check("undisturbed", not requests, reason, requests[:1])
     await heal(100)
     check("undisturbed", raft.leader() == "n1", "n1 no longer led after its link to n5 had returned.", latest_event())
-    happened(drops=10)
+    happened(faults=1)
 
 
 async def ask(script, peer, next_term, expected, story):
@@ -72,7 +72,7 @@ async def voter():
     await ask(script, "n3", 5, True, "n1 was a candidate in term 4, and heard no leader.")
     await script.elect()
     await ask(script, "n3", 6, False, "n1 was the leader of term 5.")
-    happened(messages=20)
+    happened(messages=1)
 
 
 async def next_round(script, term):
@@ -112,7 +112,7 @@ async def counting():
     await grant(script, ["n3", "n4"], 4)
     script.expect("counts", "n3 and n4 agreed, which makes 3 of 4 nodes.", role="candidate", term=4)
     await next_round(script, 4)
-    happened(messages=20)
+    happened(messages=1)
 
 
 @scenario("Partitions move, and messages are lost or late", checks=["elects"])
@@ -122,4 +122,4 @@ async def random_faults():
     await heal(200)
     kill(raft.leader() or "n1")
     await raft.expect_leader("elects")
-    happened(drops=5)
+    happened(faults=1)

@@ -43,7 +43,7 @@ async def rivals():
     judge_no_leader("n3")
     await sleep(ROUND_TRIP_MS)
     judge_one_vote()
-    happened(messages=8)
+    happened(messages=1)
 
 
 @scenario("n1 reaches only n2, then only n3, and then both", checks=["needs-majority", "elects"], seeds=1)
@@ -58,7 +58,7 @@ async def one_voter_at_a_time():
     check("elects", await raft.campaign("n1"), reason, trace.messages(dest="n1")[-2:])
     await sleep(ROUND_TRIP_MS)
     judge_majorities(raft)
-    happened(drops=6)
+    happened(faults=1)
 
 
 @scenario("Two candidates lose elections alone, and then meet", checks=["new-term", "steps-down"], seeds=1)
@@ -78,7 +78,7 @@ async def lonely_candidates():
         reason = f"n1 was a candidate in term 2, and got a request of term 4. Then it was a {role} in term {term} "
         reason += "(expected: a follower in term 4)."
         check("steps-down", (role, term) == ("follower", 4), reason, trace.messages(src="n2", dest="n1")[-1:])
-    happened(drops=4)
+    happened(faults=1)
 
 
 @scenario("Partitions move, and messages are lost or late", checks=["one-vote-per-term", "needs-majority", "elects"])

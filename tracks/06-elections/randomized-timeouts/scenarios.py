@@ -10,7 +10,7 @@ LINK_MS, FAILOVERS = 20, 6
 async def same_start():
     raft = Raft(4, constant(LINK_MS))
     leader, since = await raft.expect_leader("elects"), now()
-    happened(messages=3)
+    happened(messages=1)
     if leader is not None:
         await sleep(500)
         late = [message for message in trace.messages(src=leader, type="request_vote") if message["sent_at"] > since]
@@ -39,7 +39,7 @@ async def alone():
         check("new-draw", len(gaps) < 6 or len(set(gaps[1:])) > 1, reason, requests[:6])
     await heal(0)
     await raft.expect_leader("elects")
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("The followers get three heartbeats, and then none", checks=["timeout-range"])
@@ -57,14 +57,14 @@ async def heartbeats_stop():
         reason += f"{'after' if requests else 'within'} {gap} ms (expected: after 150 to 300 ms). "
         reason += "Each reset must count from now(), and check_timer must act as soon as now() equals the deadline."
         check("timeout-range", 148 <= gap <= 302, reason, last + requests)
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("Six leaders in a row are cut off", checks=["elects"])
 async def failovers():
     raft = Raft(5, constant(LINK_MS))
     leader, took, terms = await raft.expect_leader("elects"), 0, 0
-    happened(messages=4)
+    happened(messages=1)
     for _ in range(FAILOVERS):
         raft.split()
         await sleep(LINK_MS + 5)

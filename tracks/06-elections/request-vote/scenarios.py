@@ -41,7 +41,7 @@ async def counting():
     reason = "n1 reached n2 and n3, which makes 3 of 4 nodes, and had no rival. It didn't become leader."
     check("elects", raft.leader() == "n1", reason, trace.messages(dest="n1")[-2:])
     judge_majorities(raft)
-    happened(copies=1)
+    happened(faults=1)
 
 
 @scenario("n1 restarts while its votes are on their way", checks=["wins-once"], seeds=1)
@@ -82,7 +82,7 @@ async def deaf_candidates():
     own = await keep_asking(raft, "n1", 4, 100)
     reason = "For 400 ms, n3 got only requests of earlier terms. It should have started an election within 300 ms."
     check("timer", len(own) > 0, reason, trace.messages(src="n1", dest="n3"))
-    happened(drops=10)
+    happened(faults=1)
 
 
 async def repeat_request(*candidates):
@@ -97,7 +97,7 @@ async def repeat_request(*candidates):
     for request in requests[:1] * 7:
         actor_send("n2", "n3", request["body"])
         await sleep(50)
-    happened(drops=7)
+    happened(faults=1)
     return [message for message in trace.messages(src="n3", type="request_vote") if message["body"]["term"] > 1]
 
 

@@ -36,7 +36,7 @@ async def all_start():
     expect_highest(nodes, story)
     # n4's name makes 3 hops, n5's 5 and the other three 1 each. The announcement makes 5.
     figure("messages", judge_cost(0, 16, story), at_most=16)
-    happened(messages=10)
+    happened(messages=1)
 
 
 @scenario("n1 starts, and the others time out just after the election has passed them", checks=CHECKS, seeds=1)
@@ -52,7 +52,7 @@ async def late_starters():
     expect_highest(nodes, story)
     # 4 hops lead to n5. Its name and the announcement make 5 each.
     judge_cost(0, 14, story)
-    happened(messages=10)
+    happened(messages=1)
 
 
 @scenario("n1 starts a second election although the leader still runs", checks=["highest-wins"], seeds=1)
@@ -67,7 +67,7 @@ async def same_winner():
         announced = [message for message in sent_since(200) if message["body"]["type"] == "elected"]
         reason = "n1 started a second election at 200 ms, but nobody had won it by 400 ms (expected: n5 sends elected again). "
         check("highest-wins", bool(announced), reason + f"Nodes still participants from the first election: {stuck}.", latest_event())
-    happened(messages=10)
+    happened(messages=1)
 
 
 @scenario("The leader crashes twice, and each time another node notices it", checks=CHECKS, seeds=1)

@@ -58,7 +58,7 @@ class MultiPaxos:
             self.connect(*[name for name in self.nodes if name != leader])
             await sleep(400)
         await heal(0)
-        happened(cuts=2, drops=5)
+        happened(cuts=2)
 
     async def settle(self, within: int) -> None:
         """Waits until every node has applied all slots that any node knows to be chosen."""

@@ -56,7 +56,7 @@ async def inject_all_faults(raft: Raft) -> None:
             if not missing:
                 break
     activity(not missing, f"Too little happened to test the program. The run had no {' and no '.join(missing)}.")
-    happened(kills=3, restarts=3, cuts=3, copies=1, ok_operations=5)
+    happened(kills=3, restarts=3, cuts=3, ok_operations=5)
 
 
 def missing_faults(raft: Raft, torn: bool) -> list[str]:

@@ -63,4 +63,4 @@ async def judge_sessions(name: str) -> None:
     load = SessionLoad(raft.nodes)
     await raft.random_faults(2, crashes=True)
     await load.judge(name)
-    happened(ok_operations=10, drops=1, copies=1)
+    happened(ok_operations=10, faults=1)

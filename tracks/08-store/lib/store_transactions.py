@@ -35,4 +35,4 @@ async def judge_list_append(name: str) -> None:
     await load.run()
     check.txn_list_append(name, load)
     activity(count >= 5, f"Only {count} transactions succeeded after the partition (expected: at least 5).")
-    happened(cuts=1, drops=1)
+    happened(cuts=1)

@@ -94,4 +94,4 @@ async def judge_lin_kv(name: str, partitions: int, successes: int = 3) -> None:
     await load.run()
     check.lin_kv(name, load)
     activity(count >= successes, f"Only {count} requests succeeded after the last partition (expected: {successes}).")
-    happened(cuts=partitions, drops=partitions)
+    happened(cuts=partitions)

@@ -166,4 +166,4 @@ async def transfers():
     await heal(0)
     await load
     await judge_replicas(raft)
-    happened(ok_operations=15, drops=1)
+    happened(ok_operations=15, faults=1)

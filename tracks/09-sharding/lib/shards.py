@@ -133,7 +133,7 @@ async def retry_after_move(store: ShardedStore, mover: ShardMover) -> None:
     await appending
     store.judge_available(store.ops, "only one message was lost")
     await store.judge("n3", [0])
-    happened(drops=1)
+    happened(faults=1)
 
 
 async def moves_under_load(store: ShardedStore, mover: ShardMover) -> None:

@@ -72,7 +72,7 @@ async def outage():
     await heal(0)
     await get(shop, "n1", "tea", name="errors-are-not-cached")
     await get(shop, "n1", "mnago", hit="its negative entry was still valid")
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("A crawler tries invented names", checks=[*CHECKS, "bounded"])

@@ -51,7 +51,7 @@ async def failed_read():
     op = await shop.get("n1", "tickets", may_fail=True)
     judge_time("recovers", op, DB_MS + SPARE_MS, "After the database had come back")
     judge_reads()
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("Three popular keys expire on two nodes, and one of them changes", checks=CHECKS)

@@ -68,7 +68,7 @@ async def outage():
         check_stage("hard-limit", op.code == 11, reason + "for this entry began at 0 ms, so it has expired.", op)
     await heal(10)
     judge_time("hard-limit", await shop.get("n1", "lima"), DB_MS + 10, "After the database had come back")
-    happened(drops=4)
+    happened(faults=1)
 
 
 @scenario("Thirty entries are loaded at the same moment", checks=[*CHECKS, "spread-refreshes"])

@@ -106,7 +106,7 @@ async def failures():
     reason = f"{describe(op)} got {text(op.body)} (expected: {current}). The entry from {stored_at:,.0f} ms should "
     check("heals", op.ok and op.body["value"] == current, reason + "have expired.", op)
     shop.judge_staleness("no-stale-reads")
-    happened(drops=1, restarts=1)
+    happened(restarts=1)
 
 
 @scenario("Two nodes read and write two keys while messages overtake each other", checks=CHECKS)

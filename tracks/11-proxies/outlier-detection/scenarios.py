@@ -126,4 +126,4 @@ async def network_outage():
         await sleep(ejection_ms(node))
         used = len(await sample(node, count))
         judge(RETURNS, used == count, node, f"used {used} of its {count} backends, but all ejections should be over")
-    happened(drops=30)
+    happened(faults=1)

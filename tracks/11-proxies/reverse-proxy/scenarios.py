@@ -88,4 +88,4 @@ async def lost_responses():
     ops = await open_loop(20, 10, lambda i: fetch(nodes[i % 2], "/orders", method=random.choice(["GET", "POST"])))
     await heal(0)
     judge(nodes, ops + await open_loop(6, 10, lambda i: fetch(nodes[i % 2])))
-    happened(drops=1)
+    happened(faults=1)

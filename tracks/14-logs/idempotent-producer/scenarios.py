@@ -126,4 +126,4 @@ async def pipelined():
         stored = [value for value in field(op, "values", []) if value.startswith(f"{producer}-")]
         reason = f"Producer {producer} sent {sent} to {partition}, and retried some batches. The log has {stored}."
         check("complete-logs", stored == sent, reason, op)
-    happened(operations=24, kills=2, drops=1)
+    happened(operations=24, kills=2)

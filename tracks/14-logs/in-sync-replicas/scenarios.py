@@ -153,4 +153,4 @@ async def random_cuts():
     await heal(400)
     op = await p.produce("all")
     check("acks", op.ok, f"Both followers had been back for 400 ms, but {describe(op)} got {outcome(op)}.", op)
-    happened(operations=40, drops=10)
+    happened(operations=40, faults=1)

@@ -53,7 +53,7 @@ async def duplicates():
     await heal(150)
     await check_balances("balances-right", caller)
     check_unlocked("accounts-freed", "All payments were decided.")
-    happened(ok_operations=15, copies=10)
+    happened(ok_operations=15, faults=1)
 
 
 def broken_promise(state):

@@ -93,7 +93,7 @@ async def open_commit():
     kept = (view("n1") or {}).get("unacked", [])
     check("all-or-nothing", acked or 1 in kept, f"{reason} the payments {kept} (expected: 1 among them).", first)
     await check_end()
-    happened(kills=1, drops=1)
+    happened(kills=1)
 
 
 @scenario("The coordinator crashes at every step", checks=["all-or-nothing", "doubt-ends", "memory-freed"])

@@ -37,7 +37,7 @@ async def missing_vote():
     await heal(300)
     check_atomic("all-or-nothing")
     check_unlocked("decision-arrives", "n3 voted yes, but its votes were lost.")
-    happened(drops=2)
+    happened(faults=1)
 
 
 @scenario("A participant is cut off after its vote", checks=["all-or-nothing", "decision-arrives"])
@@ -76,4 +76,4 @@ async def lossy():
     await heal(500)
     check_atomic("all-or-nothing")
     check_unlocked("decision-arrives", "The network had worked for 500 ms.")
-    happened(operations=12, drops=2)
+    happened(operations=12, faults=1)

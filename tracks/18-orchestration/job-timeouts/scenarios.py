@@ -130,7 +130,7 @@ async def play(ms, *jobs):
     for name, messages in group(history(), lambda message: message["body"]["job"]).items():
         if len(messages) > 1:
             Replay(name, messages[0]["body"]["limit_ms"], messages[1]).play(messages[2:])
-    happened(messages=4)
+    happened(messages=1)
 
 
 @scenario("Two jobs hang, but keep reporting", checks=CHECKS)

@@ -41,7 +41,7 @@ async def early_crash():
     await sleep(290)
     reason = "An instance was listed at 600 ms and crashed at 700 ms. The round at 800 ms didn't replace it."
     check("replaced-in-time", bool(starts_after(700)), f"{reason} Once listed, it no longer counts as starting.")
-    happened(messages=20)
+    happened(messages=1)
 
 
 @scenario("A machine is briefly unreachable, twice", checks=["converges", "no-extra-copies"])
@@ -53,7 +53,7 @@ async def short_cuts():
         await cut_for(800, net.cut("n1", machine))
         await sleep(200)
     limit_commands("no-extra-copies", "start", 3, f"{machine} never missed more than four rounds in a row.")
-    happened(drops=8)
+    happened(faults=1)
 
 
 @scenario("A start message is lost", checks=["replaced-in-time"])
@@ -62,7 +62,7 @@ async def lost_start():
     if await wait_for(sent="start", timeout=500):
         await cut_for(25, net.cut("n1", trace.messages(type="start")[0]["dest"]))
     await fleet.expect_wanted("replaced-in-time", REPLACE_MS, "A `start` message was lost")
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("A service grows while the emptiest machine is silent", checks=["converges", "well-placed"])
@@ -77,7 +77,7 @@ async def silent_machine():
     await sleep(300)
     lost = [message for message in starts_after(since) if message["dest"] == silent]
     check("well-placed", not lost, f"n1 sent `start` to {silent}, which hadn't responded in that round.", witness=lost)
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("The controller is cut off from all machines", checks=["converges", "well-placed"])
@@ -90,7 +90,7 @@ async def controller_cut_off():
     limit_commands("well-placed", "start", 0, "No machine responded, so probably n1 itself was cut off.", since)
     await heal(0)
     await fleet.expect_wanted("converges", 400, "The network healed")
-    happened(drops=15)
+    happened(faults=1)
 
 
 @scenario("The desired state is first unreadable, then empty", checks=["converges", "keeps-running"])
@@ -101,7 +101,7 @@ async def config_outage():
     limit_commands("keeps-running", "stop", 0, "The config service was unreachable.", since)
     fleet.wanted = {}
     await fleet.expect_wanted("converges", 400, "The operator removed all services")
-    happened(drops=2)
+    happened(faults=1)
 
 
 @scenario("Messages are lost, and a machine returns after a long cut", checks=["converges"])
@@ -114,4 +114,4 @@ async def returns():
     await sleep(1500)
     await heal(0)
     await fleet.expect_wanted("converges", REPLACE_MS, "All faults ended")
-    happened(drops=5, kills=1)
+    happened(kills=1)

@@ -22,7 +22,7 @@ async def instance_crash():
     await expect_repair(fleet, "missing-started", "The controller started")
     await fleet.crash_instances(1)
     await expect_repair(fleet, "missing-started", "An instance crashed")
-    happened(messages=20)
+    happened(messages=1)
 
 
 @scenario("The desired state changes", checks=["missing-started", "surplus-stopped", "no-needless-restarts"])
@@ -33,7 +33,7 @@ async def scaling():
     await expect_repair(fleet, "surplus-stopped", "The operator scaled web and mail down")
     del fleet.wanted["webhook"]
     await expect_repair(fleet, "surplus-stopped", "The operator removed webhook")
-    happened(messages=30)
+    happened(messages=1)
 
 
 @scenario("A machine reboots while the controller is down", checks=["missing-started", "no-needless-restarts"])

@@ -92,7 +92,7 @@ async def play(*requests):
         caller.send("n1", request)
         await sleep(20)
     judge()
-    happened(messages=4)
+    happened(messages=1)
 
 
 @scenario("A tenant returns to a full cluster", checks=CHECKS)

@@ -26,7 +26,7 @@ async def errors_spread():
     await mesh.stage("Both cache and bank are broken", failing("web cache", "web search orders billing bank"))
     await mesh.stage("Two paths lead to the broken db", failing("web orders db", "web search db"), "web orders db")
     await mesh.stage("No edge fails, so web's errors are its own", [calls("web", "orders"), calls("orders", "db")])
-    happened(messages=50)
+    happened(messages=1)
 
 
 @scenario("Traffic changes, and edges go stale", checks=CHECKS)
@@ -48,7 +48,7 @@ async def stale_edges():
     await mesh.inspect("All sidecars are silent, and their last rows are 2,999 ms old")
     await sleep(1)
     await mesh.inspect("All sidecars are silent, and their last rows are exactly 3,000 ms old")
-    happened(messages=50)
+    happened(messages=1)
 
 
 @scenario("A partition loses calls, and only the caller sees errors", checks=CHECKS)
@@ -72,7 +72,7 @@ async def partition():
     await mesh.stage(situation, failing("orders db"), "orders", muted="orders")
     await heal(0)
     await mesh.stage("The network works again, but db is broken", failing("web orders db"))
-    happened(messages=50, drops=5)
+    happened(faults=1)
 
 
 @scenario("Services call each other in cycles", checks=CHECKS)
@@ -88,7 +88,7 @@ async def cycles():
     await mesh.stage("The broken orders also calls itself", failing("web orders orders"))
     net.cut("users", "db")
     await mesh.stage("One member of a cycle is cut off from db", [*failing(ring), calls("users", "db", lost=100)])
-    happened(messages=50)
+    happened(messages=1)
 
 
 @scenario("Random services fail, and some reports get lost", checks=CHECKS)
@@ -107,4 +107,4 @@ async def random_incidents():
         await mesh.stage(situation, traffic, alerts, random.randint(2, 3), muted)
     await heal(0)
     await mesh.stage("All reports arrive again, and only db is broken", failing("web orders db"))
-    happened(messages=50, drops=1)
+    happened(faults=1)

@@ -70,7 +70,7 @@ async def deadlines():
         reason = f"{describe(op)} made {len(sent)} attempts. Time, tokens and instances were enough for {attempts}."
         check("answered", len(sent) >= attempts, reason, witness=op)
     check_each_once()
-    happened(drops=3)
+    happened(faults=1)
 
 
 @scenario("The whole service fails under load, and recovers", checks=["answered", "instances-vary", "no-retry-storm"])
@@ -90,7 +90,7 @@ async def outage():
     await mesh.expect_success(15, "The outage was over, and a first attempt needs no token.", idempotent=False)
     mesh.ignore_once = {mesh.calls + 1, mesh.calls + 2, mesh.calls + 3}
     await mesh.expect_success(3, "Its first attempt timed out, but the last 15 calls had earned 3 tokens.")
-    happened(drops=25)
+    happened(faults=1)
 
 
 @scenario("Only a part of a token is left", checks=["no-retry-storm"], seeds=1)
@@ -104,7 +104,7 @@ async def last_token():
     retries = sum(len(sent) - 1 for sent in requests_by_call().values())
     reason = f"4 calls caused {retries} retries, with at most 10.8 tokens (allowed: 10). A retry needs a whole token."
     check("no-retry-storm", retries <= 10, reason, witness=op)
-    happened(drops=4)
+    happened(faults=1)
 
 
 @scenario("An instance is replaced, and then the registry fails", checks=["answered"])
@@ -119,4 +119,4 @@ async def discovery():
     net.cut("n1", "registry")
     await sleep(600)
     await mesh.expect_success(2, "The registry was unreachable, but api-2 was healthy.")
-    happened(drops=1)
+    happened(faults=1)

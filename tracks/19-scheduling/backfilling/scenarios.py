@@ -78,7 +78,7 @@ async def play(*batches):
     work = sum(job["machines"] * run_ms[job["name"]] for batch in batches for job in batch)
     if not queue:
         figure("idle machines", round(100 - 100 * work / MACHINES / steps()[-1][0]["at"]), "%")
-    happened(messages=2)
+    happened(messages=1)
 
 
 @scenario("Short jobs wait behind a job that needs all machines", checks=CHECKS)

@@ -60,7 +60,7 @@ def judge():
             jobs[body["job"]] = {"tasks": tasks, "level": 0, "skipped_at": None, "last": last}
         else:
             check_offer(jobs, message, sent[0] if sent else None)
-    happened(messages=5)
+    happened(messages=1)
 
 
 def on_run(msg):

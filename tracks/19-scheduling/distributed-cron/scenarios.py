@@ -131,4 +131,4 @@ async def replaced():
     reason = f"{former} went on to the next slot of billing, although it hadn't saved the first one"
     expected = "`launch` returns False unless `save` succeeds"
     check("progress-saved", len(slots) <= 1, f"{reason} (expected: {expected}).", witness=sent)
-    happened(messages=10)
+    happened(messages=1)

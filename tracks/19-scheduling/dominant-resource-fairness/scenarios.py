@@ -71,7 +71,7 @@ async def play(*batches):
             tenants.update({t["name"]: {**t, "running": 0} for t in body["tenants"]})
         last = message
     check_settled(last)
-    happened(messages=3)
+    happened(messages=1)
 
 
 @scenario("One tenant needs memory, and the other CPU", checks=CHECKS)

@@ -81,7 +81,7 @@ async def poison():
     runs, failed = trace.messages(type="run"), trace.messages(type="failed")
     reason = f"The poison job started {len(runs)} times and was given up {len(failed)} times (expected: 3 and 1)."
     check("poison-job-stopped", len(runs) == 3 and len(failed) == 1, reason, [*runs, trace.stats()["events"] - 1])
-    happened(messages=10)
+    happened(messages=1)
 
 
 @scenario("A job crashes each worker after its lease was extended", checks=["poison-job-stopped"])

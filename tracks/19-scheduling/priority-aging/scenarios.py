@@ -21,7 +21,7 @@ def check_order(jobs, note=""):
         check("oldest-first", oldest is job, f"{started}, before the older {oldest['name']}.", witness=run)
         del pending[job["name"]]
     check("highest-first", not pending, f"{len(pending)} jobs never started, although the workers were idle.")
-    happened(messages=20)
+    happened(messages=1)
 
 
 @scenario("An urgent job arrives behind a queue", checks=ORDER)
@@ -85,4 +85,4 @@ async def flood():
     ms, name = max(reports + urgent)
     reason = f"{name} waited for {ms:,.0f} ms (allowed: {WAIT_MS:,})."
     check("no-starvation", ms <= WAIT_MS, reason, witness=by_job("run").get(name))
-    happened(messages=100)
+    happened(messages=1)

@@ -88,7 +88,7 @@ async def cut_off():
     load = start(submit(store, 2, every_ms=60))
     await sleep(25)
     await cut_for(FAILOVER_MS, net.cut(store.leader, "store"))
-    await judge(store, await load, ok_operations=1, drops=2)
+    await judge(store, await load, ok_operations=1, faults=1)
 
 
 @scenario("The first save of a job is lost, and later the leader crashes", checks=CHECKS)

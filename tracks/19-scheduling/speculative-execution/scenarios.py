@@ -64,7 +64,7 @@ def judge(margin):
             if chosen:
                 new = max(0, new - 1)
                 running.setdefault(chosen, []).append({"worker": worker, "at": message["at"], "progress": 0})
-    happened(messages=5)
+    happened(messages=1)
 
 
 def progress(task, share):

@@ -55,7 +55,7 @@ class Table:
         check("each-row-once", not wrong, "".join(texts) + early)
         reason = f"The rows {self.listed} are listed as bad (expected: {self.bad}).{early}"
         check("bad-rows-listed", not finished or sorted(self.listed) == self.bad, reason)
-        happened(messages=4)
+        happened(messages=1)
 
 
 @scenario("A customer reads during the backfill", checks=["reads-stay-fast", *CHECKS])

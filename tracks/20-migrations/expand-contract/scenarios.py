@@ -116,4 +116,4 @@ async def straggler():
     await heal(0)
     await app.deploy("both", "n3")
     await app.poll(True, "All servers were in phase `both`")
-    happened(drops=1)
+    happened(faults=1)

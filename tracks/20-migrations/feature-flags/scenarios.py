@@ -80,7 +80,7 @@ async def kill_switch():
     shop.change({CHECKOUT: 100})
     await heal(SPREAD_MS)
     await shop.expect("follows-flags", CHECKOUT, False, True, "n3 can reach the service again, and the flag is back at 100%.", "n3")
-    happened(operations=7, drops=5)
+    happened(operations=7, faults=1)
 
 
 @scenario("Reads are slow or time out, and flags are deleted", checks=["follows-flags", "fails-safe"])
@@ -205,4 +205,4 @@ async def faults():
         await heal(SPREAD_MS)
         for node in shop.nodes:
             await shop.expect("follows-flags", CHECKOUT, False, True, "All faults have ended, and the flag is back at 100%.", node)
-    happened(operations=18, drops=10, kills=2)
+    happened(operations=18, kills=2)

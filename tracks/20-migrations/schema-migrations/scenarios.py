@@ -51,7 +51,7 @@ class Database:
             if found == "stopped" and not self.broken:
                 reason += ' No transaction had the result "failed".'
             check("all-finish", found == state, reason)
-        happened(messages=6)
+        happened(messages=1)
 
 
 @scenario("Two servers start together", checks=CHECKS)

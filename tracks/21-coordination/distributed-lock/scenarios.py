@@ -126,7 +126,7 @@ async def lost_messages():
         reason = f"One {type} was lost. After n1's job, at {now():,.0f} ms, {', '.join(queue())} still blocked the lock."
         creates = trace.messages(src="n1", type="create")[-2:]
         check_stage("lock-passes-on", not queue(), reason + " Expected: an empty queue.", creates)
-    happened(drops=4)
+    happened(faults=1)
 
 
 @scenario("The holder is paused until its session has expired", checks=CHECKS, seeds=1)

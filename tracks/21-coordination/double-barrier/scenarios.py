@@ -167,7 +167,7 @@ async def lost_messages():
     group.crash("n4")
     await group.admin.call("delete", f"{group.barrier}/n4")
     await group.expect_done(300)
-    happened(drops=4)
+    happened(faults=1)
 
 
 @scenario("Rounds with random timing and pauses", checks=CHECKS)

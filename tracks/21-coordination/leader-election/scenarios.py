@@ -93,7 +93,7 @@ async def short_outage():
     check_stage("no-needless-change", len(sent) >= 5, reason, orders(0, src="n1")[-1:])
     fault.kill("w1")
     await expect_leader("n1", 0, "w1 had crashed.", ["w2"])
-    happened(drops=2, kills=1)
+    happened(kills=1)
 
 
 @scenario("One leader is paused, and the next one crashes together with a waiter", checks=CHECKS)

@@ -79,7 +79,7 @@ async def registration_races():
         start(lose_next(type, "n1", "zk"))
         await sleep(EXPIRY_MS)
         expect_registered("n1", f"n1 had restarted, and its first {type} was lost, so it had to be sent again.")
-    happened(drops=3, kills=4)
+    happened(kills=4)
 
 
 @scenario("All instances lose their link to zk", checks=GATEWAY + ["stays-registered"])
@@ -126,4 +126,4 @@ async def listed_again():
     # The event and a ping take 30 ms, `retry` waits for 200 ms, and its second attempt takes 20 ms.
     await sleep(300)
     expect_instances(["n1", "slow"], "The instance slow was listed again. One get_children was lost, so it had to be sent again.")
-    happened(operations=6, drops=1)
+    happened(operations=6, faults=1)

@@ -74,7 +74,7 @@ async def lost_requests():
         await config.judge(f"One {type} from n1 was lost.", 200 + SETTLE_MS)
     await config.change("red")
     await config.judge()
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("n1 is the server, and clients set all kinds of watches", checks=SERVER_CHECKS, seeds=1)

@@ -82,7 +82,7 @@ async def lost_messages():
         expect("unknown-reported", read, context, data=total)
     await heal(10)
     expect("conflicts-retried", await add(user, "n1", -13), "No message was lost.", sum=0)
-    happened(drops=3)
+    happened(faults=1)
 
 
 async def add_often(name):

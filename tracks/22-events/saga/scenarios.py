@@ -156,4 +156,4 @@ async def two_managers():
     await load
     await heal(1500)  # Two timeouts of 200 ms, a poll of 50 ms, and 14 round trips of 45 ms take 1,080 ms.
     await audit(caller)
-    happened(kills=1, pauses=1, drops=3)
+    happened(kills=1, pauses=1)

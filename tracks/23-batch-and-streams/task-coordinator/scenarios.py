@@ -65,4 +65,4 @@ async def duplicates():
         reason = f"{task} ran on {', '.join(workers)} (expected: one run)."
         check("each-task-once", len(workers) == 1, reason, witness=reports)
     check("each-task-once", True)
-    happened(copies=1)
+    happened(faults=1)

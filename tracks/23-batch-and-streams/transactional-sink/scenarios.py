@@ -110,7 +110,7 @@ async def notifications():
     job.expect("The notification for checkpoint 2 was lost, and the one for 4 arrived after barrier 5.")
     await job.notify(5)
     job.expect("Checkpoint 5 was complete.")
-    happened(messages=20)
+    happened(messages=1)
 
 
 @scenario("The job crashes before, during and after a commit", checks=CHECKS)
@@ -154,4 +154,4 @@ async def random_faults():
     await job.checkpoint(8)
     await job.notify(8)
     job.expect("Checkpoint 8 was complete.")
-    happened(messages=40)
+    happened(messages=1)

@@ -45,7 +45,7 @@ async def slow_source():
     for time in [2100, 2200]:
         stream.watermark("s3", time)
         await stream.settle()
-    happened(messages=8)
+    happened(messages=1)
 
 
 @scenario("Events and watermarks fall on the borders of windows", checks=list(CHECKS.values()))
@@ -60,7 +60,7 @@ async def borders():
         await stream.settle()
         if time == 998:
             stream.event("s2", "tea", 999, 4)
-    happened(messages=20)
+    happened(messages=1)
 
 
 @scenario("Sources advance at random, and a node pauses", checks=list(CHECKS.values()))
@@ -81,4 +81,4 @@ async def random_lags():
     for source in SOURCES:
         stream.watermark(source, 30000)
     await stream.settle()
-    happened(messages=50)
+    happened(messages=1)

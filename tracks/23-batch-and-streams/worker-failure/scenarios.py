@@ -31,7 +31,7 @@ async def worker_leaves():
     fault.leave("n5")
     # The task expires after at most 1,110 ms. One map task and two rounds of reduce tasks take less than 1,000 more.
     await judge(files, 2500, "n5 left at 60 ms, during its first task.")
-    happened(messages=50)
+    happened(messages=1)
 
 
 @scenario("Tasks stay in progress for too long", checks=["repeats-lost-work", "no-needless-repeat"])

@@ -124,7 +124,7 @@ async def cut_off():
         index.judge(name, await sending, {field: 5}, context)
     longs = {field: "long" for field in ["size", "width", "height", "depth"]}
     await index.expect_mapping(name, {"name": "text", **longs}, "Messages were lost.")
-    happened(drops=3)
+    happened(faults=1)
 
 
 @scenario("All nodes race for new fields", checks=["one-type-per-field"])

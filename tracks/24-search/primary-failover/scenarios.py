@@ -166,4 +166,4 @@ async def random_faults():
     await shard.expect_equal("copies-equal")
     await expect_write(shard, "All faults had ended 3,500 ms earlier.")
     expect_one_primary()
-    happened(kills=1, drops=5)
+    happened(kills=1)

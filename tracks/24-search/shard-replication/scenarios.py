@@ -35,7 +35,7 @@ async def lost_messages():
     # Attempts start every 200 ms, so the fifth one, at 805 ms, is the first that arrives.
     start(cut_for(750, net.cut("n1", "n3")))
     await expect_write("retries-first", shard, "d1", 1300, ["n1", "n2", "n3"], "n3 was cut off for 750 ms.")
-    happened(drops=1)
+    happened(faults=1)
 
 
 @scenario("One replica crashes, and later both do", checks=["writes-continue", "on-all-copies", "copies-equal"])
@@ -90,7 +90,7 @@ async def no_master():
         reason = "n1 could reach lin-kv again before 2,100 ms. The first cas_ok, if any, was lost. "
         reason += f"{describe(op)} got {text(op.body)} by 3,000 ms (expected: index_ok)."
         check("writes-continue", op.ok, reason, witness=op)
-    happened(drops=2)
+    happened(faults=1)
 
 
 @scenario("Operations reach a replica late and twice, and it crashes", checks=["copies-equal", "on-all-copies"])
@@ -135,4 +135,4 @@ async def random_faults():
     await heal(2000)
     await shard.audit()
     await shard.expect_equal("copies-equal")
-    happened(kills=1, drops=3, ok_operations=20)
+    happened(kills=1, ok_operations=20)

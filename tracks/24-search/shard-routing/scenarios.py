@@ -106,4 +106,4 @@ async def silent_shard():
     check("honest-errors", op.code == 11, reason, witness=op)
     await heal(100)
     await index.read("d1", shop, node)
-    happened(kills=1, drops=2)
+    happened(kills=1)

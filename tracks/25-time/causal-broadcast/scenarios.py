@@ -132,7 +132,7 @@ async def lost_posts():
         await chat.say(node, words)
     await heal(600)
     await chat.judge()
-    happened(operations=4, drops=2)
+    happened(operations=4, faults=1)
 
 
 @scenario("Random delays, losses and duplicates, and a node is cut off", checks=CHECKS)
@@ -147,4 +147,4 @@ async def random_posts():
     # The next resend comes within 500 ms, and takes at most 150 ms.
     await heal(700)
     await chat.judge()
-    happened(operations=24, drops=1)
+    happened(operations=24, faults=1)

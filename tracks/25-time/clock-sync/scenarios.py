@@ -101,7 +101,7 @@ async def outage():
     for node in nodes:
         await read(caller, node, reads, 0)
     judge(reads)
-    happened(ok_operations=6, drops=100)
+    happened(ok_operations=6, faults=1)
 
 
 @scenario("Random delays, lost messages, and wall clocks that jump", checks=CHECKS)

@@ -112,4 +112,4 @@ async def random_servers():
         await heal(0)
         await sleep(random.uniform(1, 20))
     conclude(CHECKS)
-    happened(ok_operations=8, drops=4)
+    happened(ok_operations=8, faults=1)

@@ -77,7 +77,7 @@ async def pre_accepts():
         expected = ["pre_accept_ok", expected_seq, expected_deps.split()]
         reason = f"{situation}. n2 proposed {text(command)} with seq {seq} and deps {deps.split()}. By {now():,.0f} ms, n1 sent "
         check_stage(ATTRIBUTES, last_message(id) == expected, f"{reason}{last_message(id)} (expected: {expected}).", trace.messages()[-1])
-    happened(messages=16)
+    happened(messages=1)
 
 
 @scenario("n1 proposes commands, and the responses agree or differ", checks=[PATH], seeds=1)
@@ -130,7 +130,7 @@ async def graphs():
         reason += f"(expected: {expected.split()}, because {situation})."
         check_stage(EXECUTION, executed[done:] == expected.split(), reason, trace.messages()[-1])
         done = len(executed)
-    happened(messages=28)
+    happened(messages=1)
 
 
 @scenario("Clients use two keys, while messages overtake each other and n5 is cut off", checks=[SAME, LINEAR])

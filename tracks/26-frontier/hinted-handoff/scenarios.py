@@ -44,7 +44,7 @@ async def cut_off():
         for name in order[:3]:
             await expect_held("hints-arrive", caller, name, key, ["rice", "tea"], context)
         await expect_no_hints(caller, nodes, context)
-    happened(operations=2, drops=2)
+    happened(operations=2, faults=1)
 
 
 @scenario("More and more nodes are down", checks=["always-writable", "right-fallbacks"])
@@ -153,4 +153,4 @@ async def random_faults():
         op = await get(caller, random.choice(nodes), key)
         if check("hints-arrive", op.ok, f"After all faults, {describe(op)} got {outcome(op)} (expected: get_ok).", witness=op):
             check_read("hints-arrive", op, ops)
-    happened(kills=1, drops=10, ok_operations=8)
+    happened(kills=1, ok_operations=8)

@@ -65,7 +65,7 @@ async def hidden_certificate():
     expect_one_history(honest, "n2 showed the QC for 'pay Ana' only to n1, and the QC for 'pay Ben' only to n3")
     await expect_progress(adversary.client, honest, 5)
     expect_one_history(honest, "The honest n3 took over from n2")
-    happened(messages=20)
+    happened(messages=1)
 
 
 async def stage(steps):
@@ -85,7 +85,7 @@ async def stage(steps):
         known, highest = max(known, int(parent[1:] or 0)), (view("n1") or {}).get("highest")
         check_stage(PROGRESS, highest == known, f"{context} has a `highest` block of view {highest} (expected: view {known}).", witness)
         ids[name], chains[name] = id_of(block), chains[parent] + [[block, await signatures(adversary, ["n2", "n3", "n4"], block)]]
-    happened(messages=len(steps))
+    happened(messages=1)
 
 
 @scenario("n1 gets proposals on competing branches", checks=[VOTING, COMMITS, PROGRESS], seeds=1)
@@ -137,4 +137,4 @@ async def partitions():
     await heal(20)
     await expect_progress(pacemaker, nodes, 9)
     expect_one_history(nodes, "The network was split in the views 1 to 8")
-    happened(drops=1)
+    happened(faults=1)

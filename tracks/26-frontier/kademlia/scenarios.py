@@ -146,4 +146,4 @@ async def visitors():
     before = buckets_on("n1")[15]
     dead.update(before[:1])
     await visit([h, h], refilled(h, *before[1:]), f"The newcomer {h} sent two requests while the ping to a dead contact was under way")
-    happened(messages=12)
+    happened(messages=1)

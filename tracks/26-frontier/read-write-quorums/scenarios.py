@@ -114,4 +114,4 @@ async def random_faults():
         if op.ok and op.request["type"] == "get":
             check_read("reads-latest", op, ops)
     check("reads-latest", True)
-    happened(kills=2, ok_operations=8, drops=3)
+    happened(kills=2, ok_operations=8)

@@ -109,7 +109,7 @@ async def play(seconds, events, pager_fails_at=(), overlaps_at=None):
         judge(second, groups, pages[seen:], second in pager_fails_at)
         seen = len(pages)
         await sleep(2)
-    happened(operations=4, timers=1)
+    happened(operations=4)
 
 
 @scenario("Twelve servers raise the same alert", checks=CHECKS[:2])

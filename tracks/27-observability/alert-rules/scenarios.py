@@ -67,7 +67,7 @@ async def play(rules, **gauges):
     if not failed:  # Each comparison belongs to one check, so some checks may not have had a turn.
         for name in CHECKS:
             check(name, True)
-    happened(operations=seconds, timers=seconds)
+    happened(operations=seconds)
 
 
 @scenario("Short spikes, and then a real problem", checks=CHECKS)

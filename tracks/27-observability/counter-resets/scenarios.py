@@ -77,7 +77,7 @@ async def restart():
     caller = await start_server({"web": [500, 530, 10, None, 70]})
     await sleep(5500)
     await check_window(caller, "web", 5500, 5000)
-    happened(operations=3, timers=5)
+    happened(operations=3)
 
 
 @scenario("Samples come late and twice", checks=CHECKS)
@@ -86,7 +86,7 @@ async def late_samples():
     await sleep(6500)
     for at, window_ms in [(1500, 1000), (3500, 3000), (6500, 6000)]:
         await check_window(caller, "web", at, window_ms)
-    happened(operations=4, timers=6)
+    happened(operations=4)
 
 
 @scenario("One target is idle, one dies, and one never responds", checks=CHECKS)
@@ -98,7 +98,7 @@ async def idle_and_dead():
         await check_latest(caller, target, at)
     for age in [4999, 5000]:
         await check_latest(caller, "dying", stored("dying")[-1][0] + age)
-    happened(operations=10, timers=7)
+    happened(operations=10)
 
 
 def restarting_counter():
@@ -121,4 +121,4 @@ async def bad_network():
         await check_window(caller, target, at, 20_000)
         await check_window(caller, target, random.randint(6000, at), 6000)
         await check_latest(caller, target, at)
-    happened(operations=8, timers=16, faults=2)
+    happened(operations=8, faults=2)

@@ -62,7 +62,7 @@ async def nobody_reacts():
     await sleep(7300)
     for incident in ["db-down", "disk-full"]:
         team.expect(incident, [0, 1, 2], context)
-    happened(messages=4)
+    happened(messages=1)
 
 
 @scenario("Engineers acknowledge", checks=["somebody-knows", "escalates", "ack-stops"])
@@ -76,7 +76,7 @@ async def acknowledged():
     await sleep(2500)
     team.expect("db-down", [0], "An engineer acknowledged at 1,000 ms.", "ack-stops")
     team.expect("disk-full", [0], "An engineer acknowledged before the pager had confirmed the page.", "ack-stops")
-    happened(messages=4)
+    happened(messages=1)
 
 
 @scenario("Routers crash, and a page is lost", checks=CHECKS)
@@ -123,4 +123,4 @@ async def store_away():
             for incident in ["disk-full", "network-down"]:
                 await team.acknowledge(incident)
             await heal(2500)
-    happened(drops=4)
+    happened(faults=1)

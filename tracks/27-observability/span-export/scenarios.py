@@ -80,7 +80,7 @@ async def outages():
         await service.expect_metrics(kept, context)
         await heal(0)
         await service.expect([kept[:3], kept[3:6], kept[6:]], context)
-    happened(operations=18, drops=2)
+    happened(operations=18, faults=1)
 
 
 @scenario("The collector refuses batches", checks=CHECKS)

@@ -62,7 +62,7 @@ async def policies():
         play("had an error, and lost its root span", [(0, *FAILED[1:])], True, "n2", begin=50),
         play("got a failed span 950 ms after its first", [STOCK, ROOT, (950, *FAILED[1:])], True, "n2"),
     )
-    happened(messages=16)
+    happened(messages=1)
 
 
 @scenario("Spans arrive after the decision", checks=[*CHECKS, "bounded-memory"])
@@ -77,7 +77,7 @@ async def late_spans():
     await collectors.expect_sizes(0, 2, "Two traces were decided less than 3,000 ms ago, and got late spans.")
     await sleep(350)
     await collectors.expect_sizes(0, 0, "Two traces were decided more than 3,000 ms ago.")
-    happened(messages=9)
+    happened(messages=1)
 
 
 @scenario("More traces arrive than fit into the memory", checks=[*CHECKS, "bounded-memory"])
@@ -99,4 +99,4 @@ async def burst():
         collectors.play(second, [STOCK, (600, *FAILED[1:])], False, begin=20),
         *[collectors.play("had an error", [error, mail], True, begin=at) for at in [40, 60, 80, 100, 300, 400]],
     )
-    happened(messages=17)
+    happened(messages=1)

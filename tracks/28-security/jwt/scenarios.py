@@ -139,4 +139,4 @@ async def outage():
     expect_error(EXPIRES, 503, op, "sent a token with a withdrawn key, while n1's cache was too old and the issuer unreachable")
     await heal(10)
     await accepted("n1", token("alice", "k2"), "a valid token after the outage")
-    happened(operations=5, drops=1)
+    happened(operations=5, faults=1)
