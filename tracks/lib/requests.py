@@ -6,6 +6,7 @@ ERRORS = {
     14: "abort", 20: "key does not exist", 21: "key already exists", 22: "precondition failed",
     30: "transaction conflict",
 }
+TYPE_WORDS = {str: "text", int: "a whole number", list: "a list", dict: "a dict"}
 
 
 async def open_loop(count, every_ms, request):
@@ -23,13 +24,26 @@ async def ask_all(caller, nodes, body, timeout=1000):
     return await gather(*[caller.call(node, body, timeout=timeout) for node in nodes])
 
 
+def readable(value):
+    """A value for a message. Text that looks like a number gets quotes, or it would seem to be the expected number."""
+    is_like_number = isinstance(value, str) and value.removeprefix("-").replace(".", "", 1).isdigit()
+    return f'"{value}"' if is_like_number else f"{value}"
+
+
+def wrong_type(name, value, expected):
+    """The sentence "The ID must be text, but it is 101.", or "" if the value has the expected type."""
+    found = f'the text "{value}"' if isinstance(value, str) else f"{value}"
+    return "" if isinstance(value, expected) else f"{name} must be {TYPE_WORDS[expected]}, but it is {found[:80]}."
+
+
 def text(body):
     """A request or response in words: "put (key tea, value 5)", "error 22 (precondition failed)", "no response"."""
     if body is None:
         return "no response"
     if body.get("type") == "error":
         return f"error {body.get('code')} ({ERRORS.get(body.get('code'), 'unknown code')})"
-    fields = [f"{name} {value}" for name, value in body.items() if name not in ("type", "msg_id", "in_reply_to")]
+    show = readable if "in_reply_to" in body else str
+    fields = [f"{name} {show(value)}" for name, value in body.items() if name not in ("type", "msg_id", "in_reply_to")]
     return f"{body.get('type')} ({', '.join(fields)})" if fields else f"{body.get('type')}"
 
 

@@ -1,7 +1,7 @@
 """Clients ask n1 to compare prices. n1 asks the other shops with the learner's `ask_all`."""
 from lib.evidence import group, happened
 from lib.faults import crash
-from lib.requests import open_loop, text
+from lib.requests import open_loop, text, wrong_type
 from sim import check, client, cluster, constant, exponential, gather, heal, net, random, scenario, sleep, trace
 from sim import uniform, watch
 
@@ -50,6 +50,8 @@ def judge(ops):
 def judge_slots(op, prices, required):
     """Each slot holds its shop's price. It may be empty if the price was not among the first `need` responses."""
     slots = op.body.get("answers") if op.ok else None
+    if op.ok and not isinstance(slots, list):
+        check("right-slot", False, wrong_type("`answers`", slots, list), op)
     slots = slots if isinstance(slots, list) else []
     found = [slot.get("price") if isinstance(slot, dict) else slot for slot in slots]
     right = len(found) == len(prices) and all([

@@ -1,7 +1,7 @@
 # A client that requests IDs, and the checks of what it receives.
 from typing import Any
 
-from lib.requests import describe, text
+from lib.requests import describe, text, wrong_type
 from sim import check, client, clock, gather, now, sleep
 
 EPOCH = 1_704_067_200_000  # 2024-01-01
@@ -23,18 +23,22 @@ class IdClient:
         clock.date(date)
         self.caller, self.id_type, self.began = client(), id_type, int(clock.true_time())
         self.issued = []  # (operation, its IDs), in the order of the responses
+        self.type_problem = ""  # Says why a response that did arrive isn't in `issued`.
 
     async def request(self, node: str, name: str | None = None, within: int = 10, count: int = 0, why: str = "") -> list:
         """Requests one ID, or `count` IDs, and returns them as a list. Without IDs, the check `name` fails."""
         body = {"type": "generate_many", "count": count} if count else {"type": "generate"}
         op = await self.caller.call(node, body, timeout=within)
         ids = op.body.get("ids", [op.body.get("id")]) if op.ok else []
-        if not isinstance(ids, list) or not all([isinstance(id, self.id_type) for id in ids]):
-            ids = []
+        problem = wrong_type("`ids`", ids, list)
+        if not problem and not all([isinstance(id, self.id_type) for id in ids]):
+            problem = wrong_type("The ID", [id for id in ids if not isinstance(id, self.id_type)][0], self.id_type)
+        if problem:
+            ids, self.type_problem = [], problem
         if ids:
             self.issued.append((op, ids))
         if name:
-            expected = why or f"It should get {'IDs' if count else 'an ID'} within {within} ms."
+            expected = problem or why or f"It should get {'IDs' if count else 'an ID'} within {within} ms."
             detail = f', "{op.body["text"]}"' if op.code and op.body.get("text") else ""
             if detail and op.body["text"] == "no reserved time":
                 expected = "`next_ms` returned None. Check its condition, and that `reserved_until` lies beyond both `clock()` and `last_ms`."

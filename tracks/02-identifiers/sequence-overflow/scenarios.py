@@ -29,7 +29,7 @@ async def burst(*counts):
     limit = (sum(counts) + 4095) // 4096
     in_time = [op for op, _ in ids.issued if op.took() <= limit]
     reason = f"n1 hadn't responded to all requests for {sum(counts):,} IDs after {limit} ms, which is enough for them."
-    check("fast", len(in_time) == len(counts), reason, [op for op, _ in ids.issued])
+    check("fast", len(in_time) == len(counts), ids.type_problem or reason, [op for op, _ in ids.issued])
     await sleep(2)
     op = await ids.caller.call("n1", {"type": "generate_many", "count": 10}, timeout=50)
     reason = f"{describe(op)} took {op.took():.0f} ms (expected: no wait, because this millisecond was unused)."

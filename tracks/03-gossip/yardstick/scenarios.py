@@ -2,7 +2,7 @@
 import math
 
 from lib.evidence import happened
-from lib.requests import ask_all, open_loop, text
+from lib.requests import ask_all, open_loop, readable, text
 from sim import check, client, clock, cluster, disks, figure, heal, net, random, scenario, sleep, trace, uniform
 
 WRITES, EVERY_MS, SPREAD_MS = 30, 50, 2000
@@ -19,7 +19,7 @@ async def run_cluster(n, lost, of):
     net.loss(lost, of)
     started = await ask_all(caller, nodes, {"type": "begin", "loss": loss})
     interval = started[0].body.get("period") if started[0].ok else None
-    reason = f"period({n}, {loss}) returned {interval} (expected: a number of ms, at least 1)."
+    reason = f"period({n}, {loss}) returned {readable(interval)} (expected: a number of ms, at least 1)."
     if not check("fast-enough", isinstance(interval, (int, float)) and interval >= 1, reason, started[0]):
         return
     await sleep(random.randint(500, 600))

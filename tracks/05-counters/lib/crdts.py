@@ -1,7 +1,7 @@
 # Clients, faults and expected results for replicated counters, sets and carts.
 from collections.abc import Callable
 
-from lib.requests import ask_all, describe, text
+from lib.requests import ask_all, describe, readable, text
 from sim import check, client, cluster, constant, exponential, heal, net, random, sleep
 
 # Each node gossips to two peers every 100 ms. Among three nodes, one round and its latency reach everybody.
@@ -34,7 +34,7 @@ class Replicas:
             if isinstance(value, list):
                 value = sorted(value, key=str)
             expected = " or ".join([str(option) for option in allowed])
-            check(name, value in allowed, f"{story} Then {describe(op)} got {value} (expected: {expected}).", op)
+            check(name, value in allowed, f"{story} Then {describe(op)} got {readable(value)} (expected: {expected}).", op)
 
 
 def disturb_gossip() -> None:

@@ -3,7 +3,7 @@ from lib.evidence import happened
 from lib.faults import crash
 from lib.gateway_redis import Redis
 from lib.gateways import fetch, headers_of, request_id, respond, start_gateways, status_of
-from lib.requests import open_loop
+from lib.requests import open_loop, readable
 from lib.staged import check_stage
 from sim import gather, heal, random, scenario, sleep, start, uniform
 
@@ -44,7 +44,8 @@ def expect(name, op, status, context, source=None):
     """Requires the printer's response to the request `source`, or else a response from the gateway itself."""
     number, wanted = request_id(op.request), request_id(source.request) if source else None
     start_of = f"{context} Request {number} with {owner(op.request)} reached {op.node} at {op.sent_at:,.0f} ms"
-    check_stage(name, status_of(op) == status, f"{start_of} and got {status_of(op) or 'no response'} (expected: status {status}).", op)
+    got = readable(status_of(op) or "no response")
+    check_stage(name, status_of(op) == status, f"{start_of} and got {got} (expected: status {status}).", op)
     reason = f"{start_of} and was {'' if number in forwarded else 'not '}forwarded."
     check_stage(name, (number in forwarded) == (number == wanted), reason, op)
     if source and status != 504:

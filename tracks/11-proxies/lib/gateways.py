@@ -1,6 +1,7 @@
 # Gateways, the backends behind them, and a client that sends HTTP requests.
 from typing import Any
 
+from lib.requests import wrong_type
 from sim import actor, actor_reply, check, client, cluster, constant, trace, view
 
 run: dict = {"client": None, "requests": 0}
@@ -75,4 +76,5 @@ def expect(name: str, ok: bool, op: Any, reason: str) -> bool:
         return check(name, True)
     request = f"Request {request_id(op.request)} ({op.request['method']} {op.request['path']})"
     outcome = "no HTTP response" if status_of(op) is None else f"status {status_of(op)} after {op.took():,.0f} ms"
+    reason = reason if status_of(op) is None else wrong_type("The status", status_of(op), int) or reason
     return check(name, False, f"{request} to {op.node} at {op.sent_at:,.0f} ms got {outcome}. {reason}", op)

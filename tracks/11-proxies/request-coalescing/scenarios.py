@@ -1,7 +1,7 @@
 """Groups of users request a page at almost the same time. The origin needs 200 ms."""
 from lib.evidence import happened
 from lib.gateways import fetch, headers_of, request_id, respond, start_gateways, status_of
-from lib.requests import open_loop
+from lib.requests import open_loop, readable
 from lib.staged import check_stage
 from sim import gather, now, random, scenario, sleep, uniform
 
@@ -38,7 +38,7 @@ def judge(name, ok, op, reason):
 def judge_response(op, kind, is_forwarded):
     status, source = KINDS[kind][0] or 504, request_id(op.body)
     name = "shared-errors" if status >= 500 else "own-response"
-    judge(name, status_of(op) == status, op, f"got {status_of(op) or 'no response'} (expected: status {status}).")
+    judge(name, status_of(op) == status, op, f"got {readable(status_of(op) or 'no response')} (expected: status {status}).")
     if status >= 500:
         judge(name, is_forwarded or not (op.body or {}).get("text"), op, f"got the text of {source}'s error (expected: no text).")
     elif kind in ("public", "translated"):

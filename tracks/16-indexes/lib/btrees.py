@@ -1,7 +1,7 @@
 # The rules of a B-tree, checked on the pages that n1 reports.
 from typing import Any
 
-from lib.requests import describe, text
+from lib.requests import describe, readable, text
 from sim import check
 
 MIN_KEYS, MAX_KEYS = 2, 4
@@ -34,7 +34,7 @@ def tree_problem(root: int, pages: dict) -> str | None:
         below = []
         for number, low, high in level:
             if not isinstance(number, int):
-                return f"The root or a child is {number} (expected: a page number, such as `new_page` returns)."
+                return f"The root or a child is {readable(number)} (expected: a page number, such as `new_page` returns)."
             page = pages.get(number)
             problem = "is in the tree twice" if number in seen else page_problem(page, low, high)
             if problem:

@@ -1,5 +1,6 @@
 """Workflows run on three workers. A workflow is a list of `[name, estimate, children]`, with parents first."""
 from lib.evidence import happened
+from lib.requests import wrong_type
 from lib.scheduler_history import steps
 from lib.staged import check_stage
 from sim import actor, actor_send, check, client, cluster, figure, now, random, scenario, sleep, uniform, wait_for
@@ -27,6 +28,7 @@ def chain(names, ms):
 def check_ranks(op, jobs, note):
     reason = f"n1 returned no ranks for the {len(jobs)} jobs submitted at {op.sent_at:,.0f} ms.{note}"
     got, ranks = (op.body or {}).get("ranks"), {}
+    reason = reason if got is None else wrong_type("`ranks`", got, dict)
     check_stage("ranks-right", isinstance(got, dict), reason, op)
     for name, ms, children in reversed(jobs):
         ranks[name] = ms + max([ranks[child] for child in children], default=0)

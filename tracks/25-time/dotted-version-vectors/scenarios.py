@@ -1,6 +1,6 @@
 """Clients change keys on three replicas. After each step, the replica is compared with a model that keeps tombstones."""
 from lib.evidence import happened
-from lib.requests import describe, text
+from lib.requests import describe, text, wrong_type
 from lib.staged import check_stage, conclude, failed
 from sim import actor, actor_send, client, cluster, heal, net, now, random, scenario, sleep, trace, uniform
 
@@ -40,7 +40,8 @@ class Store:
         state["removed"].update(other["removed"])
         op = await self.caller.call(node, {"type": "get", "key": key})
         if not op.ok or not isinstance(op.body.get("context"), dict):
-            check_stage("nothing-lost", False, f"{describe(op)} got {text(op.body)}.", op)
+            problem = wrong_type("`context`", op.body.get("context"), dict) if op.ok else ""
+            check_stage("nothing-lost", False, f"{describe(op)} got {text(op.body)}. {problem}".strip(), op)
             return
         values, expected = sorted(str(value) for value in op.body["values"]), self.shown(state)
         reason = f"{story}Afterwards it had {values} (expected: {expected})."

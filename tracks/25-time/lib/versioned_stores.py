@@ -33,7 +33,8 @@ class Store:
         if op.ok and isinstance(op.body.get("values"), dict) and is_hybrid(op.body.get("stamp")):
             self.reads.append(op)
             return op
-        check(self.read_check, may_fail and not op.ok, f"{describe(op)} got {text(op.body)}. Expected: values.", witness=op)
+        reason = f"{describe(op)} got {text(op.body)}. Expected: a dict of values and a timestamp [ms, count]."
+        check(self.read_check, may_fail and not op.ok, reason, witness=op)
         return None
 
     def newest(self, key: str, stamp: list[int]) -> Any:

@@ -41,7 +41,10 @@ def values_of(holder: dict | None) -> list[str] | None:
 
 def outcome(op: Any) -> str:
     """The response to a `get` or `put` in words."""
-    return f"the values {values_of(op.body)}" if op.ok and "values" in op.body else text(op.body)
+    if not op.ok or "values" not in op.body:
+        return text(op.body)
+    values = values_of(op.body)
+    return f"{op.body['values']} in place of a dict of values" if values is None else f"the values {values}"
 
 
 async def put(caller: Any, name: str, key: str, value: str, context: Any = ()) -> Any:
