@@ -91,11 +91,13 @@ def loggers(rng: random.Random) -> list[str]:
         logger = f"logging.getLogger({rng.choice(['', 'a', 'a.b', 'a.b.c', 'ab'])!r})"
         level = rng.choice(["debug", "info", "warning", "error", "critical"])
         layout = rng.choice(["%(levelname)-8s %(message)s", "%(name)s/%(levelno)03d/%(threadName)s"])
-        handler = f"h = logging.StreamHandler(sys.stdout); h.setLevel({level.upper()!r}); h.setFormatter(logging.Formatter({layout!r}))"
+        handler = f"h = logging.StreamHandler(sys.stdout); h.setLevel({level.upper()!r})"
+        handler += f"; h.setFormatter(logging.Formatter({layout!r}))"
         record = f"{logger}.{level}('%d is %r', {number}, {data(rng)})"
         changes = [f"{logger}.setLevel({level.upper()!r})", f"{handler}; {logger}.addHandler(h)", f"print({logger})"]
         lines.append(rng.choice([*changes, record, record, record, f"logging.{level}('{number}%')"]))
-    return lines
+    # CPython's `asyncio` logs too, and may run after this part.
+    return [*lines, "logging.root.handlers.clear()", "logging.root.setLevel(logging.WARNING)"]
 
 
 def dates(rng: random.Random) -> list[str]:

@@ -52,14 +52,18 @@ const LIBRARY = ["sim-wasm/python/src/polyfill/library", "sim-wasm/python/src/po
 function libraryFile(path) {
   const { text, places } = program("library", [path]);
   const isUndefined = (name) => !new RegExp(`^(def |class |from .* import (.* )?)?${name}\\b`, "m").test(text);
-  const typing = ["Any", "Awaitable", "Callable", "Coroutine", "Iterable", "Iterator"].filter(isUndefined);
+  const typing = ["Any", "Awaitable", "Callable", "Coroutine", "Iterable", "Iterator", "Sequence"].filter(isUndefined);
   const outside = [...new Set(text.match(/(?<![\w."'])_sim_\w+/g))].filter(isUndefined);
   // The support for edits builds classes at run time, so Pyright can't know their attributes.
   const settings = `# pyright: reportSelfClsParameterName=false, reportAttributeAccessIssue=${!path.startsWith(LIBRARY[0])}`;
   const header = [settings, "import typing as _typing", ...typing.map((name) => `from typing import ${name}`)];
   header.push(...outside.map((name) => `${name}: _typing.Any = _typing.cast(_typing.Any, None)`));
   // The library takes values of any type, and tests them with `hasattr` or by the type's name, which Pyright can't follow.
-  const body = text.replaceAll(/(: |-> )object\b/g, "$1_typing.Any");
+  const typed = text.replaceAll(/(: |-> )object\b/g, "$1_typing.Any");
+  // Here `asyncio` is our own module. A name that Pyright can't find keeps it from using the types of CPython's.
+  const body = typed
+    .replace(/^import asyncio$/m, "import own_asyncio as asyncio  # pyright: ignore")
+    .replace(/^from asyncio (.*)/m, "from own_asyncio $1  # pyright: ignore");
   return { kind: "library", paths: [path], text: [...header, body].join("\n"), places: [...header.map(() => places[0]), ...places] };
 }
 

@@ -145,13 +145,13 @@ def look():
     raise SystemExit
 
 #### exit
-#> name 'exit' is not defined
+#> SystemExit
 @node.on("add")
 def add(msg):
     exit()
 
 #### sys.exit
-#> module 'sys' has no attribute 'exit'
+#> SystemExit: 1
 import sys
 
 @node.on("add")
@@ -175,7 +175,7 @@ def add(msg):
 import numpy
 
 #### the machine's environment
-#> KeyError: 'HOME'
+#> KeyError: HOME
 import os
 
 @node.on("add")
