@@ -1,6 +1,7 @@
 """Random programs that mix in-place operators, lazy iterators, special methods, sums and regular expressions."""
 
 import random
+import sys
 
 SPECIAL_METHODS = {
     "iadd": "def __iadd__(self, other):\n        self.items.append(other)\n        return self",
@@ -111,7 +112,9 @@ def regular_expression(rng: random.Random) -> list[str]:
 def program(rng: random.Random) -> str:
     methods = [text for text in SPECIAL_METHODS.values() if rng.random() < 0.5]
     source = START + "".join(f"    {method}\n" for method in methods)
-    parts = [in_place, in_place, iterator, special_method, special_method, float_sum, regular_expression]
+    parts = [in_place, in_place, iterator, special_method, special_method, regular_expression]
+    # Older versions of CPython add floats without compensation.
+    parts += [float_sum] if sys.version_info >= (3, 12) else []
     for number in range(12):
         body = "".join(f"    {line}\n" for line in rng.choice(parts)(rng))
         source += f"def part{number}():\n{body}try:\n    part{number}()\n"

@@ -64,6 +64,12 @@ def visit(todo: set[str], items):
 def agreed(values):
     distinct = set(values)
     return distinct.pop() if len(distinct) == 1 else None
+class Table:
+    def keys(self):
+        return {"a", "b"}
+def first_key(table, row):
+    row[0] = set()
+    return list(table.keys())[0], row[1].pop()
 def shadow(alive):
     return alive.pop()
 "#,

@@ -2,7 +2,7 @@
 //! only the right side, so the target is still evaluated once. The wrapper's reflected operator does the work.
 
 use super::Polyfiller;
-use super::kinds::ValueKind::{Container, Endless, Iterator, List, ListOfSet, Number, Set};
+use super::kinds::ValueKind::{Container, Iterator, List, ListOfSet, Number, Set};
 use super::kinds::is_set_operator;
 use super::library::PREFIX;
 use ruff_python_ast::{Expr, Operator, StmtAugAssign};
@@ -31,7 +31,7 @@ impl Polyfiller<'_> {
         } else if may_be_set {
             self.wrap_right_side(assignment, "set_operand(");
         } else if operator == Operator::Add
-            && ((target == List && !matches!(value, List | ListOfSet | Iterator | Endless))
+            && ((target == List && !matches!(value, List | ListOfSet | Iterator))
                 || value == Set
                 || is_view(&assignment.value))
         {

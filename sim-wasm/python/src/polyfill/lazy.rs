@@ -64,7 +64,7 @@ impl Polyfiller<'_> {
         };
         let function = items.as_call_expr().and_then(|call| self.builtin_name(&call.func));
         let is_lazy = match self.kinds.kind(items) {
-            Endless => !self.kinds.sources(items).is_empty() || !items.is_call_expr(),
+            Endless => true,
             Iterator => matches!(function, Some("map" | "filter")) || self.kinds.is_stepped(items),
             _ => false,
         };

@@ -54,7 +54,7 @@ const SPECIAL_METHODS: &[(&str, &str)] = &[
 /// The interpreter can already call these methods on their type.
 const CLASS_METHODS: [&str; 2] = ["fromhex", "fromkeys"];
 
-fn owner_types(method: &str) -> impl Iterator<Item = &'static str> {
+pub fn owner_types(method: &str) -> impl Iterator<Item = &'static str> {
     owners_in(METHODS, method)
 }
 

@@ -13,6 +13,9 @@ use ruff_python_ast::{Expr, ExprCall, Stmt};
 use ruff_text_size::{Ranged, TextRange};
 use trace::{Diagnostic, Severity};
 
+/// A run keeps only a limited number of diagnostics, and errors matter more than notes.
+const NOTES_MAX: usize = 10;
+
 /// A message and its advice.
 type Difference = (&'static str, &'static str);
 
@@ -36,6 +39,7 @@ pub fn differences(source: SourceText<'_>, body: &[Stmt], kinds: &FileKinds) -> 
         ancestors.push(expr);
     }
     notes.dedup_by_key(|note| note.line());
+    notes.truncate(NOTES_MAX);
     notes
 }
 

@@ -1,6 +1,6 @@
 //! The kinds of literals, operators, annotations and the results of standard functions.
 
-use super::ValueKind::{Container, Endless, Iterator, List, ListOfSet, Number, Set, Unknown};
+use super::ValueKind::{Container, Endless, EndlessSource, Iterator, List, ListOfSet, Number, Set, Unknown};
 use super::{FileKinds, ValueKind};
 use ruff_python_ast::{Expr, ExprBinOp, ExprCall, Operator};
 
@@ -44,7 +44,11 @@ impl FileKinds {
     }
 
     fn iterator_kind(&self, expr: &Expr) -> ValueKind {
-        if self.sources(expr).iter().all(|source| self.kind(source) == Endless) { Endless } else { Iterator }
+        if self.sources(expr).iter().all(|source| matches!(self.kind(source), Endless | EndlessSource)) {
+            Endless
+        } else {
+            Iterator
+        }
     }
 
     fn result_kind(&self, call: &ExprCall) -> Option<ValueKind> {
@@ -56,8 +60,8 @@ impl FileKinds {
             (Some("list" | "sorted"), _) => Some(List),
             (Some("tuple" | "dict" | "range" | "str" | "deque" | "defaultdict"), _) => Some(Container),
             (Some("finditer"), _) => Some(Iterator),
-            (Some("count" | "cycle"), _) => Some(Endless),
-            (Some("repeat"), [_]) if call.arguments.keywords.is_empty() => Some(Endless),
+            (Some("count" | "cycle"), _) => Some(EndlessSource),
+            (Some("repeat"), [_]) if call.arguments.keywords.is_empty() => Some(EndlessSource),
             _ => {
                 let method =
                     call.func.as_attribute_expr().filter(|method| self.kind(&method.value) == Set)?;

@@ -30,7 +30,9 @@ pub enum ValueKind {
     Container,
     /// An iterator in CPython, which the interpreter computes as a list.
     Iterator,
-    /// An iterator that never ends, such as `itertools.count()`.
+    /// The result of `itertools.count`, `cycle` or `repeat`, which never ends.
+    EndlessSource,
+    /// An `Iterator` whose sources never end.
     Endless,
     Function,
     Unknown,
@@ -123,7 +125,13 @@ impl FileKinds {
 
     fn infer_place(&self, expr: &Expr) -> Option<Place> {
         let item = |container: &Expr, key: &Expr| {
-            let key = key.as_string_literal_expr().map_or("", |key| key.value.to_str());
+            let key = match key {
+                Expr::StringLiteral(text) => text.value.to_string(),
+                Expr::NumberLiteral(number) => {
+                    number.value.as_int().map(ToString::to_string).unwrap_or_default()
+                }
+                _ => String::new(),
+            };
             Some(format!("{}[{key}]", self.place(container)?))
         };
         match expr {
@@ -133,6 +141,12 @@ impl FileKinds {
             Expr::Call(call) => match (&*call.func, call.arguments.args.first()) {
                 (Expr::Attribute(method), Some(key)) if matches!(&*method.attr, "get" | "setdefault") => {
                     item(&method.value, key)
+                }
+                // `table.keys()` may be a call on a dict, even if a class has such a method.
+                (Expr::Attribute(method), _)
+                    if super::methods::owner_types(&method.attr).next().is_some() =>
+                {
+                    None
                 }
                 _ => Some(format!("{}()", self.place(&call.func)?)),
             },

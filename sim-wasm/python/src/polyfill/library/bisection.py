@@ -6,11 +6,11 @@ def _searcher(goes_before: Callable) -> Callable:
     def search(a: list, x: object, lo: int = 0, hi: int | None = None, *, key: Callable | None = None) -> int:
         if lo < 0:
             raise ValueError("lo must be non-negative")
-        hi = _sim_py_truth.len_(a) if hi is None else hi
-        while lo < hi:
-            middle = (lo + hi) // 2
+        end: int = _sim_py_truth.len_(a) if hi is None else hi
+        while lo < end:
+            middle = (lo + end) // 2
             if goes_before(x, a[middle] if key is None else key(a[middle])):
-                hi = middle
+                end = middle
             else:
                 lo = middle + 1
         return lo

@@ -19,7 +19,7 @@ class _Lazy:
         return self.ready.pop()
 
 
-def next_(items: Iterable, *default: object) -> object:
+def next_(items: Iterator, *default: object) -> object:
     if type(items) is not _Lazy:
         return next(items, *default)
     try:

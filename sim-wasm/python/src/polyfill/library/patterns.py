@@ -15,7 +15,7 @@ _ESCAPES = {r"\a": "\a", r"\b": "\b", r"\f": "\f", r"\n": "\n", r"\r": "\r", r"\
 def pattern(text: object) -> object:
     if not isinstance(text, str) or ("$" not in text and r"\Z" not in text):
         return text
-    return "".join([_ANCHORS.get(piece, piece) for piece in _PATTERN_PIECE.findall(text)])
+    return "".join([_ANCHORS.get(piece) or piece for piece in _PATTERN_PIECE.findall(text)])
 
 
 def _ascii_piece(piece: str) -> str:
