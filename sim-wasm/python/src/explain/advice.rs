@@ -219,6 +219,9 @@ fn missing_feature_advice(message: &str) -> Option<String> {
             "Call it beforehand and use the result here, or write a loop. `time` and `logging` work here.",
         ),
         ("yield", "Return a list instead of yielding one item at a time."),
+        ("class bodies", "Move this statement out of the class, to the top level."),
+        ("metaclasses", "Use `__init_subclass__`, or a decorator on the class."),
+        ("subclasses of", "Store the built-in value in a field instead."),
         ("except*", "Write `except ExceptionGroup as group:`, and look at `group.exceptions`."),
         ("import *", "Name what you import: `from math import floor, sqrt`."),
     ];
