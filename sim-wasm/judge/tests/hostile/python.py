@@ -217,17 +217,23 @@ def add(msg):
 _sim_next = 5
 
 #### deleting a name of sim
-#> does not have the 'del' statement
+#> object is not callable
 del send
+send("n2", {})
 
 #### a generator
 #> does not have yield
 def numbers():
     yield 1
 
-#### a class with a base
-#> does not have class inheritance
-class A(B):
+#### a class with a metaclass
+#> does not have metaclasses
+class A(metaclass=type):
+    pass
+
+#### a class with a base that can't have subclasses
+#> does not have subclasses of <class 'range'>
+class A(range):
     pass
 
 #### break without a loop

@@ -80,7 +80,7 @@ def hasattr_(instance: object, name: str, /) -> bool:
 
 def _set_existing(instance: object, name: str, value: object) -> None:
     descriptor = getattr(instance, "_sim_descriptors", {}).get(name)
-    if hasattr(descriptor, "__set__"):
+    if descriptor is not None and hasattr(descriptor, "__set__"):
         descriptor.__set__(instance, value)
     else:
         _classes.set_field(instance, name, value)

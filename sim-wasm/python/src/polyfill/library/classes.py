@@ -61,7 +61,7 @@ def _initializer(cls: type) -> Callable:
         if type(self) is cls and abstract:
             methods = f"method{'s' * (len(abstract) > 1)} {str(abstract)[1:-1]}"
             raise TypeError(f"Can't instantiate abstract class {cls.__name__} without an implementation for abstract {methods}")
-        if type(self) is cls:
+        if type(self) is cls and prepare is not None:
             prepare(self, *args, **kwargs)
         initialize(self, *args, **kwargs)
 

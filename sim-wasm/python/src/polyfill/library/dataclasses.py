@@ -85,7 +85,7 @@ def _initializer(cls: type, entries: list[Field], frozen: bool) -> Callable:
             lines.append(f"_sim_self.{name} = {value}" if is_plain else f"_sim_SET(_sim_self, '{name}', {value})")
     if hasattr(cls, "__post_init__"):
         lines.append(f"_sim_self.__post_init__({', '.join([entry.name for entry in entries if entry.is_init_only])})")
-    scope = {f"_sim_{entry.name}": entry for entry in entries}
+    scope: dict = {f"_sim_{entry.name}": entry for entry in entries}
     scope |= {"_sim_MISSING": MISSING, "_sim_SET": _classes.set_field if frozen else _attributes.setattr_}
     exec("\n ".join(lines), scope)
     return scope["__init__"]
@@ -134,7 +134,7 @@ def dataclass(
         entries = _collect_fields(cls, kw_only)
         _classes.assign(cls, "__dataclass_fields__", entries)
         compared = [entry for entry in fields(cls) if entry.compare]
-        members = {"__init__": _initializer(cls, list(entries.values()), frozen)} if init else {}
+        members: dict = {"__init__": _initializer(cls, list(entries.values()), frozen)} if init else {}
         members |= {"__repr__": _representation([entry for entry in fields(cls) if entry.repr])} if repr else {}
         members |= {"__eq__": _comparison(lambda a, b: a == b, compared)} if eq else {}
         members |= {f"__{name}__": _comparison(getattr(_compare, name), compared) for name in ("lt", "le", "gt", "ge") if order}
