@@ -29,11 +29,17 @@ def mask(a, b):
     return a
 same = {1}
 same -= same
-print(mask(5, 3), same)
+def shadowed(a, type):
+    a |= type
+    return a
+same |= (
+    {7}  # a comment
+)
+print(mask(5, 3), shadowed(same, {8}) is same, sorted(same))
 #> once
 #> [2, 4, 9] {5}
 #> frozenset({1}) 2 {2} TypeError TypeError
-#> 4 set()
+#> 4 True [7, 8]
 
 ## a list grows in place from any iterable
 items = alias = [1]

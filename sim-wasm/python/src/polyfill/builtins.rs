@@ -6,7 +6,7 @@ use super::kinds::ValueKind;
 use super::library::PREFIX;
 use super::object_features::ObjectFeature;
 use ruff_python_ast::helpers::any_over_expr;
-use ruff_python_ast::{Arguments, Expr};
+use ruff_python_ast::{Arguments, Expr, Operator};
 use ruff_text_size::Ranged;
 
 /// Built-ins that are common in keys and never call the host.
@@ -19,6 +19,17 @@ pub const BUILTIN_NAMES: &str = "abs all any bin bool bytes chr complex dict div
 
 fn may_name_a_file(arguments: &Arguments) -> bool {
     arguments.keywords.iter().any(|keyword| keyword.arg.as_ref().is_none_or(|name| name == "file"))
+}
+
+/// Recognizes the usual sources of floats. Other programs keep the faster `sum`.
+pub(super) fn may_make_float(expr: &Expr) -> bool {
+    const NAMES: &str = "expovariate float gauss math monotonic perf_counter random statistics time uniform";
+    match expr {
+        Expr::NumberLiteral(literal) => literal.value.is_float(),
+        Expr::BinOp(operation) => operation.op == Operator::Div,
+        Expr::Name(name) => NAMES.split(' ').any(|source| name.id == source),
+        _ => false,
+    }
 }
 
 impl Polyfiller<'_> {
@@ -77,7 +88,9 @@ impl Polyfiller<'_> {
             ("object", []) => Some("builtins"),
             ("round", _) if arguments.len() == 2 => Some("builtins"),
             ("bytes", [source]) if arguments.len() == 1 && !source.is_literal_expr() => Some("builtins"),
-            ("sum", [items, ..]) if !self.are_whole_numbers(items) => Some("summation"),
+            ("sum", [items, ..]) if self.facts.features.has_floats && !self.are_whole_numbers(items) => {
+                Some("summation")
+            }
             ("bool", _) if self.facts.features.has_truth => Some("truth"),
             ("next", [items, ..])
                 if self.kinds.kind(items) == ValueKind::Iterator || items.is_generator_expr() =>

@@ -22,6 +22,7 @@ pub struct ProgramFeatures {
     pub(super) has_dates: bool,
     pub(super) has_bytearrays: bool,
     pub(super) has_sets: bool,
+    pub(super) has_floats: bool,
     /// Whether an `except` clause can name an `AssertionError`.
     pub(super) reads_assertions: bool,
     /// The names such as `__eq__` in all files, and in the program's own files.
@@ -195,6 +196,7 @@ impl<'a> Visitor<'a> for ProgramFeatures {
     fn visit_expr(&mut self, expr: &'a Expr) {
         self.objects.search_expression(expr);
         self.has_sets |= super::in_place::may_make_set(expr);
+        self.has_floats |= super::builtins::may_make_float(expr);
         if super::scopes::for_clauses(expr).iter().any(|clause| clause.is_async) {
             self.search_file(PolyfillFile::adding("builtins", "aiter"));
         }

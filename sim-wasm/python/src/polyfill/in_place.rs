@@ -29,7 +29,7 @@ impl Polyfiller<'_> {
         {
             self.carry_operator(assignment);
         } else if may_be_set {
-            self.wrap_right_side(assignment, "set_operand(");
+            self.wrap_unless_integer(assignment);
         } else if operator == Operator::Add
             && ((target == List && !matches!(value, List | ListOfSet | Iterator))
                 || value == Set
@@ -46,6 +46,19 @@ impl Polyfiller<'_> {
         let start = self.edits.token_after(&*assignment.target);
         self.edits.replace(TextRange::at(start, TextSize::of(assignment.op.as_str())), carrier.as_str());
         self.wrap_right_side(assignment, &format!("Operand('{}',", assignment.op.in_place_dunder()));
+    }
+
+    /// Testing for an integer in line is several times faster than a call.
+    fn wrap_unless_integer(&mut self, assignment: &StmtAugAssign) {
+        let is_rebound = |name: &str| self.facts.globals.contains(name) || self.scopes.binds(name);
+        if is_rebound("type") || is_rebound("int") || self.is_in_class_body() {
+            return self.wrap_right_side(assignment, "set_operand(");
+        }
+        self.edits.prepend(assignment.value.start(), "_sim_operand if type(_sim_operand:=(");
+        self.edits.append(
+            assignment.value.end(),
+            &format!(")) is int else {PREFIX}in_place.set_operand(_sim_operand)"),
+        );
     }
 
     /// The right side may be a tuple without parentheses.

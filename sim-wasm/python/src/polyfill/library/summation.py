@@ -1,6 +1,7 @@
 # As CPython does, `sum` carries the rounding error of floats along (Neumaier's compensated summation).
 def sum_(items: Iterable, /, start: object = 0) -> object:
-    items = list(items)
+    if type(items) is not list:
+        items = list(items)
     total = sum(items, start)
     return _compensated(items, start, total) if type(total) is float else total
 
