@@ -64,8 +64,7 @@ class Future:
 
     def exception(self) -> Any:
         if self._is_cancelled:
-            error, self._error = self._error, None
-            raise self._cancelled_error() if error is None else error
+            raise self._cancelled_error()
         if not self._is_done:
             raise InvalidStateError("Exception is not set.")
         if self._error is not None:
@@ -99,7 +98,11 @@ class Future:
         self._callbacks = [other for other in self._callbacks if other != callback]
         return count - len(self._callbacks)
 
-    def _cancelled_error(self) -> CancelledError:
+    def _cancelled_error(self) -> BaseException:
+        # As in CPython, only the first caller gets the exception that ended a cancelled task.
+        if self._is_cancelled and self._error is not None:
+            error, self._error = self._error, None
+            return error
         return CancelledError() if self._message is None else CancelledError(self._message)
 
     def _finish(self) -> None:
@@ -216,8 +219,10 @@ class Task(Future):
         try:
             self._deliver_cancellation()
             self._result = await _awaitable(coroutine)
-            self._deliver_cancellation()
-            self._finish()
+            if self._must_cancel:
+                Future.cancel(self, self._message)
+            else:
+                self._finish()
         except CancelledError as error:
             Future.cancel(self)
             self._error = error

@@ -12,7 +12,8 @@ ALL_COMPLETED = "ALL_COMPLETED"
 
 
 def _error_of(future: Future) -> BaseException | None:
-    return future._cancelled_error() if future.cancelled() else future.exception()
+    """Marks an exception as retrieved, even if the caller no longer needs it."""
+    return None if future.cancelled() else future.exception()
 
 
 class _GatheringFuture(Future):
@@ -42,7 +43,9 @@ class _GatheringFuture(Future):
         error = _error_of(child)
         if self.done():
             return
-        if error is not None and not self._returns_exceptions:
+        if child.cancelled() and not self._returns_exceptions:
+            self.set_exception(child._cancelled_error())
+        elif error is not None and not self._returns_exceptions:
             self.set_exception(error)
         elif self._missing == 0 and self._is_cancelling:
             self.set_exception(child._cancelled_error())
