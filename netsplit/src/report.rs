@@ -5,8 +5,8 @@ use crate::program_paths::ProgramPaths;
 use serde_json::{Value as Json, json};
 use std::fmt::Write as _;
 use trace::{
-    CheckReport, Diagnostic, EventId, Origin, Outcome, ScenarioReport, Severity, Statistics, Time, Trace,
-    TracebackFrame, describe,
+    CheckReport, Diagnostic, EventId, EventKind, Origin, Outcome, ScenarioReport, Severity, Statistics, Time,
+    Trace, TracebackFrame, describe,
 };
 
 /// At most this many events are printed per check.
@@ -148,7 +148,7 @@ pub fn report_as_json(file: &ProgramPaths, report: &ScenarioReport, with_events:
         "digest": report.digest.to_string(),
     });
     if with_events {
-        let event = |(event, id): (&trace::Event, u32)| json!({"at_us": event.at.0, "text": describe(&report.trace, EventId(id))});
+        let event = |(event, id): (&trace::Event, u32)| json!({"at_us": event.at.0, "text": event_text(&report.trace, EventId(id))});
         fields["events"] = report.trace.events.iter().zip(0..).map(event).collect();
     }
     fields
@@ -194,7 +194,17 @@ pub fn diagnostics_as_json(file: &ProgramPaths, diagnostics: &[Diagnostic]) -> J
 #[must_use]
 pub fn event_line(trace: &Trace, event: EventId) -> String {
     let at = trace.events.get(event.index()).map_or(Time::ZERO, |event| event.at);
-    format!("{:>12}  #{:<5} {}", at.to_string(), event.0, describe(trace, event))
+    format!("{:>12}  #{:<5} {}", at.to_string(), event.0, event_text(trace, event))
+}
+
+/// A log line stays whole, because the terminal has no other place that shows it.
+fn event_text(trace: &Trace, event: EventId) -> String {
+    if let Some(EventKind::Log { process, text }) = trace.events.get(event.index()).map(|event| &event.kind)
+        && let Some(author) = trace.processes.get(process.index())
+    {
+        return format!("{} logs: {text}", author.name);
+    }
+    describe(trace, event)
 }
 
 /// Formats the whole trace, one event per line.

@@ -35,6 +35,15 @@ fn a_failure_on_a_later_seed_fails_the_run() {
 }
 
 #[test]
+fn a_trace_shows_a_long_printed_line_to_its_end() {
+    let folder = UserFolder::empty("long-line");
+    folder.write("mine.py", format!("print('-' * 1500, 'end')\n{}", echo_solution()));
+    let line = format!("n1 logs: {} end", "-".repeat(1500));
+    folder.expect("run echo mine.py --seed 1 --trace", 0, &line);
+    folder.expect("run echo mine.py --seed 1 --trace --json", 0, &line);
+}
+
+#[test]
 fn an_exception_comes_first_and_hides_the_checks_that_it_fails() {
     let folder = UserFolder::empty("exception");
     folder.write("mine.py", echo_solution().replace("request[\"echo\"]", "request[\"ecko\"]"));
