@@ -34,6 +34,8 @@ fn errors_name_the_file_and_its_own_line() {
     assert_eq!((error["file"].as_str(), error["line"].as_u64()), (Some("ring.py"), Some(3)));
     folder.write("ring.py", "\ndef owner():\n    pass\n");
     folder.expect("run echo main.py", 1, "the `def` in line 2 of ring.py");
+    folder.write("ring.py", "from __future__ import annotations\nif True:\n    from math import nothing\n");
+    folder.expect("run echo main.py", 1, "ring.py:3: from math import nothing");
     folder.write("ring.py", "x = 1\ny = '''never closed\n");
     folder.expect("run echo main.py", 1, "ring.py:2: y = '''never closed");
 }

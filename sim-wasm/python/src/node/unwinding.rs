@@ -35,7 +35,7 @@ struct LogicalLine<'a> {
 
 /// Returns the instrumented text. `file` is the index that its reports name.
 pub fn instrument(source: &str, file: usize) -> String {
-    use TokenKind::{Async, At, Class, Def, Elif, Else, Except, Finally, From, Global, Nonlocal};
+    use TokenKind::{Async, At, Class, Def, Elif, Else, Except, Finally, Global, Nonlocal};
     let mut text = REPORTER.to_owned();
     let mut open: Vec<usize> = Vec::new();
     let close = |depth: usize| {
@@ -52,7 +52,8 @@ pub fn instrument(source: &str, file: usize) -> String {
             text += &format!("{indent} elif not (_sim_line{depth} := {number}): pass\n");
         } else if !(is_clause
             || is_member
-            || matches!(first_token, At | Def | Async | Class | From | Global | Nonlocal))
+            || line.starts_with("from __future__")
+            || matches!(first_token, At | Def | Async | Class | Global | Nonlocal))
         {
             text += &format!("{indent}_sim_line{depth} = {number}\n{indent}try:\n");
             open.push(depth);
