@@ -15,7 +15,7 @@ pub fn limit_explanation(exception: &MontyException, subject: &str) -> Option<(S
     let (summary, advice) = match exception.exc_type() {
         ExcType::TimeoutError if message.contains("time limit exceeded") => (
             format!("{subject} didn't end: it computed for too long without waiting"),
-            "Look for a loop or a recursion that never ends. To wait, use `await sleep(ms)` in an `async def`.",
+            "Look for a loop or a recursion that never ends. If the work is only long, use less data. To wait, use `await sleep(ms)` in an `async def`.",
         ),
         ExcType::TimeoutError if message == TOO_MANY_CALLS => (
             format!("{subject} was stopped: it made more than 200,000 calls without waiting"),
