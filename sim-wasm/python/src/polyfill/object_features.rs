@@ -3,8 +3,8 @@
 
 use super::exceptions::{is_builtin_exception, needs_own_arguments};
 use ruff_python_ast::{
-    Arguments, CmpOp, ExceptHandler, Expr, ExprCall, InterpolatedStringElement, Stmt, StmtClassDef,
-    StmtFunctionDef,
+    Arguments, CmpOp, ExceptHandler, Expr, ExprAttribute, ExprCall, InterpolatedStringElement, Stmt,
+    StmtClassDef, StmtFunctionDef,
 };
 use std::collections::BTreeSet;
 
@@ -205,34 +205,34 @@ impl ObjectFeatures {
                     .for_each(|feature| self.add(feature)),
                 _ => {}
             },
-            Expr::Attribute(attribute) => {
-                let is_on_exception =
-                    last_name(&attribute.value).is_some_and(|name| self.exception_variables.contains(name));
-                match attribute.attr.as_str() {
-                    name if attribute.ctx.is_del() => {
-                        self.managed.insert(name.to_owned());
-                        self.add(ObjectFeature::Namespaces);
-                    }
-                    "__dict__" => self.add(ObjectFeature::Namespaces),
-                    "args" if is_on_exception => self.add(ObjectFeature::MissingKeys),
-                    "__cause__" | "__context__" | "__traceback__" | "errno" | "add_note" => {
-                        self.add(ObjectFeature::Exceptions)
-                    }
-                    "__name__"
-                        if attribute.value.as_name_expr().is_some_and(|name| name.id.contains("exc")) =>
-                    {
-                        self.add(ObjectFeature::Exceptions);
-                    }
-                    "__mro__" | "__new__" | "__bases__" | "__qualname__" | "__subclasses__" => {
-                        self.add(ObjectFeature::Classes)
-                    }
-                    _ if is_on_exception && attribute.ctx.is_store() => self.add(ObjectFeature::Exceptions),
-                    _ => {}
-                }
-            }
+            Expr::Attribute(attribute) => self.search_attribute(attribute),
             Expr::StringLiteral(text) if text.value == *"__dict__" => self.add(ObjectFeature::Namespaces),
             Expr::Call(call) => self.search_call(call),
             Expr::Compare(comparison) => self.search_comparison(&comparison.ops, &comparison.operands),
+            _ => {}
+        }
+    }
+
+    fn search_attribute(&mut self, attribute: &ExprAttribute) {
+        let is_on_exception =
+            last_name(&attribute.value).is_some_and(|name| self.exception_variables.contains(name));
+        match attribute.attr.as_str() {
+            name if attribute.ctx.is_del() => {
+                self.managed.insert(name.to_owned());
+                self.add(ObjectFeature::Namespaces);
+            }
+            "__dict__" => self.add(ObjectFeature::Namespaces),
+            "args" if is_on_exception => self.add(ObjectFeature::MissingKeys),
+            "__cause__" | "__context__" | "__traceback__" | "errno" | "add_note" => {
+                self.add(ObjectFeature::Exceptions)
+            }
+            "__name__" if attribute.value.as_name_expr().is_some_and(|name| name.id.contains("exc")) => {
+                self.add(ObjectFeature::Exceptions);
+            }
+            "__mro__" | "__new__" | "__bases__" | "__qualname__" | "__subclasses__" => {
+                self.add(ObjectFeature::Classes)
+            }
+            _ if is_on_exception && attribute.ctx.is_store() => self.add(ObjectFeature::Exceptions),
             _ => {}
         }
     }
