@@ -11,11 +11,11 @@ use std::time::Duration;
 const INTERVAL: Duration = Duration::from_millis(100);
 const CLEAR_SCREEN: &str = "\x1b[2J\x1b[H";
 
-type ReadResult = Result<LocalProgram, String>;
+type ProgramReading = Result<LocalProgram, String>;
 
 /// Calls `run` now and after every change, until the process is ended. Only an error of the first call ends it.
 pub fn on_every_change(
-    read: impl Fn() -> ReadResult,
+    read: impl Fn() -> ProgramReading,
     run: impl Fn(&LocalProgram, bool) -> Result<bool, String>,
 ) -> Result<bool, String> {
     let first = read()?;
@@ -37,7 +37,7 @@ pub fn on_every_change(
 }
 
 /// Returns the new content once it has stayed the same for an interval, because saving can take several writes.
-fn wait_for_change(judged: &ReadResult, read: impl Fn() -> ReadResult) -> ReadResult {
+fn wait_for_change(judged: &ProgramReading, read: impl Fn() -> ProgramReading) -> ProgramReading {
     let mut previous = read();
     loop {
         std::thread::sleep(INTERVAL);

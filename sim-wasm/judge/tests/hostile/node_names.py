@@ -111,7 +111,7 @@ def add(msg):
     now(ms=5)
 
 #### a ConnectionError of one's own
-#> ConnectionError: ('a', 5)
+#> ConnectionError: [Errno a] 5
 @node.on("add")
 def add(msg):
     raise ConnectionError("a", 5)

@@ -129,3 +129,16 @@ fn what_classes_cannot_do_gets_a_note() {
         );
     }
 }
+
+#[test]
+fn unittest_runs_each_test_after_its_set_up() {
+    let cases = "import unittest\nclass Cases(unittest.TestCase):\n    def setUp(self): self.items = [1]\n    \
+                 def test_b(self): self.assertEqual(self.items, [2])\n    def test_a(self): self.items.append(2)\n";
+    let report = assert_passes(cases, "unittest.main(exit=False)");
+    let lines = report.trace.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Log { text, .. } => Some(text.as_str()),
+        _ => None,
+    });
+    let expected = ["FAIL: Cases.test_b: AssertionError: [1] != [2]", "Ran 2 tests", "FAILED (failures=1)"];
+    assert_eq!(lines.collect::<Vec<_>>(), expected);
+}

@@ -64,7 +64,7 @@ const REPLACEMENTS: &[(&str, &str)] = &[
         "bz2 compression gzip lzma zlib.compress zlib.decompress",
         "Use `compress` and `decompress` from `sim`.",
     ),
-    ("doctest unittest", "Write `assert` statements at the top level."),
+    ("doctest", "Write `assert` statements at the top level."),
     ("argparse getopt optparse", "A node has no command line, so put the settings into constants."),
     ("cProfile profile timeit", "Simulated time stands still while your code computes."),
     ("fractions", "Use `decimal`, or keep the numerator and the denominator as whole numbers."),

@@ -91,7 +91,7 @@ impl EventLoopUses {
             ("", "asyncio") => self.modules.push(local_name),
             ("asyncio", "gather") => self.gathers.push(local_name),
             ("asyncio", name) => self.has_tasks |= !PLAIN_NAMES.contains(&name),
-            ("", "asyncio.exceptions") | ("asyncio.exceptions", _) => self.has_tasks = true,
+            ("", inner) | (inner, _) if inner.starts_with("asyncio.") => self.has_tasks = true,
             ("", "maelstrom") | ("maelstrom", _) | ("sys", "stdin") => self.is_for_maelstrom = true,
             _ => {}
         }

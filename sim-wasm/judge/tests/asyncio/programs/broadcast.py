@@ -1,3 +1,4 @@
+# A broadcast node that uses Maelstrom's library.
 import asyncio
 
 from maelstrom import Node

@@ -1,3 +1,4 @@
+# A counter on seq-kv that uses Maelstrom's library.
 import asyncio
 
 from maelstrom import Error, Node

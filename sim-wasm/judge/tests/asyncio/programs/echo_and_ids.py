@@ -1,3 +1,4 @@
+# Echo and unique IDs with Maelstrom's library.
 from maelstrom import Body, Node, Request
 
 node = Node()

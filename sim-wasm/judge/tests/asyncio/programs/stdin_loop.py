@@ -1,3 +1,4 @@
+# A node without a library that loops over its input.
 import json
 import sys
 

@@ -1,3 +1,4 @@
+# A node without a library that polls its input.
 import json
 import select
 import sys

@@ -1,3 +1,4 @@
+# A node without a library that reads its input beside tasks.
 import asyncio
 import json
 import sys

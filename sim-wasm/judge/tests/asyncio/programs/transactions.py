@@ -1,3 +1,4 @@
+# Transactions with Maelstrom's library.
 from maelstrom import Error, Node
 
 node = Node()

@@ -39,13 +39,13 @@ pub enum ValueKind {
 }
 
 /// Names a place that holds values: `x` is a global, `x@12` a local, `.x` a field, `x[]` an item and `x()` a result.
-type Place = String;
+type Holder = String;
 
 #[derive(Debug, Clone, Default)]
 pub struct ProgramKinds {
-    assigned: BTreeMap<Place, ValueKind>,
+    assigned: BTreeMap<Holder, ValueKind>,
     /// The places that the program passes to `next`.
-    stepped: BTreeSet<Place>,
+    stepped: BTreeSet<Holder>,
     /// The attributes that the program assigns to functions.
     pub function_attributes: BTreeSet<String>,
 }
@@ -58,11 +58,11 @@ impl ProgramKinds {
 
 pub struct FileKinds {
     program: ProgramKinds,
-    found: BTreeMap<(TextSize, TextSize), (ValueKind, Option<Place>)>,
+    found: BTreeMap<(TextSize, TextSize), (ValueKind, Option<Holder>)>,
     /// The local names of each enclosing scope, and the end of their places. A class has none.
     scopes: Vec<(BTreeSet<String>, Option<TextSize>)>,
     /// The place of each enclosing function's result.
-    results: Vec<Place>,
+    results: Vec<Holder>,
 }
 
 impl FileKinds {
@@ -112,7 +112,7 @@ impl FileKinds {
         }
     }
 
-    fn place_of_name(&self, name: &str) -> Place {
+    fn place_of_name(&self, name: &str) -> Holder {
         let mut scopes = self.scopes.iter().rev().enumerate();
         // A method doesn't see the names of its class.
         let owner = scopes.find(|(depth, (names, id))| names.contains(name) && (id.is_some() || *depth == 0));
@@ -123,7 +123,7 @@ impl FileKinds {
         }
     }
 
-    fn infer_place(&self, expr: &Expr) -> Option<Place> {
+    fn infer_place(&self, expr: &Expr) -> Option<Holder> {
         let item = |container: &Expr, key: &Expr| {
             let key = match key {
                 Expr::StringLiteral(text) => text.value.to_string(),
@@ -162,7 +162,7 @@ impl FileKinds {
         self.found.insert((expr.start(), expr.end()), (kind, place));
     }
 
-    fn assign(&mut self, place: Place, kind: ValueKind) {
+    fn assign(&mut self, place: Holder, kind: ValueKind) {
         let known = self.program.assigned.entry(place).or_insert(kind);
         if *known != kind {
             *known = ValueKind::Unknown;

@@ -125,7 +125,10 @@ class _Value:
 
 def reading(instance: object, name: str) -> object:
     if hasattr(instance, "_sim_mro"):
-        value = _get(instance, name)
+        # A property is called directly, so that a recursive one uses little of the limit on depth.
+        member = instance._sim_descriptors.get(name)
+        getter = member.fget if type(member) is property_ and type(instance) is not _CLASS else None
+        value = getter(instance) if getter and not hasattr(instance, "__getattr__") else _get(instance, name)
     elif name == "__name__" and type(instance) is _CLASS and not hasattr(instance, name):
         value = type(instance()).__name__
     else:

@@ -54,9 +54,9 @@ class TaskGroup:
         """Waits for all tasks, and returns the cancellation that aborted the group meanwhile."""
         cancellation = None
         while self._tasks:
-            self._all_done = Future()
+            self._all_done = all_done = Future()
             try:
-                await self._all_done
+                await all_done
             except CancelledError as error:
                 if not self._is_aborting:
                     cancellation = error

@@ -1,0 +1,2 @@
+# The locks of asyncio under their longer names.
+from asyncio import BoundedSemaphore, Condition, Event, Lock, Semaphore
