@@ -79,7 +79,7 @@ impl PolyfillFile {
 
     /// Returns the global variable that holds the loaded file.
     pub fn variable(self) -> String {
-        PREFIX.to_owned() + &self.path().trim_start_matches("library/").replace(['/', '.'], "_")
+        PREFIX.to_owned() + &self.path().trim_start_matches("library/").replace('/', "_").replace('.', "__")
     }
 }
 
@@ -112,6 +112,13 @@ mod tests {
     fn a_file_adds_its_public_top_level_names() {
         let text = "import x\nA = B = f(k = 1)\nC: int = 2\n_d = 3\nclass E(F):\n    g = 1\nasync def h(i = 1): ...\nA.j = 1\n";
         assert_eq!(public_names(text).collect::<Vec<_>>(), ["A", "B", "C", "E", "h"]);
+    }
+
+    #[test]
+    fn each_file_has_its_own_variable() {
+        let variables: std::collections::BTreeSet<String> =
+            PolyfillFile::all().map(PolyfillFile::variable).collect();
+        assert_eq!(variables.len(), FILES.len());
     }
 
     #[test]

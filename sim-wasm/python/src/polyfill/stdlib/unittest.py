@@ -13,7 +13,8 @@ class _Raises:
 
     def __exit__(self, kind: type | None, error: object, traceback: object) -> bool:
         if kind is None:
-            raise AssertionError(f"{self.kind.__name__} not raised")
+            exc_type = self.kind
+            raise AssertionError(f"{exc_type.__name__} not raised")
         self.exception = error
         return isinstance(error, self.kind)
 
