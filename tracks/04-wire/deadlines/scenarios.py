@@ -26,6 +26,9 @@ def check_on_time(ops):
 
 def check_result(op):
     check("goodput", op.ok, f"{describe(op)} got {text(op.body)}, although it had enough time.", witness=op)
+    if op.ok:
+        done = [message["body"].get("id") for message in trace.messages(src="n3", type="work_ok")]
+        check("goodput", op.request["id"] in done, f"{describe(op)} got {text(op.body)}, but n3 never ran this job.", witness=op)
 
 
 def count_wasted(ops):
