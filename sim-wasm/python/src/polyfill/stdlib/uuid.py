@@ -19,7 +19,8 @@ def _describe(uuid: Any, number: int) -> None:
     uuid.int, uuid.hex, uuid.bytes, uuid.urn = number, text, bytes.fromhex(text), f"urn:uuid:{_dashed(text)}"
     uuid.version = int(text[12], 16) if text[16] in "89ab" else None
     uuid.node, uuid.clock_seq = number % 2**48, (number >> 48) % 2**14
-    uuid.time = int(text[13:16] + text[8:12] + text[:8], 16)
+    time_digits = {6: text[:12] + text[13:16], 7: text[:12]}.get(uuid.version or 1, text[13:16] + text[8:12] + text[:8])
+    uuid.time = int(time_digits, 16)
     uuid.fields = (number >> 96, int(text[8:12], 16), int(text[12:16], 16), uuid.bytes[8], uuid.bytes[9], uuid.node)
 
 
