@@ -1,7 +1,7 @@
 //! Tests where the language meets the simulation: `sim` functions in callbacks, clocks, several files, and the
 //! lines of errors.
 
-use crate::common::handler::{SCENARIO, assert_passes, error_and_line, program};
+use crate::common::handler::{SCENARIO, assert_passes, error_and_line, program, run};
 use crate::common::{format_diagnostics, spec};
 use protocol::{GivenFile, TaskSpec};
 
@@ -67,6 +67,15 @@ assert (await ask({0})).union(await ask(items), [5]) == {0, 1, 5}
 assert (await ask(Empty()) or await ask(7)) == 7
 ";
     assert_passes(&format!("{EMPTY_CLASS}{top_level}"), body);
+}
+
+/// CPython rejects this, but programs of earlier releases rely on it.
+#[test]
+fn a_generator_that_awaits_still_runs_for_every_item() {
+    let top_level = "asked = []\nasync def ask(value):\n    asked.append(value)\n    return value\n";
+    let report =
+        run(&program(top_level, "assert any(await ask(x) for x in [1, 2]) and asked == [1, 2]"), "go");
+    assert!(report.passed(), "{}", format_diagnostics(&report.diagnostics));
 }
 
 #[test]

@@ -66,7 +66,7 @@ const REPLACEMENTS: &[(&str, &str)] = &[
     ),
     ("doctest", "Write `assert` statements at the top level."),
     ("argparse getopt optparse", "A node has no command line, so put the settings into constants."),
-    ("cProfile profile timeit", "Simulated time stands still while your code computes."),
+    ("cProfile profile timeit", "Simulated time is paused while your code computes."),
     ("fractions", "Use `decimal`, or keep the numerator and the denominator as whole numbers."),
     ("zoneinfo", "Use `datetime.timezone` with a fixed offset."),
     (

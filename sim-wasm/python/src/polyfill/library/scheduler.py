@@ -1,5 +1,5 @@
 # The event loop behind stdlib/asyncio: one queue of callbacks, and timers on simulated time. As in CPython, the top level
-# of the program runs the loop. Each task is a coroutine of the interpreter that waits for a host call, and a callback
+# of the program runs the loop. Each task is a coroutine of the interpreter that waits for a host call. A callback
 # resumes it by resolving that call (see ../../node/host/event_loop.rs).
 import bisect
 
