@@ -249,6 +249,7 @@ impl World {
         let program = entry.program.as_mut()?;
         let mut context = Context {
             me: process,
+            event: self.recorder.cause,
             incarnation: entry.incarnation,
             now: entry.clock.monotonic(self.now).since(entry.started_at),
             clock: entry.clock.wall(self.now, self.epoch),

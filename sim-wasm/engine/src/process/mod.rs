@@ -23,7 +23,7 @@ use signer::Signer;
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use trace::{Diagnostic, DiskOp, MessageId, Payload, ProcessId, Time, Value, Variable};
+use trace::{Diagnostic, DiskOp, EventId, MessageId, Payload, ProcessId, Time, Value, Variable};
 use views::ViewUpdate;
 
 /// A simulated program, such as a learner's script, a Rust module or a client stub.
@@ -184,6 +184,8 @@ pub enum Effect {
 /// The environment of a process during one handler call.
 pub struct Context<'a> {
     pub me: ProcessId,
+    /// The event that the handler runs for. Only a debugger may read it.
+    pub event: Option<EventId>,
     /// This starts at 1 and increases with every restart.
     pub incarnation: u32,
     /// The time since this incarnation started, on the process's monotonic clock.

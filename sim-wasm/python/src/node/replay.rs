@@ -58,6 +58,7 @@ impl NodeRecording<'_> {
         let mut streams = Streams::default();
         let mut replay_context = Context {
             me: context.me,
+            event: None,
             incarnation: context.incarnation,
             now: Time::ZERO,
             clock: self.input_log.start_clocks.clock,
