@@ -31,6 +31,8 @@ extern "C" {
     #[wasm_bindgen(method, catch, js_name = goTo)]
     fn go_to(this: &View, line: u32) -> Result<(), JsValue>;
     #[wasm_bindgen(method, catch)]
+    fn focus(this: &View) -> Result<(), JsValue>;
+    #[wasm_bindgen(method, catch)]
     fn destroy(this: &View) -> Result<(), JsValue>;
 }
 
@@ -178,6 +180,10 @@ impl EditorHandle {
             ignore_error(area.set_selection_range(start, start));
         }
         self.with_view(|view| ignore_error(view.go_to(line)));
+    }
+
+    pub fn focus(&self) {
+        self.with_view(|view| ignore_error(view.focus()));
     }
 
     fn with_view(&self, action: impl FnOnce(&View)) {

@@ -57,6 +57,7 @@ export const differences = {
 
   async "the Run button looks disabled under the pointer"({ tab, site }) {
     await tab.open(`${site.url}#/${ECHO}`);
+    await tab.click("[data-test=options-button]");
     await tab.click("[data-test=seed-input]");
     await tab.type("x");
     await tab.click(`${RUN}[aria-disabled=true]`);
@@ -67,6 +68,7 @@ export const differences = {
   async "on a touch screen, fields have the 16 px at which iOS doesn't zoom"({ tab, site }) {
     await tab.open(`${site.url}#/${ECHO}`);
     await tab.see(CODE);
+    await tab.click("[data-test=options-button]");
     await tab.evaluate(applyTouchRules);
     for (const field of [CODE, "[data-test=seed-input]"]) {
       await tab.read(field, (field) => getComputedStyle(field).fontSize === "16px");

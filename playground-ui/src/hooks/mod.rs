@@ -16,7 +16,7 @@ pub use load::{FetchState, use_course_progress, use_demo, use_demo_list, use_sea
 pub use page::{HEADING_ID, use_page};
 pub use player::{prefers_reduced_motion, use_clock, use_frames, use_player};
 pub use session::{use_new_session, use_session};
-pub use size::{use_size, use_width};
+pub use size::{use_media_query, use_size, use_width};
 pub use storage::{announce_import, use_import_count, use_storage_revision, use_unload_warning};
 pub use theme::{Theme, ThemeChoice, use_theme_root};
 pub use view::use_view;

@@ -1,5 +1,6 @@
-//! Tracks the size of an element with a `ResizeObserver`.
+//! Tracks the size of an element with a `ResizeObserver`, and that of the screen with a media query.
 
+use gloo::events::EventListener;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
@@ -36,4 +37,16 @@ pub fn use_size(node: &NodeRef, fallback: (f64, f64)) -> (f64, f64) {
 #[hook]
 pub fn use_width(node: &NodeRef, fallback: f64) -> f64 {
     use_size(node, (fallback, 0.0)).0
+}
+
+#[hook]
+pub fn use_media_query(query: &'static str) -> bool {
+    let list = use_memo(query, |query| web_sys::window()?.match_media(query).ok()?);
+    let render = use_force_update();
+    use_effect_with((*list).clone(), move |list| {
+        let listener =
+            list.as_ref().map(|list| EventListener::new(list, "change", move |_| render.force_update()));
+        move || drop(listener)
+    });
+    (*list).as_ref().is_some_and(web_sys::MediaQueryList::matches)
 }

@@ -42,7 +42,8 @@ pub fn Home() -> Html {
 }
 
 fn next_step(progress: &CourseProgress) -> Html {
-    let Some((task, has_begun)) = progress.resume(store::read_text(store::LAST_TASK_KEY).as_deref()) else {
+    let last_opened = store::read_text(store::LAST_TASK_KEY);
+    let Some((task, has_begun)) = progress.resume(last_opened.as_deref(), store::follows_path()) else {
         return html! { <p class="lead">{ texts::ALL_DONE }</p> };
     };
     let label = if has_begun { texts::resume(&task.card.title) } else { texts::START.to_owned() };

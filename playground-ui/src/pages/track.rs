@@ -2,7 +2,7 @@
 //! and further reading.
 
 use super::NotFound;
-use super::course::tasks::{link, link_row, start_row, task_row};
+use super::course::tasks::{choose_list, link, link_row, start_row, task_row};
 use super::inline_demo::{DemoPictures, InlineDemo};
 use crate::components::achievement;
 use crate::components::{Header, Notice, NoticeLevel, SourceList};
@@ -72,7 +72,7 @@ fn TrackContent(props: &TrackContentProps) -> Html {
                 </div>
                 if let Some(progress) = progress.ready() { { tasks_and_demo(track, &progress) } }
                 if let Some(slug) = track.demos.first() { <DemoPictures slug={slug.clone()} /> }
-                <div class="track-columns">
+                <div class="track-columns" onclick={choose_list(false)}>
                     { list(texts::MISTAKES, texts::MISTAKES_INTRO, &track.common_mistakes) }
                     { list(texts::COMPARISONS, texts::COMPARISONS_INTRO, &track.comparisons) }
                     { questions(&track.questions) }

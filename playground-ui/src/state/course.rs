@@ -49,13 +49,21 @@ impl CourseProgress {
         self.tasks.iter().filter(|task| ids.contains(&task.id)).collect()
     }
 
+    pub fn is_on_path(&self, id: &str) -> bool {
+        self.course.path.as_ref().is_some_and(|path| path.tasks.iter().any(|task| task == id))
+    }
+
     /// Returns the first unsolved task from the last opened one on, and whether the learner has begun. In a
-    /// browser that only has a backup, the furthest tried task counts as the last opened one.
-    pub fn resume(&self, last_opened: Option<&str>) -> Option<(&CourseTask, bool)> {
+    /// browser that only has a backup, the furthest tried task counts as the last opened one. A learner who
+    /// follows the short path stays on it.
+    pub fn resume(&self, last_opened: Option<&str>, follows_path: bool) -> Option<(&CourseTask, bool)> {
         let opened = self.tasks.iter().position(|task| Some(task.id.as_str()) == last_opened);
         let start = opened.or_else(|| self.tasks.iter().rposition(|task| task.progress.tried));
         let (earlier, later) = self.tasks.split_at(start.unwrap_or_default());
-        Some((later.iter().chain(earlier).find(|task| !task.progress.is_solved())?, start.is_some()))
+        let mut unsolved = later.iter().chain(earlier).filter(|task| !task.progress.is_solved());
+        let stays = follows_path && last_opened.is_some_and(|id| self.is_on_path(id));
+        let on_path = unsolved.clone().find(|task| stays && self.is_on_path(&task.id));
+        Some((on_path.or_else(|| unsolved.next())?, start.is_some()))
     }
 }
 
@@ -80,7 +88,7 @@ mod tests {
             let progress_of = |id: &str| solved.contains(id).then(|| TaskProgress::default().with_run(3));
             let progress = CourseProgress::new(Rc::clone(&course), progress_of);
             assert_eq!(
-                progress.resume(last).map(|(task, has_begun)| (task.id.as_str(), has_begun)),
+                progress.resume(last, false).map(|(task, has_begun)| (task.id.as_str(), has_begun)),
                 expected
             );
         }

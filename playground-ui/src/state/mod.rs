@@ -6,16 +6,18 @@ mod report;
 mod run_view;
 mod runs;
 mod task;
+mod workbench;
 
 pub use course::{CourseProgress, CourseTask};
 pub use failures::{
     FailureAction, FailureFocus, PlayAction, PlayState, SearchPanel, SeedSweep, StoryAction, StoryPhase,
     StoryState, ToolProblem,
 };
-pub use report::{SharedReport, join_report_parts};
+pub use report::{OutputLine, SharedReport, join_report_parts};
 pub use run_view::{
     EventFilter, IndexedRun, Inspection, RunViewAction, RunViewState, RunViewTab, ViewportChange,
     WitnessCursor, failure_event,
 };
 pub use runs::{RunConfig, RunFigures, RunResults, RunStatus, ScenarioResult, ScenarioStatus};
-pub use task::{EditorNotice, Panel, SolutionVisibility, TaskAction, TaskState};
+pub use task::{EditorNotice, LineJump, SolutionVisibility, TaskAction, TaskState};
+pub use workbench::{Pane, Panel, Reading, ResultsTab, Workbench, WorkbenchAction};

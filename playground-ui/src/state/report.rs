@@ -4,7 +4,7 @@
 use protocol::Response;
 use std::ops::Deref;
 use std::rc::Rc;
-use trace::{Event, ScenarioReport};
+use trace::{Diagnostic, Event, EventId, EventKind, Origin, ScenarioReport, Severity, Time};
 
 #[derive(Debug, Clone)]
 pub struct SharedReport(Rc<ScenarioReport>);
@@ -26,6 +26,48 @@ impl Deref for SharedReport {
 
     fn deref(&self) -> &ScenarioReport {
         &self.0
+    }
+}
+
+impl SharedReport {
+    /// Returns the first exception of a run that did not pass, and the event that reports it.
+    pub fn exception(&self) -> Option<(&Diagnostic, Option<EventId>)> {
+        let is_exception =
+            |found: &&Diagnostic| found.origin == Origin::Program && found.severity != Severity::Note;
+        let exception = self.diagnostics.iter().find(is_exception).filter(|_| !self.passed())?;
+        let line = OutputLine::all(self).find(|line| line.is_error && line.text == exception.message);
+        Some((exception, line.map(|line| line.event)))
+    }
+}
+
+/// Something that a process printed, logged or raised.
+pub struct OutputLine<'a> {
+    pub event: EventId,
+    pub at: Time,
+    pub process: &'a str,
+    pub text: &'a str,
+    pub is_error: bool,
+}
+
+impl<'a> OutputLine<'a> {
+    pub fn of(report: &'a SharedReport, event: EventId) -> Option<Self> {
+        let Event { at, kind, .. } = report.trace.events.get(event.index())?;
+        let (process, text, is_error) = match kind {
+            EventKind::Log { process, text } => (process, text, false),
+            EventKind::ProgramError { process, message, .. } => (process, message, true),
+            _ => return None,
+        };
+        Some(Self {
+            event,
+            at: *at,
+            process: &report.trace.processes.get(process.index())?.name,
+            text,
+            is_error,
+        })
+    }
+
+    pub fn all(report: &'a SharedReport) -> impl Iterator<Item = Self> {
+        (0..).take(report.trace.events.len()).filter_map(|index| Self::of(report, EventId(index)))
     }
 }
 

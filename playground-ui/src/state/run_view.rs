@@ -148,8 +148,8 @@ impl RunViewState {
         }
     }
 
-    /// Opens a run where its first check failed, or at its start if there is none. The filter is kept if the
-    /// scenario is the same.
+    /// Opens a run at its first exception, or else where its first check failed, or else at its start. The
+    /// filter is kept if the scenario is the same.
     pub fn show(&mut self, report: &SharedReport) {
         if self.run.as_ref().is_some_and(|run| run.report == *report) {
             return;
@@ -159,7 +159,7 @@ impl RunViewState {
         let filter = if is_same_scenario { std::mem::take(&mut self.filter) } else { EventFilter::default() };
         let witness = first_witness(report);
         let viewport = Viewport::fit_events(&report.trace, self.axis, witness);
-        let selected = failure_event(witness);
+        let selected = report.exception().and_then(|(_, event)| event).or_else(|| failure_event(witness));
         let viewport = selected.map_or(viewport, |event| viewport.scrolled_to(&report.trace, event));
         *self = Self {
             run: Some(run),

@@ -137,16 +137,29 @@ impl RunResults {
         self.scenarios.iter().filter(|result| result.status == status).count()
     }
 
-    /// Returns the first scenario that did not pass, or else the first one with a report.
+    /// Returns the scenarios with the most urgent first: those with an exception, then the others that did not
+    /// pass. They keep their order during a run.
+    pub fn by_urgency(&self) -> Vec<&ScenarioResult> {
+        let mut results: Vec<_> = self.scenarios.iter().collect();
+        if !self.is_busy() {
+            results.sort_by_cached_key(|result| match &result.report {
+                Some(report) if report.exception().is_some() => 0,
+                Some(report) if !report.passed() => 1,
+                Some(_) => 2,
+                None => 3,
+            });
+        }
+        results
+    }
+
+    /// Returns the most urgent scenario that has a report.
     pub fn most_relevant(&self) -> Option<&ScenarioResult> {
-        let has_not_passed = |result: &&ScenarioResult| {
-            matches!(result.status, ScenarioStatus::Failed | ScenarioStatus::Unknown)
-                && result.report.is_some()
-        };
-        self.scenarios
-            .iter()
-            .find(has_not_passed)
-            .or_else(|| self.scenarios.iter().find(|result| result.report.is_some()))
+        self.by_urgency().into_iter().find(|result| result.report.is_some())
+    }
+
+    /// Returns the run whose exception leads the results.
+    pub fn run_with_exception(&self) -> Option<&SharedReport> {
+        self.most_relevant()?.report.as_ref().filter(|report| !self.is_busy() && report.exception().is_some())
     }
 
     /// Returns the diagnostics of the learner's program, without duplicates.

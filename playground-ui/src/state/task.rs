@@ -4,6 +4,7 @@ use super::failures::{FailureAction, FailureTools, PlannedReport};
 use super::report::SharedReport;
 use super::run_view::{Inspection, RunViewAction, RunViewState};
 use super::runs::{RunConfig, RunResults, RunStatus};
+use super::workbench::{Pane, ResultsTab, Workbench, WorkbenchAction};
 use crate::store::{BestResults, Draft, TaskProgress};
 use crate::supervisor::JobUpdate;
 use protocol::SEEDS_PER_RUN;
@@ -25,12 +26,14 @@ pub struct TaskState {
     pub reference: Vec<String>,
     /// The index of the given file in the editor, or `None` for the learner's program.
     pub file: Option<usize>,
+    /// The line of `file` that the learner has asked for.
+    pub jump: Option<LineJump>,
     pub runs: RunResults,
     pub run_view: RunViewState,
     pub failures: FailureTools,
     /// The latest run that one of the failure tools has opened in the run view.
     planned: Option<PlannedReport>,
-    pub panel: Panel,
+    pub workbench: Workbench,
     pub hints_revealed: usize,
     pub solution: SolutionVisibility,
     pub notice: Option<EditorNotice>,
@@ -39,27 +42,11 @@ pub struct TaskState {
     pub best: BestResults,
 }
 
-/// A narrow screen shows only one panel at a time.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Panel {
-    #[default]
-    Lesson,
-    Code,
-    Results,
-}
-
-impl Panel {
-    /// The tabs show the panels in this order.
-    pub const ALL: [Self; 3] = [Self::Lesson, Self::Code, Self::Results];
-
-    /// Returns the identifier for HTML attributes.
-    pub const fn slug(self) -> &'static str {
-        match self {
-            Self::Lesson => "lesson",
-            Self::Code => "code",
-            Self::Results => "results",
-        }
-    }
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct LineJump {
+    pub line: u32,
+    /// Tells two jumps to the same line apart.
+    number: u32,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -83,6 +70,8 @@ pub enum TaskAction {
     /// Reports whether saving the draft succeeded.
     Saved(bool),
     ShowFile(Option<usize>),
+    /// Shows a file, and moves the cursor and the focus to one of its lines.
+    ShowLine(Option<usize>, u32),
     /// The learner switched a function between their own version and the reference.
     ToggleReference(String),
     /// The program was replaced with the starter code.
@@ -97,13 +86,15 @@ pub enum TaskAction {
     RunUpdate(JobUpdate),
     InspectUpdate(EventId, JobUpdate),
     ShowRun(SharedReport),
+    /// Brings a run into view, and then changes its selection.
+    ShowInRun(SharedReport, RunViewAction),
     /// Shows the witness of the failed check with this name.
     ShowWitness(SharedReport, String),
     /// Tells the story of the failed check with this name.
     Explain(SharedReport, String),
     Failure(FailureAction),
     RunView(RunViewAction),
-    ShowPanel(Panel),
+    Workbench(WorkbenchAction),
     RevealHint,
     SetSolution(SolutionVisibility),
 }
@@ -117,11 +108,12 @@ impl TaskState {
             node_programs: NodePrograms::Learner,
             reference: Vec::new(),
             file: None,
+            jump: None,
             runs: RunResults::default(),
             run_view: RunViewState::default(),
             failures: FailureTools::default(),
             planned: None,
-            panel: Panel::default(),
+            workbench: Workbench::default(),
             hints_revealed: 0,
             solution: SolutionVisibility::default(),
             notice: None,
@@ -158,24 +150,26 @@ impl TaskState {
         match action {
             TaskAction::Edited(text) => self.draft.text = text,
             TaskAction::Saved(saved) => self.saved = saved,
-            TaskAction::ShowFile(file) => self.file = file,
+            TaskAction::ShowFile(file) => self.show_file(file, None),
+            TaskAction::ShowLine(file, line) => self.show_file(file, Some(line)),
             TaskAction::ToggleReference(function) => self.toggle_reference(function),
             TaskAction::Reset => self.notice = Some(EditorNotice::Reset),
             TaskAction::DismissNotice => self.notice = None,
             TaskAction::SetSeed(text) => self.seed_text = text,
             TaskAction::SetNodePrograms(node_programs) => self.node_programs = node_programs,
-            TaskAction::RunRequested(config) => {
-                self.runs.start(config);
-                self.panel = Panel::Results;
-            }
+            TaskAction::RunRequested(config) => self.start_run(config),
             TaskAction::KeepWaiting => self.runs.is_slow = false,
             TaskAction::ListUpdate(update) => self.runs.handle_list_update(update),
             TaskAction::RunUpdate(update) => self.handle_run_update(update),
             TaskAction::InspectUpdate(event, update) => self.handle_inspect_update(event, update),
-            TaskAction::ShowPanel(panel) => self.panel = panel,
+            TaskAction::Workbench(action) => self.workbench.apply(action),
             TaskAction::RevealHint => self.hints_revealed += 1,
             TaskAction::SetSolution(solution) => self.solution = solution,
             TaskAction::ShowRun(report) => self.show(&report),
+            TaskAction::ShowInRun(report, action) => {
+                self.show(&report);
+                self.run_view.apply(action);
+            }
             TaskAction::ShowWitness(report, check) => {
                 self.show(&report);
                 self.run_view.show_witness(&check);
@@ -186,9 +180,22 @@ impl TaskState {
         }
     }
 
+    fn show_file(&mut self, file: Option<usize>, line: Option<u32>) {
+        let number = self.jump.map_or(0, |jump| jump.number + 1);
+        (self.file, self.jump) = (file, line.map(|line| LineJump { line, number }));
+        self.workbench.reveal(Pane::Code);
+    }
+
+    /// The story of an earlier failure would stand above the new results, so it closes.
+    fn start_run(&mut self, config: RunConfig) {
+        self.runs.start(config);
+        self.failures.focus = None;
+        self.workbench.start_run();
+    }
+
     fn show(&mut self, report: &SharedReport) {
         self.run_view.show(report);
-        self.panel = Panel::Results;
+        self.workbench.reveal(Pane::Run);
     }
 
     fn explain(&mut self, report: &SharedReport, check: String) {
@@ -199,10 +206,17 @@ impl TaskState {
     }
 
     fn apply_to_tools(&mut self, action: FailureAction) {
-        if matches!(action, FailureAction::OpenLink(..)) {
-            self.panel = Panel::Results;
+        let had_focus = self.failures.focus.is_some();
+        let is_link = matches!(action, FailureAction::OpenLink(..));
+        let run = self.failures.apply(action);
+        if is_link || (!had_focus && self.failures.focus.is_some()) {
+            self.workbench.apply(WorkbenchAction::ShowResults(ResultsTab::Results));
+            self.workbench.reveal(Pane::Run);
         }
-        let Some((planned, event)) = self.failures.apply(action) else { return };
+        let Some((planned, event)) = run else { return };
+        if event.is_some() {
+            self.workbench.reveal(Pane::Run);
+        }
         self.run_view.show(&planned.report);
         event.into_iter().for_each(|event| self.run_view.apply(RunViewAction::Select(event)));
         self.planned = Some(planned);
@@ -244,11 +258,21 @@ impl TaskState {
         let is_unassisted = self.runs.config.as_ref().is_some_and(RunConfig::is_unassisted);
         let solved = is_unassisted && matches!(self.runs.status, RunStatus::Finished { passed: true, .. });
         self.progress = self.progress.with_run(if solved { SEEDS_PER_RUN } else { 0 });
+        if solved || self.run_view.run.is_none() {
+            self.workbench.results_tab = ResultsTab::Results;
+        }
         if solved {
+            self.forget_failures_of_other_programs();
             for report in self.runs.scenarios.iter().filter_map(|result| result.report.as_ref()) {
                 self.best.record(&report.scenario, report.seed, &report.figures);
             }
         }
+    }
+
+    fn forget_failures_of_other_programs(&mut self) {
+        let is_other = |config: &RunConfig| *config.program != self.draft.text;
+        self.failures.sweep.take_if(|sweep| is_other(&sweep.config));
+        self.failures.search.take_if(|search| is_other(&search.config));
     }
 
     fn handle_inspect_update(&mut self, event: EventId, update: JobUpdate) {

@@ -1,7 +1,7 @@
 //! Tests the reducer of the task page.
 
 use super::*;
-use crate::state::ScenarioStatus;
+use crate::state::{Panel, ScenarioStatus};
 use crate::supervisor::JobOutcome;
 use protocol::ScenarioInfo;
 
@@ -99,7 +99,7 @@ fn progress_survives_a_later_failure() {
 fn running_shows_the_results_on_a_narrow_screen() {
     let mut state = state();
     state.apply(TaskAction::RunRequested(config(&state)));
-    assert_eq!(state.panel, Panel::Results);
+    assert_eq!(state.workbench.panel, Panel::Results);
     assert_eq!(state.runs.scenarios[0].status, ScenarioStatus::Waiting);
 }
 

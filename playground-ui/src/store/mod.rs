@@ -6,12 +6,14 @@
 mod backup;
 mod best;
 mod local;
+mod path;
 mod record;
 mod versions;
 
 pub use backup::{Backup, BackupError, ImportSummary};
 pub use best::{BestResult, BestResults};
 pub use local::{has_unsaved_work, is_available, read_text, write_text};
+pub use path::{follows_path, set_follows_path};
 pub use record::{Draft, TaskProgress};
 pub use versions::DraftVersions;
 

@@ -25,7 +25,7 @@ pub const DEMOS: &str = "Demos:";
 pub const WATCH_FIRST: &str = "Or watch a demo first:";
 pub const PATH_START: &str = "Start the path";
 pub const PATH_TASKS: &str = "All tasks of the path";
-pub const PATH_NEXT: &str = "Next on the short path";
+pub const PATH_NAME: &str = "Short path";
 pub const EARNED: &str = "Achievement earned.";
 
 pub fn goal(task: &str) -> String {

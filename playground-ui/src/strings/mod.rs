@@ -142,7 +142,7 @@ pub mod help {
         "Read the lesson, then write the functions that it describes. The other tabs of the editor show given code, which your \
          program can use. To change a given function, press \"Edit this function\": it is then copied into your program.",
         "Press Run. Each scenario simulates a cluster in which every node runs your program. It runs three times: with the \
-         seed that you see next to the Run button, and with two other seeds.",
+         seed that you see under Options, and with two other seeds.",
         "If a check failed, click the link after its reason. The cluster then shows that moment, and the timeline and the \
          event table highlight the events that led to it.",
         "The seed decides everything that is random, such as which messages are lost. The same program, scenario and seed \
@@ -150,9 +150,10 @@ pub mod help {
     ];
     pub const SHORTCUTS: &str = "Keyboard shortcuts";
     /// Each entry is (keys, description). A plus joins keys that are pressed together.
-    pub const KEYS: [(&str, &str); 11] = [
+    pub const KEYS: [(&str, &str); 12] = [
         ("Ctrl+Enter", "Run your program (on a Mac also Cmd+Enter)"),
         ("Esc", "Stop the run"),
+        ("F2", "Go to the lesson, and back to your code"),
         ("Esc, then Tab", "Leave the editor"),
         ("Ctrl+F", "Search in the editor"),
         ("?", "In the run: open this help"),

@@ -1,28 +1,53 @@
 //! The texts of a task's page.
 
+pub mod view;
+
 pub const LOADING: &str = "Loading…";
 pub const FAILED: &str = "Couldn't load this task. Check your connection and try again.";
 pub const PREVIOUS: &str = "Previous";
 pub const NEXT: &str = "Next";
 pub const UP_NEXT: &str = "Next task";
-pub const NEXT_SHORT: &str = "Next";
 
 /// The tab labels on a narrow screen, in the order of `Panel::ALL`.
 pub const TABS: [&str; 3] = ["Lesson", "Code", "Results"];
 pub const TABS_LABEL: &str = "Parts of the task";
 
+pub mod panes {
+    pub const LESSON: &str = "the lesson";
+    pub const CODE: &str = "the editor";
+    pub const RESULTS: &str = "the results";
+    pub const RUN: &str = "the run";
+    pub const RESTORE: &str = "Show all panes";
+    pub const LESSON_WIDTH: &str = "Width of the lesson";
+    pub const RUN_WIDTH: &str = "Width of the run";
+    pub const RESULTS_HEIGHT: &str = "Height of the results";
+    pub const RESIZE_TITLE: &str = "Drag to resize. Double-click to reset.";
+
+    pub fn maximize(pane: &str) -> String {
+        format!("Maximise {pane}")
+    }
+
+    pub fn pixels(size: f64) -> String {
+        format!("{size} pixels")
+    }
+}
+
 pub mod lesson {
+    pub const PANE: &str = "Lesson and reference";
+    pub const TITLE: &str = "Lesson";
+    pub const REFERENCE: &str = "Reference";
     pub const HIDE: &str = "Hide the lesson";
-    pub const SHOW: &str = "Show the lesson";
-    pub const RESIZE: &str = "Width of the lesson";
+    pub const TOGGLE_TITLE: &str = "Show or hide the lesson (F2)";
     pub const CONCEPTS: &str = "Concepts in this task";
     pub const HINTS: &str = "Hints";
     pub const HINT_FIRST: &str = "Show a hint";
     pub const HINT_NEXT: &str = "Show the next hint";
     pub const SOURCES: &str = "Sources";
-    pub const SOLUTION: &str = "Solution";
+    pub const SOLUTION: &str = "Your program and the reference solution";
     pub const SOLUTION_SHOW: &str = "Show the solution";
-    pub const SOLUTION_HIDE: &str = "Hide the solution";
+    pub const SOLUTION_COMPARE: &str = "Compare with the reference";
+    pub const SOLUTION_NOTE: &str =
+        "A task has many correct solutions, so a difference is not always a mistake.";
     pub const SOLUTION_CONFIRM_TITLE: &str = "Show the solution?";
     pub const SOLUTION_WARNING: &str = "You learn more if you solve the task yourself. Try the hints first: \
         each one tells you a little more.";
@@ -31,6 +56,10 @@ pub mod lesson {
     pub const COPIED: &str = "Copied";
     pub const COPY_BY_HAND: &str = "Press Ctrl+C";
     pub const COPY: &str = "Copy";
+
+    pub fn hints_intro(count: usize) -> String {
+        format!("This task has {}. Each hint tells you a little more.", crate::strings::count(count, "hint"))
+    }
 
     pub fn hint(number: usize, total: usize) -> String {
         format!("Hint {number} of {total}")
@@ -83,6 +112,9 @@ pub mod run {
     pub const STOP: &str = "Stop";
     pub const RUN_TITLE: &str = "Run your program in all scenarios (Ctrl+Enter)";
     pub const STOP_TITLE: &str = "Stop the run (Esc)";
+    pub const OPTIONS: &str = "Options";
+    pub const OPTIONS_TITLE: &str = "Choose the seed, and which code runs";
+    pub const OPTIONS_CHANGED: &str = " changed";
     pub const SEED: &str = "Seed";
     pub const SEED_TITLE: &str =
         "The seed decides everything that is random in a run. The same seed always gives the same run.";
@@ -101,11 +133,8 @@ pub mod run {
         format!("Run {} of {total}", (done + 1).min(total))
     }
 
-    pub fn failed(scenarios: usize) -> String {
-        match scenarios {
-            1 => "1 scenario did not pass".to_owned(),
-            _ => format!("{scenarios} scenarios did not pass"),
-        }
+    pub fn failed(count: usize, total: usize) -> String {
+        format!("{count} of {} did not pass", crate::strings::count(total, "scenario"))
     }
 }
 
@@ -190,6 +219,10 @@ pub mod results {
         format!("run with seed {seed}")
     }
 
+    pub fn raised(node: &str, at: trace::Time, scenario: &str) -> String {
+        format!("On {node} at {at}, in \"{scenario}\".")
+    }
+
     pub fn times(count: u32) -> String {
         format!("{count} times")
     }
@@ -204,6 +237,28 @@ pub mod results {
 
     pub fn announcement(passed: usize, failed: usize, unknown: usize) -> String {
         format!("Run finished. Scenarios: {passed} passed, {failed} failed, {unknown} unknown.")
+    }
+}
+
+pub mod output {
+    pub const TITLE: &str = "Output";
+    pub const NOT_RUN: &str = "There is no run yet.";
+    pub const HOW: &str = "Call `print(...)` or `log(...)` in your program, and press Run. Each line then appears here, \
+        with its node and its time.";
+    pub const LINES: &str = "Lines of output. Select a line to show its moment in the run.";
+    pub const NODE: &str = "Show the output of this node";
+    pub const ALL_NODES: &str = "All nodes";
+    pub const SEARCH: &str = "Search the output";
+    pub const NO_MATCH: &str = "No lines match this filter.";
+    pub const EARLIER: &str = "Show earlier lines";
+    pub const LATER: &str = "Show later lines";
+
+    pub fn nothing(scenario: &str) -> String {
+        format!("Nothing was printed in \"{scenario}\".")
+    }
+
+    pub fn range(first: usize, last: usize, total: usize) -> String {
+        format!("{first}–{last} of {total}")
     }
 }
 
@@ -235,94 +290,6 @@ pub mod node_programs {
 
     pub fn all(module: &str) -> String {
         format!("{module} on all nodes")
-    }
-}
-
-/// The timeline and the events of a run.
-pub mod view {
-    pub const TITLE: &str = "The run";
-    /// The labels are in the order of `RunViewTab::ALL`.
-    pub const TABS: [&str; 5] = ["Cluster", "Timeline", "Events", "Details", "Disk"];
-    pub const TABS_LABEL: &str = "How to show the run";
-    pub const WITNESS_REPLAY: &str = "Replay";
-    pub const WITNESS_REPLAY_TITLE: &str = "Play the moments before this event";
-    pub const EMPTY: &str = "Press Run to watch your cluster";
-    pub const EMPTY_HINT: &str = "You will see each message travel, and the moment at which a check fails.";
-    pub const DIAGRAM: &str = "Space-time diagram with one line per process. Time goes to the right, and \
-        each arrow is a message. Use the arrow keys to select events, plus and minus to zoom, comma and full \
-        stop to move. The event table lists the same events in words.";
-    pub const OVERVIEW: &str = "Overview of the whole run. Click a place to show it in the diagram.";
-    pub const ZOOM_IN: &str = "Zoom in";
-    pub const ZOOM_OUT: &str = "Zoom out";
-    pub const EARLIER: &str = "Show earlier events";
-    pub const LATER: &str = "Show later events";
-    pub const FIT_ALL: &str = "Show the whole run";
-    pub const BY_TIME: &str = "Time";
-    pub const BY_ORDER: &str = "Order";
-    pub const AXIS: &str = "Horizontal axis";
-    pub const TABLE: &str = "Events";
-    pub const COLUMN_TIME: &str = "ms";
-    pub const COLUMN_PROCESS: &str = "Process";
-    pub const COLUMN_EVENT: &str = "Event";
-    pub const ALL_PROCESSES: &str = "All processes";
-    pub const ALL_EVENTS: &str = "All events";
-    pub const FILTER_PROCESS: &str = "Show events of this process";
-    pub const FILTER_KIND: &str = "Show events of this kind";
-    pub const FILTER_TEXT: &str = "Search";
-    pub const NO_MATCH: &str = "No events match this filter.";
-    pub const CLEAR: &str = "Clear the filter";
-    pub const WITNESS_NEXT: &str = "Next";
-    pub const WITNESS_PREVIOUS: &str = "Previous";
-    pub const WITNESS_CLOSE: &str = "Close";
-    pub const DETAILS: &str = "Selected event";
-    pub const DETAILS_EMPTY: &str = "Select an event to see its content and the variables of the node.";
-    pub const CAUSED_BY: &str = "Caused by";
-    pub const LEADS_TO: &str = "Led to";
-    pub const COUNTERPART: &str = "See also";
-    pub const VARIABLES: &str = "Variables";
-    pub const VARIABLES_SHOW: &str = "Show the variables after this event";
-    pub const VARIABLES_LOADING: &str = "Replaying the run up to this event…";
-    pub const VARIABLES_NONE: &str =
-        "This node was not running at this time, or its program has no variables.";
-    pub const VARIABLES_FAILED: &str = "Couldn't read the variables. Press Run and try again.";
-    pub const DIGEST: &str = "Digest";
-    pub const DIGEST_TITLE: &str = "Identifies this run. Two runs with the same digest are identical.";
-    pub const COPY: &str = "Copy the digest";
-    pub const SEED: &str = "seed";
-
-    pub const LEGEND: &str = "What the symbols mean";
-    pub const LEGEND_MESSAGE: &str = "message";
-    pub const LEGEND_REQUEST: &str = "client request or response";
-    pub const LEGEND_LOST: &str = "lost message";
-    pub const LEGEND_DUPLICATE: &str = "duplicate";
-    pub const LEGEND_OPERATION: &str = "answered request";
-    pub const LEGEND_UNANSWERED: &str = "unanswered request";
-    pub const LEGEND_DOWN: &str = "crashed";
-    pub const LEGEND_LEFT: &str = "left the cluster";
-    pub const LEGEND_SEGMENT: &str = "data on a connection";
-    pub const LEGEND_CONNECTED: &str = "open connection";
-    pub const LEGEND_REFUSED: &str = "refused or lost connection";
-    pub const LEGEND_DISK: &str = "disk operation";
-    pub const LEGEND_SYNCED: &str = "disk sync";
-    pub const LEGEND_FAULT: &str = "fault";
-    pub const LEGEND_INSTANT_FAULT: &str = "one-time fault";
-    pub const LEGEND_ERROR: &str = "error";
-    pub const LEGEND_WITNESS: &str = "shows why a check failed";
-
-    pub fn event_count(count: usize, total: usize) -> String {
-        if count == total { format!("{total} events") } else { format!("{count} of {total} events") }
-    }
-
-    pub fn hidden(count: usize) -> String {
-        format!("{count} messages are not drawn. Zoom in to see them")
-    }
-
-    pub fn witness(position: usize, total: usize) -> String {
-        format!("event {position} of {total}")
-    }
-
-    pub fn event_number(number: u32) -> String {
-        format!("event {number}")
     }
 }
 

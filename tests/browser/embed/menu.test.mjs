@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { openTask, run } from "../support/course.mjs";
+import { openTask, run, showOptions } from "../support/course.mjs";
 import { painted, rendered } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { ARTICLE, demoFrame } from "../support/host.mjs";
@@ -62,6 +62,7 @@ test("both pictures show the leader without the site's styles", async ({ page, o
 
 test("a task has a snippet with its seed, and a picture after a run", async ({ page, open }) => {
   await openTask(page, open, ECHO);
+  await showOptions(page);
   await part(page, "seed-input").fill("42");
   await button(page, "Embed").click();
   await says(page, "snippet", `#/${ECHO}?view=embed&amp;seed=42`);

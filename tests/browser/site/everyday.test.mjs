@@ -36,6 +36,7 @@ test("copying works without the APIs that plain HTTP lacks", async ({ page, open
     delete globalThis.caches;
   });
   await openTask(page, open, ECHO);
+  await press(page, "Hints");
   await page.locator("[data-test=solution-button]").click();
   await page.locator("[data-test=solution-yes]").click();
   await press(page.locator("[data-test=solution]"), "Copy");

@@ -88,17 +88,28 @@ test("search results fit a phone, and axe finds nothing", async ({ page, open })
   await assertAccessible(page);
 }, PHONE);
 
-test("the path lists its tasks, and a solved one leads to the next", async ({ page, open }) => {
+test("every link to the next task stays on the list that the learner chose", async ({ page, open }) => {
   const path = toml("path").tasks;
   const skip = path.findIndex((task, index) => tasks[tasks.indexOf(task) + 1] !== path[index + 1]);
+  const targets = () => page.locator(".neighbour:last-child, .next-link, [data-test=solved] a").evaluateAll((all) => all.map((link) => link.hash));
   await open("#/course");
   await part(page, "path").locator("summary").click();
   await expect.poll(() => idsOf(part(page, "path").locator("[data-task]"))).toEqual(path);
-  await openTask(page, open, path[skip]);
+  await part(page, "path").locator(`[data-task="${path[skip]}"] a`).click();
+  await part(page, "lesson").waitFor();
+  await page.reload();
   await setProgram(page, program(path[skip], "solution"));
   await run(page);
-  await page.getByRole("link", { name: "Next on the short path" }).click();
-  await page.locator("h1:focus", { hasText: titleOf(path[skip + 1]) }).waitFor();
+  await expect(page.locator(".crumb-task")).toContainText(`${skip + 1}/${path.length}`);
+  await expect.poll(targets).toEqual(Array(3).fill(`#/${path[skip + 1]}`));
+  await open();
+  await says(page, "start", `Continue: ${titleOf(path[skip + 1])}`);
+  await open(`#/${path[skip].split("/")[0]}`);
+  await page.locator(`[data-task="${path[skip]}"] a`).click();
+  const following = tasks[tasks.indexOf(path[skip]) + 1];
+  await expect.poll(targets).toEqual(Array(2).fill(`#/${following}`));
+  await page.locator(".next-link").click();
+  await page.locator("h1:focus", { hasText: titleOf(following) }).waitFor();
 });
 
 test("an achievement is a goal on its track until the task is solved", async ({ page, open }) => {

@@ -27,13 +27,14 @@ async function translateInIsolation(page) {
 const STEPS = [
   run,
   (page) => page.locator("[data-check][data-outcome=fail] button").first().click(),
+  (page) => page.getByRole("button", { name: "Hints" }).click(),
   (page) => page.locator("[data-test=hint-button]").click(),
   (page) => setProgram(page, program(ECHO, "solution")),
   run,
 ];
 
 async function wordsOf(page) {
-  const parts = page.locator("[data-test=lesson], [data-test=run-bar], [data-test=results], [data-test=statistics]");
+  const parts = page.locator("[data-test=lesson], [data-test=run-bar], .results, [data-test=statistics]");
   return (await parts.allTextContents()).map((text) => text.replace(/[«»]/g, ""));
 }
 

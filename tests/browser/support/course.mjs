@@ -82,6 +82,14 @@ export async function run(page) {
   await waitUntilIdle(page);
 }
 
+// Opens the panel with the seed, the nodes' program and the functions. A run closes it.
+export const showOptions = (page) => page.locator("[data-test=options-button]").click();
+
+export async function chooseNodePrograms(page, option) {
+  await showOptions(page);
+  await page.locator("[data-test=node-programs]").selectOption(option);
+}
+
 export async function showTab(page, name) {
   await page.locator("[data-test=run-view] .pane-head").getByRole("button", { name, exact: true }).click();
   await rendered(page);

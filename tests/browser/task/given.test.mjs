@@ -1,7 +1,7 @@
 // Tests a task's given code: its tabs, copying its functions, and running functions of the reference solution.
 
 import { readFileSync } from "node:fs";
-import { openTask, program, run, setProgram, toml, waitUntilAllPass } from "../support/course.mjs";
+import { openTask, program, run, showOptions, toml, waitUntilAllPass } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 
 const task = "01-messages/call";
@@ -23,19 +23,12 @@ test("using functions of the reference solution does not solve the task", async 
   await openTask(page, open, task);
   const functions = page.locator("[data-reference]");
   await expect(functions).toHaveCount(toml(`${task}/task`).functions.length);
+  await showOptions(page);
   for (const toggle of await functions.all()) await toggle.click();
   await run(page);
   await waitUntilAllPass(page);
   await page.locator("[data-test=assisted-pass]").waitFor();
   await expect(page.locator("[data-test=solved]")).toHaveCount(0);
-});
-
-test("an error in given code names its file", async ({ page, open }) => {
-  // The given code of this task calls a function that the program lacks.
-  await openTask(page, open, "01-messages/retry");
-  await setProgram(page, "# nothing yet\n");
-  await run(page);
-  await expect(page.locator("[data-test=given-line]").first()).toHaveText(/\.py, line \d+/);
 });
 
 test("a draft of the first release opens completely and passes", async ({ page, context, open }) => {

@@ -1,11 +1,11 @@
 // Tests running a prebuilt module in place of the learner's program, on all nodes or on some.
 
-import { openTask, program, run, setProgram, waitUntilAllPass } from "../support/course.mjs";
+import { chooseNodePrograms, openTask, program, run, setProgram, waitUntilAllPass } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 
 test("running a module instead of the program does not solve the task", async ({ page, open }) => {
   await openTask(page, open, "03-gossip/flood");
-  await page.locator("[data-test=node-programs]").selectOption({ label: "flood on all nodes" });
+  await chooseNodePrograms(page, { label: "flood on all nodes" });
   await run(page);
   await waitUntilAllPass(page);
   await page.locator("[data-test=assisted-pass]").waitFor();
@@ -18,7 +18,7 @@ test("running a module instead of the program does not solve the task", async ({
 test("the solution passes in a cluster that also runs a module", async ({ page, open }) => {
   await openTask(page, open, "03-gossip/flood");
   await setProgram(page, program("03-gossip/flood", "solution"));
-  await page.locator("[data-test=node-programs]").selectOption({ label: "your program, and flood on n2, n4, …" });
+  await chooseNodePrograms(page, { label: "your program, and flood on n2, n4, …" });
   await run(page);
   await page.locator("[data-test=assisted-pass]").waitFor();
 });

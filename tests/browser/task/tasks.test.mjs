@@ -2,7 +2,7 @@
 // NETSPLIT_EVERY_MISTAKE selects all tasks and all their mistakes, instead of one mistake per sampled task.
 
 import { checks, mistakes, nativeDigests, openTask, program, run, sampledTasks, setProgram } from "../support/course.mjs";
-import { tasks, toml, waitUntilAllPass, waitUntilIdle } from "../support/course.mjs";
+import { showOptions, tasks, toml, waitUntilAllPass, waitUntilIdle } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { shuffled } from "../support/sample.mjs";
 import { part } from "../support/session.mjs";
@@ -38,12 +38,18 @@ async function solutionPasses(page, task) {
   await expect(part(page, "solved").locator("[data-earned=true]")).toHaveCount(toml(`${task}/task`).achievement ? 1 : 0);
 }
 
+async function startWithSeed(page, seed) {
+  await showOptions(page);
+  await part(page, "seed-input").fill(String(seed));
+  await part(page, "run-button").click();
+}
+
 // The page shows the digests of a run's first seed. It has just run the solution from seed 1.
 async function digestsMatchNative(page, task) {
   const rows = nativeDigests(task, DIGESTS_PER_TASK);
   expect(rows.length).toBeGreaterThanOrEqual(DIGESTS_PER_TASK);
   for (const seed of new Set(rows.map((row) => row.seed))) {
-    if (seed !== 1) await part(page, "seed-input").fill(String(seed)).then(() => part(page, "run-button").click());
+    if (seed !== 1) await startWithSeed(page, seed);
     for (const { scenario, digest } of rows.filter((row) => row.seed === seed)) {
       const result = page.locator(`[data-scenario="${scenario}"][data-seed="${seed}"][data-digest]`);
       await result.waitFor({ state: "attached" });

@@ -1,7 +1,7 @@
 // Tests the chart that compares the metrics of several runs, and the learner's best results.
 
 import assert from "node:assert/strict";
-import { openTask, program, run, setProgram } from "../support/course.mjs";
+import { chooseNodePrograms, openTask, program, run, setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { loadBackup, openTab, saveBackup } from "../support/work.mjs";
 
@@ -44,7 +44,7 @@ test("the best result of a passing program reaches other tabs, a reload and a ba
 
 test("a run with a module doesn't count as a best result", async ({ page, open }) => {
   await openTask(page, open, "03-gossip/batch");
-  await page.locator("[data-test=node-programs]").selectOption({ index: 2 });
+  await chooseNodePrograms(page, { index: 2 });
   await run(page);
   await page.locator("[data-test=assisted-pass]").waitFor();
   await page.locator(".trade-point").first().waitFor();

@@ -1,7 +1,7 @@
-//! Finds and focuses elements by CSS selectors.
+//! Finds, focuses and scrolls to elements by CSS selectors.
 
 use wasm_bindgen::JsCast as _;
-use web_sys::{Element, HtmlElement};
+use web_sys::{Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 pub fn targets(event: &Event, selector: &str) -> bool {
@@ -19,4 +19,13 @@ pub fn find(parent: &NodeRef, selector: &str) -> Option<Element> {
 pub fn focus(element: Option<Element>) {
     // If this fails, the viewer can still get there with the Tab key.
     let _ = element.map(|element| element.unchecked_into::<HtmlElement>().focus());
+}
+
+/// Scrolls as little as is needed to show the first match.
+pub fn reveal(parent: &NodeRef, selector: &str) {
+    if let Some(element) = find(parent, selector) {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        element.scroll_into_view_with_scroll_into_view_options(&options);
+    }
 }

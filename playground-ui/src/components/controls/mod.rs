@@ -9,4 +9,5 @@ pub mod form;
 pub mod icon;
 pub mod markdown;
 pub mod notice;
+pub mod pane;
 pub mod splitter;

@@ -1,87 +1,109 @@
-//! The divider that resizes the lesson column, by dragging or with the arrow keys.
+//! A divider that resizes the pane beside it, by dragging or with the arrow keys.
+//!
+//! The size is a custom property of the splitter's parent. The style sheet has its default and its limits.
 
+use crate::hooks::use_size;
 use crate::store;
-use crate::strings::task::lesson as texts;
-use web_sys::HtmlElement;
+use crate::strings::task::panes as texts;
+use wasm_bindgen::JsCast as _;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-const STORAGE_KEY: &str = "lesson-width";
-/// All widths are in pixels.
-const WIDTH_DEFAULT: i32 = 360;
-const WIDTH_MIN: i32 = 280;
-const WIDTH_MAX: i32 = 720;
-const STEP: i32 = 24;
+const STEP_PX: f64 = 24.0;
+/// This is more than any screen has, so the style sheet's limit applies.
+const SIZE_PX_MAX: f64 = 8_000.0;
 
-#[derive(Properties, PartialEq)]
+/// The edge of the pane at which the splitter lies.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PaneEdge {
+    Left,
+    Right,
+    Top,
+}
+
+#[derive(Properties, PartialEq, Clone)]
 pub struct SplitterProps {
-    /// The element whose `--lesson-width` is set.
-    pub frame: NodeRef,
+    /// Names both the custom property and the key in local storage.
+    pub name: &'static str,
+    pub label: &'static str,
+    pub pane: NodeRef,
+    pub edge: PaneEdge,
 }
 
 #[component]
 pub fn Splitter(props: &SplitterProps) -> Html {
-    let (width, set_width) = use_lesson_width(&props.frame);
-    let dragging = use_mut_ref(|| false);
-    let on_key_down = keys_callback(width, set_width.clone());
-    let on_down = {
-        let dragging = dragging.clone();
-        Callback::from(move |event: PointerEvent| {
-            *dragging.borrow_mut() = true;
-            let handle = event.target_unchecked_into::<HtmlElement>();
-            // If the capture fails, a fast pointer can escape the divider, which is harmless.
-            let _ = handle.set_pointer_capture(event.pointer_id());
+    let (width, height) = use_size(&props.pane, (0.0, 0.0));
+    let (orientation, size) =
+        if props.edge == PaneEdge::Top { ("horizontal", height) } else { ("vertical", width) };
+    use_effect_with(props.clone(), |props| {
+        props.apply(store::read_text(props.name).and_then(|text| text.parse().ok()));
+    });
+    let on_key_down = use_callback(props.clone(), |event: KeyboardEvent, props| {
+        if let Some(size) = props.size_after(&event.key()) {
             event.prevent_default();
-        })
+            props.resize(Some(size));
+        }
+    });
+    let on_down = |event: PointerEvent| {
+        // If the capture fails, the keys still work.
+        _ = event.target_unchecked_into::<Element>().set_pointer_capture(event.pointer_id());
+        event.prevent_default();
     };
-    let on_move = {
-        let (dragging, frame) = (dragging.clone(), props.frame.clone());
-        Callback::from(move |event: PointerEvent| {
-            if let (true, Some(frame)) = (*dragging.borrow(), frame.cast::<HtmlElement>()) {
-                set_width.emit(event.client_x() - frame.get_bounding_client_rect().left() as i32);
-            }
-        })
-    };
-    let on_up = Callback::from(move |_: PointerEvent| *dragging.borrow_mut() = false);
+    let on_move = use_callback(props.clone(), |event: PointerEvent, props| {
+        if event.target_unchecked_into::<Element>().has_pointer_capture(event.pointer_id()) {
+            props.resize(props.size_at(&event));
+        }
+    });
+    let on_reset = use_callback(props.clone(), |_: MouseEvent, props| props.resize(None));
     html! {
-        <div class="splitter" role="separator" tabindex="0" aria-orientation="vertical" aria-label={texts::RESIZE}
-            aria-valuenow={width.to_string()} aria-valuemin={WIDTH_MIN.to_string()}
-            aria-valuemax={WIDTH_MAX.to_string()} onkeydown={on_key_down} onpointerdown={on_down}
-            onpointermove={on_move} onpointerup={on_up} />
+        <div class="splitter" data-size={props.name} role="separator" tabindex="0" aria-orientation={orientation}
+            aria-label={props.label} title={texts::RESIZE_TITLE} aria-valuenow={size.to_string()}
+            aria-valuemax={SIZE_PX_MAX.to_string()} aria-valuetext={texts::pixels(size)} onkeydown={on_key_down}
+            onpointerdown={on_down} onpointermove={on_move} ondblclick={on_reset} />
     }
 }
 
-/// Returns the width and a callback that changes and saves it. A chosen width is applied to `frame`.
-#[hook]
-fn use_lesson_width(frame: &NodeRef) -> (i32, Callback<i32>) {
-    let clamp = |width: i32| width.clamp(WIDTH_MIN, WIDTH_MAX);
-    let preferred = use_state(|| store::read_text(STORAGE_KEY)?.parse().ok().map(clamp));
-    let frame = frame.clone();
-    use_effect_with(*preferred, move |preferred| {
-        if let (Some(width), Some(frame)) = (preferred, frame.cast::<HtmlElement>()) {
-            // If this fails, the style sheet's default width applies.
-            let _ = frame.style().set_property("--lesson-width", &format!("{width}px"));
-        }
-    });
-    let width = preferred.unwrap_or(WIDTH_DEFAULT);
-    let set_width = Callback::from(move |width| {
-        let width = clamp(width);
-        // If storage is unavailable, the width applies until the page is left.
-        store::write_text(STORAGE_KEY, &width.to_string());
-        preferred.set(Some(width));
-    });
-    (width, set_width)
-}
+impl SplitterProps {
+    /// `None` restores the default.
+    fn resize(&self, size: Option<f64>) {
+        let size = size.map(|size| size.clamp(0.0, SIZE_PX_MAX) as u16);
+        // If storage is unavailable, the size applies until the page is left.
+        store::write_text(self.name, &size.map(|size| size.to_string()).unwrap_or_default());
+        self.apply(size);
+    }
 
-fn keys_callback(width: i32, set_width: Callback<i32>) -> Callback<KeyboardEvent> {
-    Callback::from(move |event: KeyboardEvent| {
-        let new_width = match event.key().as_str() {
-            "ArrowLeft" => width - STEP,
-            "ArrowRight" => width + STEP,
-            "Home" => WIDTH_MIN,
-            "End" => WIDTH_MAX,
-            _ => return,
+    fn apply(&self, size: Option<u16>) {
+        if let Some(parent) = self.pane.cast::<Element>().and_then(|pane| pane.parent_element()) {
+            let value = size.map(|size| format!("{size}px")).unwrap_or_default();
+            // If this fails, the default applies.
+            _ = parent
+                .unchecked_into::<HtmlElement>()
+                .style()
+                .set_property(&format!("--{}", self.name), &value);
+        }
+    }
+
+    fn size_at(&self, pointer: &PointerEvent) -> Option<f64> {
+        let pane = self.pane.cast::<Element>()?.get_bounding_client_rect();
+        let handle = pointer.target_unchecked_into::<Element>().get_bounding_client_rect();
+        let to_pointer = match self.edge {
+            PaneEdge::Left => pane.right() - f64::from(pointer.client_x()),
+            PaneEdge::Right => f64::from(pointer.client_x()) - pane.left(),
+            PaneEdge::Top => pane.bottom() - f64::from(pointer.client_y()),
         };
-        event.prevent_default();
-        set_width.emit(new_width);
-    })
+        Some(to_pointer - handle.width().min(handle.height()) / 2.0)
+    }
+
+    fn size_after(&self, key: &str) -> Option<f64> {
+        let pane = self.pane.cast::<Element>()?.get_bounding_client_rect();
+        match (self.edge, key) {
+            (PaneEdge::Left, "ArrowLeft") | (PaneEdge::Right, "ArrowRight") => Some(pane.width() + STEP_PX),
+            (PaneEdge::Left, "ArrowRight") | (PaneEdge::Right, "ArrowLeft") => Some(pane.width() - STEP_PX),
+            (PaneEdge::Top, "ArrowUp") => Some(pane.height() + STEP_PX),
+            (PaneEdge::Top, "ArrowDown") => Some(pane.height() - STEP_PX),
+            (_, "Home") => Some(0.0),
+            (_, "End") => Some(SIZE_PX_MAX),
+            _ => None,
+        }
+    }
 }

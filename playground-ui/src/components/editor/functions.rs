@@ -1,7 +1,6 @@
 //! Lists the functions that the learner writes. Each can be switched to the reference solution, so that the
 //! learner can work on the others first.
 
-use crate::editor::EditorHandle;
 use crate::strings::task::editor as texts;
 use protocol::Submission;
 use std::rc::Rc;
@@ -14,7 +13,8 @@ pub struct FunctionListProps {
     pub program: AttrValue,
     /// The functions that are switched to the reference solution.
     pub reference: Vec<String>,
-    pub editor: EditorHandle,
+    /// Receives the line at which a function begins.
+    pub on_line: Callback<u32>,
     pub on_toggle: Callback<String>,
 }
 
@@ -29,8 +29,10 @@ pub fn FunctionList(props: &FunctionListProps) -> Html {
             props.on_toggle.reform(move |_: MouseEvent| name.clone())
         };
         let on_click = {
-            let (editor, line) = (props.editor.clone(), source::function_lines(&props.program, name).start);
-            Callback::from(move |_: MouseEvent| editor.go_to(u32::try_from(line + 1).unwrap_or(1)))
+            let (program, name) = (props.program.clone(), name.clone());
+            props.on_line.reform(move |_| {
+                u32::try_from(source::function_lines(&program, &name).start + 1).unwrap_or(1)
+            })
         };
         html! {
             <li key={name.clone()}>
@@ -39,7 +41,7 @@ pub fn FunctionList(props: &FunctionListProps) -> Html {
                 </button>
                 if can_use_reference {
                     <button type="button" class="function-switch" data-reference={name.clone()}
-                        title={texts::REFERENCE_TITLE} aria-label={texts::use_reference(name)}
+                        aria-label={texts::use_reference(name)}
                         aria-pressed={is_reference.to_string()} onclick={on_switch}>
                         { if is_reference { texts::REFERENCE } else { texts::YOURS } }
                     </button>
@@ -51,6 +53,7 @@ pub fn FunctionList(props: &FunctionListProps) -> Html {
         <div class="functions">
             <span>{ texts::YOU_WRITE }</span>
             <ul>{ for props.task.functions.iter().map(function) }</ul>
+            if can_use_reference { <small>{ texts::REFERENCE_TITLE }</small> }
         </div>
     }
 }

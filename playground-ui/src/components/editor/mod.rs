@@ -6,6 +6,7 @@ pub mod pane;
 pub mod versions;
 
 use crate::editor::{EditorConfig, EditorEvent, EditorHandle, EditorMark, load_bundle};
+use crate::state::LineJump;
 use crate::strings::task::editor as texts;
 use js_sys::Reflect;
 use wasm_bindgen::prelude::*;
@@ -23,6 +24,8 @@ pub struct EditorProps {
     pub label: AttrValue,
     pub dark: bool,
     pub marks: Vec<EditorMark>,
+    #[prop_or_default]
+    pub jump: Option<LineJump>,
     pub editor: EditorHandle,
     pub on_event: Callback<EditorEvent>,
 }
@@ -48,6 +51,7 @@ pub fn Editor(props: &EditorProps) -> Html {
         });
     }
     use_open_editor(props, *bundle, (&host, &area), &on_event, bundle.setter());
+    use_jump(props, *bundle);
     use_test_hook(&frame, &props.editor);
     use_effect_with((props.editor.clone(), props.dark, *bundle), |(editor, dark, _)| editor.set_dark(*dark));
     let marks = (props.editor.clone(), props.marks.clone(), *bundle);
@@ -131,6 +135,13 @@ fn use_open_editor(
             }
         }
         move || props.editor.close()
+    });
+}
+
+#[hook]
+fn use_jump(props: &EditorProps, bundle: BundleStatus) {
+    use_effect_with((props.editor.clone(), props.jump, bundle), |(editor, jump, _)| {
+        jump.inspect(|jump| editor.go_to(jump.line));
     });
 }
 

@@ -1,13 +1,12 @@
 //! The editor pane, with a tab for the learner's program and one for each given file.
 
 use super::Editor;
-use super::functions::FunctionList;
 use super::versions::SavedVersions;
-use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::controls::dom::reveal;
 use crate::components::header::backup::BackupLink;
 use crate::editor::{EditorEvent, EditorHandle, EditorMark};
 use crate::hooks::{ProgramSlot, Theme};
-use crate::state::{EditorNotice, TaskAction};
+use crate::state::{EditorNotice, LineJump, TaskAction};
 use crate::strings::task::editor as texts;
 use crate::view::{PageView, has_tab_storage};
 use std::rc::Rc;
@@ -20,14 +19,15 @@ pub struct EditorPaneProps {
     pub program: AttrValue,
     /// The index of the given file to show, or `None` for the learner's program.
     pub file: Option<usize>,
-    /// The functions that are switched to the reference solution.
-    pub reference: Vec<String>,
+    pub jump: Option<LineJump>,
     pub marks: Vec<EditorMark>,
     pub notice: Option<EditorNotice>,
     pub saved: bool,
     pub editor: EditorHandle,
     pub on_action: Callback<TaskAction>,
     pub on_run: Callback<()>,
+    /// The controls after the tabs.
+    pub tools: Html,
 }
 
 #[component]
@@ -46,18 +46,15 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
     let given = props.file.and_then(|index| props.task.given.get(index));
     html! {
         <section class="pane editor-pane" aria-label={texts::TITLE}>
-            <EditorBar key="bar" ..props.clone() />
-            <FunctionList key="functions" task={Rc::clone(&props.task)} program={&props.program}
-                reference={props.reference.clone()} on_toggle={props.on_action.reform(TaskAction::ToggleReference)}
-                editor={props.editor.clone()} />
+            <header key="bar" class="pane-head has-tabs"><FileTabs ..props.clone() />{ props.tools.clone() }</header>
             <div key="program" class="editor-file" hidden={given.is_some()}>
                 <Editor text={props.program.clone()} label={texts::LABEL} {dark} marks={props.marks.clone()}
-                    editor={props.editor.clone()} {on_event} />
+                    editor={props.editor.clone()} jump={props.jump.filter(|_| given.is_none())} {on_event} />
             </div>
             if let Some(file) = given {
                 <div key={file.name.clone()} class="editor-file">
                     <Editor text={file.text.clone()} read_only=true label={texts::given_label(&file.name)} {dark}
-                        marks={Vec::new()} editor={(*given_editor).clone()}
+                        marks={Vec::new()} editor={(*given_editor).clone()} jump={props.jump}
                         on_event={on_given_event(props, &file.text)} />
                 </div>
             }
@@ -83,7 +80,7 @@ fn on_given_event(props: &EditorPaneProps, given: &str) -> Callback<EditorEvent>
             } else {
                 existing.start
             };
-            props.editor.go_to(u32::try_from(line + 1).unwrap_or(1));
+            props.on_action.emit(TaskAction::ShowLine(None, u32::try_from(line + 1).unwrap_or(1)));
         }
         EditorEvent::Run => props.on_run.emit(()),
         EditorEvent::Edited(_) | EditorEvent::GoTo => {}
@@ -91,7 +88,7 @@ fn on_given_event(props: &EditorPaneProps, given: &str) -> Callback<EditorEvent>
 }
 
 #[component]
-fn EditorBar(props: &EditorPaneProps) -> Html {
+fn ResetButton(props: &EditorPaneProps) -> Html {
     let reset = {
         let (on_action, editor, starter) =
             (props.on_action.clone(), props.editor.clone(), props.task.starter.clone());
@@ -102,18 +99,8 @@ fn EditorBar(props: &EditorPaneProps) -> Html {
     };
     let is_unchanged = props.program == props.task.starter;
     html! {
-        <header class="pane-head">
-            if props.task.given.is_empty() {
-                <h2>{ texts::TITLE }</h2>
-            } else {
-                <FileTabs ..props.clone() />
-            }
-            <span class="pane-note" />
-            <button type="button" class="button is-quiet is-small" data-test="reset-button" title={texts::RESET_TITLE}
-                disabled={is_unchanged} onclick={reset}>
-                <Icon icon={IconKind::Reset} /><span>{ texts::RESET }</span>
-            </button>
-        </header>
+        <button type="button" class="link" data-test="reset-button" title={texts::RESET_TITLE} disabled={is_unchanged}
+            onclick={reset}>{ texts::RESET }</button>
     }
 }
 
@@ -122,14 +109,17 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
     let tab = |file: Option<usize>, name: String, title: &'static str| {
         let on_click = props.on_action.reform(move |_: MouseEvent| TaskAction::ShowFile(file));
         html! {
-            <button key={name.clone()} type="button" class="file-tab" {title}
+            <button key={name.clone()} type="button" class="pane-tab file-tab" {title}
                 aria-pressed={(props.file == file).to_string()}
                 data-file={name.clone()} onclick={on_click}>{ name }</button>
         }
     };
-    let given = props.task.given.iter().enumerate();
+    let (given, tabs) = (props.task.given.iter().enumerate(), use_node_ref());
+    use_effect_with((tabs.clone(), props.file), |(tabs, file)| {
+        _ = file.map(|_| reveal(tabs, "[aria-pressed=true]"))
+    });
     html! {
-        <div class="file-tabs" role="group" aria-label={texts::FILES}>
+        <div ref={tabs} class="pane-tabs" role="group" aria-label={texts::FILES}>
             { tab(None, texts::TITLE.to_owned(), texts::LABEL) }
             { for given.map(|(index, file)| tab(Some(index), file.name.clone(), texts::GIVEN_TITLE)) }
         </div>
@@ -156,7 +146,7 @@ fn EditorFooter(props: &EditorPaneProps) -> Html {
                 {on_switch} on_saved={on_action.reform(TaskAction::Saved)} />
             <div class={classes!("editor-status", (!props.saved).then_some("is-unsaved"))}>
                 <span role="status" data-test="editor-remark">{ message }</span>
-                <BackupLink />
+                <ResetButton ..props.clone() /><BackupLink />
             </div>
             // The editor renders only the visible lines, so the print styles show this copy instead.
             <div class="printed-program" data-title={texts::TITLE} data-text={program} />

@@ -67,7 +67,7 @@ pub struct FocusPaneProps {
     pub context: ToolContext,
 }
 
-/// Shows the story or the player's moves directly below the run view. It takes the keyboard focus when it opens.
+/// Shows the story or the player's moves above the results. It takes the keyboard focus when it opens.
 #[component]
 pub fn FocusPane(FocusPaneProps { focus, context }: &FocusPaneProps) -> Html {
     let heading = use_node_ref();
@@ -95,7 +95,7 @@ pub fn FocusPane(FocusPaneProps { focus, context }: &FocusPaneProps) -> Html {
         _ = heading.cast::<web_sys::HtmlElement>().map(|heading| heading.focus());
     });
     html! {
-        <section class="pane focus-pane" aria-label={title} data-test="focus-pane">
+        <section class="focus-pane" aria-label={title} data-test="focus-pane">
             <header class="pane-head">
                 <h2 ref={heading} tabindex="-1">{ title }</h2>
                 <button type="button" class="button is-quiet is-square" aria-label={common::CLOSE} title={common::CLOSE}

@@ -31,7 +31,7 @@ pub fn RareFailures(RareFailuresProps { sweep, searches, search, context }: &Rar
         )
     };
     html! {
-        <section class="pane" aria-label={texts::PANE} data-test="rare-failures">
+        <section class="rare-failures" aria-label={texts::PANE} data-test="rare-failures">
             <header class="pane-head"><h2>{ texts::PANE }</h2></header>
             <div class="tool-body" data-test="many-seeds">
                 <h3>{ texts::TITLE }</h3>

@@ -9,12 +9,16 @@ use yew::prelude::*;
 pub struct DiagnosticsProps {
     pub list: Vec<Diagnostic>,
     pub editor: EditorHandle,
+    /// Receives the line that was clicked. Without it, only lines of the program are links, into `editor`.
+    #[prop_or_default]
+    pub on_frame: Option<Callback<TracebackFrame>>,
 }
 
 #[component]
 pub fn Diagnostics(props: &DiagnosticsProps) -> Html {
     let row = |(index, diagnostic): (usize, &Diagnostic)| {
-        html! { <DiagnosticRow key={index} diagnostic={diagnostic.clone()} editor={props.editor.clone()} /> }
+        html! { <DiagnosticRow key={index} diagnostic={diagnostic.clone()} editor={props.editor.clone()}
+        on_frame={props.on_frame.clone()} /> }
     };
     html! {
         <ul class="diagnostics" hidden={props.list.is_empty()}>{ for props.list.iter().enumerate().map(row) }</ul>
@@ -25,6 +29,7 @@ pub fn Diagnostics(props: &DiagnosticsProps) -> Html {
 struct DiagnosticRowProps {
     diagnostic: Diagnostic,
     editor: EditorHandle,
+    on_frame: Option<Callback<TracebackFrame>>,
 }
 
 #[component]
@@ -43,37 +48,28 @@ fn DiagnosticRow(props: &DiagnosticRowProps) -> Html {
                     { " " }<span class="quiet">{ format!("({})", texts::times(diagnostic.count)) }</span>
                 }
             </p>
+            { for diagnostic.own_frame().filter(|_| line.is_some()).map(|frame| location(props, frame)) }
+            { for diagnostic.frames.last().filter(|frame| frame.file.is_some()).map(|frame| location(props, frame)) }
             if let Some(advice) = &diagnostic.advice {
                 <p class="diagnostic-advice">{ advice.clone() }</p>
             }
-            { location(props, line) }
         </li>
     }
 }
 
-/// A line of the learner's program is a link into the editor. A line of given code is plain text.
-fn location(props: &DiagnosticRowProps, line: Option<u32>) -> Html {
-    let given = props.diagnostic.frames.last().filter(|frame| frame.file.is_some());
-    html! { <>{ for given.map(given_location) }{ program_location(props, line) }</> }
-}
-
-fn given_location(frame: &TracebackFrame) -> Html {
-    let file = frame.file.as_deref().unwrap_or_default();
+fn location(props: &DiagnosticRowProps, frame: &TracebackFrame) -> Html {
+    let (editor, clicked) = (props.editor.clone(), frame.clone());
+    let on_click = match &props.on_frame {
+        Some(on_frame) => Some(on_frame.reform(move |_: MouseEvent| clicked.clone())),
+        None => frame.file.is_none().then(|| Callback::from(move |_| editor.go_to(clicked.line))),
+    };
+    let (test_id, line) = match &frame.file {
+        Some(file) => ("given-line", format!("{file}, {}", texts::line(frame.line))),
+        None => ("line-link", texts::line(frame.line)),
+    };
     html! {
-        <p class="diagnostic-location" data-test="given-line">
-            <span class="diagnostic-line">{ format!("{file}, {}", texts::line(frame.line)) }</span>
-            <code>{ frame.code.clone() }</code>
-        </p>
-    }
-}
-
-fn program_location(props: &DiagnosticRowProps, line: Option<u32>) -> Html {
-    let (Some(line), Some(frame)) = (line, props.diagnostic.own_frame()) else { return Html::default() };
-    let editor = props.editor.clone();
-    let on_click = Callback::from(move |_: MouseEvent| editor.go_to(line));
-    html! {
-        <button type="button" class="diagnostic-location" data-test="line-link" onclick={on_click}>
-            <span class="diagnostic-line">{ texts::line(line) }</span>
+        <button type="button" class="diagnostic-location" data-test={test_id} disabled={on_click.is_none()} onclick={on_click}>
+            <span class="diagnostic-line">{ line }</span>
             if let Some(function) = &frame.function {
                 <span>{ texts::in_function(function) }</span>
             }

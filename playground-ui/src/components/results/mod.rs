@@ -1,28 +1,31 @@
-//! The results pane, which lists every scenario with its checks. Before the first run, it lists the task's
+//! The results, which list every scenario with its checks. Before the first run, they list the task's
 //! requirements.
 
 pub mod check;
 pub mod diagnostics;
 pub mod node_programs;
 pub mod notices;
+pub mod output;
+pub mod pane;
 pub mod run_bar;
+pub mod run_options;
 pub mod scenario;
 pub mod similar_mistakes;
 pub mod tradeoff;
 
-use super::controls::icon::{Icon, IconKind};
 use super::controls::markdown::render_code_spans;
 use crate::editor::EditorHandle;
 use crate::route::Route;
-use crate::state::{RunResults, RunStatus, ScenarioResult, ScenarioStatus, TaskAction};
+use crate::state::{RunResults, RunStatus, ScenarioResult, TaskAction};
 use crate::store::BestResults;
 use crate::strings::task::results as texts;
-use crate::supervisor::JobOutcome;
 use notices::RunNotices;
 use protocol::Submission;
 use scenario::{ScenarioPreview, ScenarioRow};
 use std::rc::Rc;
+use trace::TracebackFrame;
 use tracks::Task;
+use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
@@ -36,73 +39,41 @@ pub struct ResultsProps {
     /// Receives the actions that open a scenario in the run view.
     pub on_show: Callback<TaskAction>,
     pub on_stop: Callback<()>,
-    pub on_keep_waiting: Callback<()>,
-    /// The routes and labels of the links that follow a solved task.
-    pub next: Vec<(Route, AttrValue)>,
+    pub on_action: Callback<TaskAction>,
+    /// The route and the title of the task that follows this one.
+    pub next: Option<(Route, AttrValue)>,
 }
 
 #[component]
 pub fn Results(props: &ResultsProps) -> Html {
-    let runs = &props.runs;
-    let is_idle = runs.status == RunStatus::Idle;
+    let node = use_node_ref();
+    // The cause of a failure comes first, so new results begin at the top.
+    use_effect_with((node.clone(), props.runs.is_busy()), |(node, _)| {
+        node.cast::<Element>().and_then(|body| body.parent_element()).inspect(|list| list.set_scroll_top(0));
+    });
     html! {
-        <section class="pane results" aria-label={texts::TITLE} data-test="results">
-            <header key="head" class="pane-head">
-                <h2>{ if is_idle { texts::REQUIREMENTS } else { texts::TITLE } }</h2>
-                <StatusCounts runs={runs.clone()} />
-            </header>
-            <div key="body" class="results-body" tabindex="0" role="group" aria-label={texts::LIST}>
-                <div key="notices" class="results-notices">
-                    <RunNotices task={&props.task} runs={runs.clone()} editor={props.editor.clone()}
-                        next={props.next.clone()} on_stop={&props.on_stop} on_keep_waiting={&props.on_keep_waiting} />
-                </div>
-                if is_idle {
-                    <Requirements key="requirements" ..props.clone() />
-                } else {
-                    <ScenarioList key="scenarios" ..props.clone() />
-                }
-            </div>
-            <p key="live" class="visually-hidden" role="status">{ announcement(runs) }</p>
-        </section>
+        <div ref={node} class="results-body" data-test="results">
+            <div key="notices" class="results-notices"><RunNotices ..props.clone() /></div>
+            if props.runs.status == RunStatus::Idle {
+                <Requirements key="requirements" ..props.clone() />
+            } else {
+                <ScenarioList key="scenarios" ..props.clone() />
+            }
+        </div>
     }
 }
 
-fn announcement(runs: &RunResults) -> String {
-    match runs.status {
-        RunStatus::Finished { outcome: JobOutcome::Completed, .. } if runs.load_errors.is_empty() => {
-            texts::announcement(
-                runs.count(ScenarioStatus::Passed),
-                runs.count(ScenarioStatus::Failed),
-                runs.count(ScenarioStatus::Unknown),
-            )
-        }
-        _ => String::new(),
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct StatusCountsProps {
-    runs: RunResults,
-}
-
-#[component]
-fn StatusCounts(props: &StatusCountsProps) -> Html {
-    let badge = |(status, icon, class, label): (ScenarioStatus, IconKind, &'static str, &'static str)| {
-        let count = props.runs.count(status);
-        (count > 0).then(|| {
-            html! {
-                <span key={class} class={classes!("status-count", class)}>
-                    <Icon {icon} />{ format!("{count} {label}") }
-                </span>
+impl ResultsProps {
+    /// Returns the callback that opens a line of a stack trace in the editor.
+    fn on_frame(&self) -> Callback<TracebackFrame> {
+        let (task, on_action) = (Rc::clone(&self.task), self.on_action.clone());
+        Callback::from(move |frame: TracebackFrame| {
+            let file = task.given.iter().position(|file| Some(&file.name) == frame.file.as_ref());
+            if file.is_some() == frame.file.is_some() {
+                on_action.emit(TaskAction::ShowLine(file, frame.line));
             }
         })
-    };
-    let badges = [
-        (ScenarioStatus::Passed, IconKind::Pass, "is-pass", texts::PASS),
-        (ScenarioStatus::Failed, IconKind::Fail, "is-fail", texts::FAIL),
-        (ScenarioStatus::Unknown, IconKind::Unknown, "is-unknown", texts::UNKNOWN),
-    ];
-    html! { <p class="status-counts" aria-hidden="true">{ for badges.into_iter().filter_map(badge) }</p> }
+    }
 }
 
 #[component]
@@ -116,7 +87,7 @@ fn Requirements(props: &ResultsProps) -> Html {
     };
     html! {
         <div class="requirements">
-            <p class="quiet">{ introduction }</p>
+            <div><h3>{ texts::REQUIREMENTS }</h3><p class="quiet">{ introduction }</p></div>
             <ul class="required-checks" data-test="required-checks">{ for props.task.checks.iter().map(check) }</ul>
             <h3>{ texts::SCENARIOS }</h3>
             if props.runs.scenarios.is_empty() {
@@ -135,6 +106,7 @@ fn Requirements(props: &ResultsProps) -> Html {
 
 #[component]
 fn ScenarioList(props: &ResultsProps) -> Html {
+    let leading = props.runs.run_with_exception().and_then(|report| Some(report.exception()?.0.clone()));
     let row = |result: &ScenarioResult| {
         let name = &result.info.name;
         let selected = props.selected.as_ref() == Some(name);
@@ -143,8 +115,8 @@ fn ScenarioList(props: &ResultsProps) -> Html {
         html! {
             <ScenarioRow key={result.info.name.clone()} task={Rc::clone(&props.task)} result={result.clone()} {selected}
                 {figures} best={props.best.of_scenario(name)}
-                editor={props.editor.clone()} on_show={props.on_show.clone()} />
+                leading={leading.clone()} editor={props.editor.clone()} on_frame={props.on_frame()} on_show={props.on_show.clone()} />
         }
     };
-    html! { <ol class="scenarios">{ for props.runs.scenarios.iter().map(row) }</ol> }
+    html! { <ol class="scenarios">{ for props.runs.by_urgency().into_iter().map(row) }</ol> }
 }

@@ -1,35 +1,24 @@
-//! The notices above the results, which apply to the whole run: it is slow, ended early or solved the task.
+//! The notices above the results, which apply to the whole run: it is slow, ended early, raised an
+//! exception or solved the task.
 
+use super::ResultsProps;
 use super::diagnostics::Diagnostics;
 use super::similar_mistakes::SimilarMistakes;
 use crate::components::achievement;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::notice::{Notice, NoticeLevel};
-use crate::editor::EditorHandle;
 use crate::route::Route;
-use crate::state::{RunConfig, RunResults, RunStatus};
+use crate::state::{OutputLine, RunConfig, RunStatus, RunViewAction, SolutionVisibility, TaskAction};
 use crate::strings::common;
-use crate::strings::task::{node_programs, outcomes, results as texts, run};
+use crate::strings::task::{NEXT, lesson, node_programs, outcomes, results as texts, run};
 use crate::supervisor::JobOutcome;
 use std::rc::Rc;
 use trace::Origin;
-use tracks::Task;
 use yew::prelude::*;
 use yew_router::prelude::Link;
 
-#[derive(Properties, PartialEq)]
-pub struct RunNoticesProps {
-    pub task: Rc<Task>,
-    pub runs: RunResults,
-    pub editor: EditorHandle,
-    /// The routes and labels of the links that follow a solved task.
-    pub next: Vec<(Route, AttrValue)>,
-    pub on_stop: Callback<()>,
-    pub on_keep_waiting: Callback<()>,
-}
-
 #[component]
-pub fn RunNotices(props: &RunNoticesProps) -> Html {
+pub fn RunNotices(props: &ResultsProps) -> Html {
     let runs = &props.runs;
     let passed = matches!(runs.status, RunStatus::Finished { outcome: JobOutcome::Completed, passed: true });
     let is_unassisted = runs.config.as_ref().is_some_and(RunConfig::is_unassisted);
@@ -42,6 +31,7 @@ pub fn RunNotices(props: &RunNoticesProps) -> Html {
                 <OutcomeNotice key="outcome" outcome={outcome.clone()}
                     seed={runs.config.as_ref().map_or(0, |config| config.seed)} />
             }
+            { for exception_notice(props) }
             <SimilarMistakes key="similar-mistakes" task={Rc::clone(&props.task)} runs={runs.clone()} />
             if passed && !is_unassisted {
                 <Notice key="assisted" level={NoticeLevel::Info}
@@ -53,16 +43,16 @@ pub fn RunNotices(props: &RunNoticesProps) -> Html {
             if let Some(first) = runs.load_errors.first() {
                 <Notice key="load-error" level={NoticeLevel::Error} title={load_error_title(first.origin)}
                     test_id="load-failed">
-                    <Diagnostics list={runs.load_errors.clone()} editor={props.editor.clone()} />
+                    <Diagnostics list={runs.load_errors.clone()} editor={props.editor.clone()} on_frame={props.on_frame()} />
                 </Notice>
             }
         </>
     }
 }
 
-fn slow_notice(props: &RunNoticesProps) -> Html {
+fn slow_notice(props: &ResultsProps) -> Html {
     let on_stop = props.on_stop.reform(|_: MouseEvent| ());
-    let on_keep_waiting = props.on_keep_waiting.reform(|_: MouseEvent| ());
+    let on_keep_waiting = props.on_action.reform(|_: MouseEvent| TaskAction::KeepWaiting);
     html! {
         <Notice key="slow" level={NoticeLevel::Warning} title={run::SLOW} test_id="slow-notice">
             <p class="notice-buttons">
@@ -73,17 +63,44 @@ fn slow_notice(props: &RunNoticesProps) -> Html {
     }
 }
 
-fn solved_notice(props: &RunNoticesProps) -> Html {
+/// An exception comes first, because the failed checks are usually its consequences.
+fn exception_notice(props: &ResultsProps) -> Option<Html> {
+    let report = props.runs.run_with_exception()?;
+    let (exception, event) = report.exception()?;
+    let moment = event.and_then(|event| OutputLine::of(report, event)).map(|line| {
+        let action = TaskAction::ShowInRun(report.clone(), RunViewAction::Select(line.event));
+        html! {
+            <p class="exception-moment">
+                { texts::raised(line.process, line.at, &report.title) }{ " " }
+                <button type="button" class="check-show" onclick={props.on_show.reform(move |_| action.clone())}>
+                    { texts::SHOW }<Icon icon={IconKind::Right} />
+                </button>
+            </p>
+        }
+    });
+    Some(html! {
+        <div key="exception" class="notice is-error" role="alert" data-test="exception">
+            <Diagnostics list={vec![exception.clone()]} editor={props.editor.clone()} on_frame={props.on_frame()} />
+            { moment }
+        </div>
+    })
+}
+
+fn solved_notice(props: &ResultsProps) -> Html {
+    let on_compare = props.on_action.reform(|_| TaskAction::SetSolution(SolutionVisibility::Shown));
     html! {
         <div key="solved" class="notice is-solved" data-test="solved">
-            <Icon icon={IconKind::Pass} />
-            <p><strong>{ texts::SOLVED }</strong>{ " " }{ texts::SOLVED_DETAIL }</p>
+            <p class="solved-title"><Icon icon={IconKind::Pass} />
+                <span><strong>{ texts::SOLVED }</strong>{ " " }{ texts::SOLVED_DETAIL }</span></p>
             { achievement(&props.task.card, true) }
-            for (to, label) in &props.next {
-                <Link<Route> to={to.clone()} classes="button is-small">
-                    { label }<Icon icon={IconKind::Right} />
-                </Link<Route>>
-            }
+            <p class="notice-buttons">
+                if let Some((to, title)) = props.next.clone() {
+                    <Link<Route> {to} classes="button is-primary">
+                        { format!("{NEXT}: {title}") }<Icon icon={IconKind::Right} />
+                    </Link<Route>>
+                }
+                <button type="button" class="button" onclick={on_compare}>{ lesson::SOLUTION_COMPARE }</button>
+            </p>
         </div>
     }
 }

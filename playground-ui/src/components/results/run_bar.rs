@@ -1,8 +1,8 @@
-//! The toolbar with Run, Stop and the seed, which is always visible.
+//! The buttons Run and Stop, the field for the seed, and the progress of a run.
 
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::state::{RunResults, RunStatus, ScenarioStatus};
-use crate::strings::task::run as texts;
+use crate::strings::task::{results, run as texts};
 use crate::supervisor::JobOutcome;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -13,7 +13,7 @@ pub struct RunBarProps {
     pub can_run: bool,
     pub on_run: Callback<()>,
     pub on_stop: Callback<()>,
-    /// The controls after the two buttons.
+    /// The controls between the two buttons.
     pub children: Html,
 }
 
@@ -23,17 +23,15 @@ pub fn RunBar(props: &RunBarProps) -> Html {
     let RunBarProps { busy, can_run, on_run, on_stop, children } = props;
     html! {
         <div class="run-bar" data-test="run-bar" data-busy={busy.to_string()}>
-            <button key="run" type="button" class="button is-primary is-big" data-test="run-button"
-                title={texts::RUN_TITLE} aria-disabled={(*busy || !can_run).to_string()}
-                onclick={on_run.reform(|_: MouseEvent| ())}>
-                <Icon icon={IconKind::Play} /><span>{ texts::RUN }</span>
-            </button>
-            <button key="stop" type="button" class="button is-stop is-big" data-test="stop-button"
-                title={texts::STOP_TITLE} aria-disabled={(!busy).to_string()}
-                onclick={on_stop.reform(|_: MouseEvent| ())}>
+            <button type="button" class="button is-stop is-small" data-test="stop-button" title={texts::STOP_TITLE}
+                aria-disabled={(!busy).to_string()} onclick={on_stop.reform(|_: MouseEvent| ())}>
                 <Icon icon={IconKind::Stop} /><span>{ texts::STOP }</span>
             </button>
             { children.clone() }
+            <button type="button" class="button is-primary" data-test="run-button" title={texts::RUN_TITLE}
+                aria-disabled={(*busy || !can_run).to_string()} onclick={on_run.reform(|_: MouseEvent| ())}>
+                <Icon icon={IconKind::Play} /><span>{ texts::RUN }</span>
+            </button>
         </div>
     }
 }
@@ -66,7 +64,7 @@ pub fn SeedField(props: &SeedFieldProps) -> Html {
     let on_restore = restorable.map(|seed| on_change.reform(move |_: MouseEvent| seed.to_string()));
     html! {
         <div class="seed">
-            <label for="seed" title={texts::SEED_TITLE}>{ texts::SEED }</label>
+            <label for="seed">{ texts::SEED }</label>
             <input id="seed" type="text" inputmode="numeric" autocomplete="off" class="field" data-test="seed-input"
                 aria-invalid={is_invalid.to_string()} aria-describedby={is_invalid.then_some("seed-error")}
                 value={props.text.clone()} oninput={on_input} onkeydown={on_key_down} />
@@ -78,6 +76,8 @@ pub fn SeedField(props: &SeedFieldProps) -> Html {
             </button>
             if is_invalid {
                 <span id="seed-error" class="seed-error" role="alert">{ texts::SEED_INVALID }</span>
+            } else {
+                <small>{ texts::SEED_TITLE }</small>
             }
         </div>
     }
@@ -116,7 +116,7 @@ pub fn RunProgress(props: &RunProgressProps) -> Html {
         RunStatus::Finished { .. } => {
             match runs.count(ScenarioStatus::Failed) + runs.count(ScenarioStatus::Unknown) {
                 0 => ("run-progress", String::new()),
-                count => ("run-progress is-failed", texts::failed(count)),
+                count => ("run-progress is-failed", texts::failed(count, runs.scenarios.len())),
             }
         }
     };
@@ -129,6 +129,20 @@ pub fn RunProgress(props: &RunProgressProps) -> Html {
             <span>{ message }</span>
             <progress value={done.to_string()} max={total.to_string()} hidden={!runs.is_busy()}
                 aria-label={texts::RUN} />
+            <p class="visually-hidden" role="status">{ announcement(runs) }</p>
         </div>
+    }
+}
+
+fn announcement(runs: &RunResults) -> String {
+    match runs.status {
+        RunStatus::Finished { outcome: JobOutcome::Completed, .. } if runs.load_errors.is_empty() => {
+            results::announcement(
+                runs.count(ScenarioStatus::Passed),
+                runs.count(ScenarioStatus::Failed),
+                runs.count(ScenarioStatus::Unknown),
+            )
+        }
+        _ => String::new(),
     }
 }

@@ -10,7 +10,7 @@ use crate::store::BestResult;
 use crate::strings::task::results as texts;
 use protocol::ScenarioInfo;
 use std::rc::Rc;
-use trace::{CheckReport, Outcome};
+use trace::{CheckReport, Diagnostic, Outcome, TracebackFrame};
 use tracks::Task;
 use yew::prelude::*;
 
@@ -23,7 +23,10 @@ pub struct ScenarioRowProps {
     /// The figures of this scenario's runs, oldest first.
     pub figures: Vec<RunFigures>,
     pub best: Vec<BestResult>,
+    /// The exception that already stands above all scenarios.
+    pub leading: Option<Diagnostic>,
     pub editor: EditorHandle,
+    pub on_frame: Callback<TracebackFrame>,
     /// Receives the actions that open this scenario in the run view.
     pub on_show: Callback<TaskAction>,
 }
@@ -50,12 +53,23 @@ pub fn ScenarioRow(props: &ScenarioRowProps) -> Html {
             </button>
             if let Some(report) = report {
                 // Diagnostics come first, because they usually explain the failed checks.
-                <Diagnostics key="diagnostics" list={report.diagnostics.clone()} editor={props.editor.clone()} />
+                <Diagnostics key="diagnostics" list={other_diagnostics(props, report)} editor={props.editor.clone()}
+                    on_frame={&props.on_frame} />
                 { check_list(props, report) }
                 <TradeoffChart key="trade" runs={props.figures.clone()} best={props.best.clone()} />
             }
         </li>
     }
+}
+
+fn other_diagnostics(props: &ScenarioRowProps, report: &SharedReport) -> Vec<Diagnostic> {
+    let is_other = |found: &&Diagnostic| {
+        props
+            .leading
+            .as_ref()
+            .is_none_or(|leading| (&leading.message, leading.line()) != (&found.message, found.line()))
+    };
+    report.diagnostics.iter().filter(is_other).cloned().collect()
 }
 
 fn check_list(props: &ScenarioRowProps, report: &SharedReport) -> Html {

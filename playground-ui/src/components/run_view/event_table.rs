@@ -201,16 +201,21 @@ fn scroll_to_row(frame: &HtmlElement, index: usize) {
 fn keys_callback(props: &EventTableProps, rows: &Rc<Vec<EventId>>) -> Callback<KeyboardEvent> {
     let (on_action, rows) = (props.on_action.clone(), Rc::clone(rows));
     Callback::from(move |event: KeyboardEvent| {
-        let delta = match event.key().as_str() {
-            "ArrowDown" => 1,
-            "ArrowUp" => -1,
-            "PageDown" => PAGE_ROWS,
-            "PageUp" => -PAGE_ROWS,
-            "Home" => -i64::from(u32::MAX),
-            "End" => i64::from(u32::MAX),
-            _ => return,
-        };
+        let Some(delta) = row_offset(&event.key()) else { return };
         event.prevent_default();
         on_action.emit(RunViewAction::Step(Rc::clone(&rows), delta));
     })
+}
+
+/// Returns the number of rows by which a key moves the selection.
+pub fn row_offset(key: &str) -> Option<i64> {
+    match key {
+        "ArrowDown" => Some(1),
+        "ArrowUp" => Some(-1),
+        "PageDown" => Some(PAGE_ROWS),
+        "PageUp" => Some(-PAGE_ROWS),
+        "Home" => Some(-i64::from(u32::MAX)),
+        "End" => Some(i64::from(u32::MAX)),
+        _ => None,
+    }
 }

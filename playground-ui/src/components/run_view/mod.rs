@@ -8,6 +8,7 @@ pub mod run_player;
 pub mod statistics;
 
 use super::controls::icon::{Icon, IconKind};
+use super::controls::pane::pane_tab;
 use super::diagram::Diagram;
 use super::diagram::overview::OverviewStrip;
 use super::presenter::RunPresenter;
@@ -34,6 +35,11 @@ pub struct RunViewProps {
     pub has_seed: bool,
     pub on_action: Callback<RunViewAction>,
     pub on_inspect: Callback<EventId>,
+    /// The controls at the end of the head.
+    pub tools: Html,
+    /// A panel at the bottom, which takes its room from the view above it.
+    #[prop_or_default]
+    pub debugger: Html,
 }
 
 #[component]
@@ -42,6 +48,7 @@ pub fn RunView(props: &RunViewProps) -> Html {
         Some(run) => html! { <OpenRun run={run.clone()} view={props.clone()} /> },
         None => html! {
             <section class="pane run-view is-empty" aria-label={texts::TITLE} data-test="run-view">
+                <div class="empty-tools">{ props.tools.clone() }</div>
                 { sketch() }
                 <h2>{ texts::EMPTY }</h2>
                 <p class="quiet">{ texts::EMPTY_HINT }</p>
@@ -58,7 +65,10 @@ struct OpenRunProps {
 
 #[component]
 fn OpenRun(props: &OpenRunProps) -> Html {
-    let OpenRunProps { run, view: RunViewProps { run_view, has_seed, on_action, on_inspect } } = props;
+    let OpenRunProps {
+        run,
+        view: RunViewProps { run_view, has_seed, on_action, on_inspect, tools, debugger },
+    } = props;
     let player = use_run_player(run, run_view, on_action);
     let (picked, on_pick) = use_picked(&player, &props.view);
     let witness_bar =
@@ -68,26 +78,30 @@ fn OpenRun(props: &OpenRunProps) -> Html {
     let present = use_callback(is_presenting.setter(), |is_presenting, setter| setter.set(is_presenting));
     html! {
         <section class="pane run-view" aria-label={texts::TITLE} data-test="run-view" data-shortcuts="true">
-            <header class="pane-head">
-                <h2 title={run.report.title.clone()}>{ run.report.title.clone() }{ " " }
-                    <span class="run-seed" hidden={!has_seed}>{ texts::SEED }{ " " }{ run.report.seed }</span></h2>
+            <header class="pane-head has-tabs">
                 { tabs(&props.view, &player) }
                 <button type="button" class="button is-quiet is-square" aria-label={PRESENT} title={PRESENT}
                     onclick={present.reform(|_| true)}><Icon icon={IconKind::Present} /></button>
+                { tools.clone() }
             </header>
-            if *is_presenting {
-                <RunPresenter {player} title={run.report.title.clone()} on_exit={present.reform(|()| false)} />
-            } else if is_cluster {
-                <ClusterView {player} actions={witness_bar} marked={Vec::from_iter(picked)} {on_pick} />
-            } else {
-                { witness_bar }{ tab_content(props) }
-            }
-            if run_view.tab != RunViewTab::Disk && (!is_cluster || picked.is_some()) {
-                <EventDetails run={run.clone()} selected={run_view.selected} {on_inspect}
-                    inspection={run_view.inspection.clone()} on_select={on_action.reform(RunViewAction::Select)}
-                    node={picked.filter(|_| is_cluster).and_then(ClusterTarget::process)} />
-            }
-            if run_view.tab == RunViewTab::Details { <StatisticsLine run={run.clone()} /> }
+            <h2 class="run-title" title={run.report.title.clone()}><span>{ run.report.title.clone() }</span>{ " " }
+                <span class="run-seed" hidden={!has_seed}>{ texts::SEED }{ " " }{ run.report.seed }</span></h2>
+            <div class="run-body">
+                if *is_presenting {
+                    <RunPresenter {player} title={run.report.title.clone()} on_exit={present.reform(|()| false)} />
+                } else if is_cluster {
+                    <ClusterView {player} actions={witness_bar} marked={Vec::from_iter(picked)} {on_pick} />
+                } else {
+                    { witness_bar }{ tab_content(props) }
+                }
+                if run_view.tab != RunViewTab::Disk && (!is_cluster || picked.is_some()) {
+                    <EventDetails run={run.clone()} selected={run_view.selected} {on_inspect}
+                        inspection={run_view.inspection.clone()} on_select={on_action.reform(RunViewAction::Select)}
+                        node={picked.filter(|_| is_cluster).and_then(ClusterTarget::process)} />
+                }
+                if run_view.tab == RunViewTab::Details { <StatisticsLine run={run.clone()} /> }
+            </div>
+            <div class="run-debugger">{ debugger.clone() }</div>
         </section>
     }
 }
@@ -102,14 +116,13 @@ fn tabs(view: &RunViewProps, player: &Player) -> Html {
             }
             on_action.emit(RunViewAction::Tab(tab));
         });
-        let is_pressed = (tab == view.run_view.tab).to_string();
-        html! { <button type="button" aria-pressed={is_pressed} onclick={on_click}>{ name }</button> }
+        pane_tab(name, Html::default(), tab == view.run_view.tab, on_click)
     };
     let has_crashes = view.run_view.badges.as_ref().is_some_and(|badges| !badges.crashes.is_empty());
     let is_offered =
         |(tab, _): &(RunViewTab, _)| *tab != RunViewTab::Disk || has_crashes || *tab == view.run_view.tab;
     html! {
-        <div class="switch has-text" role="group" aria-label={texts::TABS_LABEL}>
+        <div class="pane-tabs" role="group" aria-label={texts::TABS_LABEL}>
             { for RunViewTab::ALL.into_iter().zip(texts::TABS).filter(is_offered).map(tab) }
         </div>
     }

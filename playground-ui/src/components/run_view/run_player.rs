@@ -59,7 +59,8 @@ fn use_loaded_badges(player: &Player, run_view: &RunViewState) {
     });
 }
 
-/// If several checks fail at the same event, the caption names the one that the learner has opened.
+/// If several checks fail at the same event, the caption names the one that the learner has opened. Until
+/// the learner opens one, the clock runs on to the exception, which is more likely the cause.
 #[hook]
 fn use_failure_moments(player: &Player, run: &IndexedRun, run_view: &RunViewState) {
     let (report, opened) =
@@ -67,8 +68,10 @@ fn use_failure_moments(player: &Player, run: &IndexedRun, run_view: &RunViewStat
     use_effect_with((player.clone(), opened), move |(player, opened)| {
         let (first, rest): (Vec<_>, Vec<_>) =
             report.checks.iter().partition(|check| Some(&check.name) == opened.as_ref());
+        let exception = report.exception().and_then(|(_, event)| event).filter(|_| opened.is_none());
+        let moments = first.into_iter().chain(rest).filter_map(|check| failure_moment(&report, check));
         player.set_moments(
-            first.into_iter().chain(rest).filter_map(|check| failure_moment(&report, check)).collect(),
+            moments.filter(|moment| exception.is_none() || moment.cursor.last_event() > exception).collect(),
         );
     });
 }

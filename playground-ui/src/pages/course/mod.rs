@@ -11,7 +11,7 @@ use crate::route::Route;
 use crate::state::{CourseProgress, CourseTask};
 use crate::strings::{common, course as texts, home};
 use search::TaskSearch;
-use tasks::{link, link_row, progress_line, start_row, task_row};
+use tasks::{choose_list, link, link_row, progress_line, start_row, task_row};
 use tracks::{Category, TrackCard};
 use yew::prelude::*;
 use yew_router::prelude::Link;
@@ -55,7 +55,7 @@ fn path(progress: &CourseProgress) -> Option<Html> {
     let (path, tasks) = (progress.course.path.as_ref()?, progress.on_path());
     let stage = |tasks: &[&CourseTask]| html! { <li>{ progress_line(&tasks[0].track_title, tasks) }</li> };
     Some(html! {
-        <section class="path" data-test="path">
+        <section class="path" data-test="path" onclick={choose_list(true)}>
             <div><h2>{ &path.title }</h2><p>{ &path.summary }</p></div>
             { start_row(&tasks, texts::PATH_START) }
             <ol class="path-stages">{ for tasks.chunk_by(|a, b| a.track == b.track).map(stage) }</ol>

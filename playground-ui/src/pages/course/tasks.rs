@@ -1,14 +1,25 @@
 //! The parts of a list of tasks, which the search, the path and the track pages share.
 
+use crate::components::dom::targets;
 use crate::components::{Icon, IconKind, render_code_spans};
 use crate::route::Route;
 use crate::state::CourseTask;
+use crate::store;
 use crate::strings::{course, home as texts, track};
 use yew::prelude::*;
 use yew_router::prelude::Link;
 
 pub fn task_route(task: &CourseTask) -> Route {
     Route::task(&task.track, &task.card.slug)
+}
+
+/// Returns the click handler of a list. A learner who opens one of its tasks then follows that list.
+pub fn choose_list(is_path: bool) -> Callback<MouseEvent> {
+    Callback::from(move |event: MouseEvent| {
+        if targets(&event, "a.task-link, a.is-primary") {
+            store::set_follows_path(is_path);
+        }
+    })
 }
 
 pub fn link(to: Route, classes: &'static str, label: &str) -> Html {

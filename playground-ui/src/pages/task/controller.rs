@@ -2,10 +2,11 @@
 
 use super::badges::use_badges;
 use super::failure_jobs::use_failure_jobs;
+use super::layout::initial_workbench;
 use crate::hooks::use_storage_revision;
 use crate::services::AppServices;
 use crate::session::SessionOptions;
-use crate::state::{Inspection, Panel, RunViewAction, TaskAction, TaskState, join_report_parts};
+use crate::state::{Inspection, RunViewAction, TaskAction, TaskState, join_report_parts};
 use crate::store::{self, BestResults, Draft, TaskProgress};
 use crate::supervisor::{JobId, JobUpdate, Supervisor};
 use crate::view::{PageView, fragment, has_tab_storage, parameter};
@@ -76,9 +77,8 @@ fn initial_state(task: &Task) -> TaskState {
     let draft = Draft::load(&task.id).unwrap_or_else(starter);
     let seed = SessionOptions::current().seed.unwrap_or(FIRST_SEED);
     let mut state = TaskState::new(draft, seed, TaskProgress::load(&task.id).unwrap_or_default());
-    if PageView::current().is_bare() {
-        state.panel = Panel::Code;
-    }
+    let was_open = store::read_text(store::LAST_TASK_KEY).is_some_and(|id| id == task.id);
+    state.workbench = initial_workbench(!was_open && !state.progress.tried);
     state
 }
 

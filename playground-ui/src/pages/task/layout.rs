@@ -1,24 +1,27 @@
-//! The layout of the task page. Wide screens show the lesson, the program and the run side by side, and
-//! narrow screens show one panel at a time.
+//! The layout of the task page: the editor above the results, and the run beside them. On a laptop, the lesson
+//! covers the run. A wide screen has a column for each, and a phone shows one panel at a time.
 
 use super::controller::{TaskController, use_task_controller};
-use super::navigation::{breadcrumbs, next_link, next_task, tabs, use_next_steps};
+use super::keys::use_shortcuts;
+use super::navigation::{breadcrumbs, tabs, use_itinerary};
 use super::panes::Panes;
-use crate::components::{Header, Icon, IconKind, Splitter};
+use crate::components::{Header, PaneEdge, Splitter};
 use crate::editor::EditorHandle;
-use crate::hooks::{prefers_reduced_motion, use_page};
-use crate::state::TaskAction;
+use crate::hooks::{prefers_reduced_motion, use_media_query, use_page};
+use crate::state::{Pane, Panel, TaskAction, Workbench, WorkbenchAction};
 use crate::store;
-use crate::strings::task as texts;
+use crate::strings::task::panes as texts;
 use crate::view::PageView;
-use gloo::events::EventListener;
 use std::rc::Rc;
 use tracks::{Task, TrackCard};
-use wasm_bindgen::JsCast as _;
 use web_sys::{Element, ScrollBehavior, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 const LESSON_HIDDEN_KEY: &str = "lesson-hidden";
+const MAXIMIZED_KEY: &str = "maximized-pane";
+/// Both queries must agree with `task-layout.css`.
+const WIDE: &str = "(min-width: 1720px)";
+const PHONE: &str = "(max-width: 820px)";
 
 #[derive(Properties, PartialEq)]
 pub struct TaskLayoutProps {
@@ -31,108 +34,99 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     let TaskLayoutProps { track, task } = props;
     let controller = use_task_controller(task);
     let editor = use_memo((), |()| EditorHandle::default());
-    let (frame, run_view) = (use_node_ref(), use_node_ref());
-    let (is_hidden, on_toggle) = use_lesson_toggle();
-    use_page(&task.card.title);
-    use_escape_to_stop(&controller);
-    use_scroll_to_run(&controller, &run_view);
-    let next = use_next_steps(task);
-    let panes = Panes { track, next, task, controller: &controller, editor: &editor };
-    let panel = controller.state.panel;
-    let class = classes!("task-layout", is_hidden.then_some("is-lesson-hidden"));
-    let show_lesson = html! {
-        <button type="button" class="button is-quiet lesson-toggle" hidden={!is_hidden} onclick={&on_toggle}>
-            <Icon icon={IconKind::Book} /><span>{ texts::lesson::SHOW }</span>
-        </button>
+    let (frame, lesson, results, run) = (use_node_ref(), use_node_ref(), use_node_ref(), use_node_ref());
+    let is_wide = use_media_query(WIDE);
+    let itinerary = use_itinerary(track, task);
+    let bench = controller.state.workbench;
+    let on_show = use_phone_scrolling(&controller, &frame, &run);
+    let panes = Panes {
+        track,
+        itinerary: &itinerary,
+        task,
+        controller: &controller,
+        editor: &editor,
+        is_wide,
+        on_show,
     };
+    use_page(&task.card.title);
+    use_shortcuts(&panes, &frame);
+    use_saved_workbench(bench);
+    let on_panel =
+        controller.on_action.reform(|panel| TaskAction::Workbench(WorkbenchAction::ShowPanel(panel)));
     html! {
         <>
-            <Header key="header">{ breadcrumbs(track, task) }{ panes.embed_menu() }</Header>
-            { tabs(panel, &controller.on_action.reform(TaskAction::ShowPanel)) }
-            <main key="main" ref={&frame} id="content" {class} data-panel={panel.slug()}>
-                <div key="lesson" class="lesson-column" hidden={is_hidden}>
-                    <button type="button" class="button is-quiet is-small lesson-toggle" onclick={&on_toggle}>
-                        <Icon icon={IconKind::Left} /><span>{ texts::lesson::HIDE }</span>
-                    </button>
-                    { panes.lesson() }
-                    <nav class="lesson-next" aria-label={texts::UP_NEXT}>
-                        { for next_task(track, task).map(next_link) }
-                    </nav>
-                </div>
-                <Splitter key="splitter" frame={frame.clone()} />
-                { workspace(&panes, show_lesson, &run_view) }
+            <Header key="header">{ breadcrumbs(&itinerary, task) }{ panes.embed_menu() }</Header>
+            { tabs(bench.panel, &on_panel) }
+            <main key="main" ref={frame} id="content" class="task-layout" data-panel={bench.panel.slug()}
+                data-lesson={bench.shows_lesson(is_wide).to_string()} data-maximized={bench.maximized.map(Pane::slug)}>
+                // The lesson's heading is out of view while the lesson is closed.
+                <h1 class="visually-hidden spare-title">{ &task.card.title }</h1>
+                <div ref={&lesson} class="workspace-lesson">{ panes.lesson() }</div>
+                <Splitter name="lesson-width" label={texts::LESSON_WIDTH} pane={lesson} edge={PaneEdge::Right} />
+                { panes.editor() }
+                <Splitter name="results-height" label={texts::RESULTS_HEIGHT} pane={results.clone()} edge={PaneEdge::Top} />
+                <div ref={results} class="workspace-results">{ panes.results() }</div>
+                <Splitter name="run-width" label={texts::RUN_WIDTH} pane={run.clone()} edge={PaneEdge::Left} />
+                <div ref={run} class="workspace-run">{ panes.run_view() }</div>
+                { panes.solution() }
             </main>
         </>
     }
 }
 
-fn workspace(panes: &Panes<'_>, show_lesson: Html, run_view: &NodeRef) -> Html {
-    let on_show = {
-        let (on_action, run_view) = (panes.controller.on_action.clone(), run_view.clone());
-        Callback::from(move |action| {
-            on_action.emit(action);
-            scroll_into_view(&run_view);
-        })
-    };
-    html! {
-        <div key="workspace" class="workspace">
-            // On a narrow screen, the lesson's heading is hidden while another panel is shown.
-            <h1 key="title" class="narrow-title">{ panes.task.card.title.clone() }</h1>
-            <div key="panes" class="workspace-panes">
-                <div key="toolbar" class="workspace-toolbar">{ show_lesson }{ panes.run_bar() }</div>
-                { panes.editor() }
-                <div key="results" class="workspace-results">
-                    <div ref={run_view} class="workspace-run">{ panes.run_view() }</div>
-                    { panes.focus(on_show.clone()) }
-                    { panes.results(on_show) }
-                    { panes.rare_failures() }
-                </div>
-            </div>
-        </div>
+/// A task that is new to the learner opens with no pane maximised, so that its lesson is in view. An embed
+/// ignores what was saved.
+pub fn initial_workbench(is_new: bool) -> Workbench {
+    match PageView::current() {
+        view if view.is_bare() => {
+            Workbench { panel: Panel::Code, is_lesson_hidden: true, ..Workbench::default() }
+        }
+        PageView::Embed(_) => Workbench::default(),
+        PageView::Site | PageView::Presenter => {
+            let maximized = store::read_text(MAXIMIZED_KEY).filter(|_| !is_new);
+            let is_lesson_hidden = store::read_text(LESSON_HIDDEN_KEY).is_some_and(|text| text == "true");
+            Workbench {
+                maximized: maximized.as_deref().and_then(Pane::from_slug),
+                is_lesson_hidden,
+                ..Workbench::default()
+            }
+        }
     }
 }
 
-/// Returns whether the lesson is hidden, and a click handler that toggles and saves this setting.
+/// Saves only changes. If storage is unavailable, they apply until the page is left.
 #[hook]
-fn use_lesson_toggle() -> (bool, Callback<MouseEvent>) {
-    let state = use_state(|| match PageView::current() {
-        view @ PageView::Embed(_) => view.is_bare(),
-        _ => store::read_text(LESSON_HIDDEN_KEY).is_some_and(|text| text == "true"),
-    });
-    let is_hidden = *state;
-    let on_toggle = Callback::from(move |_| {
-        // If storage is unavailable, the choice applies until the page is left.
-        store::write_text(LESSON_HIDDEN_KEY, if is_hidden { "false" } else { "true" });
-        state.set(!is_hidden);
-    });
-    (is_hidden, on_toggle)
+fn use_saved_workbench(bench: Workbench) {
+    let saved = use_mut_ref(|| bench);
+    let before = saved.replace(bench);
+    if !PageView::current().is_embed() {
+        if before.is_lesson_hidden != bench.is_lesson_hidden {
+            store::write_text(LESSON_HIDDEN_KEY, &bench.is_lesson_hidden.to_string());
+        }
+        if before.maximized != bench.maximized {
+            store::write_text(MAXIMIZED_KEY, bench.maximized.map_or("", Pane::slug));
+        }
+    }
 }
 
-/// Escape stops a run wherever the focus is.
+/// On a phone, the page scrolls to its top when a run starts. The returned callback scrolls to the run view.
 #[hook]
-fn use_escape_to_stop(controller: &TaskController) {
-    let (busy, stop) = (controller.state.runs.is_busy(), controller.stop.clone());
-    use_effect_with(busy, move |busy| {
-        let document = web_sys::window().and_then(|window| window.document()).filter(|_| *busy);
-        let listener = document.map(|document| {
-            EventListener::new(&document, "keydown", move |event| {
-                if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape") {
-                    stop.emit(());
-                }
-            })
-        });
-        move || drop(listener)
-    });
-}
-
-/// Scrolls to the run view when a run starts.
-#[hook]
-fn use_scroll_to_run(controller: &TaskController, run_view: &NodeRef) {
-    use_effect_with((controller.state.runs.is_busy(), run_view.clone()), |(busy, run_view)| {
-        if *busy {
-            scroll_into_view(run_view);
+fn use_phone_scrolling(controller: &TaskController, frame: &NodeRef, run: &NodeRef) -> Callback<TaskAction> {
+    let is_phone = use_media_query(PHONE);
+    use_effect_with((is_phone && controller.state.runs.is_busy(), frame.clone()), |(starts, frame)| {
+        if *starts {
+            scroll_into_view(frame);
         }
     });
+    use_callback(
+        (controller.on_action.clone(), run.clone(), is_phone),
+        |action, (on_action, run, is_phone)| {
+            on_action.emit(action);
+            if *is_phone {
+                scroll_into_view(run);
+            }
+        },
+    )
 }
 
 fn scroll_into_view(node: &NodeRef) {

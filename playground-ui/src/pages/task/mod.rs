@@ -4,6 +4,7 @@
 mod badges;
 mod controller;
 mod failure_jobs;
+mod keys;
 mod layout;
 mod navigation;
 mod panes;

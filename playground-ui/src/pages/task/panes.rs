@@ -1,39 +1,104 @@
 //! Connects the controller to the components. Each pane gets only the state that it shows.
 
 use super::controller::TaskController;
+use super::navigation::{Itinerary, next_link};
 use crate::components::{
-    EditorPane, EmbedMenu, EmbedStart, FocusPane, Lesson, NodeProgramsSelect, RareFailures, Results, RunBar,
-    RunProgress, RunView, SeedField, ToolContext,
+    EditorPane, EmbedMenu, EmbedStart, FocusPane, FunctionList, Hints, Icon, IconKind, Lesson,
+    NodeProgramsSelect, Output, RareFailures, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView,
+    SeedField, SolutionDialogs, ToolContext, maximize_button, pane_tab,
 };
 use crate::editor::{EditorHandle, EditorMark};
 use crate::route::Route;
-use crate::state::{FailureAction, RunStatus, StoryAction, TaskAction};
-use protocol::Submission;
+use crate::state::{
+    FailureAction, Pane, Reading, ResultsTab, RunStatus, StoryAction, TaskAction, WorkbenchAction,
+};
+use crate::strings::task::{lesson, panes as texts, results};
 use protocol::failure::RunPlan;
+use protocol::{FIRST_SEED, NodePrograms, Submission};
 use std::rc::Rc;
 use tracks::{Task, TrackCard};
 use yew::prelude::*;
 
 pub struct Panes<'a> {
     pub track: &'a TrackCard,
-    /// The routes and labels of the links that follow a solved task.
-    pub next: Vec<(Route, AttrValue)>,
+    pub itinerary: &'a Itinerary,
     pub task: &'a Rc<Task>,
     pub controller: &'a TaskController,
     pub editor: &'a EditorHandle,
+    /// Whether the lesson has a column of its own.
+    pub is_wide: bool,
+    /// Receives the actions that open a moment in the run view.
+    pub on_show: Callback<TaskAction>,
 }
 
 impl Panes<'_> {
+    fn arrange<T: 'static>(&self, action: WorkbenchAction) -> Callback<T> {
+        self.controller.on_action.reform(move |_| TaskAction::Workbench(action))
+    }
+
+    fn maximize(&self, pane: Pane, name: &str) -> Html {
+        let is_maximized = self.controller.state.workbench.maximized == Some(pane);
+        maximize_button(name, is_maximized, self.arrange(WorkbenchAction::ToggleMaximized(pane)))
+    }
+
+    pub fn shows(&self, reading: Reading) -> bool {
+        let bench = self.controller.state.workbench;
+        bench.shows_lesson(self.is_wide) && bench.reading == reading
+    }
+
+    pub fn toggle_reading<T: 'static>(&self, reading: Reading) -> Callback<T> {
+        self.arrange(if self.shows(reading) {
+            WorkbenchAction::CloseLesson(self.is_wide)
+        } else {
+            WorkbenchAction::ShowReading(reading)
+        })
+    }
+
     pub fn lesson(&self) -> Html {
+        let state = &self.controller.state;
+        let selected = state.workbench.reading;
+        let tab = |reading, label| {
+            pane_tab(
+                label,
+                Html::default(),
+                reading == selected,
+                self.arrange(WorkbenchAction::ShowReading(reading)),
+            )
+        };
+        html! {
+            <section class="pane lesson-pane" aria-label={lesson::PANE}>
+                <header class="pane-head has-tabs">
+                    <div class="pane-tabs">
+                        { tab(Reading::Lesson, lesson::TITLE) }{ tab(Reading::Reference, lesson::REFERENCE) }
+                    </div>
+                    { self.maximize(Pane::Lesson, texts::LESSON) }
+                    <button type="button" class="button is-quiet is-square lesson-close" aria-label={lesson::HIDE}
+                        title={lesson::HIDE} onclick={self.arrange(WorkbenchAction::CloseLesson(self.is_wide))}>
+                        <Icon icon={IconKind::Close} />
+                    </button>
+                </header>
+                <div class="lesson-column" tabindex="0" role="group" aria-label={lesson::TITLE}
+                    data-covered={(selected != Reading::Lesson).to_string()}>
+                    <Lesson task={self.task} progress={state.progress} />
+                    { self.itinerary.next.clone().map(next_link) }
+                </div>
+                if selected == Reading::Reference {
+                    <div class="lesson-reference"></div>
+                }
+            </section>
+        }
+    }
+
+    pub fn solution(&self) -> Html {
         let TaskController { state, on_action, .. } = self.controller;
         html! {
-            <Lesson task={self.task} progress={state.progress} hints_revealed={state.hints_revealed}
-                solution={state.solution} editor={self.editor.clone()} {on_action} />
+            <SolutionDialogs task={self.task} program={state.draft.text.clone()} visibility={state.solution}
+                editor={self.editor.clone()} {on_action} />
         }
     }
 
     pub fn embed_menu(&self) -> Html {
-        let seed = self.controller.state.seed().filter(|seed| *seed != protocol::FIRST_SEED);
+        let seed = self.controller.state.seed().filter(|seed| *seed != FIRST_SEED);
         let on_open = move |()| {
             let parameters = seed.map(|seed| format!("&seed={seed}")).unwrap_or_default();
             vec![EmbedStart { label: String::new(), parameters }]
@@ -42,51 +107,95 @@ impl Panes<'_> {
         html! { <EmbedMenu route={Route::task(&self.track.slug, &card.slug)} title={card.title.clone()} {on_open} /> }
     }
 
-    pub fn run_bar(&self) -> Html {
-        let TaskController { state, on_action, run, stop, .. } = self.controller;
+    fn run_options(&self) -> Html {
+        let TaskController { state, on_action, run, .. } = self.controller;
         let last_seed = state.runs.config.as_ref().map(|config| config.seed);
+        let changed = usize::from(state.seed() != Some(FIRST_SEED))
+            + usize::from(state.node_programs != NodePrograms::Learner)
+            + state.reference.len();
         html! {
-            <RunBar busy={state.runs.is_busy()} can_run={state.seed().is_some()} on_run={run} on_stop={stop}>
-                <NodeProgramsSelect modules={self.task.modules.clone()} selected={state.node_programs.clone()}
-                    on_change={on_action.reform(TaskAction::SetNodePrograms)} />
+            <RunOptions {changed} is_valid={state.seed().is_some()} is_busy={state.runs.is_busy()}>
                 <SeedField text={state.seed_text.clone()} seed={state.seed()} {last_seed}
                     on_change={on_action.reform(TaskAction::SetSeed)} on_submit={run} />
-                <RunProgress runs={state.runs.clone()} is_changed={state.is_changed()} />
-            </RunBar>
+                <NodeProgramsSelect modules={self.task.modules.clone()} selected={state.node_programs.clone()}
+                    on_change={on_action.reform(TaskAction::SetNodePrograms)} />
+                <FunctionList task={self.task} program={state.draft.text.clone()} reference={state.reference.clone()}
+                    on_toggle={on_action.reform(TaskAction::ToggleReference)}
+                    on_line={on_action.reform(|line| TaskAction::ShowLine(None, line))} />
+            </RunOptions>
         }
     }
 
     pub fn editor(&self) -> Html {
-        let TaskController { state, on_action, run, .. } = self.controller;
+        let TaskController { state, on_action, run, stop, .. } = self.controller;
         let diagnostics = state.runs.program_diagnostics();
         let marks: Vec<_> = diagnostics.into_iter().filter_map(EditorMark::from_diagnostic).collect();
+        let tools = html! {
+            <>
+                <button type="button" class="button is-quiet is-small lesson-toggle" title={lesson::TOGGLE_TITLE}
+                    aria-keyshortcuts="F2" aria-pressed={self.shows(Reading::Lesson).to_string()}
+                    onclick={self.toggle_reading(Reading::Lesson)}>
+                    <Icon icon={IconKind::Book} />{ lesson::TITLE }<kbd aria-hidden="true">{ "F2" }</kbd>
+                </button>
+                <RunBar busy={state.runs.is_busy()} can_run={state.seed().is_some()} on_run={run} on_stop={stop}>
+                    { self.run_options() }
+                </RunBar>
+                { self.maximize(Pane::Code, texts::CODE) }
+            </>
+        };
         html! {
-            <EditorPane key="editor" task={self.task} program={state.draft.text.clone()} file={state.file}
-                reference={state.reference.clone()} {marks} notice={state.notice} saved={state.saved}
-                editor={self.editor.clone()} {on_action} on_run={run} />
+            <EditorPane task={self.task} program={state.draft.text.clone()} file={state.file} jump={state.jump}
+                {marks} notice={state.notice} saved={state.saved} editor={self.editor.clone()} {on_action}
+                on_run={run} {tools} />
         }
     }
 
-    /// `on_show` receives the actions that open a scenario in the run view.
-    pub fn results(&self, on_show: Callback<TaskAction>) -> Html {
-        let TaskController { state, best, on_action, stop, .. } = self.controller;
-        let selected = state
-            .run_view
-            .run
-            .as_ref()
-            .filter(|_| state.shown_plan().is_none())
-            .map(|run| run.report.scenario.clone());
-        let on_keep_waiting = on_action.reform(|()| TaskAction::KeepWaiting);
+    pub fn results(&self) -> Html {
+        let TaskController { state, on_action, .. } = self.controller;
+        let (tab, report) =
+            (state.workbench.results_tab, state.run_view.run.as_ref().map(|run| run.report.clone()));
+        let on_select = on_action.reform(|tab| TaskAction::Workbench(WorkbenchAction::ShowResults(tab)));
+        let tools = html! {
+            <>
+                <RunProgress runs={state.runs.clone()} is_changed={state.is_changed()} />
+                { self.maximize(Pane::Results, texts::RESULTS) }
+            </>
+        };
+        let (shown, on_show) = (report.clone(), self.on_show.clone());
+        let on_line =
+            move |action| _ = shown.clone().map(|report| on_show.emit(TaskAction::ShowInRun(report, action)));
         html! {
-            <Results task={self.task} runs={state.runs.clone()} {selected} editor={self.editor.clone()}
-                next={self.next.clone()} {best} {on_show} on_stop={stop} {on_keep_waiting} />
+            <ResultsPane {tab} {on_select} report={report.clone()} {tools}>
+                <div class="results-list" tabindex="0" role="group" aria-label={results::LIST} hidden={tab != ResultsTab::Results}>
+                    { self.focus() }{ self.scenarios() }{ self.rare_failures() }
+                </div>
+                if tab == ResultsTab::Output {
+                    <Output {report} selected={state.run_view.selected} on_action={on_line} />
+                }
+                if tab == ResultsTab::Hints {
+                    <Hints task={self.task} revealed={state.hints_revealed} is_solved={state.progress.is_solved()} {on_action} />
+                }
+            </ResultsPane>
+        }
+    }
+
+    fn scenarios(&self) -> Html {
+        let TaskController { state, best, on_action, stop, .. } = self.controller;
+        let shown = state.run_view.run.as_ref().filter(|_| state.shown_plan().is_none());
+        html! {
+            <Results task={self.task} runs={state.runs.clone()} selected={shown.map(|run| run.report.scenario.clone())}
+                editor={self.editor.clone()} next={self.itinerary.next.clone()} {best} on_show={&self.on_show}
+                on_stop={stop} {on_action} />
         }
     }
 
     pub fn run_view(&self) -> Html {
         let TaskController { state, on_view_action, inspect, .. } = self.controller;
         let has_seed = !matches!(state.shown_plan(), Some(RunPlan::Moves { .. }));
-        html! { <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} on_inspect={inspect} /> }
+        html! {
+            <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} on_inspect={inspect}
+                tools={self.maximize(Pane::Run, texts::RUN)} />
+        }
     }
 
     fn tool_context(&self) -> ToolContext {
@@ -100,8 +209,8 @@ impl Panes<'_> {
         }
     }
 
-    /// `on_show` receives the actions that select a step in the run view.
-    pub fn focus(&self, on_show: Callback<TaskAction>) -> Option<Html> {
+    fn focus(&self) -> Option<Html> {
+        let on_show = self.on_show.clone();
         let (focus, on_other) =
             (self.controller.state.failures.focus.clone()?, self.controller.on_action.clone());
         let on_action = Callback::from(move |action| {
@@ -115,7 +224,7 @@ impl Panes<'_> {
     }
 
     /// The tools appear after the first run, so that a newcomer sees only one way to begin.
-    pub fn rare_failures(&self) -> Option<Html> {
+    fn rare_failures(&self) -> Option<Html> {
         let state = &self.controller.state;
         let (sweep, search) = (state.failures.sweep.clone(), state.failures.search.clone());
         (self.task.submission == Submission::Node && state.runs.status != RunStatus::Idle).then(|| {

@@ -30,7 +30,7 @@ pub struct FailureTools {
     pub sweep: Option<Rc<SeedSweep>>,
 }
 
-/// The tool that stands directly below the run view.
+/// The tool that stands above the results.
 #[derive(Debug, Clone, PartialEq)]
 pub enum FailureFocus {
     Story(Box<StoryState>),

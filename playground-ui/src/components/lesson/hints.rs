@@ -1,0 +1,55 @@
+//! The hints, which appear one at a time, and the button that leads to the solution.
+
+use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::controls::markdown;
+use crate::state::{SolutionVisibility, TaskAction};
+use crate::strings::task::lesson as texts;
+use std::rc::Rc;
+use tracks::Task;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct HintsProps {
+    pub task: Rc<Task>,
+    pub revealed: usize,
+    pub is_solved: bool,
+    pub on_action: Callback<TaskAction>,
+}
+
+#[component]
+pub fn Hints(props: &HintsProps) -> Html {
+    let (hints, revealed, body) = (&props.task.hints, props.revealed, use_node_ref());
+    use_effect_with((body.clone(), revealed), |(body, _)| {
+        body.cast::<Element>().inspect(|body| body.set_scroll_top(body.scroll_height()));
+    });
+    let hint = |(index, text): (usize, &String)| {
+        html! {
+            <li key={index} data-test="hint">
+                <p class="hint-number">{ texts::hint(index + 1, hints.len()) }</p>
+                <div class="prose">{ markdown::render(text) }</div>
+            </li>
+        }
+    };
+    let (label, solution) = if props.is_solved {
+        (texts::SOLUTION_COMPARE, SolutionVisibility::Shown)
+    } else {
+        (texts::SOLUTION_SHOW, SolutionVisibility::Confirming)
+    };
+    html! {
+        <div ref={body} class="results-body">
+            <p class="quiet" hidden={revealed > 0}>{ texts::hints_intro(hints.len()) }</p>
+            <ol class="hints" aria-live="polite">{ for hints.iter().enumerate().take(revealed).map(hint) }</ol>
+            <p class="tool-row">
+                <button type="button" class="button" data-test="hint-button" aria-disabled={(revealed >= hints.len()).to_string()}
+                    onclick={props.on_action.reform(|_| TaskAction::RevealHint)}>
+                    { if revealed == 0 { texts::HINT_FIRST } else { texts::HINT_NEXT } }
+                </button>
+                <button type="button" class="button is-quiet" data-test="solution-button"
+                    onclick={props.on_action.reform(move |_| TaskAction::SetSolution(solution))}>
+                    <Icon icon={IconKind::Eye} /><span>{ label }</span>
+                </button>
+            </p>
+        </div>
+    }
+}

@@ -1,0 +1,76 @@
+//! The dialogs that warn before the solution is shown, and compare it with the learner's program.
+
+use crate::components::controls::code::CodeBlock;
+use crate::components::controls::copy::CopyButton;
+use crate::components::controls::dialog::Dialog;
+use crate::editor::EditorHandle;
+use crate::state::{SolutionVisibility, TaskAction};
+use crate::strings::common;
+use crate::strings::task::lesson as texts;
+use std::rc::Rc;
+use tracks::Task;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq, Clone)]
+pub struct SolutionDialogsProps {
+    pub task: Rc<Task>,
+    pub program: AttrValue,
+    pub visibility: SolutionVisibility,
+    pub editor: EditorHandle,
+    pub on_action: Callback<TaskAction>,
+}
+
+#[component]
+pub fn SolutionDialogs(props: &SolutionDialogsProps) -> Html {
+    let click = |next| props.on_action.reform(move |_: MouseEvent| TaskAction::SetSolution(next));
+    let (is_confirming, is_shown) =
+        (props.visibility == SolutionVisibility::Confirming, props.visibility == SolutionVisibility::Shown);
+    // A dialog also reports that it has closed when the other one replaces it.
+    let close = |is_open: bool| {
+        let on_action = props.on_action.clone();
+        move |()| _ = is_open.then(|| on_action.emit(TaskAction::SetSolution(SolutionVisibility::Hidden)))
+    };
+    html! {
+        <>
+            <Dialog title={texts::SOLUTION_CONFIRM_TITLE} open={is_confirming} test_id="solution-dialog"
+                on_close={close(is_confirming)}>
+                <p>{ texts::SOLUTION_WARNING }</p>
+                <p class="dialog-buttons">
+                    <button type="button" class="button" onclick={click(SolutionVisibility::Hidden)}>
+                        { common::CANCEL }
+                    </button>
+                    <button type="button" class="button is-primary" data-test="solution-yes"
+                        onclick={click(SolutionVisibility::Shown)}>{ texts::SOLUTION_CONFIRM }</button>
+                </p>
+            </Dialog>
+            <Dialog title={texts::SOLUTION} open={is_shown} on_close={close(is_shown)}>
+                if is_shown { <Comparison ..props.clone() /> }
+            </Dialog>
+        </>
+    }
+}
+
+#[component]
+fn Comparison(props: &SolutionDialogsProps) -> Html {
+    let solution = AttrValue::from(props.task.solution.clone());
+    let on_replace = use_callback(props.clone(), |_: MouseEvent, props| {
+        props.editor.replace(&props.task.solution);
+        props.on_action.emit(TaskAction::DismissNotice);
+        props.on_action.emit(TaskAction::SetSolution(SolutionVisibility::Hidden));
+        props.on_action.emit(TaskAction::ShowFile(None));
+    });
+    html! {
+        <div class="solution" data-test="solution">
+            <CodeBlock text={&solution} python=true />
+            <p class="solution-buttons">
+                <span class="quiet">{ texts::SOLUTION_NOTE }</span>
+                // Where there is no clipboard, the button selects this copy.
+                <code class="visually-hidden" aria-hidden="true">{ &solution }</code>
+                <CopyButton text={solution} label={texts::COPY} />
+                <button type="button" class="button is-small" data-test="solution-take" onclick={on_replace}>
+                    { texts::SOLUTION_APPLY }
+                </button>
+            </p>
+        </div>
+    }
+}

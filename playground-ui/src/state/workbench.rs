@@ -1,0 +1,136 @@
+//! Which panes and tabs of the task page are in view.
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct Workbench {
+    pub panel: Panel,
+    /// A wide screen has a column for the lesson, and shows it whatever the panel is, unless this is set.
+    pub is_lesson_hidden: bool,
+    pub reading: Reading,
+    pub results_tab: ResultsTab,
+    pub maximized: Option<Pane>,
+}
+
+/// A phone shows one panel at a time. On a laptop, the lesson covers the run while it is the panel.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Panel {
+    #[default]
+    Lesson,
+    Code,
+    Results,
+}
+
+impl Panel {
+    /// The tabs show the panels in this order.
+    pub const ALL: [Self; 3] = [Self::Lesson, Self::Code, Self::Results];
+
+    /// Returns the identifier for HTML attributes.
+    pub const fn slug(self) -> &'static str {
+        match self {
+            Self::Lesson => "lesson",
+            Self::Code => "code",
+            Self::Results => "results",
+        }
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Pane {
+    Lesson,
+    Code,
+    Results,
+    Run,
+}
+
+impl Pane {
+    /// Returns the identifier for HTML attributes and local storage.
+    pub const fn slug(self) -> &'static str {
+        match self {
+            Self::Lesson => "lesson",
+            Self::Code => "code",
+            Self::Results => "results",
+            Self::Run => "run",
+        }
+    }
+
+    pub fn from_slug(slug: &str) -> Option<Self> {
+        [Self::Lesson, Self::Code, Self::Results, Self::Run].into_iter().find(|pane| pane.slug() == slug)
+    }
+}
+
+/// The tabs of the lesson's pane.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Reading {
+    #[default]
+    Lesson,
+    Reference,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum ResultsTab {
+    #[default]
+    Results,
+    Output,
+    Hints,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum WorkbenchAction {
+    ShowPanel(Panel),
+    ShowReading(Reading),
+    /// The flag says whether the screen is wide.
+    CloseLesson(bool),
+    ShowResults(ResultsTab),
+    ToggleMaximized(Pane),
+}
+
+impl Workbench {
+    pub fn apply(&mut self, action: WorkbenchAction) {
+        match action {
+            WorkbenchAction::ShowPanel(panel) => self.panel = panel,
+            WorkbenchAction::ShowReading(reading) => {
+                self.reading = reading;
+                self.reveal(Pane::Lesson);
+            }
+            WorkbenchAction::CloseLesson(is_wide) => {
+                (self.panel, self.maximized) = (Panel::Code, None);
+                self.is_lesson_hidden |= is_wide;
+            }
+            WorkbenchAction::ShowResults(tab) => {
+                self.results_tab = tab;
+                self.reveal(Pane::Results);
+            }
+            WorkbenchAction::ToggleMaximized(pane) => {
+                self.maximized = (self.maximized != Some(pane)).then_some(pane);
+            }
+        }
+    }
+
+    pub fn shows_lesson(self, is_wide: bool) -> bool {
+        match self.maximized {
+            Some(pane) => pane == Pane::Lesson,
+            None if is_wide => !self.is_lesson_hidden,
+            None => self.panel == Panel::Lesson,
+        }
+    }
+
+    /// Brings a pane into view, on a screen of any size.
+    pub fn reveal(&mut self, pane: Pane) {
+        self.maximized.take_if(|maximized| *maximized != pane);
+        match (pane, self.panel) {
+            (Pane::Lesson, _) => (self.panel, self.is_lesson_hidden) = (Panel::Lesson, false),
+            // The lesson can only be open here on a screen that shows these panes beside it.
+            (Pane::Code | Pane::Results, Panel::Lesson) => {}
+            (Pane::Code, _) => self.panel = Panel::Code,
+            (Pane::Results | Pane::Run, _) => self.panel = Panel::Results,
+        }
+    }
+
+    /// Makes room for the outcome of a run. A learner who watches the output keeps that tab.
+    pub fn start_run(&mut self) {
+        self.panel = Panel::Results;
+        self.maximized.take_if(|pane| *pane == Pane::Lesson);
+        if self.results_tab == ResultsTab::Hints {
+            self.results_tab = ResultsTab::Results;
+        }
+    }
+}
