@@ -4,6 +4,7 @@
 use crate::fetch;
 use gloo::events::EventListener;
 use js_sys::Reflect;
+use protocol::{GivenFile, Submission};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -19,8 +20,10 @@ const BUNDLE_PATH: &str = "generated/editor.js";
 extern "C" {
     #[wasm_bindgen(js_namespace = netsplitEditor, js_name = create, catch)]
     fn create(host: &Element, config: &JsValue, on_event: &EditorListener) -> Result<View, JsValue>;
+    #[wasm_bindgen(js_namespace = netsplitEditor, js_name = mount, catch)]
+    fn mount(host: &Element, widget: &JsValue) -> Result<View, JsValue>;
 
-    /// The object that `create` in `www/editor/main.js` returns.
+    /// The object that `create` in `www/editor/main.js` returns. That of `mount` has only `destroy`.
     type View;
     #[wasm_bindgen(method, catch)]
     fn replace(this: &View, text: &str) -> Result<(), JsValue>;
@@ -36,7 +39,7 @@ extern "C" {
     fn destroy(this: &View) -> Result<(), JsValue>;
 }
 
-/// JavaScript sends these as `{ edited: text }`, `"run"` and `{ editFunction: name }`.
+/// JavaScript sends these as `{ edited: text }`, `"run"`, `{ editFunction: name }` and so on.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum EditorEvent {
@@ -47,6 +50,9 @@ pub enum EditorEvent {
     EditFunction(String),
     /// The learner followed a link to a line, so the editor must become visible.
     GoTo,
+    /// A definition is in the given file with this index, or else in the learner's program. The editor of that
+    /// file moves its cursor there when it becomes visible.
+    ShowFile(Option<usize>),
 }
 
 #[derive(Serialize)]
@@ -60,6 +66,12 @@ pub struct EditorConfig<'a> {
     pub label: &'a str,
     /// The text of the button next to each given function.
     pub edit_label: &'a str,
+    /// All given files of the task, whose names the program can use.
+    pub given: &'a [GivenFile],
+    /// The index of the given file that this editor shows.
+    pub file: Option<usize>,
+    /// This decides which names `sim` has.
+    pub submission: Submission,
     #[serde(skip)]
     pub on_event: Callback<EditorEvent>,
 }
@@ -190,6 +202,22 @@ impl EditorHandle {
         if let Some(EditorBackend::CodeMirror { view, .. }) = self.backend.borrow().as_ref() {
             action(view);
         }
+    }
+}
+
+/// The other parts of the page that the bundle draws.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum BundleWidget {
+    Reference(Submission),
+    Diff { own: String, reference: String },
+}
+
+impl BundleWidget {
+    /// Draws the widget inside `host`, and returns a function that removes it.
+    pub fn mount(&self, host: &Element) -> Option<impl FnOnce() + use<>> {
+        let view = to_js(self).and_then(|widget| mount(host, &widget)).ok()?;
+        Some(move || ignore_error(view.destroy()))
     }
 }
 

@@ -2,9 +2,9 @@
 // The Rust code finds it as `netsplitEditor`, and falls back to a plain text area if it is missing.
 // This bundle only edits text and reports events. The Rust code saves and runs the program.
 
-import { autocompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from "@codemirror/autocomplete";
+import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
-import { python } from "@codemirror/lang-python";
+import { pythonLanguage } from "@codemirror/lang-python";
 import { bracketMatching, codeFolding, foldGutter, foldKeymap, indentOnInput, indentUnit } from "@codemirror/language";
 import { lintKeymap } from "@codemirror/lint";
 import { highlightSelectionMatches, search, searchKeymap } from "@codemirror/search";
@@ -19,21 +19,32 @@ import {
   keymap,
   lineNumbers,
 } from "@codemirror/view";
+import { apiFor } from "./api.js";
+import { checking } from "./checking.js";
+import { descriptions } from "./describe.js";
+import { mountDiff } from "./diff.js";
+import { formatCommand } from "./format.js";
 import { functionButtons } from "./functions.js";
 import { errorMarks, showMarks } from "./marks.js";
-import { nodeNames } from "./names.js";
+import { completions } from "./names.js";
+import { navigation, ownText } from "./navigation.js";
+import { Project, projectFacet } from "./project.js";
+import { createReference } from "./reference.js";
+import { signatureHelp } from "./signature.js";
 import { appearance } from "./theme.js";
+import { tools } from "./tools.js";
 import { wrapping } from "./wrapping.js";
 
 const language = [
-  python(),
+  pythonLanguage,
   indentUnit.of("    "),
   EditorState.tabSize.of(4),
   indentOnInput(),
   bracketMatching(),
   closeBrackets(),
   autocompletion({ icons: false }),
-  nodeNames,
+  completions,
+  descriptions,
 ];
 
 const display = [
@@ -62,20 +73,24 @@ function keyBindings(onEvent) {
       ...completionKeymap,
       ...lintKeymap,
       ...foldKeymap,
+      { key: "Tab", run: acceptCompletion },
       indentWithTab,
     ]),
   ];
 }
 
 // Given code can't be edited, but a button next to each function copies it into the learner's program.
-const readOnly = (options) => [EditorState.readOnly.of(true), functionButtons(options)];
+const readOnly = (options) => [EditorState.readOnly.of(true), functionButtons(options), tools()];
+const writable = [history(), signatureHelp, checking, tools(formatCommand)];
 
 function extensions(options, dark) {
   const changeListener = EditorView.updateListener.of((update) => {
     if (update.docChanged) options.onEvent({ edited: update.state.doc.toString() });
   });
   return [
-    options.readOnly ? readOnly(options) : history(),
+    options.readOnly ? readOnly(options) : writable,
+    projectFacet.of(new Project({ ...options, ownText })),
+    navigation(options.onEvent),
     keyBindings(options.onEvent),
     codeFolding(),
     foldGutter(),
@@ -117,4 +132,12 @@ function create(host, config, onEvent) {
   };
 }
 
-globalThis.netsplitEditor = { create };
+// See `BundleWidget` in playground-ui/src/editor.rs.
+function mount(host, { reference, diff }) {
+  if (diff) return mountDiff(host, diff);
+  const { dom } = createReference(apiFor(reference));
+  host.append(dom);
+  return { destroy: () => dom.remove() };
+}
+
+globalThis.netsplitEditor = { create, mount };

@@ -1,6 +1,7 @@
-// Shows the diagnostics of the last run with a gutter marker, an underline and a tooltip.
+// Shows the diagnostics of the last run, and the problems found while typing, with a gutter marker, an underline and a tooltip.
 
-import { lintGutter, setDiagnostics } from "@codemirror/lint";
+import { forEachDiagnostic, lintGutter, setDiagnostics } from "@codemirror/lint";
+import { element, withCode } from "./dom.js";
 
 export const errorMarks = lintGutter();
 
@@ -21,5 +22,31 @@ export function showMarks(state, marks) {
     severity: mark.severity,
     message: mark.message,
   }));
-  return setDiagnostics(state, diagnostics);
+  return combine(state, diagnostics, shown(state).filter(({ isTyped }) => isTyped));
 }
+
+function shown(state) {
+  const diagnostics = [];
+  forEachDiagnostic(state, (diagnostic, from, to) => diagnostics.push({ ...diagnostic, from, to }));
+  return diagnostics;
+}
+
+// A run says more about a line than a check of its text, so a line never shows both.
+function combine(state, fromRun, typed) {
+  const lineOf = ({ from }) => state.doc.lineAt(from).number;
+  const taken = new Set(fromRun.map(lineOf));
+  return setDiagnostics(state, [...fromRun, ...typed.filter((problem) => !taken.has(lineOf(problem)))]);
+}
+
+/** Replaces the problems that were found while typing. Their messages have code in backticks. */
+export function showProblems(state, problems) {
+  const typed = problems.map((problem) => ({
+    ...problem,
+    isTyped: true,
+    renderMessage: () => element("span", {}, withCode(problem.message)),
+  }));
+  return combine(state, shown(state).filter(({ isTyped }) => !isTyped), typed);
+}
+
+export const hasMarkAt = (state, { from, to, message }) =>
+  shown(state).some((mark) => mark.message === message && mark.from <= to && mark.to >= from);

@@ -9,7 +9,7 @@ const base = {
   "&": { height: "100%", color: "var(--ink)", backgroundColor: "var(--code-surface)", fontSize: "var(--code-size)" },
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "var(--font-mono)", lineHeight: "1.6", overflow: "auto" },
-  ".cm-content": { padding: "12px 0", caretColor: "var(--ink)" },
+  ".cm-content": { padding: "12px 0 36px", caretColor: "var(--ink)" },
   ".cm-line": { padding: "0 8px 0 calc(8px + var(--indent, 0px))", textIndent: "calc(-1 * var(--indent, 0px))" },
   ".cm-line *": { textIndent: "0" },
   ".cm-cursor, .cm-dropCursor": { borderLeftColor: "var(--ink)", borderLeftWidth: "2px" },
@@ -51,14 +51,31 @@ const tooltips = {
     color: "var(--ink)",
     boxShadow: "var(--shadow-float)",
     fontFamily: "var(--font-text)",
-    overflow: "hidden",
   },
+  ".cm-tooltip-hover": { maxHeight: "min(22rem, 50vh)", overflowY: "auto" },
+  ".cm-tooltip-section:not(:first-child)": { borderTop: "1px solid var(--line)" },
+  ".cm-card": { maxWidth: "min(36rem, calc(100vw - 48px))", padding: "8px 12px", lineHeight: "1.45", overflowWrap: "anywhere" },
+  ".cm-card p": { margin: "4px 0 0", color: "var(--ink-soft)", whiteSpace: "pre-wrap" },
+  ".cm-card small": { display: "block", marginTop: "6px", color: "var(--ink-faint)", fontSize: "12px" },
+  ".cm-card b": { color: "var(--code-name)", fontWeight: "600" },
+  ".cm-card mark": { backgroundColor: "var(--code-match)", color: "inherit", fontWeight: "600", borderRadius: "3px" },
+  ".cm-signature": { padding: "4px 10px", pointerEvents: "none" },
+  ".cm-signature p": { marginTop: "0" },
+  ".cm-tooltip code, .cm-diagnostic code": { fontFamily: "var(--font-mono)", fontSize: "0.93em" },
   ".cm-tooltip-lint": { padding: "4px 0" },
-  ".cm-tooltip.cm-tooltip-autocomplete > ul": { fontFamily: "var(--font-mono)", fontSize: "var(--code-size)" },
+  ".cm-tooltip.cm-tooltip-autocomplete > ul": {
+    maxWidth: "min(26rem, 90vw)",
+    maxHeight: "14em",
+    borderRadius: "5px",
+    fontFamily: "var(--font-mono)",
+    fontSize: "var(--code-size)",
+  },
   ".cm-tooltip.cm-tooltip-autocomplete > ul > li": { padding: "4px 10px" },
   ".cm-tooltip-autocomplete ul li[aria-selected]": { background: "var(--accent)", color: "var(--on-accent)" },
-  ".cm-completionDetail": { fontStyle: "normal", opacity: "0.75" },
-  ".cm-completionInfo": { padding: "8px 12px", maxWidth: "32ch", lineHeight: "1.45" },
+  ".cm-completionDetail": { marginLeft: "0", fontStyle: "normal", opacity: "0.8" },
+  ".cm-completionMatchedText": { textDecoration: "none", fontWeight: "600" },
+  ".cm-tooltip.cm-completionInfo": { padding: "0" },
+  ".cm-diagnosticAction": { display: "block", margin: "6px 0 0", padding: "2px 10px", backgroundColor: "var(--accent)", color: "var(--on-accent)" },
   ".cm-diagnostic": { padding: "6px 12px", maxWidth: "56ch", lineHeight: "1.45", whiteSpace: "pre-wrap" },
   ".cm-diagnostic-error": { borderLeft: "3px solid var(--fail)" },
   ".cm-diagnostic-warning": { borderLeft: "3px solid var(--unknown)" },
@@ -96,6 +113,30 @@ const panels = {
   ".cm-panel.cm-search [name=close]": { color: "var(--ink)", minWidth: "24px", minHeight: "24px" },
 };
 
+const tools = {
+  // The corner has no height of its own, and its content hangs over the end of the code.
+  ".cm-corner": {
+    display: "flex",
+    alignItems: "flex-end",
+    justifyContent: "flex-end",
+    gap: "4px",
+    height: "0",
+    padding: "0 18px 0 8px",
+    font: "12px/1.5 var(--font-text)",
+    transform: "translateY(-6px)",
+  },
+  ".cm-corner > *": { padding: "2px 8px", border: "1px solid var(--line)", borderRadius: "4px", backgroundColor: "var(--surface)" },
+  ".cm-corner > :empty": { padding: "0", border: "none" },
+  ".cm-corner > span": { borderColor: "var(--line-strong)", fontSize: "13px" },
+  ".cm-corner button": { display: "none", flex: "none", minHeight: "24px", color: "var(--ink-soft)", font: "inherit", cursor: "pointer" },
+  "&.cm-focused .cm-corner > :empty ~ button": { display: "block" },
+  ".cm-corner button:hover": { color: "var(--ink)", borderColor: "var(--accent)" },
+  ".cm-corner kbd": { marginLeft: "6px", color: "var(--ink-faint)", font: "inherit" },
+  "@media (pointer: coarse)": { ".cm-corner kbd": { display: "none" } },
+  ".cm-panels-bottom:has(.cm-reference-panel)": { display: "flex", flexDirection: "column", flex: "0 0 55%", minHeight: "0" },
+  ".cm-reference-panel": { flex: "1", minHeight: "0" },
+};
+
 const colours = HighlightStyle.define([
   { tag: [tags.keyword, tags.controlKeyword, tags.operatorKeyword, tags.definitionKeyword], color: "var(--code-keyword)" },
   { tag: [tags.string, tags.special(tags.string)], color: "var(--code-string)" },
@@ -107,6 +148,6 @@ const colours = HighlightStyle.define([
 ]);
 
 export const appearance = [
-  EditorView.theme({ ...base, ...gutters, ...tooltips, ...panels }),
+  EditorView.theme({ ...base, ...gutters, ...tooltips, ...panels, ...tools }),
   syntaxHighlighting(colours),
 ];

@@ -8,6 +8,8 @@ import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 
 const SCRIPTS = ["generated/browser.js", "generated/editor.js"];
+// Ruff would make the file 5 MB larger. Without it, the editor marks only syntax errors and doesn't format.
+const LEFT_OUT = ["generated/ruff.js", "generated/ruff.bin"];
 const NO_SCRIPT = "<p>Save this file and open it in a web browser, with JavaScript turned on. A preview can't run it.</p>";
 // The snippets of the Embed dialog need a hosted site, even if the file is uploaded to a server.
 const NO_EMBED = ".embed-button { display: none !important }";
@@ -62,7 +64,7 @@ export function singleFileTemplate(site) {
     `${head}${icon}<style>${styles}</style></head>${body}`,
     `<script id="boot" data-route="{route}" data-wasm="${wasm}">${boot}</script>`,
     ...modules.map((script) => `<script type="module">${script}</script>`),
-    ...fileSlots(read, ["boot.js", "start.js", "embed.js", glue, ...SCRIPTS]),
+    ...fileSlots(read, ["boot.js", "start.js", "embed.js", glue, ...SCRIPTS, ...LEFT_OUT]),
     '<template id="end-of-file"></template></body></html>\n',
   ].join("\n");
 }

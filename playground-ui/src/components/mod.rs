@@ -23,6 +23,7 @@ pub use controls::splitter::{PaneEdge, Splitter};
 pub use controls::{dom, form};
 pub use editor::functions::FunctionList;
 pub use editor::pane::EditorPane;
+pub use editor::widgets::{ApiReference, SolutionDiff};
 pub use embed::{EmbedMenu, EmbedStart};
 pub use failures::{FocusPane, RareFailures, ToolContext};
 pub use header::Header;

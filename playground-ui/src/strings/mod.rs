@@ -135,6 +135,12 @@ pub mod track {
     }
 }
 
+pub mod widgets {
+    pub const LOADING: &str = "Loading…";
+    pub const NO_REFERENCE: &str = "Couldn't load the reference. Check your connection and reload the page.";
+    pub const NO_DIFF: &str = "Couldn't load the comparison, so this is only the reference solution.";
+}
+
 pub mod help {
     pub const TITLE: &str = "Help";
     pub const HOW_IT_WORKS: &str = "How it works";
@@ -150,12 +156,18 @@ pub mod help {
     ];
     pub const SHORTCUTS: &str = "Keyboard shortcuts";
     /// Each entry is (keys, description). A plus joins keys that are pressed together.
-    pub const KEYS: [(&str, &str); 12] = [
+    pub const KEYS: [(&str, &str); 18] = [
         ("Ctrl+Enter", "Run your program (on a Mac also Cmd+Enter)"),
         ("Esc", "Stop the run"),
         ("F2", "Go to the lesson, and back to your code"),
         ("Esc, then Tab", "Leave the editor"),
         ("Ctrl+F", "Search in the editor"),
+        ("Ctrl+Space", "In the editor: complete a name"),
+        ("F1", "In the editor: describe the name at the cursor, or open the reference of sim"),
+        ("F12", "In the editor: go to the definition of a name (also Ctrl+click, on a Mac Cmd+click)"),
+        ("Shift+F12", "In the editor: go back from a definition"),
+        ("F8", "In the editor: go to the next error"),
+        ("Shift+Alt+F", "In the editor: format your program"),
         ("?", "In the run: open this help"),
         ("Space", "In the cluster: play or pause"),
         ("PgUp PgDn", "In the cluster: go to the previous or next key moment"),

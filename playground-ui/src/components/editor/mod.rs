@@ -4,11 +4,14 @@
 pub mod functions;
 pub mod pane;
 pub mod versions;
+pub mod widgets;
 
 use crate::editor::{EditorConfig, EditorEvent, EditorHandle, EditorMark, load_bundle};
 use crate::state::LineJump;
 use crate::strings::task::editor as texts;
 use js_sys::Reflect;
+use std::rc::Rc;
+use tracks::Task;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -20,6 +23,12 @@ pub struct EditorProps {
     /// Given code is read-only.
     #[prop_or_default]
     pub read_only: bool,
+    /// The editor knows the names in this task's given code.
+    #[prop_or_default]
+    pub task: Option<Rc<Task>>,
+    /// The index of the task's given file that `text` is.
+    #[prop_or_default]
+    pub file: Option<usize>,
     /// The accessible name, for screen readers.
     pub label: AttrValue,
     pub dark: bool,
@@ -40,16 +49,8 @@ enum BundleStatus {
 #[component]
 pub fn Editor(props: &EditorProps) -> Html {
     let (frame, host, area) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let bundle = use_state(|| BundleStatus::Loading);
+    let bundle = use_bundle();
     let on_event = use_latest(props.on_event.clone());
-    {
-        let bundle = bundle.clone();
-        use_effect_with((), move |()| {
-            load_bundle(Callback::from(move |is_loaded| {
-                bundle.set(if is_loaded { BundleStatus::Loaded } else { BundleStatus::Failed })
-            }));
-        });
-    }
     use_open_editor(props, *bundle, (&host, &area), &on_event, bundle.setter());
     use_jump(props, *bundle);
     use_test_hook(&frame, &props.editor);
@@ -75,6 +76,18 @@ pub fn Editor(props: &EditorProps) -> Html {
                 oninput={on_input} onkeydown={on_key_down} />
         </div>
     }
+}
+
+#[hook]
+fn use_bundle() -> UseStateHandle<BundleStatus> {
+    let bundle = use_state(|| BundleStatus::Loading);
+    let setter = bundle.setter();
+    use_effect_with((), move |()| {
+        load_bundle(Callback::from(move |is_loaded| {
+            setter.set(if is_loaded { BundleStatus::Loaded } else { BundleStatus::Failed });
+        }));
+    });
+    bundle
 }
 
 /// Returns the input and key handlers that make the fallback report the same events as CodeMirror.
@@ -105,6 +118,21 @@ fn use_latest(callback: Callback<EditorEvent>) -> Callback<EditorEvent> {
     .clone()
 }
 
+fn editor_config(props: &EditorProps, on_event: Callback<EditorEvent>) -> EditorConfig<'_> {
+    let task = props.task.as_deref();
+    EditorConfig {
+        text: &props.text,
+        read_only: props.read_only,
+        dark: props.dark,
+        label: &props.label,
+        edit_label: texts::EDIT_FUNCTION,
+        given: task.map_or(&[], |task| &task.given),
+        file: props.file,
+        submission: task.map(|task| task.submission).unwrap_or_default(),
+        on_event,
+    }
+}
+
 /// Opens CodeMirror or the fallback once loading has finished, and closes it on unmount.
 #[hook]
 fn use_open_editor(
@@ -117,9 +145,7 @@ fn use_open_editor(
     let (host, area, on_event) = (nodes.0.clone(), nodes.1.clone(), on_event.clone());
     let props = props.clone();
     use_effect_with(bundle, move |bundle| {
-        let EditorProps { text, read_only, dark, label, editor, .. } = &props;
-        let edit_label = texts::EDIT_FUNCTION;
-        let config = EditorConfig { text, read_only: *read_only, dark: *dark, label, edit_label, on_event };
+        let (editor, config) = (&props.editor, editor_config(&props, on_event));
         match bundle {
             BundleStatus::Loading => {}
             BundleStatus::Loaded => {

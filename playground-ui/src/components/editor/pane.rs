@@ -40,6 +40,7 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
             EditorEvent::Edited(text) => on_action.emit(TaskAction::Edited(text)),
             EditorEvent::Run => on_run.emit(()),
             EditorEvent::GoTo => on_action.emit(TaskAction::ShowFile(None)),
+            EditorEvent::ShowFile(file) => on_action.emit(TaskAction::ShowFile(file)),
             EditorEvent::EditFunction(_) => {}
         })
     };
@@ -49,13 +50,14 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
             <header key="bar" class="pane-head has-tabs"><FileTabs ..props.clone() />{ props.tools.clone() }</header>
             <div key="program" class="editor-file" hidden={given.is_some()}>
                 <Editor text={props.program.clone()} label={texts::LABEL} {dark} marks={props.marks.clone()}
-                    editor={props.editor.clone()} jump={props.jump.filter(|_| given.is_none())} {on_event} />
+                    editor={props.editor.clone()} jump={props.jump.filter(|_| given.is_none())} {on_event}
+                    task={Rc::clone(&props.task)} />
             </div>
             if let Some(file) = given {
                 <div key={file.name.clone()} class="editor-file">
                     <Editor text={file.text.clone()} read_only=true label={texts::given_label(&file.name)} {dark}
                         marks={Vec::new()} editor={(*given_editor).clone()} jump={props.jump}
-                        on_event={on_given_event(props, &file.text)} />
+                        task={Rc::clone(&props.task)} file={props.file} on_event={on_given_event(props, &file.text)} />
                 </div>
             }
             <EditorFooter key="footer" ..props.clone() />
@@ -83,6 +85,7 @@ fn on_given_event(props: &EditorPaneProps, given: &str) -> Callback<EditorEvent>
             props.on_action.emit(TaskAction::ShowLine(None, u32::try_from(line + 1).unwrap_or(1)));
         }
         EditorEvent::Run => props.on_run.emit(()),
+        EditorEvent::ShowFile(file) => props.on_action.emit(TaskAction::ShowFile(file)),
         EditorEvent::Edited(_) | EditorEvent::GoTo => {}
     })
 }

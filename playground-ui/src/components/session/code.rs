@@ -107,7 +107,7 @@ fn on_editor_event(
     Callback::from(move |event| match event {
         EditorEvent::Edited(text) => program.set(text.into()),
         EditorEvent::Run => controls.follow(replay.clone()),
-        EditorEvent::GoTo | EditorEvent::EditFunction(_) => {}
+        EditorEvent::GoTo | EditorEvent::EditFunction(_) | EditorEvent::ShowFile(_) => {}
     })
 }
 

@@ -1,61 +1,83 @@
-//! Generates the editor's completions from the node API, and tests that `www/editor/api.json` is up to date.
+//! Generates `www/editor/api.json`, from which the editor takes its completions and the page its reference.
 
-use super::{ApiEntry, NODE, NODE_PAGE};
-use crate::arguments::PySignature;
+use super::{ApiEntry, ApiSection, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NODE_PAGE};
+use crate::director::FORBIDDEN_IN_SCHEDULE;
 use expect_test::expect_file;
 use trace::Value;
 
-/// The exports that are objects. Only their members have entries.
-const OBJECTS: [(&str, &str); 3] = [
+/// The exports that are objects, with their descriptions. Only their members have entries.
+type Objects = &'static [(&'static str, &'static str)];
+
+const NODE_OBJECTS: Objects = &[
     ("node", "This node: its id, its peers and its message handlers."),
     ("disk", "This node's disk. Synced data survives a crash."),
     ("crypto", "Hashes, encryption, signatures and random bytes."),
 ];
 
-/// Returns a CodeMirror snippet with a placeholder for each required parameter.
-fn snippet(entry: &'static ApiEntry, label: &str) -> String {
-    if !entry.signature.contains('(') {
-        return label.to_owned();
-    }
-    let signature = PySignature::parse(entry, false);
-    let required = signature.parameters.iter().filter(|parameter| parameter.is_required);
-    let names = required.map(|parameter| parameter.name).chain(signature.takes_rest.then_some("values"));
-    let placeholders: Vec<String> = names.map(|name| format!("${{{name}}}")).collect();
-    // A member's snippet is inserted after the dot, where `await` can't go.
-    let prefix = if entry.is_awaitable() && label == entry.name { "await " } else { "" };
-    format!("{prefix}{label}({})", placeholders.join(", "))
+const SCHEDULE_OBJECTS: Objects = &[
+    ("net", "Loses, delays and duplicates messages, and cuts links."),
+    ("fault", "Crashes, pauses and restarts processes."),
+    ("clock", "Sets the clocks of processes, and makes them drift."),
+    ("disks", "Fills and damages disks."),
+];
+
+const SCHEDULE_DESCRIPTION: &str = "Import what your fault schedule uses by name: `from sim import fault, net, \
+    sleep`. Times are milliseconds of simulated time.";
+
+fn entry_json(usage: &str, description: &str) -> String {
+    Value::map([("usage", Value::text(usage)), ("description", Value::text(description))]).to_json()
 }
 
-fn completion(owner: &str, label: &str, snippet: &str, detail: &str, info: &str) -> String {
-    let fields =
-        [("owner", owner), ("label", label), ("snippet", snippet), ("detail", detail), ("info", info)];
-    Value::map(fields.map(|(key, text)| (key, Value::text(text)))).to_json()
+fn quoted(text: &str) -> String {
+    Value::text(text).to_json()
 }
 
-fn entry_completion(entry: &'static ApiEntry) -> String {
-    let (owner, label) = entry.name.split_once('.').unwrap_or(("", entry.name));
-    let detail = entry.signature.find('(').map_or("", |start| &entry.signature[start..]);
-    let note = match entry.signature {
-        _ if entry.is_awaitable() => "Use with await. ",
-        signature if signature.starts_with('@') => "Decorator. ",
-        _ => "",
-    };
-    let info = format!("{note}{}", entry.description.replace('`', ""));
-    completion(owner, label, &snippet(entry, label), detail, &info)
+fn section_json(section: &ApiSection, is_offered: fn(&ApiEntry) -> bool) -> Option<String> {
+    let offered = section.entries.iter().filter(|entry| is_offered(entry));
+    let entries: Vec<String> = offered.map(|entry| entry_json(&entry.usage(), entry.description)).collect();
+    let heading =
+        format!("\"title\": {}, \"description\": {}", quoted(section.title), quoted(section.description));
+    (!entries.is_empty())
+        .then(|| format!("{{{heading}, \"entries\": [\n    {}\n  ]}}", entries.join(",\n    ")))
+}
+
+fn page_json(description: &str, objects: Objects, sections: impl Iterator<Item = String>) -> String {
+    let objects = objects.iter().map(|(name, text)| entry_json(name, text)).collect::<Vec<_>>().join(",\n  ");
+    let (description, sections) = (quoted(description), sections.collect::<Vec<_>>().join(",\n  "));
+    format!(
+        "{{\"description\": {description}, \"objects\": [\n  {objects}\n], \"sections\": [\n  {sections}\n]}}"
+    )
+}
+
+/// The introductions of the director's page, and its first title, speak of scenarios.
+fn schedule_section((index, section): (usize, &ApiSection)) -> Option<String> {
+    let title = if index == 0 { "Time and latencies" } else { section.title };
+    section_json(&ApiSection { title, description: "", ..*section }, is_in_schedule)
+}
+
+fn is_in_schedule(entry: &ApiEntry) -> bool {
+    let is_exported = FAULT_SCHEDULE.iter().any(|export| entry.name.split('.').next() == Some(export.name));
+    is_exported && !FORBIDDEN_IN_SCHEDULE.contains(&entry.name)
 }
 
 #[test]
 fn the_editor_completions_match_the_reference() {
-    let objects = OBJECTS.iter().map(|(name, info)| completion("", name, name, "", info));
-    let completions: Vec<String> = objects.chain(NODE_PAGE.entries().map(entry_completion)).collect();
+    let sections = NODE_PAGE.sections.iter().filter_map(|section| section_json(section, |_| true));
+    let node = page_json(NODE_PAGE.description, NODE_OBJECTS, sections);
+    let sections = DIRECTOR_PAGE.sections.iter().enumerate().filter_map(schedule_section);
+    let schedule = page_json(SCHEDULE_DESCRIPTION, SCHEDULE_OBJECTS, sections);
     expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/editor/api.json")]
-        .assert_eq(&format!("[\n  {}\n]\n", completions.join(",\n  ")));
+        .assert_eq(&format!("{{\"node\": {node},\n\"fault-schedule\": {schedule}}}\n"));
 }
 
 #[test]
 fn every_export_has_a_completion() {
-    for export in NODE {
-        let is_object = OBJECTS.iter().any(|(name, _)| *name == export.name);
-        assert!(is_object || NODE_PAGE.entry(export.name).is_some(), "{} has no completion", export.name);
+    let tables: [(&[Export], _, _); 2] =
+        [(NODE, NODE_OBJECTS, NODE_PAGE), (FAULT_SCHEDULE, SCHEDULE_OBJECTS, DIRECTOR_PAGE)];
+    for (exports, objects, page) in tables {
+        for export in exports {
+            let is_object = objects.iter().any(|(name, _)| *name == export.name);
+            assert!(is_object || page.entry(export.name).is_some(), "{} has no completion", export.name);
+        }
     }
 }

@@ -28,7 +28,7 @@ const ALLOWED_OBJECTS: [&str; 4] = ["net.", "fault.", "clock.", "disks."];
 const TIME_FUNCTIONS: [&str; 3] = ["sleep", "now", "wait_for"];
 
 /// These functions could break any protocol, so they would make the task trivial.
-const FORBIDDEN: [&str; 8] = [
+pub const FORBIDDEN: [&str; 8] = [
     "net.authenticated",
     "net.tap",
     "net.through",

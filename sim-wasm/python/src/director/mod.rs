@@ -32,6 +32,8 @@ mod views;
 
 pub use clients::outcome_of;
 pub use cluster::{ProgramProvider, ProvidedProgram};
+#[cfg(test)]
+pub use fault_schedule::FORBIDDEN as FORBIDDEN_IN_SCHEDULE;
 pub use library_nodes::LibraryNodes;
 pub use mangling::{LIBRARY_PREFIX, demangle};
 pub use scenarios::{ScenarioDeclaration, Scenarios};

@@ -1,0 +1,81 @@
+// Compares the learner's program with the reference solution: side by side, or in one column where there is no room.
+
+import { pythonLanguage } from "@codemirror/lang-python";
+import { MergeView, unifiedMergeView } from "@codemirror/merge";
+import { EditorState } from "@codemirror/state";
+import { EditorView, lineNumbers, showPanel } from "@codemirror/view";
+import { element } from "./dom.js";
+import { appearance } from "./theme.js";
+import { wrapping } from "./wrapping.js";
+
+const SIDE_BY_SIDE_PX_MIN = 700;
+const OWN = "Your program";
+const REFERENCE = "Reference solution";
+
+// Both programs may be right, so the colours are not those of a failure and a pass.
+const colours = EditorView.theme({
+  "&.cm-merge-a, .cm-deletedChunk, .cm-own": { "--side": "var(--unknown)", "--sign": "'−'" },
+  "&.cm-merge-b, .cm-reference": { "--side": "var(--accent)", "--sign": "'+'" },
+  "&.cm-merge-a": { borderRight: "1px solid var(--line)" },
+  "&.cm-editor": { "--code-comment": "var(--ink-soft)" },
+  "&.cm-editor .cm-changedLine, &.cm-editor .cm-deletedChunk": { backgroundColor: "var(--tint)", "--tint": "var(--accent-soft)" },
+  "&.cm-editor.cm-merge-a .cm-changedLine, &.cm-editor .cm-content .cm-deletedChunk": { "--tint": "var(--unknown-soft)" },
+  "&.cm-editor .cm-content .cm-changedText, &.cm-editor .cm-deletedChunk .cm-deletedText": {
+    background: "linear-gradient(var(--side), var(--side)) bottom/100% 1px no-repeat",
+  },
+  "&.cm-editor .cm-deletedChunk": { paddingLeft: "8px" },
+  ".cm-changedLine, .cm-deletedLine": { position: "relative" },
+  ".cm-changedLine::before, .cm-deletedLine::before, .cm-own::before, .cm-reference::before": { content: "var(--sign)", color: "var(--side)" },
+  ".cm-changedLine::before, .cm-deletedLine::before": { position: "absolute", left: "-9px", textIndent: "0" },
+  ".cm-deletedLine::before": { left: "-17px" },
+  ".cm-content": { marginLeft: "10px" },
+  ".cm-content:focus-visible": { outline: "2px solid var(--focus)", outlineOffset: "-2px" },
+  ".cm-legend": { display: "flex", flexWrap: "wrap", gap: "0 24px", padding: "6px 12px", fontWeight: "600" },
+  ".cm-own::before, .cm-reference::before": { marginRight: "8px" },
+  "&.cm-editor .cm-panels": { zIndex: "1" },
+});
+
+const HEADINGS = { [OWN]: "cm-own", [REFERENCE]: "cm-reference" };
+
+function side(doc, titles, ...more) {
+  const legend = element("div", { class: "cm-legend" }, titles.map((title) => element("span", { class: HEADINGS[title] }, title)));
+  const extensions = [
+    [pythonLanguage, lineNumbers(), wrapping, colours, appearance],
+    [EditorState.readOnly.of(true), EditorView.editable.of(false)],
+    EditorView.contentAttributes.of({ "aria-label": titles.join(" and "), tabindex: "0" }),
+    showPanel.of(() => ({ dom: legend, top: true })),
+  ];
+  return { doc: doc.trimEnd(), extensions: [extensions, more] };
+}
+
+function draw(root, { own, reference }, isWide) {
+  const place = { root, parent: root };
+  if (isWide) return new MergeView({ a: side(own, [OWN]), b: side(reference, [REFERENCE]), gutter: false, ...place });
+  const unified = unifiedMergeView({ original: own.trimEnd(), mergeControls: false, gutter: false });
+  return new EditorView({ ...side(reference, [OWN, REFERENCE], unified), ...place });
+}
+
+export function mountDiff(host, programs) {
+  const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
+  let view, wasWide, frame;
+  function fit() {
+    const isWide = host.clientWidth >= SIDE_BY_SIDE_PX_MIN;
+    if (isWide === wasWide) return;
+    view?.destroy();
+    [view, wasWide] = [draw(root, programs, isWide), isWide];
+  }
+  // Drawing changes the height of the host, which an observer must not do in its own callback.
+  const observer = new ResizeObserver(() => {
+    cancelAnimationFrame(frame);
+    frame = requestAnimationFrame(fit);
+  });
+  observer.observe(host);
+  fit();
+  return {
+    destroy() {
+      observer.disconnect();
+      cancelAnimationFrame(frame);
+      view.destroy();
+    },
+  };
+}

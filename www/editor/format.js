@@ -1,0 +1,51 @@
+// Formats the program with Ruff, as one undo step that keeps the cursor in its place.
+
+import { isolateHistory } from "@codemirror/commands";
+import { diff } from "@codemirror/merge";
+import { ruffProblems } from "./problems.js";
+import { projectFacet } from "./project.js";
+import { loadRuff, loadedRuff } from "./ruff.js";
+import { say } from "./tools.js";
+
+// A larger limit finds smaller changes, but takes longer.
+const DIFF_SCAN_MAX = 2_000;
+const KEY_F = 70;
+
+function unavailable() {
+  const isSingleFile = !document.getElementById("boot").src;
+  if (isSingleFile) return "This single-file copy of Netsplit can't format code. The website can.";
+  return "Couldn't load the formatter. Check your connection and try again.";
+}
+
+async function refusal(state, ruff) {
+  const findings = await ruff.check(state.doc.toString()).catch(() => []);
+  const error = ruffProblems(state, state.facet(projectFacet), findings).find(({ severity }) => severity === "error");
+  if (!error) return "Couldn't format this program.";
+  return `Fix line ${state.doc.lineAt(error.from).number} first. ${error.message.replaceAll("`", "")}`;
+}
+
+async function format(view) {
+  const { state } = view;
+  if (!loadedRuff()) say(view, "Loading the formatter…");
+  const ruff = await loadRuff();
+  if (!ruff) return unavailable();
+  const before = state.doc.toString();
+  const after = await ruff.format(before).catch(() => undefined);
+  if (view.state.doc !== state.doc) return "You edited the code meanwhile, so it wasn't formatted. Try again.";
+  if (after === undefined) return refusal(state, ruff);
+  if (after === before) return "Your code is already formatted.";
+  const change = ({ fromA, toA, fromB, toB }) => ({ from: fromA, to: toA, insert: after.slice(fromB, toB) });
+  const changes = diff(before, after, { scanLimit: DIFF_SCAN_MAX }).map(change);
+  view.dispatch({ changes, userEvent: "input.replace", annotations: isolateHistory.of("full"), scrollIntoView: true });
+  return "Formatted. You can undo this.";
+}
+
+function run(view) {
+  format(view).then((message) => say(view, message));
+  return true;
+}
+
+// On a Mac these keys type a character, so CodeMirror wouldn't match them by their name.
+const isShortcut = (event) => event.keyCode === KEY_F && event.shiftKey && event.altKey && !event.ctrlKey && !event.metaKey;
+
+export const formatCommand = { label: "Format", keys: "Shift+Alt+F", click: run, any: (view, event) => isShortcut(event) && run(view) };

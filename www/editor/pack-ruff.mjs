@@ -1,0 +1,12 @@
+// Writes Ruff's WebAssembly into www/generated as gzip, which ruff.js unpacks. Under a name that ends in .wasm, the site
+// would hold it three times, and Brotli would add about half a minute to each build.
+
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { gzipSync } from "node:zlib";
+
+const wasm = createRequire(import.meta.url).resolve("@astral-sh/ruff-wasm-web/ruff_wasm_bg.wasm");
+const folder = new URL("../generated/", import.meta.url);
+
+mkdirSync(folder, { recursive: true });
+writeFileSync(new URL("ruff.bin", folder), gzipSync(readFileSync(wasm)));
