@@ -36,6 +36,13 @@ function solutionOf(task) {
   return [...own, ...toml(`${task}/task`).functions.flatMap(lastDefinition)].join("\n\n");
 }
 
+// Returns the given files as the page has them, without the functions that the learner writes: [{ name, text }].
+export function givenCode(task) {
+  const { functions } = toml(`${task}/task`);
+  const file = (path) => ({ name: path.split("/").at(-1), text: functions.reduce(removeFunction, read(path)) });
+  return givenFiles(task.split("/")[0], `tracks/${task}`).map(file);
+}
+
 // Returns the known mistakes of a task as complete programs: [{ slug, explanation, text }]. A mistake's file contains
 // only the functions that differ from the solution.
 export function mistakes(task) {
