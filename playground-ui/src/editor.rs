@@ -35,6 +35,8 @@ extern "C" {
     fn go_to(this: &View, line: u32) -> Result<(), JsValue>;
     #[wasm_bindgen(method, catch)]
     fn focus(this: &View) -> Result<(), JsValue>;
+    #[wasm_bindgen(method, catch, js_name = setTrace)]
+    fn set_trace(this: &View, lines: &JsValue) -> Result<(), JsValue>;
     #[wasm_bindgen(method, catch)]
     fn destroy(this: &View) -> Result<(), JsValue>;
 }
@@ -53,6 +55,8 @@ pub enum EditorEvent {
     /// A definition is in the given file with this index, or else in the learner's program. The editor of that
     /// file moves its cursor there when it becomes visible.
     ShowFile(Option<usize>),
+    /// The learner wants to see every time that this line ran.
+    ListVisits(u32),
 }
 
 #[derive(Serialize)]
@@ -194,6 +198,10 @@ impl EditorHandle {
         self.with_view(|view| ignore_error(view.go_to(line)));
     }
 
+    pub fn set_trace(&self, lines: &[TracedLine]) {
+        self.with_view(|view| ignore_error(to_js(&lines).and_then(|lines| view.set_trace(&lines))));
+    }
+
     pub fn focus(&self) {
         self.with_view(|view| ignore_error(view.focus()));
     }
@@ -243,6 +251,15 @@ fn event_listener(on_event: Callback<EditorEvent>) -> EditorListener {
 fn offset_of_line(text: &str, line: u32) -> u32 {
     let before = text.split_inclusive('\n').take(line.saturating_sub(1) as usize);
     before.map(|line| u32::try_from(line.encode_utf16().count()).unwrap_or(0)).sum()
+}
+
+/// A line that the debugger's handler ran.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct TracedLine {
+    pub line: u32,
+    pub note: String,
+    pub is_current: bool,
 }
 
 /// A diagnostic that is shown inside the editor.

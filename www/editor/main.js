@@ -17,10 +17,10 @@ import {
   highlightActiveLineGutter,
   highlightSpecialChars,
   keymap,
-  lineNumbers,
 } from "@codemirror/view";
 import { apiFor } from "./api.js";
 import { checking } from "./checking.js";
+import { debugging, showTrace } from "./debugger.js";
 import { descriptions } from "./describe.js";
 import { mountDiff } from "./diff.js";
 import { formatCommand } from "./format.js";
@@ -48,7 +48,6 @@ const language = [
 ];
 
 const display = [
-  lineNumbers(),
   highlightActiveLine(),
   highlightActiveLineGutter(),
   highlightSpecialChars(),
@@ -95,6 +94,7 @@ function extensions(options, dark) {
     codeFolding(),
     foldGutter(),
     language,
+    debugging(options.onEvent),
     display,
     errorMarks,
     dark.of(EditorView.darkTheme.of(options.dark)),
@@ -121,6 +121,7 @@ function create(host, config, onEvent) {
     },
     setDark: (isDark) => view.dispatch({ effects: dark.reconfigure(EditorView.darkTheme.of(isDark)) }),
     setMarks: (marks) => view.dispatch(showMarks(view.state, marks)),
+    setTrace: (lines) => view.dispatch(showTrace(view.state, lines)),
     goTo(number) {
       const line = view.state.doc.line(Math.min(Math.max(number, 1), view.state.doc.lines));
       const effects = EditorView.scrollIntoView(line.from, { y: "center" });

@@ -46,7 +46,7 @@ function starterFiles(path) {
   return [...new Set(given.flatMap(filesOf)), ...(starter ? [`${dirname(path)}/${starter}`] : [])];
 }
 
-const LIBRARY = ["sim-wasm/python/src/polyfill/library", "sim-wasm/python/src/polyfill/stdlib"];
+const LIBRARY = ["sim-wasm/python/src/polyfill/library", "sim-wasm/python/src/polyfill/stdlib", "sim-wasm/python/src/debug"];
 
 /** Declares what a file of the library uses without an import: the names in its annotations, and those from outside. */
 function libraryFile(path) {

@@ -5,6 +5,7 @@
 mod authoring;
 mod check;
 mod course_notes;
+mod debugged_course;
 mod init;
 mod run;
 mod several_files;

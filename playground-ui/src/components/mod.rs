@@ -3,6 +3,7 @@
 
 mod cluster;
 mod controls;
+mod debugger;
 mod diagram;
 mod editor;
 mod embed;
@@ -21,6 +22,7 @@ pub use controls::notice::{Notice, NoticeLevel, load_failure};
 pub use controls::pane::{maximize_button, pane_tab};
 pub use controls::splitter::{PaneEdge, Splitter};
 pub use controls::{dom, form};
+pub use debugger::{Debugger, debug_button, traced_lines};
 pub use editor::functions::FunctionList;
 pub use editor::pane::EditorPane;
 pub use editor::widgets::{ApiReference, SolutionDiff};

@@ -1,6 +1,7 @@
 //! Hooks that pages and components share: the theme, loading, saving, the page title and element sizes.
 
 mod autosave;
+mod job;
 mod load;
 mod page;
 mod player;
@@ -12,6 +13,7 @@ mod view;
 mod visibility;
 
 pub use autosave::{ProgramSlot, use_autosave};
+pub use job::{ExtraWorker, use_job};
 pub use load::{FetchState, use_course_progress, use_demo, use_demo_list, use_search_index, use_track};
 pub use page::{HEADING_ID, use_page};
 pub use player::{prefers_reduced_motion, use_clock, use_frames, use_player};

@@ -1,6 +1,7 @@
 //! The state of the course and the task page, as plain data. It uses no browser APIs, so it is tested natively.
 
 mod course;
+mod debugger;
 mod failures;
 mod report;
 mod run_view;
@@ -9,6 +10,10 @@ mod task;
 mod workbench;
 
 pub use course::{CourseProgress, CourseTask};
+pub use debugger::{
+    DebugSearch, DebuggerAction, DebuggerState, DebuggerTab, LineVisits, RunHandlers, SearchOutcome,
+    StepAnchor, StepTarget,
+};
 pub use failures::{
     FailureAction, FailureFocus, PlayAction, PlayState, SearchPanel, SeedSweep, StoryAction, StoryPhase,
     StoryState, ToolProblem,

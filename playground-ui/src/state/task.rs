@@ -1,5 +1,6 @@
 //! The root of the task page's state, and the reducer that applies actions to it.
 
+use super::debugger::{DebuggerAction, DebuggerState};
 use super::failures::{FailureAction, FailureTools, PlannedReport};
 use super::report::SharedReport;
 use super::run_view::{Inspection, RunViewAction, RunViewState};
@@ -8,6 +9,7 @@ use super::workbench::{Pane, ResultsTab, Workbench, WorkbenchAction};
 use crate::store::{BestResults, Draft, TaskProgress};
 use crate::supervisor::JobUpdate;
 use protocol::SEEDS_PER_RUN;
+use protocol::debug::{CodeLine, DebugQuery};
 use protocol::failure::{FailingRun, RunPlan};
 use protocol::{NodePrograms, Response};
 use std::rc::Rc;
@@ -31,6 +33,7 @@ pub struct TaskState {
     pub runs: RunResults,
     pub run_view: RunViewState,
     pub failures: FailureTools,
+    pub debugger: DebuggerState,
     /// The latest run that one of the failure tools has opened in the run view.
     planned: Option<PlannedReport>,
     pub workbench: Workbench,
@@ -70,6 +73,8 @@ pub enum TaskAction {
     /// Reports whether saving the draft succeeded.
     Saved(bool),
     ShowFile(Option<usize>),
+    /// Shows the file of the debugger's step, and leaves the panes as they are.
+    FollowFile(Option<usize>),
     /// Shows a file, and moves the cursor and the focus to one of its lines.
     ShowLine(Option<usize>, u32),
     /// The learner switched a function between their own version and the reference.
@@ -93,6 +98,9 @@ pub enum TaskAction {
     /// Tells the story of the failed check with this name.
     Explain(SharedReport, String),
     Failure(FailureAction),
+    Debugger(DebuggerAction),
+    /// Lists every time that a line of the editor ran.
+    ListVisits(CodeLine),
     RunView(RunViewAction),
     Workbench(WorkbenchAction),
     RevealHint,
@@ -112,6 +120,7 @@ impl TaskState {
             runs: RunResults::default(),
             run_view: RunViewState::default(),
             failures: FailureTools::default(),
+            debugger: DebuggerState::default(),
             planned: None,
             workbench: Workbench::default(),
             hints_revealed: 0,
@@ -151,6 +160,7 @@ impl TaskState {
             TaskAction::Edited(text) => self.draft.text = text,
             TaskAction::Saved(saved) => self.saved = saved,
             TaskAction::ShowFile(file) => self.show_file(file, None),
+            TaskAction::FollowFile(file) => (self.file, self.jump) = (file, None),
             TaskAction::ShowLine(file, line) => self.show_file(file, Some(line)),
             TaskAction::ToggleReference(function) => self.toggle_reference(function),
             TaskAction::Reset => self.notice = Some(EditorNotice::Reset),
@@ -177,7 +187,22 @@ impl TaskState {
             TaskAction::Explain(report, check) => self.explain(&report, check),
             TaskAction::Failure(action) => self.apply_to_tools(action),
             TaskAction::RunView(action) => self.run_view.apply(action),
+            TaskAction::Debugger(action) => self.debugger.apply(action, &mut self.run_view),
+            TaskAction::ListVisits(line) => self.list_visits(line),
         }
+        self.debugger.follow(&self.run_view);
+    }
+
+    /// The line numbers of an edited program say nothing about the run, and the debugger explains that.
+    fn list_visits(&mut self, line: CodeLine) {
+        if self.run_view.run.is_none() {
+            return;
+        }
+        let is_stale = line.file.is_none() && self.is_shown_run_edited();
+        let action =
+            if is_stale { DebuggerAction::Open } else { DebuggerAction::Search(DebugQuery::Line(line)) };
+        self.debugger.apply(action, &mut self.run_view);
+        self.workbench.reveal(Pane::Run);
     }
 
     fn show_file(&mut self, file: Option<usize>, line: Option<u32>) {
@@ -229,6 +254,11 @@ impl TaskState {
             Some(planned) => Some((planned.config.clone(), planned.plan.clone())),
             None => Some((self.runs.config.clone()?, RunPlan::whole(&report.scenario, report.seed))),
         }
+    }
+
+    /// Returns whether the editor no longer has the program of the run view's run.
+    pub fn is_shown_run_edited(&self) -> bool {
+        self.shown_run().is_some_and(|(config, _)| *config.program != self.draft.text)
     }
 
     /// Returns the plan of the run view's run, if one of the failure tools has opened it.

@@ -3,6 +3,7 @@
 
 pub mod cluster;
 pub mod course;
+pub mod debugger;
 pub mod disk;
 pub mod embed;
 pub mod events;

@@ -5,7 +5,7 @@ use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
 use engine::{Limits, Snapshots, World};
 use protocol::failure::{RunPlan, TaskProgram};
-use python::ScriptDirector;
+use python::{ScriptDirector, readable_variables};
 use trace::{Diagnostic, Variable};
 
 /// The number of events between two snapshots. Copying a node costs about as much as 50 handler calls.
@@ -55,5 +55,8 @@ impl RunInspector {
 
 fn node_variables(world: &mut World) -> NodeVariables {
     let nodes = world.directory().nodes.clone();
-    nodes.into_iter().map(|node| (world.directory().name(node).to_owned(), world.variables(node))).collect()
+    nodes
+        .into_iter()
+        .map(|node| (world.directory().name(node).to_owned(), readable_variables(world, node)))
+        .collect()
 }

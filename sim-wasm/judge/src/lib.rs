@@ -2,12 +2,13 @@
 //! report. The command-line tool and the browser's worker both call it, so a task behaves the same in both.
 //!
 //! The rest helps to find and understand a failure: `seeds` tries many seeds, `orders` tries all orders of events,
-//! `shrink` makes a failing run small, and `story` tells it.
+//! `shrink` makes a failing run small, `story` tells it, and `debug` shows its lines.
 //!
 //! Architecture Invariant: judging never fails. Any input from a learner or an author results in a report or
 //! a diagnostic, so a panic is a bug in Netsplit. This crate renders nothing and measures no time.
 
 mod badges;
+mod debug;
 mod disk_crashes;
 mod inspector;
 mod list;
@@ -26,6 +27,7 @@ mod story;
 mod trial;
 
 pub use badges::badges;
+pub use debug::{debug, debugged_report};
 pub use inspector::{NodeVariables, RunInspector};
 pub use list::{list, list_searches};
 pub use live_programs::live_simulator;

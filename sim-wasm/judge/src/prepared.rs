@@ -16,6 +16,15 @@ pub struct PreparedTask {
 
 impl PreparedTask {
     pub fn new(spec: &TaskSpec, program: &str) -> Result<Self, Vec<Diagnostic>> {
+        Self::with_edit(spec, program, |_| {})
+    }
+
+    /// `edit` may change the learner's parsed program, if any node runs it.
+    pub fn with_edit(
+        spec: &TaskSpec,
+        program: &str,
+        edit: impl FnOnce(&mut NodeProgram),
+    ) -> Result<Self, Vec<Diagnostic>> {
         let single_error = |error| vec![error];
         let scenarios = Scenarios::parse(&spec.scenarios, &spec.library).map_err(single_error)?;
         let mut notes = Vec::new();
@@ -23,8 +32,10 @@ impl PreparedTask {
             // No node runs the learner's program, so its errors don't matter.
             Submission::Node if matches!(spec.node_programs, NodePrograms::Module(_)) => (scenarios, None),
             Submission::Node => {
-                let program = NodeProgram::new(&spec.given, &spec.replaced, program).map_err(single_error)?;
+                let mut program =
+                    NodeProgram::new(&spec.given, &spec.replaced, program).map_err(single_error)?;
                 notes.extend(program.differences().chain(program.warnings()));
+                edit(&mut program);
                 (scenarios, Some(ScriptNodes::new(program)))
             }
             Submission::FaultSchedule => (

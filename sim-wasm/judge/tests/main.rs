@@ -6,6 +6,7 @@ mod aliases;
 mod asyncio;
 mod common;
 mod consensus;
+mod debugger;
 mod director_api;
 mod errors;
 mod fault_schedules;

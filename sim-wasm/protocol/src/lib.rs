@@ -6,6 +6,7 @@
 //! Architecture Invariant: this crate holds plain data and does no I/O, so the page, the command line and the
 //! tests share it.
 
+pub mod debug;
 pub mod failure;
 pub mod live;
 mod program_files;
@@ -14,6 +15,7 @@ mod task;
 pub use program_files::{ProgramFile, join_files, split_files};
 pub use task::{GivenFile, NodePrograms, Submission, TaskSpec};
 
+use crate::debug::{DebugAnswer, DebugRequest};
 use crate::failure::{
     BreakingMove, FailingRun, Move, NextMoves, ProgramPair, RunComparison, RunPlan, SearchReport, SeedResult,
     ShrinkProgress, Story, TaskProgram,
@@ -83,6 +85,8 @@ pub enum Request {
     Failure(Box<FailureRequest>),
     /// Judges a live session whose load has been ended. The response is [`Response::LoadJudged`].
     JudgeLoad(Box<SessionRecord>),
+    /// Repeats a run for the debugger. The response is [`Response::Debugged`].
+    Debug(Box<DebugRequest>),
 }
 
 /// A request that helps to find or understand a failure.
@@ -163,6 +167,7 @@ pub enum Response {
     NextMoves(NextMoves),
     Suggested(BreakingMove),
     LoadJudged(LoadVerdict),
+    Debugged(DebugAnswer),
 }
 
 /// The state of the nodes throughout a run, for the run view. It is no part of the trace or its digest.

@@ -5,6 +5,7 @@
 //! - `own_files` lets a learner's files import each other.
 //! - `source` parses and rewrites a file before it runs.
 //! - `polyfill` supplies parts of Python that the interpreter lacks.
+//! - `debug` records the lines that a replay runs.
 //! - `interpreter` suspends and resumes an interpreter.
 //! - `node` and `director` are the hosts for the two kinds of programs.
 //!
@@ -15,6 +16,7 @@ mod api;
 mod arguments;
 mod bindings;
 mod crypto_call;
+mod debug;
 mod depth;
 mod director;
 mod explain;
@@ -39,6 +41,7 @@ mod variables;
 mod withheld;
 
 pub use api::{ApiEntry, ApiPage, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NODE_PAGE, reference};
+pub use debug::{Condition, ConditionError, LineRecorder, RecordingScope};
 pub use director::{
     LibraryNodes, ProgramProvider, ProvidedProgram, ScenarioDeclaration, Scenarios, ScriptDirector,
     outcome_of,
@@ -51,3 +54,4 @@ pub use program::NodeProgram;
 pub use resource_limits::{ExceededLimit, with_time_factor};
 pub use rewrite::with_line_reports;
 pub use source::{PythonScript, function_names};
+pub use variables::readable_variables;

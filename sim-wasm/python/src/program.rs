@@ -7,6 +7,7 @@
 //! The learner's source may also hold modules, which have namespaces of their own (see [`crate::own_files`]).
 
 use crate::api::NODE;
+use crate::debug::LineRecorder;
 use crate::given_code::{is_self_contained, omission_note};
 use crate::hidden_state::may_hide_state;
 use crate::imports::Imports;
@@ -30,6 +31,8 @@ pub struct NodeProgram {
     pub(crate) may_hide_state: bool,
     /// A note about given code that the program runs without.
     omission: Option<Diagnostic>,
+    /// This is set for a replay of the debugger.
+    pub(crate) recorder: Option<LineRecorder>,
 }
 
 impl NodeProgram {
@@ -67,7 +70,8 @@ impl NodeProgram {
         }
         let outlines: Vec<Outline<'_>> = modules.iter().map(|module| Outline::of(&module.body)).collect();
         let files = ParsedFiles { own: &own, sources: &sources, modules: &modules, outlines: &outlines };
-        let mut program = Self { files: files.scripts(replaced)?, may_hide_state: true, omission };
+        let mut program =
+            Self { files: files.scripts(replaced)?, may_hide_state: true, omission, recorder: None };
         // Any file can add an attribute to a module.
         program.may_hide_state =
             module_count > 0 || program.has_event_loop() || may_hide_state(&modules, program.variables());

@@ -6,7 +6,7 @@ mod loops;
 mod workarounds;
 
 pub use lines::with_line_reports;
-pub use loops::LoopInstrumenter;
+pub use loops::{LoopInstrumenter, may_follow_semicolon};
 pub use workarounds::{Workarounds, awaitable_names};
 
 use crate::source::SourceText;
@@ -37,7 +37,7 @@ pub fn blank_out(text: &str, ranges: &[TextRange], mut edits: Vec<TextEdit>) -> 
     edits
 }
 
-fn insert(edits: &mut Vec<TextEdit>, at: TextSize, text: String) {
+pub fn insert(edits: &mut Vec<TextEdit>, at: TextSize, text: String) {
     edits.push((TextRange::empty(at), text));
 }
 

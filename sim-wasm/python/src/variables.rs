@@ -1,11 +1,15 @@
 //! The top-level variables of a Python node, as JSON for the inspector or as Python values for a scenario.
 
-use crate::values::{VIEW_BYTES_MAX, data_of, to_display_value, to_python, unwrapped};
+use crate::debug::{is_constant, show};
+use crate::values::{VIEW_BYTES_MAX, data_of, to_display_value, to_python, unwrapped, view_from_python};
+use engine::World;
 use monty_types::{MontyObject, ObjectRef};
-use trace::{Value, Variable};
+use trace::{ProcessId, Value, Variable};
 
 /// Each copied value counts as this many bytes, in addition to its text.
 const BYTES_PER_VALUE: usize = 20;
+
+const SHOWN_CHARS: usize = 4_000;
 
 #[derive(Debug, Clone, Default)]
 pub struct PythonVariables(Vec<(String, MontyObject)>);
@@ -13,6 +17,10 @@ pub struct PythonVariables(Vec<(String, MontyObject)>);
 impl PythonVariables {
     pub fn push(&mut self, name: &str, value: ObjectRef<'_>) {
         self.0.push((name.to_owned(), value.to_owned()));
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = (&str, ObjectRef<'_>)> {
+        self.0.iter().map(|(name, value)| (name.as_str(), value.as_ref()))
     }
 
     pub fn into_json(self) -> Vec<Variable> {
@@ -35,6 +43,25 @@ impl PythonVariables {
             (MontyObject::string(name.as_str()), copy)
         }))
     }
+}
+
+/// Returns the variables of a process for a reader: constants come last, and our own objects show only their content.
+pub fn readable_variables(world: &mut World, process: ProcessId) -> Vec<Variable> {
+    let native = world.inspect(process, |program, context| program.native_variables(context)).flatten();
+    let Some(variables) = native.and_then(|native| native.downcast::<PythonVariables>().ok()) else {
+        return world.variables(process);
+    };
+    let texts: Vec<_> = variables
+        .iter()
+        .map(|(_, value)| view_from_python(value).is_err().then(|| show(value, SHOWN_CHARS)))
+        .collect();
+    let with_text = |(variable, text): (Variable, Option<String>)| Variable {
+        value: text.map_or(variable.value, Value::Text),
+        ..variable
+    };
+    let mut readable: Vec<_> = variables.into_json().into_iter().zip(texts).map(with_text).collect();
+    readable.sort_by_key(|variable| is_constant(&variable.name));
+    readable
 }
 
 /// Copies plain data, or returns `None` if it is too large or too deep. Functions and instances belong to

@@ -62,6 +62,7 @@ impl WorkerSession {
                     self.inspector.insert(known.map_or_else(|| RunInspector::new(program, plan), Ok)?);
                 post(Response::Inspected { nodes: inspector.variables(event)? });
             }
+            Request::Debug(request) => post(Response::Debugged(judge::debug(&request)?)),
             Request::Failure(request) => self.failures.handle(*request, post)?,
         }
         Ok(())

@@ -6,7 +6,7 @@ pub mod pane;
 pub mod versions;
 pub mod widgets;
 
-use crate::editor::{EditorConfig, EditorEvent, EditorHandle, EditorMark, load_bundle};
+use crate::editor::{EditorConfig, EditorEvent, EditorHandle, EditorMark, TracedLine, load_bundle};
 use crate::state::LineJump;
 use crate::strings::task::editor as texts;
 use js_sys::Reflect;
@@ -35,6 +35,8 @@ pub struct EditorProps {
     pub marks: Vec<EditorMark>,
     #[prop_or_default]
     pub jump: Option<LineJump>,
+    #[prop_or_default]
+    pub trace: Vec<TracedLine>,
     pub editor: EditorHandle,
     pub on_event: Callback<EditorEvent>,
 }
@@ -168,6 +170,9 @@ fn use_open_editor(
 fn use_jump(props: &EditorProps, bundle: BundleStatus) {
     use_effect_with((props.editor.clone(), props.jump, bundle), |(editor, jump, _)| {
         jump.inspect(|jump| editor.go_to(jump.line));
+    });
+    use_effect_with((props.editor.clone(), props.trace.clone(), bundle), |(editor, trace, _)| {
+        editor.set_trace(trace)
     });
 }
 

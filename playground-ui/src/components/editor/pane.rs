@@ -4,11 +4,13 @@ use super::Editor;
 use super::versions::SavedVersions;
 use crate::components::controls::dom::reveal;
 use crate::components::header::backup::BackupLink;
-use crate::editor::{EditorEvent, EditorHandle, EditorMark};
+use crate::editor::{EditorEvent, EditorHandle, EditorMark, TracedLine};
 use crate::hooks::{ProgramSlot, Theme};
 use crate::state::{EditorNotice, LineJump, TaskAction};
 use crate::strings::task::editor as texts;
 use crate::view::{PageView, has_tab_storage};
+use protocol::GivenFile;
+use protocol::debug::CodeLine;
 use std::rc::Rc;
 use tracks::{Task, source};
 use yew::prelude::*;
@@ -21,6 +23,8 @@ pub struct EditorPaneProps {
     pub file: Option<usize>,
     pub jump: Option<LineJump>,
     pub marks: Vec<EditorMark>,
+    /// The lines of the shown file that the debugger's handler ran.
+    pub trace: Vec<TracedLine>,
     pub notice: Option<EditorNotice>,
     pub saved: bool,
     pub editor: EditorHandle,
@@ -41,6 +45,9 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
             EditorEvent::Run => on_run.emit(()),
             EditorEvent::GoTo => on_action.emit(TaskAction::ShowFile(None)),
             EditorEvent::ShowFile(file) => on_action.emit(TaskAction::ShowFile(file)),
+            EditorEvent::ListVisits(line) => {
+                on_action.emit(TaskAction::ListVisits(CodeLine { file: None, line }))
+            }
             EditorEvent::EditFunction(_) => {}
         })
     };
@@ -51,13 +58,14 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
             <div key="program" class="editor-file" hidden={given.is_some()}>
                 <Editor text={props.program.clone()} label={texts::LABEL} {dark} marks={props.marks.clone()}
                     editor={props.editor.clone()} jump={props.jump.filter(|_| given.is_none())} {on_event}
-                    task={Rc::clone(&props.task)} />
+                    task={Rc::clone(&props.task)} trace={if given.is_none() { props.trace.clone() } else { Vec::new() }} />
             </div>
             if let Some(file) = given {
                 <div key={file.name.clone()} class="editor-file">
                     <Editor text={file.text.clone()} read_only=true label={texts::given_label(&file.name)} {dark}
                         marks={Vec::new()} editor={(*given_editor).clone()} jump={props.jump}
-                        task={Rc::clone(&props.task)} file={props.file} on_event={on_given_event(props, &file.text)} />
+                        task={Rc::clone(&props.task)} file={props.file}
+                        trace={props.trace.clone()} on_event={on_given_event(props, file)} />
                 </div>
             }
             <EditorFooter key="footer" ..props.clone() />
@@ -67,8 +75,8 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
 
 /// "Edit this function" appends a copy to the program, where it overrides the given function. If the program
 /// already defines the function, the cursor moves there.
-fn on_given_event(props: &EditorPaneProps, given: &str) -> Callback<EditorEvent> {
-    let (props, given) = (props.clone(), given.to_owned());
+fn on_given_event(props: &EditorPaneProps, file: &GivenFile) -> Callback<EditorEvent> {
+    let (props, GivenFile { name: file, text: given }) = (props.clone(), file.clone());
     Callback::from(move |event| match event {
         EditorEvent::EditFunction(name) => {
             let program = &props.program;
@@ -86,6 +94,9 @@ fn on_given_event(props: &EditorPaneProps, given: &str) -> Callback<EditorEvent>
         }
         EditorEvent::Run => props.on_run.emit(()),
         EditorEvent::ShowFile(file) => props.on_action.emit(TaskAction::ShowFile(file)),
+        EditorEvent::ListVisits(line) => {
+            props.on_action.emit(TaskAction::ListVisits(CodeLine { file: Some(file.clone()), line }));
+        }
         EditorEvent::Edited(_) | EditorEvent::GoTo => {}
     })
 }

@@ -107,7 +107,10 @@ fn on_editor_event(
     Callback::from(move |event| match event {
         EditorEvent::Edited(text) => program.set(text.into()),
         EditorEvent::Run => controls.follow(replay.clone()),
-        EditorEvent::GoTo | EditorEvent::EditFunction(_) | EditorEvent::ShowFile(_) => {}
+        EditorEvent::GoTo
+        | EditorEvent::EditFunction(_)
+        | EditorEvent::ShowFile(_)
+        | EditorEvent::ListVisits(_) => {}
     })
 }
 

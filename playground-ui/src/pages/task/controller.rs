@@ -1,6 +1,7 @@
 //! The controller of the task page. It connects the page's state to the supervisor and to local storage.
 
 use super::badges::use_badges;
+use super::debugger_jobs::{use_debugger_jobs, use_traced_file};
 use super::failure_jobs::use_failure_jobs;
 use super::layout::initial_workbench;
 use crate::hooks::use_storage_revision;
@@ -64,6 +65,8 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
     };
     use_badges(task, supervisor.clone(), &state);
     use_failure_jobs(task, &state);
+    use_debugger_jobs(task, &state);
+    use_traced_file(task, &state);
     let inspect = inspect_callback(task, supervisor, &state, &jobs);
     let on_action = use_callback(state.dispatcher(), |action, dispatcher| dispatcher.dispatch(action));
     let on_view_action = use_callback(state.dispatcher(), |action, dispatcher| {

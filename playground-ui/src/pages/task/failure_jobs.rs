@@ -1,12 +1,13 @@
 //! Submits the jobs that the failure tools wait for. They run in workers of their own, so Run never waits for them.
 
+use crate::hooks::{ExtraWorker, use_job};
 use crate::services::AppServices;
-use crate::state::{FailureAction, FailureFocus, SeedSweep, TaskAction, TaskState, join_report_parts};
+use crate::state::{FailureAction, FailureFocus, SeedSweep, TaskAction, TaskState};
 use crate::supervisor::{JobOutcome, JobUpdate, Supervisor};
 use crate::view::{fragment, parameter};
 use protocol::failure::ProgramPair;
 use protocol::{FailureRequest, Request};
-use std::cell::{Cell, RefCell};
+use std::cell::Cell;
 use std::rc::Rc;
 use tracks::Task;
 use yew::prelude::*;
@@ -24,8 +25,8 @@ pub fn use_failure_jobs(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
         focus.is_some().then_some(job),
         dispatch.reform(move |update| FailureAction::FocusUpdate(job, update)),
         move || match focus? {
-            FailureFocus::Story(story) => story.request(&for_focus),
-            FailureFocus::Play(play) => play.request(&for_focus),
+            FailureFocus::Story(story) => story.request(&for_focus).map(as_request),
+            FailureFocus::Play(play) => play.request(&for_focus).map(as_request),
             FailureFocus::BadLink(_) => None,
         },
     );
@@ -34,7 +35,7 @@ pub fn use_failure_jobs(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
     use_job(
         search.is_some().then_some(job),
         dispatch.reform(move |update| FailureAction::SearchUpdate(job, update)),
-        move || Some(search?.request(&for_search)),
+        move || Some(as_request(search?.request(&for_search))),
     );
     use_sweep(task, tools.sweep.clone().filter(|sweep| sweep.is_running), tools.sweep_job, dispatch.clone());
     // The router renders the page again when only the parameters of the address change.
@@ -47,38 +48,8 @@ pub fn use_failure_jobs(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
     });
 }
 
-/// Submits a request whenever `number` changes, and cancels the previous one. The worker ends with `None`.
-#[hook]
-fn use_job<F>(number: Option<u32>, on_update: Callback<JobUpdate>, request: F)
-where
-    F: FnOnce() -> Option<FailureRequest> + 'static,
-{
-    let services = use_context::<AppServices>();
-    let worker = use_memo(number.is_some(), |is_needed| {
-        Some(ExtraWorker(services.filter(|_| *is_needed)?.supervisor.sibling()))
-    });
-    use_effect_with(number, move |_| {
-        let early_events = RefCell::default();
-        let on_update = on_update.reform(move |mut update: JobUpdate| {
-            if let JobUpdate::Response(response) = &mut update {
-                join_report_parts(&mut early_events.borrow_mut(), response);
-            }
-            update
-        });
-        let job = (*worker).as_ref().zip(request()).map(|(ExtraWorker(supervisor), request)| {
-            (supervisor.clone(), supervisor.submit(&Request::Failure(Box::new(request)), on_update))
-        });
-        move || job.into_iter().for_each(|(supervisor, job)| supervisor.cancel(job))
-    });
-}
-
-/// Ends its worker when it is dropped.
-struct ExtraWorker(Supervisor);
-
-impl Drop for ExtraWorker {
-    fn drop(&mut self) {
-        self.0.close();
-    }
+fn as_request(request: FailureRequest) -> Request {
+    Request::Failure(Box::new(request))
 }
 
 /// The seeds of a sweep. Each worker takes the next one as soon as it is free.
@@ -111,7 +82,7 @@ impl SeedQueue {
                 update,
             )),
         });
-        supervisor.submit(&Request::Failure(Box::new(request)), on_update);
+        supervisor.submit(&as_request(request), on_update);
     }
 }
 

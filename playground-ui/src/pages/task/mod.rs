@@ -3,6 +3,7 @@
 
 mod badges;
 mod controller;
+mod debugger_jobs;
 mod failure_jobs;
 mod keys;
 mod layout;

@@ -3,9 +3,9 @@
 use super::controller::TaskController;
 use super::navigation::{Itinerary, next_link};
 use crate::components::{
-    EditorPane, EmbedMenu, EmbedStart, FocusPane, FunctionList, Hints, Icon, IconKind, Lesson,
+    Debugger, EditorPane, EmbedMenu, EmbedStart, FocusPane, FunctionList, Hints, Icon, IconKind, Lesson,
     NodeProgramsSelect, Output, RareFailures, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView,
-    SeedField, SolutionDialogs, ToolContext, maximize_button, pane_tab,
+    SeedField, SolutionDialogs, ToolContext, debug_button, maximize_button, pane_tab, traced_lines,
 };
 use crate::editor::{EditorHandle, EditorMark};
 use crate::route::Route;
@@ -143,9 +143,12 @@ impl Panes<'_> {
                 { self.maximize(Pane::Code, texts::CODE) }
             </>
         };
+        let file = state.file.and_then(|index| self.task.given.get(index)).map(|file| file.name.as_str());
+        let is_traced = state.debugger.is_open && (file.is_some() || !state.is_shown_run_edited());
+        let trace = if is_traced { traced_lines(&state.debugger, file) } else { Vec::new() };
         html! {
             <EditorPane task={self.task} program={state.draft.text.clone()} file={state.file} jump={state.jump}
-                {marks} notice={state.notice} saved={state.saved} editor={self.editor.clone()} {on_action}
+                {marks} {trace} notice={state.notice} saved={state.saved} editor={self.editor.clone()} {on_action}
                 on_run={run} {tools} />
         }
     }
@@ -192,9 +195,18 @@ impl Panes<'_> {
     pub fn run_view(&self) -> Html {
         let TaskController { state, on_view_action, inspect, .. } = self.controller;
         let has_seed = !matches!(state.shown_plan(), Some(RunPlan::Moves { .. }));
+        let (on_action, is_open) =
+            (self.controller.on_action.reform(TaskAction::Debugger), state.debugger.is_open);
+        let button = state.run_view.run.as_ref().map(|_| debug_button(is_open, &on_action));
+        let debugger = html! {
+            if is_open {
+                <Debugger debugger={state.debugger.clone()} has_given={!self.task.given.is_empty()}
+                    is_edited={state.is_shown_run_edited()} {on_action} />
+            }
+        };
         html! {
             <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} on_inspect={inspect}
-                tools={self.maximize(Pane::Run, texts::RUN)} />
+                {debugger} tools={html! { <>{ button }{ self.maximize(Pane::Run, texts::RUN) }</> }} />
         }
     }
 

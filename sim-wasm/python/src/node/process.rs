@@ -80,8 +80,10 @@ impl ScriptProcess {
 
     fn start(&mut self, context: &mut Context<'_>) {
         self.input_log = Some(InputLog::new(context));
-        let runtime = NodeRuntime::new(context, &self.rules, None);
-        let result = self.runtime.insert(runtime).start(&self.program, false, context);
+        let runtime = self.runtime.insert(NodeRuntime::new(context, &self.rules, None));
+        runtime.state.recorder.clone_from(&self.program.recorder);
+        let result =
+            runtime.recorded(context, |runtime, context| runtime.start(&self.program, false, context));
         self.finish(result, ReplayTarget::Nothing, context);
     }
 
@@ -312,7 +314,7 @@ impl Process for ScriptProcess {
             input_log.record(input, context);
         }
         let Some(runtime) = &mut self.runtime else { return };
-        let result = runtime.handle(input, context);
+        let result = runtime.recorded(context, |runtime, context| runtime.handle(input, context));
         self.finish(result, ReplayTarget::Nothing, context);
     }
 

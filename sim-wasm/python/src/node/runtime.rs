@@ -2,6 +2,7 @@
 //! the interpreter.
 
 mod loading;
+mod recording;
 
 use super::NodeRules;
 use super::host::{NodeHost, connect_timeout, connection_refused, socket_handle};

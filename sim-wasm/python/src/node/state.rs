@@ -4,6 +4,7 @@
 use super::NodeRules;
 use super::io_log::IoLog;
 use crate::api::aliases::contains_name;
+use crate::debug::LineRecorder;
 use crate::interpreter::HostResponse;
 use crate::variables::PythonVariables;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -158,6 +159,9 @@ pub struct IncarnationState {
     pub recursive_calls: u32,
     /// The loop that counted the latest iteration.
     pub last_loop: Option<SourceLine>,
+    /// The recorder of a debugger's replay, and the number of its reports since the last input.
+    pub recorder: Option<LineRecorder>,
+    pub report_count: usize,
     /// The view that the last inspection reported.
     pub view: Option<Value>,
     /// The number of host calls since the last input.
@@ -197,7 +201,7 @@ impl IncarnationState {
 
     /// Counts a wakeup, and returns `false` if there were too many at this instant.
     pub fn admit_wakeup(&mut self, now: Time) -> bool {
-        self.call_count = 0;
+        (self.call_count, self.report_count) = (0, 0);
         self.wakeups = if self.wakeups.0 == now { (now, self.wakeups.1 + 1) } else { (now, 1) };
         self.wakeups.1 <= WAKEUPS_PER_INSTANT_MAX
     }

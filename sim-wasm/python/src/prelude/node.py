@@ -344,6 +344,8 @@ async def _sim_inspector():
             _sim_variables(_sim_record_variable)
         elif request == "state":
             _sim_view(_sim_state())
+        elif request == "trace":
+            _sim_start_tracing()
         elif request == "lines":
             _sim_view(_sim_list(_sim_lines))
             _sim_lines.clear()

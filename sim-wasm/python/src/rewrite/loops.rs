@@ -83,7 +83,7 @@ impl<'a> Visitor<'a> for CallFinder<'a> {
     }
 }
 
-pub(super) const fn may_follow_semicolon(stmt: &Stmt) -> bool {
+pub const fn may_follow_semicolon(stmt: &Stmt) -> bool {
     matches!(
         stmt,
         Stmt::Expr(_)

@@ -6,7 +6,7 @@ use crate::interpreter::{HostResponse, HostResult};
 use crate::node::state::{HandlerFailure, SourceLine};
 use crate::values::{self, describe_value, from_python, view_from_python};
 use engine::Effect;
-use monty_types::{CallArgs, ExcType};
+use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::{Diagnostic, Origin, Severity, Value};
 
 /// The engine truncates log lines further.
@@ -102,6 +102,19 @@ impl NodeHost<'_> {
         let report = || Some((number(0)?, number(1)?.try_into().ok()?, number(2)?.try_into().ok()?));
         self.state.unwound.extend(report().filter(|_| !self.state.is_unwound));
         HostResponse::none()
+    }
+
+    /// Returns whether the program should go on reporting its lines. Only the inspector can make it begin again.
+    pub(super) fn record_lines(&mut self, raw_args: &CallArgs) -> HostResponse {
+        let state = &mut *self.state;
+        state.call_count = state.call_count.saturating_sub(1);
+        state.report_count += 1;
+        let continues = state.recorder.as_ref().zip(raw_args.arg(0)).is_some_and(|(recorder, reports)| {
+            let has_inspector = state.inspector.is_some() || state.is_inspecting;
+            recorder.record(reports, self.effects)
+                || (!has_inspector && state.report_count < ITERATIONS_MAX as usize)
+        });
+        HostResponse::Value(MontyObject::bool(continues))
     }
 
     pub(super) fn record_variable(&mut self, raw_args: &CallArgs) -> HostResponse {

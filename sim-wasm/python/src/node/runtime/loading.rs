@@ -23,6 +23,9 @@ impl NodeRuntime {
         context: &mut Context<'_>,
     ) -> Result<(), MontyException> {
         self.feed(&PRELUDE, context)?;
+        if let Some(recorder) = &program.recorder {
+            self.feed(&recorder.tracer, context)?;
+        }
         polyfill::load(&program.files, &mut self.interpreter, &mut host(&mut self.state, context))?;
         let texts: Vec<&str> = program
             .files

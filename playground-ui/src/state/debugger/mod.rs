@@ -1,0 +1,248 @@
+//! The state of the debugger: the step that it shows, the handlers that have been recorded, and its search.
+//!
+//! A replay takes as long as the run did. So the debugger asks for the handlers around the current one before the learner
+//! gets there, and a step needs no worker.
+
+mod handlers;
+mod search;
+
+pub use handlers::{RunHandlers, StepAnchor, StepTarget};
+pub use search::{DebugSearch, LineVisits, SearchOutcome};
+
+use super::{IndexedRun, RunViewAction, RunViewState};
+use crate::supervisor::JobUpdate;
+use protocol::Response;
+use protocol::debug::{DebugAnswer, DebugQuery, HandlerSteps, LineStep};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use trace::EventId;
+
+/// The first replay records few handlers, because the learner waits for it.
+const FIRST_REACH: isize = 2;
+/// A replay begins if a handler within this reach is missing, and records those within [`FULL_REACH`].
+const NEAR_REACH: isize = 24;
+const FULL_REACH: isize = 64;
+/// Beyond this many handlers, the distant ones are forgotten.
+const RECORDED_MAX: usize = 1_000;
+
+#[derive(Debug, Clone, Default)]
+pub struct DebuggerState {
+    pub is_open: bool,
+    pub tab: DebuggerTab,
+    /// Whether the line buttons also visit the lines of given code.
+    pub shows_given: bool,
+    pub handlers: Option<Rc<RunHandlers>>,
+    pub target: Option<StepTarget>,
+    /// Whether a replay failed, or went another way than the run.
+    pub has_failed: bool,
+    /// The handlers that the worker is recording.
+    pub requested: Option<Rc<[EventId]>>,
+    pub search: Option<DebugSearch>,
+    /// These numbers change with each request, so that an answer to an older one is ignored.
+    pub recording_job: u32,
+    pub search_job: u32,
+    recorded: Rc<BTreeMap<EventId, Rc<HandlerSteps>>>,
+    /// The selection of the run view that `target` belongs to.
+    followed: Option<EventId>,
+    /// This grows with every change, and stands for the whole state in comparisons.
+    revision: u32,
+}
+
+impl PartialEq for DebuggerState {
+    fn eq(&self, other: &Self) -> bool {
+        self.revision == other.revision
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum DebuggerTab {
+    #[default]
+    Variables,
+    Search,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub enum DebuggerAction {
+    Open,
+    Close,
+    Tab(DebuggerTab),
+    ShowGiven(bool),
+    /// Moves to the next line if true, otherwise to the previous one.
+    Step(bool),
+    GoTo(StepTarget),
+    Search(DebugQuery),
+    Recorded(u32, JobUpdate),
+    Searched(u32, JobUpdate),
+}
+
+impl DebuggerState {
+    pub fn apply(&mut self, action: DebuggerAction, run_view: &mut RunViewState) {
+        let before = self.target.as_ref().map(|target| target.handler);
+        match action {
+            DebuggerAction::Open => self.open(run_view),
+            DebuggerAction::Close => self.reset(false),
+            DebuggerAction::Tab(tab) => self.tab = tab,
+            DebuggerAction::ShowGiven(shows_given) => self.shows_given = shows_given,
+            DebuggerAction::Step(forward) => self.target = self.next(forward).or(self.target.take()),
+            DebuggerAction::GoTo(target) => self.target = Some(target),
+            DebuggerAction::Search(query) => {
+                self.open(run_view);
+                self.search = Some(DebugSearch { query, outcome: SearchOutcome::Pending });
+                (self.tab, self.search_job) = (DebuggerTab::Search, self.search_job + 1);
+            }
+            DebuggerAction::Recorded(job, update) if job == self.recording_job => self.store(update),
+            DebuggerAction::Searched(job, update) if job == self.search_job => self.finish_search(update),
+            DebuggerAction::Recorded(..) | DebuggerAction::Searched(..) => return,
+        }
+        self.settle();
+        if let Some(handler) =
+            self.target.as_ref().map(|target| target.handler).filter(|now| Some(*now) != before)
+        {
+            run_view.apply(RunViewAction::Select(handler));
+            self.followed = run_view.selected;
+        }
+    }
+
+    /// Moves to the event that the learner has selected in the run view, which may show another run.
+    pub fn follow(&mut self, run_view: &RunViewState) {
+        if !self.is_open {
+            return;
+        }
+        if self.run() != run_view.run.as_ref() {
+            self.reset(true);
+            self.handlers = run_view.run.clone().map(|run| Rc::new(RunHandlers::new(run)));
+        } else if self.followed == run_view.selected {
+            return;
+        }
+        self.followed = run_view.selected;
+        self.target =
+            self.handlers.as_ref().and_then(|all| all.locate(run_view.selected.unwrap_or(EventId(0))));
+        self.settle();
+    }
+
+    fn open(&mut self, run_view: &RunViewState) {
+        self.is_open = run_view.run.is_some();
+        self.has_failed = false;
+        self.follow(run_view);
+    }
+
+    fn reset(&mut self, is_open: bool) {
+        let (recording_job, search_job) = (self.recording_job + 1, self.search_job + 1);
+        let (shows_given, revision) = (self.shows_given, self.revision + 1);
+        *self = Self { is_open, shows_given, recording_job, search_job, revision, ..Self::default() };
+    }
+
+    pub fn run(&self) -> Option<&IndexedRun> {
+        self.handlers.as_ref().map(|handlers| &handlers.run)
+    }
+
+    /// Returns `None` until the handler has been recorded.
+    pub fn handler(&self) -> Option<&Rc<HandlerSteps>> {
+        self.recorded.get(&self.target.as_ref()?.handler)
+    }
+
+    pub fn step(&self) -> Option<(usize, &LineStep)> {
+        let StepAnchor::Index(index) = self.target.as_ref()?.anchor else { return None };
+        Some((index, self.handler()?.steps.get(index)?))
+    }
+
+    /// Returns where a line button leads. After a handler's last line comes the next handler of the same node.
+    pub fn next(&self, forward: bool) -> Option<StepTarget> {
+        let (event, stops) = (self.handler()?.event, handlers::stops(self.handler()?, self.shows_given));
+        let index = self.step().map_or(0, |(index, _)| index);
+        let stop = if forward {
+            stops.iter().find(|at| **at > index)
+        } else {
+            stops.iter().rfind(|at| **at < index)
+        };
+        if let Some(stop) = stop {
+            return Some(StepTarget { handler: event, anchor: StepAnchor::Index(*stop) });
+        }
+        let handler = self.handlers.as_ref()?.neighbour(event, if forward { 1 } else { -1 })?;
+        Some(StepTarget { handler, anchor: StepAnchor::Edge(forward) })
+    }
+
+    pub fn cause(&self) -> Option<StepTarget> {
+        self.handlers.as_ref()?.origin(self.target.as_ref()?.handler)
+    }
+
+    /// Turns the target into the index of a step as soon as that is possible, and asks for the handlers that are missing.
+    fn settle(&mut self) {
+        self.revision += 1;
+        let (Some(target), Some(all)) = (self.target.clone(), self.handlers.clone()) else { return };
+        let missing = |reach| -> Vec<EventId> {
+            all.around(target.handler, reach)
+                .into_iter()
+                .filter(|event| !self.recorded.contains_key(event))
+                .collect()
+        };
+        let wanted = match (self.handler(), &self.requested) {
+            _ if self.has_failed => None,
+            (None, Some(requested)) if requested.contains(&target.handler) => None,
+            (None, _) => Some(missing(FIRST_REACH)),
+            (Some(_), None) if !missing(NEAR_REACH).is_empty() => Some(missing(FULL_REACH)),
+            (Some(_), _) => None,
+        };
+        if let Some(wanted) = wanted.filter(|wanted| !wanted.is_empty()) {
+            (self.requested, self.recording_job) = (Some(wanted.into()), self.recording_job + 1);
+        }
+        if let Some(handler) = self.handler() {
+            let index = target.anchor.resolve(handler, &handlers::stops(handler, self.shows_given));
+            self.target = Some(StepTarget { anchor: StepAnchor::Index(index), ..target });
+        }
+    }
+
+    fn store(&mut self, update: JobUpdate) {
+        let (Some(requested), Some(all)) = (self.requested.clone(), self.handlers.clone()) else { return };
+        let recorded = match answer_of(update) {
+            None => return,
+            Some(Some(DebugAnswer::Handlers(recorded))) => recorded,
+            Some(_) => Vec::new(),
+        };
+        let events = &all.run.report.trace.events;
+        let is_faithful =
+            |handler: &HandlerSteps| events.get(handler.event.index()).is_some_and(|it| it.at == handler.at);
+        let has_first = recorded.iter().any(|handler| requested.first() == Some(&handler.event));
+        self.has_failed = !has_first || !recorded.iter().all(is_faithful);
+        // The job's last update must not count as a failure of the next one.
+        (self.requested, self.recording_job) = (None, self.recording_job + 1);
+        let known = Rc::make_mut(&mut self.recorded);
+        if let Some(target) = self.target.as_ref().filter(|_| known.len() > RECORDED_MAX) {
+            let near = all.around(target.handler, FULL_REACH);
+            known.retain(|event, _| near.contains(event));
+        }
+        known.extend(
+            recorded.into_iter().filter(is_faithful).map(|handler| (handler.event, Rc::new(handler))),
+        );
+    }
+
+    fn finish_search(&mut self, update: JobUpdate) {
+        let Some(search) = self.search.as_mut().filter(|search| search.outcome == SearchOutcome::Pending)
+        else {
+            return;
+        };
+        match answer_of(update) {
+            Some(Some(answer)) => {
+                let found = search.finish(answer).zip(self.handlers.as_ref());
+                // A condition can also become true when a node crashes, which runs no handler.
+                let found = found.and_then(|(found, all)| {
+                    if all.process(found.handler).is_some() { Some(found) } else { all.locate(found.handler) }
+                });
+                self.target = found.or(self.target.take());
+            }
+            Some(None) => search.outcome = SearchOutcome::Failed,
+            None => {}
+        }
+    }
+}
+
+/// Returns `None` while a job goes on, and `Some(None)` if it has ended without an answer.
+fn answer_of(update: JobUpdate) -> Option<Option<DebugAnswer>> {
+    match update {
+        JobUpdate::Response(response) => {
+            Some(if let Response::Debugged(answer) = *response { Some(answer) } else { None })
+        }
+        JobUpdate::Finished(_) => Some(None),
+        JobUpdate::Slow => None,
+    }
+}

@@ -1,0 +1,66 @@
+//! The debugger's two searches: every time that a line ran, and the first moment at which a condition holds.
+
+use super::handlers::{StepAnchor, StepTarget, is_visit};
+use protocol::debug::{CodeLine, ConditionResult, DebugAnswer, DebugQuery, HandlerSteps};
+use std::rc::Rc;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DebugSearch {
+    pub query: DebugQuery,
+    pub outcome: SearchOutcome,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum SearchOutcome {
+    Pending,
+    Failed,
+    /// The line is not a statement of a function.
+    NoStatement,
+    Visits(Rc<LineVisits>),
+    Condition(ConditionResult),
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct LineVisits {
+    pub statement: CodeLine,
+    /// Each visit with the result of the line.
+    pub visits: Vec<(StepTarget, String)>,
+    pub is_cut: bool,
+}
+
+impl DebugSearch {
+    /// Returns the step to show, if the search has found a single moment.
+    pub fn finish(&mut self, answer: DebugAnswer) -> Option<StepTarget> {
+        self.outcome = match answer {
+            DebugAnswer::Line { statement: Some(statement), handlers } => {
+                SearchOutcome::Visits(Rc::new(LineVisits::new(statement, &handlers)))
+            }
+            DebugAnswer::Line { statement: None, .. } => SearchOutcome::NoStatement,
+            DebugAnswer::Condition(result) => SearchOutcome::Condition(result),
+            DebugAnswer::Handlers(_) => SearchOutcome::Failed,
+        };
+        match (&self.query, &self.outcome) {
+            (DebugQuery::Condition(text), SearchOutcome::Condition(ConditionResult::HoldsAfter(event))) => {
+                Some(StepTarget { handler: *event, anchor: StepAnchor::Change(text.as_str().into()) })
+            }
+            _ => None,
+        }
+    }
+}
+
+impl LineVisits {
+    fn new(statement: CodeLine, handlers: &[HandlerSteps]) -> Self {
+        let mut visits = Vec::new();
+        for handler in handlers {
+            let steps = handler.steps.iter().filter(|step| step.place == statement && is_visit(step));
+            visits.extend(steps.enumerate().map(|(nth, step)| {
+                let anchor = StepAnchor::Visit(statement.clone(), nth);
+                (StepTarget { handler: handler.event, anchor }, step.note.clone())
+            }));
+        }
+        let step_count: usize = handlers.iter().map(|handler| handler.steps.len()).sum();
+        let is_cut =
+            step_count >= protocol::debug::LINE_VISITS_MAX || handlers.iter().any(|handler| handler.is_cut);
+        Self { statement, visits, is_cut }
+    }
+}

@@ -1,0 +1,119 @@
+//! Answers the debugger's questions. Each answer comes from a replay, so nothing here can change a run.
+
+use crate::planned_run::PlannedRun;
+use crate::prepared::PreparedTask;
+use engine::Limits;
+use protocol::debug::{ConditionResult, DebugAnswer, DebugQuery, DebugRequest, HandlerSteps};
+use python::{Condition, ConditionError, LineRecorder, RecordingScope};
+use trace::{Diagnostic, EventId, EventKind, ProcessId, ProcessKind, ScenarioReport, StreamEvent};
+
+/// Statements that can report themselves are slower, so handlers get this many times their usual limit.
+const TIME_FACTOR: u32 = 3;
+
+/// Fails like [`crate::run`].
+pub fn debug(request: &DebugRequest) -> Result<DebugAnswer, Vec<Diagnostic>> {
+    match &request.query {
+        DebugQuery::Handlers(wanted) => {
+            let last = wanted.iter().max().map_or(0, |event| u64::from(event.0) + 1);
+            let scope = RecordingScope::Handlers(wanted.clone());
+            let (mut run, recorder) = replay(request, scope, last.min(request.events))?;
+            let (mut handlers, skipped) = recorder.map(|recorder| recorder.take()).unwrap_or_default();
+            let is_silent = |event: &&EventId| {
+                !skipped.contains(event) && handlers.iter().all(|handler| handler.event != **event)
+            };
+            let silent: Vec<_> = wanted.iter().filter(is_silent).copied().map(HandlerSteps::empty).collect();
+            handlers.extend(silent);
+            Ok(DebugAnswer::Handlers(with_times(handlers, &mut run)))
+        }
+        DebugQuery::Line(line) => {
+            let (mut run, recorder) = replay(request, RecordingScope::Line(line.clone()), request.events)?;
+            let statement = recorder.as_ref().and_then(LineRecorder::first_statement);
+            let handlers = recorder.map(|recorder| recorder.take().0).unwrap_or_default();
+            Ok(DebugAnswer::Line { statement, handlers: with_times(handlers, &mut run) })
+        }
+        DebugQuery::Condition(text) => Ok(DebugAnswer::Condition(match Condition::new(text) {
+            Ok(condition) => find_moment(request, condition)?,
+            Err(message) => ConditionResult::Invalid(message),
+        })),
+    }
+}
+
+/// Repeats a whole run while it records these handlers. The report shows whether recording changes the run.
+pub fn debugged_report(
+    request: &DebugRequest,
+    handlers: Vec<EventId>,
+) -> Result<ScenarioReport, Vec<Diagnostic>> {
+    Ok(replay(request, RecordingScope::Handlers(handlers), u64::MAX)?.0.into_report())
+}
+
+/// Repeats the first `events` events. There is no recorder if no node runs the learner's program.
+fn replay(
+    request: &DebugRequest,
+    scope: RecordingScope,
+    events: u64,
+) -> Result<(PlannedRun, Option<LineRecorder>), Vec<Diagnostic>> {
+    let mut recorder = None;
+    let task = PreparedTask::with_edit(&request.program.spec, &request.program.source, |program| {
+        recorder = Some(LineRecorder::attach(program, scope));
+    })?;
+    let (run, _) = python::with_time_factor(TIME_FACTOR, || {
+        let mut run = PlannedRun::new(&task, &request.plan, Limits::default())?;
+        while run.world().recorder().statistics.events < events && run.step() {}
+        Ok::<_, Vec<Diagnostic>>(run)
+    });
+    Ok((run?, recorder))
+}
+
+/// Leaves out the handlers whose events the replay didn't reach.
+fn with_times(handlers: Vec<HandlerSteps>, run: &mut PlannedRun) -> Vec<HandlerSteps> {
+    let with_time = |handler: HandlerSteps| {
+        let at = run.world().recorder().log.iter_from(handler.event.index()).next()?.at;
+        Some(HandlerSteps { at: run.shown_time(handler.event, at), ..handler })
+    };
+    handlers.into_iter().filter_map(with_time).collect()
+}
+
+fn find_moment(request: &DebugRequest, mut condition: Condition) -> Result<ConditionResult, Vec<Diagnostic>> {
+    let mut run = PlannedRun::new(&PreparedTask::of(&request.program)?, &request.plan, Limits::default())?;
+    let (mut receivers, mut seen, mut continues) = (Vec::new(), 0, true);
+    let (mut has_value, mut last_error) = (false, None);
+    while continues && (seen as u64) < request.events {
+        continues = run.step();
+        let world = run.world();
+        let events = (seen..).zip(world.recorder().log.iter_from(seen));
+        let changed: Vec<_> = events
+            .filter_map(|(index, event)| Some((index, changed_process(&event.kind, &mut receivers)?)))
+            .collect();
+        seen = world.recorder().log.len();
+        for (index, process) in changed {
+            let is_node = world.kind(process) == Some(ProcessKind::Node);
+            match is_node.then(|| condition.update(world, process)).flatten() {
+                Some(Ok(true)) => return Ok(ConditionResult::HoldsAfter(EventId(index as u32))),
+                Some(Ok(false)) => has_value = true,
+                Some(Err(ConditionError::Raised(message))) => last_error = Some(message),
+                Some(Err(ConditionError::Fatal(message))) => return Ok(ConditionResult::Invalid(message)),
+                None => {}
+            }
+        }
+    }
+    Ok(last_error.filter(|_| !has_value).map_or(ConditionResult::NeverHolds, ConditionResult::Invalid))
+}
+
+/// Returns the process whose variables an event may change. `receivers` collects the receiver of each message.
+fn changed_process(event: &EventKind, receivers: &mut Vec<ProcessId>) -> Option<ProcessId> {
+    match *event {
+        EventKind::Send { to, .. } => {
+            receivers.push(to);
+            None
+        }
+        EventKind::Deliver { message, .. } => receivers.get(message.index()).copied(),
+        EventKind::Start { process, .. }
+        | EventKind::Kill { process }
+        | EventKind::Exit { process }
+        | EventKind::Leave { process }
+        | EventKind::Timer { process }
+        | EventKind::Synced { process, .. }
+        | EventKind::Stream { detail: StreamEvent::Handle { by: process }, .. } => Some(process),
+        _ => None,
+    }
+}

@@ -1,0 +1,133 @@
+//! What the page and a worker exchange for the debugger. Every answer comes from a replay of the run.
+
+use crate::failure::{RunPlan, TaskProgram};
+use serde::{Deserialize, Serialize};
+use trace::{EventId, Time};
+
+/// The debugger shows this many steps of one handler.
+pub const HANDLER_STEPS_MAX: usize = 2_000;
+
+/// The debugger lists this many runs of one line.
+pub const LINE_VISITS_MAX: usize = 20_000;
+
+pub const CONDITION_CHARS_MAX: usize = 500;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DebugRequest {
+    pub program: TaskProgram,
+    pub plan: RunPlan,
+    /// The replay ends after this many events, because the run on the page may end before its scenario does.
+    pub events: u64,
+    pub query: DebugQuery,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DebugQuery {
+    /// Records the handlers of these events. The answer always has the first, and leaves out later ones if the
+    /// variables are large.
+    Handlers(Vec<EventId>),
+    /// Records the statement at this line in all handlers.
+    Line(CodeLine),
+    /// Finds the first event after which this Python expression is true.
+    Condition(String),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DebugAnswer {
+    Handlers(Vec<HandlerSteps>),
+    Line {
+        /// The first line of the statement, or `None` if the line is outside the statements of functions.
+        statement: Option<CodeLine>,
+        /// The handlers that ran the statement. Their steps have no variables.
+        handlers: Vec<HandlerSteps>,
+    },
+    Condition(ConditionResult),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ConditionResult {
+    HoldsAfter(EventId),
+    NeverHolds,
+    /// The condition is not an expression, or it raised an exception every time.
+    Invalid(String),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct CodeLine {
+    /// The name of a given file, or `None` for the learner's source.
+    pub file: Option<String>,
+    /// Lines count from 1.
+    pub line: u32,
+}
+
+/// The lines that a node ran for one event. A module or a client has no steps.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HandlerSteps {
+    pub event: EventId,
+    /// The page compares this time with its own trace, to notice a replay that went another way.
+    pub at: Time,
+    pub steps: Vec<LineStep>,
+    /// The names and values that the steps refer to. Most values are the same in many steps.
+    pub texts: Vec<String>,
+    /// Whether a limit ended the recording before the handler ended.
+    pub is_cut: bool,
+}
+
+/// One statement. The variables are those after it, except in [`StepPhase::Begin`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LineStep {
+    pub place: CodeLine,
+    pub code: String,
+    pub phase: StepPhase,
+    /// The result in a few words, such as `3 < 2 → False`.
+    pub note: String,
+    pub changes: Vec<ValueChange>,
+    /// The indices of each name and value in [`HandlerSteps::texts`].
+    pub locals: Vec<(u32, u32)>,
+    /// The top-level variables that the function uses.
+    pub globals: Vec<(u32, u32)>,
+    pub effects: Vec<StepEffect>,
+}
+
+/// A statement takes two steps if other lines run before it ends.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum StepPhase {
+    Whole,
+    /// The statement calls a function, waits, or raises an exception.
+    Begin,
+    /// The statement ends after the functions that it called.
+    End,
+    /// The statement ends after an `await` that began in an earlier handler.
+    Resume,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ValueChange {
+    /// An expression for the part that changed, such as `state.log[3]`.
+    pub path: String,
+    /// `None` means that the part didn't exist.
+    pub old: Option<String>,
+    pub new: Option<String>,
+}
+
+/// An effect that can be matched with an event of the trace.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum StepEffect {
+    Send,
+    Log,
+    /// The step set a timer, or began to wait for the disk or the CPU.
+    Wait,
+    Error,
+}
+
+impl HandlerSteps {
+    #[must_use]
+    pub const fn empty(event: EventId) -> Self {
+        Self { event, at: Time::ZERO, steps: Vec::new(), texts: Vec::new(), is_cut: false }
+    }
+
+    #[must_use]
+    pub fn text(&self, index: u32) -> &str {
+        self.texts.get(index as usize).map_or("", String::as_str)
+    }
+}

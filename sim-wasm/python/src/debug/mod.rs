@@ -1,0 +1,15 @@
+//! The Python half of the debugger. It works on a replay, so it may be slow, but it must not change what happens.
+//!
+//! - `sites` makes the statements of functions report themselves to `tracer.py`, which passes the reports to the host.
+//! - `recorder` turns the reports into steps, and `changes` and `show` describe their values.
+//! - `condition` evaluates an expression on copies of the nodes' variables.
+
+mod changes;
+mod condition;
+mod recorder;
+mod show;
+mod sites;
+
+pub use condition::{Condition, ConditionError};
+pub use recorder::{LineRecorder, RecordingScope};
+pub use show::{is_constant, show};
