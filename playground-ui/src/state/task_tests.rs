@@ -113,3 +113,24 @@ fn a_stale_inspection_response_is_ignored() {
     state.apply(TaskAction::InspectUpdate(EventId(3), response()));
     assert!(matches!(state.run_view.inspection, Inspection::Loaded(EventId(3), _)));
 }
+
+#[test]
+fn a_link_to_a_line_brings_the_editor_into_view() {
+    let mut state = state();
+    state.apply(TaskAction::RunRequested(config(&state)));
+    state.apply(TaskAction::Workbench(WorkbenchAction::ToggleMaximized(Pane::Results)));
+    state.apply(TaskAction::ShowLine(Some(1), 7));
+    assert_eq!((state.workbench.panel, state.workbench.maximized, state.file), (Panel::Code, None, Some(1)));
+    let first = state.jump;
+    state.apply(TaskAction::ShowLine(Some(1), 7));
+    assert_ne!(state.jump, first, "a second click moves the cursor again");
+}
+
+#[test]
+fn a_run_closes_the_lesson_unless_it_has_its_own_column() {
+    let mut state = state();
+    state.apply(TaskAction::ShowFile(Some(0)));
+    assert!(state.workbench.shows_lesson(false));
+    state.apply(TaskAction::RunRequested(config(&state)));
+    assert!(!state.workbench.shows_lesson(false) && state.workbench.shows_lesson(true));
+}

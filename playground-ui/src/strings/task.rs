@@ -79,7 +79,7 @@ pub mod editor {
     pub const GO_TO_FUNCTION: &str = "Go to this function";
     pub const YOURS: &str = "yours";
     pub const REFERENCE: &str = "reference";
-    pub const REFERENCE_TITLE: &str = "Choose whose version of this function runs: yours, or the one from the reference \
+    pub const REFERENCE_TITLE: &str = "Choose whose version of each function runs: yours, or the one from the reference \
         solution. The task is solved when all functions are yours.";
     pub const RESET: &str = "Reset code";
     pub const RESET_TITLE: &str = "Replace your code with the starter code. You can undo this.";

@@ -6,6 +6,8 @@ import { advance, painted, rendered } from "./frames.mjs";
 export const RAFT = "#/demo/raft-election";
 export const LAPTOP = { viewport: { width: 1366, height: 768 } };
 export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+// For `toBeInViewport`. Rounding can cut off a fraction of a pixel.
+export const WHOLE = { ratio: 0.99 };
 export const CLIPBOARD = { permissions: ["clipboard-read", "clipboard-write"] };
 
 export const part = (page, name) => page.locator(`[data-test=${name}]`);

@@ -3,9 +3,8 @@
 import { assertAccessible } from "../support/accessibility.mjs";
 import { openTask, run, setProgram, showOptions, tasks } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { LAPTOP, PHONE, button, part } from "../support/session.mjs";
+import { LAPTOP, PHONE, WHOLE, button, part } from "../support/session.mjs";
 
-const WHOLE = { ratio: 1 };
 const code = (page) => part(page, "editor").locator(".cm-content");
 const sizeOf = (page, selector, side) => page.locator(selector).boundingBox().then((box) => Math.round(box[side]));
 
@@ -20,8 +19,8 @@ for (const [width, height, keepsLesson] of [[1366, 768, false], [1920, 1080, tru
   test(`${width} px show 88 columns beside the lesson, and then with the cluster and the first result`, async ({ page, open }) => {
     await openTask(page, open, tasks[0]);
     await page.evaluate(() => document.fonts.ready);
-    // Line numbers have three digits. Chromium hides its scroll bars in tests, so two more columns stand in for them.
-    const line = `# ${"x".repeat(88 + 2 - 2)}\n`;
+    // Here Chromium rounds a column from 8.4 to 8 px, and hides the scroll bar of 15 px. Line numbers have three digits.
+    const line = `${"#".repeat(Math.ceil((88 * 8.4 + 15) / 8))}\n`;
     await setProgram(page, `${line}${"# wraps ".repeat(30)}\n${line.repeat(120)}`);
     await expect.poll(() => wrappedLines(page)).toBe(1);
     await expect(page.locator(".lesson h1")).toBeInViewport(WHOLE);
@@ -52,6 +51,10 @@ test("F2 leads to the place in the lesson that the learner left, and back to the
   await page.keyboard.type(", two");
   await expect(code(page)).toHaveText("# one, two");
   await expect(part(page, "stage")).toBeVisible();
+  await page.keyboard.press("F2");
+  await page.locator(".lesson-pane").getByRole("button", { name: "Reference" }).press("Enter");
+  await page.locator(".lesson-pane [data-test=api-reference]").getByRole("searchbox").waitFor();
+  await assertAccessible(page);
 }, LAPTOP);
 
 test("panes keep the size that keys or the mouse gave them, within the window", async ({ page, open }) => {

@@ -4,10 +4,9 @@ import { assertAccessible } from "../support/accessibility.mjs";
 import { openTask, program, run, setProgram } from "../support/course.mjs";
 import { MOVING } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { LAPTOP, PHONE, button, clock, part, says } from "../support/session.mjs";
+import { LAPTOP, PHONE, WHOLE, button, clock, part, says } from "../support/session.mjs";
 import { ECHO } from "../support/work.mjs";
 
-const WHOLE = { ratio: 1 };
 const handler = (...lines) => `import json\nfrom sim import node\n\n@node.raw\ndef receive(text):\n${lines.map((line) => `    ${line}\n`).join("")}`;
 const RAISES = handler('json.loads(text)["type"]', "pass");
 const activeLine = (page, editor) => part(page, editor).locator(".cm-focused .cm-activeLine");

@@ -29,3 +29,10 @@ pub fn reveal(parent: &NodeRef, selector: &str) {
         element.scroll_into_view_with_scroll_into_view_options(&options);
     }
 }
+
+/// Scrolls the closest ancestor that matches to its top.
+pub fn scroll_to_top(node: &NodeRef, selector: &str) {
+    if let Some(ancestor) = node.cast::<Element>().and_then(|element| element.closest(selector).ok()?) {
+        ancestor.set_scroll_top(0);
+    }
+}

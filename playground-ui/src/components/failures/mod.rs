@@ -8,13 +8,14 @@ mod story;
 
 pub use rare::RareFailures;
 
+use super::controls::dom::scroll_to_top;
 use super::controls::icon::{Icon, IconKind};
 use super::controls::notice::{Notice, NoticeLevel};
 use super::results::diagnostics::Diagnostics;
 use super::results::notices::OutcomeNotice;
 use crate::editor::EditorHandle;
 use crate::route::Route;
-use crate::state::{FailureAction, FailureFocus, RunConfig, ToolProblem};
+use crate::state::{FailureAction, FailureFocus, RunConfig, StoryPhase, ToolProblem};
 use crate::strings::{common, failures as texts};
 use play::PlayView;
 use story::StoryView;
@@ -94,6 +95,8 @@ pub fn FocusPane(FocusPaneProps { focus, context }: &FocusPaneProps) -> Html {
         // If the browser refuses, the pane is still there to be found.
         _ = heading.cast::<web_sys::HtmlElement>().map(|heading| heading.focus());
     });
+    let is_shrinking = matches!(focus, FailureFocus::Story(state) if state.phase == StoryPhase::Shrinking);
+    use_effect_with((heading.clone(), is_shrinking), |(heading, _)| scroll_to_top(heading, ".results-list"));
     html! {
         <section class="focus-pane" aria-label={title} data-test="focus-pane">
             <header class="pane-head">

@@ -1,6 +1,6 @@
 //! The dialogs that warn before the solution is shown, and compare it with the learner's program.
 
-use crate::components::controls::code::CodeBlock;
+use crate::components::SolutionDiff;
 use crate::components::controls::copy::CopyButton;
 use crate::components::controls::dialog::Dialog;
 use crate::editor::EditorHandle;
@@ -28,7 +28,11 @@ pub fn SolutionDialogs(props: &SolutionDialogsProps) -> Html {
     // A dialog also reports that it has closed when the other one replaces it.
     let close = |is_open: bool| {
         let on_action = props.on_action.clone();
-        move |()| _ = is_open.then(|| on_action.emit(TaskAction::SetSolution(SolutionVisibility::Hidden)))
+        move |()| {
+            if is_open {
+                on_action.emit(TaskAction::SetSolution(SolutionVisibility::Hidden));
+            }
+        }
     };
     html! {
         <>
@@ -61,7 +65,7 @@ fn Comparison(props: &SolutionDialogsProps) -> Html {
     });
     html! {
         <div class="solution" data-test="solution">
-            <CodeBlock text={&solution} python=true />
+            <SolutionDiff own={&props.program} reference={&solution} />
             <p class="solution-buttons">
                 <span class="quiet">{ texts::SOLUTION_NOTE }</span>
                 // Where there is no clipboard, the button selects this copy.

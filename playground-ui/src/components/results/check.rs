@@ -87,8 +87,10 @@ fn reason(props: &CheckRowProps) -> Html {
             html! {
                 <p class="check-reason">
                     <span data-test="reason">{ reason.clone() }</span>{ " " }
-                    if !witness.is_empty() { { button(texts::SHOW, None, &props.on_show_witness) }{ " " } }
-                    if has_story { { button(EXPLAIN, Some(EXPLAIN_TITLE), &props.on_explain) } }
+                    <span class="check-buttons">
+                        if !witness.is_empty() { { button(texts::SHOW, None, &props.on_show_witness) } }
+                        if has_story { { button(EXPLAIN, Some(EXPLAIN_TITLE), &props.on_explain) } }
+                    </span>
                 </p>
             }
         }

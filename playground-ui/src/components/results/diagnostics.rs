@@ -1,5 +1,6 @@
 //! Lists a program's diagnostics, each with a link to its line.
 
+use crate::components::controls::markdown::render_code_spans;
 use crate::editor::EditorHandle;
 use crate::strings::task::results as texts;
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};
@@ -51,7 +52,7 @@ fn DiagnosticRow(props: &DiagnosticRowProps) -> Html {
             { for diagnostic.own_frame().filter(|_| line.is_some()).map(|frame| location(props, frame)) }
             { for diagnostic.frames.last().filter(|frame| frame.file.is_some()).map(|frame| location(props, frame)) }
             if let Some(advice) = &diagnostic.advice {
-                <p class="diagnostic-advice">{ advice.clone() }</p>
+                <p class="diagnostic-advice">{ render_code_spans(advice) }</p>
             }
         </li>
     }

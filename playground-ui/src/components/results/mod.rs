@@ -13,6 +13,7 @@ pub mod scenario;
 pub mod similar_mistakes;
 pub mod tradeoff;
 
+use super::controls::dom::scroll_to_top;
 use super::controls::markdown::render_code_spans;
 use crate::editor::EditorHandle;
 use crate::route::Route;
@@ -25,7 +26,6 @@ use scenario::{ScenarioPreview, ScenarioRow};
 use std::rc::Rc;
 use trace::TracebackFrame;
 use tracks::Task;
-use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
@@ -48,9 +48,7 @@ pub struct ResultsProps {
 pub fn Results(props: &ResultsProps) -> Html {
     let node = use_node_ref();
     // The cause of a failure comes first, so new results begin at the top.
-    use_effect_with((node.clone(), props.runs.is_busy()), |(node, _)| {
-        node.cast::<Element>().and_then(|body| body.parent_element()).inspect(|list| list.set_scroll_top(0));
-    });
+    use_effect_with((node.clone(), props.runs.is_busy()), |(node, _)| scroll_to_top(node, ".results-list"));
     html! {
         <div ref={node} class="results-body" data-test="results">
             <div key="notices" class="results-notices"><RunNotices ..props.clone() /></div>

@@ -6,7 +6,7 @@ use crate::components::controls::form::select_option;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::markdown::render_code_spans;
 use crate::components::run_view::event_table::row_offset;
-use crate::state::{OutputLine, RunViewAction, SharedReport};
+use crate::state::{OutputLine, RunViewAction, SharedReport, TaskAction};
 use crate::strings::task::output as texts;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -21,7 +21,7 @@ pub struct OutputProps {
     pub report: Option<SharedReport>,
     pub selected: Option<EventId>,
     /// Receives the actions that select a line's event.
-    pub on_action: Callback<RunViewAction>,
+    pub on_show: Callback<TaskAction>,
 }
 
 #[component]
@@ -30,7 +30,7 @@ pub fn Output(props: &OutputProps) -> Html {
         Some(report) if OutputLine::all(report).next().is_some() => {
             return html! {
                 <OutputList key={report.digest.to_string()} report={report.clone()} selected={props.selected}
-                    on_action={&props.on_action} />
+                    on_show={&props.on_show} />
             };
         }
         Some(report) => texts::nothing(&report.title),
@@ -43,7 +43,14 @@ pub fn Output(props: &OutputProps) -> Html {
 struct OutputListProps {
     report: SharedReport,
     selected: Option<EventId>,
-    on_action: Callback<RunViewAction>,
+    on_show: Callback<TaskAction>,
+}
+
+impl OutputListProps {
+    fn on_select(&self) -> Callback<RunViewAction> {
+        let report = self.report.clone();
+        self.on_show.reform(move |action| TaskAction::ShowInRun(report.clone(), action))
+    }
 }
 
 /// An empty text matches every line.
@@ -77,7 +84,7 @@ fn OutputList(props: &OutputListProps) -> Html {
     let active = props.selected.filter(|_| position.is_some_and(|position| shown.contains(&position)));
     use_effect_with((list.clone(), first), |(list, _)| reveal(list, "[role=option]"));
     use_effect_with((list.clone(), first, active), |(list, ..)| reveal(list, "[aria-selected=true]"));
-    let (on_action, all) = (props.on_action.clone(), Rc::clone(&rows));
+    let (on_action, all) = (props.on_select(), Rc::clone(&rows));
     let on_key_down = move |event: KeyboardEvent| {
         if let Some(offset) = row_offset(&event.key()) {
             event.prevent_default();
@@ -108,7 +115,7 @@ fn row(props: &OutputListProps, event: EventId) -> Option<Html> {
     Some(html! {
         <div key={event.0} id={row_id(event)} class={classes!("output-line", line.is_error.then_some("is-error"))}
             role="option" aria-selected={(props.selected == Some(event)).to_string()}
-            onclick={props.on_action.reform(move |_| RunViewAction::Select(event))}>
+            onclick={props.on_select().reform(move |_| RunViewAction::Select(event))}>
             <span class="output-time">{ line.at.to_string() }</span>
             <span class="event-process">{ line.process }</span>
             <code>{ line.text }</code>

@@ -3,9 +3,10 @@
 use super::controller::TaskController;
 use super::navigation::{Itinerary, next_link};
 use crate::components::{
-    Debugger, EditorPane, EmbedMenu, EmbedStart, FocusPane, FunctionList, Hints, Icon, IconKind, Lesson,
-    NodeProgramsSelect, Output, RareFailures, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView,
-    SeedField, SolutionDialogs, ToolContext, debug_button, maximize_button, pane_tab, traced_lines,
+    ApiReference, Debugger, EditorPane, EmbedMenu, EmbedStart, FocusPane, FunctionList, Hints, Icon,
+    IconKind, Lesson, NodeProgramsSelect, Output, RareFailures, Results, ResultsPane, RunBar, RunOptions,
+    RunProgress, RunView, SeedField, SolutionDialogs, ToolContext, debug_button, maximize_button, pane_tab,
+    traced_lines,
 };
 use crate::editor::{EditorHandle, EditorMark};
 use crate::route::Route;
@@ -83,7 +84,7 @@ impl Panes<'_> {
                     { self.itinerary.next.clone().map(next_link) }
                 </div>
                 if selected == Reading::Reference {
-                    <div class="lesson-reference"></div>
+                    <div class="lesson-reference"><ApiReference submission={self.task.submission} /></div>
                 }
             </section>
         }
@@ -164,16 +165,13 @@ impl Panes<'_> {
                 { self.maximize(Pane::Results, texts::RESULTS) }
             </>
         };
-        let (shown, on_show) = (report.clone(), self.on_show.clone());
-        let on_line =
-            move |action| _ = shown.clone().map(|report| on_show.emit(TaskAction::ShowInRun(report, action)));
         html! {
             <ResultsPane {tab} {on_select} report={report.clone()} {tools}>
                 <div class="results-list" tabindex="0" role="group" aria-label={results::LIST} hidden={tab != ResultsTab::Results}>
                     { self.focus() }{ self.scenarios() }{ self.rare_failures() }
                 </div>
                 if tab == ResultsTab::Output {
-                    <Output {report} selected={state.run_view.selected} on_action={on_line} />
+                    <Output {report} selected={state.run_view.selected} on_show={&self.on_show} />
                 }
                 if tab == ResultsTab::Hints {
                     <Hints task={self.task} revealed={state.hints_revealed} is_solved={state.progress.is_solved()} {on_action} />
