@@ -68,7 +68,9 @@ async def remove(msg: dict) -> None:
 
 @node.on("read")
 def read(msg: dict) -> None:
-    result = {"value": value(), "elements": elements()}
+    result: dict = {"value": value()}
+    if saved["adds"]:
+        result["elements"] = elements()
     reply(msg, {"type": "read_ok", **result})
 
 
