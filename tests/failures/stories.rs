@@ -2,7 +2,7 @@
 
 use crate::failures::shrinking::{REPLICAS, SCENARIOS, shrunk};
 use crate::failures::{planted, program};
-use protocol::failure::ReplayVerdict;
+use protocol::failure::{FailingRun, ReplayVerdict, RunPlan};
 
 const SYNC: &str = "    await disk.sync(\"updates.new\")\n";
 
@@ -52,4 +52,19 @@ fn the_same_faults_tell_a_fix_from_no_change_and_from_a_broken_program() {
     );
     let broken = compare(&REPLICAS.replace("\"values\": values, ", ""));
     assert!(matches!(broken.verdict, ReplayVerdict::FailsElsewhere { .. }), "{broken:#?}");
+}
+
+#[test]
+fn a_difference_deep_inside_a_long_message_is_named() {
+    let scenarios = "from sim import check, client, cluster, scenario\n@scenario('A', checks=['same'])\nasync def a():\n    \
+        op = await client().call(cluster(nodes=1)[0], {'type': 'dump'})\n    \
+        check('same', op.body['pages'][40]['keys'] == [1, 2], 'Wrong.', witness=op)\n";
+    let source = "from sim import node, reply\n@node.on('dump')\ndef dump(msg):\n    \
+        reply(msg, {'type': 'dump_ok', 'pages': [{'keys': [0]}] * 40 + [{'keys': [1, 2]}]})\n";
+    let failing = FailingRun { plan: RunPlan::whole("a", 1), check: "same".to_owned() };
+    let (_, story) = judge::explain(&planted(scenarios, source, "[1, 2]", "[1]"), &failing).unwrap();
+    assert_eq!(
+        story.reference.unwrap(),
+        "In the reference solution's `dump_ok`, `pages[40][\"keys\"]` is [1, 2]. Here it is [1]."
+    );
 }

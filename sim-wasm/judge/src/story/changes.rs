@@ -77,17 +77,40 @@ fn describe_change(path: &str, old: &Value, new: &Value, texts: &mut Vec<String>
     }
 }
 
-/// Long values are shown from just before their first difference.
 fn describe_replacement(path: &str, old: String, new: String) -> String {
-    let equal = old.chars().zip(new.chars()).take_while(|(a, b)| a == b).count();
+    let [old, new] = excerpts([old, new]);
+    format!("changes `{path}` from {old} to {new}")
+}
+
+/// Long values are shown from just before their first difference.
+fn excerpts(texts: [String; 2]) -> [String; 2] {
+    let equal = texts[0].chars().zip(texts[1].chars()).take_while(|(a, b)| a == b).count();
     let skipped = if equal > VALUE_CHARS_MAX / 2 { equal - CONTEXT_CHARS } else { 0 };
-    let show = |text: String| {
+    texts.map(|text| {
         shorten(
             (skipped > 0).then_some('…').into_iter().chain(text.chars().skip(skipped)).collect(),
             VALUE_CHARS_MAX,
         )
-    };
-    format!("changes `{path}` from {} to {}", show(old), show(new))
+    })
+}
+
+/// Returns the path of the first part in which two values differ, and that part of each. The order of keys doesn't
+/// matter.
+pub fn differing_part(path: &str, values: [&Value; 2]) -> Option<(String, [String; 2])> {
+    match values {
+        [Value::Map(first), Value::Map(second)] => first.iter().chain(second).find_map(|(key, _)| {
+            let path = if path.is_empty() { key.clone() } else { format!("{path}[{key:?}]") };
+            match values.map(|value| value.get(key)) {
+                [Some(one), Some(other)] => differing_part(&path, [one, other]),
+                parts => Some((path, parts.map(|part| part.map_or_else(|| "missing".to_owned(), show)))),
+            }
+        }),
+        [Value::List(first), Value::List(second)] if first.len() == second.len() => {
+            let mut pairs = first.iter().zip(second).enumerate();
+            pairs.find_map(|(index, (one, other))| differing_part(&format!("{path}[{index}]"), [one, other]))
+        }
+        [first, second] => (first != second).then(|| (path.to_owned(), excerpts(values.map(python_text)))),
+    }
 }
 
 /// A collection that JSON can't hold, such as a set, is already text.

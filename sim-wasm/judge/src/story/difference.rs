@@ -1,7 +1,7 @@
 //! Finds the first step in which two programs act differently. Only what both have in common counts: messages, kinds
 //! of disk operations, errors, and variables of the same name.
 
-use super::changes::differing_variables;
+use super::changes::{differing_part, differing_variables};
 use super::sentences::{StepTeller, describe_message, join_with_and};
 use super::steps::{RunStep, SteppedRun};
 use std::collections::{BTreeMap, BTreeSet};
@@ -53,6 +53,18 @@ fn with_sorted_keys(value: &Value) -> Value {
         }
         other => other.clone(),
     }
+}
+
+/// Returns the bodies of a step's messages, in the order of their receivers.
+fn sent_bodies(run: &SteppedRun, step: usize) -> Vec<&Value> {
+    let sent = run.steps[step].outputs.iter().filter_map(|output| {
+        let EventKind::Send { to, payload, .. } = &run.event(output.index()).kind else { return None };
+        let Payload::Body(body) = &**payload else { return None };
+        Some((*to, body))
+    });
+    let mut sent: Vec<_> = sent.collect();
+    sent.sort_by_key(|(to, _)| *to);
+    sent.into_iter().map(|(_, body)| body).collect()
 }
 
 /// Indices of steps in the program's run and in the reference's run.
@@ -163,6 +175,18 @@ impl StepDifference {
         self.phrases(own, reference, false) == (Vec::new(), Vec::new())
     }
 
+    /// Names the part of a message that differs, for messages that read the same once they are shortened.
+    fn describe_detail(self, own: &SteppedRun, reference: &SteppedRun) -> Option<String> {
+        let (mine, theirs) = (sent_bodies(own, self.own), sent_bodies(reference, self.reference?));
+        mine.into_iter().zip(theirs).find_map(|(mine, theirs)| {
+            let (path, [own_part, reference_part]) = differing_part("", [mine, theirs])?;
+            let kind = theirs.get("type").and_then(Value::as_text).unwrap_or("message");
+            Some(format!(
+                "In the reference solution's `{kind}`, `{path}` is {reference_part}. Here it is {own_part}."
+            ))
+        })
+    }
+
     pub fn describe_reference(self, own: &SteppedRun, reference: &SteppedRun, shows_ids: bool) -> String {
         let (mut mine, mut theirs) = self.phrases(own, reference, shows_ids);
         mine.truncate(PHRASES_MAX);
@@ -178,9 +202,9 @@ impl StepDifference {
             _ if theirs.is_empty() && has_extra => {
                 format!("Unlike the reference solution, this program {mine}.")
             }
-            _ if theirs.is_empty() => {
-                "The reference solution differs here in a detail that is too long to show.".to_owned()
-            }
+            _ if theirs.is_empty() => self.describe_detail(own, reference).unwrap_or_else(|| {
+                "The reference solution does the same here, but not equally often.".to_owned()
+            }),
             _ if has_extra => format!("Instead, the reference solution {theirs}."),
             _ => format!("Here the reference solution also {theirs}."),
         }
