@@ -4,11 +4,8 @@ use crate::demo::DemoCard;
 use crate::signature::FailureSignature;
 use crate::source;
 use protocol::failure::{ProgramPair, TaskProgram};
-use protocol::{GivenFile, NodePrograms, Submission, TaskSpec};
+use protocol::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 use serde::{Deserialize, Serialize};
-
-/// The file name of the reference solution in error messages.
-const SOLUTION_FILE: &str = "solution.py";
 
 /// All tracks, as the home page lists them.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -183,6 +180,7 @@ impl Task {
             replaced: Vec::new(),
             submission: self.submission,
             node_programs: NodePrograms::Learner,
+            solution: String::new(),
         }
     }
 
@@ -204,6 +202,20 @@ impl Task {
         let mut spec = self.spec();
         spec.given.push(GivenFile { name: SOLUTION_FILE.to_owned(), text: self.solution.clone() });
         spec
+    }
+
+    /// Returns the programs that can run in the learner's place: the modules, and then the reference solution.
+    #[must_use]
+    pub fn other_programs(&self) -> Vec<&str> {
+        let solution = (self.submission == Submission::Node).then_some(SOLUTION_FILE);
+        self.modules.iter().map(String::as_str).chain(solution).collect()
+    }
+
+    /// Returns `spec` with another choice of the programs that its nodes run.
+    #[must_use]
+    pub fn with_node_programs(&self, spec: TaskSpec, node_programs: &NodePrograms) -> TaskSpec {
+        let solution = if node_programs.uses_solution() { self.solution.clone() } else { String::new() };
+        TaskSpec { node_programs: node_programs.clone(), solution, ..spec }
     }
 
     /// Returns a spec in which the reference solution's `functions` replace the learner's.

@@ -9,17 +9,19 @@ mod page;
 mod program;
 mod recording;
 mod scenarios;
+mod swapping;
 mod watch;
 
 pub use options::{EXAMPLES, RunOptions};
 
+use crate::init::PROGRAM_FILE;
 use crate::program_paths::ProgramPaths;
 use crate::report::{diagnostics_as_json, format_diagnostics_in};
 use crate::terminal;
 use program::LocalProgram;
+use protocol::TaskSpec;
 use protocol::failure::{FailingRun, ProgramPair};
 use serde_json::{Value as Json, json};
-use std::path::Path;
 use trace::Diagnostic;
 use tracks::Task;
 
@@ -63,20 +65,34 @@ impl From<String> for RunError {
 /// Returns whether the program passed. Fails if the task, program or scenario doesn't exist.
 pub fn command(options: &RunOptions) -> Result<bool, String> {
     let task = options.course.find_task(&options.task)?;
+    let node_programs = swapping::node_programs(&task, options)?;
+    if options.swap.is_some() && options.program.is_none() {
+        // No node runs the learner's program, so there needn't be one.
+        let starter = LocalProgram { text: task.starter.clone(), paths: ProgramPaths::single(PROGRAM_FILE) };
+        return run_once(
+            &task,
+            task.with_node_programs(task.spec(), &node_programs),
+            &starter,
+            options,
+            true,
+        );
+    }
     let path = program::find_main(&task, options.program.as_deref())?;
+    let spec = if program::is_mistake(&path) { task.spec_for_mistakes() } else { task.spec() };
+    let spec = task.with_node_programs(spec, &node_programs);
     let read = || program::read(&task, &path);
-    let run = |program: &LocalProgram, is_first| run_once(&task, &path, program, options, is_first);
+    let run = |program: &LocalProgram, is_first| run_once(&task, spec.clone(), program, options, is_first);
     if options.watch { watch::on_every_change(read, run) } else { run(&read()?, true) }
 }
 
 fn run_once(
     task: &Task,
-    path: &Path,
+    spec: TaskSpec,
     program: &LocalProgram,
     options: &RunOptions,
     is_first: bool,
 ) -> Result<bool, String> {
-    let spec = if program::is_mistake(path) { task.spec_for_mistakes() } else { task.spec() };
+    let is_assisted = spec.node_programs.module().is_some();
     let job = RunJob { programs: task.program_pair(spec, &program.text), file: &program.paths, options };
     let result = match judge(&job) {
         Ok(result) => result,
@@ -93,6 +109,9 @@ fn run_once(
         terminal::print_json(&fields.collect::<Json>());
     } else {
         terminal::print(&result.text);
+    }
+    if is_assisted && result.passed {
+        terminal::note(swapping::NOT_SOLVED);
     }
     if let Some(run) = result.shown.filter(|_| options.open) {
         page::show(task, &job, run, is_first)?;

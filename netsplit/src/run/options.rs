@@ -9,6 +9,7 @@ Examples:
   netsplit run 01-messages/echo my_echo.py
   netsplit run echo --watch                       run the program of `netsplit init` whenever you save it
   netsplit run echo --open                        show the first failure in the page
+  netsplit run flood mine.py --mix solution       run the reference solution on every second node
   netsplit run persistent-vote mine.py --story    shrink the first failure, and tell it step by step
   netsplit run call mine.py --scenario slow_network --record run.json
   netsplit run call fixed.py --replay run.json";
@@ -41,6 +42,13 @@ pub struct RunOptions {
     pub json: bool,
     #[command(flatten)]
     pub course: CourseOption,
+
+    /// Run this program on all nodes: `solution`, or a module that the task offers
+    #[arg(long, value_name = "NAME", help_heading = "Other programs", conflicts_with_all = ["mix", "watch"])]
+    pub swap: Option<String>,
+    /// Run this program on every second node (n2, n4, ...), and yours on the others
+    #[arg(long, value_name = "NAME", help_heading = "Other programs")]
+    pub mix: Option<String>,
 
     /// Shrink the first failure, and tell it step by step
     #[arg(long, help_heading = "Finding failures")]

@@ -6,7 +6,6 @@ use crate::program_paths::ProgramPaths;
 use crate::site::{SiteOption, open_in_browser, single};
 use crate::{course, files, terminal};
 use links::FailureLink;
-use protocol::NodePrograms;
 use protocol::failure::FailingRun;
 use std::path::Path;
 use tracks::Task;
@@ -26,7 +25,7 @@ pub(super) fn show(
     }
     let own = &job.programs.own;
     // A mistake builds on the solution.
-    let program = if own.spec == task.spec() {
+    let program = if own.spec.given == task.given {
         own.source.clone()
     } else {
         format!("{}\n\n{}", task.solution, own.source)
@@ -34,7 +33,7 @@ pub(super) fn show(
     let link = FailureLink {
         run,
         program: Some(program),
-        node_programs: NodePrograms::Learner,
+        node_programs: own.spec.node_programs.clone(),
         reference: Vec::new(),
     };
     let link = link.encode().ok_or_else(|| too_long(job.file))?;

@@ -19,6 +19,18 @@ fn a_program_runs_on_the_seeds_of_the_page_unless_one_is_named() {
 }
 
 #[test]
+fn the_solution_or_a_module_can_run_in_the_place_of_a_program() {
+    let folder = UserFolder::empty("swap");
+    folder.write("mine.py", "");
+    folder.expect("run echo --swap solution", 0, "this run doesn't solve the task");
+    folder.expect("run echo mine.py --swap echo", 0, "2 passed, 0 failed");
+    folder.expect("run echo mine.py --mix solution", 1, "failed");
+    folder.expect("run echo mine.py --mix raft", 2, "It offers: echo, solution.");
+    folder.expect("run btree-insert mine.py --mix solution", 2, "no second node");
+    folder.expect("run storm mine.py --swap solution", 2, "fault schedule");
+}
+
+#[test]
 fn a_failure_on_a_later_seed_fails_the_run() {
     let folder = UserFolder::empty("later-seed");
     folder.run("new 01-mine/double", 0);

@@ -22,3 +22,4 @@ pub use size::{use_media_query, use_size, use_width};
 pub use storage::{announce_import, use_import_count, use_storage_revision, use_unload_warning};
 pub use theme::{Theme, ThemeChoice, use_theme_root};
 pub use view::use_view;
+pub use visibility::use_is_on_screen;

@@ -65,7 +65,7 @@ impl RunConfig {
     }
 
     pub fn spec(&self, task: &Task) -> TaskSpec {
-        TaskSpec { node_programs: self.node_programs.clone(), ..task.spec_with_reference(&self.reference) }
+        task.with_node_programs(task.spec_with_reference(&self.reference), &self.node_programs)
     }
 }
 

@@ -275,9 +275,9 @@ pub mod similar_mistakes {
 /// The choice of the program that the nodes run.
 pub mod node_programs {
     pub const LABEL: &str = "Nodes run";
-    pub const TITLE: &str = "This task has a prebuilt program that uses the same messages. You can run it on \
-        all nodes or on every second node, to compare it with yours. To solve the task, run your own program \
-        on all nodes.";
+    pub const TITLE: &str = "Run a working program in place of yours, to compare the two. In a mix, both must use \
+        the same messages. To solve the task, run your own program on all nodes.";
+    pub const SOLUTION: &str = "the reference solution";
     pub const LEARNER_ONLY: &str = "your program";
     pub const PASSED_WITH_REFERENCE: &str = "All checks passed, but some functions came from the reference \
         solution. To solve the task, switch them to yours and run again.";

@@ -3,7 +3,7 @@
 use crate::programs::TaskPrograms;
 use engine::{Chooser, Engine, Limits, World};
 use protocol::failure::TaskProgram;
-use protocol::{NodePrograms, Submission, TaskSpec};
+use protocol::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 use python::{NodeProgram, PythonScript, ScenarioDeclaration, Scenarios, ScriptDirector, ScriptNodes};
 use trace::Diagnostic;
 
@@ -43,7 +43,9 @@ impl PreparedTask {
                 None,
             ),
         };
-        Ok(Self { scenarios, programs: TaskPrograms::new(nodes, spec), notes })
+        let solution = spec.node_programs.uses_solution().then(|| solution_nodes(spec));
+        let programs = TaskPrograms::new(nodes, solution.transpose().map_err(single_error)?, spec);
+        Ok(Self { scenarios, programs, notes })
     }
 
     pub fn of(program: &TaskProgram) -> Result<Self, Vec<Diagnostic>> {
@@ -67,4 +69,13 @@ impl PreparedTask {
             ScriptDirector::new(self.scenarios.clone(), scenario, Box::new(self.programs.clone())),
         )
     }
+}
+
+/// The solution loads as given code, so that none of its lines counts as one of the learner's. It replaces the single
+/// functions that the learner has taken from it.
+fn solution_nodes(spec: &TaskSpec) -> Result<ScriptNodes, Diagnostic> {
+    let mut files: Vec<GivenFile> =
+        spec.given.iter().filter(|file| file.name != SOLUTION_FILE).cloned().collect();
+    files.push(GivenFile { name: SOLUTION_FILE.to_owned(), text: spec.solution.clone() });
+    Ok(ScriptNodes::new(NodeProgram::new(&files, &[], "")?))
 }

@@ -1,9 +1,9 @@
-//! Selects the program of each process: the submission, a prebuilt module, or a Python program from
-//! `tracks/lib`.
+//! Selects the program of each process: the submission, the reference solution, a prebuilt module, or a Python program
+//! from `tracks/lib`.
 
 use engine::Process;
 use modules::{ModuleRole, module, modules};
-use protocol::{NodePrograms, TaskSpec};
+use protocol::{NodePrograms, SOLUTION_FILE, TaskSpec};
 use python::{LibraryNodes, NodeRules, ProgramProvider, ProvidedProgram, ScriptNodes};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,6 +17,8 @@ const LISTED_NAMES_MAX: usize = 10;
 pub struct TaskPrograms {
     /// This is `None` if the learner submits a fault schedule, or lets all nodes run a module.
     submission: Option<Arc<ScriptNodes>>,
+    /// This is `None` unless the learner lets nodes run the reference solution.
+    solution: Option<Arc<ScriptNodes>>,
     node_programs: NodePrograms,
     /// The task's files from `tracks/lib`, as (name, source).
     library: Arc<[(String, String)]>,
@@ -26,9 +28,10 @@ pub struct TaskPrograms {
 
 impl TaskPrograms {
     /// Creates a provider that runs the submission on every node that has no other program.
-    pub fn new(submission: Option<ScriptNodes>, spec: &TaskSpec) -> Self {
+    pub fn new(submission: Option<ScriptNodes>, solution: Option<ScriptNodes>, spec: &TaskSpec) -> Self {
         Self {
             submission: submission.map(Arc::new),
+            solution: solution.map(Arc::new),
             node_programs: spec.node_programs.clone(),
             library: spec.library.clone().into(),
             library_programs: BTreeMap::new(),
@@ -61,7 +64,10 @@ impl ProgramProvider for TaskPrograms {
             return self.library_node(file, rules);
         }
         if let Some(program) = self.module_for(name, program) {
-            return module_process("program", ModuleRole::Node, program, &[]);
+            return match &self.solution {
+                Some(solution) if program == SOLUTION_FILE => Ok(Box::new(solution.node(rules)?)),
+                _ => module_process("program", ModuleRole::Node, program, &[]),
+            };
         }
         let Some(submission) = &self.submission else {
             return rejection("learners submit a fault schedule in this task, so name a module for each node: `cluster(program=...)`".to_owned());

@@ -13,7 +13,7 @@ mod program_files;
 mod task;
 
 pub use program_files::{ProgramFile, join_files, split_files};
-pub use task::{GivenFile, NodePrograms, Submission, TaskSpec};
+pub use task::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 
 use crate::debug::{DebugAnswer, DebugRequest};
 use crate::failure::{
@@ -87,6 +87,8 @@ pub enum Request {
     JudgeLoad(Box<SessionRecord>),
     /// Repeats a run for the debugger. The response is [`Response::Debugged`].
     Debug(Box<DebugRequest>),
+    /// Asks whether the task has nodes for two programs. The response is [`Response::CanMix`].
+    CanMix(Box<TaskSpec>),
 }
 
 /// A request that helps to find or understand a failure.
@@ -168,6 +170,7 @@ pub enum Response {
     Suggested(BreakingMove),
     LoadJudged(LoadVerdict),
     Debugged(DebugAnswer),
+    CanMix(bool),
 }
 
 /// The state of the nodes throughout a run, for the run view. It is no part of the trace or its digest.

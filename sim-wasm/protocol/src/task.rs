@@ -2,6 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+/// The file name of the reference solution in error messages. It also names that program in [`NodePrograms`].
+pub const SOLUTION_FILE: &str = "solution.py";
+
 /// The parts of a task that the worker needs to judge a program. Lessons and hints are not included.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct TaskSpec {
@@ -19,6 +22,8 @@ pub struct TaskSpec {
     pub replaced: Vec<String>,
     pub submission: Submission,
     pub node_programs: NodePrograms,
+    /// The reference solution if `node_programs` names it, and otherwise empty.
+    pub solution: String,
 }
 
 /// A file of code that learners read but do not write.
@@ -41,7 +46,8 @@ pub enum Submission {
     FaultSchedule,
 }
 
-/// Selects which nodes run the learner's program and which run a named module.
+/// Selects which nodes run the learner's program and which run a named module. The reference solution counts as the
+/// module [`SOLUTION_FILE`].
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum NodePrograms {
     /// All nodes run the learner's program.
@@ -54,6 +60,20 @@ pub enum NodePrograms {
 }
 
 impl NodePrograms {
+    /// Returns the module that runs on all nodes or on some.
+    #[must_use]
+    pub fn module(&self) -> Option<&str> {
+        match self {
+            Self::Mixed(module) | Self::Module(module) => Some(module),
+            Self::Learner => None,
+        }
+    }
+
+    #[must_use]
+    pub fn uses_solution(&self) -> bool {
+        self.module() == Some(SOLUTION_FILE)
+    }
+
     /// Returns the module that `node` runs, or `None` if it runs the learner's program.
     #[must_use]
     pub fn module_for(&self, node: &str) -> Option<&str> {

@@ -37,6 +37,7 @@ impl WorkerSession {
             Request::Catalog => post(Response::Catalog(live::catalog())),
             Request::Slice(request) => post(Response::Slice(Box::new(self.simulator().slice(*request)))),
             Request::JudgeLoad(record) => post(Response::LoadJudged(judge::judge_load(&record))),
+            Request::CanMix(spec) => post(Response::CanMix(judge::can_mix(&spec)?)),
             Request::Judge { spec, program, scenarios, seed, seeds } => {
                 judge_all(&JudgeJob { spec, program, seed, seeds }, &scenarios, post);
             }
@@ -45,14 +46,7 @@ impl WorkerSession {
                 post(Response::Report(Box::new(report)));
                 post(Response::Recorded { text: recording.to_json() });
             }
-            Request::Replay { spec, program, recorded_run } => {
-                let recording = judge::RecordedRun::from_json(&recorded_run)
-                    .map_err(|reason| vec![invalid_recording(reason)])?;
-                let report = judge::replay(&spec, &program, &recording)?;
-                let passed = report.passed();
-                post(Response::Report(Box::new(report)));
-                post(Response::Judged { passed });
-            }
+            Request::Replay { spec, program, recorded_run } => replay(&spec, &program, &recorded_run, post)?,
             Request::Badges { program, plan, events } => {
                 post(Response::Badges(judge::badges(&program, &plan, events)?))
             }
@@ -67,6 +61,21 @@ impl WorkerSession {
         }
         Ok(())
     }
+}
+
+fn replay(
+    spec: &TaskSpec,
+    program: &str,
+    recorded_run: &str,
+    post: &mut ResponseSink<'_>,
+) -> Result<(), Vec<Diagnostic>> {
+    let recording =
+        judge::RecordedRun::from_json(recorded_run).map_err(|reason| vec![invalid_recording(reason)])?;
+    let report = judge::replay(spec, program, &recording)?;
+    let passed = report.passed();
+    post(Response::Report(Box::new(report)));
+    post(Response::Judged { passed });
+    Ok(())
 }
 
 fn invalid_recording(message: String) -> Diagnostic {

@@ -1,57 +1,84 @@
-//! Selects the program that the nodes run: the learner's, a prebuilt module, or half of each. It appears only
-//! if the task has compatible modules.
+//! Selects the program that the nodes run: the learner's, a prebuilt module, the reference solution, or half of each.
 
+use crate::hooks::use_is_on_screen;
+use crate::services::AppServices;
 use crate::strings::task::node_programs as texts;
-use protocol::NodePrograms;
+use crate::supervisor::JobUpdate;
+use protocol::{NodePrograms, Request, Response};
+use std::rc::Rc;
+use tracks::Task;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct NodeProgramsSelectProps {
-    /// The modules that the task offers.
-    pub modules: Vec<String>,
+    pub task: Rc<Task>,
     pub selected: NodePrograms,
     pub on_change: Callback<NodePrograms>,
 }
 
+/// Renders nothing if no other program can take the learner's place.
 #[component]
 pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
-    if props.modules.is_empty() {
+    let (programs, node) = (props.task.other_programs(), use_node_ref());
+    let can_mix = use_can_mix(&props.task, &node);
+    if programs.is_empty() {
         return Html::default();
     }
-    let choices = choices(&props.modules);
-    let selected_index = choices.iter().position(|choice| *choice == props.selected).unwrap_or_default();
-    let on_select = {
-        let choices = choices.clone();
-        props.on_change.reform(move |event: Event| {
-            let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-            let choice = usize::try_from(index).ok().and_then(|index| choices.get(index));
-            choice.cloned().unwrap_or_default()
-        })
+    let choices = choices(&programs, can_mix);
+    let option = |choice: &NodePrograms| {
+        let label = option_label(choice);
+        html! { <option key={label.clone()} selected={*choice == props.selected}>{ label.clone() }</option> }
     };
-    let option = |(index, choice): (usize, &NodePrograms)| {
-        html! { <option key={index} selected={index == selected_index}>{ option_label(choice) }</option> }
-    };
+    let options: Html = choices.iter().map(option).collect();
+    let on_select = props.on_change.reform(move |event: Event| {
+        let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        usize::try_from(index).ok().and_then(|index| choices.get(index)).cloned().unwrap_or_default()
+    });
     html! {
-        <div class="node-programs">
+        <div ref={node} class="node-programs">
             <label for="node-programs" title={texts::TITLE}>{ texts::LABEL }</label>
-            <select id="node-programs" class="field" data-test="node-programs" onchange={on_select}>
-                { for choices.iter().enumerate().map(option) }
-            </select>
+            <select id="node-programs" class="field" data-test="node-programs" onchange={on_select}>{ options }</select>
         </div>
     }
 }
 
-fn choices(modules: &[String]) -> Vec<NodePrograms> {
-    let choices_for =
-        |module: &String| [NodePrograms::Mixed(module.clone()), NodePrograms::Module(module.clone())];
-    std::iter::once(NodePrograms::Learner).chain(modules.iter().flat_map(choices_for)).collect()
+/// Returns `false` until the worker has found a scenario with nodes for two programs. It is asked only when the field
+/// comes into view, so that the first run doesn't wait for it.
+#[hook]
+fn use_can_mix(task: &Rc<Task>, field: &NodeRef) -> bool {
+    let (known, services) = (use_state(|| None::<(String, bool)>), use_context::<AppServices>());
+    let can_mix = known.as_ref().filter(|(id, _)| *id == task.id).map(|(_, can_mix)| *can_mix);
+    let (is_visible, setter, task) = (use_is_on_screen(field), known.setter(), Rc::clone(task));
+    use_effect_with((task.id.clone(), is_visible && can_mix.is_none()), move |(id, is_due)| {
+        let id = id.clone();
+        let on_update = Callback::from(move |update| {
+            if let JobUpdate::Response(response) = update
+                && let Response::CanMix(can_mix) = *response
+            {
+                setter.set(Some((id.clone(), can_mix)));
+            }
+        });
+        if let Some(services) = services.filter(|_| *is_due) {
+            services.supervisor.submit(&Request::CanMix(Box::new(task.spec())), on_update);
+        }
+    });
+    can_mix.unwrap_or(false)
+}
+
+fn choices(programs: &[&str], can_mix: bool) -> Vec<NodePrograms> {
+    let choices_for = |program: &&str| {
+        let mixed = can_mix.then(|| NodePrograms::Mixed((*program).to_owned()));
+        mixed.into_iter().chain([NodePrograms::Module((*program).to_owned())])
+    };
+    std::iter::once(NodePrograms::Learner).chain(programs.iter().flat_map(choices_for)).collect()
 }
 
 fn option_label(node_programs: &NodePrograms) -> String {
+    let name = node_programs.module().filter(|_| !node_programs.uses_solution()).unwrap_or(texts::SOLUTION);
     match node_programs {
         NodePrograms::Learner => texts::LEARNER_ONLY.to_owned(),
-        NodePrograms::Mixed(module) => texts::half(module),
-        NodePrograms::Module(module) => texts::all(module),
+        NodePrograms::Mixed(_) => texts::half(name),
+        NodePrograms::Module(_) => texts::all(name),
     }
 }

@@ -118,7 +118,7 @@ impl Panes<'_> {
             <RunOptions {changed} is_valid={state.seed().is_some()} is_busy={state.runs.is_busy()}>
                 <SeedField text={state.seed_text.clone()} seed={state.seed()} {last_seed}
                     on_change={on_action.reform(TaskAction::SetSeed)} on_submit={run} />
-                <NodeProgramsSelect modules={self.task.modules.clone()} selected={state.node_programs.clone()}
+                <NodeProgramsSelect task={self.task} selected={state.node_programs.clone()}
                     on_change={on_action.reform(TaskAction::SetNodePrograms)} />
                 <FunctionList task={self.task} program={state.draft.text.clone()} reference={state.reference.clone()}
                     on_toggle={on_action.reform(TaskAction::ToggleReference)}

@@ -17,8 +17,8 @@ use crate::prepared::PreparedTask;
 use crate::trial::limits_beyond;
 use difference::StepDifference;
 use engine::Limits;
-use protocol::NodePrograms;
 use protocol::failure::{FailingRun, ProgramPair, RunPlan, Story, StoryStep, TaskProgram};
+use protocol::{NodePrograms, SOLUTION_FILE};
 use selection::is_eventful;
 use sentences::StepTeller;
 use std::collections::BTreeSet;
@@ -66,7 +66,7 @@ fn tell(
     plan: &RunPlan,
 ) -> Story {
     // A module has other variables and other details than the solution, so any difference would mislead.
-    let is_python = program.spec.node_programs == NodePrograms::Learner;
+    let is_python = program.spec.node_programs.module().is_none_or(|module| module == SOLUTION_FILE);
     let difference = StepDifference::first(own, reference).filter(|_| is_python);
     let chosen = selection::select(own, plan, witness, difference.map(|difference| difference.own));
     let differing = difference.into_iter().flat_map(|difference| difference.variables(own, reference));
