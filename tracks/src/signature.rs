@@ -1,11 +1,12 @@
 //! Failure signatures record how a known mistake fails: the scenario, seed, check and message. `verify` uses
-//! them to reproduce the failure in one run. The page uses them to find the mistakes that resemble a
-//! learner's failure.
+//! them to reproduce the failure in one run. The page uses them to recognise a known mistake in a learner's
+//! program.
 //!
 //! A message is stored as two digests: one of the exact text, and one of its template, which ignores numbers.
-//! So two runs that fail in the same way match.
+//! A diagnosis needs the exact text. The search of the course uses the template.
 
 use crate::course::{Mistake, Task};
+use protocol::SEEDS_PER_RUN;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use trace::{Digest, Outcome, ScenarioReport};
@@ -62,10 +63,6 @@ impl FailureSignature {
         };
         parts.next().is_none().then_some(signature)
     }
-
-    fn similarity_key(&self) -> (&str, &str, &str) {
-        (&self.scenario, &self.check, &self.template_digest)
-    }
 }
 
 /// Formats one entry of `seen.toml`, such as `lossy 2 answered 1f0c33aa 90ab12cd`.
@@ -91,27 +88,30 @@ impl TryFrom<String> for FailureSignature {
     }
 }
 
-/// Returns the mistakes that resemble these failures, most similar first. A mistake qualifies if its own
-/// check failed in the same scenario with the same message template.
+/// Returns the mistakes that fail exactly like this: the same checks on the same seeds of the same scenarios, with the
+/// same names and numbers in every message. There are several only if the scenarios can't tell them apart.
+///
+/// A similar failure is weak evidence, because many different faults break one check. `tests/advice` has examples.
 #[must_use]
 pub fn likely_mistakes<'a>(task: &'a Task, failures: &[FailureSignature]) -> Vec<&'a Mistake> {
-    let mut ranked: Vec<_> =
-        task.mistakes.iter().filter_map(|mistake| Some((similarity(mistake, failures)?, mistake))).collect();
-    ranked.sort_by(|(a, _), (b, _)| b.cmp(a));
-    ranked.into_iter().take(SUGGESTIONS_MAX).map(|(_, mistake)| mistake).collect()
+    let observed: BTreeSet<&FailureSignature> = failures.iter().collect();
+    let is_match = |mistake: &&Mistake| {
+        failures.iter().any(|failure| failure.check == mistake.failing_check)
+            && mistake.first_failures().collect::<BTreeSet<_>>() == observed
+    };
+    task.mistakes.iter().filter(is_match).take(SUGGESTIONS_MAX).collect()
 }
 
-/// Returns the number of exact matches and the Jaccard index of the similarity keys, in thousandths. Returns
-/// `None` if no failure matches the mistake's own check.
-fn similarity(mistake: &Mistake, failures: &[FailureSignature]) -> Option<(usize, usize)> {
-    let recorded: BTreeSet<_> = mistake.signatures.iter().map(FailureSignature::similarity_key).collect();
-    let observed: BTreeSet<_> = failures.iter().map(FailureSignature::similarity_key).collect();
-    let shared: Vec<_> = recorded.intersection(&observed).collect();
-    if !shared.iter().any(|(_, check, _)| *check == mistake.failing_check) {
-        return None;
+impl Mistake {
+    /// Returns the failures that one press of Run shows: a scenario ends at its first failing seed.
+    pub fn first_failures(&self) -> impl Iterator<Item = &FailureSignature> {
+        self.signatures.iter().filter(|signature| {
+            let is_earlier = |other: &FailureSignature| {
+                other.scenario == signature.scenario && other.seed < signature.seed
+            };
+            signature.seed <= SEEDS_PER_RUN.into() && !self.signatures.iter().any(is_earlier)
+        })
     }
-    let exact_matches = failures.iter().filter(|failure| mistake.signatures.contains(failure)).count();
-    Some((exact_matches, 1_000 * shared.len() / recorded.union(&observed).count().max(1)))
 }
 
 pub fn template_digest(message: &str) -> String {
@@ -184,25 +184,17 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_are_ranked_by_similarity_and_must_fail_their_own_check() {
+    fn a_mistake_matches_only_if_all_failures_are_the_same() {
         let late = || signature("calm", "in-time", "took 30 ms");
+        let lost = || signature("lossy", "answered", "none");
         let task = task(vec![
             mistake("other-check", "answered", vec![late()]),
-            mistake("less-alike", "in-time", vec![late(), signature("lossy", "answered", "none")]),
-            mistake("alike", "in-time", vec![late()]),
+            mistake("both", "in-time", vec![late(), lost()]),
+            mistake("late", "in-time", vec![late(), FailureSignature { seed: 9, ..lost() }]),
         ]);
-        assert_eq!(slugs(&task, &[signature("calm", "in-time", "took 99 ms")]), ["alike", "less-alike"]);
-        assert!(slugs(&task, &[signature("calm", "in-time", "never came")]).is_empty());
-        assert!(slugs(&task, &[signature("lossy", "in-time", "took 99 ms")]).is_empty());
-    }
-
-    #[test]
-    fn an_exact_message_ranks_above_a_matching_template() {
-        let failures = |message: &str| vec![signature("calm", "in-time", message)];
-        let task = task(vec![
-            mistake("one", "in-time", failures("took 30 ms")),
-            mistake("two", "in-time", failures("took 40 ms")),
-        ]);
-        assert_eq!(slugs(&task, &failures("took 40 ms")), ["two", "one"]);
+        assert_eq!(slugs(&task, &[late()]), ["late"]);
+        assert_eq!(slugs(&task, &[lost(), late()]), ["both"]);
+        assert!(slugs(&task, &[signature("calm", "in-time", "took 99 ms")]).is_empty());
+        assert!(slugs(&task, &[late(), signature("crash", "in-time", "took 30 ms")]).is_empty());
     }
 }

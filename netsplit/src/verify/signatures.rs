@@ -51,7 +51,7 @@ pub fn check_explanation(task: &Task, mistake: &Mistake) -> Option<Problem> {
         .iter()
         .filter(|signature| signature.check == mistake.failing_check)
         .min_by_key(|signature| signature.seed)?;
-    let shown = first_failures(&mistake.signatures);
+    let shown: Vec<FailureSignature> = mistake.first_failures().cloned().collect();
     let suggested = likely_mistakes(task, &shown);
     if suggested.iter().any(|other| other.slug == mistake.slug) {
         return None;
@@ -67,17 +67,6 @@ pub fn check_explanation(task: &Task, mistake: &Mistake) -> Option<Problem> {
         NoExplanationCause::FailsLater { scenario, seed }
     };
     Some(Problem::Mistake(mistake.slug.clone(), MistakeProblem::NotExplained(cause)))
-}
-
-/// Returns the failures that one press of Run shows: a scenario ends at its first failing seed.
-fn first_failures(signatures: &[FailureSignature]) -> Vec<FailureSignature> {
-    let is_first = |signature: &&FailureSignature| {
-        signature.seed <= SEEDS_PER_RUN
-            && !signatures
-                .iter()
-                .any(|other| other.scenario == signature.scenario && other.seed < signature.seed)
-    };
-    signatures.iter().filter(is_first).cloned().collect()
 }
 
 /// Writes the task's `mistakes/seen.toml`.

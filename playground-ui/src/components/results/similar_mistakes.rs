@@ -1,4 +1,4 @@
-//! Offers the explanations of known mistakes that fail like the learner's program. They are collapsed, so
+//! Offers the explanations of known mistakes that fail exactly like the learner's program. They are collapsed, so
 //! learners can try to find the cause first.
 
 use crate::components::controls::markdown::render_code_spans;
@@ -14,7 +14,7 @@ pub struct SimilarMistakesProps {
     pub runs: RunResults,
 }
 
-/// Renders nothing unless the run failed like a known mistake.
+/// Renders nothing unless the run failed exactly like a known mistake.
 #[component]
 pub fn SimilarMistakes(props: &SimilarMistakesProps) -> Html {
     let explanations = use_memo((Rc::clone(&props.task), failed_reports(&props.runs)), |(task, failed)| {

@@ -55,7 +55,9 @@ impl NodeHost<'_> {
         let (handler, advice) = match raw_args.arg(0).and_then(|kind| kind.as_str()) {
             Some("message") => {
                 let key = raw_args.arg(1).map(describe_value).unwrap_or_default();
-                (format!("handler for {key}"), "To send a response, call `reply(msg, {...})`.")
+                let advice = "To send a response, call `reply(msg, {...})`. Add `from sim import reply` if neither your \
+                    code nor the given code has it.";
+                (format!("handler for {key}"), advice)
             }
             Some("raw") => ("`@node.raw` handler".to_owned(), "To send a response, call `emit(...)`."),
             _ => return HostResponse::none(),
