@@ -4,7 +4,7 @@ import { framesPerSecond } from "./busy-cluster.mjs";
 import { CPU_SLOWDOWN } from "./first-run.mjs";
 import { demoFrame, element } from "../../tests/browser/support/host.mjs";
 import { longestTask } from "./main-thread.mjs";
-import { CLIPBOARD, RAFT, configure, copyLink, keys, openSession, part, settled, withoutOfflineCopy } from "../../tests/browser/support/session.mjs";
+import { CLIPBOARD, RAFT, SANDBOX, configure, copyLink, keys, openSession, part, settled, withoutOfflineCopy } from "../../tests/browser/support/session.mjs";
 
 const MESSAGES_MIN = 100;
 const EVENTS_MIN = 200_000;
@@ -42,7 +42,7 @@ export async function firstFrameOfEmbed(page, site) {
 
 async function openBusyCluster(page, open, module, fields) {
   await withoutOfflineCopy(page);
-  await openSession({ page, open }, "#/sandbox");
+  await openSession({ page, open }, SANDBOX);
   await configure(page, { "Module on the nodes": module, Nodes: 25, ...fields });
 }
 

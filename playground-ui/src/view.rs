@@ -66,7 +66,7 @@ pub fn parameter<'a>(query: &'a str, name: &str) -> Option<&'a str> {
 /// Returns the fragment that opens the content of an embed on the site.
 pub fn on_site(fragment: &str) -> String {
     let mut address = fragment.split('?').next().unwrap_or_default().to_owned();
-    for name in ["step", "seed", "speed", "session", "failure"] {
+    for name in ["start", "step", "seed", "speed", "session", "failure"] {
         if let Some(value) = parameter(fragment, name) {
             address.extend([if address.contains('?') { "&" } else { "?" }, name, "=", value]);
         }

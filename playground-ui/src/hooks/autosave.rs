@@ -1,8 +1,9 @@
 //! Saves the program of an open editor, without overwriting what other tabs have saved.
 
 use super::use_storage_revision;
-use crate::store::DraftVersions;
+use crate::store::{Draft, DraftVersions};
 use std::rc::Rc;
+use tracks::demo::{DEMOS_FOLDER, Demo};
 use yew::prelude::*;
 
 /// The place in the storage for the program of a task or a demo.
@@ -15,6 +16,15 @@ pub struct ProgramSlot {
 impl ProgramSlot {
     pub fn new(id: &str, starter: &str) -> Rc<Self> {
         Rc::new(Self { id: id.to_owned(), starter: starter.to_owned() })
+    }
+
+    pub fn of_demo(demo: &Demo) -> Rc<Self> {
+        Self::new(&format!("{DEMOS_FOLDER}/{}", demo.card.slug), &demo.starter)
+    }
+
+    /// Returns the saved program, or else the starter.
+    pub fn text(&self) -> String {
+        Draft::load(&self.id).map_or_else(|| self.starter.clone(), |draft| draft.text)
     }
 }
 

@@ -12,6 +12,8 @@ use tracks::demo::Guide;
 pub enum SessionCommand {
     /// Performs actions at the displayed moment, as one change.
     Act(Vec<LiveAction>),
+    /// Adds an action that comes after all others, and may be far ahead of the displayed moment.
+    Append(PlacedAction),
     /// Presses the demo's button with this index.
     Press(usize),
     /// Starts the open step, skips to its result, or opens the next step.
@@ -55,6 +57,9 @@ impl SessionState {
     fn try_perform(&mut self, command: SessionCommand) -> Result<(), TooManyActions> {
         match command {
             SessionCommand::Act(actions) => self.act(actions)?,
+            SessionCommand::Append(action) => {
+                self.run.edit(self.place(), |record| record.actions.push(action))?
+            }
             SessionCommand::Press(index) => self.press(index)?,
             SessionCommand::Start => self.start()?,
             SessionCommand::Proceed => self.proceed()?,

@@ -172,6 +172,7 @@ pub mod sandbox {
     pub const SETUP: &str = "Setup of the cluster";
     pub const NOTE: &str = "A change here starts the cluster again.";
     pub const MODULE: &str = "Module on the nodes";
+    pub const OWN_CODE: &str = "My own code";
     pub const ABOUT: &str = "About the module, and its options";
     pub const NODES: &str = "Nodes";
     pub const SEED: &str = "Seed";
@@ -190,11 +191,33 @@ pub mod sandbox {
     pub const NONE: &str = "none";
 }
 
+/// The sandbox's first screen.
+pub mod choice {
+    pub const LEAD: &str =
+        "Build a cluster, break it, and check it. Choose what its nodes run; you can change that later.";
+    pub const OWN_TEXT: &str = "Write a node in Python, and run it on every node of the cluster.";
+    pub const OWN_DETAILS: &str = "You start with a small store that copies each write to its peers. \
+        Programs for Maelstrom run too. Your browser saves the code as you type.";
+    pub const WRITE: &str = "Write my own code";
+    pub const CONTINUE: &str = "Continue with my code";
+    pub const DEMO_TITLE: &str = "A demo's code";
+    pub const DEMO_TEXT: &str = "Change a working Python program, in the cluster of its demo.";
+    pub const DEMO: &str = "Demo";
+    pub const OPEN_DEMO: &str = "Open this code";
+    pub const MODULE_TITLE: &str = "A module";
+    pub const MODULE_TEXT: &str = "Run a prebuilt program, without writing any code yourself.";
+    pub const MODULE: &str = "Module";
+    pub const OPEN_MODULE: &str = "Run this module";
+}
+
 /// The lines under the sandbox's cluster.
 pub mod verdict {
+    pub const INVITATION: &str = "A workload sends requests and checks the responses.";
+    pub const ASSUMED: &str = "Checked in advance, with your actions so far.";
+    pub const ENDED: &str = "You have ended the load.";
     pub const RUNNING: &str = "No verdict yet, because the load is still running.";
     pub const END: &str = "End the load and check";
-    pub const CHECKING: &str = "Ending the load and checking the responses…";
+    pub const CHECKING: &str = "Checking the responses…";
     pub const FAILED: &str = "Couldn't run the checks. Check your connection and try again.";
     pub const VALUES_UNCHECKED: &str =
         "This workload doesn't define which values are right, so no check looked at them.";

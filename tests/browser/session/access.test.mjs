@@ -3,7 +3,7 @@
 import { assertAccessible } from "../support/accessibility.mjs";
 import { painted } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { LAPTOP, PHONE, RAFT, button, configure, keys, node, openSession, part, playStep } from "../support/session.mjs";
+import { LAPTOP, PHONE, RAFT, SANDBOX, button, configure, keys, node, openSession, part, playStep } from "../support/session.mjs";
 
 for (const [name, options] of [["light, on a laptop", LAPTOP], ["dark, on a phone", { ...PHONE, colorScheme: "dark" }]]) {
   test(`axe finds nothing: ${name}`, async ({ page, open }) => {
@@ -12,7 +12,9 @@ for (const [name, options] of [["light, on a laptop", LAPTOP], ["dark, on a phon
       () => open("#/demos").then(() => part(page, "demos").waitFor()),
       () => openSession({ page, open }, `${RAFT}?step=2`).then(() => playStep(page)).then(() => keys(page, "1")),
       () => page.keyboard.press("r").then(() => part(page, "action-dialog").waitFor()),
-      () => openSession({ page, open }, "#/sandbox").then(() => configure(page, { Workload: "lin-kv" })),
+      () => open("#/sandbox").then(() => page.getByLabel("Module").waitFor()),
+      () => openSession({ page, open }, SANDBOX).then(() => configure(page, { Workload: "lin-kv" })),
+      () => page.locator("[data-check=stats]").waitFor(),
       () => keys(page, "e").then(() => page.locator(".cm-content").waitFor()),
     ];
     for (const reach of states) await reach().then(() => assertAccessible(page));
@@ -20,7 +22,7 @@ for (const [name, options] of [["light, on a laptop", LAPTOP], ["dark, on a phon
 }
 
 test("from 390 to 1920 px, the stage and its first button are in view", async ({ page, open }) => {
-  const pages = [["#/", ".session-start"], [`${RAFT}?step=2`, "[data-test=proceed]"], ["#/sandbox", "[aria-label=Play]"]];
+  const pages = [["#/", ".session-start"], [`${RAFT}?step=2`, "[data-test=proceed]"], [SANDBOX, "[aria-label=Play]"]];
   for (const [route, start] of pages) {
     await openSession({ page, open }, route);
     for (const [width, height] of [[390, 844], [768, 1024], [1024, 768], [1366, 768], [1920, 1080]]) {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { MOVING, painted } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { LAPTOP, PHONE, RAFT, button, centre, clock, configure, digest, keys, node } from "../support/session.mjs";
+import { LAPTOP, PHONE, RAFT, SANDBOX, button, centre, clock, configure, digest, keys, node } from "../support/session.mjs";
 import { openSession, part, says, settled, type } from "../support/session.mjs";
 
 const menuItem = (page, name) => page.getByRole("menuitem", { name }).first();
@@ -143,7 +143,7 @@ async function checkMessages(page, input) {
 const INPUTS = [["mouse", byMouse, LAPTOP], ["touch", byTouch, PHONE], ["buttons", byButtons, LAPTOP], ["keys", byKeys, LAPTOP]];
 for (const [name, createInput, options] of INPUTS) {
   test(`every action works by ${name}`, async ({ page, open }) => {
-    await openSession({ page, open }, "#/sandbox");
+    await openSession({ page, open }, SANDBOX);
     await configure(page, { "Module on the nodes": "push-gossip" });
     await page.evaluate(() => scrollTo(0, 0));
     await keys(page);
@@ -186,7 +186,7 @@ test("an action replaces one that the viewer has just stepped back over", async 
 });
 
 test("several cuts before the start stay faults, and none is announced as healed", async ({ page, open }) => {
-  await openSession({ page, open }, "#/sandbox");
+  await openSession({ page, open }, SANDBOX);
   await configure(page, { Nodes: 4 });
   for (const link of ["1l3", "1l4", "2l4"]) await keys(page, ...link).then(() => settled(page));
   await expect(part(page, "session")).not.toHaveText(/healed/, { useInnerText: true });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { CLIPBOARD, RAFT, button, configure, copyLink, digest, keys, node, openSession } from "../support/session.mjs";
+import { CLIPBOARD, RAFT, SANDBOX, button, configure, copyLink, digest, keys, node, openSession } from "../support/session.mjs";
 import { part, phase, playStep, replayWith, says } from "../support/session.mjs";
 
 const withRole = (role) => `from sim import node\n@node.view\ndef view():\n    return {"role": "${role}"}\n`;
@@ -32,7 +32,7 @@ test("edited code replays the session, with error marks and skipped actions", as
 });
 
 test("the sandbox's program survives a reload and the program of a link", async ({ page, open }) => {
-  await openSession({ page, open }, "#/sandbox");
+  await openSession({ page, open }, SANDBOX);
   await button(page, "Edit the code").click();
   await replayWith(page);
   await keys(page, "r", "Enter");
@@ -46,7 +46,7 @@ test("the sandbox's program survives a reload and the program of a link", async 
   await keys(page, "e");
   await editorShows(page, "shared");
   await setProgram(page, withRole("changed"));
-  await openSession({ page, open }, "#/sandbox");
+  await openSession({ page, open }, SANDBOX);
   await keys(page, "e");
   await editorShows(page, "changed");
   await part(page, "other-versions").getByRole("button").first().click();
@@ -54,7 +54,7 @@ test("the sandbox's program survives a reload and the program of a link", async 
 }, CLIPBOARD);
 
 test("each choice of the sandbox changes the cluster, and a link carries them", async ({ page, open }) => {
-  await openSession({ page, open }, "#/sandbox");
+  await openSession({ page, open }, SANDBOX);
   await configure(page, { "Module on the nodes": "push-gossip", Nodes: 7, "/fanout": 3 });
   await node(page, "n7").filter({ hasText: "fanout 3" }).waitFor();
   await configure(page, { "/fanout": -1 });

@@ -1,32 +1,47 @@
 // Tests the verdict on a run of the sandbox.
 
-import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { expect, test } from "../support/harness.mjs";
-import { CLIPBOARD, button, clock, configure, copyLink, node, openSession } from "../support/session.mjs";
-import { part, replayWith, says, settled } from "../support/session.mjs";
+import { CLIPBOARD, SANDBOX, button, clock, configure, copyLink, keys, node, openSession } from "../support/session.mjs";
+import { replayWith, says, settled } from "../support/session.mjs";
 
 const COUNTER = readFileSync(new URL("../../live/counter.py", import.meta.url), "utf8");
+const loadClients = (page) => node(page, "c2").or(node(page, "c3")).or(node(page, "c4"));
 const counterCheck = (page, outcome) => page.locator(`[data-check=g_counter][data-outcome=${outcome}]`);
 
 test("the workload's check passes a right counter and fails a wrong one, also in a link", async ({ page, open }) => {
-  await openSession({ page, open }, "#/sandbox");
-  await expect(part(page, "verdict")).toHaveCount(0);
+  await openSession({ page, open }, SANDBOX);
+  await says(page, "verdict", "A workload sends requests");
   await configure(page, { Nodes: 3, Workload: "g-counter" });
   await button(page, "Edit the code").click();
   await replayWith(page, COUNTER);
-  await says(page, "verdict", "No verdict yet");
-  await button(page, "End the load and check").click();
   await counterCheck(page, "pass").waitFor();
-  await settled(page);
-  assert.ok((await clock(page)) > 10_000, "the page shows the final reads, which follow 10 s of recovery");
+  await button(page, "End the load and check").click();
+  await says(page, "verdict", "You have ended the load");
+  await expect.poll(() => clock(page), "the page shows the final reads, which follow 10 s of recovery").toBeGreaterThan(10_000);
   await replayWith(page, COUNTER.replace("sum(counts.values())", "-7"));
   await expect(counterCheck(page, "fail")).toContainText(/final read.* returned -7 \(expected \d+/);
   await button(page, "Show this moment").click();
   await settled(page);
-  await node(page, "c2").or(node(page, "c3")).filter({ hasText: "got -7" }).first().waitFor();
+  await loadClients(page).filter({ hasText: "got -7" }).first().waitFor();
   await openSession({ page, open }, await copyLink(page));
   await counterCheck(page, "fail").waitFor();
   await button(page, "Start again").click();
-  await says(page, "verdict", "No verdict yet");
+  await says(page, "verdict", "Checked in advance");
+  await button(page, "Show this moment").click();
+  await says(page, "verdict", "You have ended the load");
+  await loadClients(page).filter({ hasText: "got -7" }).first().waitFor();
 }, CLIPBOARD);
+
+test("the verdict follows the viewer's actions while the load runs", async ({ page, open }) => {
+  await openSession({ page, open }, "#/sandbox?start=module:crdt-replica");
+  await configure(page, { Nodes: 1, Workload: "g-counter" });
+  await page.locator("[data-check=stats][data-outcome=pass]").waitFor();
+  await expect(page.locator("[data-check]:not([data-outcome=pass])")).toHaveCount(0);
+  await keys(page, "r");
+  await page.getByLabel("Request, as JSON").fill('{"type": "add", "element": "milk"}');
+  await page.keyboard.press("Enter");
+  await says(page, "verdict", 'it must not have the field "elements"');
+  await keys(page, "u");
+  await expect(page.locator("[data-check=format]")).toHaveCount(0);
+});

@@ -80,7 +80,7 @@ test("links to the other pages work, and so does the way back", async ({ page, a
   const requests = await openFile({ page, allowOrigin }, "gossip");
   for (const route of ["#/demos", "#/demo/paxos", "#/sandbox", "#/", "#/course", "#/03-gossip", "#/03-gossip/flood"]) {
     await follow(route);
-    await page.locator("[data-settled=true], .demo-card, [data-track], [data-task], [data-test=lesson]").filter({ visible: true }).first().waitFor();
+    await page.locator("[data-settled=true], .demo-card, .sandbox-choices, [data-track], [data-task], [data-test=lesson]").filter({ visible: true }).first().waitFor();
   }
   await editorReady(page);
   await page.evaluate(() => history.go(-7));

@@ -4,6 +4,7 @@ import { setProgram } from "./course.mjs";
 import { advance, painted, rendered } from "./frames.mjs";
 
 export const RAFT = "#/demo/raft-election";
+export const SANDBOX = "#/sandbox?start=module:raft";
 export const LAPTOP = { viewport: { width: 1366, height: 768 } };
 export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 // For `toBeInViewport`. Rounding can cut off a fraction of a pixel.
@@ -75,7 +76,7 @@ export async function configure(page, fields) {
   await page.locator("form.setup").waitFor();
   await page.locator(".setup details").evaluateAll((all) => all.forEach((details) => (details.open = true)));
   for (const [label, value] of Object.entries(fields)) {
-    const field = page.locator(`.setup [name$="${label}"]`);
+    const field = page.locator(`:is(.setup, .session-verdict) [name$="${label}"]`);
     if (value === true) await field.check();
     else if (typeof value === "string") await field.selectOption(value);
     else await field.fill(String(value)).then(() => field.blur());

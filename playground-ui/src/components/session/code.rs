@@ -16,14 +16,12 @@ use crate::editor::{EditorEvent, EditorHandle, EditorMark};
 use crate::hooks::{ProgramSlot, Theme, use_session};
 use crate::services::AppServices;
 use crate::session::{LiveSession, SessionCommand};
-use crate::store::Draft;
 use crate::strings::session::code as texts;
 use crate::strings::task::editor as editor_texts;
 use crate::view::PageView;
 use protocol::live::{LiveRun, LiveSetup};
 use std::rc::Rc;
 use trace::EventKind;
-use tracks::demo::DEMOS_FOLDER;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -51,7 +49,7 @@ pub fn CodePanel(props: &CodePanelProps) -> Html {
     use_opening(props);
     let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
     let editor = (*use_memo((), |()| EditorHandle::default())).clone();
-    let slot = ProgramSlot::new(&format!("{DEMOS_FOLDER}/{}", session.demo.card.slug), &session.demo.starter);
+    let slot = ProgramSlot::of_demo(&session.demo);
     let (program, is_saved) = (use_state(|| first_text(session, &slot)), use_state_eq(|| true));
     let (state, replay) = (session.state(), replay_intent(props, &program));
     let on_event = on_editor_event(controls, program.setter(), replay.clone());
@@ -95,7 +93,7 @@ fn use_opening(props: &CodePanelProps) {
 
 fn first_text(session: &LiveSession, slot: &ProgramSlot) -> AttrValue {
     let running = session.state().setup().program.clone();
-    running.or_else(|| Some(Draft::load(&slot.id)?.text)).unwrap_or_else(|| slot.starter.clone()).into()
+    running.unwrap_or_else(|| slot.text()).into()
 }
 
 fn on_editor_event(

@@ -80,7 +80,7 @@ impl SessionControls {
             menu: Cell::default(),
             anchor: Cell::default(),
             dialog: RefCell::default(),
-            editor: RefCell::default(),
+            editor: RefCell::new(props.opens_editor.then_some(CodePanelState { node: None, is_open: true })),
             route: props.route.clone(),
             was_playing: Cell::default(),
             opener: Cell::default(),

@@ -49,6 +49,9 @@ pub struct SessionViewProps {
     /// Shows a button among the nodes until the clock has run.
     #[prop_or_default]
     pub has_start_button: bool,
+    /// Begins with the editor in place of the panel.
+    #[prop_or_default]
+    pub opens_editor: bool,
     #[prop_or_default]
     pub view: PageView,
 }

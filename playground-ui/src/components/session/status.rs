@@ -7,6 +7,7 @@ use crate::session::{SessionCommand, SessionState};
 use crate::strings::common;
 use crate::strings::session::{code, problems, status as texts};
 use crate::supervisor::JobOutcome;
+use protocol::live::LiveSetup;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -56,7 +57,8 @@ pub fn problem(controls: &Rc<SessionControls>) -> Option<Html> {
             (end.clone(), texts::UNDO, SessionCommand::Undo.into())
         }
         (.., Some(end)) if state.run.trace.events.is_empty() => {
-            let original = Box::new(controls.session.demo.setup.clone());
+            // The sandbox can begin with a saved program, which may be the problem.
+            let original = Box::new(LiveSetup { program: None, ..controls.session.demo.setup.clone() });
             (end.clone(), texts::RESTART, SessionCommand::Rebuild(original).into())
         }
         (.., Some(end)) if has_ended => (end.clone(), texts::RESTART, SessionCommand::GoToStep(0).into()),

@@ -1,6 +1,6 @@
 //! Shows a setup as the fields of a form. Only the module, the size and the seed are visible at first.
 
-use super::setup::{entry, option_name};
+use super::setup::{entry, option_name, runs_own_code};
 use crate::components::form::{checkbox, labelled, number_field, select_field, select_option};
 use crate::components::{latency_fields, render_code_spans};
 use crate::strings::session::sandbox as texts;
@@ -14,14 +14,17 @@ const TIMEOUT_MS_MAX: i64 = 60_000;
 
 pub fn setup_fields(catalog: &Catalog, setup: &LiveSetup) -> Html {
     let Some(first) = setup.nodes.first() else { return Html::default() };
+    let is_own = runs_own_code(setup);
+    let programs = Html::from_iter([
+        select_option(texts::OWN_CODE, texts::OWN_CODE, is_own),
+        entry_options(&catalog.modules, if is_own { "" } else { &first.module }),
+    ]);
+    let about = vec![entry_fields(texts::MODULE, &catalog.modules, &first.module, &first.options)];
     Html::from_iter([
-        select_field(texts::MODULE, entry_options(&catalog.modules, &first.module)),
+        select_field(texts::MODULE, programs),
         count_field(texts::NODES, setup.nodes.len(), NODES_MAX),
         number_field(texts::SEED, setup.seed.min(SEED_MAX as u64) as i64, 0..=SEED_MAX),
-        section(
-            texts::ABOUT,
-            vec![entry_fields(texts::MODULE, &catalog.modules, &first.module, &first.options)],
-        ),
+        if is_own { Html::default() } else { section(texts::ABOUT, about) },
         section(texts::CLIENTS, client_fields(catalog, setup)),
         section(texts::NETWORK, network_fields(catalog, setup)),
         section(texts::SERVICES, service_fields(catalog, setup)),
@@ -31,18 +34,16 @@ pub fn setup_fields(catalog: &Catalog, setup: &LiveSetup) -> Html {
 }
 
 fn client_fields(catalog: &Catalog, setup: &LiveSetup) -> Vec<Html> {
-    let workload = setup.load.as_ref().map_or("", |load| &load.workload);
     let load = setup.load.as_ref().map(|load| {
         Html::from_iter([
             count_field(texts::LOAD_CLIENTS, load.clients.into(), CLIENTS_MAX),
             count_field(texts::RATE, load.rate.into(), RATE_MAX),
-            entry_fields(texts::WORKLOAD, &catalog.workloads, workload, &load.options),
+            entry_fields(texts::WORKLOAD, &catalog.workloads, &load.workload, &load.options),
         ])
     });
     vec![
         number_field(texts::OWN_CLIENTS, setup.clients.into(), 0..=CLIENTS_MAX as i64),
         number_field(texts::TIMEOUT, setup.timeout_ms.into(), 1..=TIMEOUT_MS_MAX),
-        optional_select(texts::WORKLOAD, workload, entry_options(&catalog.workloads, workload)),
         load.unwrap_or_default(),
     ]
 }
@@ -94,7 +95,7 @@ fn entry_fields(group: &str, entries: &[CatalogEntry], name: &str, options: &str
     Html::from_iter([note(&entry.description), entry.options.iter().map(field).collect()])
 }
 
-fn entry_options(entries: &[CatalogEntry], chosen: &str) -> Html {
+pub fn entry_options(entries: &[CatalogEntry], chosen: &str) -> Html {
     let group = |family: &[CatalogEntry]| {
         let options =
             family.iter().map(|entry| select_option(&entry.name, &entry.name, entry.name == chosen));
@@ -104,7 +105,11 @@ fn entry_options(entries: &[CatalogEntry], chosen: &str) -> Html {
 }
 
 fn optional_select(label: &'static str, chosen: &str, options: Html) -> Html {
-    select_field(label, Html::from_iter([select_option("", texts::NONE, chosen.is_empty()), options]))
+    select_field(label, optional(chosen, options))
+}
+
+pub fn optional(chosen: &str, options: Html) -> Html {
+    Html::from_iter([select_option("", texts::NONE, chosen.is_empty()), options])
 }
 
 fn count_field(label: &'static str, count: usize, max: usize) -> Html {

@@ -1,68 +1,97 @@
 //! The sandbox: a demo without steps, whose setup the viewer chooses.
 
+mod catalog;
+mod choice;
 mod fields;
 mod setup;
+mod start;
 mod verdict;
 
 use super::demo::{loading, session_heading, session_page, use_session_options};
-use crate::components::form::FormValues;
-use crate::components::{SessionProps, SessionView};
-use crate::hooks::{use_new_session, use_page, use_session, use_view};
+use crate::components::form::{FormValues, labelled};
+use crate::components::{SessionProps, SessionView, load_failure};
+use crate::hooks::{FetchState, ProgramSlot, use_demo, use_new_session, use_page, use_session, use_view};
 use crate::route::Route;
-use crate::services::AppServices;
-use crate::session::SessionCommand;
-use crate::strings::session::sandbox as texts;
-use crate::supervisor::JobUpdate;
-use protocol::live::{Catalog, LiveSetup, NODES_MAX};
-use protocol::{Request, Response};
+use crate::session::{LiveSession, SessionCommand};
+use crate::strings::session::{demos, sandbox as texts};
+use catalog::use_catalog;
+use choice::SandboxChoice;
+use protocol::live::Catalog;
+use start::SandboxStart;
 use std::rc::Rc;
-use tracks::demo::{Demo, DemoCard};
+use tracks::demo::Demo;
 use verdict::LoadVerdictPanel;
-use web_sys::HtmlFormElement;
+use web_sys::{HtmlFormElement, HtmlSelectElement};
 use yew::prelude::*;
+use yew_router::prelude::use_location;
 
 #[component]
 pub fn SandboxPage() -> Html {
-    let demo = use_memo((), |()| sandbox_demo());
+    let start = use_location().and_then(|location| SandboxStart::parse(location.query_str()));
+    // The saved program is read once, because another one would open a new session.
+    let demo = use_memo(start.clone(), |start| match start.as_ref()? {
+        SandboxStart::OwnCode => Some(Rc::new(start::with_own_code())),
+        SandboxStart::Module(module) => Some(Rc::new(start::with_module(module))),
+        SandboxStart::DemoCode(_) => None,
+    });
+    match (start, &*demo) {
+        (Some(SandboxStart::DemoCode(slug)), _) => html! { <DemoSandbox {slug} /> },
+        (_, Some(demo)) => html! { <Sandbox {demo} /> },
+        (_, None) => html! { <SandboxChoice /> },
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct DemoSandboxProps {
+    slug: String,
+}
+
+#[component]
+fn DemoSandbox(props: &DemoSandboxProps) -> Html {
+    let (fetched, retry) = use_demo(&props.slug);
+    let demo = use_memo(fetched.ready(), |demo| Some(Rc::new(start::with_demo_code(demo.as_ref()?))));
+    match (&*demo, fetched) {
+        (Some(demo), _) => html! { <Sandbox {demo} /> },
+        (_, FetchState::NotFound) => html! { <SandboxChoice is_fallback=true /> },
+        (_, FetchState::Failed(reason)) => session_page(load_failure(demos::FAILED, &reason, &retry)),
+        _ => session_page(loading()),
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SandboxProps {
+    demo: Rc<Demo>,
+}
+
+#[component]
+fn Sandbox(SandboxProps { demo }: &SandboxProps) -> Html {
     let (options, view) = (use_session_options(), use_view());
-    let session = use_new_session(Some(demo), options);
+    let session = use_new_session(Some(Rc::clone(demo)), options);
     use_page(texts::TITLE);
     session_page(session.map_or_else(loading, |session| {
+        let workload = view.has_tools().then(|| html! { <WorkloadSelect session={&session} /> });
         html! {
             <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox} {view}
                 heading={session_heading(texts::TITLE)} panel={html! { <SetupForm session={&session} /> }}
-                footer={html! { <LoadVerdictPanel session={&session} /> }} />
+                opens_editor={demo.setup.program.is_some() && view.has_tools()}
+                footer={html! { <LoadVerdictPanel session={&session} {workload} {view} /> }} />
         }
     }))
 }
 
-fn sandbox_demo() -> Demo {
-    Demo {
-        card: DemoCard {
-            slug: "sandbox".to_owned(),
-            title: texts::TITLE.to_owned(),
-            summary: texts::SUMMARY.to_owned(),
-        },
-        task: None,
-        setup: LiveSetup::new("raft", 5),
-        slowdown: 50,
-        badges: Vec::new(),
-        starter: include_str!("starter.py").to_owned(),
-        editable: LiveSetup::new("", NODES_MAX).nodes.into_iter().map(|node| node.name).collect(),
-        names: Vec::new(),
-        buttons: Vec::new(),
-        captions: Vec::new(),
-        steps: Vec::new(),
-        pictures: Vec::new(),
-    }
+/// Asks only when a worker is known to work. So the session's "Try again" covers this request too.
+#[hook]
+fn use_session_catalog(session: &Rc<LiveSession>) -> Option<Rc<Catalog>> {
+    use_session(session, false);
+    let is_settled = session.state().is_settled();
+    use_catalog(is_settled).0.ready()
 }
 
 /// Every change applies at once, so the form always shows the setup of the cluster beside it.
 #[component]
 fn SetupForm(SessionProps { session }: &SessionProps) -> Html {
-    use_session(session, false);
+    let catalog = use_session_catalog(session);
     let (form, current) = (use_node_ref(), session.state().setup().clone());
-    let catalog = use_catalog(session.state().is_settled());
     // The setup provides the default values of the fields, also after an undo.
     use_effect_with((form.clone(), current.clone()), |(form, _)| {
         form.cast().iter().for_each(HtmlFormElement::reset)
@@ -71,8 +100,9 @@ fn SetupForm(SessionProps { session }: &SessionProps) -> Html {
     let fields = fields::setup_fields(&catalog, &current);
     let (session, node) = (Rc::clone(session), form.clone());
     let on_change = move |_| {
+        let saved = ProgramSlot::of_demo(&session.demo).text();
         if let Some(setup) =
-            FormValues::read(&node).and_then(|values| setup::read(&values, &catalog, &current))
+            FormValues::read(&node).and_then(|values| setup::read(&values, &catalog, &current, saved))
         {
             session.send(SessionCommand::Rebuild(Box::new(setup)));
         }
@@ -80,22 +110,17 @@ fn SetupForm(SessionProps { session }: &SessionProps) -> Html {
     html! { <form ref={form} class="setup form" aria-label={texts::SETUP} onchange={on_change}>{ fields }</form> }
 }
 
-/// Asks only when a worker is known to work. So the session's "Try again" covers this request too.
-#[hook]
-fn use_catalog(has_worker: bool) -> Option<Rc<Catalog>> {
-    let (catalog, services) = (use_state(|| None), use_context::<AppServices>());
-    let setter = catalog.setter();
-    use_effect_with(has_worker && catalog.is_none(), move |is_due| {
-        let on_update = Callback::from(move |update| {
-            if let JobUpdate::Response(response) = update
-                && let Response::Catalog(catalog) = *response
-            {
-                setter.set(Some(Rc::new(catalog)));
-            }
-        });
-        if let Some(services) = services.filter(|_| *is_due) {
-            services.live_supervisor.submit(&Request::Catalog, on_update);
-        }
-    });
-    (*catalog).clone()
+/// This field stands beside the verdict, because the editor hides the form.
+#[component]
+fn WorkloadSelect(SessionProps { session }: &SessionProps) -> Html {
+    let Some(catalog) = use_session_catalog(session) else { return Html::default() };
+    let (current, session) = (session.state().setup().clone(), Rc::clone(session));
+    let chosen = current.load.as_ref().map(|load| load.workload.clone()).unwrap_or_default();
+    let onchange = move |event: Event| {
+        let workload = event.target_unchecked_into::<HtmlSelectElement>().value();
+        session.send(SessionCommand::Rebuild(Box::new(setup::with_workload(&current, workload))));
+    };
+    let options = fields::optional(&chosen, fields::entry_options(&catalog.workloads, &chosen));
+    let select = html! { <select class="field" name={texts::WORKLOAD} {onchange} ~value={chosen}>{ options }</select> };
+    labelled(texts::WORKLOAD, select)
 }

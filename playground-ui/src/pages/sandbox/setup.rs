@@ -5,32 +5,75 @@ use crate::strings::session::{forms, sandbox as texts};
 use protocol::live::{Catalog, CatalogEntry, CatalogOption, LiveSetup, LoadSetup, ProcessSetup};
 use trace::Value;
 
-const DEFAULT_LOAD_CLIENTS: u8 = 2;
+/// Each client of a load talks to one node. More than this many would crowd the picture.
+const DEFAULT_LOAD_CLIENTS_MAX: usize = 3;
 const DEFAULT_RATE: u16 = 20;
 
-pub fn read(values: &FormValues, catalog: &Catalog, previous: &LiveSetup) -> Option<LiveSetup> {
-    let services = catalog.services.iter().filter(|service| values.text(&service.name).is_some());
-    let load = chosen(values, texts::WORKLOAD, &catalog.workloads).map(|workload| LoadSetup {
-        workload: workload.module,
-        options: workload.options,
-        clients: values.number(texts::LOAD_CLIENTS).unwrap_or(DEFAULT_LOAD_CLIENTS),
-        rate: values.number(texts::RATE).unwrap_or(DEFAULT_RATE),
-    });
-    let nodes = nodes(values, catalog, previous)?;
-    // The viewer who picks another module wants to see it run. Their program stays in the editor.
-    let keeps_program =
-        nodes.first()?.module == previous.nodes.first()?.module && nodes.iter().any(|node| node.is_edited);
+/// `saved` is the program that runs if the viewer switches to their own code.
+pub fn read(
+    values: &FormValues,
+    catalog: &Catalog,
+    previous: &LiveSetup,
+    saved: String,
+) -> Option<LiveSetup> {
+    let is_own = values.text(texts::MODULE)? == texts::OWN_CODE;
+    let old_first = previous.nodes.first()?;
+    let first = if is_own { old_first.clone() } else { chosen(values, texts::MODULE, &catalog.modules)? };
+    let mut nodes = nodes(values, catalog, previous, &first)?;
+    let program = if is_own {
+        nodes.iter_mut().for_each(|node| node.is_edited |= node.module == first.module);
+        Some(previous.program.clone().unwrap_or(saved))
+    } else {
+        // The viewer who picks a module wants to see it run. Their program stays in the editor.
+        let is_same = first.module == old_first.module && !runs_own_code(previous);
+        previous.program.clone().filter(|_| is_same && nodes.iter().any(|node| node.is_edited))
+    };
     Some(LiveSetup {
         seed: values.number(texts::SEED)?,
         nodes,
-        services: services.map(|service| process(values, texts::SERVICES, service)).collect(),
+        services: catalog.services.iter().flat_map(|service| services(values, service, previous)).collect(),
         clients: values.number(texts::OWN_CLIENTS)?,
         timeout_ms: values.number(texts::TIMEOUT)?,
         latency_ms: latency(values, previous)?,
         topology: values.text(texts::TOPOLOGY),
-        load,
-        program: previous.program.clone().filter(|_| keeps_program),
+        load: previous.load.as_ref().and_then(|previous| load(values, catalog, &previous.workload)),
+        program,
     })
+}
+
+/// Returns whether the viewer's program has replaced the first module on all its nodes.
+pub fn runs_own_code(setup: &LiveSetup) -> bool {
+    let mut nodes = setup.nodes.iter().filter(|node| node.module == setup.nodes[0].module);
+    setup.program.is_some() && nodes.all(|node| node.is_edited)
+}
+
+/// An empty name means no load. Options don't carry over to another workload.
+pub fn with_workload(setup: &LiveSetup, workload: String) -> LiveSetup {
+    let default = (setup.nodes.len().min(DEFAULT_LOAD_CLIENTS_MAX) as u8, DEFAULT_RATE);
+    let (clients, rate) = setup.load.as_ref().map_or(default, |load| (load.clients, load.rate));
+    let load = (!workload.is_empty()).then(|| LoadSetup { workload, options: String::new(), clients, rate });
+    LiveSetup { load, ..setup.clone() }
+}
+
+fn load(values: &FormValues, catalog: &Catalog, workload: &str) -> Option<LoadSetup> {
+    Some(LoadSetup {
+        workload: workload.to_owned(),
+        options: process(values, texts::WORKLOAD, entry(&catalog.workloads, workload)?).options,
+        clients: values.number(texts::LOAD_CLIENTS)?,
+        rate: values.number(texts::RATE)?,
+    })
+}
+
+/// A demo's code may need several services of one module, under names of its own.
+fn services(values: &FormValues, entry: &CatalogEntry, previous: &LiveSetup) -> Vec<ProcessSetup> {
+    if values.text(&entry.name).is_none() {
+        return Vec::new();
+    }
+    let template = process(values, texts::SERVICES, entry);
+    let known = previous.services.iter().filter(|service| service.module == entry.name);
+    let kept: Vec<_> =
+        known.map(|old| ProcessSetup { options: template.options.clone(), ..old.clone() }).collect();
+    if kept.is_empty() { vec![template] } else { kept }
 }
 
 /// The bound that the viewer has changed pushes the other one along.
@@ -39,17 +82,28 @@ fn latency(values: &FormValues, previous: &LiveSetup) -> Option<(u32, u32)> {
     Some(if low == previous.latency_ms.0 { (low.min(high), high) } else { (low, high.max(low)) })
 }
 
-fn nodes(values: &FormValues, catalog: &Catalog, previous: &LiveSetup) -> Option<Vec<ProcessSetup>> {
-    let first = chosen(values, texts::MODULE, &catalog.modules)?;
+/// As long as the first module stays, nodes keep their names and clocks, which a demo's code may rely on.
+fn nodes(
+    values: &FormValues,
+    catalog: &Catalog,
+    previous: &LiveSetup,
+    first: &ProcessSetup,
+) -> Option<Vec<ProcessSetup>> {
     let second =
         chosen(values, texts::SECOND_MODULE, &catalog.modules).filter(|second| second.module != first.module);
     let mut nodes = LiveSetup::new(&first.module, values.number(texts::NODES)?).nodes;
     let second_from = nodes.len().saturating_sub(values.number(texts::SECOND_COUNT).unwrap_or(1)).max(1);
-    let are_all_edited = previous.nodes.iter().all(|node| node.is_edited);
+    let kept = if previous.nodes.first()?.module == first.module { &previous.nodes[..] } else { &[] };
     for (index, node) in nodes.iter_mut().enumerate() {
-        let template = second.as_ref().filter(|_| index >= second_from).unwrap_or(&first);
-        (node.module, node.options) = (template.module.clone(), template.options.clone());
-        node.is_edited = previous.nodes.get(index).map_or(are_all_edited, |node| node.is_edited);
+        let template = second.as_ref().filter(|_| index >= second_from).unwrap_or(first);
+        let old = kept.get(index).unwrap_or(node).clone();
+        let is_edited = old.is_edited && old.module == template.module;
+        *node = ProcessSetup {
+            module: template.module.clone(),
+            options: template.options.clone(),
+            is_edited,
+            ..old
+        };
     }
     Some(nodes)
 }

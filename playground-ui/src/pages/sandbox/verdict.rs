@@ -1,72 +1,115 @@
-//! The verdict on a session with a load. The viewer ends the load with an action, so links and undo keep the verdict,
-//! and another program is judged at once. Only the largest worker has the checks.
+//! The verdict on a session with a load. While the load runs, the checks judge the run as if it ended soon after the
+//! viewer's last action. Ending it is an action too, so links and undo keep that verdict. Only the largest worker has
+//! the checks.
 
-use crate::components::{Icon, IconKind, SessionProps, outcome_look};
-use crate::hooks::use_session;
-use crate::services::AppServices;
+use crate::components::{Icon, IconKind, outcome_look};
+use crate::hooks::{use_job, use_session};
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::common;
 use crate::strings::session::verdict as texts;
 use crate::strings::task::results::SHOW;
 use crate::supervisor::{JobOutcome, JobUpdate};
-use protocol::live::{LiveAction, LoadCheck, LoadVerdict, Place, SessionRecord};
+use crate::view::PageView;
+use protocol::live::{LiveAction, LoadCheck, LoadVerdict, Place, PlacedAction, SessionRecord};
 use protocol::{Request, Response};
+use std::cell::RefCell;
 use std::rc::Rc;
-use trace::{CheckReport, Outcome};
+use trace::{CheckReport, Outcome, Time};
 use yew::prelude::*;
+
+/// The viewer's last action has this long to take effect before the assumed end of the load heals it.
+const LAST_ACTION_LASTS: Time = Time::from_ms(1_000);
 
 /// A record that was sent to the worker, with its verdict, or with `None` if the worker failed.
 type Judgement = (SessionRecord, Option<LoadVerdict>);
 
+#[derive(Properties, PartialEq)]
+pub struct LoadVerdictPanelProps {
+    pub session: Rc<LiveSession>,
+    /// The field that chooses the workload.
+    pub workload: Option<Html>,
+    pub view: PageView,
+}
+
 #[component]
-pub fn LoadVerdictPanel(SessionProps { session }: &SessionProps) -> Html {
+pub fn LoadVerdictPanel(LoadVerdictPanelProps { session, workload, view }: &LoadVerdictPanelProps) -> Html {
     use_session(session, false);
-    let record = session.state().run.record().clone();
-    let (judgement, follows_load) = (use_state(|| None::<Judgement>), use_mut_ref(|| false));
-    let current = judgement.as_ref().filter(|(judged, _)| *judged == record).map(|(_, verdict)| verdict);
-    let is_ended = record.load_end().is_some();
-    let (setter, viewed, follows) = (judgement.setter(), Rc::clone(session), Rc::clone(&follows_load));
-    let on_judged = Callback::from(move |judgement: Judgement| {
-        if let (true, Some(LoadVerdict::Judged { ended_at, .. })) = (follows.take(), &judgement.1) {
-            viewed.send(SessionCommand::Seek(Place { at: *ended_at, offset: u32::MAX }));
-        }
-        setter.set(Some(judgement));
-    });
-    use_judging((is_ended && current.is_none()).then(|| record.clone()), on_judged);
-    let (acted, setter) = (Rc::clone(session), judgement.setter());
+    let mut record = session.state().run.record().clone();
+    let (has_load, is_running) = (record.setup.load.is_some(), record.load_end().is_none());
+    record.actions.extend(assumed_end(&record));
+    // An embed doesn't make its readers download the checks until they ask for them.
+    let is_due = has_load && !(is_running && view.is_embed());
+    let follows_load = use_mut_ref(|| false);
+    let (judgement, retry) = use_judging(session, is_due.then(|| record.clone()), &follows_load);
+    let acted = Rc::clone(session);
     let end_load = Callback::from(move |_| {
         follows_load.replace(true);
         acted.send(SessionCommand::Act(vec![LiveAction::EndLoad]));
     });
-    let content = match current {
-        _ if record.setup.load.is_none() => return Html::default(),
-        _ if !is_ended => status(texts::RUNNING, Some((texts::END, end_load))),
-        None => status(texts::CHECKING, None),
-        Some(None) => status(texts::FAILED, Some((common::RETRY, Callback::from(move |_| setter.set(None))))),
-        Some(Some(verdict)) => render_verdict(session, verdict),
+    let is_current = judgement.as_ref().is_some_and(|(judged, _)| *judged == record);
+    let (note, button) = match (has_load, is_running) {
+        (false, _) if workload.is_none() => return Html::default(),
+        (false, _) => (texts::INVITATION, None),
+        (true, true) => (if is_due { texts::ASSUMED } else { texts::RUNNING }, Some((texts::END, end_load))),
+        (true, false) => (texts::ENDED, None),
     };
-    html! { <div class="session-verdict" role="status" data-test="verdict">{ content }</div> }
+    // The previous verdict keeps its place until the next one is ready, so that the stage doesn't jump.
+    let content = match judgement.filter(|(judged, _)| is_current || judged.setup.load == record.setup.load) {
+        _ if !is_due => Html::default(),
+        Some((_, Some(verdict))) => render_verdict(session, &verdict, is_current),
+        Some((_, None)) if is_current => status(texts::FAILED, Some((common::RETRY, retry))),
+        _ => status(texts::CHECKING, None),
+    };
+    html! {
+        <div class="session-verdict" data-test="verdict">
+            <div class="session-verdict-head">{ workload.clone() }{ status(note, button) }</div>
+            <div role="status" aria-busy={(is_due && !is_current).to_string()}>{ content }</div>
+        </div>
+    }
 }
 
+/// Returns the action that would end a load that is still running.
+fn assumed_end(record: &SessionRecord) -> Option<PlacedAction> {
+    let at = record.actions.last().map_or(Time::ZERO, |last| last.place.at + LAST_ACTION_LASTS);
+    let end = PlacedAction { place: Place { at, offset: 0 }, action: LiveAction::EndLoad };
+    record.load_end().is_none().then_some(end)
+}
+
+/// Returns the latest judgement, and a callback that tries again. If `follows_load` is set when a verdict arrives, the
+/// session moves to the end of the load.
 #[hook]
-fn use_judging(record: Option<SessionRecord>, on_judged: Callback<Judgement>) {
-    let supervisor = use_context::<AppServices>().map(|services| services.supervisor);
-    use_effect_with(record, move |record| {
-        let job = supervisor.zip(record.clone()).map(|(supervisor, record)| {
-            let request = Request::JudgeLoad(Box::new(record.clone()));
-            let on_update = Callback::from(move |update| match update {
-                JobUpdate::Response(response) => {
-                    if let Response::LoadJudged(verdict) = *response {
-                        on_judged.emit((record.clone(), Some(verdict)));
-                    }
-                }
-                JobUpdate::Slow | JobUpdate::Finished(JobOutcome::Completed | JobOutcome::Cancelled) => {}
-                JobUpdate::Finished(_) => on_judged.emit((record.clone(), None)),
-            });
-            (supervisor.submit(&request, on_update), supervisor)
-        });
-        move || job.into_iter().for_each(|(job, supervisor)| supervisor.cancel(job))
+fn use_judging(
+    session: &Rc<LiveSession>,
+    record: Option<SessionRecord>,
+    follows_load: &Rc<RefCell<bool>>,
+) -> (Option<Judgement>, Callback<MouseEvent>) {
+    let (judgement, attempt) = (use_state(|| None::<Judgement>), use_state(|| 0_u32));
+    let (setter, judged) = (judgement.setter(), record.clone());
+    let is_ended = session.state().run.record().load_end().is_some();
+    let (session, follows_load) = (Rc::clone(session), Rc::clone(follows_load));
+    let on_update = Callback::from(move |update| {
+        let verdict = match update {
+            JobUpdate::Response(response) => match *response {
+                Response::LoadJudged(verdict) => Some(verdict),
+                _ => return,
+            },
+            JobUpdate::Slow | JobUpdate::Finished(JobOutcome::Completed | JobOutcome::Cancelled) => return,
+            JobUpdate::Finished(_) => None,
+        };
+        if let (true, Some(LoadVerdict::Judged { ended_at, .. })) = (follows_load.take(), &verdict) {
+            session.send(SessionCommand::Seek(Place { at: *ended_at, offset: u32::MAX }));
+        }
+        setter.set(judged.clone().map(|record| (record, verdict)));
     });
+    // The viewer may end the load just where it was assumed to end, and the session must follow it then too.
+    let key = record.clone().map(|record| (record, is_ended, *attempt));
+    use_job(key, on_update, move || Some(Request::JudgeLoad(Box::new(record?))));
+    let latest = (*judgement).clone();
+    let retry = move |_| {
+        judgement.set(None);
+        attempt.set(*attempt + 1);
+    };
+    (latest, Callback::from(retry))
 }
 
 fn status(text: &str, button: Option<(&'static str, Callback<MouseEvent>)>) -> Html {
@@ -80,19 +123,19 @@ fn status(text: &str, button: Option<(&'static str, Callback<MouseEvent>)>) -> H
     }
 }
 
-fn render_verdict(session: &Rc<LiveSession>, verdict: &LoadVerdict) -> Html {
+fn render_verdict(session: &Rc<LiveSession>, verdict: &LoadVerdict, is_current: bool) -> Html {
     match verdict {
         LoadVerdict::Unfinished(reason) => status(&texts::unfinished(reason), None),
         LoadVerdict::Judged { checks, are_values_checked, .. } => html! {
             <>
-                <ul>{ for checks.iter().map(|check| check_row(session, check)) }</ul>
+                <ul>{ for checks.iter().map(|check| check_row(session, check, is_current)) }</ul>
                 if !are_values_checked { { status(texts::VALUES_UNCHECKED, None) } }
             </>
         },
     }
 }
 
-fn check_row(session: &Rc<LiveSession>, check: &LoadCheck) -> Html {
+fn check_row(session: &Rc<LiveSession>, check: &LoadCheck, is_current: bool) -> Html {
     let CheckReport { name, outcome, blind_spots } = &check.report;
     let (icon, label, class, slug) = outcome_look(outcome);
     let blind_spots = blind_spots.join(" ");
@@ -100,9 +143,9 @@ fn check_row(session: &Rc<LiveSession>, check: &LoadCheck) -> Html {
         Outcome::Pass => (!blind_spots.is_empty()).then_some(&blind_spots),
         Outcome::Fail { reason, .. } | Outcome::Unknown { reason } => Some(reason),
     };
-    let show = check.failed_at.map(|place| {
+    let show = check.failed_at.filter(|_| is_current).map(|place| {
         let session = Rc::clone(session);
-        Callback::from(move |_| session.send(SessionCommand::Seek(place)))
+        Callback::from(move |_| show_failure(&session, place))
     });
     html! {
         <li class={classes!("check", class)} data-check={name.clone()} data-outcome={slug}>
@@ -122,4 +165,13 @@ fn check_row(session: &Rc<LiveSession>, check: &LoadCheck) -> Html {
             </div>
         </li>
     }
+}
+
+/// A failure that comes after the assumed end of the load happens only if the load really ends there.
+fn show_failure(session: &LiveSession, place: Place) {
+    let end = assumed_end(session.state().run.record());
+    if let Some(end) = end.filter(|end| end.place <= place) {
+        session.send(SessionCommand::Append(end));
+    }
+    session.send(SessionCommand::Seek(place));
 }

@@ -1,0 +1,31 @@
+//! Asks the worker which modules, services and workloads a setup can name.
+
+use crate::hooks::FetchState;
+use crate::services::AppServices;
+use crate::supervisor::{JobOutcome, JobUpdate};
+use protocol::live::Catalog;
+use protocol::{Request, Response};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Asks each time that `is_due` turns true, until it has the catalog. The callback asks again after a failure.
+#[hook]
+pub fn use_catalog(is_due: bool) -> (FetchState<Catalog>, Callback<()>) {
+    let (catalog, services) = (use_state(|| FetchState::Loading), use_context::<AppServices>());
+    let (setter, attempt) = (catalog.setter(), use_state(|| 0_u32));
+    use_effect_with((is_due && catalog.ready().is_none(), *attempt), move |(is_due, _)| {
+        let on_update = Callback::from(move |update| match update {
+            JobUpdate::Response(response) => {
+                if let Response::Catalog(catalog) = *response {
+                    setter.set(FetchState::Ready(Rc::new(catalog)));
+                }
+            }
+            JobUpdate::Slow | JobUpdate::Finished(JobOutcome::Completed) => {}
+            JobUpdate::Finished(_) => setter.set(FetchState::Failed(String::new())),
+        });
+        if let Some(services) = services.filter(|_| *is_due) {
+            services.live_supervisor.submit(&Request::Catalog, on_update);
+        }
+    });
+    ((*catalog).clone(), Callback::from(move |()| attempt.set(*attempt + 1)))
+}

@@ -1,0 +1,112 @@
+//! The ways to open the sandbox, as they stand in its address, and the cluster with which each one begins.
+
+use crate::hooks::ProgramSlot;
+use crate::session::SessionOptions;
+use crate::strings::session::sandbox as texts;
+use crate::view::{PageView, parameter};
+use protocol::live::{LiveSetup, NODES_MAX};
+use tracks::demo::{Demo, DemoCard};
+
+pub const DEFAULT_MODULE: &str = "raft";
+const MODULE_NODES: usize = 5;
+const OWN_CODE_NODES: usize = 3;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum SandboxStart {
+    OwnCode,
+    /// The code and the cluster of the demo with this slug.
+    DemoCode(String),
+    Module(String),
+}
+
+impl SandboxStart {
+    /// Returns `None` if the address leaves the choice to the viewer. A link brings its own cluster.
+    pub fn parse(query: &str) -> Option<Self> {
+        let options = SessionOptions::parse(query);
+        let start = parameter(query, "start").filter(|_| options.link.is_none()).unwrap_or_default();
+        match start.split_once(':').unwrap_or((start, "")) {
+            ("own", "") => Some(Self::OwnCode),
+            ("demo", slug) if is_slug(slug) => Some(Self::DemoCode(slug.to_owned())),
+            ("module", name) if is_slug(name) => Some(Self::Module(name.to_owned())),
+            _ if options == SessionOptions::default() && PageView::parse(query) == PageView::Site => None,
+            _ => Some(Self::Module(DEFAULT_MODULE.to_owned())),
+        }
+    }
+
+    pub fn href(&self) -> String {
+        match self {
+            Self::OwnCode => "#/sandbox?start=own".to_owned(),
+            Self::DemoCode(slug) => format!("#/sandbox?start=demo:{slug}"),
+            Self::Module(name) => format!("#/sandbox?start=module:{name}"),
+        }
+    }
+}
+
+fn is_slug(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
+}
+
+pub fn with_module(module: &str) -> Demo {
+    Demo {
+        card: DemoCard {
+            slug: "sandbox".to_owned(),
+            title: texts::TITLE.to_owned(),
+            summary: texts::SUMMARY.to_owned(),
+        },
+        task: None,
+        setup: LiveSetup::new(module, MODULE_NODES),
+        slowdown: 50,
+        badges: Vec::new(),
+        starter: include_str!("starter.py").to_owned(),
+        editable: numbered_nodes().collect(),
+        names: Vec::new(),
+        buttons: Vec::new(),
+        captions: Vec::new(),
+        steps: Vec::new(),
+        pictures: Vec::new(),
+    }
+}
+
+pub fn with_own_code() -> Demo {
+    running_saved_code(Demo { setup: LiveSetup::new(DEFAULT_MODULE, OWN_CODE_NODES), ..with_module("") })
+}
+
+/// The demo keeps its slug, so its code is saved apart from the viewer's own. It also keeps its buttons, because most
+/// clusters are idle without their requests.
+pub fn with_demo_code(demo: &Demo) -> Demo {
+    let mut demo = running_saved_code(Demo { steps: Vec::new(), pictures: Vec::new(), ..demo.clone() });
+    let added: Vec<String> = numbered_nodes().filter(|name| !demo.editable.contains(name)).collect();
+    demo.editable.extend(added);
+    demo
+}
+
+fn running_saved_code(demo: Demo) -> Demo {
+    let is_editable = |name: &str| demo.editable.iter().any(|editable| editable == name);
+    Demo { setup: demo.setup.with_program(&ProgramSlot::of_demo(&demo).text(), is_editable), ..demo }
+}
+
+fn numbered_nodes() -> impl Iterator<Item = String> {
+    LiveSetup::new("", NODES_MAX).nodes.into_iter().map(|node| node.name)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::SandboxStart::{self, DemoCode, Module, OwnCode};
+
+    #[test]
+    fn each_start_survives_its_address() {
+        for start in [OwnCode, DemoCode("b-tree".to_owned()), Module("raft-kv".to_owned())] {
+            assert_eq!(SandboxStart::parse(&start.href()), Some(start));
+        }
+    }
+
+    #[test]
+    fn only_an_address_without_a_setup_leaves_the_choice() {
+        for query in ["", "?utm_source=x", "?start=demo:../x", "?start=module:"] {
+            assert_eq!(SandboxStart::parse(query), None, "{query}");
+        }
+        for query in ["?seed=7", "?speed=20", "?view=embed", "?view=present", "?start=own&session=abc"] {
+            assert_eq!(SandboxStart::parse(query), Some(Module("raft".to_owned())), "{query}");
+        }
+    }
+}
