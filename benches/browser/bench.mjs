@@ -7,6 +7,7 @@ import { firstFrame, firstFrameOfEmbed, liveFrameRate, longestTaskOfLongSession 
 import { frameRate, longestTaskOfLongRun } from "./busy-cluster.mjs";
 import { launch } from "../../tests/browser/support/chromium.mjs";
 import { run } from "../../tests/browser/support/course.mjs";
+import { stepTimes } from "./debugger.mjs";
 import { measureVisits } from "./first-run.mjs";
 import { longestTask } from "./main-thread.mjs";
 import { dist } from "../../tests/browser/support/paths.mjs";
@@ -143,6 +144,11 @@ async function measureCluster() {
   ];
 }
 
+async function measureDebugger() {
+  const { slowestMs, replayMs } = await inNewPage(stepTimes);
+  return { ...atMost("slowest debugger step, 20,000 events", slowestMs, "ms", 100), beside: { name: "first replay", value: replayMs } };
+}
+
 async function measureSessions() {
   const seconds = [];
   for (let round = 0; round < ROUNDS; round += 1) seconds.push(await inNewPage(firstFrame));
@@ -170,6 +176,7 @@ const rows = await measureSizes();
 rows.push(...(await measurePython(browser, site)));
 rows.push(...(await measureSlowMachine(site)));
 rows.push(await measureLongestTask(browser, site));
+rows.push(await measureDebugger());
 rows.push(...(await measureCluster()), ...(await measureSessions()), ...(await measureEmbed()));
 await browser.close();
 await site.close();

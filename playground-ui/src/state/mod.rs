@@ -11,7 +11,7 @@ mod workbench;
 
 pub use course::{CourseProgress, CourseTask};
 pub use debugger::{
-    DebugSearch, DebuggerAction, DebuggerState, DebuggerTab, LineVisits, RunHandlers, SearchOutcome,
+    DebugSearch, DebuggerAction, DebuggerState, LineVisits, RunHandlers, SearchOutcome,
     StepAnchor, StepTarget,
 };
 pub use failures::{

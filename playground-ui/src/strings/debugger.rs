@@ -13,9 +13,9 @@ pub const CAUSE_TITLE: &str = "Go to the line that sent this message or set this
 pub const NO_CAUSE_TITLE: &str = "No line caused this event: it came from a client or from the scenario";
 pub const GIVEN: &str = "Given code";
 pub const GIVEN_TITLE: &str = "Also stop at the lines of the given code";
-pub const TABS: &str = "Debugger view";
 pub const VARIABLES: &str = "Variables";
 pub const SEARCH: &str = "Search";
+pub const SEARCH_TITLE: &str = "Find the first moment at which a condition holds";
 pub const LOADING: &str = "Repeating the run up to this moment…";
 pub const FAILED: &str = "Couldn't repeat this run line by line. A program that uses `locals()` or `id()` may behave \
                           differently while its lines are recorded.";
@@ -50,6 +50,10 @@ pub fn cut() -> String {
     format!(
         "The recording of this handler ends here. It has room for {HANDLER_STEPS_MAX} lines, or fewer with large variables."
     )
+}
+
+pub fn handles(node: &str, kind: Option<&str>, from: &str) -> String {
+    format!("{node} handles {} from {from}", kind.unwrap_or("a message"))
 }
 
 pub fn place(place: &CodeLine) -> String {

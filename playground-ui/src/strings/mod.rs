@@ -157,7 +157,7 @@ pub mod help {
     ];
     pub const SHORTCUTS: &str = "Keyboard shortcuts";
     /// Each entry is (keys, description). A plus joins keys that are pressed together.
-    pub const KEYS: [(&str, &str); 18] = [
+    pub const KEYS: [(&str, &str); 20] = [
         ("Ctrl+Enter", "Run your program (on a Mac also Cmd+Enter)"),
         ("Esc", "Stop the run"),
         ("F2", "Go to the lesson, and back to your code"),
@@ -168,11 +168,13 @@ pub mod help {
         ("F12", "In the editor: go to the definition of a name (also Ctrl+click, on a Mac Cmd+click)"),
         ("Shift+F12", "In the editor: go back from a definition"),
         ("F8", "In the editor: go to the next error"),
+        ("F9", "In the editor: list every time that this line ran (also a click on its number)"),
         ("Shift+Alt+F", "In the editor: format your program"),
         ("?", "In the run: open this help"),
         ("Space", "In the cluster: play or pause"),
         ("PgUp PgDn", "In the cluster: go to the previous or next key moment"),
         ("← →", "In the cluster and the diagram: select the previous or next event"),
+        ("← →", "In the debugger: go to the previous or next line"),
         ("+ −", "In the diagram: zoom in and out"),
         (", .", "In the diagram: move to an earlier or later time"),
         ("↑ ↓ Home End", "In the event table: select another event"),

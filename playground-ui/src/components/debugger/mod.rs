@@ -4,10 +4,11 @@ mod search;
 mod step;
 
 use super::controls::icon::{Icon, IconKind};
-use crate::state::{DebuggerAction, DebuggerState, DebuggerTab};
+use crate::state::{DebuggerAction, DebuggerState};
 use crate::strings::debugger as texts;
 use search::SearchPanel;
 pub use step::traced_lines;
+use trace::{EventKind, Payload, Value};
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
@@ -39,24 +40,17 @@ pub fn Debugger(props: &DebuggerProps) -> Html {
         let (button, takes_focus) = (next_button.clone(), debugger.search.is_none());
         move |()| _ = button.cast::<HtmlElement>().filter(|_| takes_focus).map(|button| button.focus())
     });
-    let handler = debugger.target.as_ref().zip(debugger.run()).and_then(|(target, run)| {
-        let describer = run.describer();
-        Some((describer.event(target.handler)?.at, describer.summary(target.handler).description))
-    });
     html! {
         <section class="debugger" aria-label={texts::TITLE} data-test="debugger" onkeydown={on_key(on_action)}
             aria-busy={(debugger.handler().is_none() && debugger.requested.is_some()).to_string()}>
             <h3 class="debugger-title" data-test="debugger-title">
-                if let Some((at, description)) = handler {
-                    <span class="numeric">{ at.to_string() }</span>{ " " }{ description }
-                } else {
-                    { texts::NO_HANDLERS }
-                }
+                { title(debugger).unwrap_or_else(|| texts::NO_HANDLERS.into()) }
             </h3>
-            <div class="debugger-bar">{ moves(props, &next_button) }{ given_switch(props) }{ tabs(props) }</div>
+            <div class="debugger-bar">{ moves(props, &next_button) }{ given_switch(props) }{ search_button(props) }</div>
             { step::current_line(props) }
-            <div class="debugger-body" tabindex="0" role="group" aria-label={texts::TABS}>
-                if debugger.tab == DebuggerTab::Search {
+            <div class="debugger-body" tabindex="0" role="group"
+                aria-label={if debugger.shows_search { texts::SEARCH } else { texts::VARIABLES }}>
+                if debugger.shows_search {
                     <SearchPanel debugger={debugger.clone()} {on_action} />
                 } else {
                     { step::values(debugger, on_action) }
@@ -123,16 +117,32 @@ fn given_switch(props: &DebuggerProps) -> Option<Html> {
     })
 }
 
-fn tabs(props: &DebuggerProps) -> Html {
-    let tab = |tab: DebuggerTab, name: &'static str| {
-        html! {
-            <button type="button" aria-pressed={(props.debugger.tab == tab).to_string()}
-                onclick={props.on_action.reform(move |_| DebuggerAction::Tab(tab))}>{ name }</button>
-        }
-    };
+fn search_button(props: &DebuggerProps) -> Html {
+    let is_shown = props.debugger.shows_search;
     html! {
-        <div class="switch has-text" role="group" aria-label={texts::TABS}>
-            { tab(DebuggerTab::Variables, texts::VARIABLES) }{ tab(DebuggerTab::Search, texts::SEARCH) }
-        </div>
+        <button type="button" class="button is-small debugger-search" aria-pressed={is_shown.to_string()}
+            title={texts::SEARCH_TITLE} onclick={props.on_action.reform(move |_| DebuggerAction::ShowSearch(!is_shown))}>
+            { texts::SEARCH }
+        </button>
     }
+}
+
+/// Says which node handles what, and shows the content of a message.
+fn title(debugger: &DebuggerState) -> Option<Html> {
+    let (id, describer) = (debugger.target.as_ref()?.handler, debugger.run()?.describer());
+    let (event, summary) = (describer.event(id)?, describer.summary(id));
+    let delivery = match (&event.kind, describer.payload(id)) {
+        (EventKind::Deliver { message, .. }, Some(Payload::Body(body))) => describer.sent_message(*message).map(|(from, ..)| {
+            let kind = body.get("type").and_then(Value::as_text);
+            (texts::handles(&summary.process, kind, describer.name(from)), body.to_json())
+        }),
+        _ => None,
+    };
+    let (text, content) = delivery.unwrap_or((summary.description, String::new()));
+    Some(html! {
+        <>
+            <span class="numeric">{ event.at.to_string() }</span>{ " " }{ text }{ " " }
+            <code title={content.clone()}>{ content }</code>
+        </>
+    })
 }

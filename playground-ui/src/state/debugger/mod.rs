@@ -28,7 +28,8 @@ const RECORDED_MAX: usize = 1_000;
 #[derive(Debug, Clone, Default)]
 pub struct DebuggerState {
     pub is_open: bool,
-    pub tab: DebuggerTab,
+    /// Whether the search takes the place of the variables.
+    pub shows_search: bool,
     /// Whether the line buttons also visit the lines of given code.
     pub shows_given: bool,
     pub handlers: Option<Rc<RunHandlers>>,
@@ -54,18 +55,11 @@ impl PartialEq for DebuggerState {
     }
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum DebuggerTab {
-    #[default]
-    Variables,
-    Search,
-}
-
 #[derive(Debug, Clone, PartialEq)]
 pub enum DebuggerAction {
     Open,
     Close,
-    Tab(DebuggerTab),
+    ShowSearch(bool),
     ShowGiven(bool),
     /// Moves to the next line if true, otherwise to the previous one.
     Step(bool),
@@ -81,14 +75,14 @@ impl DebuggerState {
         match action {
             DebuggerAction::Open => self.open(run_view),
             DebuggerAction::Close => self.reset(false),
-            DebuggerAction::Tab(tab) => self.tab = tab,
+            DebuggerAction::ShowSearch(shows_search) => self.shows_search = shows_search,
             DebuggerAction::ShowGiven(shows_given) => self.shows_given = shows_given,
             DebuggerAction::Step(forward) => self.target = self.next(forward).or(self.target.take()),
             DebuggerAction::GoTo(target) => self.target = Some(target),
             DebuggerAction::Search(query) => {
                 self.open(run_view);
                 self.search = Some(DebugSearch { query, outcome: SearchOutcome::Pending });
-                (self.tab, self.search_job) = (DebuggerTab::Search, self.search_job + 1);
+                (self.shows_search, self.search_job) = (true, self.search_job + 1);
             }
             DebuggerAction::Recorded(job, update) if job == self.recording_job => self.store(update),
             DebuggerAction::Searched(job, update) if job == self.search_job => self.finish_search(update),
@@ -146,7 +140,8 @@ impl DebuggerState {
         Some((index, self.handler()?.steps.get(index)?))
     }
 
-    /// Returns where a line button leads. After a handler's last line comes the next handler of the same node.
+    /// Returns where a line button leads. After a handler's last line comes the same node's next handler that has lines
+    /// to stop at, or simply its next one if no such handler has been recorded.
     pub fn next(&self, forward: bool) -> Option<StepTarget> {
         let (event, stops) = (self.handler()?.event, handlers::stops(self.handler()?, self.shows_given));
         let index = self.step().map_or(0, |(index, _)| index);
@@ -158,7 +153,11 @@ impl DebuggerState {
         if let Some(stop) = stop {
             return Some(StepTarget { handler: event, anchor: StepAnchor::Index(*stop) });
         }
-        let handler = self.handlers.as_ref()?.neighbour(event, if forward { 1 } else { -1 })?;
+        let (all, direction) = (self.handlers.as_ref()?, if forward { 1 } else { -1 });
+        let neighbours = (1..).map_while(|distance| self.recorded.get(&all.neighbour(event, distance * direction)?));
+        let has_stop = |step: &LineStep| self.shows_given || step.place.file.is_none();
+        let nearest = neighbours.filter(|handler| handler.steps.iter().any(has_stop)).map(|handler| handler.event).next();
+        let handler = nearest.or_else(|| all.neighbour(event, direction))?;
         Some(StepTarget { handler, anchor: StepAnchor::Edge(forward) })
     }
 
@@ -246,3 +245,6 @@ fn answer_of(update: JobUpdate) -> Option<Option<DebugAnswer>> {
         JobUpdate::Slow => None,
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,83 @@
+// Tests the debugger as a learner uses it, on a program that copies a vector clock where it should merge it.
+
+import assert from "node:assert/strict";
+import { assertAccessible } from "../support/accessibility.mjs";
+import { mistakes, openTask, run, setProgram } from "../support/course.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { LAPTOP, PHONE, button, part, says } from "../support/session.mjs";
+
+const TASK = "25-time/vector-clocks";
+const WRONG = mistakes(TASK).find(({ slug }) => slug === "overwrites-entries").text;
+const COPYING = "vector[name] = count";
+
+const lineOf = (text, code) => text.split("\n").findIndex((line) => line.includes(code)) + 1;
+const currentLine = (page) => page.locator(".editor-file:not([hidden]) .cm-traced-current");
+
+async function runProgram(page, open, text) {
+  await openTask(page, open, TASK);
+  await setProgram(page, text);
+  await run(page);
+}
+
+async function find(page, condition, result) {
+  await page.getByLabel("First moment when").fill(condition);
+  await page.keyboard.press("Enter");
+  await says(page, "debugger-result", result);
+}
+
+test("a line lists its runs, and the debugger steps from one to the line that sent the message", async ({ page, open }) => {
+  await runProgram(page, open, WRONG);
+  const results = await part(page, "results").innerText();
+  await part(page, "editor").locator(".cm-content").press("Control+End");
+  await part(page, "editor").locator(".cm-lineNumbers").getByText(String(lineOf(WRONG, COPYING)), { exact: true }).click();
+  await says(page, "debugger-result", /ran \d+ times/);
+  await part(page, "debugger-visits").getByRole("button", { name: /vector\["n\d"\] = \d/ }).first().click();
+  await expect(currentLine(page)).toContainText(`${COPYING}vector["n`);
+  await assertAccessible(page);
+
+  await button(page, "Search").click();
+  await says(page, "debugger-variables", /stamp\{"n/);
+  await page.keyboard.press("ArrowLeft");
+  await expect(currentLine(page)).toContainText(/for name, count in stamp.items\(\):name = "n\d", count = \d/);
+  await page.keyboard.press("ArrowRight");
+  await says(page, "debugger-line", COPYING);
+  await assertAccessible(page);
+
+  const receiver = await part(page, "debugger-title").innerText();
+  await button(page, "To its cause").press("Enter");
+  await says(page, "debugger-line", /events\.py, line \d+ send\(/);
+  await expect(currentLine(page)).toContainText("send(");
+  assert.notEqual(await part(page, "debugger-title").innerText(), receiver);
+  await part(page, "debugger-effects").getByRole("button").first().press("Enter");
+  await expect(part(page, "debugger-title")).toHaveText(receiver);
+  assert.equal(await part(page, "results").innerText(), results);
+}, LAPTOP);
+
+test("a condition leads to the line that made it true", async ({ page, open }) => {
+  await runProgram(page, open, WRONG);
+  await part(page, "debug-button").press("Enter");
+  await expect(button(page, "Next line")).toBeFocused();
+  await button(page, "Search").click();
+  await find(page, "vectr", "no node has a top-level variable vectr");
+  await find(page, "len(vector) > 99", "never true");
+  await find(page, "len(vector) == 2", "first true at");
+  await says(page, "debugger-line", /vector\["n\d"\] = \d/);
+  await assertAccessible(page);
+
+  await setProgram(page, `# A new first line.\n${WRONG}`);
+  await says(page, "debugger", "You have edited the code");
+  await expect(part(page, "editor").locator(".cm-traced")).toHaveCount(0);
+}, { ...LAPTOP, colorScheme: "dark" });
+
+test("on a phone, an exception opens at its line with the local variables", async ({ page, open }) => {
+  await openTask(page, open, TASK);
+  await page.getByRole("tab", { name: "Code" }).click();
+  await setProgram(page, WRONG.replace(COPYING, "vector[name] += count"));
+  await run(page);
+  await part(page, "exception").getByRole("button", { name: "Show this moment" }).click();
+  await part(page, "debug-button").click();
+  await says(page, "debugger-line", /vector\[name\] \+= count raises an exception/);
+  await says(page, "debugger-effects", "KeyError");
+  await says(page, "debugger-variables", /name"n\d"/);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
+}, PHONE);
