@@ -11,8 +11,8 @@ mod workbench;
 
 pub use course::{CourseProgress, CourseTask};
 pub use debugger::{
-    DebugSearch, DebuggerAction, DebuggerState, LineVisits, RunHandlers, SearchOutcome,
-    StepAnchor, StepTarget,
+    DebugSearch, DebuggerAction, DebuggerState, LineVisits, RunHandlers, SearchOutcome, StepAnchor,
+    StepTarget,
 };
 pub use failures::{
     FailureAction, FailureFocus, PlayAction, PlayState, SearchPanel, SeedSweep, StoryAction, StoryPhase,

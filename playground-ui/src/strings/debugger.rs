@@ -17,8 +17,8 @@ pub const VARIABLES: &str = "Variables";
 pub const SEARCH: &str = "Search";
 pub const SEARCH_TITLE: &str = "Find the first moment at which a condition holds";
 pub const LOADING: &str = "Repeating the run up to this moment…";
-pub const FAILED: &str = "Couldn't repeat this run line by line. A program that uses `locals()` or `id()` may behave \
-                          differently while its lines are recorded.";
+pub const FAILED: &str = "Couldn't repeat this run line by line. The run may be too long, or your program may depend on \
+                          `locals()` or `id()`.";
 pub const RETRY: &str = "Try again";
 pub const NO_HANDLERS: &str = "No node started in this run.";
 pub const NO_LINES: &str = "No line of a function in your program ran for this event.";

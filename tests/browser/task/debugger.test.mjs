@@ -70,8 +70,8 @@ test("a condition leads to the line that made it true", async ({ page, open }) =
 }, { ...LAPTOP, colorScheme: "dark" });
 
 test("on a phone, an exception opens at its line with the local variables", async ({ page, open }) => {
-  await openTask(page, open, TASK);
-  await page.getByRole("tab", { name: "Code" }).click();
+  await open(`#/${TASK}`);
+  await button(page, "Code").click();
   await setProgram(page, WRONG.replace(COPYING, "vector[name] += count"));
   await run(page);
   await part(page, "exception").getByRole("button", { name: "Show this moment" }).click();

@@ -132,10 +132,12 @@ fn title(debugger: &DebuggerState) -> Option<Html> {
     let (id, describer) = (debugger.target.as_ref()?.handler, debugger.run()?.describer());
     let (event, summary) = (describer.event(id)?, describer.summary(id));
     let delivery = match (&event.kind, describer.payload(id)) {
-        (EventKind::Deliver { message, .. }, Some(Payload::Body(body))) => describer.sent_message(*message).map(|(from, ..)| {
-            let kind = body.get("type").and_then(Value::as_text);
-            (texts::handles(&summary.process, kind, describer.name(from)), body.to_json())
-        }),
+        (EventKind::Deliver { message, .. }, Some(Payload::Body(body))) => {
+            describer.sent_message(*message).map(|(from, ..)| {
+                let kind = body.get("type").and_then(Value::as_text);
+                (texts::handles(&summary.process, kind, describer.name(from)), body.to_json())
+            })
+        }
         _ => None,
     };
     let (text, content) = delivery.unwrap_or((summary.description, String::new()));

@@ -154,9 +154,13 @@ impl DebuggerState {
             return Some(StepTarget { handler: event, anchor: StepAnchor::Index(*stop) });
         }
         let (all, direction) = (self.handlers.as_ref()?, if forward { 1 } else { -1 });
-        let neighbours = (1..).map_while(|distance| self.recorded.get(&all.neighbour(event, distance * direction)?));
+        let neighbours =
+            (1..).map_while(|distance| self.recorded.get(&all.neighbour(event, distance * direction)?));
         let has_stop = |step: &LineStep| self.shows_given || step.place.file.is_none();
-        let nearest = neighbours.filter(|handler| handler.steps.iter().any(has_stop)).map(|handler| handler.event).next();
+        let nearest = neighbours
+            .filter(|handler| handler.steps.iter().any(has_stop))
+            .map(|handler| handler.event)
+            .next();
         let handler = nearest.or_else(|| all.neighbour(event, direction))?;
         Some(StepTarget { handler, anchor: StepAnchor::Edge(forward) })
     }

@@ -6,8 +6,8 @@ use crate::supervisor::JobOutcome;
 use protocol::debug::{CodeLine, StepEffect, StepPhase};
 use std::sync::Arc;
 use trace::{
-    Digest, Event, EventKind, MessageId, Payload, ProcessId, ProcessInfo, ProcessKind, ScenarioReport, Statistics, Time,
-    Trace, Value,
+    Digest, Event, EventKind, MessageId, Payload, ProcessId, ProcessInfo, ProcessKind, ScenarioReport,
+    Statistics, Time, Trace, Value,
 };
 
 const ROUNDS: u32 = 200;
@@ -17,14 +17,19 @@ fn report() -> SharedReport {
     let (from, to) = (ProcessId(0), ProcessId(1));
     let round = |round: u32| {
         let (message, payload) = (MessageId(round), Arc::new(Payload::Body(Value::Null)));
-        let event = |cause: Option<u32>, kind| Event { at: Time::from_ms(round.into()), cause: cause.map(EventId), kind };
+        let event = |cause: Option<u32>, kind| Event {
+            at: Time::from_ms(round.into()),
+            cause: cause.map(EventId),
+            kind,
+        };
         [
             event(None, EventKind::Timer { process: from }),
             event(Some(3 * round), EventKind::Send { message, from, to, payload }),
             event(Some(3 * round + 1), EventKind::Deliver { message, copy: 0, altered: None }),
         ]
     };
-    let processes = ["n1", "n2"].map(|name| ProcessInfo { name: name.to_owned(), kind: ProcessKind::Node }).to_vec();
+    let processes =
+        ["n1", "n2"].map(|name| ProcessInfo { name: name.to_owned(), kind: ProcessKind::Node }).to_vec();
     let trace = Trace { processes, events: (0..ROUNDS).flat_map(round).collect() };
     SharedReport::from(ScenarioReport {
         scenario: "calm".to_owned(),
@@ -82,7 +87,10 @@ impl DebuggedPage {
 
     fn answer_with(&mut self, record: fn(EventId) -> HandlerSteps) {
         let Some(requested) = self.debugger.requested.clone() else { return };
-        let (job, answer) = (self.debugger.recording_job, DebugAnswer::Handlers(requested.iter().copied().map(record).collect()));
+        let (job, answer) = (
+            self.debugger.recording_job,
+            DebugAnswer::Handlers(requested.iter().copied().map(record).collect()),
+        );
         self.apply(DebuggerAction::Recorded(job, JobUpdate::Response(Box::new(Response::Debugged(answer)))));
         self.apply(DebuggerAction::Recorded(job, JobUpdate::Finished(JobOutcome::Completed)));
     }
