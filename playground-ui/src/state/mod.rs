@@ -11,8 +11,7 @@ mod workbench;
 
 pub use course::{CourseProgress, CourseTask};
 pub use debugger::{
-    DebugSearch, DebuggerAction, DebuggerState, LineVisits, RunHandlers, SearchOutcome, StepAnchor,
-    StepTarget,
+    DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, LineVisits, RunHandlers, StepAnchor, StepTarget,
 };
 pub use failures::{
     FailureAction, FailureFocus, PlayAction, PlayState, SearchPanel, SeedSweep, StoryAction, StoryPhase,

@@ -4,7 +4,7 @@ use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
 use engine::Limits;
 use protocol::debug::{ConditionResult, DebugAnswer, DebugQuery, DebugRequest, HandlerSteps};
-use python::{Condition, ConditionError, LineRecorder, RecordingScope};
+use python::{ConditionError, LineRecorder, NodeCondition, RecordingScope};
 use trace::{Diagnostic, EventId, EventKind, ProcessId, ProcessKind, ScenarioReport, StreamEvent};
 
 /// Statements that can report themselves are slower, so handlers get this many times their usual limit.
@@ -31,7 +31,7 @@ pub fn debug(request: &DebugRequest) -> Result<DebugAnswer, Vec<Diagnostic>> {
             let handlers = recorder.map(|recorder| recorder.take().0).unwrap_or_default();
             Ok(DebugAnswer::Line { statement, handlers: with_times(handlers, &mut run) })
         }
-        DebugQuery::Condition(text) => Ok(DebugAnswer::Condition(match Condition::new(text) {
+        DebugQuery::Condition(text) => Ok(DebugAnswer::Condition(match NodeCondition::new(text) {
             Ok(condition) => find_moment(request, condition)?,
             Err(message) => ConditionResult::Invalid(message),
         })),
@@ -73,7 +73,10 @@ fn with_times(handlers: Vec<HandlerSteps>, run: &mut PlannedRun) -> Vec<HandlerS
     handlers.into_iter().filter_map(with_time).collect()
 }
 
-fn find_moment(request: &DebugRequest, mut condition: Condition) -> Result<ConditionResult, Vec<Diagnostic>> {
+fn find_moment(
+    request: &DebugRequest,
+    mut condition: NodeCondition,
+) -> Result<ConditionResult, Vec<Diagnostic>> {
     let mut run = PlannedRun::new(&PreparedTask::of(&request.program)?, &request.plan, Limits::default())?;
     let (mut receivers, mut seen, mut continues) = (Vec::new(), 0, true);
     let (mut has_value, mut last_error) = (false, None);

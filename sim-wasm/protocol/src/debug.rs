@@ -73,12 +73,12 @@ pub struct HandlerSteps {
     pub is_cut: bool,
 }
 
-/// One statement. The variables are those after it, except in [`StepPhase::Begin`].
+/// One statement. The variables are those after it, except in [`LinePhase::Begin`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LineStep {
     pub place: CodeLine,
     pub code: String,
-    pub phase: StepPhase,
+    pub phase: LinePhase,
     /// The result in a few words, such as `3 < 2 → False`.
     pub note: String,
     pub changes: Vec<ValueChange>,
@@ -91,7 +91,7 @@ pub struct LineStep {
 
 /// A statement takes two steps if other lines run before it ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum StepPhase {
+pub enum LinePhase {
     Whole,
     /// The statement calls a function, waits, or raises an exception.
     Begin,

@@ -41,7 +41,7 @@ mod variables;
 mod withheld;
 
 pub use api::{ApiEntry, ApiPage, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NODE_PAGE, reference};
-pub use debug::{Condition, ConditionError, LineRecorder, RecordingScope};
+pub use debug::{ConditionError, LineRecorder, NodeCondition, RecordingScope};
 pub use director::{
     LibraryNodes, ProgramProvider, ProvidedProgram, ScenarioDeclaration, Scenarios, ScriptDirector,
     outcome_of,

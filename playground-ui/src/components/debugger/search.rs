@@ -2,7 +2,7 @@
 
 use crate::components::controls::form::FormValues;
 use crate::components::controls::markdown::render_code_spans;
-use crate::state::{DebugSearch, DebuggerAction, DebuggerState, LineVisits, SearchOutcome, StepTarget};
+use crate::state::{DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, LineVisits, StepTarget};
 use crate::strings::debugger as texts;
 use protocol::debug::{ConditionResult, DebugQuery};
 use yew::prelude::*;
@@ -40,7 +40,7 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
                 <button type="submit" class="button is-small">{ texts::FIND }</button>
             </form>
             <p role="status" data-test="debugger-result">{ summary(debugger) }</p>
-            if let Some(DebugSearch { outcome: SearchOutcome::Visits(_), .. }) = &debugger.search {
+            if let Some(DebugSearch { outcome: DebugOutcome::Visits(_), .. }) = &debugger.search {
                 <VisitList key={debugger.search_job} debugger={debugger.clone()} {on_action} />
             } else {
                 <p class="quiet">{ render_code_spans(texts::SEARCH_HINT) }</p>
@@ -52,15 +52,15 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
 
 fn summary(debugger: &DebuggerState) -> Option<Html> {
     let text = match &debugger.search.as_ref()?.outcome {
-        SearchOutcome::Pending => texts::SEARCHING.to_owned(),
-        SearchOutcome::Failed => texts::SEARCH_FAILED.to_owned(),
-        SearchOutcome::NoStatement => texts::NO_STATEMENT.to_owned(),
-        SearchOutcome::Visits(found) => texts::visits(&found.statement, found.visits.len(), found.is_cut),
-        SearchOutcome::Condition(ConditionResult::NeverHolds) => texts::NEVER_HOLDS.to_owned(),
-        SearchOutcome::Condition(ConditionResult::Invalid(reason)) => {
+        DebugOutcome::Pending => texts::SEARCHING.to_owned(),
+        DebugOutcome::Failed => texts::SEARCH_FAILED.to_owned(),
+        DebugOutcome::NoStatement => texts::NO_STATEMENT.to_owned(),
+        DebugOutcome::Visits(found) => texts::visits(&found.statement, found.visits.len(), found.is_cut),
+        DebugOutcome::Condition(ConditionResult::NeverHolds) => texts::NEVER_HOLDS.to_owned(),
+        DebugOutcome::Condition(ConditionResult::Invalid(reason)) => {
             return Some(render_code_spans(&texts::invalid(reason)));
         }
-        SearchOutcome::Condition(ConditionResult::HoldsAfter(event)) => {
+        DebugOutcome::Condition(ConditionResult::HoldsAfter(event)) => {
             let describer = debugger.run()?.describer();
             texts::holds(&describer.event(*event)?.at.to_string(), &describer.summary(*event).description)
         }
@@ -72,7 +72,7 @@ fn summary(debugger: &DebuggerState) -> Option<Html> {
 fn VisitList(props: &SearchPanelProps) -> Html {
     let SearchPanelProps { debugger, on_action } = props;
     let rows = use_state(|| PAGE_ROWS);
-    let (Some(DebugSearch { outcome: SearchOutcome::Visits(found), .. }), Some(run)) =
+    let (Some(DebugSearch { outcome: DebugOutcome::Visits(found), .. }), Some(run)) =
         (&debugger.search, debugger.run())
     else {
         return Html::default();

@@ -5,7 +5,7 @@ use crate::components::controls::markdown::render_code_spans;
 use crate::editor::TracedLine;
 use crate::state::{DebuggerAction, DebuggerState, RunHandlers, StepAnchor, StepTarget};
 use crate::strings::debugger as texts;
-use protocol::debug::{HandlerSteps, LineStep, StepEffect, StepPhase, ValueChange};
+use protocol::debug::{HandlerSteps, LinePhase, LineStep, StepEffect, ValueChange};
 use std::collections::BTreeMap;
 use trace::EventId;
 use yew::prelude::*;
@@ -34,13 +34,13 @@ pub fn traced_lines(debugger: &DebuggerState, file: Option<&str>) -> Vec<TracedL
 fn note(handler: &HandlerSteps, index: usize) -> String {
     let step = &handler.steps[index];
     let ends_later = || {
-        handler.steps[index + 1..].iter().any(|end| end.phase == StepPhase::End && end.place == step.place)
+        handler.steps[index + 1..].iter().any(|end| end.phase == LinePhase::End && end.place == step.place)
     };
     match step.phase {
-        StepPhase::Begin if ends_later() => texts::CALLS.to_owned(),
-        StepPhase::Begin if step.effects.contains(&StepEffect::Error) => texts::RAISES.to_owned(),
-        StepPhase::Begin if step.code.contains("await ") => texts::WAITS.to_owned(),
-        StepPhase::Resume if step.note.is_empty() => texts::RESUMES.to_owned(),
+        LinePhase::Begin if ends_later() => texts::CALLS.to_owned(),
+        LinePhase::Begin if step.effects.contains(&StepEffect::Error) => texts::RAISES.to_owned(),
+        LinePhase::Begin if step.code.contains("await ") => texts::WAITS.to_owned(),
+        LinePhase::Resume if step.note.is_empty() => texts::RESUMES.to_owned(),
         _ => step.note.clone(),
     }
 }

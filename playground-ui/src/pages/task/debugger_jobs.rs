@@ -1,7 +1,7 @@
 //! Connects the debugger to workers and to the editor. A search has its own worker, so that stepping goes on meanwhile.
 
 use crate::hooks::use_job;
-use crate::state::{DebuggerAction, SearchOutcome, TaskAction, TaskState};
+use crate::state::{DebugOutcome, DebuggerAction, TaskAction, TaskState};
 use protocol::Request;
 use protocol::debug::{DebugQuery, DebugRequest};
 use std::rc::Rc;
@@ -29,7 +29,7 @@ pub fn use_debugger_jobs(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
     );
     let (job, pending) = (
         debugger.search_job,
-        debugger.search.as_ref().filter(|search| search.outcome == SearchOutcome::Pending),
+        debugger.search.as_ref().filter(|search| search.outcome == DebugOutcome::Pending),
     );
     use_job(
         pending.map(|_| job),

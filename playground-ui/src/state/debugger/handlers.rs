@@ -1,7 +1,7 @@
 //! Finds the handler behind an event, the handlers around it, and the step within a handler that an event is about.
 
 use crate::state::IndexedRun;
-use protocol::debug::{CodeLine, HandlerSteps, LineStep, StepEffect, StepPhase};
+use protocol::debug::{CodeLine, HandlerSteps, LinePhase, LineStep, StepEffect};
 use std::rc::Rc;
 use trace::{Event, EventId, EventKind, ProcessId, ProcessKind, StreamEvent};
 
@@ -50,7 +50,7 @@ impl StepAnchor {
                 let is_mentioned =
                     |path: &str| words(path).any(|word| words(condition).any(|used| used == word));
                 let is_change = |step: &LineStep| {
-                    step.phase != StepPhase::End
+                    step.phase != LinePhase::End
                         && step.changes.iter().any(|change| is_mentioned(&change.path))
                 };
                 handler.steps.iter().rposition(is_change)
@@ -73,7 +73,7 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 
 /// The end of a statement is not another run of its line.
 pub fn is_visit(step: &LineStep) -> bool {
-    step.phase != StepPhase::End
+    step.phase != LinePhase::End
 }
 
 /// Returns the steps that the line buttons visit. Without given code, a call of it is one step.
@@ -86,8 +86,8 @@ pub fn stops(handler: &HandlerSteps, shows_given: bool) -> Vec<usize> {
     }
     let ends_next = |at: usize| {
         let (step, next) = (&steps[own[at]], own.get(at + 1).map(|next| &steps[*next]));
-        step.phase == StepPhase::Begin
-            && next.is_some_and(|next| next.phase == StepPhase::End && next.place == step.place)
+        step.phase == LinePhase::Begin
+            && next.is_some_and(|next| next.phase == LinePhase::End && next.place == step.place)
     };
     (0..own.len()).filter(|at| !ends_next(*at)).map(|at| own[at]).collect()
 }

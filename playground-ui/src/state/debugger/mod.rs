@@ -7,7 +7,7 @@ mod handlers;
 mod search;
 
 pub use handlers::{RunHandlers, StepAnchor, StepTarget};
-pub use search::{DebugSearch, LineVisits, SearchOutcome};
+pub use search::{DebugOutcome, DebugSearch, LineVisits};
 
 use super::{IndexedRun, RunViewAction, RunViewState};
 use crate::supervisor::JobUpdate;
@@ -81,7 +81,7 @@ impl DebuggerState {
             DebuggerAction::GoTo(target) => self.target = Some(target),
             DebuggerAction::Search(query) => {
                 self.open(run_view);
-                self.search = Some(DebugSearch { query, outcome: SearchOutcome::Pending });
+                self.search = Some(DebugSearch { query, outcome: DebugOutcome::Pending });
                 (self.shows_search, self.search_job) = (true, self.search_job + 1);
             }
             DebuggerAction::Recorded(job, update) if job == self.recording_job => self.store(update),
@@ -220,7 +220,7 @@ impl DebuggerState {
     }
 
     fn finish_search(&mut self, update: JobUpdate) {
-        let Some(search) = self.search.as_mut().filter(|search| search.outcome == SearchOutcome::Pending)
+        let Some(search) = self.search.as_mut().filter(|search| search.outcome == DebugOutcome::Pending)
         else {
             return;
         };
@@ -233,7 +233,7 @@ impl DebuggerState {
                 });
                 self.target = found.or(self.target.take());
             }
-            Some(None) => search.outcome = SearchOutcome::Failed,
+            Some(None) => search.outcome = DebugOutcome::Failed,
             None => {}
         }
     }

@@ -7,11 +7,11 @@ use std::rc::Rc;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DebugSearch {
     pub query: DebugQuery,
-    pub outcome: SearchOutcome,
+    pub outcome: DebugOutcome,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum SearchOutcome {
+pub enum DebugOutcome {
     Pending,
     Failed,
     /// The line is not a statement of a function.
@@ -33,14 +33,14 @@ impl DebugSearch {
     pub fn finish(&mut self, answer: DebugAnswer) -> Option<StepTarget> {
         self.outcome = match answer {
             DebugAnswer::Line { statement: Some(statement), handlers } => {
-                SearchOutcome::Visits(Rc::new(LineVisits::new(statement, &handlers)))
+                DebugOutcome::Visits(Rc::new(LineVisits::new(statement, &handlers)))
             }
-            DebugAnswer::Line { statement: None, .. } => SearchOutcome::NoStatement,
-            DebugAnswer::Condition(result) => SearchOutcome::Condition(result),
-            DebugAnswer::Handlers(_) => SearchOutcome::Failed,
+            DebugAnswer::Line { statement: None, .. } => DebugOutcome::NoStatement,
+            DebugAnswer::Condition(result) => DebugOutcome::Condition(result),
+            DebugAnswer::Handlers(_) => DebugOutcome::Failed,
         };
         match (&self.query, &self.outcome) {
-            (DebugQuery::Condition(text), SearchOutcome::Condition(ConditionResult::HoldsAfter(event))) => {
+            (DebugQuery::Condition(text), DebugOutcome::Condition(ConditionResult::HoldsAfter(event))) => {
                 Some(StepTarget { handler: *event, anchor: StepAnchor::Change(text.as_str().into()) })
             }
             _ => None,

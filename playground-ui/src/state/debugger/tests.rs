@@ -3,7 +3,7 @@
 use super::*;
 use crate::state::SharedReport;
 use crate::supervisor::JobOutcome;
-use protocol::debug::{CodeLine, StepEffect, StepPhase};
+use protocol::debug::{CodeLine, LinePhase, StepEffect};
 use std::sync::Arc;
 use trace::{
     Digest, Event, EventKind, MessageId, Payload, ProcessId, ProcessInfo, ProcessKind, ScenarioReport,
@@ -57,11 +57,11 @@ fn recording(event: EventId) -> HandlerSteps {
         effects,
     };
     let steps = vec![
-        step(None, 1, StepPhase::Begin, Vec::new()),
-        step(Some("given.py"), 50, StepPhase::Whole, Vec::new()),
-        step(None, 1, StepPhase::End, Vec::new()),
-        step(None, 2, StepPhase::Whole, vec![StepEffect::Send]),
-        step(None, 3, StepPhase::Whole, Vec::new()),
+        step(None, 1, LinePhase::Begin, Vec::new()),
+        step(Some("given.py"), 50, LinePhase::Whole, Vec::new()),
+        step(None, 1, LinePhase::End, Vec::new()),
+        step(None, 2, LinePhase::Whole, vec![StepEffect::Send]),
+        step(None, 3, LinePhase::Whole, Vec::new()),
     ];
     HandlerSteps { at: Time::from_ms((event.0 / 3).into()), steps, ..HandlerSteps::empty(event) }
 }

@@ -24,7 +24,7 @@ const HOST_CALLS_MAX: u32 = 10_000;
 const KEY_CHARS: usize = 200;
 
 #[derive(Debug)]
-pub struct Condition {
+pub struct NodeCondition {
     interpreter: Interpreter,
     host: ConditionHost,
     /// Only variables whose names occur in the condition are copied.
@@ -40,7 +40,7 @@ pub enum ConditionError {
     Fatal(String),
 }
 
-impl Condition {
+impl NodeCondition {
     /// Fails with a message unless the text is one expression.
     pub fn new(text: &str) -> Result<Self, String> {
         let text = text.trim();

@@ -10,6 +10,6 @@ mod recorder;
 mod show;
 mod sites;
 
-pub use condition::{Condition, ConditionError};
+pub use condition::{ConditionError, NodeCondition};
 pub use recorder::{LineRecorder, RecordingScope};
 pub use show::{is_constant, show};

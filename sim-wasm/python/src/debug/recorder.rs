@@ -8,7 +8,7 @@ use engine::Effect;
 use monty_types::unstable::graph_parts;
 use monty_types::{MontyObject, ObjectRef};
 use protocol::debug::{
-    CodeLine, HANDLER_STEPS_MAX, HandlerSteps, LINE_VISITS_MAX, LineStep, StepEffect, StepPhase, ValueChange,
+    CodeLine, HANDLER_STEPS_MAX, HandlerSteps, LINE_VISITS_MAX, LinePhase, LineStep, StepEffect, ValueChange,
 };
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -31,11 +31,11 @@ pub enum RecordingScope {
 #[derive(Debug, Clone)]
 pub struct LineRecorder {
     pub(crate) tracer: Arc<str>,
-    recording: Arc<Mutex<Recording>>,
+    recording: Arc<Mutex<LineRecording>>,
 }
 
 #[derive(Debug)]
-struct Recording {
+struct LineRecording {
     scope: RecordingScope,
     sites: Vec<Site>,
     current: Option<OpenHandler>,
@@ -152,14 +152,14 @@ impl LineRecorder {
         let (sites, tracer) = instrument(program, only);
         let (finished, skipped) = (Vec::new(), Vec::new());
         let recording =
-            Recording { scope, sites, current: None, finished, skipped, copied_values: 0, step_count: 0 };
+            LineRecording { scope, sites, current: None, finished, skipped, copied_values: 0, step_count: 0 };
         program
             .recorder
             .insert(Self { tracer: tracer.into(), recording: Arc::new(Mutex::new(recording)) })
             .clone()
     }
 
-    fn lock(&self) -> MutexGuard<'_, Recording> {
+    fn lock(&self) -> MutexGuard<'_, LineRecording> {
         self.recording.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -202,7 +202,9 @@ impl LineRecorder {
 
     /// Records reports, and returns whether more are wanted. `effects` are those of the handler so far.
     pub(crate) fn record(&self, reports: ObjectRef<'_>, effects: &[Effect]) -> bool {
-        let Recording { current: Some(handler), sites, scope, .. } = &mut *self.lock() else { return false };
+        let LineRecording { current: Some(handler), sites, scope, .. } = &mut *self.lock() else {
+            return false;
+        };
         for report in reports.items().unwrap_or_default() {
             handler.recorded.is_cut |=
                 handler.recorded.steps.len() >= HANDLER_STEPS_MAX || handler.copied_values > VALUES_MAX;
@@ -251,9 +253,9 @@ impl OpenHandler {
                 // A polyfill may have split the statement, and then its first part has nothing to show.
                 self.recorded.steps.pop_if(|last| {
                     let is_empty = last.note.is_empty() && last.effects.is_empty();
-                    is_empty && last.phase == StepPhase::Whole && last.place == site.place && is_next_site
+                    is_empty && last.phase == LinePhase::Whole && last.place == site.place && is_next_site
                 });
-                step.phase = StepPhase::Begin;
+                step.phase = LinePhase::Begin;
                 self.begun.insert(mark.number, (self.recorded.steps.len(), copy));
             }
             MarkKind::Single => step.note = mark.note(&site.shape, &[]),
@@ -267,14 +269,14 @@ impl OpenHandler {
     /// Describes the end of a statement. The step replaces that of its beginning if no other line ran in between.
     fn complete(&mut self, step: &mut LineStep, mark: &Mark<'_>, shape: &SiteShape) {
         let begun = mark.get(TOKEN).and_then(|token| self.begun.remove(&token.as_int()?));
-        step.phase = StepPhase::Resume;
+        step.phase = LinePhase::Resume;
         if let Some((index, before)) = begun {
             let assigned = if let SiteShape::Statement(assigned) = shape { assigned.as_slice() } else { &[] };
             step.changes
                 .extend(Mark::read(before.as_ref()).iter().flat_map(|old| mark.changes_since(old, assigned)));
             step.phase =
-                if index + 1 == self.recorded.steps.len() { StepPhase::Whole } else { StepPhase::End };
-            self.recorded.steps.truncate(if step.phase == StepPhase::Whole { index } else { usize::MAX });
+                if index + 1 == self.recorded.steps.len() { LinePhase::Whole } else { LinePhase::End };
+            self.recorded.steps.truncate(if step.phase == LinePhase::Whole { index } else { usize::MAX });
         }
         step.note = mark.note(shape, &step.changes);
     }
@@ -291,7 +293,7 @@ impl OpenHandler {
         LineStep {
             place: site.place.clone(),
             code: site.code.clone(),
-            phase: StepPhase::Whole,
+            phase: LinePhase::Whole,
             note: String::new(),
             changes: Vec::new(),
             locals: shown(&mark.locals),
