@@ -1,5 +1,5 @@
 # Sending requests, and naming them in failure messages.
-from sim import gather, sleep
+from sim import check, gather, sleep
 
 ERRORS = {
     0: "outcome unknown", 10: "not supported", 11: "temporarily unavailable", 12: "malformed request", 13: "crash",
@@ -50,3 +50,15 @@ def text(body):
 def describe(op):
     """Who sent what to whom, and when: "c1's put (key tea, value 5) to n2 at 310 ms"."""
     return f"{op.client}'s {text(op.request)} to {op.node} at {op.sent_at:,.0f} ms"
+
+
+def list_in(op, field, item_type, check_name):
+    """The list in a field of a response, or [] after an error. The check fails if the response has no such list."""
+    items = op.body.get(field) if op.ok else []
+    problem = wrong_type(f"`{field}`", items, list)
+    # The float 17.0 equals 17, so it is no reason to fail.
+    if not problem and items and not any(isinstance(item, (item_type, float)) for item in items):
+        problem = wrong_type(f"Each item of `{field}`", items[0], item_type)
+    if problem:
+        check(check_name, False, f"{describe(op)} got {op.body.get('type')}. {problem}", op)
+    return [] if problem else items

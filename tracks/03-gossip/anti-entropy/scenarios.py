@@ -2,7 +2,7 @@
 import hashlib
 
 from lib.evidence import happened
-from lib.requests import ask_all
+from lib.requests import ask_all, list_in
 from sim import check, client, cluster, constant, fault, heal, net, now, random, scenario, sleep, trace, uniform, wait_for
 
 # An exchange has at most 5 messages, one after the other: digest, ids, trade, trade, values. 2 ms are to spare.
@@ -65,7 +65,7 @@ def judge_sent(missing, why):
 
 async def judge_reviews(name, caller, nodes, reviews, why):
     for read in await ask_all(caller, nodes, {"type": "read"}):
-        found = {review: True for review in read.body["messages"]} if read.ok else {}
+        found = {review: True for review in list_in(read, "messages", str, name)}
         missing, reason = [review for review in reviews if review not in found], ""
         if missing:
             which = title(missing[0]) + (f" and {len(missing) - 1} other reviews" if len(missing) > 1 else "")

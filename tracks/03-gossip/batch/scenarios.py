@@ -1,7 +1,7 @@
 """Web servers keep a cached price list. Many prices change at the same time, and every change must reach all servers."""
 from lib.evidence import happened, limited
 from lib.faults import cut_for
-from lib.requests import ask_all, describe, open_loop, text
+from lib.requests import ask_all, describe, list_in, open_loop, text
 from lib.spread import arrivals, why_missing, worst
 from sim import check, client, cluster, constant, figure, gather, heal, measure, net, now, random, scenario, sleep
 from sim import trace, uniform
@@ -39,7 +39,7 @@ def batch_of(body):
 async def judge_reads(user, nodes, changes, since):
     """Every node has every price."""
     for read in await ask_all(user, nodes, {"type": "read"}):
-        known = read.body["messages"] if read.ok else []
+        known = list_in(read, "messages", int, "everywhere")
         lacking = [op for op in changes if op.request["message"] not in known]
         op = lacking[0] if lacking else changes[0]
         reason = f"{read.node} didn't have price {op.request['message']} at {read.sent_at:,.0f} ms, {since}. "

@@ -2,7 +2,7 @@
 import math
 
 from lib.evidence import group, happened, limited
-from lib.requests import ask_all, describe, open_loop, text
+from lib.requests import ask_all, describe, list_in, open_loop, text
 from sim import check, client, cluster, exponential, heal, measure, net, random, scenario, sleep, trace
 
 # A message takes 20 ms on average, and a value needs 3 to 5 hops. After 500 ms, it has stopped spreading.
@@ -50,7 +50,7 @@ def judge_reads(reads, broadcasts):
     """
     complete, gaps = 0, []
     for value in range(broadcasts):
-        missing = [read for read in reads if not read.ok or value not in read.body["messages"]]
+        missing = [read for read in reads if value not in list_in(read, "messages", int, "reaches-all")]
         complete += not missing
         gaps += [f" For example, {read.node} never got value {value}." for read in missing]
     reason = f"{complete} of {broadcasts} values reached all {len(reads)} nodes (expected: at least {broadcasts - 1})."

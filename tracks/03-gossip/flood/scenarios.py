@@ -1,6 +1,6 @@
 """Five chat servers. A value that a user posts at one server must appear on all of them."""
 from lib.evidence import happened, limited
-from lib.requests import ask_all, describe, open_loop, text
+from lib.requests import ask_all, describe, list_in, open_loop, text
 from sim import check, client, cluster, constant, heal, measure, net, random, scenario, sleep, trace
 
 # n1 --- n2 --- n3
@@ -31,7 +31,7 @@ async def post(user, node, value):
 
 
 def messages(read):
-    return (read.body.get("messages") if read.ok else None) or []
+    return list_in(read, "messages", int, "everywhere")
 
 
 def needless(gossip):

@@ -1,6 +1,6 @@
 """Chat servers in a grid, each linked to its neighbours only. A message that a user posts must reach all servers."""
 from lib.evidence import group, happened
-from lib.requests import ask_all, describe, text
+from lib.requests import ask_all, describe, list_in, text
 from sim import check, client, cluster, constant, fault, heal, net, random, scenario, sleep, trace, uniform
 
 HOP_MS = 20
@@ -30,7 +30,7 @@ async def post(user, nodes, node, value, within, check_name):
     for read in reads:
         reason = f"{read.node} didn't have message {value} at {read.sent_at:,.0f} ms. A user posted it at {node} at "
         reason += f"{op.sent_at:,.0f} ms, and it must arrive within {within} ms.{why}"
-        check(check_name, read.ok and value in read.body["messages"], reason, [op, read])
+        check(check_name, value in list_in(read, "messages", int, check_name), reason, [op, read])
 
 
 def judge_cost(nodes, links, value):

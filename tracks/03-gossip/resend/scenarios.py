@@ -1,7 +1,7 @@
 """Five chat servers with unreliable links. Every value that a user posts must still reach all servers."""
 from lib.evidence import happened, limited
 from lib.faults import cut_for
-from lib.requests import ask_all, describe, open_loop, text
+from lib.requests import ask_all, describe, list_in, open_loop, text
 from lib.spread import why_missing, why_resent
 from sim import check, client, cluster, constant, gather, heal, measure, net, now, random, scenario, sleep, trace
 
@@ -44,7 +44,7 @@ async def judge_reads(user, nodes, values):
         for value in values if read.ok else []:
             reason = f"{read.node} didn't return value {value} at {read.sent_at:,.0f} ms, although all links had worked "
             reason += f"for {SPREAD_MS:,} ms."
-            known = value in read.body["messages"]
+            known = value in list_in(read, "messages", int, "everywhere")
             if not check("everywhere", known, "" if known else reason + why_missing(value), read):
                 return
 

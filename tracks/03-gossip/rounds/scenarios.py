@@ -1,7 +1,7 @@
 """Web servers keep a price list in memory. They must repair it after crashes and disconnections."""
 from lib.evidence import happened, limited, most_within
 from lib.faults import crash
-from lib.requests import ask_all, describe, open_loop, text
+from lib.requests import ask_all, describe, list_in, open_loop, text
 from sim import check, client, cluster, constant, fault, heal, measure, net, now, random, scenario, sleep, trace, wait_for
 
 ROUND_MS = 200
@@ -23,8 +23,8 @@ async def change(user, node, price):
     return op
 
 
-def prices(read):
-    return (read.body.get("messages") if read.ok else None) or []
+def prices(read, check_name="everywhere"):
+    return list_in(read, "messages", int, check_name)
 
 
 async def judge_reads(user, nodes, changes):
@@ -126,11 +126,13 @@ async def foreign_server():
     reason = f"{node} had the prices 3 and 5. {describe(op)} got {text(op.body)} (expected: rest with 5 only)."
     check("exchange", op.ok and op.body.get("messages") == [5], reason, op)
     read = await user.call(node, {"type": "read"})
+    before = prices(read, "exchange")
     reason = f"{describe(op)} offered price 8, but {node} didn't have it at {read.sent_at:,.0f} ms."
-    check("exchange", 8 in prices(read), reason, [op, read])
+    check("exchange", 8 in before, reason, [op, read])
     peer.send(node, {"type": "rest", "messages": [13]})
     await sleep(1)
     after = await user.call(node, {"type": "read"})
-    reason = f"{node} had the prices {prices(read)}. After a `rest` message with price 13, it had {prices(after)}. "
-    check("exchange", set(prices(read)) <= set(prices(after)), reason + "Add new prices, and keep the old ones.", after)
+    later = prices(after, "exchange")
+    reason = f"{node} had the prices {before}. After a `rest` message with price 13, it had {later}. "
+    check("exchange", set(before) <= set(later), reason + "Add new prices, and keep the old ones.", after)
     happened(ok_operations=4)

@@ -1,7 +1,7 @@
 """Web servers keep a cached price list. Every price change must reach all servers, even if links fail."""
 from lib.evidence import group, happened, limited
 from lib.faults import cut_for
-from lib.requests import ask_all, describe, open_loop, text
+from lib.requests import ask_all, describe, list_in, open_loop, text
 from lib.spread import arrivals, why_missing, why_resent, worst
 from sim import check, client, cluster, constant, figure, gather, heal, measure, net, now, random, scenario, sleep, trace
 
@@ -35,7 +35,7 @@ async def change(user, node, price):
 async def judge_reads(user, nodes, changes, since):
     """Every node has every price."""
     for read in await ask_all(user, nodes, {"type": "read"}):
-        known = read.body["messages"] if read.ok else []
+        known = list_in(read, "messages", int, "everywhere")
         lacking = [op for op in changes if op.request["message"] not in known]
         op = lacking[0] if lacking else changes[0]
         reason = f"{read.node} didn't have price {op.request['message']} at {read.sent_at:,.0f} ms, {since}. "

@@ -1,6 +1,6 @@
 """Web servers keep a cached price list. Price changes are broadcast along a tree, and servers of the tree crash."""
 from lib.evidence import group, happened
-from lib.requests import ask_all, describe, text
+from lib.requests import ask_all, describe, list_in, text
 from sim import check, client, cluster, constant, fault, heal, now, random, scenario, sleep, trace
 
 HOP_MS = 50
@@ -18,7 +18,7 @@ async def change(user, nodes, node, value, within, check_name="everywhere", dead
     for read in await ask_all(user, [name for name in nodes if name not in dead], {"type": "read"}):
         reason = f"{read.node} didn't have value {value}, which a client had sent to {node} at {op.sent_at:,.0f} ms "
         reason += f"(expected: within {within} ms)." + (f" {' and '.join(dead)} had crashed." if dead else "")
-        known = read.ok and value in read.body["messages"]
+        known = value in list_in(read, "messages", int, check_name)
         if not check(check_name, known, "" if known else reason + why_late(value), [op, read]):
             return
 
@@ -72,7 +72,7 @@ async def two_in_a_row():
     judge_once(nodes)
     await heal(BACK_MS)
     for read in await ask_all(user, dead, {"type": "read"}):
-        missing = [value for value in range(1, 5) if not read.ok or value not in read.body["messages"]]
+        missing = [value for value in range(1, 5) if value not in list_in(read, "messages", int, "catches-up")]
         reason = f"{read.node} restarted {BACK_MS:,} ms before {read.sent_at:,.0f} ms, but lacked the values {missing}."
         check("catches-up", not missing, reason, read)
     for value in range(5, 8):

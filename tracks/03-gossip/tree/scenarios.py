@@ -1,6 +1,6 @@
 """Web servers keep a cached price list. A price change is broadcast to all servers."""
 from lib.evidence import group, happened
-from lib.requests import ask_all, describe, open_loop, text
+from lib.requests import ask_all, describe, list_in, open_loop, text
 from sim import check, client, cluster, measure, random, scenario, sleep, trace, uniform
 
 HOP_MS = 100
@@ -40,7 +40,7 @@ async def change(user, nodes, node, value):
     for read in await ask_all(user, nodes, {"type": "read"}):
         reason = f"{read.node} didn't return value {value} at {read.sent_at:,.0f} ms. A client sent it to {node} at "
         reason += f"{op.sent_at:,.0f} ms, and it must reach every node within {SPREAD_MS} ms."
-        known = read.ok and value in read.body["messages"]
+        known = value in list_in(read, "messages", int, "everywhere")
         check("everywhere", known, "" if known else reason + why_missing(nodes, read.node, value), [op, read])
 
 
