@@ -16,4 +16,5 @@ mod streams;
 pub mod support;
 mod transfers;
 mod triggers;
+mod unreadable;
 mod workloads;

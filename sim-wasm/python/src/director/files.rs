@@ -3,6 +3,7 @@
 
 use super::mangling::{self, FileNamespace, MissingName};
 use super::script::explain_exception;
+use super::unreadable::NearbyCode;
 use crate::api::DIRECTOR;
 use crate::explain::shorten_line;
 use crate::polyfill::ProgramFeatures;
@@ -37,16 +38,41 @@ impl ScenarioFiles {
         self.0.iter().map(|file| &file.script)
     }
 
-    /// Converts an exception to a diagnostic. `script_names` holds the traceback names of the files loaded so
-    /// far.
-    pub fn explain(&self, exception: &MontyException, script_names: &[String]) -> Diagnostic {
+    /// Returns a diagnostic whose frames also point into `lib`.
+    fn explain_in_all_files(&self, exception: &MontyException, script_names: &[String]) -> Diagnostic {
         let named = |file: &ScenarioFile| PythonScript {
             file: file.module.as_ref().map(|module| format!("lib/{module}.py").into()),
             ..file.script.clone()
         };
         let scripts: Vec<PythonScript> = self.0.iter().map(named).collect();
         let sources: Vec<_> = scripts.iter().zip(script_names.iter().map(String::as_str)).collect();
-        let mut diagnostic = explain_exception(exception, &sources, DIRECTOR);
+        explain_exception(exception, &sources, DIRECTOR)
+    }
+
+    pub fn code_near(&self, exception: &MontyException, script_names: &[String]) -> NearbyCode<'_> {
+        const LINES_ABOVE_MAX: usize = 12;
+        let lines_up_from = |frame: &TracebackFrame| {
+            let path = |file: &ScenarioFile| file.module.as_ref().map(|module| format!("lib/{module}.py"));
+            let file = self.0.iter().find(|file| path(file) == frame.file);
+            let lines: Vec<&str> =
+                file.iter().flat_map(|file| file.script.original.lines()).take(frame.line as usize).collect();
+            lines
+                .into_iter()
+                .rev()
+                .take_while(|line| !line.starts_with("def ") && !line.starts_with("async def "))
+                .take(LINES_ABOVE_MAX)
+        };
+        let frames = self.explain_in_all_files(exception, script_names).frames;
+        NearbyCode {
+            near: frames.iter().rev().flat_map(lines_up_from).collect(),
+            all: self.scripts().flat_map(|script| script.original.lines()).collect(),
+        }
+    }
+
+    /// Converts an exception to a diagnostic. `script_names` holds the traceback names of the files loaded so
+    /// far.
+    pub fn explain(&self, exception: &MontyException, script_names: &[String]) -> Diagnostic {
+        let mut diagnostic = self.explain_in_all_files(exception, script_names);
         let innermost = diagnostic.frames.last().cloned();
         diagnostic.frames.retain(|frame| frame.file.is_none());
         if let Some(frame) = innermost
@@ -55,7 +81,7 @@ impl ScenarioFiles {
         {
             diagnostic.message = with_module_location(&diagnostic.message, module, frame.line, &frame.code);
             if diagnostic.frames.is_empty() {
-                diagnostic.frames.extend(scripts.last().and_then(|main| import_frame(module, main)));
+                diagnostic.frames.extend(self.scripts().last().and_then(|main| import_frame(module, main)));
             }
         }
         diagnostic

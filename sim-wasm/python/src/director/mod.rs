@@ -28,6 +28,7 @@ mod searches;
 mod sockets;
 mod state;
 mod triggers;
+mod unreadable;
 mod views;
 
 pub use clients::outcome_of;

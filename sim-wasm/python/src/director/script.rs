@@ -6,6 +6,7 @@ use super::functions::{methods, object_of};
 use super::host::DirectorHost;
 use super::scenarios::{ScenarioDeclaration, Scenarios};
 use super::state::{PendingWait, ScenarioState};
+use super::unreadable::blame_message;
 use crate::api::Export;
 use crate::explain;
 use crate::interpreter::{HostResponse, Interpreter, TOO_MANY_CALLS, TimeLimit};
@@ -83,7 +84,7 @@ impl ScriptDirector {
         self.state.reset_call_count();
         self.state.respond(call, HostResponse::Value(to_python(state)));
         if let Err(exception) = self.run_until_blocked(world) {
-            self.fail(self.scenarios.files.explain(&exception, &self.script_names), world);
+            self.fail_with(&exception, world);
         }
         self.state.search.output.take()
     }
@@ -213,6 +214,17 @@ impl ScriptDirector {
         }
     }
 
+    fn fail_with(&mut self, exception: &MontyException, world: &mut World) -> bool {
+        if self.state.is_done || self.state.has_failed {
+            return false;
+        }
+        let (files, names) = (&self.scenarios.files, &self.script_names);
+        if let Some(cause) = blame_message(exception, &files.code_near(exception, names), world) {
+            world.diagnose(cause);
+        }
+        self.fail(files.explain(exception, names), world)
+    }
+
     /// Stops the scenario with a diagnostic, and returns `false` for [`Director::handle`].
     fn fail(&mut self, diagnostic: Diagnostic, world: &mut World) -> bool {
         // A finished scenario may raise while its waiting workers are torn down. A failed one already has a
@@ -234,8 +246,7 @@ impl Director for ScriptDirector {
             return self.fail(Diagnostic { frames, ..endless_loop_error(reason) }, world);
         }
         if let Err(exception) = self.resume(input, world) {
-            let diagnostic = self.scenarios.files.explain(&exception, &self.script_names);
-            return self.fail(diagnostic, world);
+            return self.fail_with(&exception, world);
         }
         !self.state.is_done && !self.state.has_failed
     }
@@ -246,8 +257,7 @@ impl Director for ScriptDirector {
         }
         self.state.enqueue_job(MontyObject::string("raise_unawaited"));
         if let Err(exception) = self.run_until_blocked(world) {
-            let diagnostic = self.scenarios.files.explain(&exception, &self.script_names);
-            self.fail(diagnostic, world);
+            self.fail_with(&exception, world);
             return;
         }
         let frames = self.interrupt_for_traceback(world);
