@@ -4,7 +4,7 @@
 use crate::common::handler::{program, run};
 use trace::Severity;
 
-fn assert_notes(top_level: &str) {
+pub fn assert_notes(top_level: &str) {
     let source = program(top_level, "pass");
     let report = run(&source, "go");
     assert!(report.passed(), "{:?}", report.diagnostics);
@@ -154,6 +154,94 @@ class Session:
         return __doc__  # note: `__doc__`
     def __del__(self):  # note: never calls `__del__`
         pass
+"#,
+    );
+}
+
+#[test]
+fn a_loop_or_a_list_that_keeps_the_order_of_a_set_gets_a_note() {
+    assert_notes(
+        r#"
+import hashlib
+def work(names: set[str], key):
+    first, second = names  # note: order of a set
+    ranks = {name: rank for rank, name in enumerate(names)}  # note: order of a set
+    is_same = list(names) == ["a", "b"]  # note: order of a set
+    version = hash(str(list(names)))  # note: order of a set
+    others = [name for name in names if name != key]
+    backups = others[:2]  # note: order of a set
+    text, digest, chosen, every = "", hashlib.sha256(), [], []
+    for name in names:  # note: order of a set
+        text += name
+    for name in names:  # note: order of a set
+        digest.update(name.encode())
+    for name in names:  # note: order of a set
+        chosen.append(name)
+        if len(chosen) == 3:
+            break
+    total, ordered = 0, []
+    for name in names:
+        every.append(name)
+        ordered.append(name)
+        total += len(name)
+    ordered.sort()
+    (only,) = names
+    send(only, {"names": list(names), "first": ordered[0], "empty": list(names) == []})
+    return every[-1]  # note: order of a set
+"#,
+    );
+}
+
+#[test]
+fn going_on_where_cpython_raises_gets_a_note() {
+    assert_notes(
+        r#"
+from dataclasses import dataclass
+class Entry:
+    __slots__ = ("term", "_value")
+    def __init__(self):
+        self.term = self._value = 0
+        self.index = 0  # note: no slot
+@dataclass(slots=True)
+class Vote:
+    term: int
+def work(flag):
+    vote = Vote(1)
+    vote.term = 2
+    vote.granted = True  # note: no slot
+    a = b = c = 1
+    del a, b
+    b = 2
+    if flag:
+        del c
+        return b
+    log(c)
+    try:
+        log(c)  # note: was deleted
+    except NameError:
+        pass
+    return a  # note: was deleted
+"#,
+    );
+}
+
+#[test]
+fn depending_on_a_detail_of_functions_gets_a_note() {
+    assert_notes(
+        r#"
+def constant(value):
+    return lambda result=value: result
+def closure(value):
+    return lambda: value
+def work(callbacks, name, msg):
+    callbacks.remove(constant(1))  # note: are equal here
+    callbacks.remove(closure(1))
+    items = []
+    found = hasattr(items, name)  # note: is a literal
+    found = hasattr(items, "append") or hasattr(msg, name)
+    label = f"{ {1: msg}[1].size = }"  # note: without Netsplit's additions
+    label = f"{msg.size=}"
+    return eval(name)  # note: without Netsplit's additions
 "#,
     );
 }

@@ -1,6 +1,7 @@
 //! Tests that ordinary Python works in every kind of program.
 
 mod differences;
+mod differences_of_values;
 mod hashes;
 mod library;
 mod limits;

@@ -95,3 +95,10 @@ print(random.randint(0, 2**70), random.randrange(2**64), randrange(1 << 65, 0, -
 print(random.Random(2).randint(-2**63, 2**63 - 1), randrange(9), attempt(lambda: random.randint(2**70, 0)))
 #> 161663107527885274672 2175216119781798972 12018548386942988852 4
 #> -8180183305176764472 6 ValueError
+
+## ast.literal_eval reads literals and nothing else
+import ast
+print(ast.literal_eval(" {'a': [1, -2.5e-3, (None, True)], \"b(\": {0xF}, 'c' 'd': b'1+1'} "))
+print([attempt(lambda: ast.literal_eval(text)) for text in ["1+2", "len([])", "[1][0]", "x", "'a'.upper()", "f'{1}'"]])
+#> {'a': [1, -0.0025, (None, True)], 'b(': {15}, 'cd': b'1+1'}
+#> ['ValueError', 'ValueError', 'ValueError', 'ValueError', 'ValueError', 'ValueError']

@@ -306,3 +306,31 @@ print(child, f"{Code.BUSY:03d} {Code.BUSY}", "{:x}".format(Code.BUSY), format(Co
 #> same set: True
 #> True [2, 1] ['a', 'b'] {1, 2} ['x', 'y'] ['a', 'b'] 12
 #> 5 011 11 b   11
+
+## a deque is multiplied in place
+from collections import deque
+queue = deque([1, 2], maxlen=3)
+alias = queue
+queue *= 2
+text = "ab"
+text *= 2
+print(alias, text)
+#> deque([2, 1, 2], maxlen=3) abab
+
+## nothing is found after the end of a text
+def search(text, part, *bounds):
+    start, end = bounds
+    return text.find(part, start), text.rfind(part, start, end), text.count(part, start, end), text.startswith(part, start, end)
+print(search("abc", "", 5, None), search("abc", "", 3, 9), search("abc", "", 2, 1), search("abc", "", -9, -8))
+print(search(b"abcb", b"b", -3, None), attempt(lambda: "abc".index("", 4)), [1, 2, 1].index(len("a"), 1))
+#> (-1, -1, 0, False) (3, 3, 1, True) (2, -1, 0, False) (0, 0, 1, True)
+#> (1, 3, 2, True) ValueError 2
+
+## re.ASCII changes the boundaries of words
+import re
+print(re.findall(r"\b\w", "éa b", re.ASCII), re.findall(r"\B\w", "éab", re.A), re.findall(r"\b\w", "éa b"))
+#> ['a', 'b'] ['b'] ['é', 'b']
+
+## sum is the same for numbers of a similar size and of different sizes
+print(sum([0.1] * 10), sum([0.1, 0, 3, 0.2, 0.7]), sum([1e15, 0.0625, 1e-20]), sum([0.3, -0.1, -0.2]), sum([0.1] * 3, 1))
+#> 1.0 4.0 1000000000000000.0 -2.7755575615628914e-17 1.3

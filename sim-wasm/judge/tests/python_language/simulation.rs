@@ -157,5 +157,5 @@ fn the_differences_in_the_manual_still_hold() {
     let body = r#"
 assert list({3, 1, 2}) == [3, 1, 2] and type(zip()) is list and repr({1: 0, 1.0: 0}) == '{1.0: 0}'
 "#;
-    assert_passes("", body);
+    assert!(run(&program("", body), "go").passed());
 }

@@ -46,6 +46,11 @@ const MISUSES: &[(&str, &str)] = &[
         "'module' object*for setting",
         "Assigning to a module's names is missing from this playground's Python.",
     ),
+    (
+        "'PosixPath' and 'PosixPath'",
+        "Ordering paths is missing from this playground's Python. Compare their `parts`.",
+    ),
+    ("complex() argument", "Pass a number or text. `__complex__` is missing from this playground's Python."),
     ("not yet supported", "This feature is missing from this playground's Python."),
     (
         "'NoneType' object is not callable",

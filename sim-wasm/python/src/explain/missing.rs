@@ -30,6 +30,7 @@ const METHODS: &[(&str, &str)] = &[
     ("int bool float", "as_integer_ratio conjugate imag real"),
     ("int bool", "denominator numerator"),
     ("float", "fromhex hex"),
+    ("complex", "conjugate"),
     ("range", "count index start step stop"),
     ("slice", "indices"),
     ("coroutine", "close send throw"),

@@ -7,9 +7,6 @@ use ruff_python_ast::visitor::{Visitor, walk_pattern};
 use ruff_python_ast::{Pattern, PatternMatchClass, StmtMatch};
 use ruff_text_size::Ranged;
 
-const ADVICE: &str = "Give the value a name, and test it in a guard: `case [x] if isinstance(x, Base):`.";
-
-/// The class patterns of a statement, each with whether it is matched against the subject itself.
 #[derive(Default)]
 struct ClassPatterns<'a> {
     found: Vec<(&'a PatternMatchClass, bool)>,
@@ -26,26 +23,22 @@ impl<'a> Visitor<'a> for ClassPatterns<'a> {
     }
 }
 
+/// Returns the class patterns of a statement, each with whether it is matched against the subject itself.
+pub fn class_patterns(block: &StmtMatch) -> Vec<(&PatternMatchClass, bool)> {
+    let mut patterns = ClassPatterns::default();
+    block.cases.iter().for_each(|case| patterns.visit_pattern(&case.pattern));
+    patterns.found
+}
+
 impl Polyfiller<'_> {
     pub(super) fn redirect_class_patterns(&mut self, block: &StmtMatch) {
-        let mut patterns = ClassPatterns::default();
-        block.cases.iter().for_each(|case| patterns.visit_pattern(&case.pattern));
-        let (objects, mut classes) = (&self.facts.features.objects, Vec::new());
+        let mut classes = Vec::new();
         let variable = format!("_sim_match{}", block.start().to_u32());
-        for (pattern, is_outermost) in patterns.found {
+        for (pattern, is_outermost) in class_patterns(block) {
             let name = last_name(&pattern.cls).unwrap_or_default();
             if is_outermost && !name.starts_with(char::is_lowercase) {
                 self.edits.replace(pattern.cls.range(), &format!("{variable}.class{}", classes.len()));
                 classes.push(&self.source.text[pattern.cls.range()]);
-            } else if objects.is_base(name) && !name.starts_with(char::is_lowercase) {
-                self.note_object_difference(
-                    pattern.cls.range(),
-                    "a class inside another pattern doesn't match its subclasses",
-                    ADVICE,
-                );
-            }
-            for field in pattern.arguments.keywords.iter().filter(|field| objects.manages(&field.attr)) {
-                self.note_object_difference(field.attr.range, "a pattern can't read a property", ADVICE);
             }
         }
         if !classes.is_empty() {

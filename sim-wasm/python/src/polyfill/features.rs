@@ -44,10 +44,10 @@ impl ProgramFeatures {
         Self::default().search_all(texts)
     }
 
-    /// Only a node can have the event loop of `asyncio`.
+    /// Only a node can have the event loop of `asyncio`. Any message can bring it floats.
     pub fn find_in_node(texts: &[&str]) -> Self {
-        let mut found =
-            Self { has_event_loop: texts.iter().copied().any(needs_event_loop), ..Self::default() };
+        let has_event_loop = texts.iter().copied().any(needs_event_loop);
+        let mut found = Self { has_event_loop, has_floats: true, ..Self::default() };
         found.search_file(PolyfillFile::adding("asyncio", "Task"));
         found.search_all(texts.iter().copied())
     }
@@ -57,6 +57,7 @@ impl ProgramFeatures {
         for text in texts {
             found.own_special_names.extend(special_names(text));
             found.reads_assertions |= text.contains("AssertionError") || text.contains("Exception as");
+            found.has_order |= super::uuids::may_keep_uuid(text);
             found.search(text);
         }
         while let Some(file) = found.needed_deferred_file() {
@@ -145,7 +146,11 @@ impl ProgramFeatures {
 
     fn search_file(&mut self, file: Option<PolyfillFile>) {
         if let Some(file) = file.filter(|file| self.allows(*file) && self.stdlib.insert(*file)) {
+            let has_order = self.has_order;
             self.search(file.text());
+            if file.module() == Some("uuid") {
+                self.has_order = has_order;
+            }
         }
     }
 

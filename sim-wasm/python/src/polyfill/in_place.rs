@@ -15,17 +15,14 @@ impl Polyfiller<'_> {
     pub(super) fn redirect_in_place(&mut self, assignment: &StmtAugAssign) {
         let (features, operator) = (&self.facts.features, assignment.op);
         let (target, value) = (self.kinds.kind(&assignment.target), self.kinds.kind(&assignment.value));
-        let may_be_set = features.has_sets
-            && is_set_operator(operator)
-            && value != Number
-            && !assignment.value.is_compare_expr()
-            && assignment.value.as_bin_op_expr().is_none_or(|operation| is_set_operator(operation.op));
+        let may_be_set = features.has_sets && is_set_operator(operator) && self.may_be_set(&assignment.value);
+        let may_be_mutable = target == List || (target == Container && self.source.text.contains("deque"));
         if target == Number || (target == Container && operator == Operator::Add) {
             return;
         }
         if features.mentions(operator.in_place_dunder())
             || (may_be_set && features.mentions(operator.dunder()))
-            || (target == List && operator == Operator::Mult)
+            || (may_be_mutable && operator == Operator::Mult)
         {
             self.carry_operator(assignment);
         } else if may_be_set {
@@ -36,6 +33,18 @@ impl Polyfiller<'_> {
                 || is_view(&assignment.value))
         {
             self.wrap_right_side(assignment, "list_operand(");
+        }
+    }
+
+    fn may_be_set(&self, value: &Expr) -> bool {
+        match value {
+            // A view of a dict takes any iterable as its operand, but no number.
+            Expr::BinOp(operation) => {
+                let is_number = |side: &Expr| self.kinds.kind(side) == Number;
+                is_set_operator(operation.op) && !is_number(&operation.left) && !is_number(&operation.right)
+            }
+            Expr::Compare(_) | Expr::UnaryOp(_) => false,
+            _ => self.kinds.kind(value) != Number,
         }
     }
 

@@ -97,6 +97,11 @@ mod tests {
         let flat = "from dataclasses import dataclass\nfrom typing import Any, Callable\n@dataclass\nclass A:\n    f: Callable\n\
                     try:\n    raise ValueError('a')\nexcept Exception as error:\n    isinstance(error, A)\n";
         assert_eq!(loaded_files(flat), [""; 0]);
+        let compares = |id: &str| {
+            loaded_files(&format!("import uuid\na = {id}\nprint(a < b)\n")).contains(&"library/comparisons")
+        };
+        assert!(compares("uuid.uuid4()") && !compares("str(uuid.uuid4())") && !compares("uuid.uuid4().hex"));
+        assert_eq!(loaded_files("s = set()\ndef f(a, b):\n    a |= b & 255\n    a &= ~b\n"), [""; 0]);
         assert_eq!(loaded_files("import heapq"), ["library/comparisons", "library/sorting", "stdlib/heapq"]);
     }
 

@@ -115,6 +115,13 @@ impl Polyfiller<'_> {
         format!("'{name}',('{}',),lambda o,/,*a,**k:{receiver}.{name}(*a,**k)", owners.join("','"))
     }
 
+    /// Recognizes a search from a position for text that may be empty.
+    fn may_search_for_nothing(&self, arguments: &Arguments) -> bool {
+        let [part, _, ..] = &*arguments.args else { return false };
+        let is_empty = matches!(self.source.text[part.range()].trim_start_matches('b'), "''" | "\"\"");
+        self.facts.file.is_none() && (is_empty || !part.is_literal_expr())
+    }
+
     /// Returns the library file for a method, unless the interpreter handles these arguments itself.
     fn file_for_method(&self, name: &str, arguments: Option<&Arguments>) -> Option<&'static str> {
         let is_simple = |arguments: &Arguments| {
@@ -126,6 +133,11 @@ impl Polyfiller<'_> {
             }
             "difference_update" | "intersection_update" | "symmetric_difference_update" => Some("sets"),
             "bit_count" | "bit_length" | "from_bytes" | "is_integer" | "to_bytes" => Some("numbers"),
+            "count" | "endswith" | "find" | "index" | "rfind" | "rindex" | "startswith"
+                if arguments.is_some_and(|arguments| self.may_search_for_nothing(arguments)) =>
+            {
+                Some("substrings")
+            }
             "format" if self.formats_objects() => Some("formatting"),
             "maketrans" | "translate" => Some("translation"),
             "move_to_end" => Some("collections"),

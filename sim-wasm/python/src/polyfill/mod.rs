@@ -32,27 +32,29 @@ mod members;
 mod methods;
 mod modules;
 mod object_features;
-mod object_notes;
 mod patterns;
 mod private_names;
 mod scopes;
 mod special_methods;
 mod statements;
+mod uuids;
 
+pub use class_patterns::class_patterns;
 pub use event_loop::{RUN_FOREVER, event_loop_setup, is_for_maelstrom};
 pub use exceptions::carried_exception;
 pub use features::ProgramFeatures;
 pub use files::module_names;
-pub use kinds::{FileKinds, ValueKind};
+pub use kinds::{FileKinds, ValueKind, assignments};
 pub use library::{LibraryFiles, load};
 pub use members::{class_members, module_members};
+pub use object_features::{ObjectFeature, ObjectFeatures, last_name};
+pub use scopes::for_clauses;
 
 use crate::bindings::ScopeBindings;
 use crate::rewrite::TextEdit;
 use crate::source::SourceText;
 use classes::EnclosingClass;
 use editor::NestedEdits;
-use object_features::ObjectFeature;
 use ruff_python_ast::helpers::any_over_body;
 use ruff_python_ast::visitor::{
     Visitor, walk_comprehension, walk_except_handler, walk_expr, walk_interpolated_string_element, walk_stmt,
@@ -64,7 +66,7 @@ use ruff_python_ast::{
 use ruff_text_size::TextRange;
 use scopes::ScopeStack;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Diagnostic, Origin};
+use trace::Diagnostic;
 
 /// Facts about a whole program that decide how each of its files is edited.
 #[derive(Debug, Clone, Default)]
@@ -121,15 +123,15 @@ pub fn collect(
         scopes: ScopeStack::default(),
         module_aliases: BTreeMap::new(),
         enclosing: None,
-        notes: Vec::new(),
         kinds: FileKinds::of(module, facts.kinds.clone()),
         lazy: Vec::new(),
     };
-    if source.origin == Origin::Program && facts.file.is_none() {
-        polyfiller.notes = crate::explain::differences(source, &module.body, &polyfiller.kinds);
-    }
     polyfiller.visit_body(&module.body);
-    (polyfiller.edits.finish(), polyfiller.notes)
+    let notes = match facts.file {
+        None => crate::explain::differences(source, &module.body, &polyfiller.kinds, &facts.features.objects),
+        Some(_) => Vec::new(),
+    };
+    (polyfiller.edits.finish(), notes)
 }
 
 struct Polyfiller<'a> {
@@ -140,7 +142,6 @@ struct Polyfiller<'a> {
     /// Maps `b` to `a` after `import a as b`.
     module_aliases: BTreeMap<&'a str, &'a str>,
     enclosing: Option<EnclosingClass<'a>>,
-    notes: Vec<Diagnostic>,
     kinds: FileKinds,
     /// The generator expressions and the names of called functions that [`lazy`] redirects.
     lazy: Vec<TextRange>,
@@ -212,14 +213,12 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
         self.redirect_async_statement(stmt);
         self.redirect_conditions(stmt);
-        self.note_object_differences(stmt);
         match stmt {
             Stmt::Import(import) => self.redirect_import(import),
             Stmt::ImportFrom(import) => self.redirect_import_from(import),
             Stmt::Delete(delete) => return self.redirect_delete(delete),
             Stmt::TypeAlias(alias) => return self.redirect_type_alias(alias),
             Stmt::Raise(raise) => self.redirect_raise(raise),
-            Stmt::ClassDef(class) => self.note_ignored_methods(class),
             Stmt::Match(block) if self.has(ObjectFeature::Classes) => self.redirect_class_patterns(block),
             _ if self.has(ObjectFeature::Classes) => self.redirect_writing(stmt),
             _ => {}

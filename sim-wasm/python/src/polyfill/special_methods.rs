@@ -1,21 +1,11 @@
 //! The interpreter ignores some special methods. If a program defines its own truth, its conditions
-//! go through the library. The other ignored methods get a note.
+//! go through the library.
 
 use super::Polyfiller;
 use super::library::PREFIX;
 use super::scopes::for_clauses;
-use ruff_python_ast::{BoolOp, Expr, ExprBoolOp, ExprCall, Stmt, StmtClassDef, UnaryOp};
+use ruff_python_ast::{BoolOp, Expr, ExprBoolOp, ExprCall, Stmt, UnaryOp};
 use ruff_text_size::Ranged;
-use trace::{Diagnostic, Severity};
-
-/// Special methods that never run, without their underscores, and what to do instead.
-const IGNORED_METHODS: &[(&str, &str)] = &[
-    (
-        "getstate setstate reduce reduce_ex",
-        "To change how `copy` works, define `__copy__` and `__deepcopy__`.",
-    ),
-    ("del class_getitem getattribute", "Give the method an ordinary name, and call it yourself."),
-];
 
 impl Polyfiller<'_> {
     pub(super) fn redirect_condition(&mut self, condition: &Expr) {
@@ -75,22 +65,4 @@ impl Polyfiller<'_> {
             self.edits.wrap(operand, &format!("truth.{}_operand", operation.op));
         }
     }
-
-    /// The program still runs, because it may never need the method.
-    pub(super) fn note_ignored_methods(&mut self, class: &StmtClassDef) {
-        for method in class.body.iter().filter_map(Stmt::as_function_def_stmt) {
-            let Some(advice) = advice_if_ignored(&method.name) else { continue };
-            let (line, start) = self.source.position(method.name.start().to_usize());
-            let columns = (start, start + method.name.range().len().to_u32());
-            let message = format!("this playground's Python never calls `{}`", method.name);
-            let diagnostic = self.source.diagnostic(line, columns, message, Some(advice.to_owned()));
-            self.notes.push(Diagnostic { severity: Severity::Note, ..diagnostic });
-        }
-    }
-}
-
-fn advice_if_ignored(method: &str) -> Option<&'static str> {
-    let name = method.strip_prefix("__")?.strip_suffix("__")?;
-    let row = IGNORED_METHODS.iter().find(|(names, _)| names.split(' ').any(|ignored| ignored == name));
-    row.map(|(_, advice)| *advice)
 }

@@ -2,57 +2,117 @@
 //!
 //! Architecture Invariant: a note needs evidence in the source. Missing a dependence is better than a false alarm.
 
+mod classes;
 mod iterators;
+mod library;
+mod names;
+mod numbers;
 mod objects;
 mod sets;
+mod text;
 
 use super::index::SyntaxIndex;
-use crate::polyfill::{FileKinds, ValueKind};
+use crate::polyfill::{FileKinds, ObjectFeatures, ValueKind};
 use crate::source::SourceText;
-use ruff_python_ast::{Expr, ExprCall, Stmt};
+use names::FileNames;
+use ruff_python_ast::{Expr, ExprCall, Stmt, StmtClassDef};
 use ruff_text_size::{Ranged, TextRange};
-use trace::{Diagnostic, Severity};
+use trace::{Diagnostic, Origin, Severity};
 
 /// A run keeps only a limited number of diagnostics, and errors matter more than notes.
 const NOTES_MAX: usize = 10;
 
+/// A finding can cost a pass over the file, and a line can have several.
+const FINDINGS_MAX: usize = 10 * NOTES_MAX;
+
+const LOGGING_FUNCTIONS: [&str; 7] = ["debug", "error", "exception", "info", "log", "print", "warning"];
+
 /// A message and its advice.
 type Difference = (&'static str, &'static str);
 
-/// Returns at most one note per line.
-pub fn differences(source: SourceText<'_>, body: &[Stmt], kinds: &FileKinds) -> Vec<Diagnostic> {
+/// Returns at most one note per line. A scenario gets only those about its classes.
+pub fn differences(
+    source: SourceText<'_>,
+    body: &[Stmt],
+    kinds: &FileKinds,
+    objects: &ObjectFeatures,
+) -> Vec<Diagnostic> {
     let file = SyntaxIndex::new(source, body);
-    let mut notes = Vec::new();
-    let mut ancestors: Vec<&Expr> = Vec::new();
-    for expr in &file.expressions {
-        while ancestors.pop_if(|outer| !outer.range().contains_range(expr.range())).is_some() {}
-        let site = ExpressionSite { file: &file, kinds, expr, ancestors: &ancestors };
-        let difference = match kinds.kind(expr) {
-            ValueKind::Set | ValueKind::ListOfSet => site.order_of_set(),
-            ValueKind::Iterator => site.eager_iterator(),
-            _ => site.object_model(),
-        };
-        notes.extend(difference.map(|(message, advice)| Diagnostic {
-            severity: Severity::Note,
-            ..source.diagnostic_at(expr.range(), message.to_owned(), advice.to_owned())
-        }));
-        ancestors.push(expr);
+    let mut found = classes::differences(&file, objects);
+    if source.origin == Origin::Program {
+        let names = FileNames::of(&file, kinds);
+        let mut ancestors: Vec<&Expr> = Vec::new();
+        for expr in &file.expressions {
+            while ancestors.pop_if(|outer| !outer.range().contains_range(expr.range())).is_some() {}
+            let site =
+                ExpressionSite { file: &file, kinds, objects, names: &names, expr, ancestors: &ancestors };
+            found.extend(site.difference().map(|difference| (expr.range(), difference)));
+            ancestors.push(expr);
+            if found.len() >= FINDINGS_MAX {
+                break;
+            }
+        }
     }
-    notes.dedup_by_key(|note| note.line());
-    notes.truncate(NOTES_MAX);
-    notes
+    found.sort_by_key(|(range, _)| range.start());
+    found.dedup_by(|later, earlier| {
+        !source.text[TextRange::new(earlier.0.start(), later.0.start())].contains('\n')
+    });
+    let note = |(range, (message, advice)): (TextRange, Difference)| Diagnostic {
+        severity: Severity::Note,
+        ..source.diagnostic_at(range, message.to_owned(), advice.to_owned())
+    };
+    found.into_iter().take(NOTES_MAX).map(note).collect()
 }
 
 /// An expression with the code around it.
 struct ExpressionSite<'a> {
     file: &'a SyntaxIndex<'a>,
     kinds: &'a FileKinds,
+    objects: &'a ObjectFeatures,
+    names: &'a FileNames<'a>,
     expr: &'a Expr,
     /// The expressions around it, outermost first.
     ancestors: &'a [&'a Expr],
 }
 
 impl<'a> ExpressionSite<'a> {
+    fn difference(&self) -> Option<Difference> {
+        let by_kind = match self.kinds.kind(self.expr) {
+            ValueKind::Set | ValueKind::ListOfSet | ValueKind::List => self.order_of_set(),
+            ValueKind::Iterator => self.eager_iterator(),
+            _ => self.object_model(),
+        };
+        by_kind.or_else(|| self.text_of_value()).or_else(|| self.number()).or_else(|| self.library())
+    }
+
+    /// Returns whether the expression only reaches the log or the text of an error, where a difference is harmless.
+    fn is_only_shown(&self) -> bool {
+        let is_logging = |expr: &Expr| {
+            expr.as_call_expr().is_some_and(|call| LOGGING_FUNCTIONS.contains(&called_name(call)))
+        };
+        let is_representation = |function: &str| matches!(function, "__repr__" | "__str__");
+        let is_shown_by = |stmt: &Stmt| match stmt {
+            Stmt::Assert(assertion) => !assertion.test.range().contains_range(self.expr.range()),
+            _ => stmt.is_raise_stmt(),
+        };
+        self.ancestors.iter().any(|outer| is_logging(outer))
+            || self.statements().next().is_some_and(is_shown_by)
+            || self.file.span(self.expr.range()).functions().any(|function| is_representation(&function.name))
+    }
+
+    /// Returns whether the value is searched for, or compared with another one.
+    fn is_compared(&self) -> bool {
+        match self.ancestor(0) {
+            Some(Expr::Compare(test)) => !test.operands.iter().any(Expr::is_literal_expr),
+            Some(Expr::Call(call)) if !self.is(&call.func) => {
+                let name = called_name(call);
+                matches!(name, "count" | "discard" | "index" | "off" | "unregister" | "unsubscribe")
+                    || name.starts_with("remove")
+            }
+            _ => false,
+        }
+    }
+
     /// The parent is at level 0.
     fn ancestor(&self, level: usize) -> Option<&'a Expr> {
         self.ancestors.iter().rev().nth(level).copied()
@@ -80,6 +140,19 @@ impl<'a> ExpressionSite<'a> {
 
     fn text(&self, node: &impl Ranged) -> &'a str {
         &self.file.source.text[node.range()]
+    }
+
+    fn text_after(&self) -> &'a str {
+        &self.file.source.text[self.expr.end().to_usize()..]
+    }
+
+    /// Returns the program's class that this value is an instance of.
+    fn class_of(&self, value: &'a Expr) -> Option<&'a StmtClassDef> {
+        if self.text(value) == "self" {
+            return self.statements().find_map(Stmt::as_class_def_stmt);
+        }
+        let class = |value: &Expr| self.names.class(&value.as_call_expr()?.func);
+        class(value).or_else(|| class(self.names.only_value(value)?))
     }
 
     fn expressions_in(&self, range: TextRange) -> impl Iterator<Item = &'a Expr> {

@@ -1,8 +1,9 @@
 //! Finds code that depends on the identity of methods and numbers, or on details that the interpreter leaves out.
 
 use super::{Difference, ExpressionSite, called_name};
-use ruff_python_ast::{CmpOp, Expr, ExprAttribute, ExprName, Stmt};
-use ruff_text_size::Ranged;
+use crate::polyfill::{ValueKind, last_name};
+use ruff_python_ast::{CmpOp, ExceptHandler, Expr, ExprAttribute, ExprCall, ExprName, Stmt, StmtClassDef};
+use ruff_text_size::{Ranged, TextRange};
 
 const BOUND_METHOD: Difference = (
     "each mention of a method makes a new object here, so this one equals no other",
@@ -19,7 +20,32 @@ const TRACEBACK: Difference = (
 
 const DOCSTRING: Difference = ("a file's `__doc__` is always `None` here", "Keep the text in a variable.");
 
-impl ExpressionSite<'_> {
+const SLOTS: Difference = (
+    "this class has no slot for the field, so CPython raises `AttributeError` here",
+    "Declare the field in the class, or in its `__slots__`.",
+);
+
+const DELETED: Difference = (
+    "this variable was deleted, so CPython raises `NameError`, but here it holds `<deleted>`",
+    "Assign `None` instead of using `del`, and test for that.",
+);
+
+const EQUAL_FUNCTIONS: Difference = (
+    "two functions from the same `def` or `lambda` are equal here, unless they use a variable of the function around them",
+    "Keep each function in a dict, under a key of its own.",
+);
+
+const METHOD_BY_NAME: Difference = (
+    "`hasattr` and `getattr` find a method of a built-in type here only if its name is a literal",
+    "Use `isinstance`, or write the name in quotes.",
+);
+
+const EVALUATED: Difference = (
+    "this text runs without Netsplit's additions to the interpreter, such as properties and `__lt__`",
+    "Compute the value in an ordinary statement. To read data from text, use `json.loads`.",
+);
+
+impl<'a> ExpressionSite<'a> {
     pub(super) fn object_model(&self) -> Option<Difference> {
         match self.expr {
             Expr::Attribute(attribute) if self.is_compared() && self.is_method(attribute) => {
@@ -27,23 +53,23 @@ impl ExpressionSite<'_> {
             }
             Expr::Name(name) if name.id == "__doc__" && name.ctx.is_load() => Some(DOCSTRING),
             Expr::Name(name) if self.is_tested_traceback(name) => Some(TRACEBACK),
+            Expr::Attribute(field) if field.ctx.is_store() && self.lacks_slot(field) => Some(SLOTS),
+            Expr::Name(name) if name.ctx.is_load() && self.is_deleted() => Some(DELETED),
+            Expr::Call(call) if matches!(self.kinds.standard_function(call), Some("eval" | "exec")) => {
+                Some(EVALUATED)
+            }
+            Expr::Call(call) if self.asks_for_method(call) => Some(METHOD_BY_NAME),
+            _ if self.is_unedited_field() => Some(EVALUATED),
+            _ if self.is_compared()
+                && self.names.holds(self.expr, |value| self.makes_plain_function(value)) =>
+            {
+                Some(EQUAL_FUNCTIONS)
+            }
             Expr::Compare(test) if matches!(&*test.ops, [CmpOp::Is | CmpOp::IsNot]) => {
                 let is_value = |side: &Expr| side.is_number_literal_expr() || side.is_string_literal_expr();
                 test.operands.iter().any(is_value).then_some(IDENTITY)
             }
             _ => None,
-        }
-    }
-
-    fn is_compared(&self) -> bool {
-        match self.ancestor(0) {
-            Some(Expr::Compare(test)) => !test.operands.iter().any(Expr::is_literal_expr),
-            Some(Expr::Call(call)) if !self.is(&call.func) => {
-                let name = called_name(call);
-                matches!(name, "count" | "discard" | "index" | "off" | "unregister" | "unsubscribe")
-                    || name.starts_with("remove")
-            }
-            _ => false,
         }
     }
 
@@ -59,6 +85,104 @@ impl ExpressionSite<'_> {
             && !self.file.expressions.iter().any(is_field)
             && !self.text(&*attribute.value).starts_with(char::is_uppercase)
             && !attribute.attr.starts_with("__")
+    }
+
+    fn lacks_slot(&self, field: &'a ExprAttribute) -> bool {
+        let class = self.class_of(&field.value).filter(|class| class.bases().is_empty());
+        class.is_some_and(|class| self.has_slots(class) && !self.declares(class, &field.attr))
+    }
+
+    fn has_slots(&self, class: &StmtClassDef) -> bool {
+        class.decorator_list.iter().any(|decorator| self.text(decorator).contains("slots=True"))
+            || class.body.iter().filter_map(Stmt::as_assign_stmt).any(|assignment| {
+                let names = self.text(&*assignment.value);
+                self.text(&assignment.targets[0]) == "__slots__"
+                    && names.contains(['"', '\''])
+                    && !names.contains("__dict__")
+            })
+    }
+
+    /// A method of this name may be a property, and `__setattr__` accepts any name.
+    fn declares(&self, class: &StmtClassDef, field: &str) -> bool {
+        class.body.iter().any(|member| match member {
+            Stmt::FunctionDef(method) => &method.name == field || &method.name == "__setattr__",
+            Stmt::Expr(_) => false,
+            _ => self
+                .text(member)
+                .split(|next: char| !next.is_alphanumeric() && next != '_')
+                .any(|word| word == field),
+        })
+    }
+
+    /// Accepts a `del` that runs before this line whenever the line runs, or a program that expects the error.
+    fn is_deleted(&self) -> bool {
+        let Some(deletion) = self.names.deletion_before(self.expr) else { return false };
+        let between = TextRange::new(deletion.end(), self.expr.start());
+        let name = self.text(self.expr);
+        let is_bound_again = self
+            .expressions_in(between)
+            .any(|other| other.as_name_expr().is_some_and(|other| other.id == name && other.ctx.is_store()))
+            || self.statements_in(between).any(|stmt| stmt.is_function_def_stmt() || stmt.is_import_stmt());
+        let has_both = |body: &[Stmt]| {
+            let index =
+                body.iter().position(|stmt| stmt.is_delete_stmt() && stmt.range().contains_range(deletion));
+            index.is_some_and(|index| {
+                body[index..].iter().any(|stmt| {
+                    stmt.range().contains_range(self.expr.range())
+                        && !stmt.is_function_def_stmt()
+                        && !stmt.is_class_def_stmt()
+                })
+            })
+        };
+        let expects_error = |ExceptHandler::ExceptHandler(clause): &ExceptHandler| {
+            matches!(clause.type_.as_deref().and_then(last_name), Some("NameError" | "UnboundLocalError"))
+        };
+        let is_certain = |stmt: &Stmt| match stmt {
+            Stmt::FunctionDef(block) => has_both(&block.body),
+            Stmt::If(block) => {
+                has_both(&block.body) || block.elif_else_clauses.iter().any(|clause| has_both(&clause.body))
+            }
+            Stmt::For(block) => has_both(&block.body),
+            Stmt::While(block) => has_both(&block.body),
+            Stmt::With(block) => has_both(&block.body),
+            Stmt::Try(block) => has_both(&block.body) || block.handlers.iter().any(expects_error),
+            _ => false,
+        };
+        !is_bound_again && (has_both(self.file.body) || self.statements().any(is_certain))
+    }
+
+    fn asks_for_method(&self, call: &ExprCall) -> bool {
+        let [value, name, ..] = &*call.arguments.args else { return false };
+        matches!(self.kinds.standard_function(call), Some("getattr" | "hasattr"))
+            && !name.is_string_literal_expr()
+            && !matches!(self.kinds.kind(value), ValueKind::Unknown | ValueKind::Function)
+    }
+
+    /// `f"{x=}"` prints its own source, so `polyfill` can't edit it if the source has one of these characters.
+    fn is_unedited_field(&self) -> bool {
+        self.ancestor(0).is_some_and(Expr::is_f_string_expr)
+            && self.text_after().trim_start().starts_with('=')
+            && self.text(self.expr).contains(['\\', '\n', '{'])
+    }
+
+    /// Recognizes the call of a function that returns a new function, which uses none of its variables.
+    fn makes_plain_function(&self, value: &Expr) -> bool {
+        let Some(name) = value.as_call_expr().map(called_name) else { return false };
+        let Some(factory) = self.file.functions.iter().find(|function| &function.name == name) else {
+            return false;
+        };
+        let result = factory.body.last().and_then(|last| last.as_return_stmt()?.value.as_deref());
+        let mut inner = factory.body.iter().filter_map(Stmt::as_function_def_stmt);
+        let body = match result {
+            Some(Expr::Lambda(lambda)) => Some(lambda.body.range()),
+            Some(Expr::Name(name)) => {
+                inner.find(|inner| inner.name.id == name.id).map(|inner| super::range_of(&inner.body))
+            }
+            _ => None,
+        };
+        let scope = format!("@{}", factory.start().to_u32());
+        let is_captured = |part: &Expr| self.kinds.place(part).is_some_and(|place| place.ends_with(&scope));
+        body.is_some_and(|body| !self.expressions_in(body).any(is_captured))
     }
 
     fn is_tested_traceback(&self, name: &ExprName) -> bool {

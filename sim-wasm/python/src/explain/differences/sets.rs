@@ -11,17 +11,91 @@ const SET_ORDER: Difference = (
     "In CPython, the order can even differ between two nodes. If it matters, use `min` or `sorted`.",
 );
 
-const OUTPUT_FUNCTIONS: [&str; 7] = ["debug", "error", "exception", "info", "log", "print", "warning"];
-
-impl ExpressionSite<'_> {
+impl<'a> ExpressionSite<'a> {
     pub(super) fn order_of_set(&self) -> Option<Difference> {
-        let depends = self.is_first_taken() || self.is_position_used() || self.is_joined();
-        (depends && !self.is_only_shown() && !self.may_have_one_item()).then_some(SET_ORDER)
+        if self.kinds.kind(self.expr) == ValueKind::List && !self.is_list_from_set() {
+            return None;
+        }
+        let depends = self.is_first_taken()
+            || self.is_position_used()
+            || self.is_joined()
+            || self.is_numbered()
+            || self.is_folded();
+        let is_in_message = self.is_joined() && self.ancestors.iter().any(|outer| outer.is_f_string_expr());
+        (depends && !is_in_message && !self.is_only_shown() && !self.may_have_one_item()).then_some(SET_ORDER)
+    }
+
+    fn has_order_of_set(&self, items: &Expr) -> bool {
+        matches!(self.kinds.kind(items), ValueKind::Set | ValueKind::ListOfSet)
+    }
+
+    /// Recognizes a list that a loop over a set fills, unless the program sorts or shuffles it.
+    fn is_list_from_set(&self) -> bool {
+        let is_filtered = |value: &Expr| {
+            value
+                .as_list_comp_expr()
+                .is_some_and(|list| matches!(&*list.generators, [only] if self.has_order_of_set(&only.iter)))
+        };
+        // `[x for x in names if x == wanted][0]` has only one candidate.
+        let is_search = |value: &Expr| self.text(value).contains("==");
+        let is_filled = self.names.is_filled_from_set(self.expr);
+        (is_filled || self.names.holds(self.expr, |value| is_filtered(value) && !is_search(value)))
+            && !self.names.is_reordered(self.expr)
+    }
+
+    /// Recognizes `a, b = names`, and `enumerate`, `zip` or `islice` of the items.
+    fn is_numbered(&self) -> bool {
+        let is_unpacked = |stmt: &Stmt| {
+            stmt.as_assign_stmt().is_some_and(|assignment| {
+                self.is(&assignment.value)
+                    && assignment.targets[0].as_tuple_expr().is_some_and(|targets| targets.len() > 1)
+            })
+        };
+        match self.ancestor(0) {
+            // `zip(peers, responses)` pairs a list with results that were made in its order.
+            Some(Expr::Call(call)) if self.function(0) == Some("zip") => {
+                call.arguments.args.iter().any(|other| {
+                    other.is_list_expr()
+                        || other.is_string_literal_expr()
+                        || self.text(other).starts_with("range(")
+                })
+            }
+            Some(_) => matches!(self.function(0), Some("enumerate" | "islice")),
+            None => self.statements().next().is_some_and(is_unpacked),
+        }
+    }
+
+    /// Recognizes a loop that builds text or a hash from the items, or that stops after a number of them.
+    fn is_folded(&self) -> bool {
+        let Some(body) = self.ancestor(0).is_none().then(|| self.loop_body()).flatten() else { return false };
+        let is_hash = |value: &Expr| self.names.path(value).is_some_and(|path| path.starts_with("hashlib."));
+        self.statements_in(range_of(body)).any(|stmt| match stmt {
+            Stmt::AugAssign(sum) => {
+                sum.op == Operator::Add && self.names.starts_as(&sum.target, Expr::is_string_literal_expr)
+            }
+            Stmt::Expr(line) => {
+                line.value.as_call_expr().and_then(|call| call.func.as_attribute_expr()).is_some_and(
+                    |method| &method.attr == "update" && self.names.holds(&method.value, is_hash),
+                )
+            }
+            Stmt::If(block) => {
+                let counted =
+                    block.test.as_compare_expr().and_then(|test| test.operands.first()?.as_call_expr());
+                let is_count = counted
+                    .filter(|call| called_name(call) == "len")
+                    .and_then(|call| call.arguments.args.first());
+                is_count.is_some_and(|items| self.names.is_filled_from_set(items))
+                    && block.body.last().is_some_and(Stmt::is_break_stmt)
+            }
+            _ => false,
+        })
     }
 
     fn is_first_taken(&self) -> bool {
         match self.ancestor(0) {
-            Some(Expr::Attribute(method)) => &method.attr == "pop" && !self.is_drained(),
+            Some(Expr::Attribute(method)) => {
+                &method.attr == "pop" && self.has_order_of_set(self.expr) && !self.is_drained()
+            }
             Some(Expr::Call(_)) => self.function(0) == Some("iter") && self.function(1) == Some("next"),
             Some(Expr::Generator(generator)) => {
                 matches!(&*generator.generators, [only] if self.is(&only.iter) && only.ifs.is_empty())
@@ -44,7 +118,12 @@ impl ExpressionSite<'_> {
     }
 
     fn is_position_used(&self) -> bool {
-        let is_list = |expr: &Expr| self.kinds.kind(expr) == ValueKind::ListOfSet;
+        let is_list = |expr: &Expr| {
+            matches!(self.kinds.kind(expr), ValueKind::List | ValueKind::ListOfSet)
+                && expr
+                    .as_list_expr()
+                    .is_none_or(|list| list.len() > 1 || list.iter().any(Expr::is_starred_expr))
+        };
         match self.ancestor(0) {
             Some(Expr::Subscript(item)) => self.is(&item.value) && is_fixed_position(&item.slice),
             Some(Expr::Compare(test)) => {
@@ -62,17 +141,8 @@ impl ExpressionSite<'_> {
             })
         };
         let is_source = self.ancestor(0).and_then(|parent| self.kinds.sources(parent).first());
-        is_join(0) || (is_source.is_some_and(|source| self.is(source)) && is_join(1))
-    }
-
-    /// The order in a log line or in the text of an error is harmless.
-    fn is_only_shown(&self) -> bool {
-        let mut calls = self.ancestors.iter().filter_map(|outer| outer.as_call_expr());
-        let is_representation = |function: &str| matches!(function, "__repr__" | "__str__");
-        calls.any(|call| OUTPUT_FUNCTIONS.contains(&called_name(call)))
-            || self.statements().next().is_some_and(Stmt::is_raise_stmt)
-            || (self.is_joined() && self.ancestors.iter().any(|outer| outer.is_f_string_expr()))
-            || self.file.span(self.expr.range()).functions().any(|function| is_representation(&function.name))
+        let is_written = matches!(self.function(0), Some("repr" | "str"));
+        is_written || is_join(0) || (is_source.is_some_and(|source| self.is(source)) && is_join(1))
     }
 
     /// Looks for a test such as `len(values) == 1` in the same function.

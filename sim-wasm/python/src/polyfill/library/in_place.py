@@ -8,9 +8,11 @@ def _add(a: object, b: object) -> object:
 
 
 def _multiply(a: object, b: object) -> object:
-    if type(a) is not list:
+    if type(a).__name__ not in ("list", "deque"):
         return a * b
-    a[:] = a * b
+    product = a * b
+    a.clear()
+    a.extend(product)
     return a
 
 

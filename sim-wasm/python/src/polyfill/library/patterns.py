@@ -7,6 +7,7 @@ _ANCHORS = {"$": r"(?:$|(?=\n\z))", r"\Z": r"\z"}
 
 _ESCAPE_OR_CHARACTER = re.compile(r"(?s)\\.|.")
 _ASCII_CLASSES = {r"\d": "0-9", r"\w": "0-9A-Za-z_", r"\s": r"\x20\t-\r"}
+_BOUNDARIES = {r"\b": r"(?:(?<=\w)(?!\w)|(?<!\w)(?=\w))", r"\B": r"(?:(?<=\w)(?=\w)|(?<!\w)(?!\w))"}
 
 _REPLACEMENT_PIECE = re.compile(r"(?s)\\[1-9][0-9]?|\\.|.")
 _ESCAPES = {r"\a": "\a", r"\b": "\b", r"\f": "\f", r"\n": "\n", r"\r": "\r", r"\t": "\t", r"\v": "\v"}
@@ -29,6 +30,7 @@ def _ascii_piece(piece: str) -> str:
 def ascii_only(text: object) -> object:
     if not isinstance(text, str):
         return text
+    text = "".join([_BOUNDARIES.get(piece) or piece for piece in _PATTERN_PIECE.findall(text)])
     return "".join([_ascii_piece(piece) for piece in _ESCAPE_OR_CHARACTER.findall(text)])
 
 

@@ -1,0 +1,105 @@
+//! Finds the statements about classes and exceptions whose result still differs from CPython's.
+
+use super::{Difference, SyntaxIndex, called_name};
+use crate::explain::names::has_word;
+use crate::polyfill::{ObjectFeatures, class_patterns, last_name};
+use ruff_python_ast::{ExceptHandler, Expr, Stmt, StmtAssign, StmtClassDef, StmtMatch, StmtTry};
+use ruff_text_size::{Ranged, TextRange};
+
+const GUARD: &str = "Give the value a name, and test it in a guard: `case [x] if isinstance(x, Base):`.";
+
+const INNER_PATTERN: Difference = ("a class inside another pattern doesn't match its subclasses here", GUARD);
+
+const PROPERTY_PATTERN: Difference = ("a pattern can't read a property here", GUARD);
+
+const INEFFECTIVE: Difference =
+    ("this assignment doesn't change the class or the fields here", "Create a new object, or use `setattr`.");
+
+const COPIED_FIELDS: Difference =
+    ("this dict is a copy of the fields here", "Change a field with `setattr`.");
+
+const CONNECTION_ERRORS: Difference = (
+    "all connection errors are one class here, so this catches them all",
+    "Put `connect` into a `try` of its own, to tell a refused connection from a broken one.",
+);
+
+const RENAME: &str = "Give the method an ordinary name, and call it yourself.";
+
+/// The special methods that never run. The program still loads, because it may never need them.
+const IGNORED_METHODS: [(&str, Difference); 4] = [
+    ("__del__", ("this playground's Python never calls `__del__`", RENAME)),
+    ("__class_getitem__", ("this playground's Python never calls `__class_getitem__`", RENAME)),
+    ("__getattribute__", ("this playground's Python never calls `__getattribute__`", RENAME)),
+    (
+        "__getstate__ __setstate__ __reduce__ __reduce_ex__",
+        (
+            "this playground's Python never calls this method",
+            "To change how `copy` works, define `__copy__` and `__deepcopy__`.",
+        ),
+    ),
+];
+
+type Found = (TextRange, Difference);
+
+pub(super) fn differences(file: &SyntaxIndex<'_>, objects: &ObjectFeatures) -> Vec<Found> {
+    let mut found = Vec::new();
+    for stmt in &file.statements {
+        match stmt {
+            Stmt::Assign(assignment) => found.extend(changed_fields(assignment, file.source.text)),
+            Stmt::ClassDef(class) => found.extend(ignored_methods(class)),
+            Stmt::Match(block) => found.extend(patterns(block, objects)),
+            Stmt::Try(block) => found.extend(connection_errors(block)),
+            _ => {}
+        }
+    }
+    found
+}
+
+fn changed_fields(assignment: &StmtAssign, text: &str) -> Option<Found> {
+    let is_attribute = |expr: &Expr, name: &str| {
+        expr.as_attribute_expr().is_some_and(|attribute| attribute.attr.as_str() == name)
+    };
+    let (target, value) = (&assignment.targets[0], &*assignment.value);
+    let is_namespace = is_attribute(value, "__dict__")
+        || value.as_call_expr().is_some_and(|call| call.func.is_name_expr() && called_name(call) == "vars");
+    let is_changed = |name: &str| {
+        text.split(name).skip(1).any(|rest| {
+            rest.starts_with(".update(")
+                || (rest.starts_with('[') && rest.lines().next().is_some_and(|line| line.contains("] = ")))
+        })
+    };
+    if is_attribute(target, "__class__") || is_attribute(target, "__dict__") {
+        return Some((target.range(), INEFFECTIVE));
+    }
+    (is_namespace && last_name(target).is_some_and(is_changed)).then_some((value.range(), COPIED_FIELDS))
+}
+
+fn ignored_methods(class: &StmtClassDef) -> impl Iterator<Item = Found> {
+    class.body.iter().filter_map(Stmt::as_function_def_stmt).filter_map(|method| {
+        let (_, difference) = IGNORED_METHODS.iter().find(|(names, _)| has_word(names, &method.name))?;
+        Some((method.name.range, *difference))
+    })
+}
+
+fn patterns(block: &StmtMatch, objects: &ObjectFeatures) -> Vec<Found> {
+    let mut found = Vec::new();
+    for (pattern, is_outermost) in class_patterns(block) {
+        let name = last_name(&pattern.cls).unwrap_or_default();
+        if !is_outermost && objects.is_base(name) && !name.starts_with(char::is_lowercase) {
+            found.push((pattern.cls.range(), INNER_PATTERN));
+        }
+        let properties = pattern.arguments.keywords.iter().filter(|field| objects.manages(&field.attr));
+        found.extend(properties.map(|field| (field.attr.range, PROPERTY_PATTERN)));
+    }
+    found
+}
+
+fn connection_errors(block: &StmtTry) -> Option<Found> {
+    let mut kinds =
+        block.handlers.iter().filter_map(|ExceptHandler::ExceptHandler(clause)| clause.type_.as_deref());
+    let first = kinds
+        .find(|kind| matches!(last_name(kind), Some("ConnectionRefusedError" | "ConnectionResetError")))?;
+    kinds
+        .any(|kind| last_name(kind).is_some_and(|name| name.starts_with("Connection")))
+        .then_some((first.range(), CONNECTION_ERRORS))
+}
