@@ -4,6 +4,7 @@
 // that line or pauses. A mark that no longer applies disappears without that wait.
 
 import { completionStatus } from "@codemirror/autocomplete";
+import { syntaxTree } from "@codemirror/language";
 import { ViewPlugin } from "@codemirror/view";
 import { hasMarkAt, showProblems } from "./marks.js";
 import { lezerProblems, ruffProblems } from "./problems.js";
@@ -28,6 +29,7 @@ function isDue(view, problem, isTyping) {
 }
 
 const isByHand = (change) => change.isUserEvent("delete") || (change.isUserEvent("input") && !change.isUserEvent("input.replace"));
+const isInComment = (state) => syntaxTree(state).resolveInner(state.selection.main.head, -1).name === "Comment";
 const lineOf = ({ doc, selection }) => doc.lineAt(selection.main.head).number;
 
 class Checker {
@@ -37,7 +39,8 @@ class Checker {
 
   update({ transactions, docChanged, focusChanged, startState, state }) {
     const isTyped = docChanged && transactions.some(isByHand);
-    if (isTyped && !loadedRuff() && mayLoadUnasked()) loadRuff().then((ruff) => ruff && this.schedule());
+    const needsRuff = isTyped && !loadedRuff() && !isInComment(state) && mayLoadUnasked();
+    if (needsRuff) loadRuff().then((ruff) => ruff && this.schedule());
     this.hasStarted ||= isTyped;
     const hasMoved = lineOf(startState) !== lineOf(state);
     if (docChanged || hasMoved) this.isTyping = isTyped;

@@ -27,6 +27,8 @@ const colours = EditorView.theme({
   ".cm-changedLine, .cm-deletedLine": { position: "relative" },
   ".cm-changedLine::before, .cm-deletedLine::before, .cm-own::before, .cm-reference::before": { content: "var(--sign)", color: "var(--side)" },
   ".cm-changedLine::before, .cm-deletedLine::before": { position: "absolute", left: "-9px", textIndent: "0" },
+  // These lines are no part of the document, so wrapping.js can't keep their indentation.
+  ".cm-deletedLine": { paddingLeft: "8ch", textIndent: "-8ch" },
   ".cm-deletedLine::before": { left: "-17px" },
   ".cm-content": { marginLeft: "10px" },
   ".cm-content:focus-visible": { outline: "2px solid var(--focus)", outlineOffset: "-2px" },

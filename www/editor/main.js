@@ -26,7 +26,7 @@ import { mountDiff } from "./diff.js";
 import { formatCommand } from "./format.js";
 import { functionButtons } from "./functions.js";
 import { errorMarks, showMarks } from "./marks.js";
-import { completions } from "./names.js";
+import { closeIfTypedOut, completions } from "./names.js";
 import { navigation, ownText } from "./navigation.js";
 import { Project, projectFacet } from "./project.js";
 import { createReference } from "./reference.js";
@@ -63,7 +63,7 @@ const display = [
 function keyBindings(onEvent) {
   const run = { key: "Mod-Enter", run: () => (onEvent("run"), true) };
   return [
-    Prec.highest(keymap.of([run])),
+    Prec.highest(keymap.of([run, { key: "Enter", run: closeIfTypedOut }])),
     keymap.of([
       ...closeBracketsKeymap,
       ...defaultKeymap,

@@ -1,6 +1,6 @@
 // Completes the names of `sim`, of the given code and of the learner's program, in addition to Python's own.
 
-import { ifNotIn, insertCompletionText, pickedCompletion, snippet } from "@codemirror/autocomplete";
+import { closeCompletion, ifNotIn, insertCompletionText, pickedCompletion, selectedCompletion, snippet } from "@codemirror/autocomplete";
 import { globalCompletion, pythonLanguage } from "@codemirror/lang-python";
 import { syntaxTree } from "@codemirror/language";
 import { card } from "./describe.js";
@@ -10,6 +10,10 @@ const NAME = /^[\p{L}\d_]*$/u;
 const SIM_IMPORT = /^\s*from\s+sim\s+import\b[^#]*$/;
 // The learner is inventing a name here, so Enter must not replace it with a known one.
 const NEW_NAME = /(\b(def|class|as)\s+|\bfor\s+[\w, ]*(?<!\bin\b.*))\w*$/;
+// CodeMirror's own list lacks these. Without them, Enter after `pass` would choose a name such as `parse_message_ids`.
+const KEYWORDS = "and assert async await break continue del elif else except finally global in is lambda nonlocal not or pass raise return with"
+  .split(" ")
+  .map((label) => ({ label }));
 
 /** Returns the change that imports a name from `sim`. */
 export function importChange(state, name) {
@@ -61,7 +65,7 @@ function options(project, { state, pos }, path, from) {
   if (path.length > 1) return optionsOf(project.membersOf(project.resolve(path.slice(0, -1), names), names));
   const others = [...names].filter(([, definition]) => definition.file !== null || definition.from !== from);
   const missing = [...project.api.exports].filter(([name]) => !names.has(name));
-  return [...optionsOf(others), ...optionsOf(missing, { needsImport: true })];
+  return [...optionsOf(others), ...optionsOf(missing, { needsImport: true }), ...KEYWORDS];
 }
 
 function isNewName({ state, pos }) {
@@ -88,6 +92,13 @@ function completeBuiltIn(context) {
 function completeInCode(context) {
   const isText = syntaxTree(context.state).resolveInner(context.pos, -1).name === "FormatString";
   return isText ? null : ifNotIn(["String", "Comment"], complete)(context);
+}
+
+/** Closes the list if its choice is already typed out, so that Enter starts a new line. */
+export function closeIfTypedOut(view) {
+  const { state } = view;
+  if (selectedCompletion(state)?.label === pathBefore(state, state.selection.main.head)?.at(-1)) closeCompletion(view);
+  return false;
 }
 
 export const completions = [completeInCode, completeBuiltIn].map((autocomplete) => pythonLanguage.data.of({ autocomplete }));

@@ -3,6 +3,8 @@
 import { element, usageOf, withCode } from "./dom.js";
 
 const SEARCH = "Search sim";
+const RULES = "Rules for all calls";
+const INTRODUCTION_SENTENCES = 3;
 const NO_MATCH = "Nothing in sim matches. Try one word, such as timer, disk or response.";
 
 const paragraph = (text) => text && element("p", {}, withCode(text));
@@ -16,8 +18,15 @@ function entryList(entries, noteOf) {
   return element("dl", {}, entries.map(item));
 }
 
+// A long introduction would push the first entries out of view.
+function introduction(text) {
+  const sentences = text.split(/(?<=\.) /);
+  const rest = sentences.splice(INTRODUCTION_SENTENCES).join(" ");
+  return [paragraph(sentences.join(" ")), rest && element("details", {}, element("summary", {}, RULES), paragraph(rest))];
+}
+
 const wholePage = ({ description, sections }) => [
-  paragraph(description),
+  ...introduction(description),
   ...sections.flatMap((section) => [element("h3", {}, section.title), paragraph(section.description), entryList(section.entries)]),
 ];
 

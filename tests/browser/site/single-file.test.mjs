@@ -75,6 +75,17 @@ test("a task fails, is solved, and keeps its program after a reload", async ({ p
   assert.deepEqual(requests, []);
 }, OFFLINE);
 
+test("the editor marks a syntax error, and says that the file can't format", async ({ page, allowOrigin }) => {
+  const requests = await openFile({ page, allowOrigin }, ECHO);
+  await setProgram(page, "x = = 1\n");
+  await part(page, "editor").locator(".cm-content").press("Control+End");
+  await page.keyboard.type("y");
+  await page.locator(".cm-lintRange-error").waitFor();
+  await page.keyboard.press("Shift+Alt+F");
+  await page.getByText("This single-file copy of Netsplit can't format code").waitFor();
+  assert.deepEqual(requests, []);
+}, OFFLINE);
+
 test("links to the other pages work, and so does the way back", async ({ page, allowOrigin }) => {
   const follow = (route) => page.locator(`a[href$="${route}"]:visible`).first().click();
   const requests = await openFile({ page, allowOrigin }, "gossip");
