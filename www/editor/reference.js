@@ -30,13 +30,14 @@ const wholePage = ({ description, sections }) => [
   ...sections.flatMap((section) => [element("h3", {}, section.title), paragraph(section.description), entryList(section.entries)]),
 ];
 
-/** Returns the entries that contain all words. Those with a word in their name come first. */
+/** Returns the entries that contain all words. The order is: in the name, in the section's topic, in the description. */
 export function searchReference({ sections }, query) {
   const words = query.toLowerCase().match(/[\p{L}\d_]+(\.\w+)?/gu) ?? [query];
   const rank = (entry, section) => {
     const tests = [(word) => [entry.name, entry.title].includes(word), (word) => entry.title.includes(word)];
+    const topic = `${section.title} ${section.description}`;
     const own = [entry.prefix, entry.title, entry.parameters, entry.description].join(" ");
-    const texts = [own, `${own} ${section.title} ${section.description}`].map((text) => text.toLowerCase());
+    const texts = [topic, own, `${topic} ${own}`].map((text) => text.toLowerCase());
     return [...tests, ...texts.map((text) => (word) => text.includes(word))].findIndex((test) => words.every(test));
   };
   const ranked = sections.flatMap((section) => section.entries.map((entry) => ({ entry, rank: rank(entry, section) })));

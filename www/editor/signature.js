@@ -56,7 +56,7 @@ function tooltipFor(state) {
 const tooltip = StateField.define({
   create: () => null,
   update(shown, change) {
-    if (change.effects.some((effect) => effect.is(close))) return null;
+    if (change.effects.some((effect) => effect.is(close)) || change.isUserEvent("input.replace")) return null;
     const isTyping = change.isUserEvent("input.type") || change.isUserEvent("input.complete");
     return isTyping || (shown && (change.docChanged || change.selection)) ? tooltipFor(change.state) : shown;
   },

@@ -2,7 +2,7 @@
 // light or dark theme automatically.
 
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
-import { EditorView } from "@codemirror/view";
+import { EditorView, tooltips as placeTooltips } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 
 const base = {
@@ -41,6 +41,9 @@ const gutters = {
   ".cm-foldGutter .cm-gutterElement": { padding: "0 2px", cursor: "pointer" },
   ".cm-gutter-lint": { width: "16px" },
   ".cm-gutter-lint .cm-gutterElement": { padding: "0 2px" },
+  ".cm-lint-marker": { content: "normal", width: "9px", height: "9px", marginTop: "calc(0.8em - 4.5px)" },
+  ".cm-lint-marker-error": { borderRadius: "50%", backgroundColor: "var(--fail)" },
+  ".cm-lint-marker-warning": { clipPath: "polygon(50% 0, 100% 100%, 0 100%)", backgroundColor: "var(--unknown)" },
 };
 
 const tooltips = {
@@ -77,6 +80,7 @@ const tooltips = {
   ".cm-tooltip.cm-completionInfo": { padding: "0" },
   ".cm-diagnosticAction": { display: "block", margin: "6px 0 0", padding: "2px 10px", backgroundColor: "var(--accent)", color: "var(--on-accent)" },
   ".cm-diagnostic": { padding: "6px 12px", maxWidth: "56ch", lineHeight: "1.45", whiteSpace: "pre-wrap" },
+  ".cm-diagnostic code": { padding: "1px 4px", borderRadius: "3px", backgroundColor: "var(--code-sunken)" },
   ".cm-diagnostic-error": { borderLeft: "3px solid var(--fail)" },
   ".cm-diagnostic-warning": { borderLeft: "3px solid var(--unknown)" },
   ".cm-lintRange-error": {
@@ -110,7 +114,15 @@ const panels = {
   ".cm-textfield:focus-visible, .cm-button:focus-visible": { outline: "2px solid var(--focus)", outlineOffset: "1px" },
   ".cm-searchMatch": { backgroundColor: "var(--code-match)" },
   ".cm-searchMatch-selected": { backgroundColor: "var(--code-selection)" },
-  ".cm-panel.cm-search [name=close]": { color: "var(--ink)", minWidth: "24px", minHeight: "24px" },
+  ".cm-panel.cm-panel-lint ul": { maxHeight: "130px" },
+  ".cm-panel.cm-panel-lint ul:focus-visible": { outline: "2px solid var(--focus)", outlineOffset: "-2px" },
+  ".cm-panel.cm-panel-lint ul li": { maxWidth: "none", paddingRight: "32px" },
+  ".cm-panel.cm-panel-lint ul li[aria-selected], .cm-panel.cm-panel-lint ul:focus li[aria-selected]": {
+    backgroundColor: "var(--accent-soft)",
+    color: "var(--ink)",
+  },
+  ".cm-panel-lint .cm-diagnosticAction": { display: "inline", margin: "0 0 0 12px" },
+  ".cm-panel.cm-search [name=close], .cm-panel.cm-panel-lint [name=close]": { color: "var(--ink)", minWidth: "24px", minHeight: "24px" },
 };
 
 const tools = {
@@ -129,7 +141,7 @@ const tools = {
   ".cm-corner > :empty": { padding: "0", border: "none" },
   ".cm-corner > span": { borderColor: "var(--line-strong)", fontSize: "13px" },
   ".cm-corner button": { display: "none", flex: "none", minHeight: "24px", color: "var(--ink-soft)", font: "inherit", cursor: "pointer" },
-  "&.cm-focused .cm-corner > :empty ~ button": { display: "block" },
+  "&.cm-focused .cm-corner > :empty ~ button, .cm-scroller:hover + .cm-corner > :empty ~ button, .cm-corner:hover > :empty ~ button": { display: "block" },
   ".cm-corner button:hover": { color: "var(--ink)", borderColor: "var(--accent)" },
   ".cm-corner kbd": { marginLeft: "6px", color: "var(--ink-faint)", font: "inherit" },
   "@media (pointer: coarse)": { ".cm-corner kbd": { display: "none" } },
@@ -147,7 +159,15 @@ const colours = HighlightStyle.define([
   { tag: tags.invalid, color: "var(--fail)" },
 ]);
 
+const EDGE_PX = 8;
+
+function tooltipSpace() {
+  const { clientWidth, clientHeight } = document.documentElement;
+  return { top: EDGE_PX, left: EDGE_PX, right: clientWidth - EDGE_PX, bottom: clientHeight - EDGE_PX };
+}
+
 export const appearance = [
+  placeTooltips({ tooltipSpace }),
   EditorView.theme({ ...base, ...gutters, ...tooltips, ...panels, ...tools }),
   syntaxHighlighting(colours),
 ];

@@ -47,6 +47,7 @@ function referencePanel(view) {
     search(view.state.field(query).text);
     field.focus();
     field.select();
+    view.dispatch({ scrollIntoView: true });
   }
   return {
     dom: element("div", { class: "cm-reference-panel" }, element("slot", {})),

@@ -170,6 +170,6 @@ test("the search of the reference puts names before descriptions", () => {
   const titles = (query) => searchReference(apiFor("node"), query).map(({ title }) => title);
   assert.equal(titles("reply")[0], "reply");
   assert.equal(titles("await disk.sync(")[0], "disk.sync");
-  assert.ok(titles("Timer").includes("every"));
+  assert.deepEqual(titles("Timer").slice(0, 3), ["sleep", "every", "after"]);
   assert.deepEqual(titles("zebra"), []);
 });
