@@ -1,14 +1,13 @@
-// Checks the program while the learner types. It starts with the first key, so that reading a task downloads nothing.
+// Checks the program while the learner types. It starts with the first edit, so that reading a task downloads nothing.
 //
 // Unfinished code is nearly always wrong. So from the line of the cursor on, a new mark waits until the learner leaves
 // that line or pauses. A mark that no longer applies disappears without that wait.
 
 import { completionStatus } from "@codemirror/autocomplete";
-import { syntaxTree } from "@codemirror/language";
 import { ViewPlugin } from "@codemirror/view";
 import { hasMarkAt, showProblems } from "./marks.js";
 import { lezerProblems, ruffProblems } from "./problems.js";
-import { projectFacet } from "./project.js";
+import { projectFacet, treeOf } from "./project.js";
 import { loadRuff, loadedRuff, mayLoadUnasked } from "./ruff.js";
 
 const CHECK_AFTER_MS = 300;
@@ -29,7 +28,7 @@ function isDue(view, problem, isTyping) {
 }
 
 const isByHand = (change) => change.isUserEvent("delete") || (change.isUserEvent("input") && !change.isUserEvent("input.replace"));
-const isInComment = (state) => syntaxTree(state).resolveInner(state.selection.main.head, -1).name === "Comment";
+const isInComment = (state) => treeOf(state).resolveInner(state.selection.main.head, -1).name === "Comment";
 const lineOf = ({ doc, selection }) => doc.lineAt(selection.main.head).number;
 
 class Checker {

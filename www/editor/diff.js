@@ -1,7 +1,7 @@
 // Compares the learner's program with the reference solution: side by side, or in one column where there is no room.
 
 import { pythonLanguage } from "@codemirror/lang-python";
-import { MergeView, unifiedMergeView } from "@codemirror/merge";
+import { Change, MergeView, diff, unifiedMergeView } from "@codemirror/merge";
 import { EditorState } from "@codemirror/state";
 import { EditorView, lineNumbers, showPanel } from "@codemirror/view";
 import { element } from "./dom.js";
@@ -20,16 +20,13 @@ const colours = EditorView.theme({
   "&.cm-editor": { "--code-comment": "var(--ink-soft)" },
   "&.cm-editor .cm-changedLine, &.cm-editor .cm-deletedChunk": { backgroundColor: "var(--tint)", "--tint": "var(--accent-soft)" },
   "&.cm-editor.cm-merge-a .cm-changedLine, &.cm-editor .cm-content .cm-deletedChunk": { "--tint": "var(--unknown-soft)" },
-  "&.cm-editor .cm-content .cm-changedText, &.cm-editor .cm-deletedChunk .cm-deletedText": {
-    background: "linear-gradient(var(--side), var(--side)) bottom/100% 1px no-repeat",
-  },
   "&.cm-editor .cm-deletedChunk": { paddingLeft: "8px" },
-  ".cm-changedLine, .cm-deletedLine": { position: "relative" },
-  ".cm-changedLine::before, .cm-deletedLine::before, .cm-own::before, .cm-reference::before": { content: "var(--sign)", color: "var(--side)" },
-  ".cm-changedLine::before, .cm-deletedLine::before": { position: "absolute", left: "-9px", textIndent: "0" },
+  ".cm-changedLine, .cm-deletedChunk .cm-deletedLine": { position: "relative" },
+  ".cm-changedLine::before, .cm-deletedChunk .cm-deletedLine::before, .cm-own::before, .cm-reference::before": { content: "var(--sign)", color: "var(--side)" },
+  ".cm-changedLine::before, .cm-deletedChunk .cm-deletedLine::before": { position: "absolute", left: "-9px", textIndent: "0" },
   // These lines are no part of the document, so wrapping.js can't keep their indentation.
-  ".cm-deletedLine": { paddingLeft: "8ch", textIndent: "-8ch" },
-  ".cm-deletedLine::before": { left: "-17px" },
+  ".cm-deletedChunk .cm-deletedLine": { paddingLeft: "8ch", textIndent: "-8ch" },
+  ".cm-deletedChunk .cm-deletedLine::before": { left: "-17px" },
   ".cm-content": { marginLeft: "10px" },
   ".cm-content:focus-visible": { outline: "2px solid var(--focus)", outlineOffset: "-2px" },
   ".cm-legend": { display: "flex", flexWrap: "wrap", gap: "0 24px", padding: "6px 12px", fontWeight: "600" },
@@ -50,10 +47,22 @@ function side(doc, titles, ...more) {
   return { doc: doc.trimEnd(), extensions: [extensions, more] };
 }
 
+// CodeMirror compares characters, which finds nothing in common in two independent programs. So each line becomes one character.
+function diffLines(...texts) {
+  const codes = new Map();
+  const codeOf = (line) => codes.get(line) ?? codes.set(line, String.fromCharCode(codes.size)).get(line);
+  const [a, b] = texts.map((text) => text.match(/[^\n]*\n|[^\n]+/g) ?? []);
+  const offset = (lines, index) => lines.slice(0, index).join("").length;
+  const changes = diff(...[a, b].map((lines) => lines.map((line) => codeOf(line.trimEnd())).join("")));
+  return changes.map(({ fromA, toA, fromB, toB }) => new Change(offset(a, fromA), offset(a, toA), offset(b, fromB), offset(b, toB)));
+}
+
+const WHOLE_LINES = { gutter: false, highlightChanges: false, diffConfig: { override: diffLines } };
+
 function draw(root, { own, reference }, isWide) {
   const place = { root, parent: root };
-  if (isWide) return new MergeView({ a: side(own, [OWN]), b: side(reference, [REFERENCE]), gutter: false, ...place });
-  const unified = unifiedMergeView({ original: own.trimEnd(), mergeControls: false, gutter: false });
+  if (isWide) return new MergeView({ a: side(own, [OWN]), b: side(reference, [REFERENCE]), ...WHOLE_LINES, ...place });
+  const unified = unifiedMergeView({ original: own.trimEnd(), mergeControls: false, ...WHOLE_LINES });
   return new EditorView({ ...side(reference, [OWN, REFERENCE], unified), ...place });
 }
 

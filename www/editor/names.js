@@ -2,9 +2,8 @@
 
 import { closeCompletion, ifNotIn, insertCompletionText, pickedCompletion, selectedCompletion, snippet } from "@codemirror/autocomplete";
 import { globalCompletion, pythonLanguage } from "@codemirror/lang-python";
-import { syntaxTree } from "@codemirror/language";
 import { card } from "./describe.js";
-import { pathBefore, projectFacet } from "./project.js";
+import { pathBefore, projectFacet, treeOf } from "./project.js";
 
 const NAME = /^[\p{L}\d_]*$/u;
 const SIM_IMPORT = /^\s*from\s+sim\s+import\b[^#]*$/;
@@ -17,7 +16,7 @@ const KEYWORDS = "and assert async await break continue del elif else except fin
 
 /** Returns the change that imports a name from `sim`. */
 export function importChange(state, name) {
-  const statements = syntaxTree(state).topNode.getChildren("Statement");
+  const statements = treeOf(state).topNode.getChildren("Statement");
   const textOf = ({ from, to }) => state.sliceDoc(from, to);
   const existing = statements.find((node) => /^from sim import [\w, ]*\w$/.test(textOf(node)));
   if (existing) return { from: existing.to, insert: `, ${name}` };
@@ -69,7 +68,7 @@ function options(project, { state, pos }, path, from) {
 }
 
 function isNewName({ state, pos }) {
-  const node = syntaxTree(state).resolveInner(pos, -1);
+  const node = treeOf(state).resolveInner(pos, -1);
   const isParameter = node.parent?.name === "ParamList" && node.prevSibling?.name !== "AssignOp";
   return isParameter || NEW_NAME.test(state.sliceDoc(state.doc.lineAt(pos).from, pos));
 }
@@ -90,7 +89,7 @@ function completeBuiltIn(context) {
 
 // In an f-string, only the parts in braces are code.
 function completeInCode(context) {
-  const isText = syntaxTree(context.state).resolveInner(context.pos, -1).name === "FormatString";
+  const isText = treeOf(context.state).resolveInner(context.pos, -1).name === "FormatString";
   return isText ? null : ifNotIn(["String", "Comment"], complete)(context);
 }
 

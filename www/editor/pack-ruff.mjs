@@ -1,5 +1,5 @@
 // Writes Ruff's WebAssembly into www/generated as gzip, which ruff.js unpacks. Under a name that ends in .wasm, the site
-// would hold it three times, and Brotli would add about half a minute to each build.
+// would hold it three times, and each build would run its 11 MB through Brotli's slowest level.
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";

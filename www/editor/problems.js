@@ -1,9 +1,8 @@
 // Turns Ruff's findings, or the errors in the Lezer tree, into CodeMirror diagnostics that a newcomer can act on.
 // Only the first syntax error is reported, because the later ones usually follow from it.
 
-import { pythonLanguage } from "@codemirror/lang-python";
-import { ensureSyntaxTree } from "@codemirror/language";
 import { importChange } from "./names.js";
+import { treeOf } from "./project.js";
 
 const UNREADABLE = "Python can't read this line. Check its brackets, quotes, commas and colons.";
 const MISSING_COLON = "This line needs a colon (`:`) at its end.";
@@ -40,8 +39,6 @@ const RULE_MESSAGES = {
   F706: "`return` works only inside a function. Check this line's indentation.",
   PLE1142: "This function waits, so it must start with `async def`.",
 };
-
-const treeOf = (state) => ensureSyntaxTree(state, state.doc.length) ?? pythonLanguage.parser.parse(state.doc.toString());
 
 function isInside(state, position, name) {
   let node = treeOf(state).resolveInner(position, 1);

@@ -2,18 +2,21 @@
 // file replaces the names of an earlier one. Types are known only where an annotation or a call names them.
 
 import { pythonLanguage } from "@codemirror/lang-python";
-import { ensureSyntaxTree, syntaxTree } from "@codemirror/language";
+import { ensureSyntaxTree } from "@codemirror/language";
 import { Facet } from "@codemirror/state";
 import { apiFor } from "./api.js";
 import { definitionsIn, isScope } from "./definitions.js";
 
-const PARSE_MS_MAX = 100;
 // This ends the search in classes that inherit from each other in a circle.
 const BASES_DEPTH_MAX = 8;
 // The members of these objects are documented under another name than the call that returns them.
 const SIM_TYPES = new Map([["mailbox", "mailbox"], ["connect", "conn"]]);
 
 const parse = (text, file) => ({ text, file, tree: pythonLanguage.parser.parse(text) });
+
+/** Returns the tree of the whole text. The editor's own tree can lag behind on a slow machine. */
+export const treeOf = (state) => ensureSyntaxTree(state, state.doc.length) ?? pythonLanguage.parser.parse(state.doc.toString());
+
 const byName = (definitions) => new Map(definitions.map((definition) => [definition.name, definition]));
 
 export class Project {
@@ -32,10 +35,8 @@ export class Project {
 
   #own(state) {
     const text = this.file === null ? state.doc.toString() : (this.ownText?.() ?? "");
-    if (text !== this.#ownSource.text) {
-      const tree = this.file === null && ensureSyntaxTree(state, text.length, PARSE_MS_MAX);
-      this.#ownSource = tree ? { text, tree, file: null } : parse(text, null);
-    }
+    if (text === this.#ownSource.text) return this.#ownSource;
+    this.#ownSource = this.file === null ? { text, tree: treeOf(state), file: null } : parse(text, null);
     return this.#ownSource;
   }
 
@@ -96,7 +97,7 @@ export class Project {
   /** Returns { from, to, definition } for the name that touches `position`, if it is known. */
   nameAt(state, position) {
     const word = state.wordAt(position);
-    const node = word && syntaxTree(state).resolveInner(word.to, -1);
+    const node = word && treeOf(state).resolveInner(word.to, -1);
     if (!/^(Variable|Property)Name$/.test(node?.name)) return undefined;
     const isKeywordArgument = node.parent.name === "ArgList" && node.nextSibling?.name === "AssignOp";
     const path = pathBefore(state, word.to);

@@ -1,12 +1,11 @@
 // Shows the parameters of the call that the learner is typing, and marks the one at the cursor.
 
 import { completionStatus } from "@codemirror/autocomplete";
-import { syntaxTree } from "@codemirror/language";
 import { StateEffect, StateField } from "@codemirror/state";
 import { EditorView, showTooltip } from "@codemirror/view";
 import { isScope, itemsOf } from "./definitions.js";
 import { card } from "./describe.js";
-import { pathBefore, projectFacet } from "./project.js";
+import { pathBefore, projectFacet, treeOf } from "./project.js";
 
 const close = StateEffect.define();
 
@@ -26,7 +25,7 @@ function activeParameter(state, list, parameters) {
 export function callAtCursor(state) {
   const { head } = state.selection.main;
   const project = state.facet(projectFacet);
-  for (let node = syntaxTree(state).resolveInner(head, -1); node; node = node.parent) {
+  for (let node = treeOf(state).resolveInner(head, -1); node; node = node.parent) {
     const isInside = node.name === "ArgList" && (head < node.to || node.lastChild.name !== ")");
     const path = isInside && node.parent.name !== "ClassDefinition" && pathBefore(state, node.from);
     const definition = path && project.resolve(path, project.namesAt(state, node.from));

@@ -5,7 +5,7 @@ import { openTask, setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { ARTICLE, frameOf, iframe } from "../support/host.mjs";
 import { WITH_COPY, waitUntilSaved } from "../support/offline.mjs";
-import { button, openSession } from "../support/session.mjs";
+import { button, openSession, part } from "../support/session.mjs";
 
 const TASK = "16-indexes/btree-insert";
 const SCREEN = { viewport: { width: 1366, height: 768 } };
@@ -132,6 +132,7 @@ test("without Ruff, syntax errors are still marked, and formatting can be tried 
 test("a sandboxed embed loads Ruff only to format", async ({ page, site, openArticle }) => {
   await openArticle(iframe(site, `#/${TASK}?view=embed`, 'sandbox="allow-scripts"'));
   const frame = await frameOf(page.locator("iframe"));
+  await button(frame, "Code").click();
   await write(frame, "x=");
   await page.keyboard.type("1 +");
   await marks(frame).waitFor();
@@ -167,4 +168,32 @@ test("the sandbox's editor imports what it completes, and has the reference", as
   await page.keyboard.press("Escape");
   await expect(inEditor(page, ".reference")).toHaveCount(0);
   await expect(inEditor(page, ".cm-content")).toBeFocused();
+}, SCREEN);
+
+test("the comparison marks the changed lines, in two columns or on a phone in one", async ({ page, open }) => {
+  const placeholders = ['return page, "", {}', "change_page(path[-1], page)"];
+  await openTask(page, open, TASK);
+  await button(page, "Hints").click();
+  await part(page, "solution-button").click();
+  await part(page, "solution-yes").click();
+  const inDiff = (selector) => part(page, "solution-diff").locator(selector);
+  await expect(inDiff(".cm-merge-a .cm-changedLine")).toHaveText(placeholders);
+  await expect(inDiff(".cm-merge-b .cm-changedLine").first()).toHaveText('keys = page["keys"]');
+  await assertAccessible(page, "[data-test=solution-diff]");
+  await page.setViewportSize({ width: 390, height: 780 });
+  await expect(inDiff(".cm-editor")).toHaveCount(1);
+  await expect(inDiff(".cm-deletedChunk .cm-deletedLine")).toHaveText(placeholders);
+  await assertAccessible(page, "[data-test=solution-diff]");
+}, { ...SCREEN, colorScheme: "dark" });
+
+test("without the editor's script, the reference says so and the solution is plain code", async ({ page, open, expectProblem }) => {
+  expectProblem(/editor\.js/);
+  await page.route(/editor\.js/, (route) => route.abort());
+  await open(`#/${TASK}`);
+  await button(page, "Reference").click();
+  await expect(part(page, "api-reference")).toContainText("Couldn't load the reference");
+  await button(page, "Hints").click();
+  await part(page, "solution-button").click();
+  await part(page, "solution-yes").click();
+  await expect(part(page, "solution-diff").locator("pre")).toContainText("def split");
 }, SCREEN);
