@@ -5,7 +5,7 @@ import { openTask, setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { ARTICLE, frameOf, iframe } from "../support/host.mjs";
 import { WITH_COPY, waitUntilSaved } from "../support/offline.mjs";
-import { button, openSession, part } from "../support/session.mjs";
+import { SANDBOX, button, openSession, part } from "../support/session.mjs";
 
 const TASK = "16-indexes/btree-insert";
 const SCREEN = { viewport: { width: 1366, height: 768 } };
@@ -143,7 +143,7 @@ test("a sandboxed embed loads Ruff only to format", async ({ page, site, openArt
 }, ARTICLE);
 
 test("the sandbox's editor imports what it completes, and has the reference", async ({ page, open }) => {
-  await openSession({ page, open }, "#/sandbox");
+  await openSession({ page, open }, SANDBOX);
   await button(page, "Edit the code").click();
   await write(page, "from sim import node\n");
   await page.keyboard.type("ever");
