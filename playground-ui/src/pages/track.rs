@@ -72,7 +72,7 @@ fn TrackContent(props: &TrackContentProps) -> Html {
                 </div>
                 if let Some(progress) = progress.ready() { { tasks_and_demo(track, &progress) } }
                 if let Some(slug) = track.demos.first() { <DemoPictures slug={slug.clone()} /> }
-                <div class="track-columns" onclick={choose_list(false)}>
+                <div class="track-columns">
                     { list(texts::MISTAKES, texts::MISTAKES_INTRO, &track.common_mistakes) }
                     { list(texts::COMPARISONS, texts::COMPARISONS_INTRO, &track.comparisons) }
                     { questions(&track.questions) }
@@ -90,7 +90,7 @@ fn tasks_and_demo(track: &Track, progress: &CourseProgress) -> Html {
     let more_demos = course.demos.iter().filter(|demo| track.demos.contains(&demo.slug)).skip(1);
     let more_demos = more_demos.map(|demo| link(Route::demo(&demo.slug), "", &demo.title));
     html! {
-        <div class="track-columns">
+        <div class="track-columns" onclick={choose_list(false)}>
             <div class="track-start">{ start_row(&tasks, texts::START) }{ link_row(texts::BUILDS_ON, earlier.collect()) }</div>
             <div class="track-tasks">
                 <ol class="tasks" data-test="track-tasks">{ for tasks.iter().map(|task| task_row(task, "")) }</ol>
