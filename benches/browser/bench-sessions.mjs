@@ -43,7 +43,7 @@ export async function firstFrameOfEmbed(page, site) {
 async function openBusyCluster(page, open, module, fields) {
   await withoutOfflineCopy(page);
   await openSession({ page, open }, SANDBOX);
-  await configure(page, { "Module on the nodes": module, Nodes: 25, ...fields });
+  await configure(page, { "Program on the nodes": module, Nodes: 25, ...fields });
 }
 
 export async function liveFrameRate(page, open) {

@@ -95,6 +95,7 @@ pub mod menu {
     pub const CLOCK: &str = "Set the clock skew…";
     pub const EDIT_NODE: &str = "Edit this node's code";
     pub const EDIT: &str = "Edit the code";
+    pub const SETUP: &str = "Change the setup";
     pub const CUT_LINK: &str = "Cut the link";
     pub const HEAL_LINK: &str = "Heal the link";
     pub const DROP: &str = "Drop";
@@ -171,7 +172,7 @@ pub mod sandbox {
     pub const SUMMARY: &str = "Build your own cluster from modules, or write its code in Python.";
     pub const SETUP: &str = "Setup of the cluster";
     pub const NOTE: &str = "A change here starts the cluster again.";
-    pub const MODULE: &str = "Module on the nodes";
+    pub const MODULE: &str = "Program on the nodes";
     pub const OWN_CODE: &str = "My own code";
     pub const ABOUT: &str = "About the module, and its options";
     pub const NODES: &str = "Nodes";

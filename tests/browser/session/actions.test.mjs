@@ -144,7 +144,7 @@ const INPUTS = [["mouse", byMouse, LAPTOP], ["touch", byTouch, PHONE], ["buttons
 for (const [name, createInput, options] of INPUTS) {
   test(`every action works by ${name}`, async ({ page, open }) => {
     await openSession({ page, open }, SANDBOX);
-    await configure(page, { "Module on the nodes": "push-gossip" });
+    await configure(page, { "Program on the nodes": "push-gossip" });
     await page.evaluate(() => scrollTo(0, 0));
     await keys(page);
     const input = createInput(page);

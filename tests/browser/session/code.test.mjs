@@ -55,13 +55,13 @@ test("the sandbox's program survives a reload and the program of a link", async 
 
 test("each choice of the sandbox changes the cluster, and a link carries them", async ({ page, open }) => {
   await openSession({ page, open }, SANDBOX);
-  await configure(page, { "Module on the nodes": "push-gossip", Nodes: 7, "/fanout": 3 });
+  await configure(page, { "Program on the nodes": "push-gossip", Nodes: 7, "/fanout": 3 });
   await node(page, "n7").filter({ hasText: "fanout 3" }).waitFor();
   await configure(page, { "/fanout": -1 });
   await says(page, "session-problem", "n1 can't start");
   await keys(page, "u");
   await expect(page.locator("[name$='/fanout']")).toHaveValue("3");
-  const choices = { "Module on the nodes": "flood", Workload: "broadcast", Topology: "line", Seed: 9, "lin-kv": true,
+  const choices = { "Program on the nodes": "flood", Workload: "broadcast", Topology: "line", Seed: 9, "lin-kv": true,
     "Lowest latency (ms)": 20, "Requests per second": 9, "Your clients": 2, "Module on the last nodes": "echo" };
   const digests = [];
   for (const [label, value] of Object.entries(choices)) {

@@ -6,7 +6,7 @@ import { button, configure, node, openSession, part, says, settled, type } from 
 
 const MINE = 'from sim import node\n@node.view\ndef view():\n    return {"role": "hermit"}\n';
 const link = (page, name) => page.getByRole("link", { name, exact: true });
-const programField = (page) => page.getByLabel("Module on the nodes");
+const programField = (page) => page.getByLabel("Program on the nodes");
 
 test("the viewer's own code runs at once, and outlasts a demo's code and a module", async ({ page, open }) => {
   await open("#/sandbox");
@@ -22,11 +22,11 @@ test("the viewer's own code runs at once, and outlasts a demo's code and a modul
   await page.goBack();
   await link(page, "Continue with my code").click();
   await node(page, "n3", "[data-role=hermit]").waitFor();
-  await button(page, "Close the editor").click();
+  await button(page, "Change the setup").click();
   await expect(programField(page)).toHaveValue("My own code");
-  await configure(page, { "Module on the nodes": "raft" });
+  await configure(page, { "Program on the nodes": "raft" });
   await node(page, "n3", "[data-role=follower]").waitFor();
-  await configure(page, { "Module on the nodes": "My own code", Nodes: 4 });
+  await configure(page, { "Program on the nodes": "My own code", Nodes: 4 });
   await node(page, "n4", "[data-role=hermit]").waitFor();
 });
 

@@ -45,3 +45,11 @@ test("the verdict follows the viewer's actions while the load runs", async ({ pa
   await keys(page, "u");
   await expect(page.locator("[data-check=format]")).toHaveCount(0);
 });
+
+test("the sandbox's starter handles every request of lin-kv, and fails it in a partition", async ({ page, open }) => {
+  await openSession({ page, open }, "#/sandbox?start=own");
+  await page.getByLabel("Workload").selectOption("lin-kv");
+  await page.locator("[data-check=stats][data-outcome=pass]").waitFor();
+  await keys(page, "1", "l", "2");
+  await page.locator("[aria-busy=false] [data-check=lin_kv][data-outcome=fail]").waitFor();
+});

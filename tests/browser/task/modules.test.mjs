@@ -23,14 +23,16 @@ test("the solution passes in a cluster that also runs a module", async ({ page, 
   await page.locator("[data-test=assisted-pass]").waitFor();
 });
 
-test("the reference solution runs in a task without modules, and is mixed only where there are two nodes", async ({ page, open }) => {
+test("the reference solution can run in every task, and is mixed only where there are two nodes", async ({ page, open }) => {
   await openTask(page, open, "25-time/vector-clocks");
   await chooseNodePrograms(page, { label: "your program, and the reference solution on n2, n4, …" });
   await openTask(page, open, "16-indexes/btree-insert");
-  await expect(page.locator("h1")).toContainText("B-tree");
+  await expect(page.locator("#page-title")).toContainText("B-tree");
   await chooseNodePrograms(page, { label: "the reference solution on all nodes" });
   await run(page);
   await page.locator("[data-test=assisted-pass]").waitFor();
   await expect(page.locator("[data-test=solved]")).toHaveCount(0);
-  await expect(page.locator("[data-test=node-programs] option")).toHaveText(["your program", "the reference solution on all nodes"]);
+  await expect(page.locator("[data-test=node-programs] option")).toHaveText([
+    "your program", "btree-store on all nodes", "the reference solution on all nodes",
+  ]);
 });

@@ -172,9 +172,16 @@ fn buttons(controls: &Rc<SessionControls>) -> Html {
 
 fn tools(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
     let tool = |label, intent| controls.button("is-quiet is-small", label, Some(intent));
+    // Without steps, the panel behind the editor is the setup.
+    let is_editing = controls.editor.borrow().as_ref().is_some_and(|editor| editor.is_open);
+    let (label, intent) = if is_editing && controls.session.demo.steps.is_empty() {
+        (texts::SETUP, ViewerIntent::CloseEditor)
+    } else {
+        (texts::EDIT, ViewerIntent::Edit(None))
+    };
     html! {
         <div class="session-tools">
-            if controls.can_edit.get() { { tool(texts::EDIT, ViewerIntent::Edit(None)) } }
+            if controls.can_edit.get() { { tool(label, intent) } }
             { tool(texts::COPY_LINK, ViewerIntent::CopyLink) }
             if !props.view.is_embed() {
                 { embed::embed_menu(&controls.session, &props.route) }

@@ -71,9 +71,10 @@ fn ModuleChoice() -> Html {
         FetchState::Loading | FetchState::NotFound => return loading(),
     };
     let description = entry(&catalog.modules, &chosen).map_or("", |module| &module.description);
+    let first_sentence = description.split_inclusive(". ").next().unwrap_or_default();
     html! {
         <>
-            { picker(texts::MODULE, entry_options(&catalog.modules, &chosen), chosen.setter(), description) }
+            { picker(texts::MODULE, entry_options(&catalog.modules, &chosen), chosen.setter(), first_sentence) }
             { link(texts::OPEN_MODULE, &SandboxStart::Module((*chosen).clone()), false) }
         </>
     }

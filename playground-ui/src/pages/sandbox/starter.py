@@ -1,8 +1,9 @@
-"""Your own node. It runs in place of the module.
+"""Your own node.
 
 This one is a store that copies writes to its peers.
 Split the network, and send a write to each side.
-Do the nodes agree after you heal it?
+Do the nodes agree after you heal it? The workload
+lin-kv checks whether clients can tell.
 """
 
 from sim import node, reply, send
@@ -10,13 +11,16 @@ from sim import node, reply, send
 data: dict = {}
 
 
-@node.on("write")
-def write(msg: dict) -> None:
-    store(msg)
-    body = msg["body"]
-    entry = {"key": body["key"], "value": body["value"]}
+def publish(key: object, value: object) -> None:
+    data[str(key)] = value
+    entry = {"key": key, "value": value}
     for peer in node.peers:
         send(peer, {"type": "copy", **entry})
+
+
+@node.on("write")
+def write(msg: dict) -> None:
+    publish(msg["body"]["key"], msg["body"]["value"])
     reply(msg, {"type": "write_ok"})
 
 
@@ -29,6 +33,17 @@ def store(msg: dict) -> None:
 def read(msg: dict) -> None:
     value = data.get(str(msg["body"]["key"]))
     reply(msg, {"type": "read_ok", "value": value})
+
+
+@node.on("cas")
+def compare_and_set(msg: dict) -> None:
+    body = msg["body"]
+    if data.get(str(body["key"])) != body["from"]:
+        # Error 22 means that a precondition failed.
+        reply(msg, {"type": "error", "code": 22})
+        return
+    publish(body["key"], body["to"])
+    reply(msg, {"type": "cas_ok"})
 
 
 @node.view

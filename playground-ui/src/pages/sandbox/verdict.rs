@@ -2,7 +2,7 @@
 //! viewer's last action. Ending it is an action too, so links and undo keep that verdict. Only the largest worker has
 //! the checks.
 
-use crate::components::{Icon, IconKind, outcome_look};
+use crate::components::{Icon, IconKind, outcome_look, render_code_spans};
 use crate::hooks::{use_job, use_session};
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::common;
@@ -126,12 +126,17 @@ fn status(text: &str, button: Option<(&'static str, Callback<MouseEvent>)>) -> H
 fn render_verdict(session: &Rc<LiveSession>, verdict: &LoadVerdict, is_current: bool) -> Html {
     match verdict {
         LoadVerdict::Unfinished(reason) => status(&texts::unfinished(reason), None),
-        LoadVerdict::Judged { checks, are_values_checked, .. } => html! {
-            <>
-                <ul>{ for checks.iter().map(|check| check_row(session, check, is_current)) }</ul>
-                if !are_values_checked { { status(texts::VALUES_UNCHECKED, None) } }
-            </>
-        },
+        LoadVerdict::Judged { checks, are_values_checked, .. } => {
+            // On a small screen only the first rows are in view.
+            let mut checks: Vec<&LoadCheck> = checks.iter().collect();
+            checks.sort_by_key(|check| check.report.outcome == Outcome::Pass);
+            html! {
+                <>
+                    <ul>{ for checks.into_iter().map(|check| check_row(session, check, is_current)) }</ul>
+                    if !are_values_checked { { status(texts::VALUES_UNCHECKED, None) } }
+                </>
+            }
+        }
     }
 }
 
@@ -154,7 +159,7 @@ fn check_row(session: &Rc<LiveSession>, check: &LoadCheck, is_current: bool) -> 
                 <p class="check-description"><code>{ name }</code>{ " " }{ &check.description }</p>
                 if let Some(reason) = reason {
                     <p class="check-reason">
-                        { reason }{ " " }
+                        { render_code_spans(reason) }{ " " }
                         if let Some(onclick) = show {
                             <button type="button" class="check-show" {onclick}>
                                 { SHOW }<Icon icon={IconKind::Right} />
