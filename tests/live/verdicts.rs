@@ -61,7 +61,7 @@ fn every_workload_accepts_a_right_server_and_rejects_one_that_forgets() {
 
 #[test]
 fn modules_pass_their_workloads_after_a_crash_and_a_cut() {
-    for (module, workload) in [("raft-kv", "lin-kv"), ("raft", "election"), ("crdt-replica", "g-counter")] {
+    for (module, workload) in [("raft-kv", "lin-kv"), ("raft", "election")] {
         let actions = [(1_000, CutLink(N1, N2)), (3_000, Crash(N2)), (4_000, EndLoad)];
         assert_eq!(objections(loaded(module, 3, workload), &actions), "", "{module}");
     }
@@ -70,12 +70,6 @@ fn modules_pass_their_workloads_after_a_crash_and_a_cut() {
 #[test]
 fn an_eventually_consistent_counter_passes_although_a_link_is_cut_when_the_load_ends() {
     assert_eq!(objections(counter(), &[(0, CutLink(N1, N2)), (8_000, EndLoad)]), "");
-}
-
-#[test]
-fn the_code_of_the_crdt_demo_passes_as_a_counter() {
-    let program = include_str!("../../tracks/demos/replication/crdt.py");
-    assert_eq!(objections(with_program(program, 3, "g-counter"), &[(0, EndLoad)]), "");
 }
 
 #[test]

@@ -68,9 +68,7 @@ async def remove(msg: dict) -> None:
 
 @node.on("read")
 def read(msg: dict) -> None:
-    result: dict = {"value": value()}
-    if saved["adds"]:
-        result["elements"] = elements()
+    result = {"value": value(), "elements": elements()}
     reply(msg, {"type": "read_ok", **result})
 
 

@@ -15,8 +15,7 @@ pub const MODULE: Module = Module {
     name: "crdt-replica",
     description: "A counter (G-Counter) and a set of texts (OR-Set) that accept changes during a partition. \
            `add {delta}` or `add {element}` → `add_ok`, `remove {element}` → `remove_ok`, `read {}` → \
-           `read_ok {value, elements?}`, without `elements` if none was ever added. An add wins over a concurrent \
-           removal. Changes survive a crash.",
+           `read_ok {value, elements}`. An add wins over a concurrent removal. Changes survive a crash.",
     role: ModuleRole::Node,
     settings: &[],
     factory: |_| {
@@ -162,9 +161,7 @@ impl DurableProtocol for CrdtReplica {
             },
             "read" => {
                 let value = Value::Int(counts::total(&self.state.counts, context));
-                // The workload `g-counter` refuses a response with any other field, as Maelstrom does.
-                let elements = (!self.state.adds.is_empty()).then(|| ("elements", self.state.elements()));
-                context.reply(message, "read_ok", [("value", value)].into_iter().chain(elements));
+                context.reply(message, "read_ok", [("value", value), ("elements", self.state.elements())]);
             }
             _ => reject_unknown(message, "add, remove and read", context),
         }
