@@ -33,23 +33,12 @@ test("the workload's check passes a right counter and fails a wrong one, also in
   await loadClients(page).filter({ hasText: "got -7" }).first().waitFor();
 }, CLIPBOARD);
 
-test("the verdict follows the viewer's actions while the load runs", async ({ page, open }) => {
-  await openSession({ page, open }, "#/sandbox?start=module:crdt-replica");
-  await configure(page, { Nodes: 1, Workload: "g-counter" });
-  await page.locator("[data-check=stats][data-outcome=pass]").waitFor();
-  await expect(page.locator("[data-check]:not([data-outcome=pass])")).toHaveCount(0);
-  await keys(page, "r");
-  await page.getByLabel("Request, as JSON").fill('{"type": "add", "element": "milk"}');
-  await page.keyboard.press("Enter");
-  await says(page, "verdict", 'it must not have the field "elements"');
-  await keys(page, "u");
-  await expect(page.locator("[data-check=format]")).toHaveCount(0);
-});
-
-test("the sandbox's starter handles every request of lin-kv, and fails it in a partition", async ({ page, open }) => {
+test("the sandbox's starter handles every request of lin-kv, and the verdict follows a cut and its undo", async ({ page, open }) => {
   await openSession({ page, open }, "#/sandbox?start=own");
   await page.getByLabel("Workload").selectOption("lin-kv");
   await page.locator("[data-check=stats][data-outcome=pass]").waitFor();
   await keys(page, "1", "l", "2");
   await page.locator("[aria-busy=false] [data-check=lin_kv][data-outcome=fail]").waitFor();
+  await keys(page, "u");
+  await page.locator("[aria-busy=false] [data-check=lin_kv][data-outcome=pass]").waitFor();
 });
