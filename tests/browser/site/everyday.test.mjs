@@ -48,9 +48,11 @@ test("portrait paper gets the lesson, the whole program and the results, in ligh
   const lines = 300;
   await openTask(page, open, ECHO);
   await setProgram(page, program(ECHO, "starter") + "# more\n".repeat(lines));
+  for (const name of ["Hints", "Show a hint"]) await press(page, name);
   await run(page);
   await page.setViewportSize({ width: 720, height: 1000 });
   await page.emulateMedia({ media: "print" });
+  await expect(page.locator("[data-test=hint]")).toBeVisible();
   const parts = ["[data-test=lesson]", ".printed-program", "[data-test=results]"];
   await expect(async () => {
     const [lesson, code, results] = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));

@@ -14,6 +14,8 @@ pub struct HintsProps {
     pub task: Rc<Task>,
     pub revealed: usize,
     pub is_solved: bool,
+    /// Hidden hints are still printed.
+    pub is_shown: bool,
     pub on_action: Callback<TaskAction>,
 }
 
@@ -37,7 +39,7 @@ pub fn Hints(props: &HintsProps) -> Html {
         (texts::SOLUTION_SHOW, SolutionVisibility::Confirming)
     };
     html! {
-        <div ref={body} class="results-body">
+        <div ref={body} class="results-body" hidden={!props.is_shown}>
             <p class="quiet" hidden={revealed > 0}>{ texts::hints_intro(hints.len()) }</p>
             <ol class="hints" aria-live="polite">{ for hints.iter().enumerate().take(revealed).map(hint) }</ol>
             <p class="tool-row">

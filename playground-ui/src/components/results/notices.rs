@@ -31,7 +31,7 @@ pub fn RunNotices(props: &ResultsProps) -> Html {
                 <OutcomeNotice key="outcome" outcome={outcome.clone()}
                     seed={runs.config.as_ref().map_or(0, |config| config.seed)} />
             }
-            { for exception_notice(props) }
+            { exception_notice(props).unwrap_or_default() }
             <SimilarMistakes key="similar-mistakes" task={Rc::clone(&props.task)} runs={runs.clone()} />
             if passed && !is_unassisted {
                 <Notice key="assisted" level={NoticeLevel::Info}

@@ -81,10 +81,14 @@ impl Panes<'_> {
                 <div class="lesson-column" tabindex="0" role="group" aria-label={lesson::TITLE}
                     data-covered={(selected != Reading::Lesson).to_string()}>
                     <Lesson task={self.task} progress={state.progress} />
-                    { self.itinerary.next.clone().map(next_link) }
+                    // An empty node holds the place. Otherwise the link would replace the lesson, which has the focus.
+                    { self.itinerary.next.clone().map(next_link).unwrap_or_default() }
                 </div>
                 if selected == Reading::Reference {
-                    <div class="lesson-reference"><ApiReference submission={self.task.submission} /></div>
+                    <div class="lesson-reference">
+                        <h2 class="visually-hidden">{ lesson::REFERENCE }</h2>
+                        <ApiReference submission={self.task.submission} />
+                    </div>
                 }
             </section>
         }
@@ -168,14 +172,13 @@ impl Panes<'_> {
         html! {
             <ResultsPane {tab} {on_select} report={report.clone()} {tools}>
                 <div class="results-list" tabindex="0" role="group" aria-label={results::LIST} hidden={tab != ResultsTab::Results}>
-                    { self.focus() }{ self.scenarios() }{ self.rare_failures() }
+                    { self.focus().unwrap_or_default() }{ self.scenarios() }{ self.rare_failures().unwrap_or_default() }
                 </div>
                 if tab == ResultsTab::Output {
                     <Output {report} selected={state.run_view.selected} on_show={&self.on_show} />
                 }
-                if tab == ResultsTab::Hints {
-                    <Hints task={self.task} revealed={state.hints_revealed} is_solved={state.progress.is_solved()} {on_action} />
-                }
+                <Hints task={self.task} revealed={state.hints_revealed} is_solved={state.progress.is_solved()}
+                    is_shown={tab == ResultsTab::Hints} {on_action} />
             </ResultsPane>
         }
     }
