@@ -42,7 +42,7 @@ export function showTrace(state, lines) {
   return { effects: [setTrace.of(Decoration.set(decorations, true)), ...current.map(reveal)] };
 }
 
-// A note takes no room, so that lines don't move while the learner steps.
+// Only the current line's note may wrap. The others take no room, so that lines rarely move while the learner steps.
 const theme = EditorView.theme({
   ".cm-traced": { boxShadow: "inset 3px 0 var(--accent)", overflowX: "clip" },
   ".cm-line.cm-traced-current": { backgroundColor: "var(--unknown-soft)", boxShadow: "inset 3px 0 var(--unknown)" },
@@ -51,10 +51,17 @@ const theme = EditorView.theme({
     width: "0",
     transform: "translateX(2ch)",
     whiteSpace: "pre",
-    color: "var(--unknown)",
+    color: "var(--ink-faint)",
     fontSize: "0.9em",
     userSelect: "none",
   },
+  ".cm-traced-current .cm-trace-note": {
+    display: "inline",
+    marginLeft: "2ch",
+    whiteSpace: "pre-wrap",
+    color: "var(--unknown)",
+  },
+  ".cm-lineNumbers .cm-gutterElement:hover": { color: "var(--accent)", cursor: "pointer", textDecoration: "underline" },
 });
 
 export function debugging(onEvent) {

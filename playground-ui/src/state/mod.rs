@@ -11,7 +11,7 @@ mod workbench;
 
 pub use course::{CourseProgress, CourseTask};
 pub use debugger::{
-    DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, LineVisits, RunHandlers, StepAnchor, StepTarget,
+    DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, RunHandlers, StepAnchor, StepTarget,
 };
 pub use failures::{
     FailureAction, FailureFocus, PlayAction, PlayState, SearchPanel, SeedSweep, StoryAction, StoryPhase,

@@ -28,7 +28,6 @@ pub const EDITED: &str =
 pub const RAISES: &str = "raises an exception";
 pub const CALLS: &str = "calls a function…";
 pub const WAITS: &str = "waits…";
-pub const RESUMES: &str = "resumes";
 pub const REMOVED: &str = "removed";
 pub const LOCALS: &str = "Local variables";
 pub const GLOBALS: &str = "Top-level variables that this function uses";
@@ -44,12 +43,17 @@ pub const SEARCHING: &str = "Searching the run…";
 pub const SEARCH_FAILED: &str = "Couldn't finish this search. Try it again.";
 pub const NO_STATEMENT: &str = "Only statements inside functions are recorded. Choose another line.";
 pub const NEVER_HOLDS: &str = "The condition is never true in this run.";
-pub const MORE: &str = "Show more";
+pub const EARLIER: &str = "Show earlier runs";
+pub const LATER: &str = "Show later runs";
 
 pub fn cut() -> String {
     format!(
         "The recording of this handler ends here. It has room for {HANDLER_STEPS_MAX} lines, or fewer with large variables."
     )
+}
+
+pub fn resumes(result: &str) -> String {
+    if result.is_empty() { "resumes".to_owned() } else { format!("resumes: {result}") }
 }
 
 pub fn handles(node: &str, kind: Option<&str>, from: &str) -> String {

@@ -1,13 +1,15 @@
 //! The field for a condition, and the results of the debugger's latest search.
 
+use crate::components::controls::dom::reveal;
 use crate::components::controls::form::FormValues;
 use crate::components::controls::markdown::render_code_spans;
-use crate::state::{DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, LineVisits, StepTarget};
+use crate::state::{DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, StepTarget};
 use crate::strings::debugger as texts;
-use protocol::debug::{ConditionResult, DebugQuery};
+use protocol::debug::{ConditionResult, DebugQuery, LineStep};
+use std::ops::Range;
 use yew::prelude::*;
 
-const PAGE_ROWS: usize = 100;
+const PAGE_ROWS: usize = 50;
 
 #[derive(Properties, PartialEq)]
 pub struct SearchPanelProps {
@@ -55,7 +57,7 @@ fn summary(debugger: &DebuggerState) -> Option<Html> {
         DebugOutcome::Pending => texts::SEARCHING.to_owned(),
         DebugOutcome::Failed => texts::SEARCH_FAILED.to_owned(),
         DebugOutcome::NoStatement => texts::NO_STATEMENT.to_owned(),
-        DebugOutcome::Visits(found) => texts::visits(&found.statement, found.visits.len(), found.is_cut),
+        DebugOutcome::Visits(found) => texts::visits(&found.statement, found.count(), found.is_cut),
         DebugOutcome::Condition(ConditionResult::NeverHolds) => texts::NEVER_HOLDS.to_owned(),
         DebugOutcome::Condition(ConditionResult::Invalid(reason)) => {
             return Some(render_code_spans(&texts::invalid(reason)));
@@ -68,36 +70,49 @@ fn summary(debugger: &DebuggerState) -> Option<Html> {
     Some(html! { { text } })
 }
 
+/// The list opens at the last visit before the current moment.
 #[component]
 fn VisitList(props: &SearchPanelProps) -> Html {
-    let SearchPanelProps { debugger, on_action } = props;
-    let rows = use_state(|| PAGE_ROWS);
-    let (Some(DebugSearch { outcome: DebugOutcome::Visits(found), .. }), Some(run)) =
-        (&debugger.search, debugger.run())
-    else {
-        return Html::default();
+    let (debugger, list) = (&props.debugger, use_node_ref());
+    let visits = match &debugger.search {
+        Some(DebugSearch { outcome: DebugOutcome::Visits(found), .. }) => found.visits.as_slice(),
+        _ => &[],
     };
-    let (LineVisits { visits, .. }, describer) = (&**found, run.describer());
-    let current = debugger.target.as_ref().map(|target| target.handler);
-    let row = |(target, note): &(StepTarget, String)| {
-        let (event, target) = (target.handler, target.clone());
-        let process =
-            run.trace_index.process_of(describer.trace, event).map(|process| describer.name(process));
-        html! {
-            <li><button type="button" aria-current={(current == Some(event)).then_some("true")}
-                onclick={on_action.reform(move |_| DebuggerAction::GoTo(target.clone()))}>
-                <span class="numeric">{ describer.event(event).map(|event| event.at.to_string()) }</span>{ " " }
-                <span class="event-process">{ process }</span>{ " " }<code>{ note }</code>
-            </button></li>
-        }
+    let now = debugger.target.as_ref().map(|target| target.handler);
+    let nearest =
+        *use_memo((), |()| visits.partition_point(|(visit, _)| Some(visit.handler) <= now).saturating_sub(1));
+    let rows = use_state(|| nearest.saturating_sub(PAGE_ROWS)..nearest + PAGE_ROWS);
+    use_effect_with(list.clone(), |list| reveal(list, "[data-nearest]"));
+    let more = |label: &'static str, wider: Range<usize>| {
+        let rows = rows.setter();
+        html! { <button type="button" class="button is-small" onclick={move |_| rows.set(wider.clone())}>{ label }</button> }
     };
-    let (shown, show_more) = (*rows, rows.setter());
+    let (Range { start, end }, step) = ((*rows).clone(), rows.len());
+    let shown = visits.iter().enumerate().take(end).skip(start);
     html! {
         <>
-            <ol class="debugger-visits" data-test="debugger-visits">{ for visits.iter().take(shown).map(row) }</ol>
-            if shown < visits.len() {
-                <button type="button" class="button is-small" onclick={move |_| show_more.set(shown * 3)}>{ texts::MORE }</button>
-            }
+            if start > 0 { { more(texts::EARLIER, start.saturating_sub(step)..end) } }
+            <ol ref={list} class="debugger-visits" data-test="debugger-visits">
+                { for shown.map(|(index, visit)| html! {
+                    <li key={index} data-nearest={(index == nearest).then_some("")}>{ visit_button(props, visit) }</li>
+                }) }
+            </ol>
+            if end < visits.len() { { more(texts::LATER, start..end + step) } }
         </>
     }
+}
+
+fn visit_button(props: &SearchPanelProps, (target, step): &(StepTarget, LineStep)) -> Option<Html> {
+    let (run, event, target) = (props.debugger.run()?, target.handler, target.clone());
+    let describer = run.describer();
+    let process = describer.name(run.trace_index.process_of(describer.trace, event)?);
+    let is_current = props.debugger.target.as_ref().is_some_and(|current| current.handler == event);
+    let at = describer.event(event)?.at.to_string();
+    Some(html! {
+        <button type="button" aria-current={is_current.then_some("true")}
+            onclick={props.on_action.reform(move |_| DebuggerAction::GoTo(target.clone()))}>
+            <span class="numeric">{ at }</span>{ " " }
+            <span class="event-process">{ process }</span>{ " " }<code>{ super::step::result(step) }</code>
+        </button>
+    })
 }

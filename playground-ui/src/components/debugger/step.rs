@@ -33,14 +33,16 @@ pub fn traced_lines(debugger: &DebuggerState, file: Option<&str>) -> Vec<TracedL
 
 fn note(handler: &HandlerSteps, index: usize) -> String {
     let step = &handler.steps[index];
-    let ends_later = || {
-        handler.steps[index + 1..].iter().any(|end| end.phase == LinePhase::End && end.place == step.place)
-    };
+    let is_end = |later: &LineStep| later.phase == LinePhase::End && later.place == step.place;
+    let is_call = step.phase == LinePhase::Begin && handler.steps[index..].iter().any(is_end);
+    if is_call { texts::CALLS.to_owned() } else { result(step) }
+}
+
+pub fn result(step: &LineStep) -> String {
     match step.phase {
-        LinePhase::Begin if ends_later() => texts::CALLS.to_owned(),
         LinePhase::Begin if step.effects.contains(&StepEffect::Error) => texts::RAISES.to_owned(),
         LinePhase::Begin if step.code.contains("await ") => texts::WAITS.to_owned(),
-        LinePhase::Resume if step.note.is_empty() => texts::RESUMES.to_owned(),
+        LinePhase::Resume => texts::resumes(&step.note),
         _ => step.note.clone(),
     }
 }
@@ -102,6 +104,7 @@ pub fn values(debugger: &DebuggerState, on_action: &Callback<DebuggerAction>) ->
             } else {
                 <table data-test="debugger-variables">{ for groups.into_iter().flatten() }</table>
             }
+            <p class="quiet">{ texts::LINE_HINT }</p>
         </>
     }
 }

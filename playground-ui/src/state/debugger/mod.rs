@@ -7,18 +7,18 @@ mod handlers;
 mod search;
 
 pub use handlers::{RunHandlers, StepAnchor, StepTarget};
-pub use search::{DebugOutcome, DebugSearch, LineVisits};
+pub use search::{DebugOutcome, DebugSearch};
 
 use super::{IndexedRun, RunViewAction, RunViewState};
 use crate::supervisor::JobUpdate;
 use protocol::Response;
-use protocol::debug::{DebugAnswer, DebugQuery, HandlerSteps, LineStep};
+use protocol::debug::{DebugAnswer, DebugQuery, HandlerSteps, LineStep, StepEffect};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use trace::EventId;
 
 /// The first replay records few handlers, because the learner waits for it.
-const FIRST_REACH: isize = 2;
+const FIRST_REACH: isize = 8;
 /// A replay begins if a handler within this reach is missing, and records those within [`FULL_REACH`].
 const NEAR_REACH: isize = 24;
 const FULL_REACH: isize = 64;
@@ -45,6 +45,8 @@ pub struct DebuggerState {
     recorded: Rc<BTreeMap<EventId, Rc<HandlerSteps>>>,
     /// The selection of the run view that `target` belongs to.
     followed: Option<EventId>,
+    /// Whether the debugger has just opened on a run, and should begin in the learner's own code.
+    seeks_own_line: bool,
     /// This grows with every change, and stands for the whole state in comparisons.
     revision: u32,
 }
@@ -77,8 +79,8 @@ impl DebuggerState {
             DebuggerAction::Close => self.reset(false),
             DebuggerAction::ShowSearch(shows_search) => self.shows_search = shows_search,
             DebuggerAction::ShowGiven(shows_given) => self.shows_given = shows_given,
-            DebuggerAction::Step(forward) => self.target = self.next(forward).or(self.target.take()),
-            DebuggerAction::GoTo(target) => self.target = Some(target),
+            DebuggerAction::Step(forward) => self.go_to(self.next(forward)),
+            DebuggerAction::GoTo(target) => self.go_to(Some(target)),
             DebuggerAction::Search(query) => {
                 self.open(run_view);
                 self.search = Some(DebugSearch { query, outcome: DebugOutcome::Pending });
@@ -102,16 +104,23 @@ impl DebuggerState {
         if !self.is_open {
             return;
         }
-        if self.run() != run_view.run.as_ref() {
+        let is_new_run = self.run() != run_view.run.as_ref();
+        if is_new_run {
             self.reset(true);
             self.handlers = run_view.run.clone().map(|run| Rc::new(RunHandlers::new(run)));
         } else if self.followed == run_view.selected {
             return;
         }
-        self.followed = run_view.selected;
+        (self.followed, self.seeks_own_line) = (run_view.selected, is_new_run && !self.shows_given);
         self.target =
             self.handlers.as_ref().and_then(|all| all.locate(run_view.selected.unwrap_or(EventId(0))));
         self.settle();
+    }
+
+    fn go_to(&mut self, target: Option<StepTarget>) {
+        if target.is_some() {
+            (self.target, self.seeks_own_line) = (target, false);
+        }
     }
 
     fn open(&mut self, run_view: &RunViewState) {
@@ -146,12 +155,14 @@ impl DebuggerState {
         let (event, stops) = (self.handler()?.event, handlers::stops(self.handler()?, self.shows_given));
         let index = self.step().map_or(0, |(index, _)| index);
         let stop = if forward {
-            stops.iter().find(|at| **at > index)
+            stops.iter().copied().find(|at| *at > index)
         } else {
-            stops.iter().rfind(|at| **at < index)
+            // From inside given code, the way back leads to the learner's line that called it.
+            let caller = last_own_step(self.handler()?, index).filter(|_| !stops.contains(&index));
+            caller.or_else(|| stops.iter().copied().rfind(|at| *at < index))
         };
         if let Some(stop) = stop {
-            return Some(StepTarget { handler: event, anchor: StepAnchor::Index(*stop) });
+            return Some(StepTarget { handler: event, anchor: StepAnchor::Index(stop) });
         }
         let (all, direction) = (self.handlers.as_ref()?, if forward { 1 } else { -1 });
         let neighbours =
@@ -192,7 +203,28 @@ impl DebuggerState {
         if let Some(handler) = self.handler() {
             let index = target.anchor.resolve(handler, &handlers::stops(handler, self.shows_given));
             self.target = Some(StepTarget { anchor: StepAnchor::Index(index), ..target });
+            if std::mem::take(&mut self.seeks_own_line) {
+                self.go_to(self.latest_own_line(&all));
+            }
         }
+    }
+
+    /// Returns the learner's line that ran last on the way to the current step. An exception stays where it is.
+    fn latest_own_line(&self, all: &RunHandlers) -> Option<StepTarget> {
+        let (current, step) = (self.handler()?, self.step());
+        if step
+            .is_some_and(|(_, step)| step.place.file.is_none() || step.effects.contains(&StepEffect::Error))
+        {
+            return None;
+        }
+        let mut earlier = all.around(current.event, FIRST_REACH);
+        earlier.retain(|event| *event <= current.event);
+        earlier.sort_unstable();
+        earlier.into_iter().rev().find_map(|event| {
+            let end = step.filter(|_| event == current.event).map_or(usize::MAX, |(index, _)| index);
+            let index = last_own_step(self.recorded.get(&event)?, end)?;
+            Some(StepTarget { handler: event, anchor: StepAnchor::Index(index) })
+        })
     }
 
     fn store(&mut self, update: JobUpdate) {
@@ -231,12 +263,16 @@ impl DebuggerState {
                 let found = found.and_then(|(found, all)| {
                     if all.process(found.handler).is_some() { Some(found) } else { all.locate(found.handler) }
                 });
-                self.target = found.or(self.target.take());
+                self.go_to(found);
             }
             Some(None) => search.outcome = DebugOutcome::Failed,
             None => {}
         }
     }
+}
+
+fn last_own_step(handler: &HandlerSteps, before: usize) -> Option<usize> {
+    handler.steps[..before.min(handler.steps.len())].iter().rposition(|step| step.place.file.is_none())
 }
 
 /// Returns `None` while a job goes on, and `Some(None)` if it has ended without an answer.

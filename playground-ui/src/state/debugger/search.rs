@@ -1,7 +1,9 @@
 //! The debugger's two searches: every time that a line ran, and the first moment at which a condition holds.
 
 use super::handlers::{StepAnchor, StepTarget, is_visit};
-use protocol::debug::{CodeLine, ConditionResult, DebugAnswer, DebugQuery, HandlerSteps};
+use protocol::debug::{
+    CodeLine, ConditionResult, DebugAnswer, DebugQuery, HandlerSteps, LinePhase, LineStep,
+};
 use std::rc::Rc;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -23,8 +25,8 @@ pub enum DebugOutcome {
 #[derive(Debug, PartialEq, Eq)]
 pub struct LineVisits {
     pub statement: CodeLine,
-    /// Each visit with the result of the line.
-    pub visits: Vec<(StepTarget, String)>,
+    /// A line that waits has two entries: one where it begins, and one where it resumes.
+    pub visits: Vec<(StepTarget, LineStep)>,
     pub is_cut: bool,
 }
 
@@ -49,13 +51,17 @@ impl DebugSearch {
 }
 
 impl LineVisits {
+    pub fn count(&self) -> usize {
+        self.visits.iter().filter(|(_, step)| step.phase != LinePhase::Resume).count()
+    }
+
     fn new(statement: CodeLine, handlers: &[HandlerSteps]) -> Self {
         let mut visits = Vec::new();
         for handler in handlers {
             let steps = handler.steps.iter().filter(|step| step.place == statement && is_visit(step));
             visits.extend(steps.enumerate().map(|(nth, step)| {
                 let anchor = StepAnchor::Visit(statement.clone(), nth);
-                (StepTarget { handler: handler.event, anchor }, step.note.clone())
+                (StepTarget { handler: handler.event, anchor }, step.clone())
             }));
         }
         let step_count: usize = handlers.iter().map(|handler| handler.steps.len()).sum();

@@ -129,6 +129,19 @@ fn the_line_buttons_pass_over_handlers_without_own_lines() {
 }
 
 #[test]
+fn the_debugger_opens_at_the_last_line_of_the_learner() {
+    let mut page = DebuggedPage::open_at(302);
+    page.answer_with(|event| {
+        let mut handler = recording(event);
+        handler.steps.retain(|step| event != EventId(302) || step.place.file.is_some());
+        handler
+    });
+    assert_eq!((page.place(), page.run_view.selected), (Some((300, 3)), Some(EventId(300))));
+    page.apply(DebuggerAction::GoTo(StepTarget { handler: EventId(300), anchor: StepAnchor::Index(1) }));
+    assert_eq!([page.place(), page.step(false)], [Some((300, 50)), Some((300, 1))]);
+}
+
+#[test]
 fn the_cause_and_a_selected_message_lead_to_the_line_that_sent_it() {
     let mut page = DebuggedPage::open_at(302);
     page.answer_with(recording);
