@@ -26,6 +26,15 @@ const TICK_MS: u32 = 250;
 pub struct Supervisor {
     binary: &'static str,
     state: Rc<RefCell<SupervisorState>>,
+    download: Rc<RefCell<CodeDownload>>,
+}
+
+/// Siblings share one download, whichever of them needs the code first.
+#[derive(Default)]
+struct CodeDownload {
+    code: Option<Rc<WorkerCode>>,
+    /// The download is under way while this isn't empty.
+    waiting: Vec<Supervisor>,
 }
 
 struct SupervisorState {
@@ -66,12 +75,8 @@ impl Supervisor {
 
     /// Returns a supervisor with the same code, but its own worker and queue. The caller must [`Self::close`] it.
     pub fn sibling(&self) -> Self {
-        let sibling = Self::new(self.binary, SupervisorCore::new(fetch::build_id()).without_spare());
-        if let Some(code) = self.state.borrow().code.clone() {
-            sibling.state.borrow_mut().code = Some(code);
-            sibling.handle(SupervisorInput::Loaded);
-        }
-        sibling
+        let core = SupervisorCore::new(fetch::build_id()).without_spare();
+        Self { download: Rc::clone(&self.download), ..Self::new(self.binary, core) }
     }
 
     /// Cancels all jobs and ends all workers for good.
@@ -89,7 +94,7 @@ impl Supervisor {
             is_loading: false,
             ticker: None,
         };
-        Self { binary, state: Rc::new(RefCell::new(state)) }
+        Self { binary, state: Rc::new(RefCell::new(state)), download: Rc::default() }
     }
 
     /// Starts loading the worker's code in the background, or retries after a failure.
@@ -102,18 +107,31 @@ impl Supervisor {
         }
         state.is_loading = true;
         drop(state);
-        let this = self.clone();
+        let known = self.download.borrow().code.clone();
+        if let Some(code) = known {
+            return self.finish_loading(Ok(code));
+        }
+        self.download.borrow_mut().waiting.push(self.clone());
+        if self.download.borrow().waiting.len() > 1 {
+            return;
+        }
+        let (binary, download) = (self.binary, Rc::clone(&self.download));
         wasm_bindgen_futures::spawn_local(async move {
-            let loaded = WorkerCode::load(this.binary).await;
-            this.state.borrow_mut().is_loading = false;
-            match loaded {
-                Ok(code) => {
-                    this.state.borrow_mut().code = Some(Rc::new(code));
-                    this.handle(SupervisorInput::Loaded);
-                }
-                Err(reason) => this.handle(SupervisorInput::LoadFailed(reason)),
-            }
+            let loaded = WorkerCode::load(binary).await.map(Rc::new);
+            let finished = download.replace(CodeDownload { code: loaded.clone().ok(), waiting: Vec::new() });
+            finished.waiting.iter().for_each(|supervisor| supervisor.finish_loading(loaded.clone()));
         });
+    }
+
+    fn finish_loading(&self, loaded: Result<Rc<WorkerCode>, String>) {
+        self.state.borrow_mut().is_loading = false;
+        match loaded {
+            Ok(code) => {
+                self.state.borrow_mut().code = Some(code);
+                self.handle(SupervisorInput::Loaded);
+            }
+            Err(reason) => self.handle(SupervisorInput::LoadFailed(reason)),
+        }
     }
 
     /// Queues a job. `on_update` receives its updates, and the last one is [`JobUpdate::Finished`].

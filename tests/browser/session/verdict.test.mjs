@@ -3,19 +3,23 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "../support/harness.mjs";
 import { CLIPBOARD, SANDBOX, button, clock, configure, copyLink, keys, node, openSession } from "../support/session.mjs";
-import { replayWith, says, settled } from "../support/session.mjs";
+import { replayWith, says, settled, withoutOfflineCopy } from "../support/session.mjs";
 
 const COUNTER = readFileSync(new URL("../../live/counter.py", import.meta.url), "utf8");
 const loadClients = (page) => node(page, "c2").or(node(page, "c3")).or(node(page, "c4"));
 const counterCheck = (page, outcome) => page.locator(`[data-check=g_counter][data-outcome=${outcome}]`);
 
 test("the workload's check passes a right counter and fails a wrong one, also in a link", async ({ page, open }) => {
+  const downloads = [];
+  await withoutOfflineCopy(page);
+  page.on("request", (request) => request.url().includes("netsplit-worker_bg") && downloads.push(request));
   await openSession({ page, open }, SANDBOX);
   await says(page, "verdict", "A workload sends requests");
   await configure(page, { Nodes: 3, Workload: "g-counter" });
   await button(page, "Edit the code").click();
   await replayWith(page, COUNTER);
   await counterCheck(page, "pass").waitFor();
+  expect(downloads, "the session and its verdict share one download").toHaveLength(1);
   await button(page, "End the load and check").click();
   await says(page, "verdict", "You have ended the load");
   await expect.poll(() => clock(page), "the page shows the final reads, which follow 10 s of recovery").toBeGreaterThan(10_000);
