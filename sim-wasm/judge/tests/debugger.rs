@@ -156,6 +156,14 @@ fn an_exception_belongs_to_the_line_that_raised_it() {
 }
 
 #[test]
+fn soft_keywords_and_a_bare_raise_can_be_recorded() {
+    let source =
+        "async def add(delta):\n    match = type = 1\n    try: 1 / 0\n    except ZeroDivisionError: raise\n";
+    let steps = own_steps(&DebuggedRun::new(source).handlers()[0]);
+    assert_eq!(steps[1..], ["2 Whole match = 1, type = 1", "3 Begin", "4 Begin Error"]);
+}
+
+#[test]
 fn functions_that_the_interpreter_calls_are_recorded_too() {
     let source = "def rank(x):\n    return -x\nasync def add(delta):\n    best = min([1, delta], key=rank)\n";
     let steps = own_steps(&DebuggedRun::new(source).handlers()[0]);

@@ -148,7 +148,10 @@ impl<'a> SiteFinder<'a> {
             return;
         };
         self.insert_before(stmt, &format!("{TOKEN}={}", marks.if_tracing(MarkKind::Before)));
-        insert(&mut self.edits, stmt.end(), format!(";{}", marks.if_tracing(MarkKind::After)));
+        // A `raise` has no end, and the parser refuses a bare one before a semicolon.
+        if !stmt.is_raise_stmt() {
+            insert(&mut self.edits, stmt.end(), format!(";{}", marks.if_tracing(MarkKind::After)));
+        }
     }
 
     fn trace_return(&mut self, stmt: &Stmt, value: &Expr) {
