@@ -164,6 +164,51 @@ fn soft_keywords_and_a_bare_raise_can_be_recorded() {
 }
 
 #[test]
+fn unusual_statements_run_as_they_do_without_the_debugger() {
+    let source = r#"count = 0
+def outer(*rest, key=None, **named):
+    """Only a docstring follows."""
+    def empty():
+        """Nothing."""
+    total: int
+    pair = 1,
+    first, = pair
+    *_, last = 1, 2,
+    assert pair, "text"; del first
+    def inner():
+        nonlocal last
+        last += 1; return last, *pair
+    while (n := inner()[0]) < 5: continue
+    else: pass
+    if not(n)and"a"in"ab":return
+    elif 1 < n < \
+            9 or [y for y in pair if y]: print(f"{n!r:>{n}}", """a
+  b""")
+    match pair:
+        case (1,) if n: print("one")
+        case _: pass
+    class Local:
+        size = 1
+        def get(self): return(self.size)
+    for a, (b, c) in [(1, (2, 3))]:
+        try:
+            raise ValueError("x") from None
+        except ValueError as error:
+            print(error)
+        finally:
+            print(Local().get())
+    return lambda: n
+async def add(delta):
+    global count
+    count += 1
+    print(outer()(), count)
+"#;
+    let run = DebuggedRun::new(source);
+    assert!(crate::common::first_error(&run.report.diagnostics).is_none(), "{:?}", run.report.diagnostics);
+    assert!(own_steps(&run.handlers()[0]).contains(&"7 Whole pair = (1,)".to_owned()));
+}
+
+#[test]
 fn functions_that_the_interpreter_calls_are_recorded_too() {
     let source = "def rank(x):\n    return -x\nasync def add(delta):\n    best = min([1, delta], key=rank)\n";
     let steps = own_steps(&DebuggedRun::new(source).handlers()[0]);
