@@ -293,6 +293,7 @@ impl TaskState {
         }
         if solved {
             self.forget_failures_of_other_programs();
+            self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
             for report in self.runs.scenarios.iter().filter_map(|result| result.report.as_ref()) {
                 self.best.record(&report.scenario, report.seed, &report.figures);
             }

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { mistakes, openTask, run, setProgram } from "../support/course.mjs";
+import { mistakes, openTask, program, run, setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, PHONE, button, part, says } from "../support/session.mjs";
 
@@ -53,7 +53,7 @@ test("a line lists its runs, and the debugger steps from one to the line that se
   assert.equal(await part(page, "results").innerText(), results);
 }, LAPTOP);
 
-test("a condition leads to the line that made it true", async ({ page, open }) => {
+test("a condition leads to the line that made it true, and solving the task closes the debugger", async ({ page, open }) => {
   await runProgram(page, open, WRONG);
   await part(page, "debug-button").press("Enter");
   await expect(button(page, "Next line")).toBeFocused();
@@ -67,6 +67,10 @@ test("a condition leads to the line that made it true", async ({ page, open }) =
   await setProgram(page, `# A new first line.\n${WRONG}`);
   await says(page, "debugger", "You have edited the code");
   await expect(part(page, "editor").locator(".cm-traced")).toHaveCount(0);
+  await setProgram(page, program(TASK, "solution"));
+  await run(page);
+  await part(page, "solved").waitFor();
+  await expect(part(page, "debugger")).toHaveCount(0);
 }, { ...LAPTOP, colorScheme: "dark" });
 
 test("on a phone, an exception opens at its line with the local variables", async ({ page, open }) => {

@@ -26,7 +26,7 @@ pub fn debug_button(is_open: bool, on_action: &Callback<DebuggerAction>) -> Html
     let on_click =
         on_action.reform(move |_| if is_open { DebuggerAction::Close } else { DebuggerAction::Open });
     html! {
-        <button type="button" class="button is-small" data-test="debug-button" title={texts::OPEN_TITLE}
+        <button type="button" class="button is-small debug-button" data-test="debug-button" title={texts::OPEN_TITLE}
             aria-pressed={is_open.to_string()} onclick={on_click}>{ texts::OPEN }</button>
     }
 }
