@@ -52,5 +52,5 @@ export async function stepTimes(page, open) {
     await page.waitForTimeout(PAUSE_MS);
   }
   if (times.length < moves.length * 0.9) throw new Error(`only ${times.length} steps were possible`);
-  return { slowestMs: Math.max(...times), replayMs, times };
+  return { slowestMs: Math.max(...times), replayMs };
 }
