@@ -163,9 +163,7 @@ fn soft_keywords_and_a_bare_raise_can_be_recorded() {
     assert_eq!(steps[1..], ["2 Whole match = 1, type = 1", "3 Begin", "4 Begin Error"]);
 }
 
-#[test]
-fn unusual_statements_run_as_they_do_without_the_debugger() {
-    let source = r#"count = 0
+const UNUSUAL: &str = r#"count = 0
 def outer(*rest, key=None, **named):
     """Only a docstring follows."""
     def empty():
@@ -203,7 +201,10 @@ async def add(delta):
     count += 1
     print(outer()(), count)
 "#;
-    let run = DebuggedRun::new(source);
+
+#[test]
+fn unusual_statements_run_as_they_do_without_the_debugger() {
+    let run = DebuggedRun::new(UNUSUAL);
     assert!(crate::common::first_error(&run.report.diagnostics).is_none(), "{:?}", run.report.diagnostics);
     assert!(own_steps(&run.handlers()[0]).contains(&"7 Whole pair = (1,)".to_owned()));
 }
