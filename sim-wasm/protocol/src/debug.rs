@@ -1,4 +1,4 @@
-//! What the page and a worker exchange for the debugger. Every answer comes from a replay of the run.
+//! The debugger's messages between the page and a worker. Every answer comes from a replay of the run.
 
 use crate::failure::{RunPlan, TaskProgram};
 use serde::{Deserialize, Serialize};

@@ -149,8 +149,8 @@ impl DebuggerState {
         Some((index, self.handler()?.steps.get(index)?))
     }
 
-    /// Returns where a line button leads. After a handler's last line comes the same node's next handler that has lines
-    /// to stop at, or simply its next one if no such handler has been recorded.
+    /// Returns where a line button leads. At the edge of a handler, it goes on with the same node. It passes over
+    /// handlers without a stop, if a later one with a stop has been recorded.
     pub fn next(&self, forward: bool) -> Option<StepTarget> {
         let (event, stops) = (self.handler()?.event, handlers::stops(self.handler()?, self.shows_given));
         let index = self.step().map_or(0, |(index, _)| index);

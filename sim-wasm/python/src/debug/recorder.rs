@@ -19,7 +19,7 @@ const VALUES_MAX: usize = 3_000_000;
 const VARIABLE_CHARS: usize = 1_200;
 const NOTE_CHARS: usize = 40;
 
-/// What a replay records.
+/// Selects the statements that a replay records.
 #[derive(Debug, Clone)]
 pub enum RecordingScope {
     /// All statements of these handlers. The earlier ones are more important.
