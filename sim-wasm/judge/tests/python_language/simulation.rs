@@ -157,5 +157,8 @@ fn the_differences_in_the_manual_still_hold() {
     let body = r#"
 assert list({3, 1, 2}) == [3, 1, 2] and type(zip()) is list and repr({1: 0, 1.0: 0}) == '{1.0: 0}'
 "#;
-    assert!(run(&program("", body), "go").passed());
+    let report = run(&program("", body), "go");
+    let has_only_notes =
+        !report.diagnostics.is_empty() && crate::common::first_error(&report.diagnostics).is_none();
+    assert!(report.passed() && has_only_notes, "{}", format_diagnostics(&report.diagnostics));
 }
