@@ -1,0 +1,148 @@
+# Judging a system from outside: whether clients get responses, how soon, in which form, and at what cost.
+#
+# `ops` is a workload, or a list of results of `c.call` or `w.ops()`. A shrunk run leaves requests out. Such a request
+# has no events, and it never fails a check here.
+from typing import Any
+
+from lib.requests import describe, text, wrong_type
+from sim import check, client, figure, gather, heal, measure, now, sleep
+
+# These errors report the state of the data, so the system has done its work.
+RESULTS = (20, 21, 22)
+# After these errors, nobody knows whether the request took effect.
+UNKNOWN = (0, 13)
+
+
+class Call:
+    """An operation of a workload, with the fields that `c.call` gives."""
+
+    def __init__(self, op: dict) -> None:
+        self.client, self.node, self.request, self.events = op["client"], op["node"], op["request"], op["events"]
+        self.body, self.ok, self.code = op["response"], op["ok"], op["code"]
+        self.sent_at, self.done_at = op["invoked"], op["ended"]
+
+    def took(self) -> float:
+        return self.done_at - self.sent_at
+
+
+def calls(ops: Any) -> list:
+    """The operations that have ended, all with the fields that `c.call` gives, so that `describe` can name them."""
+    found = [Call(op) if isinstance(op, dict) else op for op in (ops if isinstance(ops, list) else ops.ops())]
+    return [op for op in found if op.events and op.done_at is not None]
+
+
+def is_served(op: Any) -> bool:
+    """Whether a request succeeded, or got an error that is a result, such as error 20 (key does not exist)."""
+    return op.ok or op.code in RESULTS
+
+
+def outcome(op: Any) -> str:
+    """An operation in words: "c1's read (key 3) to n2 at 310 ms got error 11 (temporarily unavailable)"."""
+    waited = f" within {op.took():,.0f} ms" if op.body is None else ""
+    return f"{describe(op)} got {text(op.body)[:200]}{waited}"
+
+
+def well_formed(name: str, op: Any, fields: dict | None = None, errors: Any = None) -> bool:
+    """Checks the form of a response, and returns whether it is a success whose fields are safe to use.
+
+    `fields` maps names to `int`, `str`, `list`, `dict`, or None for any value. `errors` lists the allowed error codes,
+    by default all. A missing response doesn't fail the check.
+    """
+    if op.body is None:
+        return False
+    problem, expected = "", f"{op.request['type']}_ok"
+    if not op.ok:
+        if errors is not None and op.code not in errors:
+            codes = ", ".join([str(code) for code in errors])
+            problem = f"The allowed error codes are {codes}." if errors else "This request must not fail."
+    elif op.body.get("type") != expected:
+        problem = f"The type of the response must be {expected}."
+    else:
+        for field, kind in (fields or {}).items():
+            if field not in op.body:
+                problem = problem or f"The response must have the field `{field}`."
+            elif kind is not None:
+                problem = problem or wrong_type(f"`{field}`", op.body[field], kind)
+    check(name, not problem, f"{outcome(op)}. {problem}" if problem else "", op)
+    return op.ok and not problem
+
+
+async def retry(
+    caller: Any, nodes: list[str], body: dict, within: float, timeout: float = 500, pause: float = 50, once: bool = False
+) -> list:
+    """Sends a request to one node after the other until it is served, for `within` ms. Returns all attempts.
+
+    With `once`, it stops after an attempt with an unknown outcome, so that the request can't take effect twice.
+    """
+    attempts, deadline = [], now() + within
+    while True:
+        op = await caller.call(nodes[len(attempts) % len(nodes)], body, timeout=timeout)
+        attempts.append(op)
+        if is_served(op) or not op.events or (once and op.code in UNKNOWN) or now() + pause >= deadline:
+            return attempts
+        await sleep(pause)
+
+
+async def must_serve(
+    name: str, caller: Any, nodes: list[str], body: dict, within: float, context: str = "", timeout: float = 500
+) -> Any:
+    """Retries a request, and checks that an attempt that starts within `within` ms is served. Returns the last attempt.
+
+    `context` begins the failure message: "n2 crashed at 310 ms."
+    """
+    attempts = await retry(caller, nodes, body, within, timeout)
+    last = attempts[-1]
+    if is_served(last) or not last.events:
+        check(name, True)
+        return last
+    tried = f"{caller.name} tried for {within:,.0f} ms without success. The last attempt: " if attempts[1:] else ""
+    check(name, False, f"{context} {tried}{outcome(last)} (expected: {body['type']}_ok).".strip(), attempts[-3:])
+    return last
+
+
+async def recovers(name: str, nodes: list[str], body: dict, within: float, timeout: float = 500) -> list:
+    """Ends all faults, and checks that each node serves a request within `within` ms. Returns their last attempts."""
+    await heal(0)
+    context = f"All faults ended at {now():,.0f} ms."
+    return await gather(*[must_serve(name, client(), [node], body, within, context, timeout) for node in nodes])
+
+
+def all_served(name: str, ops: Any, context: str = "") -> bool:
+    """Checks that every operation was served."""
+    ended = calls(ops)
+    failed = [op for op in ended if not is_served(op)]
+    if not failed:
+        return check(name, True)
+    reason = f"{context} {outcome(failed[0])} (expected: {failed[0].request['type']}_ok)."
+    return check(name, False, f"{reason} {len(failed)} of {len(ended)} requests weren't served.".strip(), failed[0])
+
+
+def time_to_recover(ops: Any, since: float) -> float | None:
+    """The ms from `since` to the first response that serves a request sent since then. None if there is none."""
+    ends = [op.done_at for op in calls(ops) if op.sent_at >= since and is_served(op)]
+    return min(ends) - since if ends else None
+
+
+def serves_again(name: str, ops: Any, since: float, within: float, context: str) -> bool:
+    """Checks that some request sent since `since` was served within `within` ms. `context` says what happened then."""
+    took = time_to_recover(ops, since)
+    tried = [op for op in calls(ops) if since <= op.sent_at <= since + within]
+    if not tried or (took is not None and took <= within):
+        return check(name, True)
+    found = "No later request was served" if took is None else f"The next request was served {took:,.0f} ms later"
+    reason = f"{context} {found} (expected: within {within:,.0f} ms). For example, {outcome(tried[-1])}."
+    return check(name, False, reason, tried[-3:])
+
+
+def show_costs(ops: Any = None, qualifier: str = "", messages: float | None = None, latency: float | None = None) -> None:
+    """Shows the figures "messages per operation" and "median latency", with their budgets if there are any."""
+    cost, median = measure.messages_per_operation(ops).get("value"), measure.latency(ops, quantile=0.5).get("value")
+    if cost is not None and median is not None:
+        figure(f"messages per operation {qualifier}".strip(), round(cost, 2), at_most=messages)
+        figure(f"median latency {qualifier}".strip(), round(median, 1), "ms", at_most=latency)
+
+
+def show_recovery(ms: float | None, qualifier: str = "", at_most: float | None = None) -> None:
+    """Shows the figure "time to recover", unless the system didn't recover."""
+    if ms is not None:
+        figure(f"time to recover {qualifier}".strip(), round(ms), "ms", at_most=at_most)
