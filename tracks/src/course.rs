@@ -1,6 +1,7 @@
 //! The data model of a course, shared by the folder reader, the packs and the page.
 
 use crate::demo::DemoCard;
+use crate::project::{Project, ProjectCard};
 use crate::signature::FailureSignature;
 use crate::source;
 use protocol::failure::{ProgramPair, TaskProgram};
@@ -50,9 +51,10 @@ pub struct TaskCard {
     pub minutes: u16,
     /// A sentence about the milestone that a learner reaches by solving the task.
     pub achievement: Option<String>,
+    pub project: Option<ProjectCard>,
 }
 
-/// The eight categories of the curriculum.
+/// The categories of the curriculum.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Category {
@@ -72,6 +74,8 @@ pub enum Category {
     Frontier,
     /// Observability and security.
     Trust,
+    /// Whole systems of the learner's own design.
+    Projects,
 }
 
 /// A track with the full content of its tasks.
@@ -150,6 +154,7 @@ pub struct Task {
     /// The modules of `lib` that the scenarios import, as (name, source).
     pub library: Vec<(String, String)>,
     pub mistakes: Vec<Mistake>,
+    pub project: Option<Project>,
 }
 
 /// A wrong solution that is typical of learners.
@@ -161,10 +166,21 @@ pub struct Mistake {
     pub failing_check: String,
     /// The page shows this text to a learner whose program fails in the same way.
     pub explanation: String,
-    /// Only the functions that differ from the solution. They replace the functions of the same name.
+    /// Only the functions that differ from the solution. They replace the functions of the same name. In a project, this
+    /// is a whole program.
     pub program: String,
     /// The failures that `verify --bless` recorded in `seen.toml`.
     pub signatures: Vec<FailureSignature>,
+    /// In a project, the first stage that the program fails.
+    pub stage: Option<usize>,
+}
+
+impl Mistake {
+    /// Returns the path inside the task's folder.
+    #[must_use]
+    pub fn file(&self) -> String {
+        format!("mistakes/{}.{}", self.slug, if self.stage.is_some() { "toml" } else { "py" })
+    }
 }
 
 impl Task {
@@ -196,11 +212,13 @@ impl Task {
     }
 
     /// Returns a spec that also loads the solution, because a mistake contains only the functions that
-    /// differ.
+    /// differ. The mistakes of a project are whole.
     #[must_use]
     pub fn spec_for_mistakes(&self) -> TaskSpec {
         let mut spec = self.spec();
-        spec.given.push(GivenFile { name: SOLUTION_FILE.to_owned(), text: self.solution.clone() });
+        if self.project.is_none() {
+            spec.given.push(GivenFile { name: SOLUTION_FILE.to_owned(), text: self.solution.clone() });
+        }
         spec
     }
 

@@ -1,7 +1,8 @@
-//! The schemas of `track.toml` and `task.toml`. Unknown fields are rejected.
+//! The schemas of `track.toml`, `task.toml` and the files of a project. Unknown fields are rejected.
 
 use crate::course::{Category, Citation, InterviewQuestion};
 use crate::error::{AuthorError, LintRule};
+use crate::project::ProjectSession;
 use indexmap::IndexMap;
 use protocol::Submission;
 use serde::{Deserialize, de::DeserializeOwned};
@@ -55,6 +56,50 @@ pub struct TaskFile {
     pub checks: IndexMap<String, String>,
     #[serde(default)]
     pub cites: Vec<Citation>,
+}
+
+/// The content of `project.toml`. [`crate::Project`] and [`crate::ProjectCard`] document the fields that a task lacks.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ProjectFile {
+    pub title: String,
+    pub summary: String,
+    pub level: u8,
+    pub minutes: u16,
+    pub achievement: Option<String>,
+    pub tracks: Vec<String>,
+    pub concepts: Vec<String>,
+    pub starts_from: Option<String>,
+    pub live: ProjectSession,
+    pub checks: IndexMap<String, String>,
+    pub stages: Vec<StageFile>,
+    #[serde(default)]
+    pub cites: Vec<Citation>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct StageFile {
+    pub hints: Vec<String>,
+}
+
+/// A wrong program of a project.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct MistakeFile {
+    pub stage: usize,
+    pub fails: String,
+    pub why: String,
+    /// The folder of the solution that the edits change. The default is the reference.
+    pub of: Option<String>,
+    pub edits: Vec<Replacement>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Replacement {
+    pub old: String,
+    pub new: String,
 }
 
 /// Parses TOML text. `path` is only used in the error.

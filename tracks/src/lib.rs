@@ -9,6 +9,7 @@
 mod course;
 pub mod demo;
 mod pack;
+mod project;
 pub mod search;
 mod signature;
 pub mod source;
@@ -34,11 +35,13 @@ pub use course::{
 pub use error::{AuthorError, LintRule};
 #[cfg(not(target_arch = "wasm32"))]
 pub use folder::{
-    CourseScan, CourseSource, FileTree, FolderEntry, read_course, read_track, scan_course, scan_demos,
+    CourseScan, CourseSource, FileTree, FolderEntry, PROJECT_FILE, SOLUTION_FOLDERS, read_course, read_track,
+    scan_course, scan_demos,
 };
 #[cfg(not(target_arch = "wasm32"))]
 pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug, is_track_slug};
 pub use pack::{INDEX_NAME, PackError, decode, encode, pack_name};
+pub use project::{PROJECTS, Project, ProjectCard, ProjectSession, Stage};
 pub use signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE, likely_mistakes};
 #[cfg(not(target_arch = "wasm32"))]
 pub use site::write_packs;

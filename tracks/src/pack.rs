@@ -8,7 +8,7 @@ use std::fmt;
 pub const INDEX_NAME: &str = "course.pack";
 
 /// Increase this number whenever the layout of a packed type changes.
-const FORMAT_VERSION: u8 = 4;
+const FORMAT_VERSION: u8 = 5;
 
 #[must_use]
 pub fn pack_name(track: &str) -> String {

@@ -70,6 +70,9 @@ impl fmt::Display for Advice {
 
 #[must_use]
 pub fn advice(task: &Task) -> Vec<Advice> {
+    if task.project.is_some() {
+        return project_advice(task);
+    }
     let mut all_advice = Vec::new();
     let words = words_outside_of_folds(&task.lesson);
     if words > LESSON_WORDS_ADVISED {
@@ -91,6 +94,17 @@ pub fn advice(task: &Task) -> Vec<Advice> {
     all_advice.extend(concepts.cloned().map(Advice::ConceptNotMentioned));
     let checks = task.checks.iter().filter(|(_, description)| repeats(&lesson, description));
     all_advice.extend(checks.map(|(check, _)| Advice::CheckRepeated(check.clone())));
+    all_advice
+}
+
+/// A brief names no algorithm, so it needn't mention the concepts.
+fn project_advice(task: &Task) -> Vec<Advice> {
+    let mut all_advice = long_sentences(&task.lesson, |line| format!("brief.md:{line}"));
+    for (number, stage) in (1..).zip(task.stages()) {
+        all_advice.extend(long_sentences(&stage.brief, |_| format!("brief.md, stage {number}")));
+        let in_hint = |hint: &String| long_sentences(hint, |_| format!("project.toml, stage {number}"));
+        all_advice.extend(stage.hints.iter().flat_map(in_hint));
+    }
     all_advice
 }
 
@@ -272,6 +286,7 @@ mod tests {
     #[test]
     fn hints_checks_and_mistakes_are_checked_too() {
         let mistake = crate::Mistake {
+            stage: None,
             slug: "late".to_owned(),
             failing_check: "c".to_owned(),
             explanation: sentence(33),

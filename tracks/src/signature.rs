@@ -156,7 +156,14 @@ mod tests {
 
     fn mistake(slug: &str, failing_check: &str, signatures: Vec<FailureSignature>) -> Mistake {
         let (slug, failing_check) = (slug.to_owned(), failing_check.to_owned());
-        Mistake { slug, failing_check, explanation: String::new(), program: String::new(), signatures }
+        Mistake {
+            slug,
+            failing_check,
+            explanation: String::new(),
+            program: String::new(),
+            signatures,
+            stage: None,
+        }
     }
 
     fn task(mistakes: Vec<Mistake>) -> Task {

@@ -28,7 +28,7 @@ pub fn write_packs(root: &Path, output_folder: &Path) -> Result<String, String> 
         let is_in_track = |demo: &&Demo| track.tasks.iter().any(|task| demo.task.as_ref() == Some(&task.id));
         track.demos = demos.iter().filter(is_in_track).map(|demo| demo.card.slug.clone()).collect();
         let name = pack_name(&track.card.slug);
-        bytes += write(output_folder, &name, &encode(&TrackPack::new(without_mistake_programs(track))))?;
+        bytes += write(output_folder, &name, &encode(&TrackPack::new(without_test_programs(track))))?;
     }
     bytes += write(output_folder, DEMO_INDEX_NAME, &encode(&course.demos))?;
     for demo in &demos {
@@ -39,10 +39,11 @@ pub fn write_packs(root: &Path, output_folder: &Path) -> Result<String, String> 
     Ok(report.join("\n"))
 }
 
-/// The page shows a mistake's explanation but never its program, so packs omit the program.
-fn without_mistake_programs(mut track: Track) -> Track {
-    for mistake in track.tasks.iter_mut().flat_map(|task| &mut task.mistakes) {
-        mistake.program.clear();
+/// The page shows a mistake's explanation but never its program, and never a second solution.
+fn without_test_programs(mut track: Track) -> Track {
+    for task in &mut track.tasks {
+        task.mistakes.iter_mut().for_each(|mistake| mistake.program.clear());
+        task.project.iter_mut().for_each(|project| project.second_solution.clear());
     }
     track
 }

@@ -117,6 +117,18 @@ pub fn imports(source: &str) -> Vec<LibraryImport> {
     numbered.flat_map(line_imports).collect()
 }
 
+/// Returns the files that a program's imports would name if they lay beside it: `log.py` for `from log import append`.
+#[must_use]
+pub fn imported_files(source: &str) -> Vec<String> {
+    let modules = source.lines().map(str::trim).filter_map(|line| match line.strip_prefix("from ") {
+        Some(rest) => Some(rest.split_once(" import ")?.0),
+        None => line.strip_prefix("import "),
+    });
+    let names =
+        modules.flat_map(|list| list.split(',')).filter_map(|module| module.split_whitespace().next());
+    names.map(|name| format!("{name}.py")).collect()
+}
+
 /// Returns the module names in string literals such as `"lib/worker.py"`.
 fn program_names(line: &str) -> impl Iterator<Item = &str> {
     line.split(['"', '\'']).filter_map(|text| text.strip_prefix("lib/")?.strip_suffix(".py"))

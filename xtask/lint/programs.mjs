@@ -36,6 +36,19 @@ function taskPrograms(track, folder) {
 }
 
 /**
+ * The files of a project's solutions are modules. `folders` has the places where their imports are found.
+ * @param {string} folder
+ */
+function projectPrograms(folder) {
+  const base = parse(read(`${folder}/project.toml`)).starts_from;
+  const modules = ["solution", "second"].flatMap((name) => {
+    const folders = [`${folder}/${name}`, ...(base ? [`${dirname(folder)}/${base}/${name}`] : [])];
+    return pythonIn(folders[0]).map((path) => ({ ...program("module", [path]), folders }));
+  });
+  return [...modules, program("scenarios", [`${folder}/scenarios.py`])];
+}
+
+/**
  * A demo's starter builds on the given files and tasks that its TOML file lists.
  * @param {string} path
  * @returns {string[]}
@@ -86,8 +99,8 @@ export function programs(prefixes) {
   const tasks = tracks.flatMap((track) =>
     namesIn(`tracks/${track}`)
       .map((name) => `tracks/${track}/${name}`)
-      .filter((folder) => isChosen(folder) && existsSync(`${folder}/task.toml`))
-      .flatMap((folder) => taskPrograms(track, folder)),
+      .filter((folder) => isChosen(folder) && existsSync(`${folder}/scenarios.py`))
+      .flatMap((folder) => (track === "projects" ? projectPrograms(folder) : taskPrograms(track, folder))),
   );
   // A module or demo can also be named without its track or topic.
   const isNamed = (kind) => (path) => isChosen(path) || isChosen(`tracks/${kind}/${basename(path)}`);

@@ -2,7 +2,7 @@
 // tasks or files.
 
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -16,6 +16,7 @@ const ANNOTATIONS = ["ANN001", "ANN201", "ANN202", "ANN204"];
 // Given code imports names for the learner (F401), and later files replace functions (F811).
 const RULES = {
   source: { select: ["F", "E7", "W", ...ANNOTATIONS], ignore: ["F401", "F811"] },
+  module: { select: ["F", "E7", "W", ...ANNOTATIONS] },
   // Starters and mistakes leave things out on purpose.
   unfinished: { select: ["F821", "W", ...ANNOTATIONS] },
   scenarios: { select: ["F", "E7", "W"] },
@@ -24,7 +25,7 @@ const RULES = {
   generator: { select: ["F", "E7", "W"] },
 };
 
-const TYPE_CHECKED = new Set(["source", "library", "generator"]);
+const TYPE_CHECKED = new Set(["source", "module", "library", "generator"]);
 
 const finding = (program, index, message) => ({ ...program.places[index], message });
 
@@ -42,11 +43,17 @@ function checkTypes(sources) {
   const folder = mkdtempSync(join(tmpdir(), "netsplit-lint-"));
   try {
     const extraPaths = libraryOwners.map((owner) => resolve(owner));
-    const settings = { pythonVersion: "3.14", typeCheckingMode: "basic", extraPaths, reportRedeclaration: false };
+    // Each module is alone in a folder, so that it can have its own places for imports.
+    const pathOf = ({ folders }, index) => (folders ? `${index}/${index}.py` : `${index}.py`);
+    const executionEnvironments = sources.flatMap(({ folders }, index) =>
+      folders ? [{ root: `${index}`, extraPaths: [folder, ...folders.map((path) => resolve(path))] }] : [],
+    );
+    executionEnvironments.forEach(({ root }) => mkdirSync(join(folder, root)));
+    const settings = { pythonVersion: "3.14", typeCheckingMode: "basic", extraPaths, executionEnvironments, reportRedeclaration: false };
     writeFileSync(join(folder, "pyrightconfig.json"), JSON.stringify(settings));
     // The simulator checks the calls of its own functions when they run.
     writeFileSync(join(folder, "sim.py"), "from typing import Any\ndef __getattr__(name: str) -> Any: ...\n");
-    sources.forEach(({ text }, index) => writeFileSync(join(folder, `${index}.py`), text));
+    sources.forEach((source, index) => writeFileSync(join(folder, pathOf(source, index)), source.text));
     const pyright = fileURLToPath(new URL("../../node_modules/pyright/index.js", import.meta.url));
     const run = spawnSync(process.execPath, [pyright, "--outputjson", "-p", folder], { encoding: "utf8", maxBuffer: 1 << 28 });
     if (run.status !== 0 && run.status !== 1) throw new Error(`Pyright failed: ${run.stderr}`);

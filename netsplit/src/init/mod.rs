@@ -1,11 +1,12 @@
 //! `netsplit init`: writes a task into a folder, for learners who prefer their own editor.
 
+mod project;
 mod stubs;
 
 use crate::course::CourseOption;
 use crate::{files, terminal};
 use std::path::{Path, PathBuf};
-use tracks::Task;
+use tracks::{PROJECTS, Task};
 
 pub const EXAMPLES: &str = "\
 Examples:
@@ -31,7 +32,11 @@ pub struct InitOptions {
 pub fn command(options: &InitOptions) -> Result<bool, String> {
     let task = options.course.find_task(&options.task)?;
     let folder = options.folder.clone().unwrap_or_else(|| task.card.slug.clone().into());
-    let contents = files_of(&task);
+    let mut contents = files_of(&task);
+    if let Some(base) = task.project.as_ref().and_then(|project| project.starts_from.as_ref()) {
+        contents
+            .extend(project::files_to_build_on(&options.course.find_task(&format!("{PROJECTS}/{base}"))?));
+    }
     if let Some(taken) = contents.iter().map(|(name, _)| folder.join(name)).find(|path| path.exists()) {
         let (taken, id) = (taken.display(), &task.id);
         return Err(format!(
@@ -48,8 +53,9 @@ pub fn command(options: &InitOptions) -> Result<bool, String> {
 fn next_steps(task: &Task, folder: &Path) -> String {
     let program = folder.join(PROGRAM_FILE).display().to_string();
     let quoted = if program.contains(' ') { format!("\"{program}\"") } else { program.clone() };
+    let (kind, stage) = if task.project.is_some() { ("project", " --stage 1") } else { ("task", "") };
     format!(
-        "Wrote the task \"{}\". Read {}, and edit {program}. Then run it:\n\n  netsplit run {} {quoted} --watch",
+        "Wrote the {kind} \"{}\". Read {}, and edit {program}. Then run it:\n\n  netsplit run {} {quoted}{stage} --watch",
         task.card.title,
         folder.join("lesson.md").display(),
         task.id,
@@ -72,19 +78,30 @@ fn files_of(task: &Task) -> Vec<(String, String)> {
 /// Adds what the page shows around a lesson.
 fn lesson(task: &Task) -> String {
     let checks = task.checks.iter().map(|(name, sentence)| format!("- `{name}`: {sentence}\n"));
-    let hint =
-        |(hint, number)| format!("<details><summary>Hint {number}</summary>\n\n{hint}\n\n</details>\n");
     let sources = task.citations.iter().map(|source| format!("- {} {}", source.title, source.url));
+    let (usage, hints) = match task.project {
+        Some(_) => (project::usage(task), project::stages(task)),
+        None => (usage(task), format!("## Hints\n\n{}", fold_outs(&task.hints))),
+    };
     format!(
-        "{}\n\n## Run your program\n\n\
-         Where the lesson says **Run**, use `netsplit run {}` in this folder. Add `--open` to see the run in your browser.\n\
-         You write `{PROGRAM_FILE}`. It can use all names of the files in `given/` without an import. Those files are\n\
-         copies to read; to change a given function, define it again in your program.\n\n\
-         ## Checks\n\n{}\n## Hints\n\n{}\n## Sources\n\n{}",
+        "{}\n\n## Run your program\n\n{usage}\n\n## Checks\n\n{}\n{hints}\n## Sources\n\n{}",
         task.lesson.trim_end(),
-        task.id,
         checks.collect::<String>(),
-        task.hints.iter().zip(1..).map(hint).collect::<String>(),
         sources.map(|line| line.trim_end().to_owned() + "\n").collect::<String>(),
     )
+}
+
+fn usage(task: &Task) -> String {
+    format!(
+        "Where the lesson says **Run**, use `netsplit run {}` in this folder. Add `--open` to see the run in your browser.\n\
+         You write `{PROGRAM_FILE}`. It can use all names of the files in `given/` without an import. Those files are\n\
+         copies to read; to change a given function, define it again in your program.",
+        task.id
+    )
+}
+
+fn fold_outs(hints: &[String]) -> String {
+    let fold_out =
+        |(hint, number)| format!("<details><summary>Hint {number}</summary>\n\n{hint}\n\n</details>\n");
+    hints.iter().zip(1..).map(fold_out).collect()
 }

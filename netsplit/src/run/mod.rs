@@ -9,6 +9,7 @@ mod page;
 mod program;
 mod recording;
 mod scenarios;
+mod stages;
 mod swapping;
 mod watch;
 
@@ -27,6 +28,7 @@ use tracks::Task;
 
 /// A program with its task and the options of the command.
 struct RunJob<'a> {
+    task: &'a Task,
     programs: ProgramPair,
     /// The names of the program's files, for messages.
     file: &'a ProgramPaths,
@@ -64,7 +66,7 @@ impl From<String> for RunError {
 
 /// Returns whether the program passed. Fails if the task, program or scenario doesn't exist.
 pub fn command(options: &RunOptions) -> Result<bool, String> {
-    let task = options.course.find_task(&options.task)?;
+    let task = stages::select(options.course.find_task(&options.task)?, options.stage)?;
     let node_programs = swapping::node_programs(&task, options)?;
     if options.swap.is_some() && options.program.is_none() {
         // No node runs the learner's program, so there needn't be one.
@@ -93,7 +95,8 @@ fn run_once(
     is_first: bool,
 ) -> Result<bool, String> {
     let is_assisted = spec.node_programs.module().is_some();
-    let job = RunJob { programs: task.program_pair(spec, &program.text), file: &program.paths, options };
+    let job =
+        RunJob { task, programs: task.program_pair(spec, &program.text), file: &program.paths, options };
     let result = match judge(&job) {
         Ok(result) => result,
         Err(RunError::Command(message)) => return Err(message),

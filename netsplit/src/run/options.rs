@@ -9,6 +9,7 @@ Examples:
   netsplit run 01-messages/echo my_echo.py
   netsplit run echo --watch                       run the program of `netsplit init` whenever you save it
   netsplit run echo --open                        show the first failure in the page
+  netsplit run projects/broadcast --stage 2       run the first two stages of a project
   netsplit run flood mine.py --mix solution       run the reference solution on every second node
   netsplit run persistent-vote mine.py --story    shrink the first failure, and tell it step by step
   netsplit run call mine.py --scenario slow_network --record run.json
@@ -18,10 +19,13 @@ const SEEDS_MAX: i64 = 1_000_000;
 
 #[derive(Debug, Clone, PartialEq, Eq, clap::Args)]
 pub struct RunOptions {
-    /// The task, such as 01-messages/echo or echo
+    /// The task or project, such as 01-messages/echo, echo or projects/broadcast
     pub task: String,
     /// Your main Python file, or a folder with main.py [default: the program.py that `netsplit init` wrote]
     pub program: Option<PathBuf>,
+    /// Run stages 1 to N of a project [default: all stages]
+    #[arg(long, value_name = "N")]
+    pub stage: Option<usize>,
     /// Run only this scenario
     #[arg(long, value_name = "NAME")]
     pub scenario: Option<String>,

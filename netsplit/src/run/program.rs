@@ -6,7 +6,7 @@ use crate::judging::on_judge_thread;
 use crate::program_paths::ProgramPaths;
 use protocol::Submission;
 use std::path::{Path, PathBuf};
-use tracks::Task;
+use tracks::{PROJECT_FILE, SOLUTION_FOLDERS, Task};
 
 const MAIN_FILES: [&str; 2] = [PROGRAM_FILE, "main.py"];
 
@@ -40,12 +40,34 @@ pub fn is_mistake(path: &Path) -> bool {
 
 pub fn read(task: &Task, main: &Path) -> Result<LocalProgram, String> {
     let text = files::read(main)?;
+    if let Some(program) = project_program(task, main)? {
+        return Ok(program);
+    }
     let may_import = task.spec().submission == Submission::Node && !is_mistake(main);
     let joined = if may_import { on_judge_thread(|| join(main, &text))? } else { None };
     Ok(match joined {
         Some(text) => LocalProgram { paths: ProgramPaths::joined(main, &text), text },
         None => LocalProgram { paths: ProgramPaths::single(&main.display().to_string()), text },
     })
+}
+
+/// The course's reader has built the programs in a project's own folder, from edits and from other projects' files.
+fn project_program(task: &Task, main: &Path) -> Result<Option<LocalProgram>, String> {
+    let is_in_project = main.parent().is_some_and(|folder| folder.with_file_name(PROJECT_FILE).is_file());
+    let Some(project) = task.project.as_ref().filter(|_| is_in_project) else { return Ok(None) };
+    let solutions = SOLUTION_FOLDERS.map(|folder| format!("{folder}/main.py"));
+    let mut programs = (solutions.into_iter().zip([&task.solution, &project.second_solution]))
+        .chain(task.mistakes.iter().map(|mistake| (mistake.file(), &mistake.program)));
+    match programs.find(|(file, _)| main.ends_with(file)) {
+        Some((_, text)) => {
+            let shown = if is_mistake(main) { Path::new("main.py") } else { main };
+            Ok(Some(LocalProgram { paths: ProgramPaths::joined(shown, text), text: text.clone() }))
+        }
+        None if is_mistake(main) => {
+            Err(format!("{} has an error. To see it: netsplit verify {}", main.display(), task.id))
+        }
+        None => Ok(None),
+    }
 }
 
 fn join(main: &Path, text: &str) -> Result<Option<String>, String> {

@@ -1,6 +1,6 @@
 //! The ordinary run: every scenario on the seeds of the page, until one of them fails.
 
-use super::{RunError, RunJob, RunResult};
+use super::{RunError, RunJob, RunResult, stages};
 use crate::course::did_you_mean;
 use crate::judging::{self, with_progress};
 use crate::report::{self, format_diagnostics, format_diagnostics_in, program_errors};
@@ -20,6 +20,7 @@ pub(super) fn run(job: &RunJob<'_>) -> Result<RunResult, RunError> {
     let results = run_all(job, &spec, &names)?;
     let mut result = summarize(job, &results);
     let passed = results.iter().filter(|result| result.report.passed()).count();
+    result.text += &stages::overview(job.task, &results);
     result.text += &format!("{passed} passed, {} failed", results.len() - passed);
     Ok(result)
 }

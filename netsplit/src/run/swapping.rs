@@ -25,6 +25,12 @@ pub fn node_programs(task: &Task, options: &RunOptions) -> Result<NodePrograms, 
     if options.swap.is_some() {
         return Ok(NodePrograms::Module(program.to_owned()));
     }
+    if task.project.is_some() {
+        return Err(
+            "In a project, the messages between nodes are your own, so no other program can join them."
+                .to_owned(),
+        );
+    }
     // The run itself reports scenarios that can't be loaded.
     if on_judge_thread(|| judge::can_mix(&task.spec())) == Ok(false) {
         return Err(format!(

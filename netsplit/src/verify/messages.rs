@@ -19,6 +19,11 @@ const TOO_EASY: &str = "No scenario tests a distributed system under difficult c
 const NEVER_RECOVERS: &str = "The scenarios have faults, but none checks that the nodes recover. End one of them with `await \
     heal(...)`, then check what must work again.";
 
+const STUB_PASSES: &str =
+    "passes every scenario. Add a check that fails unless the program does what the task asks for.";
+
+const REFUSAL_PASSES: &str = "A program that refuses every request passes the scenarios of stage";
+
 const STARTER_PASSES: &str = "starter.py passes every scenario, so the learner has nothing to do. Remove the part that the learner \
     should write, or add a check for it.";
 
@@ -40,17 +45,17 @@ impl Problem {
             Self::TooEasy => TOO_EASY.to_owned(),
             Self::NeverRecovers => NEVER_RECOVERS.to_owned(),
             Self::EmptyPasses => EMPTY_PASSES.to_owned(),
-            Self::StubPasses(stub) => format!(
-                "{} passes every scenario. Add a check that fails unless the program does what the task asks for.",
-                stub.description()
-            ),
+            Self::StubPasses(stub) => format!("{} {STUB_PASSES}", stub.description()),
             Self::StarterPasses => STARTER_PASSES.to_owned(),
             Self::StarterUnexplained => STARTER_UNEXPLAINED.to_owned(),
-            Self::SolutionFails { scenario, seeds, reason } => {
-                solution_fails_message(task, scenario, seeds, reason)
+            Self::RefusalPasses(stage) => {
+                format!("{REFUSAL_PASSES} {stage}. Add a check that demands progress.")
             }
-            Self::SolutionRaises { scenario, line, seeds, message } => {
-                solution_raises_message(scenario, *line, seeds, message)
+            Self::SolutionFails { program, scenario, seeds, reason } => {
+                solution_fails_message(task, program, scenario, seeds, reason)
+            }
+            Self::SolutionRaises { program, scenario, line, seeds, message } => {
+                solution_raises_message(program, scenario, *line, seeds, message)
             }
             Self::Nondeterministic { scenario, seed } => format!(
                 "solution.py ran twice in the scenario {scenario} on seed {seed}, and the two traces differ. This is a \
@@ -61,7 +66,7 @@ impl Problem {
             }
             Self::Search(search, problem) => format!("In the search {search}, {problem}"),
             Self::Check(check, problem) => problem.message(check),
-            Self::Mistake(slug, problem) => problem.message(task, &format!("mistakes/{slug}.py")),
+            Self::Mistake(file, problem) => problem.message(task, file),
         }
     }
 }
@@ -81,17 +86,23 @@ fn scenario_stops_message(
     )
 }
 
-fn solution_fails_message(task: &str, scenario: &str, seeds: &[u64], reason: &str) -> String {
+fn solution_fails_message(task: &str, program: &str, scenario: &str, seeds: &[u64], reason: &str) -> String {
     let (on_seeds, reason) = (format_seeds(seeds), sentence(reason));
-    let run = run_command(task, scenario, seeds);
-    format!("solution.py fails the scenario {scenario} on {on_seeds}. {reason} To see the run: {run}")
+    let run = run_command(task, program, scenario, seeds);
+    format!("{program} fails the scenario {scenario} on {on_seeds}. {reason} To see the run: {run}")
 }
 
-fn solution_raises_message(scenario: &str, line: Option<u32>, seeds: &[u64], message: &str) -> String {
+fn solution_raises_message(
+    program: &str,
+    scenario: &str,
+    line: Option<u32>,
+    seeds: &[u64],
+    message: &str,
+) -> String {
     let location = line.map(|line| format!(", line {line},")).unwrap_or_default();
     let (on_seeds, message) = (format_seeds(seeds), sentence(message));
     format!(
-        "solution.py{location} raises an error in the scenario {scenario} on {on_seeds}, although every check \
+        "{program}{location} raises an error in the scenario {scenario} on {on_seeds}, although every check \
          passes. {message} Correct the program, or catch the error."
     )
 }
@@ -135,9 +146,14 @@ impl MistakeProblem {
                 };
                 format!(
                     "{file} doesn't fail the check {check} on seeds 1 to {seeds}. {outcome} Make the check stricter, add \
-                     faults to the scenario, or name another check on line 1."
+                     faults to the scenario, or name another check under `fails`."
                 )
             }
+            Self::FailsEarlier { stage, scenario, reason } => format!(
+                "{file} already fails stage {stage}, in the scenario {scenario}. {} Name that stage, or let it demand only \
+                 what its brief says.",
+                sentence(reason)
+            ),
             Self::NotRecorded { check, scenario, seed } => format!(
                 "{file} fails the check {check} in the scenario {scenario} on seed {seed}, but mistakes/{SIGNATURES_FILE} says \
                  something else. To update that file: netsplit verify {task} --bless"
@@ -185,9 +201,9 @@ fn describe_programs(node_programs: &NodePrograms) -> String {
     }
 }
 
-fn run_command(task: &str, scenario: &str, seeds: &[u64]) -> String {
+fn run_command(task: &str, program: &str, scenario: &str, seeds: &[u64]) -> String {
     let seed = seeds.first().copied().unwrap_or(1);
-    format!("netsplit run {task} tracks/{task}/solution.py --scenario {scenario} --seed {seed} --trace")
+    format!("netsplit run {task} tracks/{task}/{program} --scenario {scenario} --seed {seed} --trace")
 }
 
 /// Adds a final period if needed, so that another sentence can follow.
@@ -222,7 +238,12 @@ mod tests {
     #[test]
     fn a_failing_solution_is_reported_with_a_command_that_reproduces_it() {
         let (scenario, reason) = ("lossy".to_owned(), "answered: n2 never responded".to_owned());
-        let problem = Problem::SolutionFails { scenario, seeds: vec![2, 4, 5, 6, 8, 9, 11], reason };
+        let problem = Problem::SolutionFails {
+            program: "solution.py",
+            scenario,
+            seeds: vec![2, 4, 5, 6, 8, 9, 11],
+            reason,
+        };
         assert_eq!(
             problem.message("01-messages/call"),
             "solution.py fails the scenario lossy on seeds 2, 4, 5, 6, 8 and 2 more. answered: n2 never responded. To see \
@@ -237,7 +258,7 @@ mod tests {
             let fatal_error = stopped.map(str::to_owned);
             let problem =
                 MistakeProblem::Survives { check: "cost".to_owned(), seeds: 10, failed_instead, fatal_error };
-            let message = Problem::Mistake("late".to_owned(), problem).message("a/b");
+            let message = Problem::Mistake("mistakes/late.py".to_owned(), problem).message("a/b");
             message
                 .strip_prefix("mistakes/late.py doesn't fail the check cost on seeds 1 to 10. ")
                 .map(str::to_owned)

@@ -16,6 +16,7 @@ pub mod results;
 pub mod searches;
 pub mod selection;
 pub mod signatures;
+mod stages;
 pub mod stub;
 pub mod summary;
 
@@ -39,6 +40,8 @@ pub const SEEDS_CHANGED: u32 = 20;
 /// A module runs on one seed for every three seeds of the solution.
 const MODULE_SEEDS_DIVISOR: u64 = 3;
 const MODULE_SEEDS_MAX: u64 = 20;
+/// A project's second solution runs on at most this many seeds.
+const SECOND_SOLUTION_SEEDS_MAX: u64 = 50;
 /// `verify` tries at least this many seeds to find a mistake's failure.
 const MISTAKE_SEEDS_MIN: u64 = 10;
 
@@ -120,7 +123,10 @@ fn prepare<'a>(
 fn bless(options: &VerifyOptions) -> Result<(), String> {
     let (root, source) = (options.course.folder("--bless")?, options.course.open()?);
     let (scan, options) = (source.scan(), &options.with_full_id(&source)?);
-    let prepared = prepare(&select_tasks(&scan, options)?, options)?;
+    let mut tasks = select_tasks(&scan, options)?;
+    // Another design can fail in the same way for another reason, so the page explains no mistakes in projects.
+    tasks.retain(|task| task.project.is_none());
+    let prepared = prepare(&tasks, options)?;
     in_parallel(&prepared, |(context, _)| probe::run_probe(context, &TaskProbe::Empty));
     let jobs: Vec<_> = prepared
         .iter()
@@ -158,13 +164,19 @@ fn seed_counts(tasks: &[&Task], options: &VerifyOptions) -> Result<Vec<u32>, Str
 fn probes<'a>(context: &'a TaskContext<'a>) -> Vec<TaskProbe<'a>> {
     let runs = (1..=context.seeds)
         .flat_map(|seed| context.selected_scenarios().map(move |scenario| (seed, scenario)));
-    let solution = runs.map(|(seed, scenario)| TaskProbe::Solution { scenario: &scenario.name, seed });
+    let has_second = context.task.project.as_ref().is_some_and(|project| !project.second_solution.is_empty());
+    let second = (runs.clone().filter(|(seed, _)| has_second && *seed <= SECOND_SOLUTION_SEEDS_MAX))
+        .map(|(seed, scenario)| TaskProbe::SecondSolution { scenario: &scenario.name, seed });
+    let solution =
+        runs.map(|(seed, scenario)| TaskProbe::Solution { scenario: &scenario.name, seed }).chain(second);
     if context.is_solution_only {
         return solution.collect();
     }
     // These two come first because they detect scenarios that never finish, in which case the other probes
     // are skipped.
-    let mut probes = vec![TaskProbe::Empty, TaskProbe::Starter];
+    let mut probes = vec![TaskProbe::Empty];
+    probes.extend(context.task.project.is_none().then_some(TaskProbe::Starter));
+    probes.extend((1..=context.task.stages().len()).map(TaskProbe::Stage));
     probes.extend(solution);
     probes.push(TaskProbe::Searches);
     probes.extend(stub::STUBS.map(TaskProbe::Stub));

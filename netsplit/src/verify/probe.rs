@@ -7,12 +7,12 @@ use crate::verify::coverage::ScenarioCoverage;
 use crate::verify::problem::{MistakeProblem, Problem};
 use crate::verify::stub::StubProgram;
 use crate::{judging, report};
-use protocol::{NodePrograms, ScenarioInfo, Submission, TaskSpec};
+use protocol::{NodePrograms, SOLUTION_FILE, ScenarioInfo, Submission, TaskSpec};
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use trace::{Diagnostic, Origin, Outcome, ScenarioReport, Severity};
-use tracks::{ACTIVITY, FailureSignature, Mistake, Task};
+use tracks::{ACTIVITY, FailureSignature, Mistake, SOLUTION_FOLDERS, Task};
 
 /// The data that all probes of a task share.
 #[derive(Debug)]
@@ -33,7 +33,7 @@ pub struct TaskContext<'a> {
 
 impl TaskContext<'_> {
     /// Returns the scenarios in which the solution runs.
-    pub fn selected_scenarios(&self) -> impl Iterator<Item = &ScenarioInfo> {
+    pub fn selected_scenarios(&self) -> impl Iterator<Item = &ScenarioInfo> + Clone {
         let only = self.only_scenario.as_ref();
         self.scenarios.iter().filter(move |scenario| only.is_none_or(|name| *name == scenario.name))
     }
@@ -49,6 +49,10 @@ pub enum TaskProbe<'a> {
     Starter,
     /// The solution must pass this scenario on this seed.
     Solution { scenario: &'a str, seed: u64 },
+    /// The same holds for a project's second solution.
+    SecondSolution { scenario: &'a str, seed: u64 },
+    /// A program that refuses every request must fail a scenario that this stage of a project adds.
+    Stage(usize),
     /// Every search must prove the solution, and find fault with the starter.
     Searches,
     /// The mistake must fail its check.
@@ -88,6 +92,11 @@ pub fn run_probe(context: &TaskContext<'_>, probe: &TaskProbe<'_>) -> ProbeResul
         _ if context.is_aborted.load(Ordering::Relaxed) => {}
         TaskProbe::Stub(stub) => runner.check_stub(*stub),
         TaskProbe::Solution { scenario, seed } => runner.check_solution(scenario, *seed),
+        TaskProbe::SecondSolution { scenario, seed } => runner.check_second_solution(scenario, *seed),
+        TaskProbe::Stage(stage) => runner.check_stage(*stage),
+        TaskProbe::Mistake(mistake @ Mistake { stage: Some(stage), .. }) => {
+            runner.check_staged_mistake(mistake, *stage)
+        }
         TaskProbe::Searches => return super::searches::probe(context),
         TaskProbe::Mistake(mistake) => runner.check_mistake(mistake),
         TaskProbe::Module { node_programs, scenario, seeds } => {
@@ -97,15 +106,15 @@ pub fn run_probe(context: &TaskContext<'_>, probe: &TaskProbe<'_>) -> ProbeResul
     runner.result
 }
 
-struct ProbeRunner<'a> {
-    context: &'a TaskContext<'a>,
+pub(super) struct ProbeRunner<'a> {
+    pub context: &'a TaskContext<'a>,
     result: ProbeResult,
 }
 
 type JudgeResult = Result<ScenarioReport, Vec<Diagnostic>>;
 
 impl ProbeRunner<'_> {
-    fn run(&mut self, name: &str, program: &str, scenario: &str, seed: u64) -> JudgeResult {
+    pub fn run(&mut self, name: &str, program: &str, scenario: &str, seed: u64) -> JudgeResult {
         self.run_with_spec(&self.context.spec, name, (program, scenario, seed))
     }
 
@@ -128,16 +137,16 @@ impl ProbeRunner<'_> {
         result
     }
 
-    fn add_problem(&mut self, problem: Problem) {
+    pub fn add_problem(&mut self, problem: Problem) {
         self.result.problems.push(problem);
     }
 
-    fn report_load_failure(&mut self, file: &str, errors: &[Diagnostic]) {
+    pub fn report_load_failure(&mut self, file: &str, errors: &[Diagnostic]) {
         self.add_problem(load_failure(self.context.task, file, errors));
     }
 
     /// Adds a problem and returns `true` if the scenario didn't finish.
-    fn report_if_stopped(&mut self, program: &str, report: &ScenarioReport, is_idle: bool) -> bool {
+    pub fn report_if_stopped(&mut self, program: &str, report: &ScenarioReport, is_idle: bool) -> bool {
         let Some(error) = scenario_error(report, is_idle) else { return false };
         self.add_problem(Problem::ScenarioStops {
             scenario: report.scenario.clone(),
@@ -208,34 +217,36 @@ impl ProbeRunner<'_> {
     }
 
     fn check_solution(&mut self, scenario: &str, seed: u64) {
-        let solution = &self.context.task.solution;
-        let report = match self.run("solution.py", solution, scenario, seed) {
-            Err(errors) => return self.report_load_failure("solution.py", &errors),
+        let task = self.context.task;
+        let (name, solution) =
+            (if task.project.is_some() { SOLUTION_FOLDERS[0] } else { SOLUTION_FILE }, &task.solution);
+        let report = match self.run(name, solution, scenario, seed) {
+            Err(errors) => return self.report_load_failure(name, &errors),
             Ok(report) => report,
         };
-        if self.report_if_stopped("solution.py", &report, false) {
+        if self.report_if_stopped(name, &report, false) {
             return;
         }
         self.result.coverage = Some(ScenarioCoverage::from_report(&report));
-        self.check_solution_report(&report);
+        self.check_solution_report(name, &report);
         if seed == 1 {
-            let second_run = self.run("solution.py", solution, scenario, seed);
+            let second_run = self.run(name, solution, scenario, seed);
             if second_run.map(|second_run| second_run.digest) != Ok(report.digest) {
                 self.add_problem(Problem::Nondeterministic { scenario: scenario.to_owned(), seed });
             }
         }
     }
 
-    fn check_solution_report(&mut self, report: &ScenarioReport) {
+    pub fn check_solution_report(&mut self, program: &'static str, report: &ScenarioReport) {
         let (scenario, seeds) = (report.scenario.clone(), vec![report.seed]);
         if !report.passed() {
             let reason = report::failure_reason(report);
-            return self.add_problem(Problem::SolutionFails { scenario, seeds, reason });
+            return self.add_problem(Problem::SolutionFails { program, scenario, seeds, reason });
         }
         for error in report.diagnostics.iter().filter(|diagnostic| diagnostic.severity != Severity::Note) {
             let (scenario, seeds) = (scenario.clone(), seeds.clone());
             let (line, message) = (error.line(), error.message.clone());
-            self.add_problem(Problem::SolutionRaises { scenario, line, seeds, message });
+            self.add_problem(Problem::SolutionRaises { program, scenario, line, seeds, message });
         }
     }
 
@@ -257,7 +268,7 @@ impl ProbeRunner<'_> {
     // ---- mistakes ------------------------------------------------------------------------------
 
     fn check_mistake(&mut self, mistake: &Mistake) {
-        let file = format!("mistakes/{}.py", mistake.slug);
+        let file = mistake.file();
         if self.fails_as_recorded(&file, mistake) {
             return;
         }
@@ -312,7 +323,7 @@ impl ProbeRunner<'_> {
         true
     }
 
-    fn record_catch(&mut self, mistake: &Mistake, message: &str) {
+    pub fn record_catch(&mut self, mistake: &Mistake, message: &str) {
         self.result.caught_by = Some(mistake.failing_check.clone());
         if message.trim().is_empty() {
             self.add_mistake_problem(
@@ -322,8 +333,8 @@ impl ProbeRunner<'_> {
         }
     }
 
-    fn add_mistake_problem(&mut self, mistake: &Mistake, problem: MistakeProblem) {
-        self.add_problem(Problem::Mistake(mistake.slug.clone(), problem));
+    pub fn add_mistake_problem(&mut self, mistake: &Mistake, problem: MistakeProblem) {
+        self.add_problem(Problem::Mistake(mistake.file(), problem));
     }
 }
 
@@ -335,15 +346,15 @@ fn scenario_error(report: &ScenarioReport, is_idle: bool) -> Option<&Diagnostic>
     })
 }
 
-fn find_fatal(report: &ScenarioReport) -> Option<&Diagnostic> {
+pub(super) fn find_fatal(report: &ScenarioReport) -> Option<&Diagnostic> {
     report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal)
 }
 
-fn check_failure<'a>(report: &'a ScenarioReport, name: &str) -> Option<&'a str> {
+pub(super) fn check_failure<'a>(report: &'a ScenarioReport, name: &str) -> Option<&'a str> {
     report.checks.iter().find(|check| check.name == name).and_then(|check| failure_reason(&check.outcome))
 }
 
-fn failure_reason(outcome: &Outcome) -> Option<&str> {
+pub(super) fn failure_reason(outcome: &Outcome) -> Option<&str> {
     match outcome {
         Outcome::Fail { reason, .. } => Some(reason),
         Outcome::Pass | Outcome::Unknown { .. } => None,

@@ -35,7 +35,11 @@ pub enum Problem {
     StarterPasses,
     /// The starter fails, but no check of the task tells the learner why.
     StarterUnexplained,
+    /// A stage of a project demands no progress.
+    RefusalPasses(usize),
     SolutionFails {
+        /// The solution's file or folder.
+        program: &'static str,
         scenario: String,
         seeds: Vec<u64>,
         /// The reason for the failure on the first seed.
@@ -43,8 +47,9 @@ pub enum Problem {
     },
     /// The solution passes, but one of its lines raises errors.
     SolutionRaises {
+        program: &'static str,
         scenario: String,
-        /// The line of `solution.py`, if known.
+        /// The line of the solution, if known.
         line: Option<u32>,
         seeds: Vec<u64>,
         /// The message of the first error.
@@ -66,7 +71,7 @@ pub enum Problem {
     Search(String, String),
     /// The string is the name of the check.
     Check(String, CheckProblem),
-    /// The string is the mistake's file name without `.py`.
+    /// The string is the mistake's path in the task's folder.
     Mistake(String, MistakeProblem),
 }
 
@@ -91,6 +96,8 @@ pub enum MistakeProblem {
         /// The error that stopped a run before the check was decided.
         fatal_error: Option<String>,
     },
+    /// The mistake of a project fails a stage before the one that it names.
+    FailsEarlier { stage: usize, scenario: String, reason: String },
     /// The mistake fails its check, but `seen.toml` doesn't contain this failure.
     NotRecorded { check: String, scenario: String, seed: u64 },
     /// The mistake fails its check, but the check has no message.

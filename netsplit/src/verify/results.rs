@@ -102,9 +102,11 @@ fn merge_problem(problems: &mut Vec<Problem>, problem: Problem) {
     for existing in problems.iter_mut() {
         match (existing, &problem) {
             (
-                Problem::SolutionFails { scenario, seeds, .. },
-                Problem::SolutionFails { scenario: new_scenario, seeds: new_seeds, .. },
-            ) if scenario == new_scenario => return seeds.extend(new_seeds),
+                Problem::SolutionFails { program, scenario, seeds, .. },
+                Problem::SolutionFails {
+                    program: new_program, scenario: new_scenario, seeds: new_seeds, ..
+                },
+            ) if (&*program, &*scenario) == (new_program, new_scenario) => return seeds.extend(new_seeds),
             (
                 Problem::SolutionRaises { scenario, line, seeds, .. },
                 Problem::SolutionRaises { scenario: new_scenario, line: new_line, seeds: new_seeds, .. },

@@ -66,7 +66,7 @@ pub fn check_explanation(task: &Task, mistake: &Mistake) -> Option<Problem> {
     } else {
         NoExplanationCause::FailsLater { scenario, seed }
     };
-    Some(Problem::Mistake(mistake.slug.clone(), MistakeProblem::NotExplained(cause)))
+    Some(Problem::Mistake(mistake.file(), MistakeProblem::NotExplained(cause)))
 }
 
 /// Writes the task's `mistakes/seen.toml`.

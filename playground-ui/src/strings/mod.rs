@@ -93,6 +93,7 @@ pub mod home {
             C::RealSystems => "Real systems",
             C::Frontier => "Frontier",
             C::Trust => "Trust",
+            C::Projects => "Projects",
         }
     }
 }

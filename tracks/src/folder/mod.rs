@@ -8,16 +8,20 @@ mod file_tree;
 mod files;
 mod library;
 mod path;
+mod project;
+mod project_programs;
 mod starter;
 mod task;
 
 pub use demos::scan_demos;
 pub use file_tree::{FileTree, FolderEntry};
+pub use project::{PROJECT_FILE, SOLUTION_FOLDERS};
 
 use crate::course::{LearningPath, Task, Track, TrackCard};
 use crate::error::{AuthorError, LintRule};
 use crate::format::TrackFile;
 use crate::lint;
+use crate::project::PROJECTS;
 use library::ModuleFiles;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -169,13 +173,16 @@ impl CourseReader {
     fn read_track(&mut self, slug: &str) -> Option<Track> {
         let path = format!("{}/{slug}", self.course_name);
         let file = self.read_toml::<TrackFile>(&format!("{path}/track.toml"))?;
-        if !lint::is_track_slug(slug) {
+        if !lint::is_track_slug(slug) && slug != PROJECTS {
             let fix = "name it like 01-messages: two digits, then lower-case words joined by hyphens";
             self.report(AuthorError::new(LintRule::Naming, &path, "invalid track name", fix));
         }
         self.check_task_list(&path, &file.tasks);
         self.check_builds_on(slug, &file.builds_on);
-        let tasks: Vec<Task> = file.tasks.iter().filter_map(|task| self.read_task(slug, task)).collect();
+        let read = |task: &String| {
+            if slug == PROJECTS { self.read_project(task) } else { self.read_task(slug, task) }
+        };
+        let tasks: Vec<Task> = file.tasks.iter().filter_map(read).collect();
         self.errors.extend(lint::check_track(&format!("{path}/track.toml"), &file));
         let card = TrackCard {
             slug: slug.to_owned(),

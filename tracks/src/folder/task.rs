@@ -34,7 +34,7 @@ impl CourseReader {
         let TaskFile { title, level, minutes, achievement, .. } = file;
         let task = Task {
             id: format!("{track}/{slug}"),
-            card: TaskCard { slug: slug.to_owned(), title, level, minutes, achievement },
+            card: TaskCard { slug: slug.to_owned(), title, level, minutes, achievement, project: None },
             concepts: file.concepts,
             hints: file.hints,
             citations: file.cites,
@@ -50,6 +50,7 @@ impl CourseReader {
             scenarios: scenarios?,
             library,
             mistakes,
+            project: None,
         };
         self.errors.extend(lint::check_task(&path, &task));
         Some(task)
@@ -188,6 +189,7 @@ impl CourseReader {
             explanation: explanation?,
             program,
             signatures,
+            stage: None,
         })
     }
 }

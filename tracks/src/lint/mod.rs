@@ -1,6 +1,10 @@
 //! Static checks of a task's files. The limits defined here are documented in `tracks/README.md`.
 
-use crate::course::{Citation, Task};
+mod project;
+
+pub use project::check_project;
+
+use crate::course::{Citation, Mistake, Task};
 use crate::error::{AuthorError, LintRule};
 use crate::format::TrackFile;
 use crate::source;
@@ -55,14 +59,14 @@ pub fn check_track(path: &str, file: &TrackFile) -> Vec<AuthorError> {
 pub fn check_task(folder: &str, task: &Task) -> Vec<AuthorError> {
     let mut linter = FileLinter::new(format!("{folder}/task.toml"));
     check_fields(&mut linter, task);
-    check_hints(&mut linter, task);
+    check_hints(&mut linter, "the task", &task.hints, HINT_COUNT);
     check_descriptions(&mut linter, task);
     check_citations(&mut linter, &task.citations);
     let mut errors = linter.errors;
     errors.extend(check_slugs(folder, task));
     errors.extend(check_functions(folder, task));
     errors.extend(check_lesson(&format!("{folder}/lesson.md"), &task.lesson));
-    errors.extend(check_mistakes(folder, task));
+    errors.extend(check_mistakes(folder, task, MISTAKES_MIN));
     errors.extend(check_duplicates(folder, task));
     errors.extend(check_placeholders(folder, task));
     errors
@@ -110,20 +114,16 @@ fn check_fields(linter: &mut FileLinter, task: &Task) {
     );
 }
 
-fn check_hints(linter: &mut FileLinter, task: &Task) {
-    let message = format!(
-        "the task has {} hints, but needs {} to {}",
-        task.hints.len(),
-        HINT_COUNT.start(),
-        HINT_COUNT.end()
-    );
+fn check_hints(linter: &mut FileLinter, owner: &str, hints: &[String], count: RangeInclusive<usize>) {
+    let message =
+        format!("{owner} has {} hints, but needs {} to {}", hints.len(), count.start(), count.end());
     linter.require(
-        HINT_COUNT.contains(&task.hints.len()),
+        count.contains(&hints.len()),
         LintRule::Hints,
         &message,
         "begin with a general hint and end with nearly the solution",
     );
-    let has_empty_hint = task.hints.iter().any(|hint| hint.trim().is_empty());
+    let has_empty_hint = hints.iter().any(|hint| hint.trim().is_empty());
     linter.require(!has_empty_hint, LintRule::Hints, "a hint is empty", "write it");
 }
 
@@ -175,7 +175,7 @@ fn check_slugs(folder: &str, task: &Task) -> Vec<AuthorError> {
         errors.push(AuthorError::new(LintRule::Naming, folder, "invalid task name", naming_fix));
     }
     for mistake in task.mistakes.iter().filter(|mistake| !is_slug(&mistake.slug)) {
-        let path = mistake_path(folder, &mistake.slug);
+        let path = mistake_path(folder, mistake);
         errors.push(AuthorError::new(LintRule::Naming, path, "invalid mistake name", naming_fix));
     }
     errors
@@ -218,11 +218,11 @@ fn check_lesson(path: &str, lesson: &str) -> Vec<AuthorError> {
     linter.errors
 }
 
-fn check_mistakes(folder: &str, task: &Task) -> Vec<AuthorError> {
+fn check_mistakes(folder: &str, task: &Task, count_min: usize) -> Vec<AuthorError> {
     let mut errors = Vec::new();
-    if task.mistakes.len() < MISTAKES_MIN {
+    if task.mistakes.len() < count_min {
         let message =
-            format!("the task has {} mistakes, but needs at least {MISTAKES_MIN}", task.mistakes.len());
+            format!("the task has {} mistakes, but needs at least {count_min}", task.mistakes.len());
         let fix = "add more typical wrong solutions";
         errors.push(AuthorError::new(LintRule::Mistakes, format!("{folder}/mistakes"), message, fix));
     }
@@ -231,8 +231,7 @@ fn check_mistakes(folder: &str, task: &Task) -> Vec<AuthorError> {
         let message = format!("there is no check {:?}", mistake.failing_check);
         let fix = format!("name one of {}", names.join(", "));
         errors.push(
-            AuthorError::new(LintRule::MistakeHeader, mistake_path(folder, &mistake.slug), message, fix)
-                .at_line(1),
+            AuthorError::new(LintRule::MistakeHeader, mistake_path(folder, mistake), message, fix).at_line(1),
         );
     }
     errors
@@ -244,7 +243,7 @@ fn check_duplicates(folder: &str, task: &Task) -> Vec<AuthorError> {
     let mistakes = task
         .mistakes
         .iter()
-        .map(|mistake| (mistake_path(folder, &mistake.slug), source::normalized_code(&mistake.program)));
+        .map(|mistake| (mistake_path(folder, mistake), source::normalized_code(&mistake.program)));
     programs.extend(mistakes);
     let mut errors = Vec::new();
     for (index, (path, code)) in programs.iter().enumerate() {
@@ -270,8 +269,7 @@ fn check_placeholders(folder: &str, task: &Task) -> Vec<AuthorError> {
     let files = [("lesson.md", &task.lesson), ("starter.py", &task.starter), ("solution.py", &task.solution)];
     let files = files.into_iter().chain([("scenarios.py", &task.scenarios)]);
     let files = files.map(|(name, text)| (name.to_owned(), text));
-    let mistakes =
-        task.mistakes.iter().map(|mistake| (format!("mistakes/{}.py", mistake.slug), &mistake.program));
+    let mistakes = task.mistakes.iter().map(|mistake| (mistake.file(), &mistake.program));
     let mut file_names: Vec<String> = toml
         .chain(files)
         .chain(mistakes)
@@ -294,8 +292,8 @@ fn placeholder_message() -> String {
     format!("this file still contains the placeholder {PLACEHOLDER:?}")
 }
 
-fn mistake_path(folder: &str, slug: &str) -> String {
-    format!("{folder}/mistakes/{slug}.py")
+fn mistake_path(folder: &str, mistake: &Mistake) -> String {
+    format!("{folder}/{}", mistake.file())
 }
 
 #[cfg(test)]

@@ -1,0 +1,84 @@
+//! Reads the programs of a project: solutions of several files, and mistakes, which are edits of a solution.
+
+use super::project::SOLUTION_FOLDERS;
+use super::{CourseReader, FolderEntry};
+use crate::course::Mistake;
+use crate::error::{AuthorError, LintRule};
+use crate::format::MistakeFile;
+use crate::project::PROJECTS;
+use crate::source;
+use indexmap::IndexMap;
+
+const MAIN_FILE: &str = "main.py";
+
+impl CourseReader {
+    /// Joins the main file with the files that it imports. They lie beside it, or in the project that it starts from.
+    pub(super) fn read_solution(&mut self, slug: &str, starts_from: Option<&str>, name: &str) -> String {
+        let folder = format!("{}/{PROJECTS}/{slug}/{name}", self.course_name);
+        let Some(main) = self.read_text(&format!("{folder}/{MAIN_FILE}")) else { return String::new() };
+        let mut pending: Vec<String> = source::imported_files(&main);
+        let mut files: IndexMap<String, String> = IndexMap::new();
+        while let Some(file) = pending.pop() {
+            let shared =
+                starts_from.map(|base| self.own_or_base(&format!("{PROJECTS}/{base}/{name}/{file}")));
+            let found =
+                [format!("{folder}/{file}")].into_iter().chain(shared).find(|path| self.is_file(path));
+            let new = found.filter(|_| file != MAIN_FILE && !files.contains_key(&file));
+            if let Some(text) = new.and_then(|path| self.read_text(&path)) {
+                pending.extend(source::imported_files(&text));
+                files.insert(file, text);
+            }
+        }
+        for FolderEntry { name, .. } in self.read_folder(&folder) {
+            if name != MAIN_FILE && !files.contains_key(&name) {
+                self.report_unexpected_file(&format!("{folder}/{name}"), "the solution doesn't import it");
+            }
+        }
+        files.sort_keys();
+        protocol::join_files(&main, files.iter().map(|(path, text)| (path.as_str(), text.as_str())))
+    }
+
+    pub(super) fn read_edited_programs(&mut self, path: &str, solutions: &[String; 2]) -> Vec<Mistake> {
+        let folder = format!("{path}/mistakes");
+        let entries = if self.is_folder(&folder) { self.read_folder(&folder) } else { Vec::new() };
+        let read = |FolderEntry { name, .. }| {
+            let path = format!("{folder}/{name}");
+            let Some(slug) = name.strip_suffix(".toml") else {
+                self.report_unexpected_file(&path, "a project's mistakes are TOML files");
+                return None;
+            };
+            let file: MistakeFile = self.read_toml(&path)?;
+            let program = edited_program(&path, &file, solutions).map_err(|error| self.report(error)).ok()?;
+            let (failing_check, explanation, stage) = (file.fails, file.why, Some(file.stage));
+            Some(Mistake {
+                slug: slug.to_owned(),
+                failing_check,
+                explanation,
+                program,
+                signatures: Vec::new(),
+                stage,
+            })
+        };
+        entries.into_iter().filter_map(read).collect()
+    }
+}
+
+fn edited_program(path: &str, file: &MistakeFile, solutions: &[String; 2]) -> Result<String, AuthorError> {
+    let error = |message: String, fix: &str| AuthorError::new(LintRule::Mistakes, path, message, fix);
+    let name = file.of.as_deref().unwrap_or(SOLUTION_FOLDERS[0]);
+    let Some(index) = SOLUTION_FOLDERS.iter().position(|folder| *folder == name) else {
+        return Err(error(
+            format!("there is no solution called {name:?}"),
+            "write `of = \"second\"`, or leave it out",
+        ));
+    };
+    (1..).zip(&file.edits).try_fold(solutions[index].clone(), |program, (number, edit)| {
+        match program.matches(&edit.old).count() {
+            1 => Ok(program.replace(&edit.old, &edit.new)),
+            count => Err(error(
+                format!("the text of edit {number} occurs {count} times in {name}/"),
+                "set `old` to a text that occurs once",
+            )),
+        }
+    })
+}

@@ -1,0 +1,79 @@
+//! A project is a task that starts with an empty editor and grows through stages. The projects form one more track.
+
+use crate::course::Task;
+use serde::{Deserialize, Serialize};
+
+/// The slug of the track that holds the projects.
+pub const PROJECTS: &str = "projects";
+
+/// A project without its texts.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct ProjectCard {
+    pub summary: String,
+    /// The titles of the stages.
+    pub stages: Vec<String>,
+    /// The slugs of the tracks that lead to the project.
+    pub tracks: Vec<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct Project {
+    pub stages: Vec<Stage>,
+    /// The slug of a project whose program can be the start of this one.
+    pub starts_from: Option<String>,
+    pub live: ProjectSession,
+    /// A right program of another design than the reference. It shows that the scenarios judge only from outside.
+    pub second_solution: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct Stage {
+    pub title: String,
+    /// The stage's part of the brief in Markdown, without its heading.
+    pub brief: String,
+    pub hints: Vec<String>,
+    /// The names of the functions in the stage's part of `scenarios.py`.
+    pub scenarios: Vec<String>,
+    /// The number of bytes of `scenarios.py` up to the end of that part.
+    pub scenarios_end: usize,
+}
+
+/// The setup in which a learner breaks their own system by hand.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ProjectSession {
+    pub nodes: u32,
+    #[serde(default)]
+    pub services: Vec<String>,
+    pub workload: Option<String>,
+    /// Examples of requests, as JSON.
+    #[serde(default)]
+    pub requests: Vec<String>,
+}
+
+impl Task {
+    /// Returns the stages of a project, and none for other tasks.
+    #[must_use]
+    pub fn stages(&self) -> &[Stage] {
+        self.project.as_ref().map_or(&[], |project| &project.stages)
+    }
+
+    /// Returns the task with the scenarios of stages 1 to `number`, and the hints of the last of them. If there is no
+    /// such stage, the task stays whole.
+    #[must_use]
+    pub fn at_stage(&self, number: usize) -> Self {
+        let mut task = self.clone();
+        if let Some(stage) = number.checked_sub(1).and_then(|index| self.stages().get(index)) {
+            task.scenarios.truncate(stage.scenarios_end);
+            task.hints.clone_from(&stage.hints);
+        }
+        task
+    }
+
+    /// Returns the number of the stage that adds a scenario, from 1.
+    #[must_use]
+    pub fn stage_of(&self, scenario: &str) -> Option<usize> {
+        let adds = |stage: &Stage| stage.scenarios.iter().any(|name| name == scenario);
+        self.stages().iter().position(adds).map(|index| index + 1)
+    }
+}
