@@ -1,0 +1,190 @@
+"""Clients broadcast numbers, and every number must reach every node."""
+from lib.available import LONG_PARTITION_MS, RECOVERY_MS, changing_partitions, unreliable_network, without_storm
+from lib.broadcasts import Clients
+from lib.evidence import happened
+from lib.outside import show_recovery
+from lib.requests import open_loop
+from sim import check, cluster, constant, fault, figure, gather, heal, measure, net, now, random, scenario, sleep, start
+from sim import uniform, wait_for
+
+CHECKS = ["answered", "delivered", "exact"]
+
+
+def begin(count, latency=None):
+    # A program may keep one handler waiting for each value that it still has to deliver.
+    return Clients(cluster(nodes=count, latency=latency or uniform(1, 20), workers=512))
+
+
+# Stage 1
+
+
+@scenario("Clients broadcast and read at one node", checks=CHECKS)
+async def one_node():
+    clients = begin(1)
+    await clients.load(clients=2, rate=10, until=3000)
+    await clients.wait_for_values(1000, "1 s after the last broadcast")
+    clients.judge()
+    happened(operations=15)
+
+
+# Stage 2
+
+
+async def play(clients, work, **least):
+    if await without_storm(work):
+        clients.judge()
+        happened(**least)
+
+
+@scenario("Each of five nodes gets one value", checks=[*CHECKS, "traffic"])
+async def one_value_each():
+    clients = begin(5)
+
+    async def work():
+        await clients.send_grid()
+        # No other value is under way, so later traffic can't hide a value that got stuck.
+        for node, value in zip(random.sample(clients.nodes, 5), [17, 0, 5, 1000, 3]):
+            await clients.broadcast(node, value)
+            if await clients.wait_for_values(5000, "5 s later") is None:
+                return
+
+    await play(clients, work(), operations=10)
+
+
+@scenario("Clients broadcast and read at five nodes", checks=[*CHECKS, "traffic"])
+async def five_nodes():
+    clients = begin(5)
+
+    async def work():
+        await clients.load(rate=10, until=5000)
+        await clients.wait_for_values(5000, "5 s after the last broadcast")
+
+    await play(clients, work(), operations=30)
+
+
+# Stage 3
+
+
+async def recover(clients):
+    await heal(0)
+    return await clients.wait_for_values(RECOVERY_MS, "10 s after the faults ended")
+
+
+@scenario("One node after the other is cut off", checks=[*CHECKS, "traffic"])
+async def cut_off():
+    clients = begin(5)
+
+    async def work():
+        await clients.send_grid()
+        for number, node in enumerate(random.sample(clients.nodes, 5)):
+            other = random.choice([name for name in clients.nodes if name != node])
+            net.isolate(node)
+            # The two sides have equally many values, and the newest value has the smallest number.
+            await gather(clients.broadcast(node, 100 - 2 * number), clients.broadcast(other, 99 - 2 * number))
+            await sleep(random.randint(1100, 1500))
+            if await recover(clients) is None:
+                return
+
+    await play(clients, work(), operations=10, cuts=1)
+
+
+@scenario("Partitions come and go, and messages are lost, duplicated and delayed", checks=[*CHECKS, "traffic"])
+async def unreliable():
+    clients = begin(5)
+
+    async def work():
+        unreliable_network()
+        await gather(clients.load(rate=40, until=4000), changing_partitions(4000))
+        await recover(clients)
+
+    await play(clients, work(), operations=30, cuts=1)
+
+
+@scenario("A partition lasts 20 seconds", checks=[*CHECKS, "traffic"])
+async def long_partition():
+    clients = begin(5)
+
+    async def work():
+        await clients.send_grid()
+        net.partition("halves")
+        began = now()
+        await open_loop(40, 400, lambda value: clients.broadcast(random.choice(clients.nodes), value))
+        await sleep(began + LONG_PARTITION_MS - now())
+        show_recovery(await recover(clients), at_most=RECOVERY_MS)
+
+    await play(clients, work(), operations=40, cuts=1)
+
+
+# Stage 4
+
+# Maelstrom runs the load for 20 s and counts messages for 10 s more. These runs keep that ratio.
+LOAD_MS, SETTLE_MS = 4000, 2000
+# About 400 operations and 25 final reads at 30 messages each make 12,750 messages, and the clients' messages add 900.
+# A program that sends 16,000 has missed both budgets by far, and the rest of its run would only cost time.
+HOPELESS = 16_000
+
+
+def check_latency(name, item, limit):
+    took, op, read = item
+    if took < limit:
+        check("latency", True)
+        return
+    reason = f"The {name} latency was {took:,.0f} ms (expected: under {limit:,} ms). A client broadcast "
+    reason += f"{op.request['message']} at {op.node} at {op.sent_at:,.0f} ms, and a read at {read.node} still missed it at "
+    check("latency", False, f"{reason}{read.done_at:,.0f} ms. Every hop takes 100 ms, plus the time that a value waits.", [op, read])
+
+
+async def under_load(messages, median, highest, qualifier=""):
+    clients, stopped = begin(25, constant(100)), []
+
+    async def stop_hopeless_run():
+        await wait_for(sent=True, nth=HOPELESS)
+        stopped.append(now())
+        fault.power_cut()
+
+    start(stop_hopeless_run())
+    await clients.load(rate=100, until=LOAD_MS)
+    await sleep(SETTLE_MS)
+    if stopped:
+        reason = f"{HOPELESS:,} messages had been sent at {stopped[0]:,.0f} ms, so the run was stopped. With under {messages} "
+        check("traffic", False, reason + f"messages per operation, the whole run has about {messages * 400:,} at most.")
+        happened(operations=25)
+        return
+    await clients.wait_for_values(0, "2 s after the last operation")
+    cost = measure.messages_per_operation(per=["broadcast", "read"])
+    if cost.get("value") is not None:
+        reason = f"The nodes sent each other {cost['messages']:,} messages for {cost['calls']} operations. That is "
+        check("traffic", cost["value"] < messages, reason + f"{cost['value']:.1f} per operation (expected: under {messages}).")
+        figure(f"messages per operation{qualifier}", round(cost["value"], 2), at_most=messages)
+    reads = clients.judge()
+    latencies = clients.latencies(reads) if reads else []
+    if latencies:
+        for name, item, limit in [("median", latencies[len(latencies) // 2], median), ("highest", latencies[-1], highest)]:
+            check_latency(name, item, limit)
+            figure(f"{name} latency{qualifier}", round(item[0]), "ms", at_most=limit)
+    happened(operations=200)
+
+
+@scenario("25 nodes must be fast (challenge 3d)", checks=[*CHECKS, "traffic", "latency"])
+async def fast():
+    await under_load(messages=30, median=400, highest=600)
+
+
+@scenario("25 nodes are partitioned", checks=[*CHECKS, "traffic"])
+async def large_partition():
+    clients = begin(25, constant(100))
+
+    async def work():
+        net.partition("halves")
+        await clients.load(rate=20, until=2000)
+        await recover(clients)
+
+    await play(clients, work(), operations=25, cuts=1)
+
+
+# Stage 5
+
+
+@scenario("25 nodes must send few messages (challenge 3e)", checks=[*CHECKS, "traffic", "latency"])
+async def cheap():
+    await under_load(messages=20, median=1000, highest=2000, qualifier=" in stage 5")

@@ -1,0 +1,123 @@
+# The clients of a broadcast system, and what their reads show: which values reached which node, and when.
+from typing import Any
+
+from lib.available import RESPONSE_MS, responses
+from lib.outside import calls
+from lib.requests import ask_all, describe, wrong_type
+from sim import check, client, now, sleep, workload
+
+# Maelstrom's grid of five.
+GRID = {"n1": ["n4", "n2"], "n2": ["n5", "n3", "n1"], "n3": ["n2"], "n4": ["n5", "n1"], "n5": ["n4", "n2"]}
+
+
+def values_in(read: Any) -> set:
+    """The values that a read returned. `judge` reports a response that has no list of numbers."""
+    try:
+        return set(read.body["messages"])
+    except (KeyError, TypeError):
+        return set()
+
+
+class Clients:
+    """Everything that clients send to one cluster."""
+
+    def __init__(self, nodes: list[str]) -> None:
+        self.nodes, self.caller, self.ops = nodes, client(), []
+        # The first value that missed a deadline: the failure message and its witness.
+        self.late: tuple | None = None
+
+    async def send_grid(self) -> None:
+        self.ops += await ask_all(self.caller, self.nodes, {"type": "topology", "topology": GRID})
+
+    async def broadcast(self, node: str, value: int) -> None:
+        op = await self.caller.call(node, {"type": "broadcast", "message": value}, timeout=RESPONSE_MS)
+        self.ops.append(op)
+
+    async def load(self, **options: Any) -> None:
+        """Runs Maelstrom's workload, which begins with the topology."""
+        load = workload.broadcast(timeout=RESPONSE_MS, **options)
+        await load.run()
+        self.ops += calls(load)
+
+    def confirmed(self) -> dict:
+        return {op.request["message"]: op for op in self.ops if op.ok and op.request["type"] == "broadcast"}
+
+    async def wait_for_values(self, within: float, when: str) -> float | None:
+        """Reads all nodes until they have all confirmed values. Returns how long that took, or None if it took too long."""
+        began, confirmed, waiting = now(), self.confirmed(), self.nodes
+        wanted = set(confirmed)
+        while True:
+            is_last = now() >= began + within
+            reads = await ask_all(self.caller, waiting, {"type": "read"}, timeout=RESPONSE_MS)
+            self.ops += reads
+            behind = [read for read in reads if read.ok and wanted - values_in(read)]
+            if not behind:
+                return now() - began
+            if is_last:
+                self.late = self.late or missing(behind, confirmed, when)
+                return None
+            waiting = [read.node for read in behind]
+            # The pauses grow, so that a program that never delivers doesn't cause hundreds of reads.
+            await sleep(max(0, min(max(100, (now() - began) / 4), began + within - now())))
+
+    def judge(self) -> list | None:
+        """Checks `answered`, `delivered` and `exact`. Returns the reads, or None if values are missing or malformed."""
+        reads = [op for op in responses(self.ops, {"read": {"messages": list}}) if op.request["type"] == "read"]
+        for read in reads:
+            for value in read.body["messages"][:1] + read.body["messages"][-1:]:
+                if not isinstance(value, int):
+                    problem = wrong_type("Each item of `messages`", value, int)
+                    check("answered", False, f"{describe(read)} got read_ok. {problem}", read)
+                    return None
+        problem = self.late or vanished(reads)
+        if problem:
+            check("delivered", False, *problem)
+            return None
+        check("delivered", True)
+        if self.confirmed() and reads:
+            check.broadcast("exact")
+        return reads
+
+    def latencies(self, reads: list) -> list:
+        """For each value, from the fastest to the slowest: (its latency, its broadcast, the last read that missed it).
+
+        The latency ends with that read's response, so a node gains nothing if it holds reads back.
+        """
+        confirmed, last_miss = self.confirmed(), {}
+        open_values = set(confirmed)
+        for read in sorted(reads, key=lambda op: -op.done_at):
+            for value in open_values - values_in(read):
+                last_miss[value] = read
+                open_values.remove(value)
+        found = []
+        for value, op in confirmed.items():
+            read = last_miss.get(value)
+            found.append((max(0, read.done_at - op.sent_at) if read else 0, op, read))
+        return sorted(found, key=lambda item: item[0])
+
+
+def missing(behind: list, confirmed: dict, when: str) -> tuple:
+    """The failure message and the witness for reads that still miss confirmed values."""
+    read = behind[0]
+    lacking = sorted(set(confirmed) - values_in(read))
+    op = confirmed[lacking[0]]
+    reason = f"{op.node} confirmed the broadcast of {lacking[0]} at {op.done_at:,.0f} ms, but a read at {read.node} didn't "
+    reason += f"return that value at {read.sent_at:,.0f} ms, {when}."
+    if len(lacking) > 1:
+        reason += f" {read.node} was missing {len(lacking)} of {len(confirmed)} values."
+    if len(behind) > 1:
+        reason += f" {len(behind)} nodes were missing values."
+    return reason, [op, read]
+
+
+def vanished(reads: list) -> tuple | None:
+    """The failure message and the witness if a node returned a value, and a later read of that node misses it."""
+    latest: dict = {}
+    for read in sorted(reads, key=lambda op: op.sent_at):
+        earlier = latest.get(read.node)
+        if earlier and earlier.done_at < read.sent_at:
+            for value in values_in(earlier) - values_in(read):
+                reason = f"{read.node} returned {value} at {earlier.done_at:,.0f} ms, but its read at {read.sent_at:,.0f} ms "
+                return reason + "didn't return that value. A node must keep every value.", [earlier, read]
+        latest[read.node] = read
+    return None
