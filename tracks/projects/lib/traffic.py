@@ -1,0 +1,11 @@
+# How many bytes processes have received, whatever the messages say.
+from sim import trace
+
+
+def bytes_to(names: list[str], since: float) -> int:
+    """The bytes that were sent to these processes since that time, in messages and over connections."""
+    total = 0
+    for name in names:
+        total += sum([message["bytes"] for message in trace.messages(dest=name) if message["sent_at"] >= since])
+        total += sum([len(segment["data"]) for segment in trace.segments(dest=name) if segment["at"] >= since])
+    return total
