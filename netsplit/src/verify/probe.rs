@@ -85,7 +85,8 @@ pub struct TimedRun {
 /// Runs a probe. After an abort, only the empty program and the starter still run.
 #[must_use]
 pub fn run_probe(context: &TaskContext<'_>, probe: &TaskProbe<'_>) -> ProbeResult {
-    let mut runner = ProbeRunner { context, result: ProbeResult::default() };
+    let needs_lines = !matches!(probe, TaskProbe::Empty | TaskProbe::Stub(_));
+    let mut runner = ProbeRunner { context, result: ProbeResult::default(), needs_lines };
     match probe {
         TaskProbe::Empty => runner.check_empty_program(),
         TaskProbe::Starter => runner.check_starter(),
@@ -109,6 +110,8 @@ pub fn run_probe(context: &TaskContext<'_>, probe: &TaskProbe<'_>) -> ProbeResul
 pub(super) struct ProbeRunner<'a> {
     pub context: &'a TaskContext<'a>,
     result: ProbeResult,
+    /// Nobody reads the errors of the empty program and of stubs.
+    needs_lines: bool,
 }
 
 type JudgeResult = Result<ScenarioReport, Vec<Diagnostic>>;
@@ -129,7 +132,8 @@ impl ProbeRunner<'_> {
         (program, scenario, seed): (&str, &str, u64),
     ) -> JudgeResult {
         let clock = CpuClock::start();
-        let result = judging::run(spec, program, scenario, seed);
+        let run = if self.needs_lines { judge::run } else { judge::run_for_verdict };
+        let result = judging::guarded(|| run(spec, program, scenario, seed));
         let timed_run = TimedRun { cpu_time: clock.elapsed(), label: format!("{name} in {scenario}"), seed };
         self.result.runs += 1;
         self.result.cpu_time += timed_run.cpu_time;

@@ -36,7 +36,7 @@ pub use live_verdict::judge_load;
 pub use mixing::can_mix;
 pub use orders::{next_moves, search_orders, suggest_move};
 pub use recording::{RecordedRun, record, replay};
-pub use run::{run, run_plan};
+pub use run::{run, run_for_verdict, run_plan};
 pub use seeds::SeedRunner;
 pub use shrink::shrink;
 pub use story::{compare, explain};

@@ -1,7 +1,8 @@
 //! Lists the scenarios and searches of a task without running them.
 
+use crate::prepared::parse_scenarios;
 use protocol::{ScenarioInfo, TaskSpec};
-use python::{ScenarioDeclaration, Scenarios};
+use python::ScenarioDeclaration;
 use trace::Diagnostic;
 
 /// Returns the scenarios in source order, or the errors that prevent `scenarios.py` from loading.
@@ -18,9 +19,7 @@ pub fn list_searches(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, Vec<Diagnosti
 }
 
 fn declarations(spec: &TaskSpec) -> Result<Vec<ScenarioDeclaration>, Vec<Diagnostic>> {
-    Scenarios::parse(&spec.scenarios, &spec.library)
-        .and_then(|parsed| parsed.declarations())
-        .map_err(|error| vec![error])
+    parse_scenarios(spec).and_then(|parsed| parsed.declarations()).map_err(|error| vec![error])
 }
 
 fn scenario_info(declaration: &ScenarioDeclaration) -> ScenarioInfo {

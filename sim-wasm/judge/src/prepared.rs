@@ -5,7 +5,30 @@ use engine::{Chooser, Engine, Limits, World};
 use protocol::failure::TaskProgram;
 use protocol::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 use python::{NodeProgram, PythonScript, ScenarioDeclaration, Scenarios, ScriptDirector, ScriptNodes};
+use std::cell::RefCell;
 use trace::Diagnostic;
+
+/// The source of `scenarios.py`, its library, and the result of parsing them.
+type ParsedSources = (String, Vec<(String, String)>, Scenarios);
+
+thread_local! {
+    /// Parsing takes a sixth of a typical run, and the next run is nearly always of the same task.
+    static LAST_PARSED: RefCell<Option<ParsedSources>> = const { RefCell::new(None) };
+}
+
+pub fn parse_scenarios(spec: &TaskSpec) -> Result<Scenarios, Diagnostic> {
+    let is_same =
+        |(source, library, _): &ParsedSources| *source == spec.scenarios && *library == spec.library;
+    let parsed = match LAST_PARSED.take().filter(is_same) {
+        Some(parsed) => parsed,
+        None => {
+            (spec.scenarios.clone(), spec.library.clone(), Scenarios::parse(&spec.scenarios, &spec.library)?)
+        }
+    };
+    let scenarios = parsed.2.clone();
+    LAST_PARSED.set(Some(parsed));
+    Ok(scenarios)
+}
 
 pub struct PreparedTask {
     scenarios: Scenarios,
@@ -26,7 +49,7 @@ impl PreparedTask {
         edit: impl FnOnce(&mut NodeProgram),
     ) -> Result<Self, Vec<Diagnostic>> {
         let single_error = |error| vec![error];
-        let scenarios = Scenarios::parse(&spec.scenarios, &spec.library).map_err(single_error)?;
+        let scenarios = parse_scenarios(spec).map_err(single_error)?;
         let mut notes = Vec::new();
         let (scenarios, nodes) = match spec.submission {
             // No node runs the learner's program, so its errors don't matter.

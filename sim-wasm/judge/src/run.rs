@@ -19,10 +19,27 @@ pub fn run(
     scenario: &str,
     seed: u64,
 ) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    let mut engine =
-        PreparedTask::new(spec, program)?.engine(scenario, Box::new(Random { seed }), Limits::default());
+    Ok(run_prepared(&PreparedTask::new(spec, program)?, scenario, seed))
+}
+
+/// Like [`run`], but doesn't look for the lines of exceptions. That takes most of the time of a program that raises many.
+///
+/// # Errors
+/// Fails like [`run`].
+pub fn run_for_verdict(
+    spec: &TaskSpec,
+    program: &str,
+    scenario: &str,
+    seed: u64,
+) -> Result<ScenarioReport, Vec<Diagnostic>> {
+    let task = PreparedTask::with_edit(spec, program, |program| program.locates_errors = false)?;
+    Ok(run_prepared(&task, scenario, seed))
+}
+
+fn run_prepared(task: &PreparedTask, scenario: &str, seed: u64) -> ScenarioReport {
+    let mut engine = task.engine(scenario, Box::new(Random { seed }), Limits::default());
     let stop_reason = engine.run();
-    Ok(build_report(engine, &stop_reason, scenario, seed))
+    build_report(engine, &stop_reason, scenario, seed)
 }
 
 /// Carries out a plan to its end.

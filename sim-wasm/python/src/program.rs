@@ -33,6 +33,8 @@ pub struct NodeProgram {
     omission: Option<Diagnostic>,
     /// This is set for a replay of the debugger.
     pub(crate) recorder: Option<LineRecorder>,
+    /// Whether an exception gets the replay that finds its line.
+    pub locates_errors: bool,
 }
 
 impl NodeProgram {
@@ -70,8 +72,13 @@ impl NodeProgram {
         }
         let outlines: Vec<Outline<'_>> = modules.iter().map(|module| Outline::of(&module.body)).collect();
         let files = ParsedFiles { own: &own, sources: &sources, modules: &modules, outlines: &outlines };
-        let mut program =
-            Self { files: files.scripts(replaced)?, may_hide_state: true, omission, recorder: None };
+        let mut program = Self {
+            files: files.scripts(replaced)?,
+            may_hide_state: true,
+            omission,
+            recorder: None,
+            locates_errors: true,
+        };
         // Any file can add an attribute to a module.
         program.may_hide_state =
             module_count > 0 || program.has_event_loop() || may_hide_state(&modules, program.variables());

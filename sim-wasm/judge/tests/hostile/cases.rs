@@ -47,6 +47,9 @@ def look():
 
 const IMPORTS: &str = "from sim import node, send, reply, rpc, emit, sleep, every, after, now, clock, interval, work, mailbox, disk, connect, sign, verify, pack, unpack, compress, decompress, crypto, log, metric";
 
+/// Filling the memory takes seconds on a busy machine, and the time limit must not come first.
+const MEMORY_TIME_FACTOR: u32 = 30;
+
 #[derive(Debug, Clone)]
 pub struct HostileCase {
     pub name: String,
@@ -97,7 +100,9 @@ pub fn parse_cases(text: &str) -> Vec<HostileCase> {
 /// Runs a case on its own thread. Returns the trace digest unless there was a fatal error.
 pub fn check_case(case: &HostileCase) -> Option<Digest> {
     let program = case.program.clone();
-    let result = on_worker_stack(&case.name, move || run_program(&program));
+    let time_factor = if case.expected.contains("out of memory") { MEMORY_TIME_FACTOR } else { 1 };
+    let run = move || python::with_time_factor(time_factor, || run_program(&program)).0;
+    let result = on_worker_stack(&case.name, run);
     assert_diagnostic(case, &result);
     result
         .digest

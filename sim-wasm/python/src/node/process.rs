@@ -79,7 +79,7 @@ impl ScriptProcess {
     }
 
     fn start(&mut self, context: &mut Context<'_>) {
-        self.input_log = Some(InputLog::new(context));
+        self.input_log = self.program.locates_errors.then(|| InputLog::new(context));
         let runtime = self.runtime.insert(NodeRuntime::new(context, &self.rules, None));
         runtime.state.recorder.clone_from(&self.program.recorder);
         let result =

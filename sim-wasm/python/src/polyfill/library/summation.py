@@ -3,6 +3,9 @@ import math
 
 
 def sum_(items: Iterable, /, start: object = 0) -> object:
+    # A range takes no memory, however long it is.
+    if type(items) is range and type(start) is int:
+        return sum(items, start)
     if type(items) is not list:
         items = list(items)
     total = sum(items, start)
