@@ -1,6 +1,7 @@
 //! The data model of a course, shared by the folder reader, the packs and the page.
 
 use crate::demo::DemoCard;
+use crate::earlier::EarlierTask;
 use crate::project::{Project, ProjectCard};
 use crate::signature::FailureSignature;
 use crate::source;
@@ -138,6 +139,8 @@ pub struct Task {
     /// Code that the learner reads but doesn't write, with `functions` removed. It is loaded first and shares
     /// one namespace with the learner's program.
     pub given: Vec<GivenFile>,
+    /// The tasks whose solutions are part of `given`, in course order. Only a scan of the whole course finds them.
+    pub earlier: Vec<EarlierTask>,
     pub submission: Submission,
     /// The modules that implement the task's protocol. Each can run on all nodes or on every second one.
     pub modules: Vec<String>,

@@ -8,6 +8,7 @@
 
 mod course;
 pub mod demo;
+mod earlier;
 mod pack;
 mod project;
 pub mod search;
@@ -31,6 +32,7 @@ mod site;
 pub use course::{
     Category, Citation, Course, InterviewQuestion, LearningPath, Mistake, Task, TaskCard, Track, TrackCard,
 };
+pub use earlier::{EARLIER_FILE, EarlierSolution, EarlierTask};
 #[cfg(not(target_arch = "wasm32"))]
 pub use error::{AuthorError, LintRule};
 #[cfg(not(target_arch = "wasm32"))]

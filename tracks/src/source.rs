@@ -64,6 +64,26 @@ pub fn without_functions(source: &str, names: &[&str]) -> String {
     if text.is_empty() { String::new() } else { format!("{text}\n") }
 }
 
+/// Cuts a source into its top-level statements. Decorators, comments above and blank lines below belong to a statement.
+#[must_use]
+pub fn statements(source: &str) -> Vec<&str> {
+    let (mut statements, mut start, mut offset, mut is_open) = (Vec::new(), 0, 0, true);
+    for line in source.split_inclusive('\n') {
+        let is_clause = ["else", "elif", "except", "finally"]
+            .contains(&line.split([' ', ':']).next().unwrap_or_default());
+        if !line.starts_with([' ', '\t', '\r', '\n', ')', ']', '}']) && !is_clause {
+            if !is_open {
+                statements.push(&source[start..offset]);
+                start = offset;
+            }
+            is_open = line.starts_with(['@', '#']);
+        }
+        offset += line.len();
+    }
+    statements.push(&source[start..]);
+    statements
+}
+
 /// Joins two files into one program. A function of the later file replaces the earlier one of the same name.
 /// A top-level timer for such a function moves to the end, because the function must exist first.
 #[must_use]

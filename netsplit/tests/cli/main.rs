@@ -6,6 +6,7 @@ mod authoring;
 mod check;
 mod course_notes;
 mod debugged_course;
+mod earlier_code;
 mod init;
 mod run;
 mod several_files;

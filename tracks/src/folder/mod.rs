@@ -59,7 +59,8 @@ impl CourseSource {
     pub fn scan(&self) -> CourseScan {
         let mut reader = CourseReader::new(self);
         reader.find_modules();
-        let tracks = reader.read_tracks();
+        let mut tracks = reader.read_tracks();
+        crate::earlier::link_tasks(&mut tracks);
         let path = reader.read_path(&tracks);
         reader.into_scan(tracks, path)
     }

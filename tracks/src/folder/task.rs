@@ -41,6 +41,7 @@ impl CourseReader {
             checks: file.checks.into_iter().collect(),
             functions: file.functions,
             given,
+            earlier: Vec::new(),
             submission: file.submission,
             modules: file.modules,
             badges: file.badges,

@@ -1,0 +1,59 @@
+//! Tests that a learner's solutions of earlier tasks can take the place of ours.
+
+use std::path::Path;
+use tracks::{EARLIER_FILE, EarlierSolution, Task};
+
+fn tasks() -> Vec<Task> {
+    let course = tracks::scan_course(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks"));
+    course.tracks.into_iter().flat_map(|track| track.tasks).collect()
+}
+
+fn find<'a>(tasks: &'a [Task], id: &str) -> &'a Task {
+    tasks.iter().find(|task| task.id == id).expect("the task exists")
+}
+
+fn solved_as_we_do(tasks: &[Task], task: &Task) -> Vec<EarlierSolution> {
+    let solve = |earlier: &tracks::EarlierTask| earlier.solved_by(find(tasks, &earlier.id).solution.clone());
+    task.earlier.iter().map(|earlier| solve(earlier).expect("our solution is usable")).collect()
+}
+
+#[test]
+fn our_own_solutions_of_the_earlier_tasks_leave_every_run_as_it_is() {
+    let tasks = tasks();
+    let linked: Vec<&Task> = tasks.iter().filter(|task| !task.earlier.is_empty()).collect();
+    let is_changed = |task: &&&Task| {
+        let scenario = judge::list(&task.spec()).unwrap().remove(0).name;
+        let digest =
+            |version: &Task| judge::run(&version.spec(), &task.solution, &scenario, 1).map(|run| run.digest);
+        digest(task) != digest(&task.with_earlier_code(&solved_as_we_do(&tasks, task)))
+    };
+    let changed: Vec<_> = linked.iter().filter(is_changed).map(|task| &task.id).collect();
+    assert!(linked.len() > 50 && changed.is_empty(), "{changed:?} of {}", linked.len());
+}
+
+#[test]
+fn a_bug_from_an_earlier_task_fails_a_later_one() {
+    let tasks = tasks();
+    let task = find(&tasks, "08-store/replicated-kv");
+    let earlier = task.earlier.iter().find(|earlier| earlier.id == "06-elections/request-vote").unwrap();
+    let program = "def grant_vote(*arguments):\n    return False\n\ndef count_vote(*arguments):\n    pass\n";
+    let own = task.with_earlier_code(&[earlier.solved_by(program.to_owned()).unwrap()]);
+    let scenario = judge::list(&task.spec()).unwrap().remove(0).name;
+    let passes = |version: &Task| judge::run(&version.spec(), &task.solution, &scenario, 1).unwrap().passed();
+    assert_eq!((passes(task), passes(&own)), (true, false));
+    assert_eq!(earlier.solved_by("def grant_vote(): pass\n".to_owned()), None);
+}
+
+#[test]
+fn helpers_are_kept_and_outdated_functions_are_not() {
+    let tasks = tasks();
+    let task = find(&tasks, "08-store/read-index");
+    let earlier = task.earlier.iter().find(|earlier| earlier.id == "07-consensus/apply-entries").unwrap();
+    assert_eq!(earlier.functions, ["apply_committed"]);
+    let program = "\"\"\"Mine.\"\"\"\ncount = 0\n\n# Old.\ndef apply(entry):\n    pass\n\ndef apply_committed():\n    note()\n\n\
+        def note():\n    pass\n";
+    let file = task.with_earlier_code(&[earlier.solved_by(program.to_owned()).unwrap()]).given.pop().unwrap();
+    let (_, code) = file.text.split_once("\n\n").unwrap();
+    assert_eq!(file.name, EARLIER_FILE);
+    assert_eq!(code, "count = 0\n\ndef apply_committed():\n    note()\n\ndef note():\n    pass\n");
+}
