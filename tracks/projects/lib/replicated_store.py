@@ -1,0 +1,252 @@
+# The clients of the project raft-store, and the situations that several of its scenarios stage.
+from typing import Any
+
+from lib.elected import Cluster, expect
+from lib.outside import calls, is_served
+from lib.requests import describe
+from sim import check, client, crypto, disks, fault, gather, net, now, random, sleep, start, trace
+
+DISK_BYTES = 32000
+CAS_OK = {"type": "cas_ok"}
+
+
+def read(key: Any) -> dict:
+    return {"type": "read", "key": key}
+
+
+def write(key: Any, value: Any) -> dict:
+    return {"type": "write", "key": key, "value": value}
+
+
+def cas(key: Any, old: Any, new: Any) -> dict:
+    return {"type": "cas", "key": key, "from": old, "to": new}
+
+
+def holds(value: Any) -> dict:
+    return {"type": "read_ok", "value": value}
+
+
+def error(code: int) -> dict:
+    return {"type": "error", "code": code}
+
+
+def noise(length: int) -> str:
+    """Text without repetitions, so that compression can at most halve it."""
+    return crypto.hex(crypto.hkdf(str(random.random()), length=length // 2))
+
+
+class Session:
+    """A client that numbers its requests."""
+
+    def __init__(self) -> None:
+        self.caller, self.seq = client(), 0
+
+    def number(self, body: dict) -> dict:
+        self.seq += 1
+        return {**body, "client": self.caller.name, "seq": self.seq}
+
+
+class Election(Cluster):
+    """Also judges the check `one-leader`."""
+
+    def __init__(self, size: int) -> None:
+        super().__init__(size)
+        self.claims: dict = {}
+
+    def on_claim(self, op: Any) -> None:
+        term = op.body["term"]
+        first = self.claims.setdefault(term, op)
+        if first.node != op.node:
+            reason = f"Term {term} has two leaders: {first.node} named itself at {first.done_at:,.0f} ms, "
+            check("one-leader", False, reason + f"and {op.node} at {op.done_at:,.0f} ms. {self.context}", [first, op])
+
+    def judge(self) -> None:
+        check("one-leader", True)
+
+    async def stage_rivals(self, power_cut: bool) -> None:
+        """Three of five nodes elect a leader, which is cut off at once. Then a node that has missed this wakes up."""
+        old = await self.agree()
+        sleeper, *voters = self.others(old)
+        fault.pause(sleeper)
+        self.split(voters)
+        first = await self.leader()
+        self.split(self.others(old, first))
+        if power_cut:
+            fault.power_cut([node for node in voters if node != first])
+            await sleep(10)
+            for node in voters:
+                fault.restart(node)
+            self.note(self.connected, f"the nodes that had chosen {first} restarted, and {first} was cut off")
+        fault.resume(sleeper)
+        await self.agree()
+
+    def traffic(self) -> list[dict]:
+        return [sent for sent in trace.messages() if sent["src"] in self.nodes and sent["dest"] in self.nodes]
+
+
+class Store(Election):
+    """Judges the check `linearizable` instead."""
+
+    def __init__(self, size: int) -> None:
+        super().__init__(size)
+        self.fields = {"read": {"value": None}}
+        self.keys: list = []
+        self.values = 0
+        # The attempts of a numbered request are one operation, and large values would flood a failure message.
+        self.unjudged: list = []
+        self.is_loaded = False
+
+    def on_claim(self, op: Any) -> None:
+        pass
+
+    def judge(self) -> None:
+        history = [op for op in self.ops if op.request["key"] not in self.unjudged]
+        if any(op.ok for op in history):
+            check.lin_kv("linearizable", history)
+
+    def fresh(self, key: Any) -> dict:
+        """A write of a value that no other write has, so that each read shows which write it saw."""
+        self.values += 1
+        if key not in self.keys:
+            self.keys.append(key)
+        return write(key, self.values)
+
+    async def read_all(self) -> None:
+        """Reads every key of `fresh`, the newest first."""
+        await self.serve(read(self.keys[-1]))
+        await gather(*[self.serve(read(key)) for key in self.keys[:-1]])
+
+    async def add_workload(self, load: Any) -> list:
+        await load.run()
+        ops = calls(load)
+        for op in ops:
+            self.record(op)
+        return ops
+
+    async def under_load(self, faults: Any, clients: int) -> None:
+        """Clients read and write at all nodes during the faults. Then all faults end, and every key is read."""
+        await self.serve(self.fresh("start"))
+        progress = {"count": 0, "seen": {}}
+        await self.during(faults, [self.run_client(progress) for _ in range(clients)])
+        await self.serve(self.fresh("end"))
+        await self.read_all()
+
+    async def during(self, faults: Any, loops: list) -> list:
+        self.is_loaded = True
+        running = start(gather(*loops))
+        try:
+            await faults
+        finally:
+            self.is_loaded = False
+        await self.heal()
+        return await running
+
+    async def run_client(self, progress: dict) -> None:
+        caller, node = client(), random.choice(self.nodes)
+        while self.is_loaded:
+            # A new key after 20 operations keeps the search for an order small, even if most outcomes are unknown.
+            key, kind = f"k{progress['count'] // 20}", random.choice(["read", "read", "write", "write", "cas"])
+            body = read(key) if kind == "read" else self.fresh(key)
+            if kind == "cas":
+                body = cas(key, progress["seen"].get(key, 0), body["value"])
+            op = await self.call(node, body, 300, caller)
+            progress["count"] += op.code != 11
+            if op.ok:
+                progress["seen"][key] = op.body.get("value", 0) if kind == "read" else body.get("value", body.get("to"))
+            if not is_served(op) or random.randint(1, 4) == 1:
+                node = random.choice(self.nodes)
+            await sleep(random.randint(10, 90))
+
+    # Retries
+
+    async def count_under(self, faults: Any, clients: int, *loops: Any) -> None:
+        """Each client counts up its own key with `cas`, and retries. A second execution would get error 22."""
+        sessions = [Session() for _ in range(clients)]
+        self.unjudged += [session.caller.name for session in sessions]
+        for session in sessions:
+            await self.serve(session.number(write(session.caller.name, 0)), session.caller)
+        await self.serve(self.fresh("start"))
+        unfinished = await self.during(faults, [*[self.count(session) for session in sessions], *loops])
+        for session, attempts in zip(sessions, unfinished):
+            name = session.caller.name
+            last = await self.serve(attempts[-1].request, session.caller)
+            self.expect_counted(last, attempts)
+            context = f"Only {name} changes this key, and {describe(last)} was its last change."
+            expect("once", await self.serve(read(name)), holds(last.request["to"]), context, [last])
+        await self.read_all()
+
+    async def count(self, session: Session) -> list:
+        """Returns the attempts of the last request."""
+        name, node, attempts, body = session.caller.name, random.choice(self.nodes), [], None
+        while self.is_loaded or not attempts:
+            if body is None:
+                attempts, body = [], session.number(cas(name, session.seq - 1, session.seq))
+            op = await self.call(node, body, 300, session.caller)
+            if is_served(op):
+                self.expect_counted(op, attempts)
+                body = None
+            else:
+                node = random.choice(self.nodes)
+            attempts.append(op)
+            await sleep(random.randint(20, 120))
+        return attempts
+
+    def expect_counted(self, op: Any, attempts: list) -> None:
+        if not op.ok:
+            context = f"Only {op.client} changes this key, and the store had confirmed the value {op.request['from']}. "
+            context += "So a request ran twice, or a confirmed write was lost:"
+            expect("once", op, CAS_OK, context, [attempt for attempt in attempts if attempt.code != 11][-3:])
+        check("once", True)
+
+    async def plant_retry(self, key: Any) -> list:
+        """One client's `cas` changes a key from 1 to 2, and another client changes it back."""
+        self.unjudged.append(key)
+        first, second = Session(), Session()
+        await self.serve(first.number(write(key, 1)), first.caller)
+        changed = await self.serve(first.number(cas(key, 1, 2)), first.caller)
+        expect("once", changed, CAS_OK, "The key holds 1.")
+        return [changed, await self.serve(second.number(write(key, 1)), second.caller)]
+
+    async def retry_planted(self, planted: list) -> None:
+        """Repeats the `cas` of `plant_retry` from another `src`."""
+        changed, reverted = planted
+        context = f"{describe(changed)} succeeded, and then {reverted.client} wrote 1 again. {self.context}"
+        again = await self.serve(changed.request)
+        expect("once", again, CAS_OK, f"{context} A retry must get the first result, but", planted)
+        found = await self.serve(read(changed.request["key"]))
+        expect("once", found, holds(1), f"{context} After a retry of the cas,", [*planted, again])
+
+    # The disk
+
+    def filler(self) -> dict:
+        """Four keys of 500 characters, and the few small keys of a scenario, stay below 4,000 bytes."""
+        self.values += 1
+        key = f"large-{self.values % 4}"
+        if key not in self.unjudged:
+            self.unjudged.append(key)
+        return write(key, noise(500))
+
+    async def keep_filling(self) -> None:
+        caller, node = client(), random.choice(self.nodes)
+        while self.is_loaded:
+            if not (await self.call(node, self.filler(), 300, caller)).ok:
+                node = random.choice(self.nodes)
+            await sleep(random.randint(10, 40))
+
+    def disk_bytes(self, node: str) -> int:
+        sizes = {name: len(content) for name, content in disks.files(node).items()}
+        total = sum(sizes.values())
+        if total > DISK_BYTES:
+            largest = max(sizes, key=lambda name: sizes[name])
+            reason = f"At {now():,.0f} ms, the files of {node} take {total:,} bytes (at most {DISK_BYTES:,}). "
+            reason += f"The largest is {largest}, with {sizes[largest]:,}. The current data is less than 4,000 bytes."
+            check("disk", False, reason, self.ops[-1])
+        check("disk", True)
+        return total
+
+
+def disturb(everywhere: bool = False, delay_ms: int = 300) -> None:
+    """Loses one message in ten, and duplicates and delays one in five."""
+    net.loss(1, 10, everywhere=everywhere)
+    net.duplicate(1, 5, everywhere=everywhere)
+    net.reorder(1, 5, delay_ms, everywhere=everywhere)

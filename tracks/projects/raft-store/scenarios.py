@@ -1,0 +1,500 @@
+"""Each classic bug of consensus gets a staged moment. Then random faults look for the rest."""
+from lib.elected import SLOW_SYNC_MS, SYNC_MS, expect
+from lib.evidence import most_within
+from lib.outside import all_served, is_served, outcome, show_recovery
+from lib.replicated_store import CAS_OK, Election, Session, Store, cas, disturb, error, holds, noise, read, write
+from lib.requests import describe
+from sim import check, client, constant, disks, fault, figure, gather, measure, net, now, random, scenario, sleep
+from sim import start, trace, wait_for, workload
+
+ELECTION = ["responses", "one-leader", "progress"]
+STORE = ["responses", "linearizable", "progress"]
+
+# Stage 1
+
+
+@scenario("One client reads, writes and compares", checks=STORE, seeds=1)
+async def one_client():
+    async with Store(1) as store:
+        key, value, written = random.randint(1, 99), random.randint(1, 99), {"type": "write_ok"}
+        for body, expected in [
+            (read(key), error(20)), (cas(key, 0, 1), error(20)), (write(key, value), written), (read(key), holds(value)),
+            (cas(key, 0, 1), error(22)), (read(key), holds(value)), (cas(key, value, 0), CAS_OK), (read(key), holds(0)),
+            (read(str(key)), error(20)), (write(str(key), ""), written), (cas(str(key), "", "tea"), CAS_OK),
+            (read(str(key)), holds("tea")), (read(key), holds(0)),
+        ]:
+            earlier = [op for op in store.ops if op.ok and op.request["key"] == body["key"]][-1:]
+            context = f"After {describe(earlier[0])}," if earlier else f"Nobody has written the key {body['key']!r}, but"
+            expect("responses", await store.serve(body), expected, context, earlier)
+
+
+@scenario("Four clients share a key", checks=STORE, seeds=1)
+async def four_clients():
+    async with Store(1) as store:
+        await store.serve(store.fresh("start"))
+        all_served("progress", await store.add_workload(workload.lin_kv(clients=4, ops_max=40)))
+
+
+# Stage 2
+
+
+@scenario("Three nodes start, and nothing fails", checks=[*ELECTION, "cost"])
+async def first_election():
+    async with Election(3) as group:
+        await group.agree()
+        await sleep(1000)
+        before = f"{await group.agree()} led term {group.term}"
+        await sleep(1500)
+        after = f"{await group.agree()} led term {group.term}"
+        check("progress", before == after, f"Nothing failed, but the leader changed: first {before}, and then {after}.")
+        most, begin = most_within(1000, [sent["sent_at"] for sent in group.traffic()])
+        check("cost", most <= 120, f"The nodes sent {most} messages in the second after {begin:,.0f} ms (at most 120).")
+
+
+@scenario("Three of seven nodes are cut off, again and again", checks=ELECTION)
+async def many_elections():
+    async with Election(7) as group:
+        for _ in range(2):
+            group.split(group.others(await group.agree())[:4])
+        await group.agree()
+        await group.heal()
+        group.kill(await group.agree())
+        await group.agree()
+
+
+@scenario("Four nodes split into halves, and messages arrive twice", checks=ELECTION)
+async def no_majority():
+    async with Election(4) as group:
+        await group.agree()
+        group.split(group.nodes[:2], group.nodes[2:])
+        net.duplicate(1, 1)
+        # An election that was already decided may still become known.
+        await sleep(30)
+        await group.ask(group.nodes)
+        known = list(group.claims)
+        for _ in range(5):
+            await sleep(300)
+            await group.ask(group.nodes)
+        for op in [op for term, op in group.claims.items() if term not in known]:
+            check("one-leader", False, f"{group.context} Two of four nodes are no majority, but {outcome(op)}.", op)
+        await group.heal()
+        await group.agree()
+
+
+@scenario("A node sleeps through an election, and then starts its own", checks=ELECTION)
+async def rivals():
+    async with Election(5) as group:
+        await group.stage_rivals(power_cut=False)
+
+
+# Stage 3
+
+
+@scenario("Clients write at every node, and then the leader crashes", checks=STORE)
+async def failover():
+    async with Store(3) as store:
+        leader = await store.agree()
+        await gather(*[store.serve(store.fresh(key), client()) for key in range(5)])
+        for node in store.nodes:
+            await store.call(node, store.fresh("tea"))
+            await store.call(store.others(node)[0], read("tea"))
+        await store.serve(store.fresh("tea"))
+        store.kill(leader)
+        crashed = now()
+        await store.serve(store.fresh("milk"))
+        show_recovery(now() - crashed)
+        await store.read_all()
+
+
+@scenario("A node misses a write, and the leader is cut off right after confirming it", checks=STORE)
+async def missed_write():
+    async with Store(3) as store:
+        await store.serve(store.fresh("tea"))
+        # With a fast network and a slow disk, a new leader hears from a majority before it has committed anything.
+        net.latency(constant(2))
+        for _ in range(3):
+            target = store.others(await store.leader())[0]
+            disks.rules([target], sync_ms=SLOW_SYNC_MS)
+            await store.hand_over(target, store.fresh("tea"))
+            await store.read_all()
+            disks.rules([target], sync_ms=SYNC_MS)
+            await store.heal()
+
+
+@scenario("The old leader and one follower are cut off, and clients keep using them", checks=STORE)
+async def minority():
+    async with Store(5) as store:
+        await store.serve(store.fresh("tea"))
+        old = await store.agree()
+        follower, *majority = store.others(old)
+        store.split(majority, [old, follower])
+        caller = client()
+        waiting = [start(store.call(old, store.fresh(f"old-{n % 8}"), 3000, caller)) for n in range(40)]
+        newer = await store.serve(store.fresh("tea"))
+        waiting += [start(store.call(old, store.fresh(f"old-{n}"), 3000, caller)) for n in range(8, 10)]
+        waiting += [start(store.call(node, read("tea"), 3000, client())) for node in (old, follower)]
+        swap = await store.call(old, cas("tea", newer.request["value"], 0), 100)
+        reason = f"{describe(newer)} was confirmed, but then {outcome(swap)}."
+        check("linearizable", swap.code not in (20, 22), reason, [newer, swap])
+        await gather(*[store.serve(store.fresh(f"new-{n % 5}")) for n in range(50)])
+        store.split([old, follower, majority[0]])
+        await store.serve(store.fresh("milk"))
+        for call in waiting:
+            await call
+        await store.read_all()
+
+
+@scenario("A paused leader wakes up, and gets responses from before its pause", checks=STORE)
+async def paused_leader():
+    async with Store(3) as store:
+        await store.serve(store.fresh("tea"))
+        old = await store.agree()
+        followers = store.others(old)
+        for node in followers:
+            net.link(node, old, constant(1500))
+        await wait_for(sent=True, src=old, timeout=500)
+        wakes = now() + 1495
+        await sleep(9)
+        fault.pause(old)
+        for node in followers:
+            net.cut_one_way(old, node)
+        store.note(followers, f"the leader {old} paused")
+        await store.serve(store.fresh("tea"))
+        await sleep(max(0, wakes - now()))
+        first = start(store.call(old, read("tea"), 300, client()))
+        await sleep(1)
+        fault.resume(old)
+        await sleep(20)
+        await store.call(old, read("tea"), 300)
+        await first
+
+
+@scenario("A write reaches the other nodes, but their responses are lost", checks=STORE)
+async def lost_responses():
+    async with Store(3) as store:
+        await store.serve(store.fresh("tea"))
+        leader = await store.agree()
+        follower = store.others(leader)[0]
+        net.cut_one_way(leader, follower)
+        await store.call(follower, store.fresh("passed-on"), 3000)
+        await store.heal()
+        await store.serve(store.fresh("tea"))
+        leader = await store.agree()
+        for node in store.others(leader):
+            net.cut_one_way(node, leader)
+        waiting = start(store.call(leader, store.fresh("milk"), 3000, client()))
+        await sleep(30)
+        store.split(store.others(leader))
+        await store.serve(store.fresh("tea"))
+        await store.heal()
+        await waiting
+        await store.read_all()
+
+
+@scenario("An old message of the leader arrives after newer ones", checks=STORE)
+async def late_message():
+    async with Store(3) as store:
+        await store.serve(store.fresh("tea"))
+        leader = await store.agree()
+        follower, third = store.others(leader)
+        store.split([leader, follower])
+        net.link(leader, follower, constant(220))
+        waiting, arrives = start(store.call(leader, store.fresh("milk"), caller=client())), now() + 230
+        await sleep(10)
+        net.link(leader, follower, constant(2))
+        await store.serve(store.fresh("tea"))
+        # From now on, the leader can't repair what the late message breaks.
+        net.link(leader, follower, constant(3000))
+        await sleep(max(0, arrives - now()))
+        store.split([follower, third])
+        await store.read_all()
+        await waiting
+
+
+@scenario("Two leaders are cut off with one write each, and return in turn", checks=STORE)
+async def figure_8():
+    async with Store(3) as store:
+        await store.serve(store.fresh("start"))
+        first = await store.agree()
+        store.split(store.others(first))
+        waiting = [start(store.call(first, store.fresh("tea"), 3000, client()))]
+        second = await store.leader()
+        store.split(store.others(second))
+        waiting.append(start(store.call(second, store.fresh("milk"), 3000, client())))
+        # The first write can now reach a majority. No client sends anything, so it may still be replaced afterwards.
+        await store.leader()
+        await sleep(150)
+        store.split(store.others(first))
+        await store.read_all()
+        await store.heal()
+        await store.hand_over(first, store.fresh("end"))
+        for call in waiting:
+            await call
+        await store.read_all()
+
+
+@scenario("Messages are lost, duplicated and delayed", checks=STORE)
+async def bad_network():
+    async def faults():
+        disturb()
+        net.duplicate(1, 2)
+        await sleep(1000)
+        await store.churn(2, crashes=False)
+
+    async with Store(3) as store:
+        await store.under_load(faults(), clients=5)
+
+
+@scenario("Maelstrom's lin-kv workload, with partitions and pauses", checks=STORE)
+async def maelstrom():
+    async with Store(5) as store:
+        await store.serve(store.fresh("start"))
+        load = workload.lin_kv(clients=10, rate=25, until=60000)
+        await store.churn(3, crashes=False)
+        load.stop()
+        await store.heal()
+        await store.add_workload(load)
+        await store.serve(read(0))
+
+
+# Stage 4
+
+
+@scenario("All nodes lose power right after a write is confirmed", checks=STORE)
+async def power_cut():
+    async with Store(3) as store:
+        await store.serve(store.fresh("tea"))
+        for is_leader in (False, True):
+            leader = await store.agree()
+            target = leader if is_leader else store.others(leader)[0]
+            # A duplicate finds its content already in memory, but not yet on the slow disk.
+            net.duplicate(1, 1)
+            disks.rules([target], sync_ms=SLOW_SYNC_MS)
+            await store.hand_over(target, store.fresh("tea"), power_cut=True)
+            disks.rules([target], sync_ms=SYNC_MS)
+            await store.read_all()
+            await store.heal()
+
+
+@scenario("Nodes restart right after they have chosen a leader", checks=ELECTION)
+async def forgotten_vote():
+    async with Election(5) as group:
+        disks.rules(sync_ms=SLOW_SYNC_MS)
+        await group.stage_rivals(power_cut=True)
+
+
+@scenario("A single node crashes in the middle of its writes", checks=STORE)
+async def torn_writes():
+    async with Store(1) as store:
+        disks.rules(crash="torn", sector=16)
+        for key, nth in enumerate([1, 2, 3, 1, 2, 1]):
+            await store.serve(store.fresh(key))
+            fault.crash("n1", after="disk", nth=nth)
+            await store.call("n1", store.fresh(key), 50)
+            fault.cancel("n1")
+            await store.power_cut()
+        await store.read_all()
+
+
+@scenario("Five nodes crash and restart on a bad network", checks=STORE)
+async def churn():
+    async def faults():
+        disturb(delay_ms=2000)
+        await store.churn(4, crashes=True)
+
+    async with Store(5) as store:
+        disks.rules(crash="torn", sector=16)
+        await store.under_load(faults(), clients=3)
+
+
+# Stage 5
+
+
+@scenario("Clients repeat their requests", checks=["responses", "once", "progress"], seeds=1)
+async def retries():
+    async with Store(3) as store:
+        await store.retry_planted(await store.plant_retry("tea"))
+        one, other = Session(), Session()
+        body = one.number(cas("tea", 1, 3))
+        for op in await gather(store.serve(body, one.caller), store.serve(body)):
+            expect("once", op, CAS_OK, "The key held 1, and two copies of one request arrived together.")
+        refused = await store.serve(one.number(cas("tea", 4, 5)), one.caller)
+        changed = await store.serve(other.number(write("tea", 4)), other.caller)
+        context = f"{outcome(refused)}. A retry must get the same result, but"
+        expect("once", await store.serve(refused.request), error(22), context, [refused, changed])
+        expect("once", await store.serve(read("tea")), holds(4), f"After {describe(changed)},", [changed])
+        newer = await store.serve(other.number(write("tea", 6)), other.caller)
+        late = await store.caller.call(await store.leader(), changed.request, timeout=300)
+        context = f"After {describe(newer)}, a late copy of the previous write arrived. Then"
+        expect("once", await store.serve(read("tea")), holds(6), context, [newer, late])
+
+
+@scenario("Retries reach a new leader, and a restarted one", checks=["responses", "once", "progress"])
+async def retry_elsewhere():
+    async with Store(3) as store:
+        planted = await store.plant_retry("tea")
+        leader, session = await store.agree(), Session()
+        store.unjudged.append("milk")
+        await store.serve(session.number(write("milk", 1)), session.caller)
+        for node in store.others(leader):
+            net.cut_one_way(node, leader)
+        first = await store.call(leader, session.number(cas("milk", 1, 2)), 300, session.caller)
+        store.split(store.others(leader))
+        # The retry arrives before the new leader knows what became of the first attempt.
+        context = f"The key held 1, and {outcome(first)}. {store.context} The retry"
+        expect("once", await store.serve(first.request, session.caller), CAS_OK, context, [first])
+        await store.retry_planted(planted)
+        await store.heal()
+        await store.power_cut()
+        await store.retry_planted(planted)
+
+
+@scenario("Clients count and retry while nodes and messages fail", checks=[*STORE, "once"])
+async def counters():
+    async def faults():
+        disturb(everywhere=True)
+        await store.churn(3, crashes=True)
+
+    async with Store(3) as store:
+        await store.count_under(faults(), 3)
+
+
+# Stage 6
+
+
+@scenario("A node misses 40 kB of writes, and then takes over", checks=[*STORE, "once", "disk"])
+async def far_behind():
+    async with Store(3) as store:
+        await store.serve(store.fresh(1))
+        away = store.others(await store.agree())[0]
+        if random.randint(0, 1):
+            store.kill(away)
+        else:
+            store.split(store.others(away))
+        planted = await store.plant_retry("tea")
+        for key in (1, "1", 2):
+            await store.serve(store.fresh(key))
+        for _ in range(20):
+            await gather(*[store.serve(store.filler()) for _ in range(4)])
+            for node in store.connected:
+                store.disk_bytes(node)
+        await store.heal()
+        disturb()
+        await sleep(300)
+        for power_cut in (False, True, True):
+            await store.heal()
+            await store.hand_over(away, store.fresh(3), power_cut)
+            await store.read_all()
+            await store.retry_planted(planted)
+        store.disk_bytes(away)
+
+
+@scenario("A single node crashes while it frees disk space", checks=[*STORE, "once", "disk"])
+async def crash_in_compaction():
+    async def fill_until(is_done):
+        # These 70 values are more than the disk budget, so the node has to free space on the way.
+        for _ in range(70):
+            for body in (store.filler(), store.fresh("last")):
+                if not is_served(await store.call("n1", body, 100)):
+                    return
+            if is_done():
+                return
+
+    def has_shrunk():
+        sizes.append(store.disk_bytes("n1"))
+        return sizes[-1] < sizes[-2]
+
+    async with Store(1) as store:
+        disks.rules(crash="torn", sector=16)
+        planted, sizes = await store.plant_retry("tea"), [0]
+        await store.serve(store.fresh(1))
+        first = len(trace.disk_ops("n1"))
+        await fill_until(has_shrunk)
+        await sleep(20)
+        used = [op["op"] for op in trace.disk_ops("n1")[first:]]
+        for kind in ("write", "rename", "truncate", "delete"):
+            for nth in range(1, min(2, used.count(kind)) + 1):
+                fault.crash("n1", after=f"disk.{kind}", nth=nth)
+                await fill_until(lambda: False)
+                fault.cancel("n1")
+                await store.power_cut()
+                await store.read_all()
+                await store.retry_planted(planted)
+
+
+@scenario("Seven nodes, large values, retries, and all faults at once", checks=[*STORE, "once"])
+async def everything():
+    async def faults():
+        disturb(everywhere=True)
+        await store.churn(3, crashes=True)
+
+    async with Store(7) as store:
+        disks.rules(crash="torn", sector=16)
+        await store.count_under(faults(), 2, store.keep_filling())
+
+
+# Stage 7
+
+
+async def settle(store):
+    net.latency(constant(5))
+    await store.serve(store.fresh("tea"))
+    await store.agree()
+    await sleep(1000)
+    return await store.agree()
+
+
+async def in_turn(store, leader, bodies, caller=None):
+    ops = []
+    for body in bodies:
+        ops.append(await store.call(leader, body, caller=caller))
+        if not all_served("progress", ops[-1:], "Nothing failed, but"):
+            break
+    return ops
+
+
+def check_median(ops, what, most):
+    median = measure.latency(ops, quantile=0.5).get("value") or 0
+    typical = sorted(ops, key=lambda op: op.took())[len(ops) // 2]
+    reason = f"The median latency of {what} is {median:,.0f} ms (at most {most}). See {describe(typical)}."
+    check("speed", median <= most, reason, typical)
+    return round(median, 1)
+
+
+@scenario("One client writes and reads as fast as it can", checks=[*STORE, "cost", "speed"], seeds=1)
+async def one_fast_client():
+    def traffic(ops):
+        return [sent for sent in store.traffic() if ops[0].sent_at <= sent["sent_at"] < ops[-1].done_at]
+
+    def syncs():
+        return sum(disks.counters(node)["syncs"] for node in store.nodes)
+
+    async with Store(3) as store:
+        leader = await settle(store)
+        # A write needs 10 ms for a round trip and 4 ms for two syncs. It needs 4 messages, or 6 with a notice of its
+        # commit, and heartbeats of 120 messages per second add 4 in 33 ms.
+        ops = await in_turn(store, leader, [store.fresh("tea") for _ in range(40)])
+        messages = len(traffic(ops)) / 40
+        check("cost", messages <= 10, f"The nodes sent {messages:.1f} messages per write (at most 10).", ops[-1])
+        figure("messages per operation", round(messages, 2), at_most=10)
+        figure("median latency", check_median(ops, "40 writes", 33), "ms", at_most=33)
+        before = syncs()
+        ops = await in_turn(store, leader, [read("tea")] * 40)
+        check("cost", syncs() - before <= 6, f"40 reads caused {syncs() - before} syncs (at most 6).", ops[-1])
+        check_median(ops, "40 reads", 33)
+        # Two followers need 100,000 bytes.
+        store.unjudged.append("large")
+        ops = await in_turn(store, leader, [write("large", noise(5000)) for _ in range(10)])
+        size = sum(sent["bytes"] for sent in traffic(ops))
+        check("cost", size <= 200000, f"The nodes sent {size:,} bytes for 10 large values (at most 200,000).", ops[-1])
+
+
+@scenario("30 clients write at once, and the disks are slow", checks=[*STORE, "speed"], seeds=1)
+async def many_clients():
+    async with Store(3) as store:
+        leader = await settle(store)
+        # One sync per write makes each client wait 300 ms. A batch needs 30 ms, and may wait for two earlier ones.
+        disks.rules(sync_ms=10)
+        loops = [in_turn(store, leader, [store.fresh(key) for _ in range(3)], client()) for key in range(30)]
+        check_median([op for ops in await gather(*loops) for op in ops], "the writes", 150)
+        await store.read_all()
