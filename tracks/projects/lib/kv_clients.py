@@ -69,6 +69,17 @@ class Clients:
                 require_served(op, context)
         return ops
 
+    async def insist(self, nodes: list[str], kind: str, keys: Any, until: float, context: str) -> None:
+        """Reads or writes each key until that is served. An attempt that starts after `until` must be served."""
+        left = list(keys)
+        while left:
+            is_last = now() >= until
+            send = self.read_all if kind == "read" else self.write_all
+            ops = await send(nodes, left, context if is_last else None)
+            left = [op.request["key"] for op in ops if op.events and not is_served(op) and not is_last]
+            await sleep(200 if left else 0)
+        check("available", True)
+
     async def work(self, nodes: list[str], keys: Any, ms: float, think: int = 100) -> list:
         """One client per item of `nodes` sends random requests for so many ms. Returns them when all have ended."""
         ops, end, keys = [], now() + ms, list(keys)
