@@ -6,7 +6,7 @@
 // Every snippet includes this script, so it can run more than once. The block also keeps its names private.
 if (!customElements.get("netsplit-demo")) {
   const SITE = new URL("./", document.currentScript.src).href;
-  const PARAMETERS = ["step", "seed", "speed", "accent", "controls", "session"];
+  const PARAMETERS = ["project", "stage", "step", "seed", "speed", "accent", "controls", "session"];
   const SANDBOX = "allow-scripts allow-same-origin allow-downloads allow-popups allow-popups-to-escape-sandbox";
   const [HEIGHT_MIN, HEIGHT_DEFAULT, HEIGHT_MAX] = [320, 600, 1200];
 

@@ -2,7 +2,9 @@
 
 use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_theme_root, use_unload_warning};
-use crate::pages::{CoursePage, DemoList, DemoPage, Home, NotFound, SandboxPage, TaskPage, TrackPage};
+use crate::pages::{
+    CoursePage, DemoList, DemoPage, Home, NotFound, ProjectsPage, SandboxPage, TaskPage, TrackPage,
+};
 use crate::route::Route;
 use crate::services::AppServices;
 use crate::supervisor::Supervisor;
@@ -32,6 +34,7 @@ fn render_route(route: Route) -> Html {
     match route {
         Route::Home => html! { <Home key="home" /> },
         Route::Course => html! { <CoursePage key="course" /> },
+        Route::Projects => html! { <ProjectsPage key="projects" /> },
         Route::Demos => html! { <DemoList key="demos" /> },
         Route::Demo { slug } => html! { <DemoPage key={slug.clone()} slug={slug.clone()} /> },
         Route::Sandbox => html! { <SandboxPage key="sandbox" /> },

@@ -81,15 +81,24 @@ pub struct EditorConfig<'a> {
 }
 
 enum EditorBackend {
-    CodeMirror { view: View, on_event: Callback<EditorEvent>, _listener: EditorListener },
-    TextArea { area: HtmlTextAreaElement, on_event: Callback<EditorEvent> },
+    CodeMirror {
+        view: View,
+        on_event: Callback<EditorEvent>,
+        _listener: EditorListener,
+    },
+    TextArea {
+        area: HtmlTextAreaElement,
+        on_event: Callback<EditorEvent>,
+    },
+    /// Each file of the program has an editor of its own.
+    Files(Callback<EditorCommand>),
 }
 
-impl EditorBackend {
-    const fn on_event(&self) -> &Callback<EditorEvent> {
-        let (Self::CodeMirror { on_event, .. } | Self::TextArea { on_event, .. }) = self;
-        on_event
-    }
+/// A command for a program of several files. Texts and lines are those of the whole program.
+pub enum EditorCommand {
+    Replace(String),
+    GoTo(u32),
+    Focus,
 }
 
 /// JavaScript can call the closure only as long as Rust keeps it alive.
@@ -155,6 +164,10 @@ impl EditorHandle {
             Some(EditorBackend::TextArea { area, on_event: config.on_event.clone() });
     }
 
+    pub fn open_files(&self, on_command: Callback<EditorCommand>) {
+        *self.backend.borrow_mut() = Some(EditorBackend::Files(on_command));
+    }
+
     pub fn close(&self) {
         if let Some(EditorBackend::CodeMirror { view, .. }) = self.backend.borrow_mut().take() {
             ignore_error(view.destroy());
@@ -171,6 +184,9 @@ impl EditorHandle {
                 area.set_value(text);
                 on_event.emit(EditorEvent::Edited(text.to_owned()));
             }
+            Some(EditorBackend::Files(on_command)) => {
+                on_command.emit(EditorCommand::Replace(text.to_owned()))
+            }
             None => {}
         }
     }
@@ -185,17 +201,21 @@ impl EditorHandle {
 
     /// Moves the cursor to a line and the focus into the editor.
     pub fn go_to(&self, line: u32) {
-        let on_event = self.backend.borrow().as_ref().map(|backend| backend.on_event().clone());
-        if let Some(on_event) = on_event {
-            on_event.emit(EditorEvent::GoTo);
+        match self.backend.borrow().as_ref() {
+            Some(EditorBackend::CodeMirror { view, on_event, .. }) => {
+                on_event.emit(EditorEvent::GoTo);
+                ignore_error(view.go_to(line));
+            }
+            Some(EditorBackend::TextArea { area, on_event }) => {
+                on_event.emit(EditorEvent::GoTo);
+                // The cursor stays where it was if it cannot be moved.
+                ignore_error(area.focus());
+                let start = offset_of_line(&area.value(), line);
+                ignore_error(area.set_selection_range(start, start));
+            }
+            Some(EditorBackend::Files(on_command)) => on_command.emit(EditorCommand::GoTo(line)),
+            None => {}
         }
-        if let Some(EditorBackend::TextArea { area, .. }) = self.backend.borrow().as_ref() {
-            // The cursor stays where it was if it cannot be moved.
-            ignore_error(area.focus());
-            let start = offset_of_line(&area.value(), line);
-            ignore_error(area.set_selection_range(start, start));
-        }
-        self.with_view(|view| ignore_error(view.go_to(line)));
     }
 
     pub fn set_trace(&self, lines: &[TracedLine]) {
@@ -203,6 +223,9 @@ impl EditorHandle {
     }
 
     pub fn focus(&self) {
+        if let Some(EditorBackend::Files(on_command)) = self.backend.borrow().as_ref() {
+            on_command.emit(EditorCommand::Focus);
+        }
         self.with_view(|view| ignore_error(view.focus()));
     }
 
@@ -266,14 +289,18 @@ pub struct TracedLine {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct EditorMark {
-    line: u32,
-    column: u32,
-    column_end: u32,
-    severity: &'static str,
-    message: String,
+    pub line: u32,
+    pub column: u32,
+    pub column_end: u32,
+    pub severity: &'static str,
+    pub message: String,
 }
 
 impl EditorMark {
+    pub fn is_error(&self) -> bool {
+        self.severity == "error"
+    }
+
     /// Returns `None` if the diagnostic doesn't point to a line of the learner's program.
     pub fn from_diagnostic(diagnostic: &Diagnostic) -> Option<Self> {
         let frame = diagnostic.own_frame()?;

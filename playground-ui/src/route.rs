@@ -3,6 +3,7 @@
 
 #![expect(clippy::disallowed_types, reason = "the code that Routable derives uses a HashMap")]
 
+use yew::AttrValue;
 use yew_router::Routable;
 
 /// Demos, tracks and tasks are identified by their slugs.
@@ -12,6 +13,8 @@ pub enum Route {
     Home,
     #[at("/course")]
     Course,
+    #[at("/projects")]
+    Projects,
     #[at("/demos")]
     Demos,
     #[at("/demo/:slug")]
@@ -25,6 +28,24 @@ pub enum Route {
     #[not_found]
     #[at("/404")]
     NotFound,
+}
+
+/// The target of a link, with its title. Unlike a [`Route`], it can have parameters.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Destination {
+    pub href: AttrValue,
+    pub title: AttrValue,
+}
+
+impl Destination {
+    pub fn new(route: &Route, title: &str) -> Self {
+        Self { href: format!("#{}", route.to_path()).into(), title: title.to_owned().into() }
+    }
+
+    /// `project` is an ID such as `projects/broadcast`.
+    pub fn stage(project: &str, number: usize, title: &str) -> Self {
+        Self { href: format!("#/{project}?stage={number}").into(), title: title.to_owned().into() }
+    }
 }
 
 impl Route {

@@ -63,10 +63,15 @@ pub fn parameter<'a>(query: &'a str, name: &str) -> Option<&'a str> {
     query.split(['?', '&']).find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 
+/// Returns `&name=value` if the current address has this parameter, so that a link can keep it.
+pub fn kept_parameter(name: &str) -> String {
+    parameter(&fragment(), name).map(|value| format!("&{name}={value}")).unwrap_or_default()
+}
+
 /// Returns the fragment that opens the content of an embed on the site.
 pub fn on_site(fragment: &str) -> String {
     let mut address = fragment.split('?').next().unwrap_or_default().to_owned();
-    for name in ["start", "step", "seed", "speed", "session", "failure"] {
+    for name in ["start", "project", "stage", "step", "seed", "speed", "session", "failure"] {
         if let Some(value) = parameter(fragment, name) {
             address.extend([if address.contains('?') { "&" } else { "?" }, name, "=", value]);
         }

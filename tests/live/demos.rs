@@ -130,6 +130,5 @@ fn a_starter_shows_the_captions_of_its_module_and_fits_into_a_link() {
         too_long.extend(omits_program.then(|| demo.card.slug.clone()));
     }
     assert!(missing.is_empty(), "these captions don't appear: {missing:#?}");
-    // This starter is a whole Raft with snapshots, sessions and ReadIndex.
-    assert_eq!(too_long, ["replicated-store"]);
+    assert!(too_long.is_empty(), "these starters don't fit into a link: {too_long:?}");
 }

@@ -12,7 +12,7 @@ fn link() -> SessionLink {
 }
 
 fn incompressible() -> String {
-    (0..500).map(|number| Digest::of_text(&number.to_string()).to_string()).collect()
+    (0..LINK_BYTES_MAX / 16).map(|number| Digest::of_text(&number.to_string()).to_string()).collect()
 }
 
 #[test]

@@ -18,8 +18,13 @@ impl ProgramSlot {
         Rc::new(Self { id: id.to_owned(), starter: starter.to_owned() })
     }
 
+    /// The session of a project has the project's ID as its slug, and shares the program with the project's page.
     pub fn of_demo(demo: &Demo) -> Rc<Self> {
-        Self::new(&format!("{DEMOS_FOLDER}/{}", demo.card.slug), &demo.starter)
+        let slug = &demo.card.slug;
+        Self::new(
+            &if slug.contains('/') { slug.clone() } else { format!("{DEMOS_FOLDER}/{slug}") },
+            &demo.starter,
+        )
     }
 
     /// Returns the saved program, or else the starter.

@@ -55,7 +55,7 @@ fn next_step(progress: &CourseProgress) -> Html {
                 </Link<Route>>
                 <Link<Route> to={Route::Sandbox} classes="button is-big">{ texts::SANDBOX }</Link<Route>>
             </p>
-            <p class="quiet">{ texts::size(progress.course.tracks.len(), progress.tasks.len()) }</p>
+            <p class="quiet">{ texts::size(progress.tracks().count(), progress.tasks.len()) }</p>
         </>
     }
 }

@@ -10,6 +10,7 @@ pub mod task;
 mod track;
 
 pub use course::CoursePage;
+pub use course::projects::ProjectsPage;
 pub use demo::{DemoList, DemoPage};
 pub use home::Home;
 pub use not_found::NotFound;

@@ -2,6 +2,7 @@
 //! and further reading.
 
 use super::NotFound;
+use super::course::projects::track_projects;
 use super::course::tasks::{choose_list, link, link_row, start_row, task_row};
 use super::inline_demo::{DemoPictures, InlineDemo};
 use crate::components::achievement;
@@ -70,7 +71,9 @@ fn TrackContent(props: &TrackContentProps) -> Html {
                     <h1 id={HEADING_ID} tabindex="-1">{ track.card.title.clone() }</h1>
                     <p class="lead">{ track.card.summary.clone() }</p>
                 </div>
-                if let Some(progress) = progress.ready() { { tasks_and_demo(track, &progress) } }
+                if let Some(progress) = progress.ready() {
+                    { tasks_and_demo(track, &progress) }{ track_projects(&progress, &track.card.slug) }
+                }
                 if let Some(slug) = track.demos.first() { <DemoPictures slug={slug.clone()} /> }
                 <div class="track-columns">
                     { list(texts::MISTAKES, texts::MISTAKES_INTRO, &track.common_mistakes) }

@@ -1,14 +1,15 @@
 //! The course together with the learner's progress, which decides what to offer next.
 
-use crate::store::TaskProgress;
+use crate::store::{TaskProgress, stage_id};
 use std::rc::Rc;
-use tracks::{Course, TaskCard, TrackCard};
+use tracks::{Course, PROJECTS, TaskCard, TrackCard};
 
 #[derive(Debug, PartialEq)]
 pub struct CourseProgress {
     pub course: Rc<Course>,
-    /// All tasks in course order.
+    /// All tasks in course order, without the projects.
     pub tasks: Vec<CourseTask>,
+    pub projects: Vec<CourseTask>,
 }
 
 #[derive(Debug, PartialEq)]
@@ -19,6 +20,41 @@ pub struct CourseTask {
     pub track_title: String,
     pub card: TaskCard,
     pub progress: TaskProgress,
+    /// This is 0 unless the task is a project.
+    pub stages_passed: usize,
+}
+
+impl CourseTask {
+    /// Returns whether this is a project that the track leads to.
+    pub fn follows(&self, track: &str) -> bool {
+        self.card.project.iter().flat_map(|project| &project.tracks).any(|slug| slug == track)
+    }
+}
+
+/// The place of the learner in the project that is open.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct StageProgress {
+    /// The stage that is shown, from 1.
+    pub number: usize,
+    pub passed: usize,
+    pub count: usize,
+}
+
+impl StageProgress {
+    pub const fn is_finished(self) -> bool {
+        self.passed == self.count
+    }
+}
+
+/// A stage also runs the earlier ones, so passing it passes them too.
+pub fn stages_passed(
+    project: &str,
+    count: usize,
+    progress_of: impl Fn(&str) -> Option<TaskProgress>,
+) -> usize {
+    let is_passed =
+        |number: &usize| progress_of(&stage_id(project, *number)).is_some_and(TaskProgress::is_solved);
+    (1..=count).rfind(is_passed).unwrap_or(0)
 }
 
 impl CourseProgress {
@@ -28,7 +64,9 @@ impl CourseProgress {
             for card in cards.iter().cloned() {
                 let id = format!("{slug}/{}", card.slug);
                 let progress = progress_of(&id).unwrap_or_default();
+                let stages = card.project.as_ref().map_or(0, |project| project.stages.len());
                 tasks.push(CourseTask {
+                    stages_passed: stages_passed(&id, stages, &progress_of),
                     id,
                     track: slug.clone(),
                     track_title: title.clone(),
@@ -37,7 +75,17 @@ impl CourseProgress {
                 });
             }
         }
-        Self { course, tasks }
+        let (projects, tasks) = tasks.into_iter().partition(|task| task.track == PROJECTS);
+        Self { course, tasks, projects }
+    }
+
+    /// Returns the tracks without the one that holds the projects.
+    pub fn tracks(&self) -> impl Iterator<Item = &TrackCard> {
+        self.course.tracks.iter().filter(|track| track.slug != PROJECTS)
+    }
+
+    pub fn projects_after(&self, track: &str) -> impl Iterator<Item = &CourseTask> {
+        self.projects.iter().filter(move |project| project.follows(track))
     }
 
     pub fn of_track(&self, slug: &str) -> Vec<&CourseTask> {
@@ -55,8 +103,12 @@ impl CourseProgress {
 
     /// Returns the first unsolved task from the last opened one on, and whether the learner has begun. In a
     /// browser that only has a backup, the furthest tried task counts as the last opened one. A learner who
-    /// follows the short path stays on it.
+    /// follows the short path stays on it, and one who works on a project returns to it.
     pub fn resume(&self, last_opened: Option<&str>, follows_path: bool) -> Option<(&CourseTask, bool)> {
+        let project = self.projects.iter().find(|project| Some(project.id.as_str()) == last_opened);
+        if let Some(project) = project.filter(|project| !project.progress.is_solved()) {
+            return Some((project, true));
+        }
         let opened = self.tasks.iter().position(|task| Some(task.id.as_str()) == last_opened);
         let start = opened.or_else(|| self.tasks.iter().rposition(|task| task.progress.tried));
         let (earlier, later) = self.tasks.split_at(start.unwrap_or_default());

@@ -3,13 +3,14 @@
 mod course;
 mod debugger;
 mod failures;
+mod files;
 mod report;
 mod run_view;
 mod runs;
 mod task;
 mod workbench;
 
-pub use course::{CourseProgress, CourseTask};
+pub use course::{CourseProgress, CourseTask, StageProgress, stages_passed};
 pub use debugger::{
     DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, RunHandlers, StepAnchor, StepTarget,
 };
@@ -17,6 +18,7 @@ pub use failures::{
     FailureAction, FailureFocus, PlayAction, PlayState, SearchPanel, SeedSweep, StoryAction, StoryPhase,
     StoryState, ToolProblem,
 };
+pub use files::{EditorFile, EditorFiles, FileLines, file_name, program_files};
 pub use report::{OutputLine, SharedReport, join_report_parts};
 pub use run_view::{
     EventFilter, IndexedRun, Inspection, RunViewAction, RunViewState, RunViewTab, ViewportChange,

@@ -5,7 +5,7 @@ use super::failures::{FailureAction, FailureTools, PlannedReport};
 use super::report::SharedReport;
 use super::run_view::{Inspection, RunViewAction, RunViewState};
 use super::runs::{RunConfig, RunResults, RunStatus};
-use super::workbench::{Pane, ResultsTab, Workbench, WorkbenchAction};
+use super::workbench::{Pane, Reading, ResultsTab, Workbench, WorkbenchAction};
 use crate::store::{BestResults, Draft, TaskProgress};
 use crate::supervisor::JobUpdate;
 use protocol::SEEDS_PER_RUN;
@@ -40,6 +40,9 @@ pub struct TaskState {
     pub hints_revealed: usize,
     pub solution: SolutionVisibility,
     pub notice: Option<EditorNotice>,
+    /// The stage of a project, from 1.
+    pub stage: Option<usize>,
+    /// In a project, this is the progress of the stage.
     pub progress: TaskProgress,
     /// The best results of the runs that solved the task since the page was opened.
     pub best: BestResults,
@@ -50,6 +53,12 @@ pub struct LineJump {
     pub line: u32,
     /// Tells two jumps to the same line apart.
     number: u32,
+}
+
+impl LineJump {
+    pub fn after(previous: Option<Self>, line: u32) -> Self {
+        Self { line, number: previous.map_or(0, |jump| jump.number + 1) }
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -103,6 +112,8 @@ pub enum TaskAction {
     ListVisits(CodeLine),
     RunView(RunViewAction),
     Workbench(WorkbenchAction),
+    /// Shows another stage of the project, for which this progress is stored.
+    OpenStage(usize, TaskProgress),
     RevealHint,
     SetSolution(SolutionVisibility),
 }
@@ -126,6 +137,7 @@ impl TaskState {
             hints_revealed: 0,
             solution: SolutionVisibility::default(),
             notice: None,
+            stage: None,
             progress,
             best: BestResults::default(),
         }
@@ -173,17 +185,12 @@ impl TaskState {
             TaskAction::RunUpdate(update) => self.handle_run_update(update),
             TaskAction::InspectUpdate(event, update) => self.handle_inspect_update(event, update),
             TaskAction::Workbench(action) => self.workbench.apply(action),
+            TaskAction::OpenStage(number, progress) => self.open_stage(number, progress),
             TaskAction::RevealHint => self.hints_revealed += 1,
             TaskAction::SetSolution(solution) => self.solution = solution,
-            TaskAction::ShowRun(report) => self.show(&report),
-            TaskAction::ShowInRun(report, action) => {
-                self.show(&report);
-                self.run_view.apply(action);
-            }
-            TaskAction::ShowWitness(report, check) => {
-                self.show(&report);
-                self.run_view.show_witness(&check);
-            }
+            TaskAction::ShowRun(report) => _ = self.show(&report),
+            TaskAction::ShowInRun(report, action) => self.show(&report).apply(action),
+            TaskAction::ShowWitness(report, check) => self.show(&report).show_witness(&check),
             TaskAction::Explain(report, check) => self.explain(&report, check),
             TaskAction::Failure(action) => self.apply_to_tools(action),
             TaskAction::RunView(action) => self.run_view.apply(action),
@@ -206,8 +213,7 @@ impl TaskState {
     }
 
     fn show_file(&mut self, file: Option<usize>, line: Option<u32>) {
-        let number = self.jump.map_or(0, |jump| jump.number + 1);
-        (self.file, self.jump) = (file, line.map(|line| LineJump { line, number }));
+        (self.file, self.jump) = (file, line.map(|line| LineJump::after(self.jump, line)));
         self.workbench.reveal(Pane::Code);
     }
 
@@ -218,9 +224,20 @@ impl TaskState {
         self.workbench.start_run();
     }
 
-    fn show(&mut self, report: &SharedReport) {
+    /// The editor and the options stay. All results go, because the stage has other scenarios.
+    fn open_stage(&mut self, number: usize, progress: TaskProgress) {
+        (self.stage, self.progress, self.hints_revealed) = (Some(number), progress, 0);
+        self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
+        (self.runs, self.run_view, self.planned) = Default::default();
+        (self.failures.focus, self.failures.search, self.failures.sweep) = (None, None, None);
+        self.workbench.results_tab = ResultsTab::Results;
+        self.workbench.apply(WorkbenchAction::ShowReading(Reading::Lesson));
+    }
+
+    fn show(&mut self, report: &SharedReport) -> &mut RunViewState {
         self.run_view.show(report);
         self.workbench.reveal(Pane::Run);
+        &mut self.run_view
     }
 
     fn explain(&mut self, report: &SharedReport, check: String) {
@@ -280,13 +297,16 @@ impl TaskState {
         if !is_finished {
             return;
         }
-        match self.runs.most_relevant().and_then(|result| result.report.as_ref()) {
+        // A project that passes shows a scenario of its latest stage, because the first stage is the plainest.
+        let has_passed = matches!(self.runs.status, RunStatus::Finished { passed: true, .. });
+        let latest = self.runs.scenarios.last().filter(|_| has_passed && self.stage.is_some());
+        match latest.or_else(|| self.runs.most_relevant()).and_then(|result| result.report.as_ref()) {
             Some(report) => self.run_view.show(report),
             // The trace of an earlier program would be misleading.
             None => self.run_view = RunViewState::default(),
         }
         let is_unassisted = self.runs.config.as_ref().is_some_and(RunConfig::is_unassisted);
-        let solved = is_unassisted && matches!(self.runs.status, RunStatus::Finished { passed: true, .. });
+        let solved = is_unassisted && has_passed;
         self.progress = self.progress.with_run(if solved { SEEDS_PER_RUN } else { 0 });
         if solved || self.run_view.run.is_none() {
             self.workbench.results_tab = ResultsTab::Results;

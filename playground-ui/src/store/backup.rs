@@ -1,8 +1,9 @@
 //! A JSON file with all programs and progress. Importing it only adds to what the browser has.
 
+use super::record::without_stage;
 use super::{BestResults, DraftVersions, TaskProgress, local};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 const FORMAT: &str = "netsplit-backup";
 /// Increase this if an older page would lose something when it reads the new format.
@@ -84,7 +85,7 @@ impl Backup {
     }
 
     pub fn import(&self) -> ImportSummary {
-        let mut summary = ImportSummary::default();
+        let (mut changed, mut conflicts) = (BTreeSet::new(), Vec::new());
         for (task, backup) in &self.tasks {
             let before = TaskBackup::load(task);
             DraftVersions::update(task, |versions| {
@@ -94,11 +95,11 @@ impl Backup {
             backup.progress.save(task);
             backup.best.save(task);
             let after = TaskBackup::load(task);
-            summary.changed += usize::from(after != before);
+            changed.extend((after != before).then(|| without_stage(task)));
             if after.program.others != before.program.others {
-                summary.conflicts.push(task.clone());
+                conflicts.push(task.clone());
             }
         }
-        summary
+        ImportSummary { changed: changed.len(), conflicts }
     }
 }

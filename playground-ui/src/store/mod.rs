@@ -14,7 +14,7 @@ pub use backup::{Backup, BackupError, ImportSummary};
 pub use best::{BestResult, BestResults};
 pub use local::{has_unsaved_work, is_available, read_text, write_text};
 pub use path::{follows_path, set_follows_path};
-pub use record::{Draft, TaskProgress};
+pub use record::{Draft, TaskProgress, stage_id};
 pub use versions::DraftVersions;
 
 /// The key of the text that holds the ID of the last opened task.

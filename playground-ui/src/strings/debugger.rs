@@ -1,6 +1,6 @@
 //! The words of the debugger.
 
-use protocol::debug::{CodeLine, HANDLER_STEPS_MAX};
+use protocol::debug::HANDLER_STEPS_MAX;
 
 pub const TITLE: &str = "Debugger";
 pub const OPEN: &str = "Debug";
@@ -60,15 +60,11 @@ pub fn handles(node: &str, kind: Option<&str>, from: &str) -> String {
     format!("{node} handles {} from {from}", kind.unwrap_or("a message"))
 }
 
-pub fn place(place: &CodeLine) -> String {
-    place
-        .file
-        .as_ref()
-        .map_or_else(|| format!("Line {}", place.line), |file| format!("{file}, line {}", place.line))
+pub fn place((file, line): (Option<&str>, u32)) -> String {
+    file.map_or_else(|| format!("Line {line}"), |file| format!("{file}, line {line}"))
 }
 
-pub fn visits(line: &CodeLine, count: usize, is_cut: bool) -> String {
-    let place = place(line);
+pub fn visits(place: &str, count: usize, is_cut: bool) -> String {
     match count {
         0 => format!("{place} never ran in this run."),
         1 => format!("{place} ran once."),

@@ -29,7 +29,7 @@ pub fn label(x: &Figure, y: &Figure, runs: usize) -> String {
     format!("{runs} since you opened this page. Horizontal axis: {}. Vertical axis: {}.", x.name, y.name)
 }
 
-fn amount(value: f64, unit: &str) -> String {
+pub fn amount(value: f64, unit: &str) -> String {
     format!("{} {unit}", number(value)).trim_end().to_owned()
 }
 

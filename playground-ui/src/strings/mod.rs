@@ -10,6 +10,7 @@ pub mod events;
 pub mod failures;
 pub mod figures;
 pub mod presenter;
+pub mod project;
 pub mod saving;
 pub mod session;
 pub mod task;

@@ -8,8 +8,9 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::fmt;
 
-/// This leaves 200 bytes of 8 KB for the rest of the address.
-pub const LINK_BYTES_MAX: usize = 7_800;
+/// This holds the program of a project, and leaves 200 bytes of 32 kB for the rest of the address. Chrome's address bar
+/// shows no more. The text is in the fragment, so the limits of servers don't apply.
+pub const LINK_BYTES_MAX: usize = 31_800;
 const DECOMPRESSED_BYTES_MAX: usize = 256 * 1024;
 const COMPRESSION_LEVEL: u8 = 9;
 const VERSION: char = '1';

@@ -36,6 +36,7 @@ pub enum IconKind {
     Copy,
     Download,
     Eye,
+    Edit,
 }
 
 const HELP: &str = "M8 1.800a6.200 6.200 0 1 0 0 12.400a6.200 6.200 0 0 0 0-12.400M6.300 6.300a1.700 1.700 0 1 1 2.600 1.500c-.6.400-.9.700-.9 1.300M8 11.300v.1";
@@ -61,6 +62,7 @@ impl IconKind {
             Self::Left => "M10 3.5L5.5 8l4.5 4.5",
             Self::Right => "M6 3.5L10.500 8 6 12.5",
             Self::Trophy => TROPHY,
+            Self::Edit => "M3 13l.7-3L11 2.7 13.3 5 6 12.3zM9.5 4.2l2.3 2.3",
             Self::Plus => "M8 3.5v9M3.5 8h9",
             Self::Minus => "M3.5 8h9",
             Self::Help => HELP,

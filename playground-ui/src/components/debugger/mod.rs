@@ -4,7 +4,7 @@ mod search;
 mod step;
 
 use super::controls::icon::{Icon, IconKind};
-use crate::state::{DebuggerAction, DebuggerState};
+use crate::state::{DebuggerAction, DebuggerState, FileLines};
 use crate::strings::debugger as texts;
 use search::SearchPanel;
 pub use step::traced_lines;
@@ -34,7 +34,7 @@ pub fn debug_button(is_open: bool, on_action: &Callback<DebuggerAction>) -> Html
 #[component]
 pub fn Debugger(props: &DebuggerProps) -> Html {
     let DebuggerProps { debugger, on_action, .. } = props;
-    let next_button = use_node_ref();
+    let (next_button, lines) = (use_node_ref(), use_context::<FileLines>().unwrap_or_default());
     // A click in the gutter leaves the focus in the editor.
     use_effect_with((), {
         let (button, takes_focus) = (next_button.clone(), debugger.search.is_none());
@@ -47,7 +47,7 @@ pub fn Debugger(props: &DebuggerProps) -> Html {
                 { title(debugger).unwrap_or_else(|| texts::NO_HANDLERS.into()) }
             </h3>
             <div class="debugger-bar">{ moves(props, &next_button) }{ given_switch(props) }{ search_button(props) }</div>
-            { step::current_line(props) }
+            { step::current_line(props, &lines) }
             <div class="debugger-body" tabindex="0" role="group"
                 aria-label={if debugger.shows_search { texts::SEARCH } else { texts::VARIABLES }}>
                 if debugger.shows_search {

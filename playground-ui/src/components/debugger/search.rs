@@ -3,7 +3,7 @@
 use crate::components::controls::dom::reveal;
 use crate::components::controls::form::FormValues;
 use crate::components::controls::markdown::render_code_spans;
-use crate::state::{DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, StepTarget};
+use crate::state::{DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, FileLines, StepTarget};
 use crate::strings::debugger as texts;
 use protocol::debug::{ConditionResult, DebugQuery, LineStep};
 use std::ops::Range;
@@ -20,7 +20,7 @@ pub struct SearchPanelProps {
 #[component]
 pub fn SearchPanel(props: &SearchPanelProps) -> Html {
     let SearchPanelProps { debugger, on_action } = props;
-    let form = use_node_ref();
+    let (form, lines) = (use_node_ref(), use_context::<FileLines>().unwrap_or_default());
     let on_submit = super::maybe(on_action, {
         let form = form.clone();
         move |event: SubmitEvent| {
@@ -41,7 +41,7 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
                 </label>
                 <button type="submit" class="button is-small">{ texts::FIND }</button>
             </form>
-            <p role="status" data-test="debugger-result">{ summary(debugger) }</p>
+            <p role="status" data-test="debugger-result">{ summary(debugger, &lines) }</p>
             if let Some(DebugSearch { outcome: DebugOutcome::Visits(_), .. }) = &debugger.search {
                 <VisitList key={debugger.search_job} debugger={debugger.clone()} {on_action} />
             } else {
@@ -52,12 +52,15 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
     }
 }
 
-fn summary(debugger: &DebuggerState) -> Option<Html> {
+fn summary(debugger: &DebuggerState, lines: &FileLines) -> Option<Html> {
     let text = match &debugger.search.as_ref()?.outcome {
         DebugOutcome::Pending => texts::SEARCHING.to_owned(),
         DebugOutcome::Failed => texts::SEARCH_FAILED.to_owned(),
         DebugOutcome::NoStatement => texts::NO_STATEMENT.to_owned(),
-        DebugOutcome::Visits(found) => texts::visits(&found.statement, found.count(), found.is_cut),
+        DebugOutcome::Visits(found) => {
+            let place = texts::place(lines.place(found.statement.file.as_deref(), found.statement.line));
+            texts::visits(&place, found.count(), found.is_cut)
+        }
         DebugOutcome::Condition(ConditionResult::NeverHolds) => texts::NEVER_HOLDS.to_owned(),
         DebugOutcome::Condition(ConditionResult::Invalid(reason)) => {
             return Some(render_code_spans(&texts::invalid(reason)));

@@ -3,7 +3,7 @@
 use super::DebuggerProps;
 use crate::components::controls::markdown::render_code_spans;
 use crate::editor::TracedLine;
-use crate::state::{DebuggerAction, DebuggerState, RunHandlers, StepAnchor, StepTarget};
+use crate::state::{DebuggerAction, DebuggerState, FileLines, RunHandlers, StepAnchor, StepTarget};
 use crate::strings::debugger as texts;
 use protocol::debug::{HandlerSteps, LinePhase, LineStep, StepEffect, ValueChange};
 use std::collections::BTreeMap;
@@ -47,12 +47,12 @@ pub fn result(step: &LineStep) -> String {
     }
 }
 
-pub fn current_line(props: &DebuggerProps) -> Html {
+pub fn current_line(props: &DebuggerProps, lines: &FileLines) -> Html {
     let DebuggerProps { debugger, on_action, .. } = props;
     let content = match (debugger.handler(), debugger.step()) {
         (Some(handler), Some((index, step))) => html! {
             <>
-                <span class="debugger-place">{ texts::place(&step.place) }</span>{ " " }
+                <span class="debugger-place">{ texts::place(lines.place(step.place.file.as_deref(), step.place.line)) }</span>{ " " }
                 <code>{ &step.code }</code>{ " " }<code class="debugger-note">{ note(handler, index) }</code>
             </>
         },

@@ -1,6 +1,9 @@
 //! The component that hosts the editor. Its host element is never recreated while the task is open, because
 //! CodeMirror keeps its state there.
 
+pub mod empty;
+mod file_dialog;
+pub mod files;
 pub mod functions;
 pub mod pane;
 pub mod versions;
@@ -23,6 +26,9 @@ pub struct EditorProps {
     /// Given code is read-only.
     #[prop_or_default]
     pub read_only: bool,
+    /// Another of the learner's files is shown instead of this one.
+    #[prop_or_default]
+    pub is_covered: bool,
     /// The editor knows the names in this task's given code.
     #[prop_or_default]
     pub task: Option<Rc<Task>>,
@@ -65,9 +71,9 @@ pub fn Editor(props: &EditorProps) -> Html {
         BundleStatus::Loaded => "ready",
         BundleStatus::Failed => "plain",
     };
+    let own_id = if props.is_covered { "covered-editor" } else { "editor" };
     html! {
-        <div ref={frame} class="editor" data-test={if props.read_only { "given-code" } else { "editor" }}
-            data-state={state}>
+        <div ref={frame} class="editor" data-test={if props.read_only { "given-code" } else { own_id }} data-state={state}>
             <div key="host" ref={host} class="editor-host" hidden={*bundle == BundleStatus::Failed} />
             <p key="loading" class="editor-note" hidden={*bundle != BundleStatus::Loading} role="status">
                 { texts::LOADING }

@@ -141,7 +141,7 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
 }
 
 #[component]
-fn EditorFooter(props: &EditorPaneProps) -> Html {
+pub fn EditorFooter(props: &EditorPaneProps) -> Html {
     let EditorPaneProps { task, program, editor, on_action, .. } = props;
     let on_switch = use_callback(on_action.clone(), |text, on_action| {
         on_action.emit(TaskAction::Edited(text));
@@ -160,7 +160,8 @@ fn EditorFooter(props: &EditorPaneProps) -> Html {
                 {on_switch} on_saved={on_action.reform(TaskAction::Saved)} />
             <div class={classes!("editor-status", (!props.saved).then_some("is-unsaved"))}>
                 <span role="status" data-test="editor-remark">{ message }</span>
-                <ResetButton ..props.clone() /><BackupLink />
+                if task.project.is_none() { <ResetButton ..props.clone() /> }
+                <BackupLink />
             </div>
             // The editor renders only the visible lines, so the print styles show this copy instead.
             <div class="printed-program" data-title={texts::TITLE} data-text={program} />

@@ -4,7 +4,7 @@ use super::ToolContext;
 use super::comparison::comparison_view;
 use crate::components::controls::copy::CopyButton;
 use crate::components::controls::markdown::render_code_spans;
-use crate::state::{FailureAction, StoryAction, StoryPhase, StoryState};
+use crate::state::{FailureAction, FileLines, StoryAction, StoryPhase, StoryState};
 use crate::strings::failures::{comparison as comparison_texts, story as texts};
 use protocol::failure::{Story, StoryStep};
 use yew::prelude::*;
@@ -64,7 +64,7 @@ fn story_view(story: &Story, props: &StoryViewProps) -> Html {
                 { step_button(step, &props.context, StoryAction::ShowOriginal(step.event)) }
                 if is_suspect && !step.lines.is_empty() {
                     <p class="story-note">{ texts::LINES }</p>
-                    { lines_view(step, props) }
+                    <StoryLines step={step.clone()} state={props.state.clone()} context={props.context.clone()} />
                 }
                 if let Some(reference) = story.reference.as_ref().filter(|_| is_suspect) {
                     <p class="story-note" data-test="story-reference">{ render_code_spans(reference) }</p>
@@ -90,17 +90,30 @@ pub fn step_button(step: &StoryStep, context: &ToolContext, action: StoryAction)
     }
 }
 
+#[derive(Properties, PartialEq)]
+struct StoryLinesProps {
+    step: StoryStep,
+    state: StoryState,
+    context: ToolContext,
+}
+
 /// A line leads into the editor only while the editor still has this program.
-fn lines_view(step: &StoryStep, StoryViewProps { state, context }: &StoryViewProps) -> Html {
+#[component]
+fn StoryLines(StoryLinesProps { step, state, context }: &StoryLinesProps) -> Html {
     let is_current = context.config.as_ref().is_some_and(|config| config.program == state.config.program);
-    let row = |(number, text, has_run): (u32, &str, bool)| {
-        let editor = context.editor.clone();
+    let (lines, mut last_file) = (use_context::<FileLines>().unwrap_or_default(), None);
+    let row = |(line, text, has_run): (u32, &str, bool)| {
+        let (editor, (file, number)) = (context.editor.clone(), lines.place(None, line));
+        let new_file = file.filter(|file| last_file.replace(*file) != Some(file));
         html! {
-            <button type="button" class={classes!("story-line", has_run.then_some("has-run"))} title={texts::go_to_line(number)}
-                disabled={!is_current} onclick={move |_| editor.go_to(number)}>
-                <span class="story-line-number">{ number }</span><code>{ text }</code>
-                if has_run { <span class="visually-hidden">{ texts::HAS_RUN }</span> }
-            </button>
+            <>
+                if let Some(file) = new_file { <p class="story-file">{ file }</p> }
+                <button type="button" class={classes!("story-line", has_run.then_some("has-run"))}
+                    title={texts::go_to_line(number)} disabled={!is_current} onclick={move |_| editor.go_to(line)}>
+                    <span class="story-line-number">{ number }</span><code>{ text }</code>
+                    if has_run { <span class="visually-hidden">{ texts::HAS_RUN }</span> }
+                </button>
+            </>
         }
     };
     html! { <div class="story-lines" data-test="story-lines">{ for step.excerpt(&state.config.program).into_iter().map(row) }</div> }

@@ -80,8 +80,12 @@ fn SectionLinks() -> Html {
         let current = (section.as_ref() == Some(&route)).then_some("true");
         html! { <a href={format!("#{}", route.to_path())} aria-current={current}>{ label }</a> }
     };
-    let sections =
-        [(Route::Course, common::COURSE), (Route::Demos, demos::TITLE), (Route::Sandbox, sandbox::TITLE)];
+    let sections = [
+        (Route::Course, common::COURSE),
+        (Route::Projects, strings::project::TITLE),
+        (Route::Demos, demos::TITLE),
+        (Route::Sandbox, sandbox::TITLE),
+    ];
     html! { <nav class="bar-links" aria-label={common::SECTIONS}>{ for sections.map(link) }</nav> }
 }
 

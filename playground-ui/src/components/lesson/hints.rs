@@ -3,6 +3,7 @@
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::markdown;
 use crate::state::{SolutionVisibility, TaskAction};
+use crate::strings::project;
 use crate::strings::task::lesson as texts;
 use std::rc::Rc;
 use tracks::Task;
@@ -33,14 +34,16 @@ pub fn Hints(props: &HintsProps) -> Html {
             </li>
         }
     };
+    let is_project = props.task.project.is_some();
+    let introduction = if is_project { project::hints_intro } else { texts::hints_intro };
     let (label, solution) = if props.is_solved {
-        (texts::SOLUTION_COMPARE, SolutionVisibility::Shown)
+        (if is_project { project::SOLUTION_READ } else { texts::SOLUTION_COMPARE }, SolutionVisibility::Shown)
     } else {
         (texts::SOLUTION_SHOW, SolutionVisibility::Confirming)
     };
     html! {
         <div ref={body} class="results-body" hidden={!props.is_shown}>
-            <p class="quiet" hidden={revealed > 0}>{ texts::hints_intro(hints.len()) }</p>
+            <p class="quiet" hidden={revealed > 0}>{ introduction(hints.len()) }</p>
             <ol class="hints" aria-live="polite">{ for hints.iter().enumerate().take(revealed).map(hint) }</ol>
             <p class="tool-row">
                 <button type="button" class="button" data-test="hint-button" aria-disabled={(revealed >= hints.len()).to_string()}

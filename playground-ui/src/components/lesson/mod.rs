@@ -4,14 +4,16 @@ pub mod achievement;
 pub mod hints;
 pub mod solution;
 pub mod sources;
+pub mod stages;
 
 use super::SourceList;
 use super::controls::icon::{Icon, IconKind};
 use super::controls::markdown;
 use crate::hooks::HEADING_ID;
+use crate::state::StageProgress;
 use crate::store::TaskProgress;
-use crate::strings::home;
 use crate::strings::task::lesson as texts;
+use crate::strings::{home, project};
 use achievement::achievement;
 use std::rc::Rc;
 use tracks::Task;
@@ -21,18 +23,24 @@ use yew::prelude::*;
 pub struct LessonProps {
     pub task: Rc<Task>,
     pub progress: TaskProgress,
+    pub stage: Option<StageProgress>,
 }
 
 #[component]
 pub fn Lesson(props: &LessonProps) -> Html {
     let task = &props.task;
-    let text = use_memo(task.lesson.clone(), |lesson| markdown::render(without_title(lesson)));
+    let text = use_memo((task.lesson.clone(), props.stage.map(|stage| stage.number)), |(lesson, stage)| {
+        let text = markdown::render(without_title(lesson));
+        if let Some(number) = stage { stages::brief(task, *number, text) } else { text }
+    });
+    let is_solved = props.stage.map_or(props.progress.is_solved(), StageProgress::is_finished);
+    let duration = if props.stage.is_some() { project::duration } else { home::minutes };
     html! {
         <article class="lesson" data-test="lesson">
             <p key="meta" class="lesson-meta">
                 <span>{ home::level_short(task.card.level) }</span>
-                <span>{ home::minutes(task.card.minutes) }</span>
-                if props.progress.is_solved() {
+                <span>{ duration(task.card.minutes) }</span>
+                if is_solved && props.stage.is_none() {
                     <span class="state is-solved"><Icon icon={IconKind::Pass} />
                         { home::solved_with(props.progress.seeds) }</span>
                 }
@@ -41,7 +49,9 @@ pub fn Lesson(props: &LessonProps) -> Html {
             <ul key="concepts" class="concepts" aria-label={texts::CONCEPTS}>
                 { for task.concepts.iter().map(|concept| html! { <li key={concept.clone()}>{ concept.clone() }</li> }) }
             </ul>
-            if props.progress.is_solved() { { achievement(&task.card, true) } }
+            if let Some(stage) = props.stage { { stages::stepper(task, stage) } }
+            if is_solved { { achievement(&task.card, true) } }
+            if is_solved && props.stage.is_some() { <p>{ stages::break_link(task, "button") }</p> }
             <div key="text" class="prose">{ (*text).clone() }</div>
             <section key="sources" class="lesson-part" aria-label={texts::SOURCES} hidden={task.citations.is_empty()}>
                 <h2>{ texts::SOURCES }</h2>

@@ -1,12 +1,14 @@
-//! The dialogs that warn before the solution is shown, and compare it with the learner's program.
+//! The dialogs that warn before the solution is shown, and compare it with the learner's program. A project's
+//! solution has a design of its own, so it is shown without a comparison.
 
 use crate::components::SolutionDiff;
+use crate::components::controls::code::CodeBlock;
 use crate::components::controls::copy::CopyButton;
 use crate::components::controls::dialog::Dialog;
 use crate::editor::EditorHandle;
-use crate::state::{SolutionVisibility, TaskAction};
-use crate::strings::common;
+use crate::state::{SolutionVisibility, TaskAction, file_name, program_files};
 use crate::strings::task::lesson as texts;
+use crate::strings::{common, project};
 use std::rc::Rc;
 use tracks::Task;
 use yew::prelude::*;
@@ -47,10 +49,35 @@ pub fn SolutionDialogs(props: &SolutionDialogsProps) -> Html {
                         onclick={click(SolutionVisibility::Shown)}>{ texts::SOLUTION_CONFIRM }</button>
                 </p>
             </Dialog>
-            <Dialog title={texts::SOLUTION} open={is_shown} on_close={close(is_shown)}>
+            <Dialog title={if props.task.project.is_some() { project::SOLUTION } else { texts::SOLUTION }} open={is_shown}
+                on_close={close(is_shown)}>
                 if is_shown { <Comparison ..props.clone() /> }
             </Dialog>
         </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SolutionFilesProps {
+    program: AttrValue,
+}
+
+#[component]
+fn SolutionFiles(SolutionFilesProps { program }: &SolutionFilesProps) -> Html {
+    let (files, shown) = (program_files(program), use_state_eq(|| 0));
+    let tab = |(index, file): (usize, &protocol::ProgramFile<'_>)| {
+        let (is_shown, shown) = (*shown == index, shown.setter());
+        html! {
+            <button type="button" class="pane-tab" aria-pressed={is_shown.to_string()} onclick={move |_| shown.set(index)}>
+                { file_name(file.path) }
+            </button>
+        }
+    };
+    html! {
+        <div class="solution-files">
+            <div class="pane-head has-tabs"><div class="pane-tabs">{ for files.iter().enumerate().map(tab) }</div></div>
+            <CodeBlock key={*shown} text={files[*shown].text.to_owned()} python=true />
+        </div>
     }
 }
 
@@ -63,11 +90,16 @@ fn Comparison(props: &SolutionDialogsProps) -> Html {
         props.on_action.emit(TaskAction::SetSolution(SolutionVisibility::Hidden));
         props.on_action.emit(TaskAction::ShowFile(None));
     });
+    let is_project = props.task.project.is_some();
     html! {
         <div class="solution" data-test="solution">
-            <SolutionDiff own={&props.program} reference={&solution} />
+            if is_project {
+                <SolutionFiles program={&solution} />
+            } else {
+                <SolutionDiff own={&props.program} reference={&solution} />
+            }
             <p class="solution-buttons">
-                <span class="quiet">{ texts::SOLUTION_NOTE }</span>
+                <span class="quiet">{ if is_project { project::SOLUTION_NOTE } else { texts::SOLUTION_NOTE } }</span>
                 // Where there is no clipboard, the button selects this copy.
                 <code class="visually-hidden" aria-hidden="true">{ &solution }</code>
                 <CopyButton text={solution} label={texts::COPY} />

@@ -2,6 +2,7 @@
 
 use crate::components::controls::markdown::render_code_spans;
 use crate::editor::EditorHandle;
+use crate::state::FileLines;
 use crate::strings::task::results as texts;
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 use yew::prelude::*;
@@ -35,7 +36,7 @@ struct DiagnosticRowProps {
 
 #[component]
 fn DiagnosticRow(props: &DiagnosticRowProps) -> Html {
-    let diagnostic = &props.diagnostic;
+    let (diagnostic, lines) = (&props.diagnostic, use_context::<FileLines>().unwrap_or_default());
     let (class, slug) = match diagnostic.severity {
         Severity::Note => ("diagnostic is-note", "note"),
         Severity::Error => ("diagnostic is-error", "error"),
@@ -49,8 +50,8 @@ fn DiagnosticRow(props: &DiagnosticRowProps) -> Html {
                     { " " }<span class="quiet">{ format!("({})", texts::times(diagnostic.count)) }</span>
                 }
             </p>
-            { for diagnostic.own_frame().filter(|_| line.is_some()).map(|frame| location(props, frame)) }
-            { for diagnostic.frames.last().filter(|frame| frame.file.is_some()).map(|frame| location(props, frame)) }
+            { for diagnostic.own_frame().filter(|_| line.is_some()).map(|frame| location(props, &lines, frame)) }
+            { for diagnostic.frames.last().filter(|frame| frame.file.is_some()).map(|frame| location(props, &lines, frame)) }
             if let Some(advice) = &diagnostic.advice {
                 <p class="diagnostic-advice">{ render_code_spans(advice) }</p>
             }
@@ -58,15 +59,16 @@ fn DiagnosticRow(props: &DiagnosticRowProps) -> Html {
     }
 }
 
-fn location(props: &DiagnosticRowProps, frame: &TracebackFrame) -> Html {
+fn location(props: &DiagnosticRowProps, lines: &FileLines, frame: &TracebackFrame) -> Html {
     let (editor, clicked) = (props.editor.clone(), frame.clone());
     let on_click = match &props.on_frame {
         Some(on_frame) => Some(on_frame.reform(move |_: MouseEvent| clicked.clone())),
         None => frame.file.is_none().then(|| Callback::from(move |_| editor.go_to(clicked.line))),
     };
-    let (test_id, line) = match &frame.file {
-        Some(file) => ("given-line", format!("{file}, {}", texts::line(frame.line))),
-        None => ("line-link", texts::line(frame.line)),
+    let test_id = if frame.file.is_some() { "given-line" } else { "line-link" };
+    let line = match lines.place(frame.file.as_deref(), frame.line) {
+        (Some(file), line) => format!("{file}, {}", texts::line(line)),
+        (None, line) => texts::line(line),
     };
     html! {
         <button type="button" class="diagnostic-location" data-test={test_id} disabled={on_click.is_none()} onclick={on_click}>

@@ -3,6 +3,7 @@
 
 pub mod check;
 pub mod diagnostics;
+pub mod figure_table;
 pub mod node_programs;
 pub mod notices;
 pub mod output;
@@ -11,18 +12,20 @@ pub mod run_bar;
 pub mod run_options;
 pub mod scenario;
 pub mod similar_mistakes;
+mod stages;
 pub mod tradeoff;
 
 use super::controls::dom::scroll_to_top;
 use super::controls::markdown::render_code_spans;
 use crate::editor::EditorHandle;
-use crate::route::Route;
+use crate::route::Destination;
 use crate::state::{RunResults, RunStatus, ScenarioResult, TaskAction};
 use crate::store::BestResults;
 use crate::strings::task::results as texts;
 use notices::RunNotices;
 use protocol::Submission;
 use scenario::{ScenarioPreview, ScenarioRow};
+use stages::scenario_list;
 use std::rc::Rc;
 use trace::TracebackFrame;
 use tracks::Task;
@@ -40,8 +43,14 @@ pub struct ResultsProps {
     pub on_show: Callback<TaskAction>,
     pub on_stop: Callback<()>,
     pub on_action: Callback<TaskAction>,
-    /// The route and the title of the task that follows this one.
-    pub next: Option<(Route, AttrValue)>,
+    /// The task or the stage that follows this one.
+    pub next: Option<Destination>,
+    /// The projects that follow this task.
+    pub projects: Vec<Destination>,
+    /// The stage of a project, from 1.
+    pub stage: Option<usize>,
+    /// These stand between the notices and the scenarios.
+    pub children: Html,
 }
 
 #[component]
@@ -52,6 +61,7 @@ pub fn Results(props: &ResultsProps) -> Html {
     html! {
         <div ref={node} class="results-body" data-test="results">
             <div key="notices" class="results-notices"><RunNotices ..props.clone() /></div>
+            { props.children.clone() }
             if props.runs.status == RunStatus::Idle {
                 <Requirements key="requirements" ..props.clone() />
             } else {
@@ -83,20 +93,22 @@ fn Requirements(props: &ResultsProps) -> Html {
         Submission::Node => texts::PROGRAM_INTRO,
         Submission::FaultSchedule => texts::FAULT_SCHEDULE_INTRO,
     };
+    // A project's later stages bring more checks.
+    let is_used = |(name, _): &&(String, String)| {
+        props.stage.is_none() || props.runs.scenarios.iter().any(|result| result.info.checks.contains(name))
+    };
+    let preview = |ScenarioResult { info, .. }: &ScenarioResult| {
+        html! { <ScenarioPreview key={info.name.clone()} info={info.clone()} best={props.best.of_scenario(&info.name)} /> }
+    };
     html! {
         <div class="requirements">
             <div><h3>{ texts::REQUIREMENTS }</h3><p class="quiet">{ introduction }</p></div>
-            <ul class="required-checks" data-test="required-checks">{ for props.task.checks.iter().map(check) }</ul>
+            <ul class="required-checks" data-test="required-checks">{ for props.task.checks.iter().filter(is_used).map(check) }</ul>
             <h3>{ texts::SCENARIOS }</h3>
             if props.runs.scenarios.is_empty() {
                 <p class="quiet">{ texts::SCENARIOS_LOADING }</p>
             } else {
-                <ol class="scenarios">
-                    { for props.runs.scenarios.iter().map(|result| html! {
-                        <ScenarioPreview key={result.info.name.clone()} info={result.info.clone()}
-                            best={props.best.of_scenario(&result.info.name)} />
-                    }) }
-                </ol>
+                { scenario_list(props, &preview) }
             }
         </div>
     }
@@ -116,5 +128,5 @@ fn ScenarioList(props: &ResultsProps) -> Html {
                 leading={leading.clone()} editor={props.editor.clone()} on_frame={props.on_frame()} on_show={props.on_show.clone()} />
         }
     };
-    html! { <ol class="scenarios">{ for props.runs.by_urgency().into_iter().map(row) }</ol> }
+    scenario_list(props, &row)
 }

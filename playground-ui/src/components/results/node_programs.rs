@@ -48,7 +48,9 @@ pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
 #[hook]
 fn use_can_mix(task: &Rc<Task>, field: &NodeRef) -> bool {
     let (known, services) = (use_state(|| None::<(String, bool)>), use_context::<AppServices>());
-    let can_mix = known.as_ref().filter(|(id, _)| *id == task.id).map(|(_, can_mix)| *can_mix);
+    let answer = known.as_ref().filter(|(id, _)| *id == task.id).map(|(_, can_mix)| *can_mix);
+    // The nodes of a project's reference solution exchange messages of their own design.
+    let can_mix = if task.project.is_some() { Some(false) } else { answer };
     let (is_visible, setter, task) = (use_is_on_screen(field), known.setter(), Rc::clone(task));
     use_effect_with((task.id.clone(), is_visible && can_mix.is_none()), move |(id, is_due)| {
         let id = id.clone();

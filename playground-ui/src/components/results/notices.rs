@@ -4,18 +4,17 @@
 use super::ResultsProps;
 use super::diagnostics::Diagnostics;
 use super::similar_mistakes::SimilarMistakes;
+use super::stages::passed_notice;
 use crate::components::achievement;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::notice::{Notice, NoticeLevel};
-use crate::route::Route;
 use crate::state::{OutputLine, RunConfig, RunStatus, RunViewAction, SolutionVisibility, TaskAction};
-use crate::strings::common;
 use crate::strings::task::{NEXT, lesson, node_programs, outcomes, results as texts, run};
+use crate::strings::{common, project};
 use crate::supervisor::JobOutcome;
 use std::rc::Rc;
 use trace::Origin;
 use yew::prelude::*;
-use yew_router::prelude::Link;
 
 #[component]
 pub fn RunNotices(props: &ResultsProps) -> Html {
@@ -32,13 +31,15 @@ pub fn RunNotices(props: &ResultsProps) -> Html {
                     seed={runs.config.as_ref().map_or(0, |config| config.seed)} />
             }
             { exception_notice(props).unwrap_or_default() }
-            <SimilarMistakes key="similar-mistakes" task={Rc::clone(&props.task)} runs={runs.clone()} />
+            if props.stage.is_none() {
+                <SimilarMistakes key="similar-mistakes" task={Rc::clone(&props.task)} runs={runs.clone()} />
+            }
             if passed && !is_unassisted {
                 <Notice key="assisted" level={NoticeLevel::Info}
                     title={assisted_pass_message(runs.config.as_ref())} test_id="assisted-pass" />
             }
             if passed && is_unassisted {
-                { solved_notice(props) }
+                { props.stage.map_or_else(|| solved_notice(props), |number| passed_notice(props, number)) }
             }
             if let Some(first) = runs.load_errors.first() {
                 <Notice key="load-error" level={NoticeLevel::Error} title={load_error_title(first.origin)}
@@ -94,11 +95,14 @@ fn solved_notice(props: &ResultsProps) -> Html {
                 <span><strong>{ texts::SOLVED }</strong>{ " " }{ texts::SOLVED_DETAIL }</span></p>
             { achievement(&props.task.card, true) }
             <p class="notice-buttons">
-                if let Some((to, title)) = props.next.clone() {
-                    <Link<Route> {to} classes="button is-primary">
-                        { format!("{NEXT}: {title}") }<Icon icon={IconKind::Right} />
-                    </Link<Route>>
+                if let Some(next) = &props.next {
+                    <a href={&next.href} class="button is-primary">
+                        { format!("{NEXT}: {}", next.title) }<Icon icon={IconKind::Right} />
+                    </a>
                 }
+                { for props.projects.iter().map(|next| html! {
+                    <a href={&next.href} class="button">{ format!("{}: {}", project::PROJECT, next.title) }</a>
+                }) }
                 <button type="button" class="button" onclick={on_compare}>{ lesson::SOLUTION_COMPARE }</button>
             </p>
         </div>

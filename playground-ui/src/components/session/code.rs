@@ -72,7 +72,7 @@ pub fn CodePanel(props: &CodePanelProps) -> Html {
                 on_saved={move |is_saved| set_saved.set(is_saved)} />
             <div class="session-code-bar">
                 { controls.button("is-primary", texts::RUN, Some(replay)) }
-                { controls.button("is-quiet", texts::BUILT_IN, built_in_intent(state.setup())) }
+                if !session.demo.starter.is_empty() { { controls.button("is-quiet", texts::BUILT_IN, built_in_intent(state.setup())) } }
             </div>
             <p class={classes!("editor-status", (!*is_saved).then_some("is-unsaved"))} role="status">
                 { if *is_saved { editor_texts::saved(PageView::current().is_embed()) } else { editor_texts::NOT_SAVED } }
@@ -152,7 +152,7 @@ fn head(props: &CodePanelProps, editor: &EditorHandle) -> Html {
         <div class="session-code-bar">
             { labelled(texts::RUN_ON, select) }
             <button type="button" class="button is-quiet is-small" title={editor_texts::RESET_TITLE}
-                onclick={move |_| editor.replace(&demo.starter)}>{ editor_texts::RESET }</button>
+                hidden={controls.session.demo.starter.is_empty()} onclick={move |_| editor.replace(&demo.starter)}>{ editor_texts::RESET }</button>
             <button type="button" class="button is-quiet is-square" aria-label={texts::CLOSE} title={texts::CLOSE}
                 onclick={controls.on_click(Some(ViewerIntent::CloseEditor))}><Icon icon={IconKind::Close} /></button>
         </div>

@@ -197,8 +197,9 @@ impl SessionControls {
             Err(error) => return self.session.send(SessionCommand::Warn(Some(error.to_string()))),
         };
         self.session.send(SessionCommand::Warn(omits_program.then(|| problems::PROGRAM_OMITTED.to_owned())));
-        let (address, controls) =
-            (self.route.url() + &SessionOptions::link_query(player.slowdown(), &link), Rc::clone(self));
+        let query =
+            SessionOptions::link_query(player.slowdown(), &link) + &crate::view::kept_parameter("project");
+        let (address, controls) = (self.route.url() + &query, Rc::clone(self));
         wasm_bindgen_futures::spawn_local(async move {
             if copy(&address, None).await {
                 controls.session.send(SessionCommand::Confirm(status::COPIED));

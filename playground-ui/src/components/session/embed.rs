@@ -5,6 +5,7 @@ use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand, SessionOptions, StepPhase};
 use crate::strings::embed as texts;
 use crate::strings::session::guide;
+use crate::view::kept_parameter;
 use links::SessionLink;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -55,7 +56,7 @@ fn starts(session: &LiveSession) -> Vec<EmbedStart> {
     {
         starts.push(EmbedStart {
             label: texts::AT_MOMENT.to_owned(),
-            parameters: format!("{speed}&session={link}"),
+            parameters: format!("{}{speed}&session={link}", kept_parameter("project")),
         });
     }
     starts

@@ -1,5 +1,6 @@
-//! The overview of the course: a search, the short path, and all tracks by category.
+//! The overview of the course: a search, the short path, the projects, and all tracks by category.
 
+pub mod projects;
 mod search;
 pub mod tasks;
 
@@ -40,9 +41,10 @@ pub fn course_overview(progress: &FetchState<CourseProgress>, retry: &Callback<(
         FetchState::Ready(progress) if !progress.tasks.is_empty() => html! {
             <section class="course" aria-label={texts::TITLE}>
                 <TaskSearch {progress} />
-                { for progress.tasks.iter().filter(|task| task.progress.is_solved())
+                { for progress.tasks.iter().chain(&progress.projects).filter(|task| task.progress.is_solved())
                     .filter_map(|task| achievement(&task.card, true)) }
                 { path(progress) }
+                { projects::project_overview(progress) }
                 { categories(progress) }
                 { demos(progress) }
             </section>
@@ -68,8 +70,8 @@ fn path(progress: &CourseProgress) -> Option<Html> {
 }
 
 fn categories(progress: &CourseProgress) -> Html {
-    let (tracks, mut categories) = (&progress.course.tracks, Vec::new());
-    for track in tracks {
+    let (tracks, mut categories) = (progress.tracks().collect::<Vec<_>>(), Vec::new());
+    for track in &tracks {
         if !categories.contains(&track.category) {
             categories.push(track.category);
         }
@@ -87,7 +89,7 @@ fn categories(progress: &CourseProgress) -> Html {
         html! {
             <section class="category">
                 <h2>{ home::category(category) }</h2>
-                <ol>{ for tracks.iter().filter(|track| track.category == category).map(row) }</ol>
+                <ol>{ for tracks.iter().copied().filter(|track| track.category == category).map(row) }</ol>
             </section>
         }
     };

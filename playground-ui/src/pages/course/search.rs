@@ -37,10 +37,11 @@ impl TaskQuery {
     }
 
     /// Returns the tasks, each with a line that says where it matches. Without a text, unsolved tasks come
-    /// first.
-    fn find<'a>(&self, tasks: &'a [CourseTask], index: &SearchIndex) -> Vec<(&'a CourseTask, String)> {
+    /// first, and projects are left out.
+    fn find<'a>(&self, progress: &'a CourseProgress, index: &SearchIndex) -> Vec<(&'a CourseTask, String)> {
+        let tasks = &progress.tasks;
         let describe = |hit: SearchHit| {
-            let task = tasks.get(hit.task)?;
+            let task = tasks.iter().chain(&progress.projects).nth(hit.task)?;
             let reason = texts::field(hit.field).map(|field| format!(" · {field}: {}", hit.text));
             Some((task, task.track_title.clone() + &reason.unwrap_or_default()))
         };
@@ -127,7 +128,7 @@ fn results(
     index: &SearchIndex,
     query: &UseStateHandle<TaskQuery>,
 ) -> (String, Html) {
-    let (found, shown) = (query.find(&progress.tasks, index), (query.extra_pages + 1) * RESULTS_PER_PAGE);
+    let (found, shown) = (query.find(progress, index), (query.extra_pages + 1) * RESULTS_PER_PAGE);
     let demos = progress.course.demos.iter();
     let demos = demos.filter(|demo| has_keywords(&format!("{} {}", demo.slug, demo.title), &query.text));
     let show_more = {

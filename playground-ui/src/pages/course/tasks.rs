@@ -75,7 +75,7 @@ pub fn task_row(task: &CourseTask, detail: &str) -> Html {
 }
 
 /// Shows the difficulty as one to three bars, with a label for screen readers.
-fn level(level: u8) -> Html {
+pub fn level(level: u8) -> Html {
     let bar = |(step, shape): (u8, &'static str)| {
         html! { <path class={if step <= level { "level-mark is-filled" } else { "level-mark" }} d={shape} /> }
     };

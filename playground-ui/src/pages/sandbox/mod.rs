@@ -3,6 +3,7 @@
 mod catalog;
 mod choice;
 mod fields;
+mod project;
 mod setup;
 mod start;
 mod verdict;
@@ -16,6 +17,7 @@ use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::{demos, sandbox as texts};
 use catalog::use_catalog;
 use choice::SandboxChoice;
+use project::ProjectSandbox;
 use protocol::live::Catalog;
 use start::SandboxStart;
 use std::rc::Rc;
@@ -32,10 +34,11 @@ pub fn SandboxPage() -> Html {
     let demo = use_memo(start.clone(), |start| match start.as_ref()? {
         SandboxStart::OwnCode => Some(Rc::new(start::with_own_code())),
         SandboxStart::Module(module) => Some(Rc::new(start::with_module(module))),
-        SandboxStart::DemoCode(_) => None,
+        SandboxStart::DemoCode(_) | SandboxStart::Project(_) => None,
     });
     match (start, &*demo) {
         (Some(SandboxStart::DemoCode(slug)), _) => html! { <DemoSandbox {slug} /> },
+        (Some(SandboxStart::Project(slug)), _) => html! { <ProjectSandbox {slug} /> },
         (_, Some(demo)) => html! { <Sandbox {demo} /> },
         (_, None) => html! { <SandboxChoice /> },
     }
@@ -61,19 +64,24 @@ fn DemoSandbox(props: &DemoSandboxProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct SandboxProps {
     demo: Rc<Demo>,
+    /// The link to the project whose program runs.
+    #[prop_or_default]
+    project_link: Option<Html>,
 }
 
 #[component]
-fn Sandbox(SandboxProps { demo }: &SandboxProps) -> Html {
+fn Sandbox(SandboxProps { demo, project_link }: &SandboxProps) -> Html {
     let (options, view) = (use_session_options(), use_view());
     let session = use_new_session(Some(Rc::clone(demo)), options);
-    use_page(texts::TITLE);
+    let title = if project_link.is_some() { &demo.card.title } else { texts::TITLE };
+    use_page(title);
     session_page(session.map_or_else(loading, |session| {
         let workload = view.has_tools().then(|| html! { <WorkloadSelect session={&session} /> });
+        let panel = html! { <>{ project_link.clone() }<SetupForm session={&session} /></> };
         html! {
             <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox} {view}
-                heading={session_heading(texts::TITLE)} panel={html! { <SetupForm session={&session} /> }}
-                opens_editor={demo.setup.program.is_some() && view.has_tools()}
+                heading={session_heading(title)} {panel}
+                opens_editor={demo.setup.program.is_some() && view.has_tools() && project_link.is_none()}
                 footer={html! { <LoadVerdictPanel session={&session} {workload} {view} /> }} />
         }
     }))

@@ -17,11 +17,16 @@ pub enum SandboxStart {
     /// The code and the cluster of the demo with this slug.
     DemoCode(String),
     Module(String),
+    /// The program and the cluster of the project with this slug.
+    Project(String),
 }
 
 impl SandboxStart {
     /// Returns `None` if the address leaves the choice to the viewer. A link brings its own cluster.
     pub fn parse(query: &str) -> Option<Self> {
+        if let Some(slug) = parameter(query, "project").filter(|slug| is_slug(slug)) {
+            return Some(Self::Project(slug.to_owned()));
+        }
         let options = SessionOptions::parse(query);
         let start = parameter(query, "start").filter(|_| options.link.is_none()).unwrap_or_default();
         match start.split_once(':').unwrap_or((start, "")) {
@@ -38,6 +43,7 @@ impl SandboxStart {
             Self::OwnCode => "#/sandbox?start=own".to_owned(),
             Self::DemoCode(slug) => format!("#/sandbox?start=demo:{slug}"),
             Self::Module(name) => format!("#/sandbox?start=module:{name}"),
+            Self::Project(slug) => format!("#/sandbox?project={slug}"),
         }
     }
 }
@@ -91,11 +97,16 @@ fn numbered_nodes() -> impl Iterator<Item = String> {
 
 #[cfg(test)]
 mod tests {
-    use super::SandboxStart::{self, DemoCode, Module, OwnCode};
+    use super::SandboxStart::{self, DemoCode, Module, OwnCode, Project};
 
     #[test]
     fn each_start_survives_its_address() {
-        for start in [OwnCode, DemoCode("b-tree".to_owned()), Module("raft-kv".to_owned())] {
+        for start in [
+            OwnCode,
+            DemoCode("b-tree".to_owned()),
+            Module("raft-kv".to_owned()),
+            Project("counter".to_owned()),
+        ] {
             assert_eq!(SandboxStart::parse(&start.href()), Some(start));
         }
     }

@@ -4,11 +4,12 @@ use super::badges::use_badges;
 use super::debugger_jobs::{use_debugger_jobs, use_traced_file};
 use super::failure_jobs::use_failure_jobs;
 use super::layout::initial_workbench;
+use super::stages::{addressed_stage, load_progress, use_saved_progress};
 use crate::hooks::use_storage_revision;
 use crate::services::AppServices;
 use crate::session::SessionOptions;
-use crate::state::{Inspection, RunViewAction, TaskAction, TaskState, join_report_parts};
-use crate::store::{self, BestResults, Draft, TaskProgress};
+use crate::state::{Inspection, RunViewAction, StageProgress, TaskAction, TaskState, join_report_parts};
+use crate::store::{self, BestResults, Draft};
 use crate::supervisor::{JobId, JobUpdate, Supervisor};
 use crate::view::{PageView, fragment, has_tab_storage, parameter};
 use links::FailureLink;
@@ -18,10 +19,14 @@ use std::rc::Rc;
 use trace::EventId;
 use tracks::Task;
 use yew::prelude::*;
+use yew_router::hooks::use_location;
 
 /// The state of the page, and the commands that have side effects.
 #[derive(Clone, PartialEq)]
 pub struct TaskController {
+    /// A project has only the scenarios and the hints of its current stage.
+    pub task: Rc<Task>,
+    pub stage: Option<StageProgress>,
     pub state: UseReducerHandle<TaskState>,
     /// The best results of all visits and tabs.
     pub best: Rc<BestResults>,
@@ -43,6 +48,13 @@ struct SubmittedJobs {
     others: Vec<JobId>,
 }
 
+fn cancel_all(jobs: &RefCell<SubmittedJobs>, supervisor: Option<&Supervisor>) {
+    let SubmittedJobs { run, others } = jobs.take();
+    for job in run.into_iter().chain(others) {
+        supervisor.inspect(|supervisor| supervisor.cancel(job));
+    }
+}
+
 #[hook]
 pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
     let supervisor = use_context::<AppServices>().map(|services| services.supervisor);
@@ -51,8 +63,9 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
         use_reducer(move || initial_state(&task))
     };
     let jobs = use_mut_ref(SubmittedJobs::default);
-    use_scenario_list(task, supervisor.clone(), state.dispatcher(), Rc::clone(&jobs));
-    let best = use_saved_progress(task, &state);
+    let task = &use_stage(task, supervisor.clone(), &state, Rc::clone(&jobs));
+    use_scenario_list(task, supervisor.clone(), &state, Rc::clone(&jobs));
+    let (stage, best) = (use_saved_progress(task, &state), use_saved_visit(task, &state));
     let run = run_callback(task, supervisor.clone(), &state, &jobs);
     let stop = {
         let (supervisor, jobs) = (supervisor.clone(), Rc::clone(&jobs));
@@ -72,14 +85,26 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
     let on_view_action = use_callback(state.dispatcher(), |action, dispatcher| {
         dispatcher.dispatch(TaskAction::RunView(action))
     });
-    TaskController { state, best, on_action, on_view_action, run, stop, inspect }
+    TaskController {
+        task: Rc::clone(task),
+        stage,
+        state,
+        best,
+        on_action,
+        on_view_action,
+        run,
+        stop,
+        inspect,
+    }
 }
 
 fn initial_state(task: &Task) -> TaskState {
     let starter = || Draft { text: copied_program().unwrap_or_else(|| task.starter.clone()) };
     let draft = Draft::load(&task.id).unwrap_or_else(starter);
     let seed = SessionOptions::current().seed.unwrap_or(FIRST_SEED);
-    let mut state = TaskState::new(draft, seed, TaskProgress::load(&task.id).unwrap_or_default());
+    let stage = addressed_stage(task);
+    let mut state = TaskState::new(draft, seed, load_progress(task, stage));
+    state.stage = stage;
     let was_open = store::read_text(store::LAST_TASK_KEY).is_some_and(|id| id == task.id);
     state.workbench = initial_workbench(!was_open && !state.progress.tried);
     state
@@ -91,28 +116,42 @@ fn copied_program() -> Option<String> {
     FailureLink::decode(parameter(&fragment, "failure").filter(|_| has_tab_storage())?).ok()?.program
 }
 
-/// Requests the list of scenarios on mount, and cancels all jobs on unmount.
+/// Follows the address from stage to stage, and returns the task as it is at the current one.
+#[hook]
+fn use_stage(
+    task: &Rc<Task>,
+    supervisor: Option<Supervisor>,
+    state: &UseReducerHandle<TaskState>,
+    jobs: Rc<RefCell<SubmittedJobs>>,
+) -> Rc<Task> {
+    use_location();
+    let (whole, current) = (Rc::clone(task), state.clone());
+    use_effect_with(fragment(), move |_| {
+        if let Some(number) = addressed_stage(&whole).filter(|number| current.stage != Some(*number)) {
+            // A cancelled run reports its end, which must not count as a run of the new stage.
+            cancel_all(&jobs, supervisor.as_ref());
+            current.dispatch(TaskAction::OpenStage(number, load_progress(&whole, Some(number))));
+        }
+    });
+    let at_stage = use_memo(state.stage, |stage| stage.map(|number| Rc::new(task.at_stage(number))));
+    Rc::clone((*at_stage).as_ref().unwrap_or(task))
+}
+
+/// Requests the list of scenarios on mount and for each stage, and cancels all jobs on unmount.
 #[hook]
 fn use_scenario_list(
     task: &Rc<Task>,
     supervisor: Option<Supervisor>,
-    dispatch: UseReducerDispatcher<TaskState>,
+    state: &UseReducerHandle<TaskState>,
     jobs: Rc<RefCell<SubmittedJobs>>,
 ) {
-    let spec = task.spec();
-    use_effect_with((), move |()| {
+    let (task, dispatch) = (Rc::clone(task), state.dispatcher());
+    use_effect_with(state.stage, move |_| {
         if let Some(supervisor) = &supervisor {
-            let job = request_scenario_list(supervisor, spec, dispatch);
+            let job = request_scenario_list(supervisor, task.spec(), dispatch);
             jobs.borrow_mut().others.push(job);
         }
-        move || {
-            let SubmittedJobs { run, others } = std::mem::take(&mut *jobs.borrow_mut());
-            for job in run.into_iter().chain(others) {
-                if let Some(supervisor) = &supervisor {
-                    supervisor.cancel(job);
-                }
-            }
-        }
+        move || cancel_all(&jobs, supervisor.as_ref())
     });
 }
 
@@ -125,17 +164,16 @@ fn request_scenario_list(
     supervisor.submit(&Request::List { spec }, on_update)
 }
 
-/// Saves the progress when it changes, and again if the storage was cleared. The editor pane saves the program.
-/// Returns the best results that are stored now.
+/// Saves which task was opened last, and its best results. The editor pane saves the program. Returns the best results
+/// that are stored now.
 #[hook]
-fn use_saved_progress(task: &Task, state: &TaskState) -> Rc<BestResults> {
+fn use_saved_visit(task: &Task, state: &TaskState) -> Rc<BestResults> {
     let (id, revision) = (task.id.clone(), use_storage_revision());
-    use_effect_with((id.clone(), state.progress), |(id, _)| {
+    use_effect_with((id, state.progress), |(id, _)| {
         if !PageView::current().is_embed() {
             _ = store::write_text(store::LAST_TASK_KEY, id);
         }
     });
-    use_effect_with((state.progress, revision), move |(progress, _)| progress.save(&id));
     use_memo((state.best.clone(), revision), |(best, _)| best.save(&task.id))
 }
 

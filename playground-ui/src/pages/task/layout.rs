@@ -27,35 +27,39 @@ const PHONE: &str = "(max-width: 820px)";
 pub struct TaskLayoutProps {
     pub track: TrackCard,
     pub task: Rc<Task>,
+    /// The project that this one starts from.
+    pub base: Option<Rc<Task>>,
 }
 
 #[component]
 pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
-    let TaskLayoutProps { track, task } = props;
+    let TaskLayoutProps { track, task, base } = props;
     let controller = use_task_controller(task);
+    let task = &controller.task;
     let editor = use_memo((), |()| EditorHandle::default());
     let (frame, lesson, results, run) = (use_node_ref(), use_node_ref(), use_node_ref(), use_node_ref());
     let is_wide = use_media_query(WIDE);
-    let itinerary = use_itinerary(track, task);
+    let itinerary = use_itinerary(track, task, controller.state.stage);
     let bench = controller.state.workbench;
     let on_show = use_phone_scrolling(&controller, &frame, &run);
     let panes = Panes {
         track,
         itinerary: &itinerary,
         task,
+        base: base.as_ref(),
         controller: &controller,
         editor: &editor,
         is_wide,
         on_show,
     };
-    use_page(&task.card.title);
+    use_page(&itinerary.title);
     use_shortcuts(&panes, &frame);
     use_saved_workbench(bench);
     let on_panel =
         controller.on_action.reform(|panel| TaskAction::Workbench(WorkbenchAction::ShowPanel(panel)));
     html! {
         <>
-            <Header key="header">{ breadcrumbs(&itinerary, task) }{ panes.embed_menu() }</Header>
+            <Header key="header">{ breadcrumbs(&itinerary) }{ panes.embed_menu() }</Header>
             { tabs(bench.panel, &on_panel) }
             <main key="main" ref={frame} id="content" class="task-layout" data-panel={bench.panel.slug()}
                 data-lesson={bench.shows_lesson(is_wide).to_string()} data-maximized={bench.maximized.map(Pane::slug)}>

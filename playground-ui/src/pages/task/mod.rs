@@ -5,10 +5,12 @@ mod badges;
 mod controller;
 mod debugger_jobs;
 mod failure_jobs;
+mod figures;
 mod keys;
 mod layout;
 mod navigation;
 mod panes;
+mod stages;
 
 use super::NotFound;
 use crate::components::{Header, Notice, NoticeLevel};
@@ -61,7 +63,11 @@ pub fn TaskPage(props: &TaskPageProps) -> Html {
         FetchState::NotFound => html! { <NotFound message={not_found::task(&props.track, &props.task)} /> },
         FetchState::Ready(track) => match track.tasks.iter().position(|task| task.card.slug == props.task) {
             Some(index) => {
-                html! { <TaskLayout track={track.card.clone()} task={Rc::new(track.tasks[index].clone())} /> }
+                let task = Rc::new(track.tasks[index].clone());
+                let base = task.project.as_ref().and_then(|project| project.starts_from.as_ref());
+                let base =
+                    track.tasks.iter().find(|other| Some(&other.card.slug) == base).cloned().map(Rc::new);
+                html! { <TaskLayout track={track.card.clone()} {task} {base} /> }
             }
             None => html! { <NotFound message={not_found::task(&props.track, &props.task)} /> },
         },

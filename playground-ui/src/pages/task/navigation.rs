@@ -1,47 +1,76 @@
-//! Navigation on the task page: tabs for the panels, and links along the track or the short path.
+//! Navigation on the task page: tabs for the panels, and links along the track, the short path or the stages.
 
 use crate::components::{Icon, IconKind};
 use crate::hooks::use_course_progress;
 use crate::pages::course::tasks::task_route;
-use crate::route::Route;
-use crate::state::{CourseTask, Panel};
+use crate::route::{Destination, Route};
+use crate::state::{CourseProgress, CourseTask, Panel};
 use crate::store;
-use crate::strings::{course, task as texts};
+use crate::strings::{course, project, task as texts};
 use tracks::{Task, TrackCard};
 use yew::prelude::*;
-use yew_router::prelude::Link;
 
-/// A route with its title.
-pub type Destination = (Route, AttrValue);
-
-/// The place of a task in the list that the learner follows. All links to other tasks come from here.
+/// The place of a task in the list that the learner follows, or of a stage in its project. All links to other tasks
+/// and stages come from here.
 pub struct Itinerary {
-    /// The track, or the short path.
+    /// The track, the short path, or the projects.
     list: Destination,
+    pub title: String,
     position: usize,
     count: usize,
     previous: Option<Destination>,
     pub next: Option<Destination>,
+    next_label: &'static str,
+    /// The projects that follow the last task of a track.
+    pub projects: Vec<Destination>,
 }
 
-/// The neighbours are missing until the course has loaded.
+/// The neighbours of a task are missing until the course has loaded.
 #[hook]
-pub fn use_itinerary(track: &TrackCard, task: &Task) -> Itinerary {
+pub fn use_itinerary(track: &TrackCard, task: &Task, stage: Option<usize>) -> Itinerary {
     let progress = use_course_progress().0.ready();
-    let on_path = progress.as_ref().filter(|progress| store::follows_path() && progress.is_on_path(&task.id));
+    stage.map_or_else(|| along_tasks(track, task, progress.as_deref()), |number| along_stages(task, number))
+}
+
+fn along_tasks(track: &TrackCard, task: &Task, progress: Option<&CourseProgress>) -> Itinerary {
+    let on_path = progress.filter(|progress| store::follows_path() && progress.is_on_path(&task.id));
     let tasks =
         on_path.map_or_else(|| progress.iter().flat_map(|all| &all.tasks).collect(), |all| all.on_path());
     let index = tasks.iter().position(|other| other.id == task.id).unwrap_or_default();
-    let destination = |task: &&CourseTask| (task_route(task), task.card.title.clone().into());
-    let previous = index.checked_sub(1).and_then(|index| tasks.get(index)).map(destination);
-    let next = tasks.get(index + 1).map(destination);
-    if on_path.is_some() {
-        let list = (Route::Course, course::PATH_NAME.into());
-        return Itinerary { list, position: index, count: tasks.len(), previous, next };
+    let destination = |task: &CourseTask| Destination::new(&task_route(task), &task.card.title);
+    let (previous, next) = (index.checked_sub(1).and_then(|index| tasks.get(index)), tasks.get(index + 1));
+    let in_track = track.tasks.iter().position(|card| card.slug == task.card.slug).unwrap_or_default();
+    let (list, position, count) = if on_path.is_some() {
+        (Destination::new(&Route::Course, course::PATH_NAME), index, tasks.len())
+    } else {
+        (Destination::new(&Route::track(&track.slug), &track.title), in_track, track.tasks.len())
+    };
+    let finished = progress.filter(|_| in_track + 1 == track.tasks.len());
+    Itinerary {
+        list,
+        title: task.card.title.clone(),
+        position,
+        count,
+        previous: previous.copied().map(destination),
+        next: next.copied().map(destination),
+        next_label: texts::UP_NEXT,
+        projects: finished.iter().flat_map(|all| all.projects_after(&track.slug)).map(destination).collect(),
     }
-    let position = track.tasks.iter().position(|card| card.slug == task.card.slug).unwrap_or_default();
-    let list = (Route::track(&track.slug), track.title.clone().into());
-    Itinerary { list, position, count: track.tasks.len(), previous, next }
+}
+
+fn along_stages(task: &Task, number: usize) -> Itinerary {
+    let title = |number: usize| Some(task.stages().get(number.checked_sub(1)?)?.title.as_str());
+    let destination = |number| Some(Destination::stage(&task.id, number, title(number)?));
+    Itinerary {
+        list: Destination::new(&Route::Projects, project::TITLE),
+        title: format!("{}: {}", task.card.title, title(number).unwrap_or_default()),
+        position: number - 1,
+        count: task.stages().len(),
+        previous: destination(number - 1),
+        next: destination(number + 1),
+        next_label: project::NEXT_STAGE,
+        projects: Vec::new(),
+    }
 }
 
 /// The tabs are visible only on narrow screens.
@@ -61,35 +90,43 @@ pub fn tabs(selected: Panel, on_select: &Callback<Panel>) -> Html {
 }
 
 /// Links to the list and to the previous and next task.
-pub fn breadcrumbs(itinerary: &Itinerary, task: &Task) -> Html {
-    let Itinerary { list: (list, list_title), position, count, previous, next } = itinerary;
+pub fn breadcrumbs(itinerary: &Itinerary) -> Html {
+    let Itinerary { list, title, position, count, previous, next, .. } = itinerary;
     let neighbour = |destination: &Option<Destination>, name: &'static str, icon: IconKind| {
-        destination.clone().map(|(to, title)| {
+        destination.clone().map(|Destination { href, title }| {
             html! {
-                <Link<Route> {to} classes="button is-quiet is-square neighbour">
+                <a {href} class="button is-quiet is-square neighbour">
                     <Icon {icon} /><span class="visually-hidden">{ format!("{name}: {title}") }</span>
-                </Link<Route>>
+                </a>
             }
         })
     };
     html! {
-        <nav class="crumbs" aria-label={list_title}>
-            <Link<Route> to={list.clone()} classes="crumb-track">{ list_title }</Link<Route>>
+        <nav class="crumbs" aria-label={&list.title}>
+            <a href={&list.href} class="crumb-track">{ &list.title }</a>
             { neighbour(previous, texts::PREVIOUS, IconKind::Left) }
             <span class="crumb-task"><span class="numeric">{ position + 1 }{ "/" }{ *count }</span>{ " " }
-                <span class="crumb-title">{ task.card.title.clone() }</span></span>
+                <span class="crumb-title">{ title }</span></span>
             { neighbour(next, texts::NEXT, IconKind::Right) }
         </nav>
     }
 }
 
-/// The link at the end of the lesson.
-pub fn next_link((to, title): Destination) -> Html {
-    html! {
-        <nav class="lesson-next" aria-label={texts::UP_NEXT}>
-            <Link<Route> {to} classes="next-link">
-                <span class="quiet">{ texts::UP_NEXT }</span><span>{ title }</span><Icon icon={IconKind::Right} />
-            </Link<Route>>
-        </nav>
-    }
+/// The links at the end of the lesson.
+pub fn next_links(Itinerary { next, next_label, projects, .. }: &Itinerary) -> Option<Html> {
+    let link = |label: &str, Destination { href, title }: &Destination| {
+        html! {
+            <a {href} class="next-link">
+                <span class="quiet">{ label }</span><span>{ title }</span><Icon icon={IconKind::Right} />
+            </a>
+        }
+    };
+    (next.is_some() || !projects.is_empty()).then(|| {
+        html! {
+            <nav class="lesson-next" aria-label={*next_label}>
+                { for next.iter().map(|next| link(next_label, next)) }
+                { for projects.iter().map(|next| link(project::PROJECT, next)) }
+            </nav>
+        }
+    })
 }

@@ -1,17 +1,19 @@
 //! Connects the controller to the components. Each pane gets only the state that it shows.
 
 use super::controller::TaskController;
-use super::navigation::{Itinerary, next_link};
+use super::figures::ProjectFigures;
+use super::navigation::{Itinerary, next_links};
 use crate::components::{
-    ApiReference, Debugger, EditorPane, EmbedMenu, EmbedStart, FocusPane, FunctionList, Hints, Icon,
-    IconKind, Lesson, NodeProgramsSelect, Output, RareFailures, Results, ResultsPane, RunBar, RunOptions,
-    RunProgress, RunView, SeedField, SolutionDialogs, ToolContext, debug_button, maximize_button, pane_tab,
-    traced_lines,
+    ApiReference, Debugger, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart, EmptyProgram, FilesPane,
+    FocusPane, FunctionList, Hints, Icon, IconKind, Lesson, NodeProgramsSelect, Output, RareFailures,
+    Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView, SeedField, SolutionDialogs, ToolContext,
+    debug_button, maximize_button, pane_tab, traced_lines,
 };
 use crate::editor::{EditorHandle, EditorMark};
 use crate::route::Route;
 use crate::state::{
-    FailureAction, Pane, Reading, ResultsTab, RunStatus, StoryAction, TaskAction, WorkbenchAction,
+    FailureAction, FailureFocus, FileLines, Pane, Reading, ResultsTab, RunConfig, RunStatus, StageProgress,
+    StoryAction, TaskAction, WorkbenchAction,
 };
 use crate::strings::task::{lesson, panes as texts, results};
 use protocol::failure::RunPlan;
@@ -24,6 +26,8 @@ pub struct Panes<'a> {
     pub track: &'a TrackCard,
     pub itinerary: &'a Itinerary,
     pub task: &'a Rc<Task>,
+    /// The project that this one starts from.
+    pub base: Option<&'a Rc<Task>>,
     pub controller: &'a TaskController,
     pub editor: &'a EditorHandle,
     /// Whether the lesson has a column of its own.
@@ -40,6 +44,16 @@ impl Panes<'_> {
     fn maximize(&self, pane: Pane, name: &str) -> Html {
         let is_maximized = self.controller.state.workbench.maximized == Some(pane);
         maximize_button(name, is_maximized, self.arrange(WorkbenchAction::ToggleMaximized(pane)))
+    }
+
+    /// Only a project shows its program as several files.
+    fn file_lines(&self, run: Option<&RunConfig>) -> FileLines {
+        run.filter(|_| self.task.project.is_some()).map(|run| FileLines::of(&run.program)).unwrap_or_default()
+    }
+
+    /// Lets `content` name the lines of a run's program by their files.
+    fn with_lines(&self, run: Option<&RunConfig>, content: Html) -> Html {
+        html! { <ContextProvider<FileLines> context={self.file_lines(run)}>{ content }</ContextProvider<FileLines>> }
     }
 
     pub fn shows(&self, reading: Reading) -> bool {
@@ -80,9 +94,9 @@ impl Panes<'_> {
                 </header>
                 <div class="lesson-column" tabindex="0" role="group" aria-label={lesson::TITLE}
                     data-covered={(selected != Reading::Lesson).to_string()}>
-                    <Lesson task={self.task} progress={state.progress} />
+                    <Lesson task={self.task} progress={state.progress} stage={self.controller.stage} />
                     // An empty node holds the place. Otherwise the link would replace the lesson, which has the focus.
-                    { self.itinerary.next.clone().map(next_link).unwrap_or_default() }
+                    { next_links(self.itinerary).unwrap_or_default() }
                 </div>
                 if selected == Reading::Reference {
                     <div class="lesson-reference">
@@ -104,8 +118,9 @@ impl Panes<'_> {
 
     pub fn embed_menu(&self) -> Html {
         let seed = self.controller.state.seed().filter(|seed| *seed != FIRST_SEED);
+        let stage = self.controller.state.stage.map(|number| format!("&stage={number}")).unwrap_or_default();
         let on_open = move |()| {
-            let parameters = seed.map(|seed| format!("&seed={seed}")).unwrap_or_default();
+            let parameters = stage.clone() + &seed.map(|seed| format!("&seed={seed}")).unwrap_or_default();
             vec![EmbedStart { label: String::new(), parameters }]
         };
         let card = &self.task.card;
@@ -124,18 +139,18 @@ impl Panes<'_> {
                     on_change={on_action.reform(TaskAction::SetSeed)} on_submit={run} />
                 <NodeProgramsSelect task={self.task} selected={state.node_programs.clone()}
                     on_change={on_action.reform(TaskAction::SetNodePrograms)} />
-                <FunctionList task={self.task} program={state.draft.text.clone()} reference={state.reference.clone()}
-                    on_toggle={on_action.reform(TaskAction::ToggleReference)}
-                    on_line={on_action.reform(|line| TaskAction::ShowLine(None, line))} />
+                if state.stage.is_none() {
+                    <FunctionList task={self.task} program={state.draft.text.clone()} reference={state.reference.clone()}
+                        on_toggle={on_action.reform(TaskAction::ToggleReference)}
+                        on_line={on_action.reform(|line| TaskAction::ShowLine(None, line))} />
+                }
             </RunOptions>
         }
     }
 
-    pub fn editor(&self) -> Html {
-        let TaskController { state, on_action, run, stop, .. } = self.controller;
-        let diagnostics = state.runs.program_diagnostics();
-        let marks: Vec<_> = diagnostics.into_iter().filter_map(EditorMark::from_diagnostic).collect();
-        let tools = html! {
+    fn editor_tools(&self) -> Html {
+        let TaskController { state, run, stop, .. } = self.controller;
+        html! {
             <>
                 <button type="button" class="button is-quiet is-small lesson-toggle" title={lesson::TOGGLE_TITLE}
                     aria-keyshortcuts="F2" aria-pressed={self.shows(Reading::Lesson).to_string()}
@@ -147,14 +162,37 @@ impl Panes<'_> {
                 </RunBar>
                 { self.maximize(Pane::Code, texts::CODE) }
             </>
-        };
+        }
+    }
+
+    pub fn editor(&self) -> Html {
+        let TaskController { state, on_action, run, .. } = self.controller;
+        let diagnostics = state.runs.program_diagnostics();
+        let marks: Vec<_> = diagnostics.into_iter().filter_map(EditorMark::from_diagnostic).collect();
         let file = state.file.and_then(|index| self.task.given.get(index)).map(|file| file.name.as_str());
         let is_traced = state.debugger.is_open && (file.is_some() || !state.is_shown_run_edited());
         let trace = if is_traced { traced_lines(&state.debugger, file) } else { Vec::new() };
+        let pane = yew::props!(EditorPaneProps {
+            task: self.task,
+            program: state.draft.text.clone(),
+            file: state.file,
+            jump: state.jump,
+            marks,
+            trace,
+            notice: state.notice,
+            saved: state.saved,
+            editor: self.editor.clone(),
+            on_action,
+            on_run: run,
+            tools: self.editor_tools(),
+        });
+        if state.stage.is_none() {
+            return html! { <EditorPane ..pane /> };
+        }
         html! {
-            <EditorPane task={self.task} program={state.draft.text.clone()} file={state.file} jump={state.jump}
-                {marks} {trace} notice={state.notice} saved={state.saved} editor={self.editor.clone()} {on_action}
-                on_run={run} {tools} />
+            <FilesPane {pane} run_lines={self.file_lines(state.runs.config.as_ref())}>
+                <EmptyProgram base={self.base.cloned()} editor={self.editor.clone()} />
+            </FilesPane>
         }
     }
 
@@ -169,7 +207,8 @@ impl Panes<'_> {
                 { self.maximize(Pane::Results, texts::RESULTS) }
             </>
         };
-        html! {
+        let is_solved = self.controller.stage.map_or(state.progress.is_solved(), StageProgress::is_finished);
+        let pane = html! {
             <ResultsPane {tab} {on_select} report={report.clone()} {tools}>
                 <div class="results-list" tabindex="0" role="group" aria-label={results::LIST} hidden={tab != ResultsTab::Results}>
                     { self.focus().unwrap_or_default() }{ self.scenarios() }{ self.rare_failures().unwrap_or_default() }
@@ -177,10 +216,11 @@ impl Panes<'_> {
                 if tab == ResultsTab::Output {
                     <Output {report} selected={state.run_view.selected} on_show={&self.on_show} />
                 }
-                <Hints task={self.task} revealed={state.hints_revealed} is_solved={state.progress.is_solved()}
+                <Hints task={self.task} revealed={state.hints_revealed} {is_solved}
                     is_shown={tab == ResultsTab::Hints} {on_action} />
             </ResultsPane>
-        }
+        };
+        self.with_lines(state.runs.config.as_ref(), pane)
     }
 
     fn scenarios(&self) -> Html {
@@ -189,8 +229,21 @@ impl Panes<'_> {
         html! {
             <Results task={self.task} runs={state.runs.clone()} selected={shown.map(|run| run.report.scenario.clone())}
                 editor={self.editor.clone()} next={self.itinerary.next.clone()} {best} on_show={&self.on_show}
-                on_stop={stop} {on_action} />
+                on_stop={stop} {on_action} stage={state.stage} projects={self.itinerary.projects.clone()}>
+                { self.figures().unwrap_or_default() }
+            </Results>
         }
+    }
+
+    /// Only a run that finishes a project is compared with the reference solution.
+    fn figures(&self) -> Option<Html> {
+        let TaskController { state, best, .. } = self.controller;
+        let has_passed = matches!(state.runs.status, RunStatus::Finished { passed: true, .. });
+        let is_finish = has_passed && state.stage == Some(self.task.stages().len());
+        let seed = state.runs.config.as_ref().filter(|config| is_finish && config.is_unassisted())?.seed;
+        let reports = state.runs.scenarios.iter().filter_map(|result| result.report.clone());
+        let reports: Vec<_> = reports.filter(|report| !report.figures.is_empty()).collect();
+        Some(html! { <ProjectFigures task={self.task} {reports} {seed} {best} /> })
     }
 
     pub fn run_view(&self) -> Html {
@@ -201,8 +254,10 @@ impl Panes<'_> {
         let button = state.run_view.run.as_ref().map(|_| debug_button(is_open, &on_action));
         let debugger = html! {
             if is_open {
-                <Debugger debugger={state.debugger.clone()} has_given={!self.task.given.is_empty()}
-                    is_edited={state.is_shown_run_edited()} {on_action} />
+                { self.with_lines(state.shown_run().map(|(config, _)| config).as_ref(), html! {
+                    <Debugger debugger={state.debugger.clone()} has_given={!self.task.given.is_empty()}
+                        is_edited={state.is_shown_run_edited()} {on_action} />
+                }) }
             }
         };
         html! {
@@ -233,7 +288,13 @@ impl Panes<'_> {
             );
             if shows_step { &on_show } else { &on_other }.emit(TaskAction::Failure(action));
         });
-        Some(html! { <FocusPane {focus} context={ToolContext { on_action, ..self.tool_context() }} /> })
+        let run = match &focus {
+            FailureFocus::Story(story) => Some(&story.config),
+            FailureFocus::Play(play) => Some(&play.config),
+            FailureFocus::BadLink(_) => None,
+        };
+        let context = ToolContext { on_action, ..self.tool_context() };
+        Some(self.with_lines(run, html! { <FocusPane focus={focus.clone()} {context} /> }))
     }
 
     /// The tools appear after the first run, so that a newcomer sees only one way to begin.

@@ -1,0 +1,86 @@
+//! The buttons beside a project's file tabs, and the dialog that adds, renames or deletes a file.
+
+use super::files::FileEditors;
+use crate::components::controls::dialog::Dialog;
+use crate::components::controls::dom::{find, focus};
+use crate::components::controls::form::{FormValues, labelled};
+use crate::components::{Icon, IconKind, render_code_spans};
+use crate::strings::project::files as texts;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq, Clone)]
+pub struct FileButtonsProps {
+    pub editors: Rc<FileEditors>,
+    /// The path of the shown file. The main file has none, and can't be renamed or deleted.
+    pub path: AttrValue,
+}
+
+#[component]
+pub fn FileButtons(FileButtonsProps { editors, path }: &FileButtonsProps) -> Html {
+    // The dialog is open for the file with this path. A new file has an empty one.
+    let subject = use_state(|| None::<AttrValue>);
+    let set_subject = use_callback(subject.setter(), |subject, setter| setter.set(subject));
+    let title = |path: &str| if path.is_empty() { texts::ADD.to_owned() } else { texts::change(path) };
+    let button = |path: AttrValue, icon: IconKind| {
+        html! {
+            <button type="button" class="button is-quiet is-square" aria-label={title(&path)} title={title(&path)}
+                onclick={set_subject.reform(move |_| Some(path.clone()))}><Icon {icon} /></button>
+        }
+    };
+    let on_close = set_subject.reform(|()| None);
+    html! {
+        <div class="file-buttons">
+            if !path.is_empty() { { button(path.clone(), IconKind::Edit) } }
+            { button(AttrValue::default(), IconKind::Plus) }
+            <Dialog title={title(subject.as_deref().unwrap_or_default())} open={subject.is_some()} on_close={&on_close}
+                test_id="file-dialog">
+                if let Some(path) = (*subject).clone() { <FileForm {editors} {path} {on_close} /> }
+            </Dialog>
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq, Clone)]
+struct FileFormProps {
+    editors: Rc<FileEditors>,
+    path: AttrValue,
+    on_close: Callback<()>,
+}
+
+#[component]
+fn FileForm(props: &FileFormProps) -> Html {
+    let (form, error, is_new) = (use_node_ref(), use_state(|| ""), props.path.is_empty());
+    use_effect_with(form.clone(), |form| {
+        // The dialog opens after this effect, and then takes the focus itself.
+        let form = form.clone();
+        wasm_bindgen_futures::spawn_local(async move { focus(find(&form, "input")) });
+    });
+    // This handles the click, which Enter also causes, because a sandboxed frame never fires `submit`.
+    let on_submit =
+        use_callback((props.clone(), form.clone(), error.setter()), move |event: MouseEvent, deps| {
+            let (FileFormProps { editors, on_close, .. }, form, error) = deps;
+            event.prevent_default();
+            let name = FormValues::read(form).and_then(|values| values.text(texts::NAME)).unwrap_or_default();
+            editors.name_file(&name, is_new).map_or_else(|reason| error.set(reason), |()| on_close.emit(()));
+        });
+    let on_delete = use_callback(props.clone(), |_: MouseEvent, props| {
+        props.on_close.emit(());
+        props.editors.delete_shown();
+    });
+    let input = html! {
+        <input class="field is-code" name={texts::NAME} placeholder={texts::EXAMPLE} maxlength="60" spellcheck="false"
+            autocapitalize="off" autocomplete="off" ~defaultValue={props.path.to_string()} />
+    };
+    html! {
+        <form ref={form} class="form">
+            { labelled(texts::NAME, input) }
+            <small class="quiet">{ render_code_spans(texts::NOTE) }</small>
+            <p class="form-error" role="alert">{ *error }</p>
+            <div class="dialog-buttons">
+                if !is_new { <button type="button" class="button is-stop" onclick={on_delete}>{ texts::DELETE }</button> }
+                <button class="button is-primary" onclick={on_submit}>{ if is_new { texts::CREATE } else { texts::RENAME } }</button>
+            </div>
+        </form>
+    }
+}

@@ -1,0 +1,241 @@
+//! The editor pane of a project, with a tab for each of the learner's files. Each file has an editor of its own, so
+//! undo, search, checking and formatting work per file.
+
+use super::Editor;
+use super::file_dialog::FileButtons;
+use super::pane::{EditorFooter, EditorPaneProps};
+use crate::components::controls::dom::reveal;
+use crate::editor::{EditorCommand, EditorEvent, EditorHandle, EditorMark, TracedLine};
+use crate::hooks::Theme;
+use crate::state::{EditorFile, EditorFiles, FileLines, LineJump, TaskAction, file_name};
+use crate::store::DraftVersions;
+use crate::strings::project::files as texts;
+use crate::strings::task::editor as editor_texts;
+use protocol::debug::CodeLine;
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The files with their editors. Edits can arrive faster than the page renders, so they change this state at once.
+pub struct FileEditors {
+    files: RefCell<EditorFiles>,
+    editors: RefCell<BTreeMap<u32, EditorHandle>>,
+    /// The key of a file, and the line to which its cursor has to move.
+    jump: Cell<Option<(u32, LineJump)>>,
+    task: String,
+    on_action: Callback<TaskAction>,
+    update: UseForceUpdateHandle,
+}
+
+impl PartialEq for FileEditors {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl FileEditors {
+    /// Stores the files after a change. If the change has removed text that no undo can bring back, the earlier
+    /// program stays among the saved versions.
+    fn publish(&self, removes_text: bool) {
+        let program = self.files.borrow().program();
+        if removes_text {
+            DraftVersions::update(&self.task, |versions| versions.keep(&program));
+        }
+        self.on_action.emit(TaskAction::Edited(program));
+        self.update.force_update();
+    }
+
+    /// Renames the shown file, or adds one. The error is a sentence for the learner.
+    pub fn name_file(&self, name: &str, is_new: bool) -> Result<(), &'static str> {
+        let name_file = if is_new { EditorFiles::add } else { EditorFiles::rename_shown };
+        name_file(&mut self.files.borrow_mut(), name)?;
+        self.publish(false);
+        if is_new {
+            self.enter_shown();
+        }
+        Ok(())
+    }
+
+    pub fn delete_shown(&self) {
+        let had_text = self.files.borrow_mut().delete_shown();
+        self.publish(had_text);
+        self.enter_shown();
+    }
+
+    fn show(&self, is_wanted: impl Fn(&EditorFile) -> bool) {
+        self.files.borrow_mut().show(is_wanted);
+        self.update.force_update();
+    }
+
+    fn go_to(&self, (path, line): (&str, u32)) {
+        self.show(|file| file.path == path);
+        let jump = LineJump::after(self.jump.get().map(|(_, jump)| jump), line);
+        self.jump.set(Some((self.files.borrow().shown().key, jump)));
+    }
+
+    /// The editor of a new file doesn't exist yet, so it takes the focus by a jump.
+    fn enter_shown(&self) {
+        let path = self.files.borrow().shown().path.clone();
+        self.go_to((&path, 1));
+    }
+
+    fn lines(&self) -> FileLines {
+        FileLines::of(&self.files.borrow().program())
+    }
+
+    fn editor(&self, key: u32) -> EditorHandle {
+        self.editors.borrow_mut().entry(key).or_default().clone()
+    }
+
+    fn obey(&self, command: EditorCommand) {
+        match command {
+            EditorCommand::Replace(text) => {
+                let had_text = !self.files.borrow().program().trim().is_empty();
+                self.files.borrow_mut().replace(&text);
+                self.publish(had_text);
+                self.enter_shown();
+            }
+            EditorCommand::GoTo(line) => self.go_to(self.lines().locate(line)),
+            EditorCommand::Focus => {
+                let key = self.files.borrow().shown().key;
+                self.editor(key).focus();
+            }
+        }
+    }
+
+    fn edit(&self, key: u32, text: &str) {
+        let replaces_file = self.files.borrow_mut().edit(key, text);
+        self.publish(replaces_file);
+        if self.files.borrow().list().iter().all(|file| file.key != key) {
+            self.enter_shown();
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct FilesPaneProps {
+    pub pane: EditorPaneProps,
+    /// The files of the last run, to which the marks and the jumps refer.
+    pub run_lines: FileLines,
+    /// These stand in the editor while the program is empty.
+    pub children: Html,
+}
+
+#[component]
+pub fn FilesPane(props: &FilesPaneProps) -> Html {
+    let (pane, editors, tabs) = (&props.pane, use_file_editors(props), use_node_ref());
+    let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
+    let (files, lines) = (editors.files.borrow(), editors.lines());
+    let shown = files.shown();
+    editors.editors.borrow_mut().retain(|key, _| files.list().iter().any(|file| file.key == *key));
+    use_effect_with((tabs.clone(), shown.key), |(tabs, key)| {
+        // The first file is in view anyway, and an embed must not scroll its article when it opens.
+        _ = (*key > 1).then(|| reveal(tabs, "[aria-pressed=true]"));
+    });
+    let editor = |file: &EditorFile| {
+        let jump = editors.jump.get().filter(|(key, _)| *key == file.key).map(|(_, jump)| jump);
+        let is_covered = file.key != shown.key;
+        html! {
+            <div key={file.key} class="editor-file" hidden={is_covered}>
+                <Editor text={file.text.clone()} label={texts::label(file_name(&file.path))} {dark} {is_covered}
+                    marks={marks(props, file)} trace={traced_lines(pane, &lines, file)} {jump}
+                    editor={editors.editor(file.key)} on_event={on_event(&editors, file, &pane.on_run)} />
+            </div>
+        }
+    };
+    html! {
+        <section class="pane editor-pane" aria-label={editor_texts::TITLE}>
+            <header class="pane-head has-tabs">
+                <div ref={tabs} class="pane-tabs own-files" role="group" aria-label={editor_texts::FILES}>
+                    { for files.list().iter().map(|file| tab(props, &editors, file)) }
+                </div>
+                <FileButtons editors={&editors} path={shown.path.clone()} />{ pane.tools.clone() }
+            </header>
+            <div class="editor-files">
+                <>{ for files.list().iter().map(editor) }</>
+                if pane.program.trim().is_empty() { { props.children.clone() } }
+            </div>
+            <EditorFooter ..pane.clone() />
+        </section>
+    }
+}
+
+/// Lets the rest of the page use the files like one editor, and follows its jumps and the debugger's line.
+#[hook]
+fn use_file_editors(props: &FilesPaneProps) -> Rc<FileEditors> {
+    let FilesPaneProps { pane, run_lines, .. } = props;
+    let update = use_force_update();
+    let editors = use_memo((), |()| {
+        let mut files = EditorFiles::default();
+        files.replace(&pane.program);
+        let (task, on_action) = (pane.task.id.clone(), pane.on_action.clone());
+        FileEditors {
+            files: files.into(),
+            editors: RefCell::default(),
+            jump: None.into(),
+            task,
+            on_action,
+            update,
+        }
+    });
+    use_effect_with((pane.editor.clone(), Rc::clone(&editors)), |(whole, editors)| {
+        let (whole, editors) = (whole.clone(), Rc::clone(editors));
+        whole.open_files(Callback::from(move |command| editors.obey(command)));
+        move || whole.close()
+    });
+    let run_lines = run_lines.clone();
+    use_effect_with((pane.jump, Rc::clone(&editors)), move |(jump, editors)| {
+        jump.inspect(|jump| editors.go_to(run_lines.locate(jump.line)));
+    });
+    let current = pane.trace.iter().find(|traced| traced.is_current).map(|traced| traced.line);
+    use_effect_with((current, Rc::clone(&editors)), |(current, editors)| {
+        let lines = editors.lines();
+        current.inspect(|line| editors.show(|file| file.path == lines.locate(*line).0));
+    });
+    editors
+}
+
+fn tab(props: &FilesPaneProps, editors: &Rc<FileEditors>, file: &EditorFile) -> Html {
+    let (name, key, editors) = (file_name(&file.path), file.key, Rc::clone(editors));
+    let is_shown = editors.files.borrow().shown().key == key;
+    html! {
+        <button {key} type="button" class="pane-tab" aria-pressed={is_shown.to_string()} data-file={name.to_owned()}
+            onclick={move |_| editors.show(|file| file.key == key)}>
+            { name }
+            if marks(props, file).iter().any(EditorMark::is_error) {
+                <span class="file-error" role="img" aria-label={texts::HAS_ERRORS} />
+            }
+        </button>
+    }
+}
+
+fn marks(props: &FilesPaneProps, file: &EditorFile) -> Vec<EditorMark> {
+    let in_file = |mark: &EditorMark| {
+        let (path, line) = props.run_lines.locate(mark.line);
+        (path == file.path).then(|| EditorMark { line, ..mark.clone() })
+    };
+    props.pane.marks.iter().filter_map(in_file).collect()
+}
+
+fn traced_lines(pane: &EditorPaneProps, lines: &FileLines, file: &EditorFile) -> Vec<TracedLine> {
+    let in_file = |traced: &TracedLine| {
+        let (path, line) = lines.locate(traced.line);
+        (path == file.path).then(|| TracedLine { line, ..traced.clone() })
+    };
+    pane.trace.iter().filter_map(in_file).collect()
+}
+
+fn on_event(editors: &Rc<FileEditors>, file: &EditorFile, on_run: &Callback<()>) -> Callback<EditorEvent> {
+    let (editors, key, path, on_run) = (Rc::clone(editors), file.key, file.path.clone(), on_run.clone());
+    Callback::from(move |event| match event {
+        EditorEvent::Edited(text) => editors.edit(key, &text),
+        EditorEvent::Run => on_run.emit(()),
+        EditorEvent::GoTo => editors.on_action.emit(TaskAction::ShowFile(None)),
+        EditorEvent::ListVisits(line) => {
+            let line = editors.lines().line_in_program(&path, line);
+            editors.on_action.emit(TaskAction::ListVisits(CodeLine { file: None, line }));
+        }
+        EditorEvent::ShowFile(_) | EditorEvent::EditFunction(_) => {}
+    })
+}

@@ -1,0 +1,50 @@
+//! The parts of a project's lesson: the links to its stages, and the brief of one stage.
+
+use crate::components::controls::markdown;
+use crate::components::{Icon, IconKind};
+use crate::route::Destination;
+use crate::state::StageProgress;
+use crate::strings::project as texts;
+use tracks::{Stage, Task};
+use yew::prelude::*;
+
+pub fn stepper(project: &Task, progress: StageProgress) -> Html {
+    let step = |(number, stage): (usize, &Stage)| {
+        let is_passed = number <= progress.passed;
+        html! {
+            <li data-passed={is_passed.to_string()}>
+                <a href={Destination::stage(&project.id, number, &stage.title).href}
+                    title={texts::stage(number, &stage.title)} aria-current={(number == progress.number).then_some("step")}>
+                    <span class="step-number">{ number }</span>{ " " }<span class="step-title">{ &stage.title }</span>
+                    if is_passed { <Icon icon={IconKind::Pass} /><span class="visually-hidden">{ " " }{ texts::PASSED }</span> }
+                </a>
+            </li>
+        }
+    };
+    html! {
+        <nav key="stages" class="stepper" aria-label={texts::STAGES} data-test="stages">
+            <ol>{ for (1..).zip(project.stages()).map(step) }</ol>
+        </nav>
+    }
+}
+
+/// The first stage needs the common part as its introduction. A later stage comes first, because only it is new.
+pub fn brief(project: &Task, number: usize, common: Html) -> Html {
+    let Some(stage) = project.stages().get(number - 1) else { return common };
+    let own = html! {
+        <section class="prose stage-brief" data-test="stage-brief">
+            <h2>{ texts::stage(number, &stage.title) }</h2>{ markdown::render(&stage.brief) }
+        </section>
+    };
+    if number == 1 {
+        html! { <>{ common }{ own }</> }
+    } else {
+        html! { <>{ own }<h2>{ texts::ALL_STAGES }</h2>{ common }</> }
+    }
+}
+
+pub fn break_link(project: &Task, class: &'static str) -> Html {
+    html! {
+        <a {class} href={format!("#/sandbox?project={}", project.card.slug)} title={texts::BREAK_TITLE}>{ texts::BREAK }</a>
+    }
+}

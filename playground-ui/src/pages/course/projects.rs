@@ -1,0 +1,112 @@
+//! The page that lists all projects, and the parts that show projects on other pages.
+
+use super::tasks::{level, link, link_row, task_route};
+use crate::components::{Header, Icon, IconKind, load_failure, render_code_spans};
+use crate::hooks::{FetchState, use_course_progress, use_page};
+use crate::pages::demo::session_heading;
+use crate::route::Route;
+use crate::state::{CourseProgress, CourseTask};
+use crate::strings::{home, project as texts};
+use yew::prelude::*;
+use yew_router::prelude::Link;
+
+#[component]
+pub fn ProjectsPage() -> Html {
+    let (progress, retry) = use_course_progress();
+    use_page(texts::TITLE);
+    let content = match &progress {
+        FetchState::Loading => html! { <p class="quiet" role="status">{ home::LOADING }</p> },
+        FetchState::Failed(reason) => load_failure(home::FAILED, reason, &retry),
+        FetchState::Ready(progress) if !progress.projects.is_empty() => {
+            let card = |project| project_card(project, "h2", preparation(progress, project));
+            html! { <ol class="project-cards">{ for progress.projects.iter().map(card) }</ol> }
+        }
+        _ => html! { <p class="quiet">{ texts::NONE }</p> },
+    };
+    html! {
+        <>
+            <Header />
+            <main class="home is-wide" id="content">
+                <div class="page-head">{ session_heading(texts::TITLE) }<p class="lead">{ texts::LEAD }</p></div>
+                { content }
+            </main>
+        </>
+    }
+}
+
+/// The section of the course's overview.
+pub fn project_overview(progress: &CourseProgress) -> Option<Html> {
+    let row = |project: &CourseTask| {
+        html! {
+            <li data-project={project.card.slug.clone()} title={summary(project).to_owned()}>
+                <Link<Route> to={task_route(project)}>{ stage_line(project, html! { <span>{ &project.card.title }</span> }) }</Link<Route>>
+            </li>
+        }
+    };
+    (!progress.projects.is_empty()).then(|| {
+        html! {
+            <section class="path project-overview" data-test="projects">
+                <div><h2>{ texts::TITLE }</h2><p>{ texts::LEAD }</p></div>
+                <p class="link-row">{ link(Route::Projects, "button", texts::ALL) }</p>
+                <ol class="path-stages">{ for progress.projects.iter().map(row) }</ol>
+            </section>
+        }
+    })
+}
+
+/// The projects that a track leads to.
+pub fn track_projects(progress: &CourseProgress, track: &str) -> Option<Html> {
+    let cards: Vec<_> =
+        progress.projects_after(track).map(|project| project_card(project, "h3", None)).collect();
+    (!cards.is_empty()).then(|| {
+        html! {
+            <section class="track-projects" data-test="track-projects">
+                <h2>{ texts::OF_TRACK }</h2><ol class="project-cards">{ for cards }</ol>
+            </section>
+        }
+    })
+}
+
+fn summary(project: &CourseTask) -> &str {
+    project.card.project.as_ref().map_or("", |card| &card.summary)
+}
+
+fn preparation(progress: &CourseProgress, project: &CourseTask) -> Option<Html> {
+    let tracks = progress.tracks().filter(|track| project.follows(&track.slug));
+    link_row(
+        texts::BUILDS_ON,
+        tracks.map(|track| link(Route::track(&track.slug), "", &track.title)).collect(),
+    )
+}
+
+fn project_card(project: &CourseTask, heading: &'static str, footer: Option<Html>) -> Html {
+    let CourseTask { card, progress, .. } = project;
+    let size =
+        html! { <span class="project-size">{ level(card.level) }{ texts::duration(card.minutes) }</span> };
+    html! {
+        <li class="project-card" data-project={card.slug.clone()} data-solved={progress.is_solved().to_string()}>
+            <@{heading}>
+                { link(task_route(project), "project-link", &card.title) }
+                if progress.is_solved() { <Icon icon={IconKind::Trophy} /> }
+            </@>
+            <p>{ render_code_spans(summary(project)) }</p>
+            { footer }
+            { stage_line(project, size) }
+        </li>
+    }
+}
+
+/// Shows `label` with the number of passed stages, in words and as a bar with one segment per stage.
+fn stage_line(project: &CourseTask, label: Html) -> Html {
+    let (stages, passed) = (project.card.project.iter().flat_map(|card| &card.stages), project.stages_passed);
+    let segment = |(number, title): (usize, &String)| {
+        html! { <span title={texts::stage(number, title)} data-passed={(number <= passed).to_string()} /> }
+    };
+    html! {
+        <div class="progress-line" data-solved-count={passed.to_string()}>
+            { label }{ " " }
+            <small class="numeric">{ texts::progress(passed, stages.clone().count()) }</small>
+            <span class="stage-bar" aria-hidden="true">{ for (1..).zip(stages).map(segment) }</span>
+        </div>
+    }
+}

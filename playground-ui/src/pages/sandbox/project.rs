@@ -1,0 +1,98 @@
+//! "Break it by hand": the sandbox with the program and the cluster of a project.
+
+use super::Sandbox;
+use super::choice::SandboxChoice;
+use super::setup::with_workload;
+use super::start::{DEFAULT_MODULE, with_module};
+use crate::components::{Notice, NoticeLevel, load_failure};
+use crate::hooks::{FetchState, use_track};
+use crate::pages::demo::{loading, session_heading, session_page, use_session_options};
+use crate::route::Route;
+use crate::store::Draft;
+use crate::strings::project::session as texts;
+use crate::strings::task;
+use protocol::live::{LiveSetup, ProcessSetup};
+use std::rc::Rc;
+use trace::Value;
+use tracks::demo::{Demo, DemoAction, DemoButton, Selector};
+use tracks::{PROJECTS, ProjectSession, Task};
+use yew::prelude::*;
+use yew_router::prelude::Link;
+
+#[derive(Properties, PartialEq)]
+pub struct ProjectSandboxProps {
+    pub slug: String,
+}
+
+#[component]
+pub fn ProjectSandbox(ProjectSandboxProps { slug }: &ProjectSandboxProps) -> Html {
+    let (fetched, retry) = use_track(PROJECTS);
+    let is_shared = use_session_options().link.is_some();
+    let track = fetched.ready();
+    let project = track.iter().flat_map(|track| &track.tasks).find(|task| task.card.slug == *slug);
+    // The saved program is read once, because another one would open a new session.
+    let demo =
+        use_memo((project.map(|project| project.id.clone()), is_shared), |_| demo(project?, is_shared));
+    let link = |classes: &'static str, label: &str| {
+        html! { <Link<Route> to={Route::task(PROJECTS, slug)} {classes}>{ label }</Link<Route>> }
+    };
+    match (&*demo, project, &fetched) {
+        (Some(demo), ..) => {
+            let back = link("project-return", if is_shared { texts::OPEN } else { texts::BACK });
+            html! { <Sandbox {demo} project_link={back} /> }
+        }
+        (_, Some(project), _) => session_page(html! {
+            <>
+                { session_heading(&project.card.title) }
+                <Notice level={NoticeLevel::Info} title={texts::NO_PROGRAM} test_id="no-program">
+                    <p>{ link("button", texts::OPEN) }</p>
+                </Notice>
+            </>
+        }),
+        (.., FetchState::Loading) => session_page(loading()),
+        // A link has everything that it needs to run.
+        _ if is_shared => html! { <Sandbox demo={Rc::new(with_module(DEFAULT_MODULE))} /> },
+        (.., FetchState::Failed(reason)) => session_page(load_failure(task::FAILED, reason, &retry)),
+        _ => html! { <SandboxChoice is_fallback=true /> },
+    }
+}
+
+/// The learner's edits go to the project's program. A shared session brings someone else's program, so its edits go to
+/// the sandbox's.
+fn demo(project: &Task, is_shared: bool) -> Option<Rc<Demo>> {
+    let live = &project.project.as_ref()?.live;
+    let mut demo = Demo { buttons: buttons(live)?, setup: setup(live), ..with_module(DEFAULT_MODULE) };
+    demo.card.title.clone_from(&project.card.title);
+    demo.card.summary = if is_shared { texts::SHARED_SUMMARY } else { texts::SUMMARY }.to_owned();
+    demo.starter.clear();
+    if !is_shared {
+        let program = Draft::load(&project.id).filter(|draft| !draft.text.trim().is_empty())?.text;
+        demo.setup = demo.setup.with_program(&program, |_| true);
+        demo.card.slug.clone_from(&project.id);
+    }
+    Some(Rc::new(demo))
+}
+
+fn setup(live: &ProjectSession) -> LiveSetup {
+    let services = live.services.iter().map(|name| ProcessSetup::new(name, name)).collect();
+    let setup = LiveSetup { services, ..LiveSetup::new(DEFAULT_MODULE, live.nodes as usize) };
+    with_workload(&setup, live.workload.clone().unwrap_or_default())
+}
+
+fn buttons(live: &ProjectSession) -> Option<Vec<DemoButton>> {
+    let select = |text: &str| Selector::try_from(text.to_owned()).ok();
+    let button = |label: &str, actions| DemoButton { label: label.to_owned(), actions };
+    let (first, all) = (select("running, first 1")?, select("all")?);
+    let request = |body: &String| {
+        let Value::Text(kind) = Value::from_json(body).ok()?.get("type")?.clone() else { return None };
+        let action = DemoAction::Request { to: first.clone(), from: None, body: body.clone() };
+        Some(button(&texts::send(&kind), vec![action]))
+    };
+    let repair = vec![DemoAction::Heal, DemoAction::Restart(all.clone()), DemoAction::Resume(all)];
+    let faults = [
+        button(texts::CRASH, vec![DemoAction::Crash(first.clone())]),
+        button(texts::SPLIT, vec![DemoAction::Split(select(&format!("first {}", live.nodes / 2))?)]),
+        button(texts::REPAIR, repair),
+    ];
+    Some(live.requests.iter().filter_map(request).chain(faults).collect())
+}

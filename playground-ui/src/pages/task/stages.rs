@@ -1,0 +1,43 @@
+//! Chooses the stage of a project that the page shows, and stores the progress of each stage.
+
+use crate::hooks::use_storage_revision;
+use crate::state::{StageProgress, TaskState, stages_passed};
+use crate::store::{TaskProgress, stage_id};
+use crate::view::{fragment, parameter};
+use links::FailureLink;
+use protocol::failure::RunPlan;
+use tracks::Task;
+use yew::prelude::*;
+
+/// Returns the stage that the address asks for, or else the first one that the learner hasn't passed. A link to a
+/// failure needs a stage that has its scenario. An ordinary task has no stage.
+pub fn addressed_stage(task: &Task) -> Option<usize> {
+    let (fragment, count) = (fragment(), task.stages().len());
+    let asked = parameter(&fragment, "stage").and_then(|text| text.parse::<usize>().ok());
+    let link = parameter(&fragment, "failure").and_then(|text| FailureLink::decode(text).ok());
+    let needed = link.and_then(|link| {
+        let (RunPlan::Seeded { scenario: name, .. } | RunPlan::Moves { search: name, .. }) = link.run.plan;
+        task.stage_of(&name)
+    });
+    let first_open = || stages_passed(&task.id, count, TaskProgress::load) + 1;
+    (count > 0).then(|| asked.max(needed).unwrap_or_else(first_open).clamp(1, count))
+}
+
+pub fn load_progress(task: &Task, stage: Option<usize>) -> TaskProgress {
+    let id = stage.map_or_else(|| task.id.clone(), |number| stage_id(&task.id, number));
+    TaskProgress::load(&id).unwrap_or_default()
+}
+
+/// Saves the progress when it changes, and again if the storage was cleared. A project is solved with its last stage.
+#[hook]
+pub fn use_saved_progress(task: &Task, state: &TaskState) -> Option<StageProgress> {
+    let revision = use_storage_revision();
+    *use_memo((state.stage, state.progress, revision), |&(stage, progress, _)| {
+        let count = task.stages().len();
+        let is_whole = stage.is_none_or(|number| number == count);
+        (if is_whole { progress } else { TaskProgress { seeds: 0, ..progress } }).save(&task.id);
+        let number = stage?;
+        progress.save(&stage_id(&task.id, number));
+        Some(StageProgress { number, passed: stages_passed(&task.id, count, TaskProgress::load), count })
+    })
+}

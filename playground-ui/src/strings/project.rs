@@ -1,0 +1,116 @@
+//! The texts of projects: their list, their stages, their files and their figures.
+
+use super::count;
+
+pub const TITLE: &str = "Projects";
+pub const LEAD: &str = "Build a whole system from an empty file, stage by stage. You get the clients' messages and \
+    the faults, and the design is yours.";
+pub const ALL: &str = "See all projects";
+pub const NONE: &str = "This copy of Netsplit contains no projects.";
+pub const OF_TRACK: &str = "Then build a whole system yourself";
+pub const PROJECT: &str = "Project";
+pub const BUILDS_ON: &str = "Prepare with:";
+
+pub const STAGES: &str = "Stages";
+pub const NEXT_STAGE: &str = "Next stage";
+pub const ALL_STAGES: &str = "For all stages";
+pub const PASSED: &str = "passed";
+pub const STAGE_DETAIL: &str = "The next stage keeps your program, and adds scenarios.";
+pub const SOLVED: &str = "Project finished.";
+pub const SOLVED_DETAIL: &str = "Your program passes all stages.";
+pub const BREAK: &str = "Break it by hand";
+pub const BREAK_TITLE: &str = "Open your program as a live cluster, which you can crash, split and share";
+pub const SOLUTION: &str = "The reference solution";
+pub const SOLUTION_READ: &str = "Read the reference solution";
+pub const SOLUTION_NOTE: &str = "This is one of many right designs. It passes all stages.";
+
+pub fn stage(number: usize, title: &str) -> String {
+    format!("Stage {number}: {title}")
+}
+
+pub fn stage_passed(number: usize) -> String {
+    format!("Stage {number} passed.")
+}
+
+pub fn progress(passed: usize, total: usize) -> String {
+    if passed == 0 { count(total, "stage") } else { format!("{passed} of {total} stages passed") }
+}
+
+pub fn scenarios(passed: usize, total: usize, has_run: bool) -> String {
+    if has_run { format!("{passed} of {total} passed") } else { count(total, "scenario") }
+}
+
+pub fn duration(minutes: u16) -> String {
+    if minutes < 90 { format!("{minutes} min") } else { format!("about {} hours", (minutes + 30) / 60) }
+}
+
+pub fn hints_intro(hints: usize) -> String {
+    format!("This stage has {}. They lead to the tasks that teach what you need.", count(hints, "hint"))
+}
+
+pub mod empty {
+    pub const TITLE: &str = "Your program starts here";
+    pub const TEXT: &str = "The lesson lists the clients' messages, and shows the first lines. Write a handler \
+        for one request, and press Run.";
+
+    pub fn base(project: &str) -> String {
+        format!("Or start from a copy of the project “{project}”:")
+    }
+
+    pub const OWN: &str = "Copy my program";
+    pub const REFERENCE: &str = "Copy the reference solution";
+}
+
+pub mod files {
+    pub const MAIN: &str = "main.py";
+    pub const ADD: &str = "Add a file";
+    pub const NAME: &str = "File name";
+    pub const EXAMPLE: &str = "log.py";
+    pub const NOTE: &str = "A file runs only if your program imports it, as in `import log` for `log.py`.";
+    pub const CREATE: &str = "Add";
+    pub const RENAME: &str = "Rename";
+    pub const DELETE: &str = "Delete the file";
+    pub const INVALID: &str = "Use letters, digits and _ in the name, and start with a letter, as in log.py.";
+    pub const TAKEN: &str = "Your program already has a file with this name. Choose another name.";
+    pub const RESERVED: &str = "Netsplit uses this name itself. Choose another name.";
+    pub const HAS_ERRORS: &str = "has errors";
+
+    pub fn change(file: &str) -> String {
+        format!("Rename or delete {file}")
+    }
+
+    pub fn label(file: &str) -> String {
+        format!("{file}, in Python. Press Escape and then Tab to leave the editor.")
+    }
+}
+
+pub mod figures {
+    pub const FIGURE: &str = "Figure";
+    pub const OWN: &str = "This run";
+    pub const BEST: &str = "Your best";
+    pub const REFERENCE: &str = "Reference";
+    pub const PENDING: &str = "…";
+    pub const MISSING: &str = "–";
+    pub const FAILED: &str = "Couldn't run the reference solution. Press Run to try again.";
+
+    pub fn caption(seed: u64) -> String {
+        format!("Your system and the reference solution, both with seed {seed}")
+    }
+}
+
+pub mod session {
+    pub const SUMMARY: &str =
+        "Every node runs your program. Send requests, crash nodes and split the network.";
+    pub const SHARED_SUMMARY: &str = "Every node runs the program from this link. Send requests, crash nodes and \
+        split the network.";
+    pub const NO_PROGRAM: &str = "This browser has no program for this project yet.";
+    pub const OPEN: &str = "Open the project";
+    pub const BACK: &str = "Back to the project";
+    pub const CRASH: &str = "Crash a node";
+    pub const SPLIT: &str = "Split the network";
+    pub const REPAIR: &str = "Repair everything";
+
+    pub fn send(kind: &str) -> String {
+        format!("Send {kind}")
+    }
+}
