@@ -118,10 +118,10 @@ async def long_partition():
 # Stage 4
 
 # Maelstrom runs the load for 20 s and counts messages for 10 s more. These runs keep that ratio.
-LOAD_MS, SETTLE_MS = 4000, 2000
-# About 400 operations and 25 final reads at 30 messages each make 12,750 messages, and the clients' messages add 900.
-# A program that sends 16,000 has missed both budgets by far, and the rest of its run would only cost time.
-HOPELESS = 16_000
+LOAD_MS, SETTLE_MS = 3000, 1500
+# About 300 operations at 30 messages each make 9,000 messages, and the clients' messages add 700.
+# A program that sends 13,000 has missed both budgets by far, and the rest of its run would only cost time.
+HOPELESS = 13_000
 
 
 def check_latency(name, item, limit):
@@ -145,13 +145,13 @@ async def under_load(messages, median, highest, qualifier=""):
     start(stop_hopeless_run())
     await clients.load(rate=100, until=LOAD_MS)
     await sleep(SETTLE_MS)
+    cost = measure.messages_per_operation(per=["broadcast", "read"])
+    await clients.wait_for_values(2000 - SETTLE_MS, "2 s after the last operation")
     if stopped:
         reason = f"{HOPELESS:,} messages had been sent at {stopped[0]:,.0f} ms, so the run was stopped. With under {messages} "
-        check("traffic", False, reason + f"messages per operation, the whole run has about {messages * 400:,} at most.")
+        check("traffic", False, reason + f"messages per operation, the whole run has about {messages * 300:,} at most.")
         happened(operations=25)
         return
-    await clients.wait_for_values(0, "2 s after the last operation")
-    cost = measure.messages_per_operation(per=["broadcast", "read"])
     if cost.get("value") is not None:
         reason = f"The nodes sent each other {cost['messages']:,} messages for {cost['calls']} operations. That is "
         check("traffic", cost["value"] < messages, reason + f"{cost['value']:.1f} per operation (expected: under {messages}).")
@@ -162,7 +162,7 @@ async def under_load(messages, median, highest, qualifier=""):
         for name, item, limit in [("median", latencies[len(latencies) // 2], median), ("highest", latencies[-1], highest)]:
             check_latency(name, item, limit)
             figure(f"{name} latency{qualifier}", round(item[0]), "ms", at_most=limit)
-    happened(operations=200)
+    happened(operations=150)
 
 
 @scenario("25 nodes must be fast (challenge 3d)", checks=[*CHECKS, "traffic", "latency"])

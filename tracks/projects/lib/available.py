@@ -40,7 +40,7 @@ def crashed_during(op: Any) -> bool:
     """Whether the node of a request was down when the client sent it, or crashed while the client waited."""
     crashes, starts = trace.crashes(op.node), trace.starts(op.node)
     return any(
-        at <= op.done_at and (number + 1 >= len(starts) or starts[number + 1] >= op.sent_at)
+        at < op.done_at and (number + 1 >= len(starts) or starts[number + 1] > op.sent_at)
         for number, at in enumerate(crashes)
     )
 

@@ -3,15 +3,16 @@
 The nodes form a star. Every node sends its new values to the hub, and the hub sends them on to all other nodes. So a
 value travels at most two hops, however large the cluster is.
 
-A node doesn't send a value at once. It keeps an outbox for each neighbour, and sends each outbox as one batch every 80 ms.
-A value therefore arrives within 2 * (80 + 100) = 360 ms, and the hub's traffic doesn't grow with the load.
+A node doesn't send a value at once. It collects values in an outbox for 80 ms, and then sends them as one batch.
+On links of 100 ms, a value therefore arrives within 2 * (80 + 100) = 360 ms. The hub sends each node at most 12.5 batches
+per second, however high the load is.
 
 If a batch isn't acknowledged, its values go back into the outbox. A value may arrive twice that way, which a set ignores.
 
 The price of the star: while the hub is cut off, the other nodes respond to clients but don't get each other's values.
 """
 
-from sim import every, node, reply, rpc
+from sim import after, node, reply, rpc
 
 BATCH_MS = 80
 # A batch and its acknowledgement take 200 ms on the slowest links.
@@ -29,28 +30,27 @@ def neighbours() -> list[str]:
 def learn(received: list[int], sender: str) -> None:
     """Stores the values that are new, and queues them for every neighbour except their sender."""
     new = set(received) - values
+    if not new:
+        return
     values.update(new)
-    for neighbour in outboxes:
+    for neighbour in neighbours():
         if neighbour != sender:
-            outboxes[neighbour].update(new)
+            queue(neighbour, new)
+
+
+def queue(neighbour: str, batch: set[int]) -> None:
+    if neighbour not in outboxes:
+        outboxes[neighbour] = set()
+        after(BATCH_MS, lambda: send_batch(neighbour))
+    outboxes[neighbour].update(batch)
 
 
 async def send_batch(neighbour: str) -> None:
-    batch = outboxes[neighbour]
-    if not batch:
-        return
-    outboxes[neighbour] = set()
+    batch = outboxes.pop(neighbour)
     try:
         await rpc(neighbour, {"type": "gossip", "values": list(batch)}, timeout=TIMEOUT_MS)
     except TimeoutError:
-        outboxes[neighbour].update(batch)
-
-
-@node.start
-def start() -> None:
-    for neighbour in neighbours():
-        outboxes[neighbour] = set()
-        every(BATCH_MS, lambda neighbour=neighbour: send_batch(neighbour))
+        queue(neighbour, batch)
 
 
 @node.on("topology")
