@@ -34,8 +34,7 @@ async def one_node():
 # Stage 2
 
 
-async def check_steps_stay(clients, nodes):
-    owner = random.randrange(3)
+async def check_steps_stay(clients, nodes, owner):
     since, others = now(), [node for node in nodes if node != nodes[owner]]
     # A step takes at least 20 bytes of JSON, and a long number keeps it above 10 bytes in any encoding.
     steps = [[kind, key, number + 10**12] for kind, key, number in clients.appends(clients.new_keys(owner) * 400)]
@@ -51,7 +50,8 @@ async def check_steps_stay(clients, nodes):
 async def three_shards():
     nodes, clients = await begin(3, 3)
     await clients.one_at_a_time(nodes, clients.new_keys(0, 1, 2), 6)
-    await check_steps_stay(clients, nodes)
+    for owner in random.sample(range(3), 2):
+        await check_steps_stay(clients, nodes, owner)
     for lonely in random.sample(range(3), 2):
         a, b = [group for group in range(3) if group != lonely]
         net.isolate(nodes[lonely])
@@ -175,7 +175,7 @@ async def unreliable():
     for nth in (2, random.randint(3, 4)):
         keys = clients.new_keys(1, 2)
         fault.pause("n1", after="send", nth=nth)
-        interrupted = start(clients.run("n1", [*reads(keys), *clients.appends(keys)]))
+        interrupted = start(clients.run("n1", [*reads(keys), *clients.appends(keys)], timeout=2500))
         await sleep(1500)
         await clients.run("n2", [*reads(keys), *clients.appends(keys)])
         await heal(QUIET_MS)

@@ -4,7 +4,7 @@
 # has no events, and it never fails a check here.
 from typing import Any
 
-from lib.requests import describe, text, wrong_type
+from lib.requests import text, wrong_type
 from sim import check, client, figure, gather, heal, measure, now, sleep
 
 # These errors report the state of the data, so the system has done its work.
@@ -36,10 +36,15 @@ def is_served(op: Any) -> bool:
     return op.ok or op.code in RESULTS
 
 
+def shorten(body: dict | None) -> str:
+    words = text(body)
+    return words if len(words) <= 200 else f"{words[:190]}...)"
+
+
 def outcome(op: Any) -> str:
     """An operation in words: "c1's read (key 3) to n2 at 310 ms got error 11 (temporarily unavailable)"."""
     waited = f" within {op.took():,.0f} ms" if op.body is None else ""
-    return f"{describe(op)} got {text(op.body)[:200]}{waited}"
+    return f"{op.client}'s {shorten(op.request)} to {op.node} at {op.sent_at:,.0f} ms got {shorten(op.body)}{waited}"
 
 
 def well_formed(name: str, op: Any, fields: dict | None = None, errors: Any = None) -> bool:

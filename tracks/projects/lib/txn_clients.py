@@ -40,10 +40,10 @@ class Transactions:
         self.number += len(steps)
         return steps
 
-    async def run(self, node: str, steps: list[list]) -> Any:
+    async def run(self, node: str, steps: list[list], timeout: int = COMMIT_MS) -> Any:
         """Sends a transaction. Returns the operation, whose `results` are None unless it has a well-formed txn_ok."""
         caller = self.idle.pop() if self.idle else client()
-        op = await caller.call(node, {"type": "txn", "txn": steps}, timeout=COMMIT_MS)
+        op = await caller.call(node, {"type": "txn", "txn": steps}, timeout=timeout)
         self.idle.append(caller)
         self.history.append(op)
         op.results = None

@@ -84,7 +84,8 @@ async def finish(config: dict) -> bool:
     for shard, (source, dest) in enumerate(zip(config["previous"], config["owners"])):
         if source != dest:
             moves.setdefault((source, dest), []).append(shard)
-    if not all(await gather(*[move(config["number"], *pair, shards) for pair, shards in moves.items()])):
+    steps = [move(config["number"], source, dest, shards) for (source, dest), shards in moves.items()]
+    if not all(await gather(*steps)):
         await sleep(50)
         return False
     await replace(config, {**config, "previous": None})
