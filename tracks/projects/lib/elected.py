@@ -9,7 +9,7 @@ from sim import check, client, cluster, disks, fault, heal, net, now, random, sl
 
 PROGRESS_MS = 5000
 SYNC_MS, SLOW_SYNC_MS = 2, 20
-SHAPES = ["one", "minority", "majority", "ring", "bridge", "one-way"]
+SHAPES = ["one", "minority", "majority", "bridge", "one-way"]
 
 
 class Stuck(Exception):
@@ -99,7 +99,8 @@ class Cluster:
             if kind == "isolate":
                 cut = net.isolate(victim)
             elif kind == "shape":
-                cut = net.partition(random.choice(SHAPES))
+                # A ring of three nodes has all links.
+                cut = net.partition(random.choice(SHAPES + (["ring"] if len(self.nodes) > 3 else [])))
             elif kind == "pause":
                 fault.pause(victim)
             elif kind == "crash":

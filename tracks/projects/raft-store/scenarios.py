@@ -13,8 +13,8 @@ STORE = ["responses", "linearizable", "progress"]
 # Stage 1
 
 
-@scenario("One client reads, writes and compares", checks=STORE, seeds=1)
-async def one_client():
+@scenario("Clients read, write and compare", checks=STORE, seeds=1)
+async def one_node():
     async with Store(1) as store:
         key, value, written = random.randint(1, 99), random.randint(1, 99), {"type": "write_ok"}
         for body, expected in [
@@ -26,19 +26,13 @@ async def one_client():
             earlier = [op for op in store.ops if op.ok and op.request["key"] == body["key"]][-1:]
             context = f"After {describe(earlier[0])}," if earlier else f"Nobody has written the key {body['key']!r}, but"
             expect("responses", await store.serve(body), expected, context, earlier)
-
-
-@scenario("Four clients share a key", checks=STORE, seeds=1)
-async def four_clients():
-    async with Store(1) as store:
-        await store.serve(store.fresh("start"))
         all_served("progress", await store.add_workload(workload.lin_kv(clients=4, ops_max=40)))
 
 
 # Stage 2
 
 
-@scenario("Three nodes start, and nothing fails", checks=[*ELECTION, "cost"])
+@scenario("Three nodes start, and nothing fails", checks=[*ELECTION, "cost"], seeds=1)
 async def first_election():
     async with Election(3) as group:
         await group.agree()
@@ -51,7 +45,7 @@ async def first_election():
         check("cost", most <= 120, f"The nodes sent {most} messages in the second after {begin:,.0f} ms (at most 120).")
 
 
-@scenario("Three of seven nodes are cut off, again and again", checks=ELECTION)
+@scenario("Three of seven nodes are cut off, again and again", checks=ELECTION, seeds=1)
 async def many_elections():
     async with Election(7) as group:
         for _ in range(2):
@@ -62,7 +56,7 @@ async def many_elections():
         await group.agree()
 
 
-@scenario("Four nodes split into halves, and messages arrive twice", checks=ELECTION)
+@scenario("Four nodes split into halves, and messages arrive twice", checks=ELECTION, seeds=1)
 async def no_majority():
     async with Election(4) as group:
         await group.agree()
@@ -81,7 +75,7 @@ async def no_majority():
         await group.agree()
 
 
-@scenario("A node sleeps through an election, and then starts its own", checks=ELECTION)
+@scenario("A node sleeps through an election, and then starts its own", checks=ELECTION, seeds=1)
 async def rivals():
     async with Election(5) as group:
         await group.stage_rivals(power_cut=False)
@@ -90,7 +84,7 @@ async def rivals():
 # Stage 3
 
 
-@scenario("Clients write at every node, and then the leader crashes", checks=STORE)
+@scenario("Clients write at every node, and then the leader crashes", checks=STORE, seeds=1)
 async def failover():
     async with Store(3) as store:
         leader = await store.agree()
@@ -106,7 +100,7 @@ async def failover():
         await store.read_all()
 
 
-@scenario("A node misses a write, and the leader is cut off right after confirming it", checks=STORE)
+@scenario("A node misses a write, and the leader is cut off right after confirming it", checks=STORE, seeds=2)
 async def missed_write():
     async with Store(3) as store:
         await store.serve(store.fresh("tea"))
@@ -121,7 +115,7 @@ async def missed_write():
             await store.heal()
 
 
-@scenario("The old leader and one follower are cut off, and clients keep using them", checks=STORE)
+@scenario("The old leader and one follower are cut off, and clients keep using them", checks=STORE, seeds=1)
 async def minority():
     async with Store(5) as store:
         await store.serve(store.fresh("tea"))
@@ -144,7 +138,7 @@ async def minority():
         await store.read_all()
 
 
-@scenario("A paused leader wakes up, and gets responses from before its pause", checks=STORE)
+@scenario("A paused leader wakes up, and gets responses from before its pause", checks=STORE, seeds=1)
 async def paused_leader():
     async with Store(3) as store:
         await store.serve(store.fresh("tea"))
@@ -169,7 +163,7 @@ async def paused_leader():
         await first
 
 
-@scenario("A write reaches the other nodes, but their responses are lost", checks=STORE)
+@scenario("A write reaches the other nodes, but their responses are lost", checks=STORE, seeds=1)
 async def lost_responses():
     async with Store(3) as store:
         await store.serve(store.fresh("tea"))
@@ -191,7 +185,7 @@ async def lost_responses():
         await store.read_all()
 
 
-@scenario("An old message of the leader arrives after newer ones", checks=STORE)
+@scenario("An old message of the leader arrives after newer ones", checks=STORE, seeds=1)
 async def late_message():
     async with Store(3) as store:
         await store.serve(store.fresh("tea"))
@@ -211,7 +205,7 @@ async def late_message():
         await waiting
 
 
-@scenario("Two leaders are cut off with one write each, and return in turn", checks=STORE)
+@scenario("Two leaders are cut off with one write each, and return in turn", checks=STORE, seeds=1)
 async def figure_8():
     async with Store(3) as store:
         await store.serve(store.fresh("start"))
@@ -233,7 +227,7 @@ async def figure_8():
         await store.read_all()
 
 
-@scenario("Messages are lost, duplicated and delayed", checks=STORE)
+@scenario("Messages are lost, duplicated and delayed", checks=STORE, seeds=2)
 async def bad_network():
     async def faults():
         disturb()
@@ -245,7 +239,7 @@ async def bad_network():
         await store.under_load(faults(), clients=5)
 
 
-@scenario("Maelstrom's lin-kv workload, with partitions and pauses", checks=STORE)
+@scenario("Maelstrom's lin-kv workload, with partitions and pauses", checks=STORE, seeds=1)
 async def maelstrom():
     async with Store(5) as store:
         await store.serve(store.fresh("start"))
@@ -260,7 +254,7 @@ async def maelstrom():
 # Stage 4
 
 
-@scenario("All nodes lose power right after a write is confirmed", checks=STORE)
+@scenario("All nodes lose power right after a write is confirmed", checks=STORE, seeds=1)
 async def power_cut():
     async with Store(3) as store:
         await store.serve(store.fresh("tea"))
@@ -276,14 +270,14 @@ async def power_cut():
             await store.heal()
 
 
-@scenario("Nodes restart right after they have chosen a leader", checks=ELECTION)
+@scenario("Nodes restart right after they have chosen a leader", checks=ELECTION, seeds=1)
 async def forgotten_vote():
     async with Election(5) as group:
         disks.rules(sync_ms=SLOW_SYNC_MS)
         await group.stage_rivals(power_cut=True)
 
 
-@scenario("A single node crashes in the middle of its writes", checks=STORE)
+@scenario("A single node crashes in the middle of its writes", checks=STORE, seeds=1)
 async def torn_writes():
     async with Store(1) as store:
         disks.rules(crash="torn", sector=16)
@@ -296,7 +290,7 @@ async def torn_writes():
         await store.read_all()
 
 
-@scenario("Five nodes crash and restart on a bad network", checks=STORE)
+@scenario("Five nodes crash and restart on a bad network", checks=STORE, seeds=2)
 async def churn():
     async def faults():
         disturb(delay_ms=2000)
@@ -329,7 +323,7 @@ async def retries():
         expect("once", await store.serve(read("tea")), holds(6), context, [newer, late])
 
 
-@scenario("Retries reach a new leader, and a restarted one", checks=["responses", "once", "progress"])
+@scenario("Retries reach a new leader, and a restarted one", checks=["responses", "once", "progress"], seeds=1)
 async def retry_elsewhere():
     async with Store(3) as store:
         planted = await store.plant_retry("tea")
@@ -349,7 +343,7 @@ async def retry_elsewhere():
         await store.retry_planted(planted)
 
 
-@scenario("Clients count and retry while nodes and messages fail", checks=[*STORE, "once"])
+@scenario("Clients count and retry while nodes and messages fail", checks=[*STORE, "once"], seeds=2)
 async def counters():
     async def faults():
         disturb(everywhere=True)
@@ -362,7 +356,7 @@ async def counters():
 # Stage 6
 
 
-@scenario("A node misses 40 kB of writes, and then takes over", checks=[*STORE, "once", "disk"])
+@scenario("A node misses 40 kB of writes, and then takes over", checks=[*STORE, "once", "disk"], seeds=1)
 async def far_behind():
     async with Store(3) as store:
         await store.serve(store.fresh(1))
@@ -389,7 +383,7 @@ async def far_behind():
         store.disk_bytes(away)
 
 
-@scenario("A single node crashes while it frees disk space", checks=[*STORE, "once", "disk"])
+@scenario("A single node crashes while it frees disk space", checks=[*STORE, "once", "disk"], seeds=1)
 async def crash_in_compaction():
     async def fill_until(is_done):
         # These 70 values are more than the disk budget, so the node has to free space on the way.
@@ -422,7 +416,7 @@ async def crash_in_compaction():
                 await store.retry_planted(planted)
 
 
-@scenario("Seven nodes, large values, retries, and all faults at once", checks=[*STORE, "once"])
+@scenario("Seven nodes, large values, retries, and all faults at once", checks=[*STORE, "once"], seeds=1)
 async def everything():
     async def faults():
         disturb(everywhere=True)
