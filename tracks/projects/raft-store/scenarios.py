@@ -209,22 +209,26 @@ async def late_message():
 async def figure_8():
     async with Store(3) as store:
         await store.serve(store.fresh("start"))
-        first = await store.agree()
-        store.split(store.others(first))
-        waiting = [start(store.call(first, store.fresh("tea"), 3000, client()))]
-        second = await store.leader()
-        store.split(store.others(second))
-        waiting.append(start(store.call(second, store.fresh("milk"), 3000, client())))
-        # The first write can now reach a majority. No client sends anything, so it may still be replaced afterwards.
-        await store.leader()
-        await sleep(150)
-        store.split(store.others(first))
-        await store.read_all()
-        await store.heal()
-        await store.hand_over(first, store.fresh("end"))
-        for call in waiting:
-            await call
-        await store.read_all()
+        # A read shows whether the first write counts as committed. But a read that goes into the log also commits it.
+        for number, reads_early in enumerate([True, False]):
+            first = await store.agree()
+            store.split(store.others(first))
+            waiting = [start(store.call(first, store.fresh(f"tea-{number}"), 3000, client()))]
+            second = await store.leader()
+            store.split(store.others(second))
+            waiting.append(start(store.call(second, store.fresh(f"milk-{number}"), 3000, client())))
+            await store.leader()
+            await sleep(150)
+            if reads_early:
+                await store.read_all()
+            store.split(store.others(first))
+            await store.read_all()
+            await store.heal()
+            await store.hand_over(first, store.fresh("end"))
+            for call in waiting:
+                await call
+            await store.read_all()
+            await store.heal()
 
 
 @scenario("Messages are lost, duplicated and delayed", checks=STORE, seeds=2)
