@@ -3,9 +3,9 @@ from typing import Any
 
 from lib.evidence import happened
 from lib.faults import WEAK_MOMENTS
-from lib.outside import is_served, outcome, well_formed
+from lib.outside import calls, is_served, outcome, well_formed
 from lib.requests import ask_all, text
-from sim import check, client, cluster, disks, fault, heal, net, now, random, sleep, uniform, wait_for
+from sim import check, client, cluster, disks, fault, gather, heal, net, now, random, sleep, start, uniform, wait_for
 
 PROGRESS_MS = 5000
 SYNC_MS, SLOW_SYNC_MS = 2, 20
@@ -29,6 +29,7 @@ class Cluster:
         self.fields: dict = {}
         self.errors = [0, 11, 13, 20, 22]
         self.ops: list = []
+        self.is_loaded = False
         self.term = -1  # The highest term with which a node has named itself.
         self.last_leader = None
         self.connected, self.cut = self.nodes, None
@@ -202,6 +203,24 @@ class Cluster:
             self.last_leader = None
             await sleep(50)
 
+    async def add_workload(self, load: Any) -> list:
+        await load.run()
+        ops = calls(load)
+        for op in ops:
+            self.record(op)
+        return ops
+
+    async def during(self, faults: Any, loops: list) -> list:
+        """Runs the loops of clients, which end with `is_loaded`, during the faults. Then all faults end."""
+        self.is_loaded = True
+        running = start(gather(*loops))
+        try:
+            await faults
+        finally:
+            self.is_loaded = False
+        await self.heal()
+        return await running
+
     async def hand_over(self, target: str, body: dict, power_cut: bool = False) -> None:
         """Of three nodes, two serve a request. Then only `target` is left of them, together with the third node.
 
@@ -221,3 +240,10 @@ def expect(name: str, op: Any, expected: dict, context: str = "", witness: Any =
     if not op.events or all((op.body or {}).get(field) == value for field, value in expected.items()):
         return check(name, True)
     return check(name, False, f"{context} {outcome(op)} (expected: {text(expected)}).".strip(), [*witness, op])
+
+
+def disturb(everywhere: bool = False, delay_ms: int = 300) -> None:
+    """Loses one message in ten, and duplicates and delays one in five."""
+    net.loss(1, 10, everywhere=everywhere)
+    net.duplicate(1, 5, everywhere=everywhere)
+    net.reorder(1, 5, delay_ms, everywhere=everywhere)

@@ -2,9 +2,9 @@
 from typing import Any
 
 from lib.elected import Cluster, expect
-from lib.outside import calls, is_served
+from lib.outside import is_served
 from lib.requests import describe
-from sim import check, client, crypto, disks, fault, gather, net, now, random, sleep, start, trace
+from sim import check, client, crypto, disks, fault, gather, now, random, sleep, trace
 
 DISK_BYTES = 32000
 CAS_OK = {"type": "cas_ok"}
@@ -94,7 +94,6 @@ class Store(Election):
         self.values = 0
         # The attempts of a numbered request are one operation, and large values would flood a failure message.
         self.unjudged: list = []
-        self.is_loaded = False
 
     def on_claim(self, op: Any) -> None:
         pass
@@ -116,13 +115,6 @@ class Store(Election):
         await self.serve(read(self.keys[-1]))
         await gather(*[self.serve(read(key)) for key in self.keys[:-1]])
 
-    async def add_workload(self, load: Any) -> list:
-        await load.run()
-        ops = calls(load)
-        for op in ops:
-            self.record(op)
-        return ops
-
     async def under_load(self, faults: Any, clients: int) -> None:
         """Clients read and write at all nodes during the faults. Then all faults end, and every key is read."""
         await self.serve(self.fresh("start"))
@@ -130,16 +122,6 @@ class Store(Election):
         await self.during(faults, [self.run_client(progress) for _ in range(clients)])
         await self.serve(self.fresh("end"))
         await self.read_all()
-
-    async def during(self, faults: Any, loops: list) -> list:
-        self.is_loaded = True
-        running = start(gather(*loops))
-        try:
-            await faults
-        finally:
-            self.is_loaded = False
-        await self.heal()
-        return await running
 
     async def run_client(self, progress: dict) -> None:
         caller, node = client(), random.choice(self.nodes)
@@ -243,10 +225,3 @@ class Store(Election):
             check("disk", False, reason, self.ops[-1])
         check("disk", True)
         return total
-
-
-def disturb(everywhere: bool = False, delay_ms: int = 300) -> None:
-    """Loses one message in ten, and duplicates and delays one in five."""
-    net.loss(1, 10, everywhere=everywhere)
-    net.duplicate(1, 5, everywhere=everywhere)
-    net.reorder(1, 5, delay_ms, everywhere=everywhere)

@@ -1,8 +1,8 @@
 """Each classic bug of consensus gets a staged moment. Then random faults look for the rest."""
-from lib.elected import SLOW_SYNC_MS, SYNC_MS, expect
+from lib.elected import SLOW_SYNC_MS, SYNC_MS, disturb, expect
 from lib.evidence import most_within
 from lib.outside import all_served, is_served, outcome, show_recovery
-from lib.replicated_store import CAS_OK, Election, Session, Store, cas, disturb, error, holds, noise, read, write
+from lib.replicated_store import CAS_OK, Election, Session, Store, cas, error, holds, noise, read, write
 from lib.requests import describe
 from sim import check, client, constant, disks, fault, figure, gather, measure, net, now, random, scenario, sleep
 from sim import start, trace, wait_for, workload
