@@ -200,6 +200,7 @@ impl Task {
             submission: self.submission,
             node_programs: NodePrograms::Learner,
             solution: String::new(),
+            single_seed: self.earlier_scenarios(),
         }
     }
 

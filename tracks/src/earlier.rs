@@ -5,6 +5,7 @@ use crate::course::Task;
 use crate::source;
 use protocol::{GivenFile, split_files};
 use serde::{Deserialize, Serialize};
+#[cfg(not(target_arch = "wasm32"))]
 use std::collections::BTreeMap;
 
 /// The given file that holds a learner's own solutions. It loads after ours, so its functions replace them.
@@ -19,11 +20,11 @@ pub struct EarlierTask {
     pub functions: Vec<String>,
 }
 
-/// A learner's program for an earlier task.
+/// The part of a learner's program for an earlier task that can run in a later one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EarlierSolution {
     pub task: EarlierTask,
-    pub program: String,
+    code: String,
 }
 
 /// Fills in [`Task::earlier`] for a whole course.
@@ -50,6 +51,7 @@ pub(crate) fn link_tasks(tracks: &mut [crate::Track]) {
 
 impl Task {
     /// Returns each given function with the file whose definition counts.
+    #[cfg(not(target_arch = "wasm32"))]
     fn given_functions(&self) -> BTreeMap<&str, &GivenFile> {
         let files = self.given.iter();
         files
@@ -65,46 +67,47 @@ impl Task {
             && source::function_text(&self.solution, name) == source::function_text(&file.text, name)
     }
 
-    /// Returns the task with one more given file for the learner's own solutions, unless there are none.
+    /// Returns the task with these solutions as its last given file, in place of any others.
     #[must_use]
     pub fn with_earlier_code(&self, solutions: &[EarlierSolution]) -> Self {
-        let part = |solution: &EarlierSolution| {
-            let EarlierTask { id, title, .. } = &solution.task;
-            format!("# Your solution of \"{title}\" ({id})\n\n{}\n", self.usable_part(solution))
-        };
-        let text = solutions.iter().map(part).collect::<Vec<_>>().join("\n\n");
-        let mut task = self.clone();
+        let (mut task, text) = (self.clone(), EarlierSolution::join(solutions));
+        task.given.retain(|file| file.name != EARLIER_FILE);
         task.given.extend((!text.is_empty()).then(|| GivenFile { name: EARLIER_FILE.to_owned(), text }));
         task
     }
 
-    /// Keeps the learner's helpers and variables. It leaves out the functions that have changed since the earlier
-    /// task, and the statements that the given code runs itself.
-    fn usable_part(&self, EarlierSolution { task, program }: &EarlierSolution) -> String {
-        let given = self.given_functions();
-        let is_outdated = |name: &str| {
-            let is_ours = given.contains_key(name) || self.functions.iter().any(|own| own == name);
-            is_ours && !task.functions.iter().any(|taught| taught == name)
-        };
+    /// Returns `None` unless the program is one file that defines the earlier task's functions. It keeps the learner's
+    /// helpers and variables, and leaves out what has changed since, and what the given code runs itself.
+    #[must_use]
+    pub fn earlier_solution(&self, earlier: &EarlierTask, mut program: String) -> Option<EarlierSolution> {
+        source::take_docstring(&mut program);
+        let defined = source::functions(&program);
+        if split_files(&program).len() > 1 || earlier.functions.iter().any(|name| !defined.contains(&&**name))
+        {
+            return None;
+        }
+        let files = self.given.iter().filter(|file| file.name != EARLIER_FILE);
+        let given: Vec<&str> = files.flat_map(|file| source::statements(&file.text)).map(str::trim).collect();
+        let mut outdated: Vec<&str> =
+            given.iter().flat_map(|statement| source::functions(statement)).collect();
+        outdated.extend(self.functions.iter().map(String::as_str));
+        outdated.retain(|name| !earlier.functions.iter().any(|taught| taught == name));
         let is_usable = |statement: &&str| match source::functions(statement).first() {
-            Some(name) => !is_outdated(name),
-            None => !self.given.iter().any(|file| {
-                source::statements(&file.text).iter().any(|ours| ours.trim() == statement.trim())
-            }),
+            Some(name) => !outdated.contains(name),
+            None => !given.contains(&statement.trim()),
         };
-        let mut code = program.clone();
-        source::take_docstring(&mut code);
-        source::statements(&code).into_iter().filter(is_usable).collect::<String>().trim().to_owned()
+        let code: String = source::statements(&program).into_iter().filter(is_usable).collect();
+        Some(EarlierSolution { task: earlier.clone(), code: code.trim().to_owned() })
     }
 }
 
-impl EarlierTask {
-    /// Returns `None` unless the program is one file that defines the functions.
+impl EarlierSolution {
+    /// Returns one program, which is empty without solutions.
     #[must_use]
-    pub fn solved_by(&self, program: String) -> Option<EarlierSolution> {
-        let defined = source::functions(&program);
-        let is_usable = split_files(&program).len() == 1
-            && self.functions.iter().all(|name| defined.contains(&name.as_str()));
-        is_usable.then(|| EarlierSolution { task: self.clone(), program })
+    pub fn join(solutions: &[Self]) -> String {
+        let part = |Self { task, code }: &Self| {
+            format!("# Your solution of \"{}\" ({})\n\n{code}\n", task.title, task.id)
+        };
+        solutions.iter().map(part).collect::<Vec<_>>().join("\n\n")
     }
 }

@@ -35,7 +35,7 @@ pub(super) fn run_all(
         let run = |seed: u64| judging::run(spec, &job.programs.own.source, name, seed);
         let mut result = ScenarioVerdict { report: run(seeds[0])?, other_passing_seeds: Vec::new() };
         for &seed in &seeds[1..] {
-            if !result.report.passed() {
+            if !result.report.passed() || spec.single_seed.contains(name) {
                 break;
             }
             match run(seed)? {

@@ -40,7 +40,7 @@ pub const SEEDS_CHANGED: u32 = 20;
 /// A module runs on one seed for every three seeds of the solution.
 const MODULE_SEEDS_DIVISOR: u64 = 3;
 const MODULE_SEEDS_MAX: u64 = 20;
-/// A project's second solution runs on at most this many seeds.
+/// A project's second solution runs on as few seeds as a module, up to this many.
 const SECOND_SOLUTION_SEEDS_MAX: u64 = 50;
 /// `verify` tries at least this many seeds to find a mistake's failure.
 const MISTAKE_SEEDS_MIN: u64 = 10;
@@ -164,8 +164,9 @@ fn seed_counts(tasks: &[&Task], options: &VerifyOptions) -> Result<Vec<u32>, Str
 fn probes<'a>(context: &'a TaskContext<'a>) -> Vec<TaskProbe<'a>> {
     let runs = (1..=context.seeds)
         .flat_map(|seed| context.selected_scenarios().map(move |scenario| (seed, scenario)));
+    let second_seeds = context.seeds.div_ceil(MODULE_SEEDS_DIVISOR).min(SECOND_SOLUTION_SEEDS_MAX);
     let has_second = context.task.project.as_ref().is_some_and(|project| !project.second_solution.is_empty());
-    let second = (runs.clone().filter(|(seed, _)| has_second && *seed <= SECOND_SOLUTION_SEEDS_MAX))
+    let second = (runs.clone().filter(|(seed, _)| has_second && *seed <= second_seeds))
         .map(|(seed, scenario)| TaskProbe::SecondSolution { scenario: &scenario.name, seed });
     let solution =
         runs.map(|(seed, scenario)| TaskProbe::Solution { scenario: &scenario.name, seed }).chain(second);

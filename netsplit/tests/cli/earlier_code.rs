@@ -13,7 +13,9 @@ fn find<'a>(tasks: &'a [Task], id: &str) -> &'a Task {
 }
 
 fn solved_as_we_do(tasks: &[Task], task: &Task) -> Vec<EarlierSolution> {
-    let solve = |earlier: &tracks::EarlierTask| earlier.solved_by(find(tasks, &earlier.id).solution.clone());
+    let solve = |earlier: &tracks::EarlierTask| {
+        task.earlier_solution(earlier, find(tasks, &earlier.id).solution.clone())
+    };
     task.earlier.iter().map(|earlier| solve(earlier).expect("our solution is usable")).collect()
 }
 
@@ -37,11 +39,11 @@ fn a_bug_from_an_earlier_task_fails_a_later_one() {
     let task = find(&tasks, "08-store/replicated-kv");
     let earlier = task.earlier.iter().find(|earlier| earlier.id == "06-elections/request-vote").unwrap();
     let program = "def grant_vote(*arguments):\n    return False\n\ndef count_vote(*arguments):\n    pass\n";
-    let own = task.with_earlier_code(&[earlier.solved_by(program.to_owned()).unwrap()]);
+    let own = task.with_earlier_code(&[task.earlier_solution(earlier, program.to_owned()).unwrap()]);
     let scenario = judge::list(&task.spec()).unwrap().remove(0).name;
     let passes = |version: &Task| judge::run(&version.spec(), &task.solution, &scenario, 1).unwrap().passed();
     assert_eq!((passes(task), passes(&own)), (true, false));
-    assert_eq!(earlier.solved_by("def grant_vote(): pass\n".to_owned()), None);
+    assert_eq!(task.earlier_solution(earlier, "def grant_vote(): pass\n".to_owned()), None);
 }
 
 #[test]
@@ -52,7 +54,11 @@ fn helpers_are_kept_and_outdated_functions_are_not() {
     assert_eq!(earlier.functions, ["apply_committed"]);
     let program = "\"\"\"Mine.\"\"\"\ncount = 0\n\n# Old.\ndef apply(entry):\n    pass\n\ndef apply_committed():\n    note()\n\n\
         def note():\n    pass\n";
-    let file = task.with_earlier_code(&[earlier.solved_by(program.to_owned()).unwrap()]).given.pop().unwrap();
+    let file = task
+        .with_earlier_code(&[task.earlier_solution(earlier, program.to_owned()).unwrap()])
+        .given
+        .pop()
+        .unwrap();
     let (_, code) = file.text.split_once("\n\n").unwrap();
     assert_eq!(file.name, EARLIER_FILE);
     assert_eq!(code, "count = 0\n\ndef apply_committed():\n    note()\n\ndef note():\n    pass\n");

@@ -38,6 +38,7 @@ pub use lesson::solution::SolutionDialogs;
 pub use lesson::sources::SourceList;
 pub use results::Results;
 pub use results::check::outcome_look;
+pub use results::earlier_code::EarlierCodeSwitch;
 pub use results::figure_table::FigureTable;
 pub use results::node_programs::NodeProgramsSelect;
 pub use results::output::Output;

@@ -1,6 +1,7 @@
 //! The state of the course and the task page, as plain data. It uses no browser APIs, so it is tested natively.
 
 mod course;
+mod culprit;
 mod debugger;
 mod failures;
 mod files;
@@ -11,6 +12,7 @@ mod task;
 mod workbench;
 
 pub use course::{CourseProgress, CourseTask, StageProgress, stages_passed};
+pub use culprit::CulpritSearch;
 pub use debugger::{
     DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, RunHandlers, StepAnchor, StepTarget,
 };

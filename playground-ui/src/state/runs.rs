@@ -7,7 +7,7 @@ use protocol::failure::ProgramPair;
 use protocol::{NodePrograms, Response, ScenarioInfo, TaskSpec};
 use std::rc::Rc;
 use trace::{Diagnostic, Figure, Origin, Outcome, ScenarioReport, Severity};
-use tracks::Task;
+use tracks::{EarlierSolution, Task};
 
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct RunResults {
@@ -52,6 +52,8 @@ pub struct RunConfig {
     pub node_programs: NodePrograms,
     /// The functions that are taken from the reference solution.
     pub reference: Vec<String>,
+    /// The learner's solutions of earlier tasks that run in place of ours.
+    pub earlier: Rc<[EarlierSolution]>,
 }
 
 impl RunConfig {
@@ -61,11 +63,12 @@ impl RunConfig {
     }
 
     pub fn programs(&self, task: &Task) -> ProgramPair {
-        task.program_pair(self.spec(task), &self.program)
+        task.with_earlier_code(&[]).program_pair(self.spec(task), &self.program)
     }
 
     pub fn spec(&self, task: &Task) -> TaskSpec {
-        task.with_node_programs(task.spec_with_reference(&self.reference), &self.node_programs)
+        let spec = task.with_earlier_code(&self.earlier).spec_with_reference(&self.reference);
+        task.with_node_programs(spec, &self.node_programs)
     }
 }
 

@@ -14,6 +14,7 @@ use protocol::failure::{FailingRun, RunPlan};
 use protocol::{NodePrograms, Response};
 use std::rc::Rc;
 use trace::EventId;
+use tracks::EarlierSolution;
 use yew::Reducible;
 
 #[derive(Debug, Clone, PartialEq)]
@@ -26,6 +27,8 @@ pub struct TaskState {
     pub node_programs: NodePrograms,
     /// The functions that the next run takes from the reference solution.
     pub reference: Vec<String>,
+    /// The solutions of earlier tasks that the next run uses.
+    pub earlier: Rc<[EarlierSolution]>,
     /// The index of the given file in the editor, or `None` for the learner's program.
     pub file: Option<usize>,
     /// The line of `file` that the learner has asked for.
@@ -88,6 +91,7 @@ pub enum TaskAction {
     ShowLine(Option<usize>, u32),
     /// The learner switched a function between their own version and the reference.
     ToggleReference(String),
+    SetEarlierCode(Rc<[EarlierSolution]>),
     /// The program was replaced with the starter code.
     Reset,
     DismissNotice,
@@ -126,6 +130,7 @@ impl TaskState {
             seed_text: seed.to_string(),
             node_programs: NodePrograms::Learner,
             reference: Vec::new(),
+            earlier: Rc::default(),
             file: None,
             jump: None,
             runs: RunResults::default(),
@@ -164,6 +169,7 @@ impl TaskState {
             seed: self.seed()?,
             node_programs: self.node_programs.clone(),
             reference: self.reference.clone(),
+            earlier: Rc::clone(&self.earlier),
         })
     }
 
@@ -175,6 +181,7 @@ impl TaskState {
             TaskAction::FollowFile(file) => (self.file, self.jump) = (file, None),
             TaskAction::ShowLine(file, line) => self.show_file(file, Some(line)),
             TaskAction::ToggleReference(function) => self.toggle_reference(function),
+            TaskAction::SetEarlierCode(earlier) => (self.earlier, self.file) = (earlier, None),
             TaskAction::Reset => self.notice = Some(EditorNotice::Reset),
             TaskAction::DismissNotice => self.notice = None,
             TaskAction::SetSeed(text) => self.seed_text = text,

@@ -5,6 +5,7 @@
 
 mod backup;
 mod best;
+mod earlier;
 mod local;
 mod path;
 mod record;
@@ -12,6 +13,7 @@ mod versions;
 
 pub use backup::{Backup, BackupError, ImportSummary};
 pub use best::{BestResult, BestResults};
+pub use earlier::{earlier_solutions, set_uses_earlier_code, uses_earlier_code};
 pub use local::{has_unsaved_work, is_available, read_text, write_text};
 pub use path::{follows_path, set_follows_path};
 pub use record::{Draft, TaskProgress, stage_id};

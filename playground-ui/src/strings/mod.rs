@@ -5,6 +5,7 @@ pub mod cluster;
 pub mod course;
 pub mod debugger;
 pub mod disk;
+pub mod earlier;
 pub mod embed;
 pub mod events;
 pub mod failures;

@@ -17,6 +17,7 @@ mod live_verdict;
 mod mixing;
 mod orders;
 mod outcomes;
+mod parsing;
 mod planned_run;
 mod prepared;
 mod programs;

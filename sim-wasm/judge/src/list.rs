@@ -1,6 +1,6 @@
 //! Lists the scenarios and searches of a task without running them.
 
-use crate::prepared::parse_scenarios;
+use crate::parsing::parse_scenarios;
 use protocol::{ScenarioInfo, TaskSpec};
 use python::ScenarioDeclaration;
 use trace::Diagnostic;

@@ -1,34 +1,12 @@
 //! A parsed program and its task's parsed scenarios, from which any number of runs can start.
 
+use crate::parsing::{parse_program, parse_scenarios};
 use crate::programs::TaskPrograms;
 use engine::{Chooser, Engine, Limits, World};
 use protocol::failure::TaskProgram;
 use protocol::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 use python::{NodeProgram, PythonScript, ScenarioDeclaration, Scenarios, ScriptDirector, ScriptNodes};
-use std::cell::RefCell;
 use trace::Diagnostic;
-
-/// The source of `scenarios.py`, its library, and the result of parsing them.
-type ParsedSources = (String, Vec<(String, String)>, Scenarios);
-
-thread_local! {
-    /// Parsing takes a sixth of a typical run, and the next run is nearly always of the same task.
-    static LAST_PARSED: RefCell<Option<ParsedSources>> = const { RefCell::new(None) };
-}
-
-pub fn parse_scenarios(spec: &TaskSpec) -> Result<Scenarios, Diagnostic> {
-    let is_same =
-        |(source, library, _): &ParsedSources| *source == spec.scenarios && *library == spec.library;
-    let parsed = match LAST_PARSED.take().filter(is_same) {
-        Some(parsed) => parsed,
-        None => {
-            (spec.scenarios.clone(), spec.library.clone(), Scenarios::parse(&spec.scenarios, &spec.library)?)
-        }
-    };
-    let scenarios = parsed.2.clone();
-    LAST_PARSED.set(Some(parsed));
-    Ok(scenarios)
-}
 
 pub struct PreparedTask {
     scenarios: Scenarios,
@@ -55,9 +33,8 @@ impl PreparedTask {
             // No node runs the learner's program, so its errors don't matter.
             Submission::Node if matches!(spec.node_programs, NodePrograms::Module(_)) => (scenarios, None),
             Submission::Node => {
-                let mut program =
-                    NodeProgram::new(&spec.given, &spec.replaced, program).map_err(single_error)?;
-                notes.extend(program.differences().chain(program.warnings()));
+                let (mut program, program_notes) = parse_program(spec, program).map_err(single_error)?;
+                notes = program_notes;
                 edit(&mut program);
                 (scenarios, Some(ScriptNodes::new(program)))
             }

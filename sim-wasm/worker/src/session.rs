@@ -107,8 +107,8 @@ fn judge_all(job: &JudgeJob, selected: &[String], post: &mut ResponseSink<'_>) {
     };
     let is_selected = |info: &ScenarioInfo| selected.is_empty() || selected.contains(&info.name);
     let names: Vec<String> = scenarios.into_iter().filter(is_selected).map(|info| info.name).collect();
-    let scenarios_count = u32::try_from(names.len()).unwrap_or(u32::MAX);
-    let total = scenarios_count.saturating_mul(job.seeds.max(1));
+    let seeds_of = |name: &String| if job.spec.single_seed.contains(name) { 1 } else { job.seeds.max(1) };
+    let total = names.iter().map(seeds_of).fold(0, u32::saturating_add);
     let mut done = 0;
     let mut passing = Vec::new();
     for name in &names {
@@ -120,7 +120,7 @@ fn judge_all(job: &JudgeJob, selected: &[String], post: &mut ResponseSink<'_>) {
     }
     let mut passed = !names.is_empty() && passing.len() == names.len();
     for name in passing {
-        for offset in 1..job.seeds {
+        for offset in 1..seeds_of(name) {
             let seed = job.seed.wrapping_add(u64::from(offset));
             match run_scenario(job, name, seed, (done, total), false, post) {
                 None => return,

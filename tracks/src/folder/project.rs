@@ -81,7 +81,7 @@ fn described_task(slug: &str, file: ProjectFile, stages: Vec<Stage>, solutions: 
         citations: file.cites,
         checks: file.checks.into_iter().collect(),
         solution,
-        project: Some(Project { stages, starts_from, live, second_solution }),
+        project: Some(Project { stages, stages_before: 0, starts_from, live, second_solution }),
         ..Task::default()
     }
 }

@@ -3,6 +3,7 @@
 
 pub mod check;
 pub mod diagnostics;
+pub mod earlier_code;
 pub mod figure_table;
 pub mod node_programs;
 pub mod notices;

@@ -3,6 +3,7 @@
 
 use super::ResultsProps;
 use super::diagnostics::Diagnostics;
+use super::earlier_code::{EarlierCodeCredit, earlier_fault};
 use super::similar_mistakes::SimilarMistakes;
 use super::stages::passed_notice;
 use crate::components::achievement;
@@ -31,6 +32,7 @@ pub fn RunNotices(props: &ResultsProps) -> Html {
                     seed={runs.config.as_ref().map_or(0, |config| config.seed)} />
             }
             { exception_notice(props).unwrap_or_default() }
+            { earlier_fault(props).unwrap_or_default() }
             if props.stage.is_none() {
                 <SimilarMistakes key="similar-mistakes" task={Rc::clone(&props.task)} runs={runs.clone()} />
             }
@@ -94,6 +96,7 @@ fn solved_notice(props: &ResultsProps) -> Html {
             <p class="solved-title"><Icon icon={IconKind::Pass} />
                 <span><strong>{ texts::SOLVED }</strong>{ " " }{ texts::SOLVED_DETAIL }</span></p>
             { achievement(&props.task.card, true) }
+            <EarlierCodeCredit ..props.clone() />
             <p class="notice-buttons">
                 if let Some(next) = &props.next {
                     <a href={&next.href} class="button is-primary">

@@ -105,6 +105,9 @@ fn initial_state(task: &Task) -> TaskState {
     let stage = addressed_stage(task);
     let mut state = TaskState::new(draft, seed, load_progress(task, stage));
     state.stage = stage;
+    if store::uses_earlier_code() {
+        state.earlier = store::earlier_solutions(task);
+    }
     let was_open = store::read_text(store::LAST_TASK_KEY).is_some_and(|id| id == task.id);
     state.workbench = initial_workbench(!was_open && !state.progress.tried);
     state
@@ -116,7 +119,8 @@ fn copied_program() -> Option<String> {
     FailureLink::decode(parameter(&fragment, "failure").filter(|_| has_tab_storage())?).ok()?.program
 }
 
-/// Follows the address from stage to stage, and returns the task as it is at the current one.
+/// Follows the address from stage to stage, and returns the task as it is at the current one, or with the
+/// learner's earlier code.
 #[hook]
 fn use_stage(
     task: &Rc<Task>,
@@ -133,8 +137,9 @@ fn use_stage(
             current.dispatch(TaskAction::OpenStage(number, load_progress(&whole, Some(number))));
         }
     });
-    let at_stage = use_memo(state.stage, |stage| stage.map(|number| Rc::new(task.at_stage(number))));
-    Rc::clone((*at_stage).as_ref().unwrap_or(task))
+    use_memo((state.stage, Rc::clone(&state.earlier)), |(stage, earlier)| {
+        stage.map_or_else(|| task.with_earlier_code(earlier), |number| task.at_stage(number))
+    })
 }
 
 /// Requests the list of scenarios on mount and for each stage, and cancels all jobs on unmount.

@@ -4,10 +4,10 @@ use super::controller::TaskController;
 use super::figures::ProjectFigures;
 use super::navigation::{Itinerary, next_links};
 use crate::components::{
-    ApiReference, Debugger, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart, EmptyProgram, FilesPane,
-    FocusPane, FunctionList, Hints, Icon, IconKind, Lesson, NodeProgramsSelect, Output, RareFailures,
-    Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView, SeedField, SolutionDialogs, ToolContext,
-    debug_button, maximize_button, pane_tab, traced_lines,
+    ApiReference, Debugger, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart,
+    EmptyProgram, FilesPane, FocusPane, FunctionList, Hints, Icon, IconKind, Lesson, NodeProgramsSelect,
+    Output, RareFailures, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView, SeedField,
+    SolutionDialogs, ToolContext, debug_button, maximize_button, pane_tab, traced_lines,
 };
 use crate::editor::{EditorHandle, EditorMark};
 use crate::route::Route;
@@ -132,6 +132,7 @@ impl Panes<'_> {
         let last_seed = state.runs.config.as_ref().map(|config| config.seed);
         let changed = usize::from(state.seed() != Some(FIRST_SEED))
             + usize::from(state.node_programs != NodePrograms::Learner)
+            + usize::from(!state.earlier.is_empty())
             + state.reference.len();
         html! {
             <RunOptions {changed} is_valid={state.seed().is_some()} is_busy={state.runs.is_busy()}>
@@ -144,6 +145,7 @@ impl Panes<'_> {
                         on_toggle={on_action.reform(TaskAction::ToggleReference)}
                         on_line={on_action.reform(|line| TaskAction::ShowLine(None, line))} />
                 }
+                <EarlierCodeSwitch task={self.task} used={Rc::clone(&state.earlier)} {on_action} />
             </RunOptions>
         }
     }

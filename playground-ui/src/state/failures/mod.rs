@@ -156,7 +156,13 @@ fn focus_of_link(config: RunConfig, text: &str) -> FailureFocus {
             let program = program.map_or(config.program, Into::into);
             FailureFocus::Story(
                 StoryState::explaining(
-                    RunConfig { program, seed: config.seed, node_programs, reference },
+                    RunConfig {
+                        program,
+                        seed: config.seed,
+                        node_programs,
+                        reference,
+                        earlier: Rc::default(),
+                    },
                     run,
                 )
                 .into(),

@@ -8,7 +8,7 @@ use protocol::failure::{FailingRun, RunComparison, ShrinkProgress, Story};
 use protocol::{FailureRequest, Response};
 use std::rc::Rc;
 use trace::EventId;
-use tracks::Task;
+use tracks::{EarlierSolution, Task};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct StoryState {
@@ -66,10 +66,11 @@ impl StoryState {
 
     /// Returns the text for an address, and whether it has the program.
     pub fn link(&self) -> Option<(String, bool)> {
-        let RunConfig { program, node_programs, reference, .. } = self.config.clone();
+        let RunConfig { program, node_programs, reference, earlier, .. } = self.config.clone();
+        // A link holds one program, so the learner's earlier code stands at its top.
         let link = FailureLink {
             run: (*self.run).clone(),
-            program: Some(program.to_string()),
+            program: Some(EarlierSolution::join(&earlier) + &program),
             node_programs,
             reference,
         };

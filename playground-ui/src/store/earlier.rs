@@ -1,0 +1,23 @@
+//! Loads the learner's solutions of earlier tasks, and remembers whether they run in place of ours.
+
+use super::{Draft, TaskProgress, local};
+use std::rc::Rc;
+use tracks::{EarlierSolution, EarlierTask, Task};
+
+const KEY: &str = "uses-earlier-code";
+
+pub fn uses_earlier_code() -> bool {
+    local::read_text(KEY).is_some_and(|text| text == "true")
+}
+
+pub fn set_uses_earlier_code(uses: bool) {
+    local::write_text(KEY, &uses.to_string());
+}
+
+/// Returns the programs of those earlier tasks that the learner has solved.
+pub fn earlier_solutions(task: &Task) -> Rc<[EarlierSolution]> {
+    let is_solved =
+        |earlier: &&EarlierTask| TaskProgress::load(&earlier.id).is_some_and(TaskProgress::is_solved);
+    let load = |earlier: &EarlierTask| task.earlier_solution(earlier, Draft::load(&earlier.id)?.text);
+    task.earlier.iter().filter(is_solved).filter_map(load).collect()
+}

@@ -1,0 +1,44 @@
+//! Parses scenarios and programs, and keeps the last result of each. Parsing takes up to a third of a run, and the next
+//! run nearly always has the same sources.
+
+use protocol::{GivenFile, TaskSpec};
+use python::{NodeProgram, Scenarios};
+use std::cell::RefCell;
+use trace::Diagnostic;
+
+type ScenarioSources = (String, Vec<(String, String)>);
+type ProgramSources = (Vec<GivenFile>, Vec<String>, String);
+
+/// A program with the notes that each of its runs reports.
+pub type NotedProgram = (NodeProgram, Vec<Diagnostic>);
+
+thread_local! {
+    static LAST_SCENARIOS: RefCell<Option<(ScenarioSources, Scenarios)>> = const { RefCell::new(None) };
+    static LAST_PROGRAM: RefCell<Option<(ProgramSources, NotedProgram)>> = const { RefCell::new(None) };
+}
+
+pub fn parse_scenarios(spec: &TaskSpec) -> Result<Scenarios, Diagnostic> {
+    let sources = (spec.scenarios.clone(), spec.library.clone());
+    LAST_SCENARIOS
+        .with_borrow_mut(|last| reuse(last, sources, || Scenarios::parse(&spec.scenarios, &spec.library)))
+}
+
+pub fn parse_program(spec: &TaskSpec, source: &str) -> Result<NotedProgram, Diagnostic> {
+    let sources = (spec.given.clone(), spec.replaced.clone(), source.to_owned());
+    let parse = || {
+        let program = NodeProgram::new(&spec.given, &spec.replaced, source)?;
+        let notes = program.differences().chain(program.warnings()).collect();
+        Ok((program, notes))
+    };
+    LAST_PROGRAM.with_borrow_mut(|last| reuse(last, sources, parse))
+}
+
+fn reuse<S: PartialEq, T: Clone>(
+    last: &mut Option<(S, T)>,
+    sources: S,
+    parse: impl FnOnce() -> Result<T, Diagnostic>,
+) -> Result<T, Diagnostic> {
+    let known = last.take().filter(|(known, _)| *known == sources).map(|(_, parsed)| parsed);
+    let parsed = known.map_or_else(parse, Ok)?;
+    Ok(last.insert((sources, parsed)).1.clone())
+}
