@@ -3,7 +3,7 @@ from typing import Any
 
 from lib.evidence import happened
 from lib.faults import WEAK_MOMENTS
-from lib.outside import calls, is_served, outcome, well_formed
+from lib.outside import UNKNOWN, calls, is_served, outcome, well_formed
 from lib.requests import ask_all, text
 from sim import check, client, cluster, disks, fault, gather, heal, net, now, random, sleep, start, uniform, wait_for
 
@@ -233,6 +233,15 @@ class Cluster:
         self.split(self.others(helper))
         if power_cut:
             await self.power_cut()
+
+
+def precedes(first: Any, second: Any) -> bool:
+    # Events are numbered in order, even within one instant.
+    return first.events[-1] < second.events[0]
+
+
+def may_have_worked(op: Any) -> bool:
+    return op.ok or op.code in UNKNOWN
 
 
 def expect(name: str, op: Any, expected: dict, context: str = "", witness: Any = ()) -> bool:

@@ -1,9 +1,9 @@
 # The clients of the project lock-service, and the checks of their history.
 from typing import Any
 
-from lib.elected import Cluster
+from lib.elected import Cluster, may_have_worked, precedes
 from lib.evidence import group
-from lib.outside import UNKNOWN, is_served, outcome
+from lib.outside import is_served, outcome
 from lib.requests import describe
 from sim import check, client, now, random, sleep
 
@@ -31,15 +31,6 @@ def token_of(op: Any) -> int:
     """The token that a request carries or that its response grants, or -1."""
     token = op.request.get("token", op.body.get("token") if op.ok else None)
     return token if isinstance(token, int) else -1
-
-
-def precedes(first: Any, second: Any) -> bool:
-    # Events are numbered in order, even within one instant.
-    return first.events[-1] < second.events[0]
-
-
-def may_have_worked(op: Any) -> bool:
-    return op.ok or op.code in UNKNOWN
 
 
 async def sleep_until(at: float) -> None:

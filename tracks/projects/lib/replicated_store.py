@@ -1,8 +1,8 @@
 # The clients of the project raft-store, and the situations that several of its scenarios stage.
 from typing import Any
 
-from lib.elected import Cluster, expect
-from lib.outside import is_served
+from lib.elected import Cluster, expect, may_have_worked, precedes
+from lib.outside import is_served, outcome
 from lib.requests import describe
 from sim import check, client, crypto, disks, fault, gather, now, random, sleep, trace
 
@@ -33,6 +33,26 @@ def error(code: int) -> dict:
 def noise(length: int) -> str:
     """Text without repetitions, so that compression can at most halve it."""
     return crypto.hex(crypto.hkdf(str(random.random()), length=length // 2))
+
+
+def value_after(op: Any) -> Any:
+    """The value that the key holds right after this operation, if the operation succeeds."""
+    return op.body.get("value") if op.request["type"] == "read" else op.request.get("value", op.request.get("to"))
+
+
+def judge_refusal(op: Any, ops: list) -> None:
+    """`check.lin_kv` ignores a failed `cas`. This finds one that had to succeed, or that missed an existing key."""
+    seen = [other for other in ops if other.ok and precedes(other, op)]
+    if not seen:
+        return
+    last = max(seen, key=lambda other: other.events[0])
+    if op.code == 22:
+        changes = [other for other in ops if other.request["type"] != "read" and may_have_worked(other)]
+        rivals = [other for other in changes if not precedes(op, other) and not (other.ok and precedes(other, last))]
+        if any(value_after(other) != op.request["from"] for other in [last, *rivals]):
+            return
+    state = "existed" if op.code == 20 else f"still held {op.request['from']}"
+    check("linearizable", False, f"{outcome(last)}, so the key {state} when {outcome(op)}.", [last, op])
 
 
 class Session:
@@ -100,8 +120,11 @@ class Store(Election):
 
     def judge(self) -> None:
         history = [op for op in self.ops if op.request["key"] not in self.unjudged]
+        refused = [op for op in history if op.request["type"] == "cas" and op.code in (20, 22)]
         if any(op.ok for op in history):
-            check.lin_kv("linearizable", history)
+            check.lin_kv("linearizable", [op for op in history if op.request["type"] != "cas" or op.code in (None, 0, 13)])
+        for op in refused:
+            judge_refusal(op, [other for other in history if other.request["key"] == op.request["key"]])
 
     def fresh(self, key: Any) -> dict:
         """A write of a value that no other write has, so that each read shows which write it saw."""
@@ -134,7 +157,7 @@ class Store(Election):
             op = await self.call(node, body, 300, caller)
             progress["count"] += op.code != 11
             if op.ok:
-                progress["seen"][key] = op.body.get("value", 0) if kind == "read" else body.get("value", body.get("to"))
+                progress["seen"][key] = value_after(op)
             if not is_served(op) or random.randint(1, 4) == 1:
                 node = random.choice(self.nodes)
             await sleep(random.randint(10, 90))

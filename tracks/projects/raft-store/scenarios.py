@@ -127,10 +127,9 @@ async def minority():
         newer = await store.serve(store.fresh("tea"))
         waiting += [start(store.call(old, store.fresh(f"old-{n}"), 3000, caller)) for n in range(8, 10)]
         waiting += [start(store.call(node, read("tea"), 3000, client())) for node in (old, follower)]
-        swap = await store.call(old, cas("tea", newer.request["value"], 0), 100)
-        reason = f"{describe(newer)} was confirmed, but then {outcome(swap)}."
-        check("linearizable", swap.code not in (20, 22), reason, [newer, swap])
-        await gather(*[store.serve(store.fresh(f"new-{n % 5}")) for n in range(50)])
+        await store.call(old, cas("tea", newer.request["value"], 0), 100)
+        for batch in range(2):
+            await gather(*[store.serve(store.fresh(f"new-{batch}-{n % 8}")) for n in range(50)])
         store.split([old, follower, majority[0]])
         await store.serve(store.fresh("milk"))
         for call in waiting:
