@@ -1,6 +1,7 @@
 """Clients run transactions at nodes that must respond even when they're cut off."""
 from lib.available import LONG_PARTITION_MS, RECOVERY_MS, changing_partitions, unreliable_network, without_storm
-from lib.available_stores import Clients, agree, arrived, name, newest_wins, no_dirty_write, results, shown
+from lib.available_stores import Clients, agree, arrived, intermediate_read, name, newest_wins, no_dirty_write
+from lib.available_stores import results, shown
 from lib.evidence import happened
 from lib.outside import show_costs, show_recovery
 from sim import check, clock, cluster, constant, gather, heal, net, now, random, scenario, sleep, start, uniform
@@ -100,7 +101,12 @@ async def intermediate_values():
         show_costs()
 
     if await play(clients, work(), operations=30, cuts=1):
-        check.txn_rw_register("read-committed", models=["read-committed"])
+        # The ready-made check finds an intermediate read too, but its message doesn't name the values.
+        problem = intermediate_read(clients)
+        if problem:
+            check("read-committed", False, *problem)
+        else:
+            check.txn_rw_register("read-committed", models=["read-committed"])
 
 
 # Stage 4

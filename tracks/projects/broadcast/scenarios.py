@@ -22,6 +22,7 @@ def begin(count, latency=None):
 async def one_node():
     clients = begin(1)
     await clients.load(clients=2, rate=10, until=3000)
+    await clients.send_grid()
     await clients.wait_for_values(1000, "1 s after the last broadcast")
     clients.judge()
     happened(operations=15)

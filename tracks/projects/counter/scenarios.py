@@ -178,8 +178,8 @@ async def crashes_while_adding():
 
 # Stage 6
 
-# 16 nodes have 240 links. One message of 85 bytes per link and second makes 102,000 bytes in 5 s, and acknowledgements fit
-# in too. A message with all 16 sums has about 300 bytes, so the budget has room for 660 of them, but not for 5 per link.
+# 16 nodes have 240 links. One message of 75 bytes per link and second makes 90,000 bytes in 5 s, and acknowledgements fit
+# in too. A message with all 16 sums has about 260 bytes, so the budget has room for 770 of them, but not for 4 per link.
 BYTES_MAX = 200_000
 
 

@@ -36,6 +36,15 @@ async def changing_partitions(ms: int) -> None:
         await sleep(gap)
 
 
+async def run_load(load: Any) -> list:
+    """Runs a workload, and returns its operations. A workload hides a malformed response, so it's reported here."""
+    await load.run()
+    for op in [op for op in load.ops() if op["malformed"]][:1]:
+        request = f"{op['client']}'s {op['type']} to {op['node']} at {op['invoked']:,.0f} ms"
+        check("answered", False, f"{request} got a malformed response. {op['malformed']}", op)
+    return calls(load)
+
+
 def crashed_during(op: Any) -> bool:
     """Whether the node of a request was down when the client sent it, or crashed while the client waited."""
     crashes, starts = trace.crashes(op.node), trace.starts(op.node)

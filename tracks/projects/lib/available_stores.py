@@ -1,8 +1,7 @@
 # The clients of a store with transactions over registers, and the checks of what they read.
 from typing import Any
 
-from lib.available import RESPONSE_MS, responses
-from lib.outside import calls
+from lib.available import RESPONSE_MS, responses, run_load
 from sim import check, client, gather, now, sleep, workload
 
 STEPS_MAX = 30
@@ -74,9 +73,8 @@ class Clients:
         return state
 
     async def load(self, **options: Any) -> None:
-        load = workload.txn_rw_register(timeout=RESPONSE_MS, **options)
-        await load.run()
-        self.ops += calls(load)
+        ops = await run_load(workload.txn_rw_register(timeout=RESPONSE_MS, **options))
+        self.ops += ops
 
     def writers(self) -> dict:
         """The transaction that wrote each (key, value)."""
@@ -122,6 +120,18 @@ class Clients:
                 if problem:
                     return check("reads", False, f"{name(op)} read {shown(value)} from key {key} {problem}", op)
         return check("reads", True) and bool(served)
+
+
+def intermediate_read(clients: Clients) -> tuple | None:
+    """The failure message and the witness if a transaction read a value that its writer had overwritten itself."""
+    writers = clients.writers()
+    for op in clients.ops:
+        for kind, key, value in results(op):
+            writer = writers.get((key, value), op)
+            if kind == "r" and writer is not op and writes(writer)[key] != value:
+                reason = f"{name(op)} read the intermediate value {value} from key {key}. That value comes from {name(writer)}, "
+                return reason + f"whose last write to the key was {writes(writer)[key]}.", [writer, op]
+    return None
 
 
 def broken_rule(clients: Clients, states: list, rule: str, test: Any) -> tuple | None:

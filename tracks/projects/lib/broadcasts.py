@@ -1,20 +1,23 @@
 # The clients of a broadcast system, and what their reads show: which values reached which node, and when.
 from typing import Any
 
-from lib.available import RESPONSE_MS, responses
-from lib.outside import calls
+from lib.available import RESPONSE_MS, responses, run_load
 from lib.requests import ask_all, describe, wrong_type
 from sim import check, client, now, sleep, workload
 
-# Maelstrom's grid of five.
+# Maelstrom's grid of five. The workload sends the grids of larger clusters.
 GRID = {"n1": ["n4", "n2"], "n2": ["n5", "n3", "n1"], "n3": ["n2"], "n4": ["n5", "n1"], "n5": ["n4", "n2"]}
+
+
+def has_list(read: Any) -> bool:
+    return read.ok and isinstance(read.body.get("messages"), list)
 
 
 def values_in(read: Any) -> set:
     """The values that a read returned. `judge` reports a response that has no list of numbers."""
     try:
         return set(read.body["messages"])
-    except (KeyError, TypeError):
+    except TypeError:
         return set()
 
 
@@ -27,7 +30,8 @@ class Clients:
         self.late: tuple | None = None
 
     async def send_grid(self) -> None:
-        self.ops += await ask_all(self.caller, self.nodes, {"type": "topology", "topology": GRID})
+        grid = GRID if len(self.nodes) == len(GRID) else {"n1": []}
+        self.ops += await ask_all(self.caller, self.nodes, {"type": "topology", "topology": grid})
 
     async def broadcast(self, node: str, value: int) -> None:
         op = await self.caller.call(node, {"type": "broadcast", "message": value}, timeout=RESPONSE_MS)
@@ -35,9 +39,8 @@ class Clients:
 
     async def load(self, **options: Any) -> None:
         """Runs Maelstrom's workload, which begins with the topology."""
-        load = workload.broadcast(timeout=RESPONSE_MS, **options)
-        await load.run()
-        self.ops += calls(load)
+        ops = await run_load(workload.broadcast(timeout=RESPONSE_MS, **options))
+        self.ops += ops
 
     def confirmed(self) -> dict:
         return {op.request["message"]: op for op in self.ops if op.ok and op.request["type"] == "broadcast"}
@@ -50,7 +53,7 @@ class Clients:
             is_last = now() >= began + within
             reads = await ask_all(self.caller, waiting, {"type": "read"}, timeout=RESPONSE_MS)
             self.ops += reads
-            behind = [read for read in reads if read.ok and wanted - values_in(read)]
+            behind = [read for read in reads if has_list(read) and wanted - values_in(read)]
             if not behind:
                 return now() - began
             if is_last:

@@ -1,8 +1,7 @@
 # The clients of a replicated counter, and the totals that their reads may return.
 from typing import Any
 
-from lib.available import RESPONSE_MS, responses
-from lib.outside import calls
+from lib.available import RESPONSE_MS, responses, run_load
 from lib.requests import ask_all, describe
 from sim import check, client, now, sleep
 
@@ -36,9 +35,8 @@ class Clients:
 
     async def load(self, kind: Any, **options: Any) -> None:
         """Runs `workload.g_counter` or `workload.pn_counter`."""
-        load = kind(timeout=RESPONSE_MS, **options)
-        await load.run()
-        self.ops += calls(load)
+        ops = await run_load(kind(timeout=RESPONSE_MS, **options))
+        self.ops += ops
 
     def adds(self) -> list:
         return [op for op in self.ops if op.events and op.request["type"] == "add"]
@@ -68,7 +66,7 @@ class Clients:
             reason += f" With the adds that weren't confirmed, the total could be {min(totals)} to {max(totals)}."
         if 1 < len(reads) <= 5:
             reason += " The nodes returned " + ", ".join([f"{value_of(op)} ({op.node})" for op in reads]) + "."
-        return reason, [*adds[-6:], read]
+        return reason, [*(adds if len(adds) <= 12 else []), read]
 
     async def wait_for_total(self, within: float, when: str) -> float | None:
         """Reads all nodes until they keep returning one right total. Returns how long that took, or None if too long."""
@@ -111,7 +109,7 @@ class Clients:
                 highest += sent.pop().request["delta"]
             if read.body["value"] > highest:
                 reason = f"{describe(read)} returned {read.body['value']}, but all adds until then have the sum {highest}. "
-                return reason + "Some add was counted more than once.", [*[op for op in adds if op not in sent][-6:], read]
+                return reason + "Some add was counted more than once.", read
         waiting = sorted([op for op in adds if op.ok], key=lambda op: -op.done_at)
         lowest, confirmed = {node: 0 for node in self.nodes}, []
         for read in sorted(reads, key=lambda op: op.sent_at):

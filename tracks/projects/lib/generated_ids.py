@@ -1,8 +1,8 @@
 # The clients of an ID service, and the checks of the IDs that they got.
 from typing import Any
 
-from lib.available import RESPONSE_MS, responses
-from lib.outside import calls, outcome
+from lib.available import RESPONSE_MS, responses, run_load
+from lib.outside import outcome
 from sim import check, client, gather, workload
 
 ID_MAX = 2**63 - 1
@@ -25,9 +25,8 @@ class Clients:
             await self.generate([node])
 
     async def load(self, **options: Any) -> None:
-        load = workload.unique_ids(timeout=RESPONSE_MS, **options)
-        await load.run()
-        self.ops += calls(load)
+        ops = await run_load(workload.unique_ids(timeout=RESPONSE_MS, **options))
+        self.ops += ops
 
     def judge(self) -> list:
         """Checks `answered` and `unique`, and returns the requests that got an ID."""
