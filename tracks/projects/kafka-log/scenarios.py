@@ -153,34 +153,54 @@ async def large_messages():
     figure("bytes to lin-kv", total, at_most=budget)
 
 
-@scenario("The power fails during a write, or right after a response", checks=CHECKS, seeds=2)
+def others(clients, victim):
+    return [node for node in clients.nodes if node != victim]
+
+
+def busiest(nodes, since):
+    """The broker that has sent the most messages lately. If there is one leader, this is it."""
+    return max(nodes, key=lambda node: len([m for m in trace.messages(src=node) if m["sent_at"] >= since]))
+
+
+async def tear_writes(clients, since):
+    """Each broker loses power at its next write. The leader is last, because followers only write what it sends."""
+    leader = busiest(clients.nodes, since)
+    for group in [others(clients, leader), [leader]]:
+        for node in group:
+            fault.crash(node, after="disk", silent=True)
+        await gather(*[clients.send(node, random.choice(clients.keys), 50) for node in group])
+
+
+async def restore_power(clients):
+    context = f"The power failed at {now():,.0f} ms, and the brokers restarted {PROBE_MS} ms later."
+    await sleep(PROBE_MS)
+    await heal(0)
+    await clients.expect_recovery(clients.nodes, context)
+
+
+@scenario("The power fails during writes, and right after responses", checks=CHECKS, seeds=2)
 async def power_cuts():
     clients = await warm_up()
     pollers = {node: client() for node in clients.nodes}
-    # The torn write comes first, because a broker that leaves it in the file loses data only in the next crash.
-    for moment in ["write", "send", "commit"]:
+    # Torn writes come first, because a broker that leaves them in the file loses data only in the next crash.
+    for moment in ["write", "poll", "send", "commit"]:
         node, key = random.choice(clients.nodes), random.choice(clients.keys)
-        sending = start(gather(*[clients.use(other, PROBE_MS) for other in clients.nodes if other != node]))
         if moment == "write":
-            await wait_for(disk=True, nth=random.randint(4, 12), timeout=200)
+            await tear_writes(clients, STARTUP_MS)
+        elif moment == "poll":
+            start(clients.send(node, key, PROBE_MS))
+            await wait_for(disk=True, timeout=200)
             await gather(*[clients.poll_ends(other, 1, pollers[other]) for other in clients.nodes])
         else:
             await clients.send(node, key)
         if moment == "commit":
             await clients.commit(node, [key])
         fault.power_cut(clients.nodes)
-        context = f"The power failed at {now():,.0f} ms, and the brokers restarted {PROBE_MS} ms later."
-        await gather(sending, sleep(PROBE_MS))
-        await heal(0)
-        await clients.expect_recovery(clients.nodes, context)
+        await restore_power(clients)
     clients.check_history()
 
 
 # Stage 5
-
-
-def others(clients, victim):
-    return [node for node in clients.nodes if node != victim]
 
 
 def cut_from_brokers(clients, victim):
@@ -206,29 +226,28 @@ async def keep_trying(clients, node, ms):
         await sleep(max(0, began + PROBE_MS - now()))
 
 
-def busiest(nodes, since):
-    """The broker that has sent the most messages lately. If there is one leader, this is it."""
-    return max(nodes, key=lambda node: len([m for m in trace.messages(src=node) if m["sent_at"] >= since]))
-
-
-@scenario("One broker after the other loses its disk", checks=CHECKS, seeds=2)
+@scenario("One broker after the other loses its disk, and then the power fails", checks=CHECKS, seeds=2)
 async def lost_disks():
     clients = await warm_up()
     intact, restarted = list(clients.nodes), STARTUP_MS
-    for moment in ["after a response", "after a cut", "in a quiet moment"]:
-        victim = random.choice(intact) if moment == "in a quiet moment" else busiest(clients.nodes, restarted)
-        intact = [node for node in intact if node != victim]
-        if moment == "after a response":
-            await clients.use(victim)
-        elif moment == "after a cut":
+    for moment in ["after a response", "during a cut", "after a cut"]:
+        victim = busiest(intact, restarted)
+        intact.remove(victim)
+        if moment != "after a response":
             cut_from_brokers(clients, victim)
-            await keep_trying(clients, victim, 1700)
+            await keep_trying(clients, victim, 1700 if moment == "during a cut" else 700)
+        if moment != "during a cut":
+            await heal(0)
+            await clients.must_work(victim, now() + RECOVERY_MS, f"All brokers have been connected since {now():,.0f} ms.")
         await crash(victim, disk="erase")
         await heal(0)
         restarted = now()
-        await clients.expect_recovery(clients.nodes, f"{victim} restarted with an empty disk at {restarted:,.0f} ms.")
-        if moment != "in a quiet moment":
-            await sleep(max(0, restarted + RECOVERY_MS - now()))
+        await clients.send(victim, random.choice(clients.keys), PROBE_MS)
+        await clients.expect_recovery(clients.nodes, f"{victim} restarted with an empty disk at {restarted:,.0f} ms.", restarted)
+        await sleep(max(0, restarted + RECOVERY_MS - now()))
+    # The copies that the brokers have fetched since must be on their disks, too.
+    fault.power_cut(clients.nodes)
+    await restore_power(clients)
     clients.check_history()
 
 
@@ -314,6 +333,22 @@ async def replaced_brokers():
         await sleep(30)
         await heal(0)
         await late
+    await clients.expect_recovery(clients.nodes, f"All faults have been over since {now():,.0f} ms.")
+    clients.check_history()
+
+
+@scenario("A broker is cut off after each of its messages for a send", checks=CHECKS, seeds=2)
+async def lost_responses():
+    clients = await warm_up()
+    victim = random.choice(others(clients, busiest(clients.nodes, STARTUP_MS)))
+    # The receiver acts on the message, but the broker never learns of it.
+    for nth in range(1, 6):
+        sending = start(clients.send(victim, random.choice(clients.keys), 2000))
+        if await wait_for(delivered=True, src=victim, nth=nth, timeout=150):
+            cut = net.isolate(victim)
+            await sleep(30)
+            net.heal(cut)
+        await sending
     await clients.expect_recovery(clients.nodes, f"All faults have been over since {now():,.0f} ms.")
     clients.check_history()
 

@@ -1,7 +1,7 @@
 # The clients of the Kafka-style log. They remember what brokers have confirmed, and read it back.
 from typing import Any
 
-from lib.outside import all_served, calls, outcome, well_formed
+from lib.outside import Call, all_served, calls, outcome, well_formed
 from sim import activity, check, client, gather, now, random, sleep
 
 STARTUP_MS = 2000
@@ -157,10 +157,12 @@ class Clients:
             self.note(op)
         await gather(*[self.read_back(node) for node in self.nodes])
         all_served("available", self.ops)
-        self.check_history()
+        self.check_history(workload.ops() if workload else [])
 
-    def check_history(self) -> None:
+    def check_history(self, workload_ops: list | None = None) -> None:
         activity(len(self.ops) >= 10, f"Clients sent only {len(self.ops)} requests.")
+        about_messages = [op for op in self.ops if not isinstance(op, Call) and op.request["type"] in ("send", "poll")]
+        about_messages += [op for op in workload_ops or [] if op["type"] in ("send", "poll")]
         # The second call would repeat a failure of the first one under the wrong name.
-        if self.is_well_formed and check.kafka("offsets", only=["send", "poll"])["valid"] is True:
+        if self.is_well_formed and check.kafka("offsets", about_messages)["valid"] is True:
             check.kafka("committed", durable_commits=True)
