@@ -20,6 +20,8 @@ class Call:
         self.client, self.node, self.request, self.events = op["client"], op["node"], op["request"], op["events"]
         self.body, self.ok, self.code = op["response"], op["ok"], op["code"]
         self.sent_at, self.done_at = op["invoked"], op["ended"]
+        # A workload hides a malformed response, and keeps only a text about it.
+        self.malformed = op["malformed"]
 
     def took(self) -> float:
         return self.done_at - self.sent_at
@@ -44,7 +46,10 @@ def shorten(body: dict | None) -> str:
 def outcome(op: Any) -> str:
     """An operation in words: "c1's read (key 3) to n2 at 310 ms got error 11 (temporarily unavailable)"."""
     waited = f" within {op.took():,.0f} ms" if op.body is None else ""
-    return f"{op.client}'s {shorten(op.request)} to {op.node} at {op.sent_at:,.0f} ms got {shorten(op.body)}{waited}"
+    request = f"{op.client}'s {shorten(op.request)} to {op.node} at {op.sent_at:,.0f} ms"
+    if isinstance(op, Call) and op.malformed:
+        return f"{request} got a malformed response: {op.malformed.removesuffix('.')}"
+    return f"{request} got {shorten(op.body)}{waited}"
 
 
 def well_formed(name: str, op: Any, fields: dict | None = None, errors: Any = None) -> bool:
