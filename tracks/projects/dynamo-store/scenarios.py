@@ -32,7 +32,7 @@ async def shop(clients, nodes, keys, rounds):
 # Stage 1
 
 
-@scenario("Two puts use the same context", checks=CHECKS, seeds=1)
+@scenario("Two puts use the same context", checks=CHECKS)
 async def siblings():
     _, clients = await begin(1)
     key, other = clients.new_keys(2)
@@ -95,7 +95,7 @@ async def concurrent_puts():
     clients.finish()
 
 
-@scenario("The power fails right after a response", checks=CHECKS, seeds=2)
+@scenario("The power fails right after a response", checks=CHECKS)
 async def power_cut():
     nodes, clients = await begin()
     keys, node = clients.new_keys(3), random.choice(nodes)
@@ -115,7 +115,7 @@ async def power_cut():
     clients.finish()
 
 
-@scenario("Clients put 60 large values", checks=CHECKS + ["shared"], seeds=1)
+@scenario("Clients put 60 large values", checks=CHECKS + ["shared"])
 async def large_values():
     nodes, clients = await begin()
     keys = await fill(clients, nodes, LARGE_KEYS, LARGE_CHARACTERS)
@@ -142,7 +142,7 @@ async def crash(victim, disk="keep"):
     net.heal(cut)
 
 
-@scenario("Each node crashes right after it has confirmed a put", checks=CHECKS, seeds=2)
+@scenario("Each node crashes right after it has confirmed a put", checks=CHECKS)
 async def one_down():
     nodes, clients = await begin()
     keys = clients.new_keys(3)
@@ -202,7 +202,7 @@ async def partitions():
 # Stage 5
 
 
-@scenario("All five nodes lose their disks, two of them at the end of a partition", checks=CHECKS, seeds=2)
+@scenario("All five nodes lose their disks, two of them at the end of a partition", checks=CHECKS)
 async def lost_disks():
     nodes, clients = await begin()
     unread, busy = await fill(clients, nodes, 8, 0), clients.new_keys(2)
@@ -244,7 +244,7 @@ async def bytes_sent_within(ms):
     return total() - before
 
 
-@scenario("The store is idle, and then one node misses five puts", checks=CHECKS + ["cheap"], seeds=1)
+@scenario("The store is idle, and then one node misses five puts", checks=CHECKS + ["cheap"])
 async def cheap_repair():
     nodes, clients = await begin()
     keys = random.sample(await fill(clients, nodes, 200, 200), 5)
@@ -269,7 +269,7 @@ async def cheap_repair():
 # Stage 7
 
 
-@scenario("A sixth node joins while clients put and get", checks=CHECKS + ["shared"], seeds=1)
+@scenario("A sixth node joins while clients put and get", checks=CHECKS + ["shared"])
 async def new_node():
     nodes, clients = await begin()
     keys, busy = await fill(clients, nodes, LARGE_KEYS, LARGE_CHARACTERS), clients.new_keys(3)

@@ -26,7 +26,7 @@ async def random_load(clients, operations):
 # Stage 1
 
 
-@scenario("A client sends, polls and commits", checks=CHECKS, seeds=1)
+@scenario("A client sends, polls and commits", checks=CHECKS)
 async def first_messages():
     clients = await begin(1)
     key = clients.keys[0]
@@ -42,7 +42,7 @@ async def first_messages():
     await clients.judge()
 
 
-@scenario("Two clients use one broker", checks=CHECKS, seeds=1)
+@scenario("Two clients use one broker", checks=CHECKS)
 async def one_broker():
     clients = await begin(1)
     await clients.judge(await random_load(clients, 80))
@@ -67,7 +67,7 @@ async def same_key():
     await clients.judge()
 
 
-@scenario("Clients commit on one broker and list on the other", checks=CHECKS, seeds=1)
+@scenario("Clients commit on one broker and list on the other", checks=CHECKS)
 async def shared_offsets():
     clients = await begin(2)
     for first, second in [("n1", "n2"), ("n2", "n1")]:
@@ -88,7 +88,7 @@ MESSAGES_MAX = 3.5
 LATENCY_MAX_MS = 50
 
 
-@scenario("Four clients send up to 1,000 requests per second", checks=CHECKS + ["cheap"], seeds=1)
+@scenario("Four clients send up to 1,000 requests per second", checks=CHECKS + ["cheap"])
 async def busy():
     clients = await begin(2)
     before = trace.stats()["sent"]
@@ -130,7 +130,7 @@ def random_text(characters):
     return crypto.hex(crypto.hkdf(str(random.random()), length=characters // 2))
 
 
-@scenario("Clients send large messages", checks=CHECKS + ["metadata"], seeds=1)
+@scenario("Clients send large messages", checks=CHECKS + ["metadata"])
 async def large_messages():
     clients = three_brokers()
     await sleep(STARTUP_MS)
@@ -178,7 +178,7 @@ async def restore_power(clients):
     await clients.expect_recovery(clients.nodes, context)
 
 
-@scenario("The power fails during writes, and right after responses", checks=CHECKS, seeds=2)
+@scenario("The power fails during writes, and right after responses", checks=CHECKS)
 async def power_cuts():
     clients = await warm_up()
     pollers = {node: client() for node in clients.nodes}
@@ -226,7 +226,7 @@ async def keep_trying(clients, node, ms):
         await sleep(max(0, began + PROBE_MS - now()))
 
 
-@scenario("One broker after the other loses its disk, and then the power fails", checks=CHECKS, seeds=2)
+@scenario("One broker after the other loses its disk, and then the power fails", checks=CHECKS)
 async def lost_disks():
     clients = await warm_up()
     intact, restarted = list(clients.nodes), STARTUP_MS
@@ -254,7 +254,7 @@ async def lost_disks():
 # Stage 6
 
 
-@scenario("n1 is down from the start, and whenever a broker returns, the next one crashes", checks=CHECKS, seeds=2)
+@scenario("n1 is down from the start, and whenever a broker returns, the next one crashes", checks=CHECKS)
 async def rolling_crashes():
     clients = three_brokers()
     # Many programs give the first broker a special role.
@@ -279,7 +279,7 @@ async def rolling_crashes():
     clients.check_history()
 
 
-@scenario("A broker that has missed messages returns while both others are down", checks=CHECKS, seeds=2)
+@scenario("A broker that has missed messages returns while both others are down", checks=CHECKS)
 async def stale_broker():
     clients = await warm_up()
     stale, first, last = random.sample(clients.nodes, 3)
@@ -305,7 +305,7 @@ def pause(clients, victim):
     fault.pause(victim)
 
 
-@scenario("Brokers are cut off or paused, and clients keep using them", checks=CHECKS, seeds=2)
+@scenario("Brokers are cut off or paused, and clients keep using them", checks=CHECKS)
 async def replaced_brokers():
     clients = await warm_up()
     latecomers, since = [client() for _ in range(3)], STARTUP_MS
@@ -337,7 +337,7 @@ async def replaced_brokers():
     clients.check_history()
 
 
-@scenario("A broker is cut off after each of its messages for a send", checks=CHECKS, seeds=2)
+@scenario("A broker is cut off after each of its messages for a send", checks=CHECKS)
 async def lost_responses():
     clients = await warm_up()
     victim = random.choice(others(clients, busiest(clients.nodes, STARTUP_MS)))
@@ -353,7 +353,7 @@ async def lost_responses():
     clients.check_history()
 
 
-@scenario("Messages are lost while brokers crash, pause and are cut off", checks=CHECKS, seeds=2)
+@scenario("Messages are lost while brokers crash, pause and are cut off", checks=CHECKS)
 async def all_faults():
     clients = await warm_up()
     causes = random.sample([cut_from_brokers, cut_from_all, pause, lambda _, victim: fault.kill(victim)], 4)

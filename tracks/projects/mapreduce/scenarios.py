@@ -23,7 +23,7 @@ async def small_jobs(runner):
 # Stage 1
 
 
-@scenario("A job counts the words of three texts", checks=CHECKS, seeds=1)
+@scenario("A job counts the words of three texts", checks=CHECKS)
 async def word_count():
     runner = await begin(1)
     texts = {"fable": "the fox saw the dog", "blank": "", "sequel": "the dog ran"}
@@ -72,7 +72,7 @@ async def parallel_jobs():
 RECEIVED_MAX = 200_000 * 60 // 100
 
 
-@scenario("The standard job has 200 kB of values", checks=CHECKS + ["shuffle"], seeds=1)
+@scenario("The standard job has 200 kB of values", checks=CHECKS + ["shuffle"])
 async def large_values():
     runner, nodes = await begin(), ["n1"] + WORKERS
     op = await runner.run(random_job("standard", 20, 48, 50, characters=200), PARALLEL_MS)
@@ -201,7 +201,7 @@ async def coordinator_crashes():
     runner.check_waste(job)
 
 
-@scenario("The client repeats its request during the job and after it", checks=CHECKS + ["thrifty"], seeds=1)
+@scenario("The client repeats its request during the job and after it", checks=CHECKS + ["thrifty"])
 async def repeated_request():
     runner, job = await begin(), standard_job()
     began, first = now(), start(runner.run(job, CRASHES_MS))
