@@ -117,6 +117,11 @@ class Cluster:
                 fault.resume(node)
                 fault.restart(node)
 
+    async def storm(self, rounds: int, everywhere: bool = False, delay_ms: int = 300) -> None:
+        """All kinds of faults, on a bad network."""
+        disturb(everywhere, delay_ms)
+        await self.churn(rounds, crashes=True)
+
     # The leader
 
     async def ask(self, nodes: list[str]) -> list:

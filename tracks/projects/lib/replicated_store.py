@@ -1,12 +1,10 @@
-# The clients of the project raft-store, and the situations that several of its scenarios stage.
+# The clients of the project raft-store, and the checks of its leaders and its history.
 from typing import Any
 
-from lib.elected import Cluster, expect, may_have_worked, precedes
+from lib.elected import Cluster, may_have_worked, precedes
 from lib.outside import is_served, outcome
-from lib.requests import describe
-from sim import check, client, crypto, disks, fault, gather, now, random, sleep, trace
+from sim import check, client, crypto, fault, gather, random, sleep, trace
 
-DISK_BYTES = 32000
 CAS_OK = {"type": "cas_ok"}
 
 
@@ -53,17 +51,6 @@ def judge_refusal(op: Any, ops: list) -> None:
             return
     state = "existed" if op.code == 20 else f"still held {op.request['from']}"
     check("linearizable", False, f"{outcome(last)}, so the key {state} when {outcome(op)}.", [last, op])
-
-
-class Session:
-    """A client that numbers its requests."""
-
-    def __init__(self) -> None:
-        self.caller, self.seq = client(), 0
-
-    def number(self, body: dict) -> dict:
-        self.seq += 1
-        return {**body, "client": self.caller.name, "seq": self.seq}
 
 
 class Election(Cluster):
@@ -161,90 +148,3 @@ class Store(Election):
             if not is_served(op) or random.randint(1, 4) == 1:
                 node = random.choice(self.nodes)
             await sleep(random.randint(10, 90))
-
-    # Retries
-
-    async def count_under(self, faults: Any, clients: int, *loops: Any) -> None:
-        """Each client counts up its own key with `cas`, and retries. A second execution would get error 22."""
-        sessions = [Session() for _ in range(clients)]
-        self.unjudged += [session.caller.name for session in sessions]
-        for session in sessions:
-            await self.serve(session.number(write(session.caller.name, 0)), session.caller)
-        await self.serve(self.fresh("start"))
-        unfinished = await self.during(faults, [*[self.count(session) for session in sessions], *loops])
-        for session, attempts in zip(sessions, unfinished):
-            name = session.caller.name
-            last = await self.serve(attempts[-1].request, session.caller)
-            self.expect_counted(last, attempts)
-            context = f"Only {name} changes this key, and {describe(last)} was its last change."
-            expect("once", await self.serve(read(name)), holds(last.request["to"]), context, [last])
-        await self.read_all()
-
-    async def count(self, session: Session) -> list:
-        """Returns the attempts of the last request."""
-        name, node, attempts, body = session.caller.name, random.choice(self.nodes), [], None
-        while self.is_loaded or not attempts:
-            if body is None:
-                attempts, body = [], session.number(cas(name, session.seq - 1, session.seq))
-            op = await self.call(node, body, 300, session.caller)
-            if is_served(op):
-                self.expect_counted(op, attempts)
-                body = None
-            else:
-                node = random.choice(self.nodes)
-            attempts.append(op)
-            await sleep(random.randint(20, 120))
-        return attempts
-
-    def expect_counted(self, op: Any, attempts: list) -> None:
-        if not op.ok:
-            context = f"Only {op.client} changes this key, and the store had confirmed the value {op.request['from']}. "
-            context += "So a request ran twice, or a confirmed write was lost:"
-            expect("once", op, CAS_OK, context, [attempt for attempt in attempts if attempt.code != 11][-3:])
-        check("once", True)
-
-    async def plant_retry(self, key: Any) -> list:
-        """One client's `cas` changes a key from 1 to 2, and another client changes it back."""
-        self.unjudged.append(key)
-        first, second = Session(), Session()
-        await self.serve(first.number(write(key, 1)), first.caller)
-        changed = await self.serve(first.number(cas(key, 1, 2)), first.caller)
-        expect("once", changed, CAS_OK, "The key holds 1.")
-        return [changed, await self.serve(second.number(write(key, 1)), second.caller)]
-
-    async def retry_planted(self, planted: list) -> None:
-        """Repeats the `cas` of `plant_retry` from another `src`."""
-        changed, reverted = planted
-        context = f"{describe(changed)} succeeded, and then {reverted.client} wrote 1 again. {self.context}"
-        again = await self.serve(changed.request)
-        expect("once", again, CAS_OK, f"{context} A retry must get the first result, but", planted)
-        found = await self.serve(read(changed.request["key"]))
-        expect("once", found, holds(1), f"{context} After a retry of the cas,", [*planted, again])
-
-    # The disk
-
-    def filler(self) -> dict:
-        """Four keys of 500 characters, and the few small keys of a scenario, stay below 4,000 bytes."""
-        self.values += 1
-        key = f"large-{self.values % 4}"
-        if key not in self.unjudged:
-            self.unjudged.append(key)
-        return write(key, noise(500))
-
-    async def keep_filling(self) -> None:
-        caller, node = client(), random.choice(self.nodes)
-        while self.is_loaded:
-            if not (await self.call(node, self.filler(), 300, caller)).ok:
-                node = random.choice(self.nodes)
-            await sleep(random.randint(10, 40))
-
-    def disk_bytes(self, node: str) -> int:
-        sizes = {name: len(content) for name, content in disks.files(node).items()}
-        total = sum(sizes.values())
-        if total > DISK_BYTES:
-            largest = max(sizes, key=lambda name: sizes[name])
-            reason = f"At {now():,.0f} ms, the files of {node} take {total:,} bytes (at most {DISK_BYTES:,}). "
-            reason += f"The largest is {largest}, with {sizes[largest]:,}. The current data is less than 4,000 bytes."
-            check("disk", False, reason, self.ops[-1])
-        check("disk", True)
-        return total

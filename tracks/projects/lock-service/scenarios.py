@@ -1,5 +1,5 @@
 """Scripts try to get a lock at the worst moments. The checks of the history decide whether a success was too early."""
-from lib.elected import SLOW_SYNC_MS, disturb, expect
+from lib.elected import SLOW_SYNC_MS, expect
 from lib.lock_clients import REFUSED, LockService, acquire, events_of, longest, release, revision_of, sleep_until
 from lib.lock_clients import token_of, watch
 from lib.outside import all_served, outcome, show_recovery
@@ -13,7 +13,7 @@ FAST_PPM = 100000
 # Stage 1
 
 
-@scenario("Owners take turns", checks=LOCKS, seeds=1)
+@scenario("Owners take turns", checks=LOCKS)
 async def turns():
     async with LockService(1, LOCKS) as service:
         first = await service.take("printer", "worker-1")
@@ -36,7 +36,7 @@ async def turns():
 # Stage 2
 
 
-@scenario("Owners renew or disappear, while the clocks go wrong", checks=[*LOCKS, "expires"], seeds=1)
+@scenario("Owners renew or disappear, while the clocks go wrong", checks=[*LOCKS, "expires"])
 async def leases():
     async def renews():
         grant = await service.take("printer", "worker-1", 2000)
@@ -75,7 +75,7 @@ async def leases():
 # Stage 3
 
 
-@scenario("An owner sleeps past its lease, and then writes", checks=PUTS, seeds=1)
+@scenario("An owner sleeps past its lease, and then writes", checks=PUTS)
 async def fencing():
     async def put(lock=None, token=0):
         op = await service.serve(service.put(lock, token))
@@ -112,7 +112,7 @@ def set_clocks(nodes):
         clock.drift(node, random.choice([0, FAST_PPM]))
 
 
-@scenario("The leader is cut off right after a renewal, and the owner stays with it", checks=[*LOCKS, "expires"], seeds=1)
+@scenario("The leader is cut off right after a renewal, and the owner stays with it", checks=[*LOCKS, "expires"])
 async def failover():
     async def keep_renewing(node, caller):
         while service.is_loaded:
@@ -134,7 +134,7 @@ async def failover():
         service.is_loaded = False
 
 
-@scenario("Owners renew just as their leases end, and the disks are slow", checks=LOCKS, seeds=1)
+@scenario("Owners renew just as their leases end, and the disks are slow", checks=LOCKS)
 async def late_renewals():
     async def renew_after(ms):
         lock, caller = f"lock-{ms}", client()
@@ -151,7 +151,7 @@ async def late_renewals():
         await gather(*[renew_after(ms) for ms in range(280, 680, 20)])
 
 
-@scenario("After many puts, all nodes lose power", checks=[*PUTS, "expires"], seeds=1)
+@scenario("After many puts, all nodes lose power", checks=[*PUTS, "expires"])
 async def power_cut():
     async with LockService(3, PUTS) as service:
         for owner in ("worker-1", "worker-2", "worker-3"):
@@ -171,23 +171,19 @@ async def power_cut():
         await service.outlast(abandoned, "worker-4")
 
 
-@scenario("Workers share a lock while nodes and messages fail", checks=PUTS, seeds=2)
+@scenario("Workers share a lock while nodes and messages fail", checks=PUTS)
 async def workers():
-    async def faults():
-        disturb()
-        await service.churn(4, crashes=True)
-
     async with LockService(5, PUTS) as service:
         set_clocks(service.nodes)
         await service.take("start", "worker-0")
-        await service.during(faults(), [service.work(f"worker-{number}") for number in (1, 2, 3)])
+        await service.during(service.storm(4), [service.work(f"worker-{number}") for number in (1, 2, 3)])
         await service.serve(service.put())
 
 
 # Stage 5
 
 
-@scenario("Clients watch for old, new and future revisions", checks=[*PUTS, "prompt"], seeds=1)
+@scenario("Clients watch for old, new and future revisions", checks=[*PUTS, "prompt"])
 async def watches():
     def expect_soon(op, since, what):
         is_soon = bool(events_of(op)) and op.done_at <= since + 50
@@ -220,13 +216,14 @@ async def watches():
         check("prompt", is_patient or not op.events, reason + "(expected: no events, after 500 to 900 ms).", op)
 
 
-@scenario("A leader is cut off with a put, and a node that was far behind takes over", checks=PUTS, seeds=1)
+@scenario("A leader is cut off with a put, and a node that was far behind takes over", checks=PUTS)
 async def watch_after_failover():
     async with LockService(3, PUTS) as service:
         last = revision_of(await service.serve(service.put()))
         old = await service.agree()
         service.split(service.others(old))
         waiting = [start(service.call(old, body, caller=client())) for body in (watch(last + 1), service.put())]
+        await service.leader()
         for _ in range(5):
             await gather(*[service.serve(service.put(padding=1000)) for _ in range(4)])
         for call in waiting:
@@ -236,12 +233,8 @@ async def watch_after_failover():
         await service.watch_all()
 
 
-@scenario("Clients watch changing nodes while nodes and messages fail", checks=PUTS, seeds=2)
+@scenario("Clients watch changing nodes while nodes and messages fail", checks=PUTS)
 async def watchers():
-    async def faults():
-        disturb()
-        await service.churn(3, crashes=True)
-
     async def writer(caller):
         while service.is_loaded:
             await service.call(random.choice(service.nodes), service.put(), 300, caller)
@@ -249,5 +242,5 @@ async def watchers():
 
     async with LockService(3, PUTS) as service:
         await service.serve(service.put())
-        await service.during(faults(), [writer(client()), writer(client()), service.follow(), service.follow()])
+        await service.during(service.storm(3), [writer(client()), writer(client()), service.follow(), service.follow()])
         await service.watch_all()

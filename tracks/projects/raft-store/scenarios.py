@@ -1,11 +1,11 @@
 """Each classic bug of consensus gets a staged moment. Then random faults look for the rest."""
 from lib.elected import SLOW_SYNC_MS, SYNC_MS, disturb, expect
 from lib.evidence import most_within
-from lib.outside import all_served, is_served, outcome, show_recovery
-from lib.replicated_store import CAS_OK, Election, Session, Store, cas, error, holds, noise, read, write
+from lib.outside import all_served, outcome, show_recovery
+from lib.replicated_store import CAS_OK, Election, Store, cas, error, holds, read, write
 from lib.requests import describe
-from sim import check, client, constant, disks, fault, figure, gather, measure, net, now, random, scenario, sleep
-from sim import start, trace, wait_for, workload
+from sim import check, client, constant, disks, fault, gather, net, now, random, scenario, sleep, start, trace
+from sim import wait_for, workload
 
 ELECTION = ["responses", "one-leader", "progress"]
 STORE = ["responses", "linearizable", "progress"]
@@ -13,7 +13,7 @@ STORE = ["responses", "linearizable", "progress"]
 # Stage 1
 
 
-@scenario("Clients read, write and compare", checks=STORE, seeds=1)
+@scenario("Clients read, write and compare", checks=STORE)
 async def one_node():
     async with Store(1) as store:
         key, value, written = random.randint(1, 99), random.randint(1, 99), {"type": "write_ok"}
@@ -32,7 +32,7 @@ async def one_node():
 # Stage 2
 
 
-@scenario("Three nodes start, and nothing fails", checks=[*ELECTION, "cost"], seeds=1)
+@scenario("Three nodes start, and nothing fails", checks=[*ELECTION, "cost"])
 async def first_election():
     async with Election(3) as group:
         await group.agree()
@@ -45,7 +45,7 @@ async def first_election():
         check("cost", most <= 120, f"The nodes sent {most} messages in the second after {begin:,.0f} ms (at most 120).")
 
 
-@scenario("Three of seven nodes are cut off, again and again", checks=ELECTION, seeds=1)
+@scenario("Three of seven nodes are cut off, again and again", checks=ELECTION)
 async def many_elections():
     async with Election(7) as group:
         for _ in range(2):
@@ -56,7 +56,7 @@ async def many_elections():
         await group.agree()
 
 
-@scenario("Four nodes split into halves, and messages arrive twice", checks=ELECTION, seeds=1)
+@scenario("Four nodes split into halves, and messages arrive twice", checks=ELECTION)
 async def no_majority():
     async with Election(4) as group:
         await group.agree()
@@ -75,7 +75,7 @@ async def no_majority():
         await group.agree()
 
 
-@scenario("A node sleeps through an election, and then starts its own", checks=ELECTION, seeds=1)
+@scenario("A node sleeps through an election, and then starts its own", checks=ELECTION)
 async def rivals():
     async with Election(5) as group:
         await group.stage_rivals(power_cut=False)
@@ -84,7 +84,7 @@ async def rivals():
 # Stage 3
 
 
-@scenario("Clients write at every node, and then the leader crashes", checks=STORE, seeds=1)
+@scenario("Clients write at every node, and then the leader crashes", checks=STORE)
 async def failover():
     async with Store(3) as store:
         leader = await store.agree()
@@ -100,7 +100,7 @@ async def failover():
         await store.read_all()
 
 
-@scenario("A node misses a write, and the leader is cut off right after confirming it", checks=STORE, seeds=2)
+@scenario("A node misses a write, and the leader is cut off right after confirming it", checks=STORE)
 async def missed_write():
     async with Store(3) as store:
         await store.serve(store.fresh("tea"))
@@ -115,7 +115,7 @@ async def missed_write():
             await store.heal()
 
 
-@scenario("The old leader and one follower are cut off, and clients keep using them", checks=STORE, seeds=1)
+@scenario("The old leader and one follower are cut off, and clients keep using them", checks=STORE)
 async def minority():
     async with Store(5) as store:
         await store.serve(store.fresh("tea"))
@@ -137,7 +137,7 @@ async def minority():
         await store.read_all()
 
 
-@scenario("A paused leader wakes up, and gets responses from before its pause", checks=STORE, seeds=1)
+@scenario("A paused leader wakes up, and gets responses from before its pause", checks=STORE)
 async def paused_leader():
     async with Store(3) as store:
         await store.serve(store.fresh("tea"))
@@ -162,7 +162,7 @@ async def paused_leader():
         await first
 
 
-@scenario("A write reaches the other nodes, but their responses are lost", checks=STORE, seeds=1)
+@scenario("A write reaches the other nodes, but their responses are lost", checks=STORE)
 async def lost_responses():
     async with Store(3) as store:
         await store.serve(store.fresh("tea"))
@@ -184,7 +184,7 @@ async def lost_responses():
         await store.read_all()
 
 
-@scenario("An old message of the leader arrives after newer ones", checks=STORE, seeds=1)
+@scenario("An old message of the leader arrives after newer ones", checks=STORE)
 async def late_message():
     async with Store(3) as store:
         await store.serve(store.fresh("tea"))
@@ -204,7 +204,7 @@ async def late_message():
         await waiting
 
 
-@scenario("Two leaders are cut off with one write each, and return in turn", checks=STORE, seeds=1)
+@scenario("Two leaders are cut off with one write each, and return in turn", checks=STORE)
 async def figure_8():
     async with Store(3) as store:
         await store.serve(store.fresh("start"))
@@ -230,7 +230,7 @@ async def figure_8():
             await store.heal()
 
 
-@scenario("Messages are lost, duplicated and delayed", checks=STORE, seeds=2)
+@scenario("Messages are lost, duplicated and delayed", checks=STORE)
 async def bad_network():
     async def faults():
         disturb()
@@ -242,7 +242,7 @@ async def bad_network():
         await store.under_load(faults(), clients=5)
 
 
-@scenario("Maelstrom's lin-kv workload, with partitions and pauses", checks=STORE, seeds=1)
+@scenario("Maelstrom's lin-kv workload, with partitions and pauses", checks=STORE)
 async def maelstrom():
     async with Store(5) as store:
         await store.serve(store.fresh("start"))
@@ -257,7 +257,7 @@ async def maelstrom():
 # Stage 4
 
 
-@scenario("All nodes lose power right after a write is confirmed", checks=STORE, seeds=1)
+@scenario("All nodes lose power right after a write is confirmed", checks=STORE)
 async def power_cut():
     async with Store(3) as store:
         await store.serve(store.fresh("tea"))
@@ -273,14 +273,14 @@ async def power_cut():
             await store.heal()
 
 
-@scenario("Nodes restart right after they have chosen a leader", checks=ELECTION, seeds=1)
+@scenario("Nodes restart right after they have chosen a leader", checks=ELECTION)
 async def forgotten_vote():
     async with Election(5) as group:
         disks.rules(sync_ms=SLOW_SYNC_MS)
         await group.stage_rivals(power_cut=True)
 
 
-@scenario("A single node crashes in the middle of its writes", checks=STORE, seeds=1)
+@scenario("A single node crashes in the middle of its writes", checks=STORE)
 async def torn_writes():
     async with Store(1) as store:
         disks.rules(crash="torn", sector=16)
@@ -293,43 +293,22 @@ async def torn_writes():
         await store.read_all()
 
 
-@scenario("Five nodes crash and restart on a bad network", checks=STORE, seeds=2)
+@scenario("Five nodes crash and restart on a bad network", checks=STORE)
 async def churn():
-    async def faults():
-        disturb(delay_ms=2000)
-        await store.churn(4, crashes=True)
-
     async with Store(5) as store:
         disks.rules(crash="torn", sector=16)
-        await store.under_load(faults(), clients=3)
+        await store.under_load(store.storm(4, delay_ms=2000), clients=3)
 
 
 # Stage 5
+from lib.store_retries import RetryStore, Session
 
 
-@scenario("Clients repeat their requests", checks=["responses", "once", "progress"], seeds=1)
+@scenario("Retries reach the same leader, a new one, and a restarted one", checks=["responses", "once", "progress"])
 async def retries():
-    async with Store(3) as store:
-        await store.retry_planted(await store.plant_retry("tea"))
-        one, other = Session(), Session()
-        body = one.number(cas("tea", 1, 3))
-        for op in await gather(store.serve(body, one.caller), store.serve(body)):
-            expect("once", op, CAS_OK, "The key held 1, and two copies of one request arrived together.")
-        refused = await store.serve(one.number(cas("tea", 4, 5)), one.caller)
-        changed = await store.serve(other.number(write("tea", 4)), other.caller)
-        context = f"{outcome(refused)}. A retry must get the same result, but"
-        expect("once", await store.serve(refused.request), error(22), context, [refused, changed])
-        expect("once", await store.serve(read("tea")), holds(4), f"After {describe(changed)},", [changed])
-        newer = await store.serve(other.number(write("tea", 6)), other.caller)
-        late = await store.caller.call(await store.leader(), changed.request, timeout=300)
-        context = f"After {describe(newer)}, a late copy of the previous write arrived. Then"
-        expect("once", await store.serve(read("tea")), holds(6), context, [newer, late])
-
-
-@scenario("Retries reach a new leader, and a restarted one", checks=["responses", "once", "progress"], seeds=1)
-async def retry_elsewhere():
-    async with Store(3) as store:
-        planted = await store.plant_retry("tea")
+    async with RetryStore(3) as store:
+        await store.repeat_requests()
+        planted = await store.plant_retry("sugar")
         leader, session = await store.agree(), Session()
         store.unjudged.append("milk")
         await store.serve(session.number(write("milk", 1)), session.caller)
@@ -346,22 +325,18 @@ async def retry_elsewhere():
         await store.retry_planted(planted)
 
 
-@scenario("Clients count and retry while nodes and messages fail", checks=[*STORE, "once"], seeds=2)
+@scenario("Clients count and retry while nodes and messages fail", checks=[*STORE, "once"])
 async def counters():
-    async def faults():
-        disturb(everywhere=True)
-        await store.churn(3, crashes=True)
-
-    async with Store(3) as store:
-        await store.count_under(faults(), 3)
+    async with RetryStore(3) as store:
+        await store.count_under(store.storm(3, everywhere=True), 3)
 
 
 # Stage 6
 
 
-@scenario("A node misses 40 kB of writes, and then takes over", checks=[*STORE, "once", "disk"], seeds=1)
+@scenario("A node misses 40 kB of writes, and then takes over", checks=[*STORE, "once", "disk"])
 async def far_behind():
-    async with Store(3) as store:
+    async with RetryStore(3) as store:
         await store.serve(store.fresh(1))
         away = store.others(await store.agree())[0]
         if random.randint(0, 1):
@@ -386,112 +361,44 @@ async def far_behind():
         store.disk_bytes(away)
 
 
-@scenario("A single node crashes while it frees disk space", checks=[*STORE, "once", "disk"], seeds=1)
+@scenario("A single node crashes while it frees disk space", checks=[*STORE, "once", "disk"])
 async def crash_in_compaction():
-    async def fill_until(is_done):
-        # These 70 values are more than the disk budget, so the node has to free space on the way.
-        for _ in range(70):
-            for body in (store.filler(), store.fresh("last")):
-                if not is_served(await store.call("n1", body, 100)):
-                    return
-            if is_done():
-                return
-
-    def has_shrunk():
-        sizes.append(store.disk_bytes("n1"))
-        return sizes[-1] < sizes[-2]
-
-    async with Store(1) as store:
+    async with RetryStore(1) as store:
         disks.rules(crash="torn", sector=16)
-        planted, sizes = await store.plant_retry("tea"), [0]
+        planted = await store.plant_retry("tea")
         await store.serve(store.fresh(1))
         first = len(trace.disk_ops("n1"))
-        await fill_until(has_shrunk)
+        await store.fill("n1", until_shrunk=True)
         await sleep(20)
         used = [op["op"] for op in trace.disk_ops("n1")[first:]]
         for kind in ("write", "rename", "truncate", "delete"):
             for nth in range(1, min(2, used.count(kind)) + 1):
                 fault.crash("n1", after=f"disk.{kind}", nth=nth)
-                await fill_until(lambda: False)
+                await store.fill("n1", until_shrunk=False)
                 fault.cancel("n1")
                 await store.power_cut()
                 await store.read_all()
                 await store.retry_planted(planted)
 
 
-@scenario("Seven nodes, large values, retries, and all faults at once", checks=[*STORE, "once"], seeds=1)
+@scenario("Seven nodes, large values, retries, and all faults at once", checks=[*STORE, "once"])
 async def everything():
-    async def faults():
-        disturb(everywhere=True)
-        await store.churn(3, crashes=True)
-
-    async with Store(7) as store:
+    async with RetryStore(7) as store:
         disks.rules(crash="torn", sector=16)
-        await store.count_under(faults(), 2, store.keep_filling())
+        await store.count_under(store.storm(3, everywhere=True), 2, store.keep_filling())
 
 
 # Stage 7
+from lib.store_budgets import judge_large_values, judge_many_clients, judge_reads, judge_writes
 
 
-async def settle(store):
-    net.latency(constant(5))
-    await store.serve(store.fresh("tea"))
-    await store.agree()
-    await sleep(1000)
-    return await store.agree()
-
-
-async def in_turn(store, leader, bodies, caller=None):
-    ops = []
-    for body in bodies:
-        ops.append(await store.call(leader, body, caller=caller))
-        if not all_served("progress", ops[-1:], "Nothing failed, but"):
-            break
-    return ops
-
-
-def check_median(ops, what, most):
-    median = measure.latency(ops, quantile=0.5).get("value") or 0
-    typical = sorted(ops, key=lambda op: op.took())[len(ops) // 2]
-    reason = f"The median latency of {what} is {median:,.0f} ms (at most {most}). See {describe(typical)}."
-    check("speed", median <= most, reason, typical)
-    return round(median, 1)
-
-
-@scenario("One client writes and reads as fast as it can", checks=[*STORE, "cost", "speed"], seeds=1)
-async def one_fast_client():
-    def traffic(ops):
-        return [sent for sent in store.traffic() if ops[0].sent_at <= sent["sent_at"] < ops[-1].done_at]
-
-    def syncs():
-        return sum(disks.counters(node)["syncs"] for node in store.nodes)
-
+@scenario("Clients write and read as fast as they can", checks=[*STORE, "cost", "speed"])
+async def budgets():
     async with Store(3) as store:
-        leader = await settle(store)
-        # A write needs 10 ms for a round trip and 4 ms for two syncs. It needs 4 messages, or 6 with a notice of its
-        # commit, and heartbeats of 120 messages per second add 4 in 33 ms.
-        ops = await in_turn(store, leader, [store.fresh("tea") for _ in range(40)])
-        messages = len(traffic(ops)) / 40
-        check("cost", messages <= 10, f"The nodes sent {messages:.1f} messages per write (at most 10).", ops[-1])
-        figure("messages per operation", round(messages, 2), at_most=10)
-        figure("median latency", check_median(ops, "40 writes", 33), "ms", at_most=33)
-        before = syncs()
-        ops = await in_turn(store, leader, [read("tea")] * 40)
-        check("cost", syncs() - before <= 6, f"40 reads caused {syncs() - before} syncs (at most 6).", ops[-1])
-        check_median(ops, "40 reads", 33)
-        # Two followers need 100,000 bytes.
-        store.unjudged.append("large")
-        ops = await in_turn(store, leader, [write("large", noise(5000)) for _ in range(10)])
-        size = sum(sent["bytes"] for sent in traffic(ops))
-        check("cost", size <= 200000, f"The nodes sent {size:,} bytes for 10 large values (at most 200,000).", ops[-1])
-
-
-@scenario("30 clients write at once, and the disks are slow", checks=[*STORE, "speed"], seeds=1)
-async def many_clients():
-    async with Store(3) as store:
-        leader = await settle(store)
-        # One sync per write makes each client wait 300 ms. A batch needs 30 ms, and may wait for two earlier ones.
-        disks.rules(sync_ms=10)
-        loops = [in_turn(store, leader, [store.fresh(key) for _ in range(3)], client()) for key in range(30)]
-        check_median([op for ops in await gather(*loops) for op in ops], "the writes", 150)
-        await store.read_all()
+        net.latency(constant(5))
+        await store.serve(store.fresh("tea"))
+        await store.agree()
+        await sleep(1000)
+        leader = await store.agree()
+        for judge in (judge_writes, judge_reads, judge_large_values, judge_many_clients):
+            await judge(store, leader)
