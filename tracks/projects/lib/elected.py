@@ -128,6 +128,7 @@ class Cluster:
         """Sends `leader` to these nodes, and returns the operations whose response names a leader."""
         found = []
         for op in await ask_all(self.observer, nodes, {"type": "leader"}, timeout=100):
+            check_handled(op)
             is_known = op.ok and op.body.get("leader") is not None
             if well_formed("responses", op, {"leader": str, "term": int} if is_known else {"leader": None}, [0, 11, 13]):
                 if is_known:
@@ -190,6 +191,7 @@ class Cluster:
 
     def record(self, op: Any) -> None:
         if op.events:
+            check_handled(op)
             well_formed("responses", op, self.fields.get(op.request["type"]), self.errors)
             self.ops.append(op)
 
@@ -249,11 +251,23 @@ def may_have_worked(op: Any) -> bool:
     return op.ok or op.code in UNKNOWN
 
 
+def check_handled(op: Any) -> None:
+    """Each stage brings new requests, so a missing handler is the first failure that a learner sees."""
+    if op.code == 10:
+        check("responses", False, f'{outcome(op)}. Add a handler with @node.on("{op.request["type"]}").', op)
+
+
 def expect(name: str, op: Any, expected: dict, context: str = "", witness: Any = ()) -> bool:
     """Checks that a response has these fields. `witness` lists the earlier operations that explain why."""
     if not op.events or all((op.body or {}).get(field) == value for field, value in expected.items()):
         return check(name, True)
     return check(name, False, f"{context} {outcome(op)} (expected: {text(expected)}).".strip(), [*witness, op])
+
+
+async def finish(started: list) -> None:
+    """Waits for requests that `start` has begun, so that they are part of the history."""
+    for call in started:
+        await call
 
 
 def disturb(everywhere: bool = False, delay_ms: int = 300) -> None:

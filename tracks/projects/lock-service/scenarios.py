@@ -1,5 +1,5 @@
 """Scripts try to get a lock at the worst moments. The checks of the history decide whether a success was too early."""
-from lib.elected import SLOW_SYNC_MS, expect
+from lib.elected import SLOW_SYNC_MS, expect, finish
 from lib.lock_clients import REFUSED, LockService, acquire, events_of, longest, release, revision_of, sleep_until
 from lib.lock_clients import token_of, watch
 from lib.outside import all_served, outcome, show_recovery
@@ -226,8 +226,7 @@ async def watch_after_failover():
         await service.leader()
         for _ in range(5):
             await gather(*[service.serve(service.put(padding=1000)) for _ in range(4)])
-        for call in waiting:
-            await call
+        await finish(waiting)
         await service.heal()
         await service.hand_over(old, service.put())
         await service.watch_all()

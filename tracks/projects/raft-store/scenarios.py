@@ -1,5 +1,5 @@
 """Each classic bug of consensus gets a staged moment. Then random faults look for the rest."""
-from lib.elected import SLOW_SYNC_MS, SYNC_MS, disturb, expect
+from lib.elected import SLOW_SYNC_MS, SYNC_MS, disturb, expect, finish
 from lib.evidence import most_within
 from lib.outside import all_served, outcome, show_recovery
 from lib.replicated_store import CAS_OK, Election, Store, cas, error, holds, read, write
@@ -132,8 +132,7 @@ async def minority():
             await gather(*[store.serve(store.fresh(f"new-{batch}-{n % 8}")) for n in range(50)])
         store.split([old, follower, majority[0]])
         await store.serve(store.fresh("milk"))
-        for call in waiting:
-            await call
+        await finish(waiting)
         await store.read_all()
 
 
@@ -171,7 +170,6 @@ async def lost_responses():
         net.cut_one_way(leader, follower)
         await store.call(follower, store.fresh("passed-on"), 3000)
         await store.heal()
-        await store.serve(store.fresh("tea"))
         leader = await store.agree()
         for node in store.others(leader):
             net.cut_one_way(node, leader)
@@ -207,7 +205,6 @@ async def late_message():
 @scenario("Two leaders are cut off with one write each, and return in turn", checks=STORE)
 async def figure_8():
     async with Store(3) as store:
-        await store.serve(store.fresh("start"))
         # A read shows whether the first write counts as committed. But a read that goes into the log also commits it.
         for number, reads_early in enumerate([True, False]):
             first = await store.agree()
@@ -224,8 +221,7 @@ async def figure_8():
             await store.read_all()
             await store.heal()
             await store.hand_over(first, store.fresh("end"))
-            for call in waiting:
-                await call
+            await finish(waiting)
             await store.read_all()
             await store.heal()
 
