@@ -154,7 +154,8 @@ async def long_partition():
         net.partition(["n1"], ["n2"], ["n3"])
         ends = now() + LONG_PARTITION_MS
         for first in (100, 110, 120):
-            await gather(*[clients.write(node, [first, first + 1, first + 2 + number]) for number, node in enumerate(clients.nodes)])
+            for own_key, node in enumerate(clients.nodes, first + 2):
+                await clients.write(node, [first, first + 1, own_key])
             await sleep(3000)
         await sleep(max(0, ends - now()))
         show_recovery(await recover(clients), at_most=RECOVERY_MS)

@@ -132,7 +132,8 @@ def check_latency(name, item, limit):
         return
     reason = f"The {name} latency was {took:,.0f} ms (expected: under {limit:,} ms). A client broadcast "
     reason += f"{op.request['message']} at {op.node} at {op.sent_at:,.0f} ms, and a read at {read.node} still missed it at "
-    check("latency", False, f"{reason}{read.done_at:,.0f} ms. Every hop takes 100 ms, plus the time that a value waits.", [op, read])
+    reason += f"{read.done_at:,.0f} ms. Every hop takes 100 ms, plus the time that a value waits."
+    check("latency", False, reason, [op, read])
 
 
 async def under_load(messages, median, highest, qualifier=""):
