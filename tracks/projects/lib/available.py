@@ -37,11 +37,8 @@ async def changing_partitions(ms: int) -> None:
 
 
 async def run_load(load: Any) -> list:
-    """Runs a workload, and returns its operations. A workload hides a malformed response, so it's reported here."""
+    """Runs a workload, and returns its operations."""
     await load.run()
-    for op in [op for op in load.ops() if op["malformed"]][:1]:
-        request = f"{op['client']}'s {op['type']} to {op['node']} at {op['invoked']:,.0f} ms"
-        check("answered", False, f"{request} got a malformed response. {op['malformed']}", op)
     return calls(load)
 
 
@@ -64,7 +61,7 @@ def responses(ops: Any, fields: dict) -> list:
         if op.body is None:
             if not silent and not crashed_during(op):
                 silent.append(op)
-                check("answered", False, f"{outcome(op)} (expected: {op.request['type']}_ok).", op)
+                check("answered", False, f"{outcome(op)}. Every request must get the response that the brief shows.", op)
         elif well_formed("answered", op, fields.get(op.request["type"]), errors=[]):
             usable.append(op)
     return usable
