@@ -148,10 +148,12 @@ class Cluster:
         """The node that names itself with the highest term so far, or None."""
         return next((op.node for op in ops if op.body["leader"] == op.node and op.body["term"] >= self.term), None)
 
-    def opinions(self, ops: list) -> str:
+    def give_up_election(self, problem: str, ops: list) -> None:
         named = {op.node: f"{op.body['leader']} with term {op.body['term']}" for op in ops}
         listed = ", ".join([f"{node} names {named.get(node, 'no leader')}" for node in self.connected])
-        return f"{listed}." + (f" The highest term of a leader so far is {self.term}." if self.term >= 0 else "")
+        if not self.claimant(ops) and any(op.body["leader"] == op.node for op in ops):
+            problem = f"no connected node leads with a term as high as {self.term}, which an earlier leader had"
+        self.give_up(f"After 5 s, {problem}: {listed}.", ops)
 
     async def leader(self) -> str:
         """Waits for a leader among the connected nodes. A new one is found before any of its messages arrives."""
@@ -162,7 +164,7 @@ class Cluster:
             if self.last_leader is not None:
                 return self.last_leader
             if now() > deadline:
-                self.give_up(f"After 5 s, none of the connected nodes is the new leader: {self.opinions(ops)}", ops)
+                self.give_up_election("none of the connected nodes is the leader", ops)
             # A new leader has to tell the others, and its messages take at least 2 ms.
             await wait_for(sent=True, timeout=100)
             await sleep(1)
@@ -178,7 +180,7 @@ class Cluster:
                 self.last_leader = leader
                 return leader
             if now() > deadline:
-                self.give_up(f"After 5 s, the connected nodes don't agree on one of them: {self.opinions(ops)}", ops)
+                self.give_up_election("the connected nodes don't agree on one of them", ops)
             await sleep(100)
 
     # Requests

@@ -4,8 +4,8 @@ from lib.evidence import most_within
 from lib.outside import all_served, outcome, show_recovery
 from lib.replicated_store import CAS_OK, Election, Store, cas, error, holds, read, write
 from lib.requests import describe
-from sim import check, client, constant, disks, fault, gather, net, now, random, scenario, sleep, start, trace
-from sim import wait_for, workload
+from sim import actor, check, client, constant, disks, fault, gather, net, now, random, scenario, sleep, start, trace
+from sim import workload
 
 ELECTION = ["responses", "one-leader", "progress"]
 STORE = ["responses", "linearizable", "progress"]
@@ -82,6 +82,7 @@ async def rivals():
 
 
 # Stage 3
+from lib.old_leaders import stage_figure_8, stage_old_responses, stage_replaced_write
 
 
 @scenario("Clients write at every node, and then the leader crashes", checks=STORE)
@@ -136,29 +137,15 @@ async def minority():
         await store.read_all()
 
 
-@scenario("A paused leader wakes up, and gets responses from before its pause", checks=STORE)
-async def paused_leader():
+@scenario("A replaced leader gets a read, and then responses from before its replacement", checks=STORE)
+async def old_responses():
     async with Store(3) as store:
-        await store.serve(store.fresh("tea"))
-        old = await store.agree()
-        followers = store.others(old)
-        for node in followers:
-            net.link(node, old, constant(1500))
-        await wait_for(sent=True, src=old, timeout=500)
-        wakes = now() + 1495
-        await sleep(9)
-        fault.pause(old)
-        for node in followers:
-            net.cut_one_way(old, node)
-        store.note(followers, f"the leader {old} paused")
-        await store.serve(store.fresh("tea"))
-        await sleep(max(0, wakes - now()))
-        first = start(store.call(old, read("tea"), 300, client()))
-        await sleep(1)
-        fault.resume(old)
-        await sleep(20)
-        await store.call(old, read("tea"), 300)
-        await first
+        # Fast elections leave the old leader little time to give up.
+        net.latency(constant(2))
+        held = []
+        actor("network", held.append)
+        for is_paused in (False, False, True):
+            await stage_old_responses(store, held, is_paused)
 
 
 @scenario("A write reaches the other nodes, but their responses are lost", checks=STORE)
@@ -206,24 +193,15 @@ async def late_message():
 async def figure_8():
     async with Store(3) as store:
         # A read shows whether the first write counts as committed. But a read that goes into the log also commits it.
-        for number, reads_early in enumerate([True, False]):
-            first = await store.agree()
-            store.split(store.others(first))
-            waiting = [start(store.call(first, store.fresh(f"tea-{number}"), 3000, client()))]
-            second = await store.leader()
-            store.split(store.others(second))
-            waiting.append(start(store.call(second, store.fresh(f"milk-{number}"), 3000, client())))
-            await store.leader()
-            await sleep(150)
-            if reads_early:
-                await store.read_all()
-            store.split(store.others(first))
-            await store.read_all()
-            await store.heal()
-            await store.hand_over(first, store.fresh("end"))
-            await finish(waiting)
-            await store.read_all()
-            await store.heal()
+        for reads_early in (True, False):
+            await stage_figure_8(store, reads_early)
+
+
+@scenario("An old leader returns with a write that another write has replaced", checks=STORE)
+async def replaced_write():
+    async with Store(3) as store:
+        for meets_leader in (True, False):
+            await stage_replaced_write(store, meets_leader)
 
 
 @scenario("Messages are lost, duplicated and delayed", checks=STORE)
