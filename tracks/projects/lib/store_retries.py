@@ -111,7 +111,7 @@ class RetryStore(Store):
         size = 0
         for _ in range(70):
             for body in (self.filler(), self.fresh("last")):
-                if not is_served(await self.call(node, body, 100)):
+                if not is_served(await self.call(node, body, 300)):
                     return
             before, size = size, self.disk_bytes(node)
             if until_shrunk and size < before:

@@ -353,6 +353,7 @@ async def crash_in_compaction():
                 await store.power_cut()
                 await store.read_all()
                 await store.retry_planted(planted)
+        store.disk_bytes("n1")
 
 
 @scenario("Seven nodes, large values, retries, and all faults at once", checks=[*STORE, "once"])
