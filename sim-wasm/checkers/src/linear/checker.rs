@@ -189,7 +189,7 @@ impl OrderChecker<'_> {
         }
     }
 
-    fn search(&mut self, index: usize, budget: &mut Budget) -> SearchResult {
+    pub(super) fn search(&mut self, index: usize, budget: &mut Budget) -> SearchResult {
         let part = &self.subhistories.parts[index];
         let calls = || part.ops.iter().map(|op| op.call);
         match self.constraint {

@@ -16,19 +16,21 @@ const ORDER_SHOWN_MAX: usize = 6;
 const DIAGRAM_OPERATIONS_MAX: usize = 2_000;
 
 /// A candidate to follow the longest valid order, which the model rejects.
-struct RejectedOperation {
-    operation: usize,
+pub(super) struct RejectedOperation {
+    pub(super) operation: usize,
     reason: String,
     /// The operation that produced the conflicting state, and the one that forces it to come earlier.
-    causes: Vec<usize>,
+    pub(super) causes: Vec<usize>,
 }
 
 /// The result of applying the longest valid order to the model.
-struct ReplayedOrder {
+pub(super) struct ReplayedOrder {
     /// The final state of each key.
     states: Vec<u32>,
     /// Each operation in order, and whether it changed the state.
-    order: Vec<(EncodedOperation, bool)>,
+    pub(super) order: Vec<(EncodedOperation, bool)>,
+    /// The state of each operation's key after that operation.
+    pub(super) states_after: Vec<u32>,
 }
 
 /// Builds the finding for a subhistory that has no valid order.
@@ -38,6 +40,11 @@ pub(super) fn explain_failure(
     longest: &[u32],
     next: &[u32],
 ) -> Finding {
+    // An operation with an unknown outcome at the end explains no response, and would only hide the real conflict.
+    let ok_count = checker.subhistories.parts[index].ok_count;
+    let length =
+        longest.iter().rposition(|operation| (*operation as usize) < ok_count).map_or(0, |last| last + 1);
+    let longest = &longest[..length];
     let replayed = ReplayedOrder::new(checker, index, longest);
     let part = &checker.subhistories.parts[index];
     let rejections: Vec<RejectedOperation> =
@@ -50,36 +57,38 @@ pub(super) fn explain_failure(
         _ => {
             let mut lines =
                 vec![summary, longest_order, "None of these operations can come next:".to_owned()];
-            lines.extend(
-                rejections
-                    .iter()
-                    .take(REJECTIONS_SHOWN_MAX)
-                    .map(|rejection| checker.describe_rejection(rejection)),
-            );
+            let shown = rejections.iter().take(REJECTIONS_SHOWN_MAX);
+            lines.extend(shown.map(|rejection| checker.describe_rejection(rejection)));
             if rejections.len() > REJECTIONS_SHOWN_MAX {
-                lines.push(format!(
-                    "{} more can't come next either.",
-                    rejections.len() - REJECTIONS_SHOWN_MAX
-                ));
+                let more = rejections.len() - REJECTIONS_SHOWN_MAX;
+                lines.push(format!("{more} more can't come next either."));
             }
             lines
         }
     };
-    let failure =
-        Failure { reason: lines.join("\n"), witness: checker.witness(&rejections), anomalies: Vec::new() };
     let diagram = checker.failure_diagram(part, longest, &rejections);
+    // The operation that returned first is the one that every later operation would have to follow.
+    let shown = rejections.iter().take(REJECTIONS_SHOWN_MAX);
+    let first = shown.min_by_key(|rejection| checker.history.operations[rejection.operation].returned);
+    let witness = first.map(|first| checker.witness(index, first, &replayed)).unwrap_or_default();
+    let failure = Failure { reason: lines.join("\n"), witness, anomalies: Vec::new() };
     Finding { diagram: Some(diagram), ..Finding::new(Verdict::Fail(failure)) }
 }
 
 impl ReplayedOrder {
     fn new(checker: &mut OrderChecker, index: usize, longest: &[u32]) -> Self {
         let keys = checker.subhistories.keys.len();
-        let mut replayed = Self { states: vec![checker.model.initial_state(); keys], order: Vec::new() };
+        let mut replayed = Self {
+            states: vec![checker.model.initial_state(); keys],
+            order: Vec::new(),
+            states_after: Vec::new(),
+        };
         for operation in longest {
             let op = checker.subhistories.parts[index].ops[*operation as usize];
             let state = &mut replayed.states[op.key];
             let after = checker.model.step(*state, op.call).unwrap_or(*state);
             replayed.order.push((op, after != *state));
+            replayed.states_after.push(after);
             *state = after;
         }
         replayed
@@ -251,17 +260,6 @@ impl OrderChecker<'_> {
     fn describe_rejection(&self, rejection: &RejectedOperation) -> String {
         let operation = &self.history.operations[rejection.operation];
         format!("{} {}.", self.history.describe(operation), rejection.reason)
-    }
-
-    fn witness(&self, rejections: &[RejectedOperation]) -> Vec<Location> {
-        let shown = rejections.iter().take(REJECTIONS_SHOWN_MAX);
-        let indices =
-            shown.flat_map(|rejection| rejection.causes.iter().copied().chain([rejection.operation]));
-        let mut locations: Vec<Location> =
-            indices.flat_map(|history_index| self.history.operations[history_index].locations()).collect();
-        locations.sort_unstable();
-        locations.dedup();
-        locations
     }
 
     /// Draws the operations around the first rejected one.

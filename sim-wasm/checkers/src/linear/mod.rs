@@ -3,7 +3,7 @@
 //!
 //! `models` encodes operations as compact calls on an object, and `subhistory` splits the history into
 //! independent parts. `search` looks for a valid order under the real-time or per-process constraint of
-//! `frontier`. `explain` describes the result.
+//! `frontier`. `explain` describes the result, and `witness` picks the operations that show a failure.
 
 mod checker;
 pub mod distinct;
@@ -16,6 +16,7 @@ mod models;
 mod search;
 mod sequential;
 mod subhistory;
+mod witness;
 
 use crate::check::{Check, Family};
 

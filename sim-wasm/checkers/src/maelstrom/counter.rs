@@ -7,7 +7,7 @@ use crate::budget::{Budget, BudgetExhausted};
 use crate::check::{Check, EvidenceKind};
 use crate::history::{History, Operation};
 use crate::phrases::{join_or, pluralize};
-use crate::verdict::{Finding, MalformedEvidence};
+use crate::verdict::{Finding, Location, MalformedEvidence};
 use settings::{Setting, Settings, count};
 use trace::Value;
 
@@ -16,6 +16,9 @@ const RANGES_MAX: usize = 256;
 
 /// A failure message lists at most this many ranges.
 const DESCRIBED_RANGES_MAX: usize = 4;
+
+/// A witness has all adds if there are at most this many.
+const WITNESS_ADDS_MAX: usize = 6;
 
 const EARLY_READS: &str =
     "The check didn't judge the reads before the final ones; `linearizable` with the model `counter` does.";
@@ -86,7 +89,7 @@ fn judge(
     let finding = match invalid_reads.first() {
         Some((read, value)) => Finding::fail(
             counter.describe_invalid_read(history, read, *value, &ranges),
-            read.locations().collect(),
+            counter.witness(history, read, *value),
         ),
         None if counter.reads.is_empty() => Finding::unknown(
             "no final read succeeded, and a read before the end of all faults may still miss some adds",
@@ -190,6 +193,17 @@ impl<'a> CounterHistory<'a> {
             }
         }
         groups
+    }
+
+    /// No few of many adds show that their sum is wrong. Then a final read with another value stands in for them.
+    fn witness(&self, history: &History, read: &Operation, value: i64) -> Vec<Location> {
+        let has_few_adds = self.adds <= WITNESS_ADDS_MAX;
+        let adds = history.operations.iter().filter(|operation| has_few_adds && operation.function == "add");
+        let other = self.reads.iter().find(|(_, other)| !has_few_adds && *other != value);
+        let operations = adds.chain(other.map(|(other, _)| *other)).chain([read]);
+        let mut locations: Vec<Location> = operations.flat_map(Operation::locations).collect();
+        locations.sort_unstable();
+        locations
     }
 
     fn describe_invalid_read(

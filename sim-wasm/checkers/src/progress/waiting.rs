@@ -164,6 +164,9 @@ fn no_progress_failure(
     Finding::fail(reason, locations)
 }
 
+/// The witness of a long wait has its start, and this many of the last calls that ended in it.
+const WITNESS_COMPLETIONS_MAX: usize = 3;
+
 /// The start of a wait for a successful response, and the event that started it.
 #[derive(Clone, Copy)]
 struct ClientWait {
@@ -184,7 +187,7 @@ fn bounded_wait(evidence: &Evidence, settings: &Settings) -> Result<Finding, Mal
     for (client, events) in group_by_client(&call_events(evidence), settings.flag(EACH_CLIENT.name)) {
         let waits = find_waits(&events, start, settings.flag(REFUSALS.name), end_time(evidence));
         if let Some((wait, until)) = waits.iter().find(|(wait, until)| until.since(wait.since) > gap) {
-            return Ok(long_wait_failure(evidence, client, (wait, *until), gap));
+            return Ok(long_wait_failure(evidence, (client, &events), (wait, *until), gap));
         }
         worst = worst.max(waits.iter().map(|(wait, until)| until.since(wait.since)).max());
     }
@@ -257,7 +260,7 @@ fn update_pending(
 
 fn long_wait_failure(
     evidence: &Evidence,
-    client: Option<ProcessId>,
+    (client, events): (Option<ProcessId>, &[CallEvent]),
     (wait, until): (&ClientWait, Time),
     gap: Time,
 ) -> Finding {
@@ -274,7 +277,12 @@ fn long_wait_failure(
         until.since(wait.since),
         wait.since
     );
-    Finding::fail(reason, vec![location(evidence, wait.trigger)])
+    let during = events.iter().filter(|event| event.index > wait.trigger.index && event.at <= until);
+    let completions = during.rev().filter(|event| !matches!(event.kind, CallEventKind::Call));
+    let shown = completions.take(WITNESS_COMPLETIONS_MAX).chain([&wait.trigger]);
+    let mut locations: Vec<Location> = shown.map(|event| location(evidence, *event)).collect();
+    locations.reverse();
+    Finding::fail(reason, locations)
 }
 
 fn process_name(evidence: &Evidence, process: ProcessId) -> &str {

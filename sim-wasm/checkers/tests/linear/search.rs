@@ -12,6 +12,8 @@ use rand::rngs::SmallRng;
 use trace::Value;
 
 const HISTORIES_PER_MODEL: u64 = 20_000;
+/// Among this many histories, the operations of each witness must fail on their own.
+const WITNESSES_PER_MODEL: u64 = 2_000;
 
 /// At least this percentage of the histories must pass, and as many must fail.
 const VERDICT_PERCENT_MIN: u64 = 10;
@@ -21,7 +23,7 @@ fn assert_agrees_with_brute_force(check: &str, model: &str) {
     let in_real_time = check.name == "linearizable";
     let mut rng = SmallRng::seed_from_u64(MODELS.iter().position(|known| *known == model).unwrap() as u64);
     let (mut passes, mut fails) = (0, 0);
-    for _ in 0..HISTORIES_PER_MODEL {
+    for number in 0..HISTORIES_PER_MODEL {
         let history = random_history(model, &mut rng);
         let expected = brute_force(model, &history, in_real_time);
         let finding = run_check(check, model, &history);
@@ -30,6 +32,11 @@ fn assert_agrees_with_brute_force(check: &str, model: &str) {
             Verdict::Unknown { .. } => assert_eq!(expected.ok_count, 0, "{}", context()),
             Verdict::Pass => passes += 1,
             Verdict::Fail(_) => fails += 1,
+        }
+        if let Some(failure) = finding.failure().filter(|_| number < WITNESSES_PER_MODEL) {
+            let mut shown = history.clone();
+            shown.operations.retain(|operation| failure.witness.contains(&operation.called));
+            assert!(!brute_force(model, &shown, in_real_time).is_valid, "the witness passes: {}", context());
         }
         if expected.ok_count > 0 {
             assert_eq!(finding.is_pass(), expected.is_valid, "{}", context());
