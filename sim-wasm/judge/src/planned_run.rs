@@ -6,7 +6,11 @@ use crate::run::build_report;
 use engine::{Chooser, Engine, Limits, PartChooser, Random, StopReason, World};
 use protocol::failure::RunPlan;
 use python::ScriptDirector;
-use trace::{Diagnostic, EventId, Outcome, PartSelection, ScenarioReport, Time};
+use std::collections::BTreeSet;
+use trace::{Diagnostic, EventId, Outcome, PartSelection, RunPart, ScenarioReport, Statistics, Time};
+
+/// Loading a scenario and starting its nodes takes about as long as this many events.
+const START_WORK: u64 = 3_000;
 
 pub enum PlannedRun {
     Seeded(Box<SeededRun>),
@@ -15,6 +19,7 @@ pub enum PlannedRun {
 
 pub struct SeededRun {
     pub engine: Engine<ScriptDirector>,
+    pub is_project: bool,
     scenario: String,
     seed: u64,
     stop_reason: StopReason,
@@ -29,7 +34,13 @@ impl SeededRun {
         limits: Limits,
     ) -> Self {
         let engine = task.engine(scenario, chooser, limits);
-        Self { engine, scenario: scenario.to_owned(), seed, stop_reason: StopReason::Paused }
+        Self {
+            engine,
+            is_project: task.is_project,
+            scenario: scenario.to_owned(),
+            seed,
+            stop_reason: StopReason::Paused,
+        }
     }
 
     /// Runs until the next event, and returns whether more can follow.
@@ -45,6 +56,25 @@ impl SeededRun {
             Outcome::Fail { reason, .. } => Some(reason),
             Outcome::Pass | Outcome::Unknown { .. } => None,
         }
+    }
+
+    /// Returns each part once, although the log has it again for every retry.
+    pub fn included_parts(&self) -> Vec<RunPart> {
+        let (mut seen, parts) = (BTreeSet::new(), self.engine.world.part_log().into_iter());
+        parts.flat_map(|log| &log.included).filter(|part| seen.insert(*part)).cloned().collect()
+    }
+
+    pub fn omitted_parts(&self) -> Vec<RunPart> {
+        self.engine.world.part_log().map(|log| log.omitted.clone()).unwrap_or_default()
+    }
+
+    /// Estimates the cost of the run in events, without a clock, so that it is the same on every machine.
+    pub fn work(&self) -> u64 {
+        START_WORK + self.statistics().events
+    }
+
+    pub fn statistics(&self) -> &Statistics {
+        &self.engine.world.recorder().statistics
     }
 
     pub fn into_report(self) -> ScenarioReport {

@@ -13,6 +13,8 @@ pub struct PreparedTask {
     programs: TaskPrograms,
     /// Every run reports these notes on the program.
     notes: Vec<Diagnostic>,
+    /// The program of a project has a design of its own, so it shares no message or variable with the reference.
+    pub is_project: bool,
 }
 
 impl PreparedTask {
@@ -45,7 +47,7 @@ impl PreparedTask {
         };
         let solution = spec.node_programs.uses_solution().then(|| solution_nodes(spec));
         let programs = TaskPrograms::new(nodes, solution.transpose().map_err(single_error)?, spec);
-        Ok(Self { scenarios, programs, notes })
+        Ok(Self { scenarios, programs, notes, is_project: spec.task.starts_with("projects/") })
     }
 
     pub fn of(program: &TaskProgram) -> Result<Self, Vec<Diagnostic>> {
@@ -64,10 +66,8 @@ impl PreparedTask {
     ) -> Engine<ScriptDirector> {
         let mut world = World::new(chooser, limits);
         self.notes.iter().for_each(|note| world.diagnose(note.clone()));
-        Engine::new(
-            world,
-            ScriptDirector::new(self.scenarios.clone(), scenario, Box::new(self.programs.clone())),
-        )
+        let director = ScriptDirector::new(self.scenarios.clone(), scenario, Box::new(self.programs.clone()));
+        Engine::new(world, if self.is_project { director.with_retries_as_one_part() } else { director })
     }
 }
 

@@ -1,7 +1,7 @@
 //! Runs a program with seed after seed, each with its own subset of the scenario's kinds of faults.
 
 use crate::prepared::PreparedTask;
-use crate::trial::{Trial, failures, is_confirmed, limits_beyond};
+use crate::trial::{Trial, failures, is_confirmed};
 use engine::Limits;
 use protocol::failure::{FailingRun, ProgramPair, RunPlan, SeedResult};
 use trace::{Diagnostic, Origin, PartSelection, Severity};
@@ -26,14 +26,12 @@ impl SeedRunner {
         let has_random = declarations.iter().any(|declaration| declaration.seeds > 1);
         declarations.retain(|declaration| !declaration.is_search && (declaration.seeds > 1 || !has_random));
         let scenarios = declarations.into_iter().map(|declaration| {
-            let whole = Trial {
-                scenario: declaration.name,
-                seed: 1,
-                parts: PartSelection::All,
-                limits: Limits::default(),
-            };
-            let limits = limits_beyond(&whole.run_while(&own, |_| true).engine.world.recorder().statistics);
-            (whole.scenario, limits)
+            let whole = Trial::new(&declaration.name, 1, PartSelection::All);
+            // One program may send far more messages than the other, or end the scenario early.
+            let [limits, other] = [&own, &reference].map(|task| whole.limits_for(task));
+            let (events_max, time_max) =
+                (limits.events_max.max(other.events_max), limits.time_max.max(other.time_max));
+            (declaration.name, Limits { events_max, time_max, ..limits })
         });
         Ok(Self { scenarios: scenarios.collect(), programs, own, reference })
     }
@@ -48,8 +46,7 @@ impl SeedRunner {
     pub fn run(&self, seed: u64) -> Result<SeedResult, Vec<Diagnostic>> {
         let mut result = SeedResult::default();
         for (scenario, limits) in &self.scenarios {
-            let trial =
-                Trial { scenario: scenario.clone(), seed, parts: PartSelection::SomeFaults, limits: *limits };
+            let trial = Trial { limits: *limits, ..Trial::new(scenario, seed, PartSelection::SomeFaults) };
             result.failures.extend(self.confirmed_failures(&trial)?);
             result.runs += 1;
         }
@@ -69,7 +66,7 @@ impl SeedRunner {
             return Ok(Vec::new());
         }
         let reference = trial.run_while(&self.reference, |_| true);
-        let is_whole = own.engine.world.part_log().is_none_or(|log| log.omitted_count == 0);
+        let is_whole = own.omitted_parts().is_empty();
         // Nobody has asked for this run, so any doubt about the scenario discards it.
         let is_sound = reference.engine.director.is_done() && failures(&reference).next().is_none();
         let parts = if is_whole { PartSelection::All } else { PartSelection::SomeFaults };

@@ -7,6 +7,7 @@ mod asyncio;
 mod common;
 mod consensus;
 mod debugger;
+mod designs;
 mod director_api;
 mod errors;
 mod fault_schedules;

@@ -54,4 +54,4 @@ pub use program::NodeProgram;
 pub use resource_limits::{ExceededLimit, with_time_factor};
 pub use rewrite::with_line_reports;
 pub use source::{PythonScript, function_names};
-pub use variables::readable_variables;
+pub use variables::{readable_variables, variables_with_attributes};

@@ -14,7 +14,8 @@ pub struct PartLog {
     pub included: Vec<RunPart>,
     /// The included requests and operations, each with the next event at that moment.
     pub requests: Vec<(EventId, RunPart)>,
-    pub omitted_count: u64,
+    /// The faults, requests and nodes that the scenario asked for in vain.
+    pub omitted: Vec<RunPart>,
 }
 
 #[derive(Debug, Clone)]
@@ -24,6 +25,8 @@ pub struct PartChooser {
     /// This is `None` unless parts are selected one by one.
     kept: Option<BTreeSet<RunPart>>,
     kept_delays: BTreeMap<LinkCopy, u64>,
+    /// If this is set, the scenario gets every fault, request and node except these.
+    excepted: Option<BTreeSet<RunPart>>,
     /// The name of each process, and the ID that it has when no node is left out.
     processes: Vec<(String, ProcessId)>,
     omitted_nodes: usize,
@@ -46,10 +49,18 @@ impl PartChooser {
             has_some_faults: *selection == PartSelection::SomeFaults,
             kept_delays: kept.iter().flatten().filter_map(delay).collect(),
             kept,
+            excepted: None,
             processes: Vec::new(),
             omitted_nodes: 0,
             log: PartLog::default(),
         }
+    }
+
+    /// Lets the scenario have every fault, request and node except these. The selection still decides what happens to
+    /// single messages.
+    #[must_use]
+    pub fn with_all_except(self, omitted: &[RunPart]) -> Self {
+        Self { excepted: Some(omitted.iter().cloned().collect()), ..self }
     }
 
     /// Returns the key that the draw has when no node is left out.
@@ -114,12 +125,13 @@ impl Chooser for PartChooser {
     }
 
     fn includes(&mut self, part: RunPart, next_event: EventId) -> bool {
-        let is_included = match (&self.kept, &part) {
-            (Some(kept), _) => kept.contains(&part),
-            (None, RunPart::Fault { function, .. }) if self.has_some_faults => {
+        let is_included = match (&self.excepted, &self.kept, &part) {
+            (Some(excepted), ..) => !excepted.contains(&part),
+            (None, Some(kept), _) => kept.contains(&part),
+            (None, None, RunPart::Fault { function, .. }) if self.has_some_faults => {
                 self.is_fault_kind_on(function)
             }
-            (None, _) => true,
+            (None, None, _) => true,
         };
         if is_included {
             if matches!(part, RunPart::Request { .. } | RunPart::Operation { .. }) {
@@ -127,8 +139,8 @@ impl Chooser for PartChooser {
             }
             self.log.included.push(part);
         } else {
-            self.log.omitted_count += 1;
             self.omitted_nodes += usize::from(matches!(part, RunPart::Node { .. }));
+            self.log.omitted.push(part);
         }
         is_included
     }

@@ -3,10 +3,8 @@
 
 mod renumber;
 
-use crate::planned_run::SeededRun;
 use crate::prepared::PreparedTask;
-use crate::trial::{Trial, is_confirmed, limits_beyond};
-use engine::Limits;
+use crate::trial::{ReferenceTrials, Trial, limits_beyond};
 use protocol::failure::{FailingRun, ProgramPair, RunPlan, RunSize, ShrinkProgress};
 use renumber::MessageOrigins;
 use std::collections::BTreeSet;
@@ -14,6 +12,12 @@ use trace::{Diagnostic, PartSelection, RunPart};
 
 /// If every delay of a long run matters, proving that would take many minutes.
 const RUNS_MAX: u32 = 2_000;
+/// The runs of a project are far larger, so their work is limited too. This takes about half a minute natively.
+const PROJECT_WORK_MAX: u64 = 750_000;
+
+/// In a project, nearly any change moves elections and timeouts, so one part is about as hard to leave out as many.
+/// These limits on the number of pieces spend the work on large pieces of every kind first.
+const PROJECT_PIECES: [usize; 2] = [4, 16];
 
 type PartFilter = fn(&RunPart) -> bool;
 
@@ -40,64 +44,94 @@ pub fn shrink(
     // A search finds only shortest runs.
     let RunPlan::Seeded { scenario, seed, parts } = failing.plan.clone() else { return Ok(None) };
     let (own, reference) = (PreparedTask::of(&programs.own)?, PreparedTask::of(&programs.reference)?);
-    let mut trial = Trial { scenario, seed, parts, limits: Limits::default() };
+    let mut trial = Trial::new(&scenario, seed, parts);
     let original = trial.run_while(&own, |run| run.failure(&failing.check).is_none());
     let Some(reason) = original.failure(&failing.check) else { return Ok(None) };
-    trial.limits = limits_beyond(&original.engine.world.recorder().statistics);
-    let (parts, origins) = (included_parts(&original), MessageOrigins::of(&original.engine.world));
+    trial.limits = limits_beyond(original.statistics());
+    let (parts, origins) = (original.included_parts(), MessageOrigins::of(&original.engine.world));
     let size = RunSize::of(&parts);
     let progress =
         ShrinkProgress { smallest: failing.clone(), original_size: size, size, runs: 1, is_minimal: false };
-    let mut shrinker =
-        Shrinker { own, reference, trial, words: words_of(reason), parts, origins, progress, on_progress };
-    // Without random delays and faults, the effect of removing anything else is predictable.
-    for selects in [DELAYS, MESSAGE_FAULTS] {
-        shrinker.try_without(&shrinker.selected(selects).iter().collect());
-    }
-    let start = (shrinker.parts.clone(), shrinker.origins.clone());
-    for order in ORDERS {
-        (shrinker.parts, shrinker.origins) = start.clone();
-        shrinker.minimise(order);
-        shrinker.progress.is_minimal |= shrinker.progress.runs < RUNS_MAX;
-        if shrinker.progress.size.nodes == 1 {
-            break;
-        }
-    }
+    let (reference, words) = (ReferenceTrials::new(reference, &trial), words_of(reason));
+    let mut shrinker = Shrinker {
+        own,
+        reference,
+        trial,
+        words,
+        parts,
+        origins,
+        tried: BTreeSet::new(),
+        work: 0,
+        progress,
+        on_progress,
+    };
+    shrinker.run();
     Ok(Some(shrinker.progress))
 }
 
 struct Shrinker<'a> {
     own: PreparedTask,
-    reference: PreparedTask,
+    reference: ReferenceTrials,
     trial: Trial,
     /// The words of the original failure message.
     words: BTreeSet<String>,
     /// The parts of the current failing run, in the order in which they happen.
     parts: Vec<RunPart>,
     origins: MessageOrigins,
+    /// The attempts since the parts last changed. A later pass would repeat some of them.
+    tried: BTreeSet<Vec<RunPart>>,
+    /// The work of all runs of the program so far.
+    work: u64,
     progress: ShrinkProgress,
     on_progress: &'a mut dyn FnMut(ShrinkProgress),
 }
 
 impl Shrinker<'_> {
-    fn selected(&self, selects: PartFilter) -> Vec<RunPart> {
-        self.parts.iter().filter(|part| selects(part)).cloned().collect()
-    }
-
-    fn minimise(&mut self, order: [PartFilter; 5]) {
-        let mut size = usize::MAX;
-        while self.parts.len() < size {
-            size = self.parts.len();
-            order.into_iter().for_each(|selects| self.remove_all(selects));
+    fn run(&mut self) {
+        let is_project = self.own.is_project;
+        // Without random delays and faults, the effect of removing anything else is predictable.
+        for selects in [DELAYS, MESSAGE_FAULTS] {
+            self.try_without(&self.selected(selects).iter().collect());
+        }
+        for pieces_max in PROJECT_PIECES.into_iter().filter(|_| is_project) {
+            self.minimise(ORDERS[0], pieces_max);
+        }
+        let start = (self.parts.clone(), self.origins.clone(), self.tried.clone());
+        for order in ORDERS {
+            (self.parts, self.origins, self.tried) = start.clone();
+            self.minimise(order, usize::MAX);
+            self.progress.is_minimal |= self.has_budget();
+            if self.progress.size.nodes == 1 || is_project {
+                break;
+            }
         }
     }
 
-    fn remove_all(&mut self, selects: PartFilter) {
+    /// A project's brief names its nodes, so a program may rely on each of them.
+    fn selected(&self, selects: PartFilter) -> Vec<RunPart> {
+        let removable = self.parts.iter().filter(|part| !(self.own.is_project && NODES(part)));
+        removable.filter(|part| selects(part)).cloned().collect()
+    }
+
+    const fn has_budget(&self) -> bool {
+        self.progress.runs < RUNS_MAX
+            && (!self.own.is_project || self.work + self.reference.work < PROJECT_WORK_MAX)
+    }
+
+    fn minimise(&mut self, order: [PartFilter; 5], pieces_max: usize) {
+        let mut size = usize::MAX;
+        while self.parts.len() < size {
+            size = self.parts.len();
+            order.into_iter().for_each(|selects| self.remove_all(selects, pieces_max));
+        }
+    }
+
+    fn remove_all(&mut self, selects: PartFilter, pieces_max: usize) {
         let mut chunk = self.selected(selects).len();
-        while chunk > 0 {
+        while chunk > 0 && self.selected(selects).len().div_ceil(chunk) <= pieces_max {
             // Later parts go first, because they can't have affected the earlier ones.
             let mut end = usize::MAX;
-            while end > 0 && self.progress.runs < RUNS_MAX {
+            while end > 0 && self.has_budget() {
                 let candidates = self.selected(selects);
                 end = end.min(candidates.len());
                 let start = end.saturating_sub(chunk);
@@ -118,18 +152,19 @@ impl Shrinker<'_> {
 
     /// Continues with these parts if they still show the failure.
     fn try_parts(&mut self, parts: Vec<RunPart>) -> bool {
+        if !self.tried.insert(parts.clone()) {
+            return false;
+        }
         let (check, trial) = (
             &self.progress.smallest.check,
             Trial { parts: PartSelection::Only(parts), ..self.trial.clone() },
         );
         let own = trial.run_while(&self.own, |run| run.failure(check).is_none());
-        let needed = own.engine.director.evaluations(check);
-        let is_open =
-            |run: &SeededRun| run.failure(check).is_none() && run.engine.director.evaluations(check) < needed;
-        let included = included_parts(&own);
+        let included = own.included_parts();
+        self.work += own.work();
         let is_better = own.failure(check).is_some_and(|reason| is_similar(&self.words, &words_of(reason)))
             && included.len() < self.parts.len()
-            && is_confirmed(check, &own, &trial.run_while(&self.reference, is_open));
+            && self.reference.confirms(&trial, check, &own);
         if is_better && included.len() < self.progress.size.total() {
             let parts = PartSelection::Only(included.clone());
             self.progress.smallest.plan =
@@ -138,15 +173,12 @@ impl Shrinker<'_> {
         }
         if is_better {
             (self.parts, self.origins) = (included, MessageOrigins::of(&own.engine.world));
+            self.tried.clear();
         }
         self.progress.runs += 1;
         (self.on_progress)(self.progress.clone());
         is_better
     }
-}
-
-fn included_parts(run: &SeededRun) -> Vec<RunPart> {
-    run.engine.world.part_log().map(|log| log.included.clone()).unwrap_or_default()
 }
 
 fn words_of(reason: &str) -> BTreeSet<String> {

@@ -7,6 +7,7 @@ use super::sentences::StepTeller;
 use super::steps::{RunEnd, RunStep, SteppedRun};
 use super::variables_in;
 use crate::orders::with_completion;
+use crate::planned_run::SeededRun;
 use crate::prepared::PreparedTask;
 use crate::trial::{Trial, failures, is_confirmed, limits_beyond};
 use engine::Limits;
@@ -14,7 +15,7 @@ use protocol::failure::{
     AlignedSteps, FailingRun, ProgramPair, ReplayVerdict, RunComparison, RunPlan, TaskProgram,
 };
 use std::collections::BTreeSet;
-use trace::{CheckReport, Diagnostic, Outcome, ScenarioReport};
+use trace::{CheckReport, Diagnostic, Outcome, PartSelection, ScenarioReport};
 
 /// This many equal steps are shown before the first difference.
 const CONTEXT_ROWS: usize = 3;
@@ -34,47 +35,82 @@ pub fn compare(
     let (task, end) = (PreparedTask::of(edited)?, RunEnd::AtFailureOf(&failing.check));
     let before =
         SteppedRun::record(&PreparedTask::of(&programs.own)?, &failing.plan, Limits::default(), end)?;
-    let (plan, limits) = match failing.plan.clone() {
+    let (plan, after) = match failing.plan.clone() {
         RunPlan::Moves { search, moves } => {
-            (RunPlan::Moves { moves: with_completion(&task, &search, &moves)?, search }, Limits::default())
+            let plan = RunPlan::Moves { moves: with_completion(&task, &search, &moves)?, search };
+            (plan.clone(), SteppedRun::record(&task, &plan, Limits::default(), end)?)
         }
-        seeded => (seeded, limits_beyond(&before.report.statistics)),
+        RunPlan::Seeded { scenario, seed, parts } => {
+            let trial = Trial {
+                limits: limits_beyond(&before.report.statistics),
+                ..Trial::new(&scenario, seed, parts)
+            };
+            let repeated = RepeatedRun::new(trial, programs, &task, &failing.check)?;
+            let plan = repeated.plan();
+            let mut after = SteppedRun::record(&task, &plan, repeated.trial.limits, end)?;
+            after.report.checks = repeated.meaningful_checks(&failing.check);
+            // The scenario may stop or wait for ever, because parts of it are left out.
+            after.report.diagnostics.retain(|diagnostic| diagnostic.process.is_some());
+            (plan, after)
+        }
     };
-    let mut after = SteppedRun::record(&task, &plan, limits, end)?;
-    if let RunPlan::Seeded { scenario, seed, parts } = plan.clone() {
-        let trial = Trial { scenario, seed, parts, limits };
-        after.report.checks = meaningful_checks(&trial, programs, &task, &failing.check)?;
-        // The scenario may stop or wait for ever, because parts of it are left out.
-        after.report.diagnostics.retain(|diagnostic| diagnostic.process.is_some());
-    }
     let (rows, skipped) = align(&before, &after, &edited.source);
     let verdict = verdict(&after.report.checks, &failing.check);
     Ok((after.report, RunComparison { plan, verdict, rows, skipped }))
 }
 
-/// Returns the original check, and every other one that the edit has broken.
-fn meaningful_checks(
-    trial: &Trial,
-    programs: &ProgramPair,
-    edited: &PreparedTask,
-    check: &str,
-) -> Result<Vec<CheckReport>, Vec<Diagnostic>> {
-    let old = trial.run_while(&PreparedTask::of(&programs.own)?, |run| run.failure(check).is_none());
-    let new = trial.run_while(edited, |run| run.failure(check).is_none());
-    let reference = trial.run_while(&PreparedTask::of(&programs.reference)?, |_| true);
-    let director = &new.engine.director;
-    let is_past_failure = director.evaluations(check) > old.engine.director.evaluations(check);
-    let outcome = match director.outcomes().get(check) {
-        Some(Outcome::Fail { .. }) if is_past_failure && !is_confirmed(check, &new, &reference) => {
-            Outcome::Pass
+/// The runs of the old program, the edited program and the reference with the same faults.
+struct RepeatedRun {
+    /// The trial of the edited program.
+    trial: Trial,
+    old: SeededRun,
+    new: SeededRun,
+    reference: SeededRun,
+}
+
+impl RepeatedRun {
+    /// In a project, an edit may change the design, so the new run gets everything that the old one didn't leave out.
+    fn new(
+        mut trial: Trial,
+        programs: &ProgramPair,
+        edited: &PreparedTask,
+        check: &str,
+    ) -> Result<Self, Vec<Diagnostic>> {
+        let (own, reference) = (PreparedTask::of(&programs.own)?, PreparedTask::of(&programs.reference)?);
+        let old = trial.run_while(&own, |run| run.failure(check).is_none());
+        let mut for_reference = trial.clone();
+        if edited.is_project {
+            for_reference = trial.for_other_design(old.omitted_parts(), trial.limits_for(&reference));
+            trial.limits = trial.limits_for(edited);
+            trial.omitted = matches!(trial.parts, PartSelection::Only(_)).then(|| old.omitted_parts());
         }
-        Some(Outcome::Pass) if !is_confirmed(check, &old, &new) => unreached(),
-        Some(outcome) => outcome.clone(),
-        None => unreached(),
-    };
-    let others = failures(&new).filter(|(name, _)| *name != check && is_confirmed(name, &new, &reference));
-    let others = others.map(|(name, _)| CheckReport::new(name, director.outcomes()[name].clone()));
-    Ok(std::iter::once(CheckReport::new(check, outcome)).chain(others).collect())
+        let new = trial.run_while(edited, |run| run.failure(check).is_none());
+        Ok(Self { trial, old, new, reference: for_reference.run_while(&reference, |_| true) })
+    }
+
+    fn plan(&self) -> RunPlan {
+        let Trial { scenario, seed, parts, omitted, .. } = self.trial.clone();
+        let parts = if omitted.is_some() { PartSelection::Only(self.new.included_parts()) } else { parts };
+        RunPlan::Seeded { scenario, seed, parts }
+    }
+
+    /// Returns the original check, and every other one that the edit has broken.
+    fn meaningful_checks(&self, check: &str) -> Vec<CheckReport> {
+        let Self { old, new, reference, .. } = self;
+        let director = &new.engine.director;
+        let is_past_failure = director.evaluations(check) > old.engine.director.evaluations(check);
+        let outcome = match director.outcomes().get(check) {
+            Some(Outcome::Fail { .. }) if is_past_failure && !is_confirmed(check, new, reference) => {
+                Outcome::Pass
+            }
+            Some(Outcome::Pass) if !is_confirmed(check, old, new) => unreached(),
+            Some(outcome) => outcome.clone(),
+            None => unreached(),
+        };
+        let others = failures(new).filter(|(name, _)| *name != check && is_confirmed(name, new, reference));
+        let others = others.map(|(name, _)| CheckReport::new(name, director.outcomes()[name].clone()));
+        std::iter::once(CheckReport::new(check, outcome)).chain(others).collect()
+    }
 }
 
 fn unreached() -> Outcome {

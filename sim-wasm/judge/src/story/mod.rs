@@ -1,11 +1,12 @@
 //! Tells a failing run in a few sentences, and compares it with the run of another program.
 //!
 //! `steps` groups the events of a trace by the handler call that made them, `selection` picks the steps that matter,
-//! and `sentences` words them.
+//! and `sentences` words them. In a project, `outside` picks the steps without the reference.
 
 mod changes;
 mod comparison;
 mod difference;
+mod outside;
 mod selection;
 mod sentences;
 mod steps;
@@ -35,20 +36,12 @@ pub fn explain(
     failing: &FailingRun,
 ) -> Result<(ScenarioReport, Story), Vec<Diagnostic>> {
     let mut own = SteppedRun::with_lines(&programs.own, failing)?;
-    let mut limits = Limits::default();
-    if matches!(failing.plan, RunPlan::Seeded { .. }) {
-        limits = Limits {
-            time_max: own.report.statistics.duration + Time(1),
-            ..limits_beyond(&own.report.statistics)
-        };
-    }
-    let reference =
-        SteppedRun::record(&PreparedTask::of(&programs.reference)?, &failing.plan, limits, RunEnd::Whole)?;
+    let reference = reference_run(&programs.reference, &own, &failing.plan)?;
     own.report.checks.retain(|check| check.name == failing.check);
     let story = match own.report.checks.first().map(|check| &check.outcome) {
         Some(Outcome::Fail { witness, reason }) => Story {
             reason: Some(reason.clone()),
-            ..tell(&own, &reference, witness, &programs.own, &failing.plan)
+            ..tell(&own, reference.as_ref(), witness, &programs.own, &failing.plan)
         },
         _ => Story { steps: Vec::new(), suspect: None, reference: None, reason: None },
     };
@@ -58,24 +51,43 @@ pub fn explain(
     Ok((own.report, story))
 }
 
+/// Returns the run with which a story compares. The program of a project differs from the reference in every step.
+fn reference_run(
+    reference: &TaskProgram,
+    own: &SteppedRun,
+    plan: &RunPlan,
+) -> Result<Option<SteppedRun>, Vec<Diagnostic>> {
+    let (task, known) = (PreparedTask::of(reference)?, &own.report.statistics);
+    let limits = match plan {
+        RunPlan::Seeded { .. } => Limits { time_max: known.duration + Time(1), ..limits_beyond(known) },
+        RunPlan::Moves { .. } => Limits::default(),
+    };
+    (!task.is_project).then(|| SteppedRun::record(&task, plan, limits, RunEnd::Whole)).transpose()
+}
+
 fn tell(
     own: &SteppedRun,
-    reference: &SteppedRun,
+    reference: Option<&SteppedRun>,
     witness: &[EventId],
     program: &TaskProgram,
     plan: &RunPlan,
 ) -> Story {
     // A module has other variables and other details than the solution, so any difference would mislead.
     let is_python = program.spec.node_programs.module().is_none_or(|module| module == SOLUTION_FILE);
-    let difference = StepDifference::first(own, reference).filter(|_| is_python);
-    let chosen = selection::select(own, plan, witness, difference.map(|difference| difference.own));
-    let differing = difference.into_iter().flat_map(|difference| difference.variables(own, reference));
+    let difference =
+        reference.filter(|_| is_python).and_then(|other| Some((StepDifference::first(own, other)?, other)));
+    let differing_step = difference.map(|(difference, _)| difference.own);
+    let (chosen, last_response) = match reference {
+        Some(_) => (selection::select(own, plan, witness, differing_step), None),
+        None => outside::select(own, witness),
+    };
+    let differing = difference.into_iter().flat_map(|(difference, other)| difference.variables(own, other));
     let variables = match program.spec.node_programs {
         NodePrograms::Module(_) => own.variable_names.iter().map(String::as_str).collect(),
         _ => variables_in(own, &program.source).chain(differing).collect(),
     };
-    let suspect = chosen.iter().position(|index| Some(*index) == difference.map(|difference| difference.own));
-    let shows_ids = difference.is_some_and(|difference| difference.is_only_in_ids(own, reference));
+    let suspect = chosen.iter().position(|index| Some(*index) == differing_step.or(last_response));
+    let shows_ids = difference.is_some_and(|(difference, other)| difference.is_only_in_ids(own, other));
     let tell_step = |(position, index): (usize, &usize)| {
         let (trace, is_detailed) = (&own.report.trace, Some(position) == suspect);
         let teller =
@@ -89,7 +101,7 @@ fn tell(
     Story {
         steps: chosen.iter().enumerate().map(tell_step).collect(),
         suspect: suspect.or_else(|| chosen.iter().rposition(|index| !own.steps[*index].lines.is_empty())),
-        reference: difference.map(|difference| difference.describe_reference(own, reference, shows_ids)),
+        reference: difference.map(|(difference, other)| difference.describe_reference(own, other, shows_ids)),
         reason: None,
     }
 }
@@ -98,5 +110,7 @@ fn tell(
 fn variables_in<'a>(run: &'a SteppedRun, source: &str) -> impl Iterator<Item = &'a str> {
     let words: BTreeSet<&str> =
         source.split(|character: char| !character.is_alphanumeric() && character != '_').collect();
-    run.variable_names.iter().map(String::as_str).filter(move |name| words.contains(name))
+    let is_mentioned =
+        move |name: &&str| name.split(['.', '[']).next().is_some_and(|root| words.contains(root));
+    run.variable_names.iter().map(String::as_str).filter(is_mentioned)
 }

@@ -53,7 +53,7 @@ fn most_important(run: &SteppedRun, witness: &[EventId], suspect: Option<usize>)
 }
 
 /// A delivered message is also told where it is sent, because the sender chose its content.
-fn witness_steps(run: &SteppedRun, witness: &[EventId]) -> Vec<usize> {
+pub fn witness_steps(run: &SteppedRun, witness: &[EventId]) -> Vec<usize> {
     let events = witness.iter().filter_map(|event| run.report.trace.events.get(event.index()));
     let sends = events
         .filter(|event| matches!(event.kind, EventKind::Deliver { .. }))
@@ -82,7 +82,7 @@ fn step_showing(run: &SteppedRun, event: EventId) -> Option<usize> {
         .find_map(|event| run.step_at(event))
 }
 
-fn last_step_before_crash(run: &SteppedRun, fault: usize) -> Option<usize> {
+pub fn last_step_before_crash(run: &SteppedRun, fault: usize) -> Option<usize> {
     let EventKind::Kill { process } = run.event(run.steps[fault].event).kind else { return None };
     run.steps[..fault].iter().rposition(|step| step.process == Some(process) && !step.outputs.is_empty())
 }
@@ -94,7 +94,7 @@ fn causes(run: &SteppedRun, step: Option<usize>) -> Vec<usize> {
     events.filter_map(|event| run.step_at(event)).take(STEPS_MAX).collect()
 }
 
-fn is_fault(run: &SteppedRun, index: usize) -> bool {
+pub fn is_fault(run: &SteppedRun, index: usize) -> bool {
     match &run.event(run.steps[index].event).kind {
         EventKind::Drop { reason, .. } => *reason == DropReason::Loss,
         EventKind::Deliver { copy, altered, .. } => *copy > 0 || altered.is_some(),
@@ -104,7 +104,7 @@ fn is_fault(run: &SteppedRun, index: usize) -> bool {
     }
 }
 
-fn is_request(run: &SteppedRun, index: usize) -> bool {
+pub fn is_request(run: &SteppedRun, index: usize) -> bool {
     let (step, processes) = (&run.steps[index], &run.report.trace.processes);
     let cause = run.event(step.event).cause.map(|cause| &run.event(cause.index()).kind);
     step.process.is_some()

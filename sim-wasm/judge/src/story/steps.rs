@@ -74,7 +74,26 @@ impl SteppedRun {
             continues = run.step() && !matches!(end, RunEnd::AtFailureOf(check) if run.has_failed(check));
             recorder.catch_up(run.world());
         }
-        Ok(recorder.finish(run.into_report()))
+        let mut run = recorder.finish(run.into_report());
+        if task.is_project {
+            run.put_rare_changes_first();
+        }
+        Ok(run)
+    }
+
+    /// Returns how often each variable changes.
+    pub fn change_counts(&self) -> BTreeMap<String, usize> {
+        let mut counts = BTreeMap::new();
+        for change in self.steps.iter().flat_map(|step| &step.changes) {
+            *counts.entry(change.variable.clone()).or_default() += 1;
+        }
+        counts
+    }
+
+    /// A step is told with its first few changes, and a node's new role says more than its next deadline.
+    fn put_rare_changes_first(&mut self) {
+        let counts = self.change_counts();
+        self.steps.iter_mut().for_each(|step| step.changes.sort_by_key(|change| counts[&change.variable]));
     }
 
     /// Returns the index of the step that begins with an event.
@@ -162,7 +181,8 @@ impl StepRecorder {
             self.first_unread.get_or_insert(event);
             return step;
         }
-        let variables = lost.map_or_else(|| variables_or_view(world, process), |lost| lost.variables.clone());
+        let variables =
+            lost.map_or_else(|| variables_or_view(world, process), |lost| self.before_crash(process, lost));
         // A view may have run lines of the program.
         take_lines(world, process);
         self.spent += READ_BYTES_MIN.max(variables.iter().map(|variable| variable.value.footprint()).sum());
@@ -173,6 +193,13 @@ impl StepRecorder {
             step.changes = compare(&before, &self.variables[&process]);
         }
         step
+    }
+
+    /// A lost object is only a text, so its attributes keep their last known values.
+    fn before_crash(&self, process: ProcessId, lost: &LostMemory) -> Vec<Variable> {
+        let known = self.variables.get(&process).into_iter().flatten();
+        let attributes = known.filter(|known| lost.variables.iter().all(|other| other.name != known.name));
+        lost.variables.iter().chain(attributes).cloned().collect()
     }
 
     fn finish(self, report: ScenarioReport) -> SteppedRun {
@@ -192,7 +219,7 @@ fn take_lines(world: &mut World, process: ProcessId) -> Vec<u32> {
 
 /// A module has no variables, but it may have a view.
 fn variables_or_view(world: &mut World, process: ProcessId) -> Vec<Variable> {
-    let variables = world.variables(process);
+    let variables = python::variables_with_attributes(world, process);
     match variables.is_empty().then(|| world.view(process)) {
         Some(Some(Value::Map(fields))) => {
             fields.into_iter().map(|(name, value)| Variable { name, value, size: None }).collect()

@@ -38,7 +38,14 @@ impl StoryStep {
         let lines = (1..).zip(source.lines()).filter(|(_, text)| is_code(text));
         let lines: Vec<_> =
             lines.map(|(number, text)| (number, text, self.lines.contains(&number))).collect();
-        let functions = lines.chunk_by(|_, (_, text, _)| text.starts_with([' ', '\t', ')', '#']));
+        let definitions = lines.chunk_by(|_, (_, text, _)| text.starts_with([' ', '\t', ')', '#']));
+        let functions = definitions.flat_map(|lines| {
+            let is_class = lines[0].1.starts_with("class ");
+            let starts_method = |text: &str| {
+                ["def ", "async def ", "@"].iter().any(|word| text.trim_start().starts_with(word))
+            };
+            lines.chunk_by(move |_, (_, text, _)| !(is_class && starts_method(text)))
+        });
         let shown =
             functions.filter(|function| function.iter().any(|(.., has_run)| *has_run)).flat_map(|function| {
                 let is_shown = |line: &&(u32, &str, bool)| {

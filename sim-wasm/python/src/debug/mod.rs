@@ -12,4 +12,4 @@ mod sites;
 
 pub use condition::{ConditionError, NodeCondition};
 pub use recorder::{LineRecorder, RecordingScope};
-pub use show::{is_constant, show};
+pub use show::{fields, is_constant, show};

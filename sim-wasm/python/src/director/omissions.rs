@@ -5,9 +5,10 @@ use super::fault_schedule::ends_fault;
 use super::host::DirectorHost;
 use crate::arguments::Arguments;
 use crate::interpreter::{HostResponse, HostResult, PyError};
+use crate::values::view_from_python;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use std::collections::BTreeMap;
-use trace::{RunPart, Time};
+use trace::{RunPart, Time, Value};
 
 /// These functions return a cut for `net.heal`.
 const CUTS: [&str; 6] =
@@ -46,6 +47,8 @@ pub struct PartCounts {
     requests: BTreeMap<String, u32>,
     /// The time of the last omitted request, and their number at that instant.
     omitted: (Time, u32),
+    /// The body of each client's last request. This is `None` unless retries count as part of their request.
+    pub last_bodies: Option<BTreeMap<String, Value>>,
 }
 
 /// Returns whether the call only sets a latency. Other rules of a link are promises that a program may rely on.
@@ -78,8 +81,18 @@ impl DirectorHost<'_> {
     pub(super) fn includes_request(&mut self, arguments: &Arguments<'_>) -> Result<bool, PyError> {
         let client = self.world.directory().name(self.calling_client(arguments)?).to_owned();
         let (counts, now) = (&mut self.state.part_counts, self.world.now());
+        let mut is_retry = false;
+        if let Some(last_bodies) = &mut counts.last_bodies
+            && let Some(body) = arguments.get("body").and_then(|body| view_from_python(body).ok())
+        {
+            // Maelstrom promises this message, so one design may need it although another one doesn't.
+            if body.get("type").and_then(Value::as_text) == Some("topology") {
+                return Ok(true);
+            }
+            is_retry = last_bodies.insert(client.clone(), body.clone()) == Some(body);
+        }
         let count = counts.requests.entry(client.clone()).or_default();
-        *count += 1;
+        *count += u32::from(!is_retry);
         if self.world.includes(RunPart::Request { client, nth: *count }) {
             return Ok(true);
         }

@@ -54,6 +54,14 @@ impl ScriptDirector {
         }
     }
 
+    /// Makes equal requests that a client sends in a row one part of the run. Programs of different designs need
+    /// different numbers of retries, and only then do they give the later requests the same numbers.
+    #[must_use]
+    pub fn with_retries_as_one_part(mut self) -> Self {
+        self.state.part_counts.last_bodies = Some(BTreeMap::new());
+        self
+    }
+
     /// Returns the outcome so far of each evaluated check.
     #[must_use]
     pub const fn outcomes(&self) -> &BTreeMap<String, Outcome> {

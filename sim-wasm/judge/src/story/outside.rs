@@ -1,0 +1,72 @@
+//! Picks the steps of a story for a program of any design. There is no reference to compare with, and most steps are
+//! heartbeats. So the story follows the operations of the witness, the faults, and the steps that are rare in the run.
+
+use super::selection::{is_fault, is_request, last_step_before_crash, witness_steps};
+use super::steps::SteppedRun;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use trace::{EventId, EventKind};
+
+const STEPS_MAX: usize = 14;
+
+/// Returns the indices of the chosen steps in ascending order, and the last step of the witness in which code ran.
+pub fn select(run: &SteppedRun, witness: &[EventId]) -> (Vec<usize>, Option<usize>) {
+    let shown = witness_steps(run, witness);
+    let (start, end) = (shown.first().copied(), shown.last().map_or(run.steps.len(), |last| last + 1));
+    let latest = |selects: &dyn Fn(usize) -> bool| (0..end).rev().filter(|index| selects(*index)).collect();
+    let is_on_message = |index: usize| {
+        matches!(run.event(run.steps[index].event).kind, EventKind::Drop { .. } | EventKind::Deliver { .. })
+    };
+    let faults: Vec<usize> = latest(&|index| is_fault(run, index) && !is_on_message(index));
+    let groups: [(Vec<usize>, usize); 7] = [
+        (shown.iter().rev().copied().collect(), 4),
+        (faults.clone(), 4),
+        (shown.clone(), 2),
+        (lost_consequences(run, &shown, end), 1),
+        (faults.iter().filter_map(|fault| last_step_before_crash(run, *fault)).collect(), 1),
+        (rare_changes(run, start.unwrap_or(0)..end), 3),
+        (latest(&|index| is_request(run, index) && !run.steps[index].changes.is_empty()), 2),
+    ];
+    let mut chosen = BTreeSet::new();
+    for (indices, count) in groups {
+        let new: Vec<usize> =
+            indices.into_iter().filter(|index| !chosen.contains(index)).take(count).collect();
+        chosen.extend(new.into_iter().take(STEPS_MAX - chosen.len()));
+    }
+    (chosen.into_iter().collect(), shown.into_iter().rfind(|index| !run.steps[*index].lines.is_empty()))
+}
+
+/// Returns the dropped messages that a step of the witness has caused. Many programs send from a timer instead, so the
+/// other dropped messages of the first step's node follow.
+fn lost_consequences(run: &SteppedRun, shown: &[usize], end: usize) -> Vec<usize> {
+    let Some(&first) = shown.first() else { return Vec::new() };
+    let causes = |index: usize| {
+        std::iter::successors(run.event(run.steps[index].event).cause, |event| run.event(event.index()).cause)
+    };
+    let is_caused = |index: &usize| {
+        let later = causes(*index).take_while(|event| event.index() >= run.steps[first].event);
+        later.filter_map(|event| run.step_at(event)).any(|step| shown.contains(&step))
+    };
+    let is_from_first = |index: &usize| {
+        let sent = causes(*index).next().map(|send| &run.event(send.index()).kind);
+        matches!(sent, Some(EventKind::Send { from, .. }) if Some(*from) == run.steps[first].process)
+    };
+    let drops = (first..end)
+        .filter(|index| matches!(run.event(run.steps[*index].event).kind, EventKind::Drop { .. }));
+    drops.clone().filter(is_caused).chain(drops.filter(is_from_first)).collect()
+}
+
+/// Returns the steps that change variables, first those whose variables change least often, such as a node's role.
+fn rare_changes(run: &SteppedRun, steps: std::ops::Range<usize>) -> Vec<usize> {
+    let counts = run.change_counts();
+    let rarest = |index: usize| {
+        let changes = run.steps[index].changes.iter();
+        changes.map(|change| (counts[change.variable.as_str()], Reverse(index), &change.variable)).min()
+    };
+    let (ranked, mut told) = (steps.filter_map(rarest).collect::<BTreeSet<_>>(), BTreeSet::new());
+    ranked
+        .into_iter()
+        .filter(|(.., variable)| told.insert(*variable))
+        .map(|(_, Reverse(index), _)| index)
+        .collect()
+}

@@ -1,0 +1,69 @@
+//! Tests shrinking, stories, many seeds and repeated faults in a project. The program and the reference have other
+//! leaders, messages, files and variables, and the reference makes far more events.
+
+use judge::SeedRunner;
+use protocol::TaskSpec;
+use protocol::failure::{
+    FailingRun, ProgramPair, ReplayVerdict, RunPlan, RunSize, ShrinkProgress, TaskProgram,
+};
+
+const QUIET: &str = include_str!("quiet.py");
+const CHATTY: &str = include_str!("chatty.py");
+
+/// With this edit, a restarted node has the first value of its log. So the failure needs two writes, a crash and a read.
+const FIRST_VALUE: (&str, &str) = ("split()[-1]", "split()[0]");
+
+fn program(source: &str) -> TaskProgram {
+    let scenarios = include_str!("scenarios.py").to_owned();
+    let spec = TaskSpec { task: "projects/register".to_owned(), scenarios, ..TaskSpec::default() };
+    TaskProgram { spec, source: source.to_owned() }
+}
+
+fn with_mistake((right, wrong): (&str, &str)) -> ProgramPair {
+    assert_eq!(QUIET.matches(right).count(), 1, "{right}");
+    ProgramPair { own: program(&QUIET.replace(right, wrong)), reference: program(CHATTY) }
+}
+
+fn shrunk(programs: &ProgramPair, scenario: &str, check: &str) -> ShrinkProgress {
+    let failing = FailingRun { plan: RunPlan::whole(scenario, 1), check: check.to_owned() };
+    judge::shrink(programs, &failing, &mut drop).unwrap().unwrap()
+}
+
+#[test]
+fn a_failure_of_another_design_is_shrunk_told_and_repeated() {
+    let programs = with_mistake(FIRST_VALUE);
+    let result = shrunk(&programs, "restarts", "kept");
+    assert_eq!(result.size, RunSize { faults: 1, requests: 3, nodes: 3, delays: 0 });
+    assert!(result.is_minimal);
+
+    let (report, story) = judge::explain(&programs, &result.smallest).unwrap();
+    assert_eq!(report.statistics.operations, 3 + 3, "every node still gets the topology");
+    assert_eq!(story.reference, None);
+    let texts: Vec<&str> = story.steps.iter().map(|step| step.text.as_str()).collect();
+    assert!(texts.contains(&"n1 restarts. It has `store.value` = 1 instead of 2."), "{texts:#?}");
+    let excerpt = story.steps[story.suspect.unwrap()].excerpt(&programs.own.source);
+    let shows = |code: &str| excerpt.iter().any(|(_, text, _)| text.contains(code));
+    assert!(shows("def get(self)") && !shows("def put("), "{excerpt:#?}");
+
+    let verdict =
+        |source: &str| judge::compare(&programs, &program(source), &result.smallest).unwrap().1.verdict;
+    assert_eq!(verdict(QUIET), ReplayVerdict::PassesNow);
+    // This design needs two retries for each request, and the crash must hit its own leader.
+    let forgetful = verdict(&format!("{CHATTY}node.start(lambda: disk.write('value', '0'))\n"));
+    assert!(matches!(forgetful, ReplayVerdict::StillFails { .. }), "{forgetful:?}");
+}
+
+#[test]
+fn a_fault_stays_if_the_reference_needs_it_after_its_own_retries() {
+    let programs = with_mistake(("[\"n1\"]", "[\"n1\", \"n2\"]"));
+    // Without the crash, the first attempt at the write would succeed. For the reference, only the third one would.
+    assert_eq!(shrunk(&programs, "silence", "silent").size.faults, 1);
+}
+
+#[test]
+fn many_seeds_find_a_failure_although_the_reference_makes_more_events() {
+    let runner = SeedRunner::new(with_mistake(FIRST_VALUE)).unwrap();
+    assert!(
+        (1..=4).any(|seed| runner.run(seed).unwrap().failures.iter().any(|(run, _)| run.check == "kept"))
+    );
+}
