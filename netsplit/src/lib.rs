@@ -16,6 +16,7 @@ pub mod judging;
 mod list;
 pub mod mutate;
 pub mod new;
+mod operation_chart;
 pub mod program_paths;
 pub mod release1;
 pub mod report;

@@ -1,6 +1,7 @@
 //! Formats a report as plain text or JSON: the statistics, every check with its reason and witness, and every
 //! error with its line. `file` always has the names under which the learner knows the program's files.
 
+use crate::operation_chart::format_operations;
 use crate::program_paths::ProgramPaths;
 use serde_json::{Value as Json, json};
 use std::fmt::Write as _;
@@ -50,14 +51,22 @@ fn write_check(out: &mut String, trace: &Trace, check: &CheckReport) {
         }
         Outcome::Fail { witness, reason } => {
             let _ = writeln!(out, "  FAIL  {name}: {reason}");
-            for event in witness.iter().take(WITNESS_EVENTS_MAX) {
-                let _ = writeln!(out, "          {}", event_line(trace, *event));
-            }
-            if witness.len() > WITNESS_EVENTS_MAX {
-                let _ = writeln!(out, "          and {} more", witness.len() - WITNESS_EVENTS_MAX);
-            }
+            out.extend(witness_lines(trace, witness).iter().map(|line| format!("          {line}\n")));
         }
     }
+}
+
+/// Operations are drawn as a chart if they have an order to show. All other events are listed.
+fn witness_lines(trace: &Trace, witness: &[EventId]) -> Vec<String> {
+    let chart = format_operations(trace, witness);
+    let is_drawn = |event: &EventId| {
+        let kind = trace.events.get(event.index()).map(|event| &event.kind);
+        chart.is_some() && matches!(kind, Some(EventKind::Invoke { .. } | EventKind::Return { .. }))
+    };
+    let listed: Vec<_> = witness.iter().filter(|event| !is_drawn(event)).collect();
+    let more = listed.len().saturating_sub(WITNESS_EVENTS_MAX);
+    let lines = listed.iter().take(WITNESS_EVENTS_MAX).map(|event| event_line(trace, **event));
+    chart.into_iter().flatten().chain(lines).chain((more > 0).then(|| format!("and {more} more"))).collect()
 }
 
 /// Returns the exceptions and other errors of the learner's program, without notes.

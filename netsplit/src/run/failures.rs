@@ -4,6 +4,7 @@ use super::scenarios::{run_all, run_of, select, summarize};
 use super::{RunError, RunJob, RunResult};
 use crate::course::did_you_mean;
 use crate::judging::{cores, guarded, in_parallel, on_judge_thread};
+use crate::operation_chart::format_operations;
 use crate::program_paths::ProgramPaths;
 use crate::report::{format_diagnostics_in, program_errors};
 use crate::terminal;
@@ -176,8 +177,12 @@ fn add_story(
         result.text += &format!("  shrunk from {before} to {after} in {} runs{limit}\n", shrunk.runs);
     }
     let smallest = shrunk.as_ref().map_or(failing, |shrunk| &shrunk.smallest);
-    let (_, story) = judged(|| judge::explain(programs, smallest))?;
+    let (report, story) = judged(|| judge::explain(programs, smallest))?;
     result.text += &(format_story(&story, &failing.check, &programs.own.source, job.file) + "\n");
+    if let Some(Outcome::Fail { witness, .. }) = report.checks.first().map(|check| &check.outcome) {
+        let lines = format_operations(&report.trace, witness).unwrap_or_default();
+        result.text.extend(lines.iter().map(|line| format!("    {line}\n")));
+    }
     result.shown.get_or_insert_with(|| smallest.clone());
     let steps = story.steps.iter().map(|step| json!({"at_us": step.at.0, "text": step.text}));
     Ok(json!({"check": failing.check, "reason": story.reason, "steps": steps.collect::<Json>()}))

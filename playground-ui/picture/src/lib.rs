@@ -3,7 +3,7 @@
 //!
 //! Architecture Invariant: this crate contains no DOM, colours or user-facing text. The style sheet and the
 //! page choose those from this crate's enums. Only the viewport is drawn, so the size of a frame does not
-//! grow with the run.
+//! grow with the run. The labels of `operations` are the one exception, because their lengths decide its layout.
 
 mod axis;
 mod builder;
@@ -17,6 +17,7 @@ mod hit;
 mod index;
 mod labels;
 mod marks;
+mod operations;
 mod overview;
 mod path;
 mod renderer;
@@ -37,6 +38,7 @@ pub use index::{
     TransmissionOutcome,
 };
 pub use labels::{Label, LabelKind};
+pub use operations::{ChartBar, ChartRow, OperationChart, OrderTick};
 pub use overview::{Overview, overview};
 pub use scene::{
     AxisTick, BarKind, BarShape, FaultShape, LaneShape, PhaseShape, RenderOptions, Scene, Stroke, StrokeKind,

@@ -81,6 +81,35 @@ pub mod story {
     }
 }
 
+pub mod operations {
+    use trace::Time;
+
+    pub const CHART: &str = "The operations that show the failure";
+    pub const UNIT: &str = "ms";
+
+    pub fn caption(has_open: bool, omitted: usize) -> String {
+        let open =
+            if has_open { " A dashed request may take effect at any later time, or never." } else { "" };
+        let omitted = match omitted {
+            0 => String::new(),
+            1 => " 1 more operation or fault isn't shown.".to_owned(),
+            _ => format!(" {omitted} more operations or faults aren't shown."),
+        };
+        format!("Each bar runs from a request to its response. Time isn't to scale.{open}{omitted}")
+    }
+
+    pub fn bar(
+        (client, node): (Option<&str>, Option<&str>),
+        label: &str,
+        from: Time,
+        to: Option<Time>,
+    ) -> String {
+        let node = node.map(|node| format!(" to {node}")).unwrap_or_default();
+        let to = to.map(|to| format!(" to {to}")).unwrap_or_default();
+        format!("{}{node}: {label}, from {from}{to}", client.unwrap_or("Fault"))
+    }
+}
+
 pub mod comparison {
     use super::count;
 

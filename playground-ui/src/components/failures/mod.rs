@@ -1,11 +1,13 @@
 //! The tools that find and explain failures: the story, its comparison, playing the network, many seeds and all orders.
 
 mod comparison;
+mod operations;
 mod play;
 mod rare;
 mod search;
 mod story;
 
+pub use operations::OperationBars;
 pub use rare::RareFailures;
 
 use super::controls::dom::scroll_to_top;

@@ -1,7 +1,7 @@
 //! Tells a failing run step by step, with the lines of the program that ran.
 
-use super::ToolContext;
 use super::comparison::comparison_view;
+use super::{OperationBars, ToolContext};
 use crate::components::controls::copy::CopyButton;
 use crate::components::controls::markdown::render_code_spans;
 use crate::state::{FailureAction, FileLines, StoryAction, StoryPhase, StoryState};
@@ -40,8 +40,10 @@ pub fn StoryView(props: &StoryViewProps) -> Html {
                     <span class="quiet">{ state.shrunk.as_ref().map(|shrunk| texts::progress(shrunk.runs, shrunk.size)) }</span>
                 </p>
             }
-            if let Some((story, _)) = &state.story {
+            if let Some((story, planned)) = &state.story {
                 { story_view(story, props) }
+                <OperationBars report={planned.report.clone()} check={state.run.check.clone()}
+                    on_select={context.on_action.reform(|event| FailureAction::Story(StoryAction::ShowOriginal(event)))} />
                 { repeat_row(props) }
             }
             { context.problem(state.problem.as_ref(), state.config.seed) }

@@ -1,13 +1,15 @@
 //! Shows one check of a scenario with its verdict. A failed check also shows its description, and a reason
-//! that links to the witness events.
+//! that links to the witness events, and the operations among them.
 
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::markdown::render_code_spans;
+use crate::components::failures::OperationBars;
+use crate::state::SharedReport;
 use crate::strings::failures::{EXPLAIN, EXPLAIN_TITLE};
 use crate::strings::task::results as texts;
 use protocol::Submission;
 use std::rc::Rc;
-use trace::{CheckReport, Outcome};
+use trace::{CheckReport, EventId, Outcome};
 use tracks::Task;
 use yew::prelude::*;
 
@@ -22,6 +24,9 @@ pub struct CheckRowProps {
     pub on_show_witness: Callback<String>,
     /// Receives the name of the check.
     pub on_explain: Callback<String>,
+    /// The run that the check belongs to.
+    pub report: SharedReport,
+    pub on_select: Callback<EventId>,
 }
 
 #[component]
@@ -39,6 +44,9 @@ pub fn CheckRow(props: &CheckRowProps) -> Html {
                     }
                 </p>
                 { reason(props) }
+                if matches!(outcome, Outcome::Fail { .. }) {
+                    <OperationBars report={props.report.clone()} check={name.clone()} on_select={&props.on_select} />
+                }
             </div>
         </li>
     }

@@ -5,7 +5,7 @@ use super::diagnostics::Diagnostics;
 use super::tradeoff::TradeoffChart;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::editor::EditorHandle;
-use crate::state::{RunFigures, ScenarioResult, ScenarioStatus, SharedReport, TaskAction};
+use crate::state::{RunFigures, RunViewAction, ScenarioResult, ScenarioStatus, SharedReport, TaskAction};
 use crate::store::BestResult;
 use crate::strings::task::results as texts;
 use protocol::ScenarioInfo;
@@ -74,11 +74,15 @@ fn other_diagnostics(props: &ScenarioRowProps, report: &SharedReport) -> Vec<Dia
 
 fn check_list(props: &ScenarioRowProps, report: &SharedReport) -> Html {
     let row = |check: &CheckReport| {
-        let (shown, explained) = (report.clone(), report.clone());
+        let (shown, explained, selected) = (report.clone(), report.clone(), report.clone());
+        let on_select = props
+            .on_show
+            .reform(move |event| TaskAction::ShowInRun(selected.clone(), RunViewAction::Select(event)));
         let on_show_witness = props.on_show.reform(move |name| TaskAction::ShowWitness(shown.clone(), name));
         let on_explain = props.on_show.reform(move |name| TaskAction::Explain(explained.clone(), name));
         html! {
-            <CheckRow key={check.name.clone()} task={&props.task} check={check.clone()} {on_show_witness} {on_explain} />
+            <CheckRow key={check.name.clone()} task={&props.task} check={check.clone()} {on_show_witness} {on_explain}
+                report={report.clone()} {on_select} />
         }
     };
     html! {

@@ -21,7 +21,7 @@ impl EventText<'_> {
         format!("{prefix}: {}", self.fault(kind))
     }
 
-    fn fault(&self, kind: &FaultKind) -> String {
+    pub(super) fn fault(&self, kind: &FaultKind) -> String {
         let name = |process: &ProcessId| self.name(*process);
         match kind {
             FaultKind::Loss { numerator, denominator } => rate("loss", *numerator, *denominator),

@@ -10,8 +10,8 @@ mod streams;
 pub use disk::describe_operation as describe_disk_operation;
 
 use crate::{
-    DropReason, Event, EventId, EventKind, MessageId, OpId, OpOutcome, Payload, Phase, ProcessId, Trace,
-    Value,
+    DropReason, Event, EventId, EventKind, FaultKind, MessageId, OpId, OpOutcome, Payload, Phase, ProcessId,
+    Trace, Value,
 };
 
 /// Longer sentences are truncated.
@@ -28,6 +28,12 @@ pub fn describe(trace: &Trace, event: EventId) -> String {
 #[must_use]
 pub fn describe_payload(payload: &Payload) -> String {
     truncate(payload_text(payload))
+}
+
+/// Returns the name of a fault and what it affects, such as "crash of n1".
+#[must_use]
+pub fn describe_fault(trace: &Trace, kind: &FaultKind) -> String {
+    truncate(EventText { trace, event: EventId(0) }.fault(kind))
 }
 
 struct EventText<'a> {
@@ -190,7 +196,8 @@ const fn describe_phase(phase: Phase) -> &'static str {
 
 /// Formats an error code with its meaning, if it has one. The course uses the codes of Maelstrom, ZooKeeper
 /// (below 0), TLS (42 to 51) and HTTP (400 to 503).
-fn describe_error_code(code: i64) -> String {
+#[must_use]
+pub fn describe_error_code(code: i64) -> String {
     let meaning = match code {
         -112 => "session expired",
         -111 => "znode has children",
