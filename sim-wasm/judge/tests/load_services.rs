@@ -1,4 +1,4 @@
-//! Tests the services that model load: a queue server with limited capacity, and an open-loop load driver.
+//! Tests the services that model load: a queue server with limited capacity, an open-loop load driver, and a runner of jobs.
 
 use protocol::TaskSpec;
 
@@ -27,6 +27,21 @@ rush = await client().call("load-driver", {**order, "rate": 200}, timeout=10000)
 # 100 a second can be done: after two seconds 200 wait, and of the 400 the last 300 have waited longer than 500 ms.
 works(rush.body["sent"] == 400 and 90 <= rush.body["answered"] <= 110, f"{rush.body}")
 works(rush.body["p50"] == 500 and rush.body["p99"] == 500, f"{rush.body}")"#,
+    );
+}
+
+#[test]
+fn the_runner_counts_words_with_one_call_per_caller_at_a_time() {
+    assert_passes(
+        r#"service("runner")
+caller, other = client(), client()
+caller.send("runner", {"type": "map", "split": "to be to"})
+caller.send("runner", {"type": "reduce", "values": [1, 1, 3]})
+other.send("runner", {"type": "reduce", "values": []})
+await sleep(400)
+pairs, total = caller.received()
+works(pairs["body"]["pairs"] == [["to", 1], ["be", 1], ["to", 1]] and total["body"]["value"] == 5, f"{pairs} {total}")
+works([int(m["at"]) // 50 * 50 for m in [pairs, total] + other.received()] == [250, 350, 100], f"{other.received()}")"#,
     );
 }
 

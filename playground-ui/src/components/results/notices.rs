@@ -31,8 +31,8 @@ pub fn RunNotices(props: &ResultsProps) -> Html {
                 <OutcomeNotice key="outcome" outcome={outcome.clone()}
                     seed={runs.config.as_ref().map_or(0, |config| config.seed)} />
             }
-            { exception_notice(props).unwrap_or_default() }
             { earlier_fault(props).unwrap_or_default() }
+            { exception_notice(props).unwrap_or_default() }
             if props.stage.is_none() {
                 <SimilarMistakes key="similar-mistakes" task={Rc::clone(&props.task)} runs={runs.clone()} />
             }

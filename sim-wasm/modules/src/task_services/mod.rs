@@ -4,8 +4,10 @@
 mod auditor;
 mod load_driver;
 mod queue_server;
+mod runner;
 mod store;
 
 use crate::Module;
 
-pub const MODULES: &[Module] = &[auditor::MODULE, store::MODULE, queue_server::MODULE, load_driver::MODULE];
+pub const MODULES: &[Module] =
+    &[auditor::MODULE, store::MODULE, queue_server::MODULE, load_driver::MODULE, runner::MODULE];
