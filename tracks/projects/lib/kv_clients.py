@@ -4,6 +4,7 @@
 from typing import Any
 
 from lib.outside import is_served, outcome, well_formed
+from lib.replicated_store import judge_refusal
 from lib.requests import describe, text
 from sim import check, client, gather, net, now, random, sleep
 
@@ -96,10 +97,14 @@ class Clients:
 
     def judge(self) -> None:
         """Checks that the history is linearizable. If nothing succeeded, the check `available` has failed already."""
+        check("linearizable", True)
+        refused = [op for op in self.history if op.request["type"] == "cas" and op.code in (11, 20, 22)]
         if any(op.ok for op in self.history):
-            check.lin_kv("linearizable", self.history)
-        else:
-            check("linearizable", True)
+            check.lin_kv("linearizable", [op for op in self.history if op not in refused])
+        for op in refused:
+            if op.code != 11:
+                same_key = [other for other in self.history if other.request["key"] == op.request["key"]]
+                judge_refusal(op, [other for other in same_key if other.events])
 
 
 def require_served(op: Any, context: str) -> None:
