@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { mistakes, openTask, program, run, setProgram } from "../support/course.mjs";
+import { mistakes, openTask, program, run, setProgram, showTab } from "../support/course.mjs";
 import { rendered } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, button, part, says } from "../support/session.mjs";
@@ -111,4 +111,45 @@ test("a player who follows the suggestions breaks the program", async ({ page, o
   await says(page, "play-status", "You broke");
   await part(page, "focus-pane").getByRole("button", { name: "Explain" }).click();
   await says(page, "story", "crashes");
+}, LAPTOP);
+
+// A read returns only the latest value. The program shares no message or variable with the reference solution.
+const FORGETFUL_BROADCAST = `from sim import node, reply
+
+
+class Memory:
+    def __init__(self):
+        self.kept = []
+
+
+memory = Memory()
+node.on("topology")(lambda msg: reply(msg, {"type": "topology_ok"}))
+node.on("read")(lambda msg: reply(msg, {"type": "read_ok", "messages": memory.kept}))
+
+
+@node.on("broadcast")
+def keep(msg):
+    memory.kept = [msg["body"]["message"]]
+    reply(msg, {"type": "broadcast_ok"})
+`;
+
+test("a project's failure is drawn as bars, told without the reference, and repeated", async ({ page, open }) => {
+  await runProgram(page, open, "projects/broadcast", FORGETFUL_BROADCAST);
+  const chart = page.locator("[data-check=delivered] [data-test=operations]");
+  const [broadcast, read] = [/^c\d+ to n1: broadcast \d+ → ok/, /^c\d+ to n1: read → \[\d+\]/].map((name) => chart.getByRole("button", { name }));
+  const [earlier, later] = await Promise.all([broadcast, read].map((bar) => bar.locator(".operations-shape").boundingBox()));
+  assert.ok(earlier.x + earlier.width < later.x, "the broadcast ends before the read starts");
+  await showTab(page, "Details");
+  await broadcast.press("Enter");
+  await says(page, "details", "broadcast_ok");
+  await read.click();
+  await says(page, "details", "read_ok");
+  await assertAccessible(page);
+
+  await explainFirstFailure(page);
+  await says(page, "shrink-status", "only 1 node and 3 requests");
+  await says(page, "story", "memory.kept");
+  await expect(part(page, "story-reference")).toHaveCount(0);
+  await expect(part(page, "focus-pane").locator(".operations-bar")).toHaveCount(2);
+  await repeatWith(page, FORGETFUL_BROADCAST.replace("memory.kept = [msg", "memory.kept += [msg"), "Passes now");
 }, LAPTOP);
