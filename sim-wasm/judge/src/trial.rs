@@ -62,8 +62,8 @@ pub struct ReferenceTrials {
     task: PreparedTask,
     /// In a project, these are the limits that fit the reference.
     limits: Option<Limits>,
-    /// In a project, the verdict depends only on what is left out.
-    verdicts: BTreeMap<Vec<RunPart>, bool>,
+    /// In a project, the verdict depends only on the seed and on what is left out.
+    verdicts: BTreeMap<(u64, Vec<RunPart>), bool>,
     /// The work of all runs so far.
     pub work: u64,
 }
@@ -85,8 +85,8 @@ impl ReferenceTrials {
             is_confirmed(check, own, &reference)
         };
         let Some(limits) = self.limits else { return verdict(trial) };
-        let known = self.verdicts.entry(own.omitted_parts());
-        *known.or_insert_with_key(|omitted| verdict(&trial.for_other_design(omitted.clone(), limits)))
+        let known = self.verdicts.entry((trial.seed, own.omitted_parts()));
+        *known.or_insert_with_key(|(_, omitted)| verdict(&trial.for_other_design(omitted.clone(), limits)))
     }
 }
 

@@ -19,6 +19,8 @@ const PROJECT_WORK_MAX: u64 = 750_000;
 /// These limits on the number of pieces spend the work on large pieces of every kind first.
 const PROJECT_PIECES: [usize; 2] = [4, 16];
 
+const CALM_SEEDS: u64 = 24;
+
 type PartFilter = fn(&RunPart) -> bool;
 
 const DELAYS: PartFilter = |part| matches!(part, RunPart::Delay { .. });
@@ -93,8 +95,9 @@ impl Shrinker<'_> {
         for selects in [DELAYS, MESSAGE_FAULTS] {
             self.try_without(&self.selected(selects).iter().collect());
         }
-        for pieces_max in PROJECT_PIECES.into_iter().filter(|_| is_project) {
-            self.minimise(ORDERS[0], pieces_max);
+        if is_project {
+            self.try_calm_seeds();
+            PROJECT_PIECES.into_iter().for_each(|pieces_max| self.minimise(ORDERS[0], pieces_max));
         }
         let start = (self.parts.clone(), self.origins.clone(), self.tried.clone());
         for order in ORDERS {
@@ -103,6 +106,17 @@ impl Shrinker<'_> {
             self.progress.is_minimal |= self.has_budget();
             if self.progress.size.nodes == 1 || is_project {
                 break;
+            }
+        }
+    }
+
+    /// A failure often needs its random delays only because they decide who wins an election. Another seed may get
+    /// there without them, and such a run shrinks much further.
+    fn try_calm_seeds(&mut self) {
+        let first = self.trial.seed;
+        for seed in (1..=CALM_SEEDS).map(|offset| first.wrapping_add(offset)) {
+            if self.has_budget() && self.parts.iter().any(|part| DELAYS(part) || MESSAGE_FAULTS(part)) {
+                self.try_trial(Trial { seed, ..self.trial.for_other_design(Vec::new(), self.trial.limits) });
             }
         }
     }
@@ -152,13 +166,12 @@ impl Shrinker<'_> {
 
     /// Continues with these parts if they still show the failure.
     fn try_parts(&mut self, parts: Vec<RunPart>) -> bool {
-        if !self.tried.insert(parts.clone()) {
-            return false;
-        }
-        let (check, trial) = (
-            &self.progress.smallest.check,
-            Trial { parts: PartSelection::Only(parts), ..self.trial.clone() },
-        );
+        self.tried.insert(parts.clone())
+            && self.try_trial(Trial { parts: PartSelection::Only(parts), ..self.trial.clone() })
+    }
+
+    fn try_trial(&mut self, trial: Trial) -> bool {
+        let check = &self.progress.smallest.check;
         let own = trial.run_while(&self.own, |run| run.failure(check).is_none());
         let included = own.included_parts();
         self.work += own.work();
@@ -173,6 +186,7 @@ impl Shrinker<'_> {
         }
         if is_better {
             (self.parts, self.origins) = (included, MessageOrigins::of(&own.engine.world));
+            self.trial.seed = trial.seed;
             self.tried.clear();
         }
         self.progress.runs += 1;

@@ -67,3 +67,17 @@ fn many_seeds_find_a_failure_although_the_reference_makes_more_events() {
         (1..=4).any(|seed| runner.run(seed).unwrap().failures.iter().any(|(run, _)| run.check == "kept"))
     );
 }
+
+#[test]
+fn a_failure_that_needs_its_delays_moves_to_a_seed_that_needs_none() {
+    // A read fails if it arrives before the write. If it is sent second, it must overtake the write.
+    let programs = with_mistake(("return self.value", "return self.value + 0"));
+    let shrink = |seed| {
+        let failing = FailingRun { plan: RunPlan::whole("race", seed), check: "ordered".to_owned() };
+        Some((seed, judge::shrink(&programs, &failing, &mut drop).unwrap()?))
+    };
+    let results: Vec<_> = (1..=12).filter_map(shrink).collect();
+    let has_moved = |(first, result): &(u64, ShrinkProgress)| matches!(result.smallest.plan, RunPlan::Seeded { seed, .. } if seed != *first);
+    assert!(results.iter().any(has_moved), "{results:#?}");
+    assert!(results.iter().all(|(_, result)| result.size.delays == 0), "{results:#?}");
+}

@@ -1,5 +1,5 @@
 """A register that is judged from outside. Only one node serves requests, and each design chooses which."""
-from sim import activity, check, client, cluster, fault, scenario, sleep, uniform
+from sim import activity, check, client, cluster, fault, random, scenario, sleep, start, uniform
 
 
 async def serve(caller, nodes, body):
@@ -35,4 +35,16 @@ async def silence():
     fault.kill(leader)
     last = await serve(caller, nodes, {"type": "write", "value": 1})
     check("silent", not last.ok, "A write succeeded without the leader.", last)
+    activity(True)
+
+
+@scenario("A write and a read start 1 ms apart, in either order", checks=["ordered"])
+async def race():
+    cluster(nodes=1, clients=uniform(1, 100))
+    first, second = random.sample([{"type": "write", "value": 1}, {"type": "read"}], 2)
+    waiting = start(client().call("n1", first))
+    await sleep(1)
+    ops = [await client().call("n1", second), await waiting]
+    if all(op.events for op in ops):
+        check("ordered", all(op.ok or op.code == 11 for op in ops), "A request failed.", ops)
     activity(True)
