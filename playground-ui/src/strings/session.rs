@@ -35,6 +35,8 @@ pub mod status {
 pub mod problems {
     pub const OTHER_VERSION: &str = "This link is from another version of Netsplit. Its actions were replayed, \
         but the run differs from the one that was shared.";
+    pub const PROGRAM_TOO_LONG: &str = "Your program is too long for a link, which holds about 80 kB of code. Remove \
+        the files that you don't use, or save your work to a file and share that.";
     pub const PROGRAM_OMITTED: &str = "The edited code was too long for this link, so the link runs the built-in \
         code instead. Share the code separately.";
     pub const LOAD_FAILED: &str = "Couldn't load the simulator. Check your connection and try again.";

@@ -21,6 +21,7 @@ pub fn FileButtons(FileButtonsProps { editors, path }: &FileButtonsProps) -> Htm
     // The dialog is open for the file with this path. A new file has an empty one.
     let subject = use_state(|| None::<AttrValue>);
     let set_subject = use_callback(subject.setter(), |subject, setter| setter.set(subject));
+    let node = use_dialog_focus(editors, subject.is_some());
     let title = |path: &str| if path.is_empty() { texts::ADD.to_owned() } else { texts::change(path) };
     let button = |path: AttrValue, icon: IconKind| {
         html! {
@@ -30,7 +31,7 @@ pub fn FileButtons(FileButtonsProps { editors, path }: &FileButtonsProps) -> Htm
     };
     let on_close = set_subject.reform(|()| None);
     html! {
-        <div class="file-buttons">
+        <div ref={node} class="file-buttons">
             if !path.is_empty() { { button(path.clone(), IconKind::Edit) } }
             { button(AttrValue::default(), IconKind::Plus) }
             <Dialog title={title(subject.as_deref().unwrap_or_default())} open={subject.is_some()} on_close={&on_close}
@@ -39,6 +40,22 @@ pub fn FileButtons(FileButtonsProps { editors, path }: &FileButtonsProps) -> Htm
             </Dialog>
         </div>
     }
+}
+
+/// Moves the focus to the name when the dialog opens, and into the editor if another file is shown when it closes. A
+/// dialog moves the focus itself, so this has to happen in its parent, whose effects run later.
+#[hook]
+fn use_dialog_focus(editors: &Rc<FileEditors>, is_open: bool) -> NodeRef {
+    let (node, opened_at) = (use_node_ref(), use_mut_ref(|| None));
+    use_effect_with((node.clone(), Rc::clone(editors), is_open), move |(node, editors, is_open)| {
+        if *is_open {
+            opened_at.replace(Some(editors.shown_key()));
+            focus(find(node, "input"));
+        } else if opened_at.take().is_some_and(|key| key != editors.shown_key()) {
+            editors.enter_shown();
+        }
+    });
+    node
 }
 
 #[derive(Properties, PartialEq, Clone)]
@@ -51,11 +68,6 @@ struct FileFormProps {
 #[component]
 fn FileForm(props: &FileFormProps) -> Html {
     let (form, error, is_new) = (use_node_ref(), use_state(|| ""), props.path.is_empty());
-    use_effect_with(form.clone(), |form| {
-        // The dialog opens after this effect, and then takes the focus itself.
-        let form = form.clone();
-        wasm_bindgen_futures::spawn_local(async move { focus(find(&form, "input")) });
-    });
     // This handles the click, which Enter also causes, because a sandboxed frame never fires `submit`.
     let on_submit =
         use_callback((props.clone(), form.clone(), error.setter()), move |event: MouseEvent, deps| {

@@ -51,16 +51,16 @@ impl FileEditors {
         let name_file = if is_new { EditorFiles::add } else { EditorFiles::rename_shown };
         name_file(&mut self.files.borrow_mut(), name)?;
         self.publish(false);
-        if is_new {
-            self.enter_shown();
-        }
         Ok(())
     }
 
     pub fn delete_shown(&self) {
         let had_text = self.files.borrow_mut().delete_shown();
         self.publish(had_text);
-        self.enter_shown();
+    }
+
+    pub fn shown_key(&self) -> u32 {
+        self.files.borrow().shown().key
     }
 
     fn show(&self, is_wanted: impl Fn(&EditorFile) -> bool) {
@@ -71,11 +71,11 @@ impl FileEditors {
     fn go_to(&self, (path, line): (&str, u32)) {
         self.show(|file| file.path == path);
         let jump = LineJump::after(self.jump.get().map(|(_, jump)| jump), line);
-        self.jump.set(Some((self.files.borrow().shown().key, jump)));
+        self.jump.set(Some((self.shown_key(), jump)));
     }
 
     /// The editor of a new file doesn't exist yet, so it takes the focus by a jump.
-    fn enter_shown(&self) {
+    pub fn enter_shown(&self) {
         let path = self.files.borrow().shown().path.clone();
         self.go_to((&path, 1));
     }
@@ -97,10 +97,7 @@ impl FileEditors {
                 self.enter_shown();
             }
             EditorCommand::GoTo(line) => self.go_to(self.lines().locate(line)),
-            EditorCommand::Focus => {
-                let key = self.files.borrow().shown().key;
-                self.editor(key).focus();
-            }
+            EditorCommand::Focus => self.editor(self.shown_key()).focus(),
         }
     }
 
@@ -198,7 +195,7 @@ fn use_file_editors(props: &FilesPaneProps) -> Rc<FileEditors> {
 
 fn tab(props: &FilesPaneProps, editors: &Rc<FileEditors>, file: &EditorFile) -> Html {
     let (name, key, editors) = (file_name(&file.path), file.key, Rc::clone(editors));
-    let is_shown = editors.files.borrow().shown().key == key;
+    let is_shown = editors.shown_key() == key;
     html! {
         <button {key} type="button" class="pane-tab" aria-pressed={is_shown.to_string()} data-file={name.to_owned()}
             onclick={move |_| editors.show(|file| file.key == key)}>

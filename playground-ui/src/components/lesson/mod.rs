@@ -46,12 +46,13 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 }
             </p>
             <h1 key="title" tabindex="-1" id={HEADING_ID}>{ task.card.title.clone() }</h1>
-            <ul key="concepts" class="concepts" aria-label={texts::CONCEPTS}>
+            // The concepts of a project would give its design away.
+            <ul key="concepts" class="concepts" aria-label={texts::CONCEPTS} hidden={props.stage.is_some()}>
                 { for task.concepts.iter().map(|concept| html! { <li key={concept.clone()}>{ concept.clone() }</li> }) }
             </ul>
             if let Some(stage) = props.stage { { stages::stepper(task, stage) } }
             if is_solved { { achievement(&task.card, true) } }
-            if is_solved && props.stage.is_some() { <p>{ stages::break_link(task, "button") }</p> }
+            if is_solved && props.stage.is_some() { { stages::break_link(task, "button break-link") } }
             <div key="text" class="prose">{ (*text).clone() }</div>
             <section key="sources" class="lesson-part" aria-label={texts::SOURCES} hidden={task.citations.is_empty()}>
                 <h2>{ texts::SOURCES }</h2>

@@ -8,14 +8,16 @@ use crate::strings::project as texts;
 use tracks::{Stage, Task};
 use yew::prelude::*;
 
+/// A passed stage shows only its number, which leaves the room to those ahead.
 pub fn stepper(project: &Task, progress: StageProgress) -> Html {
     let step = |(number, stage): (usize, &Stage)| {
-        let is_passed = number <= progress.passed;
+        let (is_passed, is_current) = (number <= progress.passed, number == progress.number);
         html! {
             <li data-passed={is_passed.to_string()}>
                 <a href={Destination::stage(&project.id, number, &stage.title).href}
-                    title={texts::stage(number, &stage.title)} aria-current={(number == progress.number).then_some("step")}>
-                    <span class="step-number">{ number }</span>{ " " }<span class="step-title">{ &stage.title }</span>
+                    title={texts::stage(number, &stage.title)} aria-current={is_current.then_some("step")}>
+                    <span class="step-number">{ number }</span>{ " " }
+                    <span class={(is_passed && !is_current).then_some("visually-hidden")}>{ &stage.title }</span>
                     if is_passed { <Icon icon={IconKind::Pass} /><span class="visually-hidden">{ " " }{ texts::PASSED }</span> }
                 </a>
             </li>
@@ -43,8 +45,9 @@ pub fn brief(project: &Task, number: usize, common: Html) -> Html {
     }
 }
 
-pub fn break_link(project: &Task, class: &'static str) -> Html {
-    html! {
-        <a {class} href={format!("#/sandbox?project={}", project.card.slug)} title={texts::BREAK_TITLE}>{ texts::BREAK }</a>
-    }
+/// A project has no live session if its nodes need a service that only its scenarios provide.
+pub fn break_link(project: &Task, class: &'static str) -> Option<Html> {
+    let href = format!("#/sandbox?project={}", project.card.slug);
+    let has_session = project.project.as_ref()?.live.nodes > 0;
+    has_session.then(|| html! { <a {class} {href} title={texts::BREAK_TITLE}>{ texts::BREAK }</a> })
 }

@@ -193,6 +193,10 @@ impl SessionControls {
             return self.session.send(SessionCommand::Confirm(status::NOT_COPIED));
         }
         let (link, omits_program) = match encoded {
+            // A project has no built-in code that could run in the program's place.
+            Ok((_, true)) if self.session.demo.starter.is_empty() => {
+                return self.session.send(SessionCommand::Warn(Some(problems::PROGRAM_TOO_LONG.to_owned())));
+            }
             Ok(encoded) => encoded,
             Err(error) => return self.session.send(SessionCommand::Warn(Some(error.to_string()))),
         };

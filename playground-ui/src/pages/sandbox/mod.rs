@@ -64,24 +64,24 @@ fn DemoSandbox(props: &DemoSandboxProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct SandboxProps {
     demo: Rc<Demo>,
-    /// The link to the project whose program runs.
+    /// The words above the setup, if the nodes run a project's program.
     #[prop_or_default]
-    project_link: Option<Html>,
+    project_note: Option<Html>,
 }
 
 #[component]
-fn Sandbox(SandboxProps { demo, project_link }: &SandboxProps) -> Html {
+fn Sandbox(SandboxProps { demo, project_note }: &SandboxProps) -> Html {
     let (options, view) = (use_session_options(), use_view());
     let session = use_new_session(Some(Rc::clone(demo)), options);
-    let title = if project_link.is_some() { &demo.card.title } else { texts::TITLE };
+    let title = if project_note.is_some() { &demo.card.title } else { texts::TITLE };
     use_page(title);
     session_page(session.map_or_else(loading, |session| {
         let workload = view.has_tools().then(|| html! { <WorkloadSelect session={&session} /> });
-        let panel = html! { <>{ project_link.clone() }<SetupForm session={&session} /></> };
+        let panel = html! { <>{ project_note.clone() }<SetupForm session={&session} /></> };
         html! {
             <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox} {view}
                 heading={session_heading(title)} {panel}
-                opens_editor={demo.setup.program.is_some() && view.has_tools() && project_link.is_none()}
+                opens_editor={demo.setup.program.is_some() && view.has_tools() && project_note.is_none()}
                 footer={html! { <LoadVerdictPanel session={&session} {workload} {view} /> }} />
         }
     }))

@@ -29,7 +29,9 @@ pub fn ProjectSandbox(ProjectSandboxProps { slug }: &ProjectSandboxProps) -> Htm
     let (fetched, retry) = use_track(PROJECTS);
     let is_shared = use_session_options().link.is_some();
     let track = fetched.ready();
-    let project = track.iter().flat_map(|track| &track.tasks).find(|task| task.card.slug == *slug);
+    let has_session = |task: &&Task| task.project.as_ref().is_some_and(|project| project.live.nodes > 0);
+    let project =
+        track.iter().flat_map(|track| &track.tasks).filter(has_session).find(|task| task.card.slug == *slug);
     // The saved program is read once, because another one would open a new session.
     let demo =
         use_memo((project.map(|project| project.id.clone()), is_shared), |_| demo(project?, is_shared));
@@ -38,8 +40,8 @@ pub fn ProjectSandbox(ProjectSandboxProps { slug }: &ProjectSandboxProps) -> Htm
     };
     match (&*demo, project, &fetched) {
         (Some(demo), ..) => {
-            let back = link("project-return", if is_shared { texts::OPEN } else { texts::BACK });
-            html! { <Sandbox {demo} project_link={back} /> }
+            let back = link("", if is_shared { texts::OPEN } else { texts::BACK });
+            html! { <Sandbox {demo} project_note={html! { <p class="project-note">{ &demo.card.summary }{ " " }{ back }</p> }} /> }
         }
         (_, Some(project), _) => session_page(html! {
             <>
