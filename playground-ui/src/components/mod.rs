@@ -23,7 +23,6 @@ pub use controls::pane::{maximize_button, pane_tab};
 pub use controls::splitter::{PaneEdge, Splitter};
 pub use controls::{dom, form};
 pub use debugger::{Debugger, debug_button, traced_lines};
-pub use editor::empty::EmptyProgram;
 pub use editor::files::FilesPane;
 pub use editor::functions::FunctionList;
 pub use editor::pane::{EditorPane, EditorPaneProps};

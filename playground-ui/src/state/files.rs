@@ -78,10 +78,23 @@ impl EditorFiles {
             return false;
         }
         self.list[index].key = self.next_key();
-        let is_pasted = |file: &mut EditorFile| parts[1..].iter().any(|part| part.path == file.path);
-        let older: Vec<_> = self.list.extract_if(.., is_pasted).collect();
-        parts[1..].iter().for_each(|part| self.push(part.path, part.text));
-        self.shown = self.list.iter().position(|file| file.path == path).unwrap_or(0);
+        self.merge(&parts[1..], &path)
+    }
+
+    /// Adds the files of another project's program. Its main file takes that project's name, and is shown. Returns
+    /// whether a file has replaced an older one.
+    pub fn add_program(&mut self, project: &str, program: &str) -> bool {
+        let (main, mut parts) = (format!("{}.py", project.replace('-', "_")), program_files(program));
+        let path = if parts.iter().any(|part| part.path == main) { format!("main_of_{main}") } else { main };
+        parts[0].path = &path;
+        self.merge(&parts, &path)
+    }
+
+    fn merge(&mut self, parts: &[ProgramFile<'_>], shown: &str) -> bool {
+        let is_replaced = |file: &mut EditorFile| parts.iter().any(|part| part.path == file.path);
+        let older: Vec<_> = self.list.extract_if(.., is_replaced).collect();
+        parts.iter().for_each(|part| self.push(part.path, part.text));
+        self.shown = self.list.iter().position(|file| file.path == shown).unwrap_or(0);
         let is_kept = |old: &EditorFile| parts.iter().any(|part| part.text.trim() == old.text.trim());
         older.iter().any(|old| !old.text.trim().is_empty() && !is_kept(old))
     }

@@ -15,6 +15,8 @@ pub const STAGES: &str = "Stages";
 pub const NEXT_STAGE: &str = "Next stage";
 pub const ALL_STAGES: &str = "For all stages";
 pub const PASSED: &str = "passed";
+pub const INTRO: &str = "Press Run to test your program. The scenarios of this stage run with three seeds, and \
+    those of earlier stages with one. These checks must pass:";
 pub const STAGE_DETAIL: &str = "The next stage keeps your program, and adds scenarios.";
 pub const SOLVED: &str = "Project finished.";
 pub const SOLVED_DETAIL: &str = "Your program passes all stages.";
@@ -58,7 +60,7 @@ pub mod empty {
     }
 
     pub const OWN: &str = "Copy my program";
-    pub const REFERENCE: &str = "Copy the reference solution";
+    pub const REFERENCE: &str = "Copy its reference solution";
 }
 
 pub mod files {
@@ -74,6 +76,10 @@ pub mod files {
     pub const TAKEN: &str = "Your program already has a file with this name. Choose another name.";
     pub const RESERVED: &str = "Netsplit uses this name itself. Choose another name.";
     pub const HAS_ERRORS: &str = "has errors";
+
+    pub fn base(project: &str) -> String {
+        format!("Or add all files of the project “{project}”. Your main.py stays as it is.")
+    }
 
     pub fn change(file: &str) -> String {
         format!("Rename or delete {file}")
@@ -94,7 +100,7 @@ pub mod figures {
     pub const FAILED: &str = "Couldn't run the reference solution. Press Run to try again.";
 
     pub fn caption(seed: u64) -> String {
-        format!("Your system and the reference solution, both with seed {seed}")
+        format!("Your system and the reference, with seed\u{a0}{seed}")
     }
 }
 

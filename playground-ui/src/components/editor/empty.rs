@@ -8,32 +8,38 @@ use std::rc::Rc;
 use tracks::Task;
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct EmptyProgramProps {
-    /// The project that this one starts from.
-    pub base: Option<Rc<Task>>,
-    pub editor: EditorHandle,
-}
-
-#[component]
-pub fn EmptyProgram(EmptyProgramProps { base, editor }: &EmptyProgramProps) -> Html {
-    use_storage_revision();
-    let own =
-        base.as_ref().and_then(|base| Draft::load(&base.id)).filter(|draft| !draft.text.trim().is_empty());
-    let button = |label: &'static str, program: String| {
-        let editor = editor.clone();
-        html! { <button type="button" class="button" onclick={move |_| editor.replace(&program)}>{ label }</button> }
-    };
+/// `base` is the project that this one starts from.
+pub fn empty_program(base: Option<&Rc<Task>>, editor: &EditorHandle) -> Html {
+    let editor = editor.clone();
     html! {
         <div class="empty-program" data-test="empty-program">
             <strong>{ texts::TITLE }</strong>
             <p>{ texts::TEXT }</p>
             if let Some(base) = base {
                 <p>{ texts::base(&base.card.title) }</p>
-                <p class="notice-buttons">
-                    { own.map(|draft| button(texts::OWN, draft.text)) }{ button(texts::REFERENCE, base.solution.clone()) }
-                </p>
+                <CopyButtons {base} on_copy={move |program: String| editor.replace(&program)} />
             }
         </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct CopyButtonsProps {
+    pub base: Rc<Task>,
+    /// Receives the learner's program for the project, or its reference solution.
+    pub on_copy: Callback<String>,
+}
+
+#[component]
+pub fn CopyButtons(CopyButtonsProps { base, on_copy }: &CopyButtonsProps) -> Html {
+    use_storage_revision();
+    let own = Draft::load(&base.id).filter(|draft| !draft.text.trim().is_empty());
+    let button = |label: &'static str, program: String| {
+        html! { <button type="button" class="button" onclick={on_copy.reform(move |_| program.clone())}>{ label }</button> }
+    };
+    html! {
+        <p class="notice-buttons">
+            { own.map(|draft| button(texts::OWN, draft.text)) }{ button(texts::REFERENCE, base.solution.clone()) }
+        </p>
     }
 }

@@ -1,5 +1,6 @@
 //! The buttons beside a project's file tabs, and the dialog that adds, renames or deletes a file.
 
+use super::empty::CopyButtons;
 use super::files::FileEditors;
 use crate::components::controls::dialog::Dialog;
 use crate::components::controls::dom::{find, focus};
@@ -7,6 +8,7 @@ use crate::components::controls::form::{FormValues, labelled};
 use crate::components::{Icon, IconKind, render_code_spans};
 use crate::strings::project::files as texts;
 use std::rc::Rc;
+use tracks::Task;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
@@ -14,10 +16,12 @@ pub struct FileButtonsProps {
     pub editors: Rc<FileEditors>,
     /// The path of the shown file. The main file has none, and can't be renamed or deleted.
     pub path: AttrValue,
+    /// The project that this one starts from.
+    pub base: Option<Rc<Task>>,
 }
 
 #[component]
-pub fn FileButtons(FileButtonsProps { editors, path }: &FileButtonsProps) -> Html {
+pub fn FileButtons(FileButtonsProps { editors, path, base }: &FileButtonsProps) -> Html {
     // The dialog is open for the file with this path. A new file has an empty one.
     let subject = use_state(|| None::<AttrValue>);
     let set_subject = use_callback(subject.setter(), |subject, setter| setter.set(subject));
@@ -36,10 +40,20 @@ pub fn FileButtons(FileButtonsProps { editors, path }: &FileButtonsProps) -> Htm
             { button(AttrValue::default(), IconKind::Plus) }
             <Dialog title={title(subject.as_deref().unwrap_or_default())} open={subject.is_some()} on_close={&on_close}
                 test_id="file-dialog">
-                if let Some(path) = (*subject).clone() { <FileForm {editors} {path} {on_close} /> }
+                if let Some(path) = (*subject).clone() {
+                    <FileForm {editors} path={&path} on_close={&on_close} />
+                    { base.as_ref().filter(|_| path.is_empty()).map(|base| base_offer(editors, base, &on_close)) }
+                }
             </Dialog>
         </div>
     }
+}
+
+/// A project may need the program that it starts from only at a later stage, when its editor is no longer empty.
+fn base_offer(editors: &Rc<FileEditors>, base: &Rc<Task>, on_close: &Callback<()>) -> Html {
+    let (editors, slug) = (Rc::clone(editors), base.card.slug.clone());
+    let on_copy = on_close.reform(move |program: String| editors.add_program(&slug, &program));
+    html! { <div class="base-offer"><p>{ texts::base(&base.card.title) }</p><CopyButtons {base} {on_copy} /></div> }
 }
 
 /// Moves the focus to the name when the dialog opens, and into the editor if another file is shown when it closes. A

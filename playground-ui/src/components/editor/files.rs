@@ -2,6 +2,7 @@
 //! undo, search, checking and formatting work per file.
 
 use super::Editor;
+use super::empty::empty_program;
 use super::file_dialog::FileButtons;
 use super::pane::{EditorFooter, EditorPaneProps};
 use crate::components::controls::dom::reveal;
@@ -15,6 +16,7 @@ use protocol::debug::CodeLine;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use tracks::Task;
 use yew::prelude::*;
 
 /// The files with their editors. Edits can arrive faster than the page renders, so they change this state at once.
@@ -52,6 +54,11 @@ impl FileEditors {
         name_file(&mut self.files.borrow_mut(), name)?;
         self.publish(false);
         Ok(())
+    }
+
+    pub fn add_program(&self, project: &str, program: &str) {
+        let replaces_file = self.files.borrow_mut().add_program(project, program);
+        self.publish(replaces_file);
     }
 
     pub fn delete_shown(&self) {
@@ -115,8 +122,8 @@ pub struct FilesPaneProps {
     pub pane: EditorPaneProps,
     /// The files of the last run, to which the marks and the jumps refer.
     pub run_lines: FileLines,
-    /// These stand in the editor while the program is empty.
-    pub children: Html,
+    /// The project that this one starts from.
+    pub base: Option<Rc<Task>>,
 }
 
 #[component]
@@ -147,11 +154,12 @@ pub fn FilesPane(props: &FilesPaneProps) -> Html {
                 <div ref={tabs} class="pane-tabs own-files" role="group" aria-label={editor_texts::FILES}>
                     { for files.list().iter().map(|file| tab(props, &editors, file)) }
                 </div>
-                <FileButtons editors={&editors} path={shown.path.clone()} />{ pane.tools.clone() }
+                <FileButtons editors={&editors} path={shown.path.clone()} base={props.base.clone()} />
+                { pane.tools.clone() }
             </header>
             <div class="editor-files">
                 <>{ for files.list().iter().map(editor) }</>
-                if pane.program.trim().is_empty() { { props.children.clone() } }
+                if pane.program.trim().is_empty() { { empty_program(props.base.as_ref(), &pane.editor) } }
             </div>
             <EditorFooter ..pane.clone() />
         </section>

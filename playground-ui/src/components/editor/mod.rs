@@ -1,7 +1,7 @@
 //! The component that hosts the editor. Its host element is never recreated while the task is open, because
 //! CodeMirror keeps its state there.
 
-pub mod empty;
+mod empty;
 mod file_dialog;
 pub mod files;
 pub mod functions;

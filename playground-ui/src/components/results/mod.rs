@@ -22,6 +22,7 @@ use crate::editor::EditorHandle;
 use crate::route::Destination;
 use crate::state::{RunResults, RunStatus, ScenarioResult, TaskAction};
 use crate::store::BestResults;
+use crate::strings::project;
 use crate::strings::task::results as texts;
 use notices::RunNotices;
 use protocol::Submission;
@@ -91,6 +92,7 @@ fn Requirements(props: &ResultsProps) -> Html {
         html! { <li key={name.clone()}><code>{ name.clone() }</code><span>{ render_code_spans(description) }</span></li> }
     };
     let introduction = match props.task.submission {
+        Submission::Node if props.stage.is_some() => project::INTRO,
         Submission::Node => texts::PROGRAM_INTRO,
         Submission::FaultSchedule => texts::FAULT_SCHEDULE_INTRO,
     };

@@ -21,7 +21,7 @@ pub struct Itinerary {
     previous: Option<Destination>,
     pub next: Option<Destination>,
     next_label: &'static str,
-    /// The projects that follow the last task of a track.
+    /// The projects that follow the last task of a track, or of the short path.
     pub projects: Vec<Destination>,
 }
 
@@ -45,7 +45,7 @@ fn along_tasks(track: &TrackCard, task: &Task, progress: Option<&CourseProgress>
     } else {
         (Destination::new(&Route::track(&track.slug), &track.title), in_track, track.tasks.len())
     };
-    let finished = progress.filter(|_| in_track + 1 == track.tasks.len());
+    let finished = progress.filter(|_| in_track + 1 == track.tasks.len() || position + 1 == count);
     Itinerary {
         list,
         title: task.card.title.clone(),

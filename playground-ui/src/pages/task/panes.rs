@@ -4,10 +4,10 @@ use super::controller::TaskController;
 use super::figures::ProjectFigures;
 use super::navigation::{Itinerary, next_links};
 use crate::components::{
-    ApiReference, Debugger, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart,
-    EmptyProgram, FilesPane, FocusPane, FunctionList, Hints, Icon, IconKind, Lesson, NodeProgramsSelect,
-    Output, RareFailures, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView, SeedField,
-    SolutionDialogs, ToolContext, debug_button, maximize_button, pane_tab, traced_lines,
+    ApiReference, Debugger, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart, FilesPane,
+    FocusPane, FunctionList, Hints, Icon, IconKind, Lesson, NodeProgramsSelect, Output, RareFailures,
+    Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView, SeedField, SolutionDialogs, ToolContext,
+    debug_button, maximize_button, pane_tab, traced_lines,
 };
 use crate::editor::{EditorHandle, EditorMark};
 use crate::route::Route;
@@ -192,9 +192,7 @@ impl Panes<'_> {
             return html! { <EditorPane ..pane /> };
         }
         html! {
-            <FilesPane {pane} run_lines={self.file_lines(state.runs.config.as_ref())}>
-                <EmptyProgram base={self.base.cloned()} editor={self.editor.clone()} />
-            </FilesPane>
+            <FilesPane {pane} run_lines={self.file_lines(state.runs.config.as_ref())} base={self.base.cloned()} />
         }
     }
 
