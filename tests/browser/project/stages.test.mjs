@@ -1,0 +1,145 @@
+// Tests a project from its empty editor to its figures, and the pages that lead to it.
+
+import { assertAccessible } from "../support/accessibility.mjs";
+import { chooseNodePrograms, openTask, run, setProgram, tasks, toml, tracks } from "../support/course.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { explainAtOnce, project, projectSolution, projects } from "../support/projects.mjs";
+import { LAPTOP, PHONE, button, part, says } from "../support/session.mjs";
+import { loadBackup, saveBackup, storeRecords } from "../support/work.mjs";
+
+const BROADCAST = "projects/broadcast";
+const PASSED = { seeds: 3, tried: true };
+
+const ONE_NODE = `from sim import node, reply
+values = set()
+
+@node.on("topology")
+def topology(msg):
+    reply(msg, {"type": "topology_ok"})
+
+@node.on("broadcast")
+def broadcast(msg):
+    values.add(msg["body"]["message"])
+    reply(msg, {"type": "broadcast_ok"})
+
+@node.on("read")
+def read(msg):
+    reply(msg, {"type": "read_ok", "messages": list(values)})
+`;
+
+const link = (page, name) => page.getByRole("link", { name });
+const stageResults = (page, number) => page.locator(`.stage-results[data-stage="${number}"]`);
+const expectStage = (page, number) => says(page, "stage-brief", `Stage ${number}:`);
+
+test("a program passes one stage, fails the next, and the progress survives a backup", async ({ page, open }) => {
+  await openTask(page, open, BROADCAST);
+  await expectStage(page, 1);
+  await expect(part(page, "required-checks").locator("li > code")).toHaveText(["answered", "delivered", "exact"]);
+  await expect(part(page, "empty-program")).toBeVisible();
+  await assertAccessible(page);
+  await setProgram(page, ONE_NODE);
+  await expect(part(page, "empty-program")).toHaveCount(0);
+  await run(page);
+  await says(page, "solved", "Stage 1 passed.");
+  await expect(part(page, "achievement")).toHaveCount(0);
+
+  await part(page, "solved").getByRole("link", { name: "Next stage" }).click();
+  await expect(part(page, "stage-brief")).toBeInViewport();
+  await expectStage(page, 2);
+  await says(page, "run-progress", "Not run yet");
+  await run(page);
+  await expect(stageResults(page, 2).locator("[data-scenario][data-outcome=fail]").first()).toBeVisible();
+  await expect(stageResults(page, 1).locator("summary")).toContainText("1 of 1 passed");
+  await expect(stageResults(page, 1).locator("[data-scenario]")).toBeHidden();
+  await assertAccessible(page);
+  await button(page, "Hints").click();
+  await part(page, "hint-button").click();
+  await says(page, "hint", project("broadcast").stages[1].hints[0].slice(0, 20));
+
+  const backup = await saveBackup(page);
+  await open("#/projects");
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  await expect(page.locator("[data-project=broadcast]")).toContainText("5 stages");
+  expect(await loadBackup(page, JSON.stringify(backup))).toContain("1 task");
+  await expect(page.locator("[data-project=broadcast][data-solved=false]")).toContainText("1 of 5 stages passed");
+  await page.locator("[data-project=broadcast]").click({ position: { x: 10, y: 10 } });
+  await expectStage(page, 2);
+}, LAPTOP);
+
+test("a link to a failure and an embed open at their stage", async ({ page, open, context }) => {
+  await openTask(page, open, `${BROADCAST}?stage=2`);
+  await setProgram(page, ONE_NODE);
+  await run(page);
+  await explainAtOnce(page);
+  const address = await part(page, "story-link").locator("code").textContent();
+  const visitor = await context.newPage();
+  await visitor.goto(address);
+  await says(visitor, "story-reason", "delivered fails");
+  await expect(visitor.locator(".crumb-task")).toContainText("2/5");
+  await button(page, "Embed").click();
+  await visitor.goto("about:blank");
+  await visitor.goto(await link(page, /preview/i).getAttribute("href"));
+  await expectStage(visitor, 2);
+  await expect(link(visitor, /Netsplit/)).toHaveAttribute("href", `#/${BROADCAST}?stage=2`);
+}, LAPTOP);
+
+test("another stage ends the run, and keeps the editor with its undo", async ({ page, open }) => {
+  await openTask(page, open, `${BROADCAST}?stage=99`);
+  await expectStage(page, 5);
+  await part(page, "editor").locator(".cm-content").fill("while True: pass");
+  await part(page, "run-button").click();
+  await says(page, "run-progress", "Run 1 of");
+  await link(page, /^Previous/).click();
+  await expectStage(page, 4);
+  await says(page, "run-progress", "Not run yet");
+  await part(page, "editor").locator(".cm-content").press("Control+z");
+  await expect(part(page, "empty-program")).toBeVisible();
+}, { ...LAPTOP, workerClockStepMsMax: 0 });
+
+test("the reference solution runs on all nodes or on none, and passes no stage for the learner", async ({ page, open }) => {
+  await openTask(page, open, `${BROADCAST}?stage=2`);
+  await chooseNodePrograms(page, { index: 1 });
+  await run(page);
+  await expect(part(page, "assisted-pass")).toBeVisible();
+  await expect(part(page, "node-programs").locator("option")).toHaveCount(2);
+  await expect(part(page, "stages").locator("[data-passed=true]")).toHaveCount(0);
+}, LAPTOP);
+
+test("the last stage earns the achievement, and compares the figures with the reference", async ({ page, open }) => {
+  await openTask(page, open, `${BROADCAST}?stage=5`);
+  await setProgram(page, projectSolution("broadcast").replace("BATCH_MS = 80", "BATCH_MS = 90"));
+  await run(page);
+  await expect(part(page, "solved").locator("[data-earned=true]")).toBeVisible();
+  const row = page.locator("[data-test=figure-table][aria-busy=false] [data-figures=fast] tr", { hasText: "messages per operation" });
+  await expect(row.locator("td")).toHaveText([/\d/, /\d/, /\d/]);
+  const [own, best, reference] = (await row.locator("td").allInnerTexts()).map(Number);
+  expect(best).toBe(own);
+  expect(own, "longer batches need fewer messages").toBeLessThan(reference);
+  await assertAccessible(page);
+  await button(page, "Read the reference solution").click();
+  await says(page, "solution", "BATCH_MS = 80");
+  await expect(part(page, "solution-diff")).toHaveCount(0);
+  await open("#/course");
+  await says(page, "achievement", project("broadcast").achievement);
+  await expect(page.locator("[data-project=broadcast]")).toContainText("5 of 5 stages passed");
+}, LAPTOP);
+
+test("the home page, a track and its last task lead to projects, which the course doesn't count", async ({ page, open }) => {
+  await open("#/");
+  await expect(page.locator(".hero")).toContainText(`${tasks.length} tasks in ${tracks.length} tracks`);
+  await expect(part(page, "projects").locator("[data-project]")).toHaveCount(projects.length);
+  await storeRecords(page, { [`progress:${BROADCAST}?stage=3`]: PASSED });
+  await link(page, "See all projects").click();
+  await expect(page.locator(".project-card[data-project=broadcast]")).toContainText("3 of 5 stages passed");
+  await assertAccessible(page);
+  await open("#/03-gossip");
+  await expect(part(page, "track-projects").getByRole("link", { name: "Broadcast", exact: true })).toBeVisible();
+  await open(`#/03-gossip/${toml("03-gossip/track").tasks.at(-1)}`);
+  await link(page, /^Project\s*Broadcast$/).click();
+  await expectStage(page, 4);
+  await expect(button(page, "Add a file"), "the buttons for files belong to the code").toBeHidden();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.viewport.width);
+  await open("#/");
+  await says(page, "start", "Continue: Broadcast");
+}, PHONE);
