@@ -10,7 +10,9 @@ import { run } from "../../tests/browser/support/course.mjs";
 import { stepTimes } from "./debugger.mjs";
 import { measureVisits } from "./first-run.mjs";
 import { longestTask } from "./main-thread.mjs";
+import { lastStageTimes } from "./projects.mjs";
 import { dist } from "../../tests/browser/support/paths.mjs";
+import { projects } from "../../tests/browser/support/projects.mjs";
 import { serve } from "../../tests/browser/support/serve.mjs";
 import { withoutOfflineCopy } from "../../tests/browser/support/session.mjs";
 
@@ -149,6 +151,11 @@ async function measureDebugger() {
   return { ...atMost("slowest debugger step, 20,000 events", slowestMs, "ms", 100), beside: { name: "first replay", value: replayMs } };
 }
 
+async function measureProject(slug) {
+  const { firstSeconds, seconds } = await inNewPage((page, open) => lastStageTimes(page, open, slug));
+  return { ...atMost(`last stage of ${slug}`, seconds, "s", 10), beside: { name: "first result", value: firstSeconds } };
+}
+
 async function measureSessions() {
   const seconds = [];
   for (let round = 0; round < ROUNDS; round += 1) seconds.push(await inNewPage(firstFrame));
@@ -177,6 +184,7 @@ rows.push(...(await measurePython(browser, site)));
 rows.push(...(await measureSlowMachine(site)));
 rows.push(await measureLongestTask(browser, site));
 rows.push(await measureDebugger());
+for (const slug of projects) rows.push(await measureProject(slug));
 rows.push(...(await measureCluster()), ...(await measureSessions()), ...(await measureEmbed()));
 await browser.close();
 await site.close();
