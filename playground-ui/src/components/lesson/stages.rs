@@ -45,9 +45,7 @@ pub fn brief(project: &Task, number: usize, common: Html) -> Html {
     }
 }
 
-/// A project has no live session if its nodes need a service that only its scenarios provide.
-pub fn break_link(project: &Task, class: &'static str) -> Option<Html> {
+pub fn break_link(project: &Task, class: &'static str) -> Html {
     let href = format!("#/sandbox?project={}", project.card.slug);
-    let has_session = project.project.as_ref()?.live.nodes > 0;
-    has_session.then(|| html! { <a {class} {href} title={texts::BREAK_TITLE}>{ texts::BREAK }</a> })
+    html! { <a {class} {href} title={texts::BREAK_TITLE}>{ texts::BREAK }</a> }
 }

@@ -29,9 +29,7 @@ pub fn ProjectSandbox(ProjectSandboxProps { slug }: &ProjectSandboxProps) -> Htm
     let (fetched, retry) = use_track(PROJECTS);
     let is_shared = use_session_options().link.is_some();
     let track = fetched.ready();
-    let has_session = |task: &&Task| task.project.as_ref().is_some_and(|project| project.live.nodes > 0);
-    let project =
-        track.iter().flat_map(|track| &track.tasks).filter(has_session).find(|task| task.card.slug == *slug);
+    let project = track.iter().flat_map(|track| &track.tasks).find(|task| task.card.slug == *slug);
     // The saved program is read once, because another one would open a new session.
     let demo =
         use_memo((project.map(|project| project.id.clone()), is_shared), |_| demo(project?, is_shared));
