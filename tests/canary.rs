@@ -121,7 +121,7 @@ fn a_solution_that_fails_on_one_seed_is_rejected() {
         )
     });
     let problems = course.problems(20);
-    let [Problem::SolutionFails { scenario, seeds, reason }] = problems.as_slice() else {
+    let [Problem::SolutionFails { scenario, seeds, reason, .. }] = problems.as_slice() else {
         panic!("{problems:?}");
     };
     assert_eq!((scenario.as_str(), reason.as_str()), ("killed", "doubled: asked for twice 42, got 86"));
@@ -195,7 +195,10 @@ fn an_outdated_failure_signature_is_rejected_until_it_is_blessed() {
     assert!(problems.iter().any(is_unexpected_file), "{problems:?}");
     let (check, scenario) = ("doubled".to_owned(), "killed".to_owned());
     let not_recorded = MistakeProblem::NotRecorded { check, scenario, seed: 1 };
-    assert!(problems.contains(&Problem::Mistake("squared".to_owned(), not_recorded)), "{problems:?}");
+    assert!(
+        problems.contains(&Problem::Mistake("mistakes/squared.py".to_owned(), not_recorded)),
+        "{problems:?}"
+    );
     course.bless();
     assert_eq!(course.verify(1).failed(), 0);
 }
@@ -210,7 +213,7 @@ fn a_surviving_mistake_is_reported_with_the_checks_that_it_fails_instead() {
         failed_instead: vec!["doubled".to_owned()],
         fatal_error: None,
     };
-    assert_eq!(course.problems(1), [Problem::Mistake("squared".to_owned(), expected)]);
+    assert_eq!(course.problems(1), [Problem::Mistake("mistakes/squared.py".to_owned(), expected)]);
 }
 
 #[test]
@@ -257,7 +260,7 @@ fn a_mistake_that_looks_like_three_others_is_reported_with_their_names() {
     };
     assert_eq!(
         (slug.as_str(), others.as_slice()),
-        ("alike-4", &["alike-1", "alike-2", "alike-3"].map(str::to_owned)[..])
+        ("mistakes/alike-4.py", &["alike-1", "alike-2", "alike-3"].map(str::to_owned)[..])
     );
 }
 

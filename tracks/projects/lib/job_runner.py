@@ -101,7 +101,7 @@ class Runner:
 
     async def run(self, job: Job, within: float, since: float | None = None) -> Any:
         """Sends the request, and checks that the right result comes at most `within` ms after `since` (by default now)."""
-        since = now() if since is None else since
+        since = float(now() if since is None else since)
         op = await self.request(job, max(1, since + within - now()))
         activity(bool(op.events), "The client sent no request.")
         if op.events:

@@ -145,7 +145,7 @@ class Clients:
 
     async def expect_recovery(self, nodes: list[str], context: str, since: float | None = None) -> float:
         """These brokers must handle all requests and return all messages within 3 s. Returns the ms until they worked."""
-        since = now() if since is None else since
+        since = float(now() if since is None else since)
         deadline = since + RECOVERY_MS
         times = await gather(*[self.must_work(node, deadline, context) for node in nodes])
         await gather(*[self.read_back(node, deadline, context) for node in nodes])
