@@ -21,6 +21,8 @@ struct Mentions<'a> {
     /// The values of the requests that have only one, such as the message of a broadcast.
     sent: Vec<&'a Value>,
     returned: Vec<&'a Value>,
+    /// The keys in the steps of transactions.
+    step_keys: Vec<&'a Value>,
 }
 
 /// Returns the request, and the response with an arrow before it.
@@ -77,7 +79,9 @@ impl<'a> Mentions<'a> {
             let as_name =
                 |(_, key): (&str, &Value)| key.as_text().map_or_else(|| key.to_json(), str::to_owned);
             mentions.keys.extend(keys.into_iter().map(as_name));
-            if let [(_, value)] = others[..] {
+            if let [("txn", Value::List(steps))] = others[..] {
+                mentions.step_keys.extend(steps.iter().filter_map(key_of));
+            } else if let [(_, value)] = others[..] {
                 mentions.sent.extend(Some(value).filter(is_single));
             }
             mentions.returned.extend(result(operation).into_iter().map(|(_, value)| value).filter(is_single));
@@ -89,12 +93,24 @@ impl<'a> Mentions<'a> {
     fn arguments(&self, payload: &Payload, fields: &[(&str, &Value)]) -> String {
         match (payload, fields) {
             (Payload::Text(text), _) => self.value(&Value::text(text.as_str())),
-            (_, [("txn", Value::List(steps))]) => {
-                join(steps.iter().map(|step| self.transaction_step(step)), "; ")
-            }
+            (_, [("txn", Value::List(steps))]) => self.transaction(steps),
             (_, [(_, value)]) => self.value(value),
             _ => join(fields.iter().map(|(name, value)| format!("{name}={}", self.value(value))), " "),
         }
+    }
+
+    /// A long transaction keeps its first and last steps on the keys that the others use too.
+    fn transaction(&self, steps: &[Value]) -> String {
+        let is_shared =
+            |index: &usize| key_of(&steps[*index]).is_some_and(|key| self.step_keys.contains(&key));
+        let mut kept: Vec<usize> = (0..steps.len()).filter(is_shared).collect();
+        if kept.is_empty() || steps.len() <= ITEMS_MAX {
+            kept = (0..steps.len()).collect();
+        }
+        if kept.len() > ITEMS_MAX {
+            kept.drain(2..kept.len() - 2);
+        }
+        with_gaps(steps, &kept, |step| self.transaction_step(step)).join("; ")
     }
 
     fn transaction_step(&self, step: &Value) -> String {
@@ -134,16 +150,25 @@ impl<'a> Mentions<'a> {
         if kept.is_empty() {
             kept = vec![0, items.len() - 2, items.len() - 1];
         }
-        let mut texts: Vec<_> =
-            (0..items.len()).map(|index| kept.contains(&index).then(|| self.value(&items[index]))).collect();
-        texts.dedup_by(|one, other| one.is_none() && other.is_none());
-        let list = join(texts.into_iter().map(|text| text.unwrap_or_else(|| "…".to_owned())), ", ");
+        let list = with_gaps(items, &kept, |item| self.value(item)).join(", ");
         let missing = self.sent.iter().filter(|value| !items.iter().any(|item| contains(item, value)));
         match join(missing.map(|value| self.value(value)), ", ") {
             missing if missing.is_empty() => format!("[{list}]"),
             missing => format!("[{list}] without {missing}"),
         }
     }
+}
+
+/// Writes the kept items, and `…` for each run of the others.
+fn with_gaps(items: &[Value], kept: &[usize], write: impl Fn(&Value) -> String) -> Vec<String> {
+    let mut texts: Vec<_> =
+        (0..).zip(items).map(|(index, item)| kept.contains(&index).then(|| write(item))).collect();
+    texts.dedup_by(|one, other| one.is_none() && other.is_none());
+    texts.into_iter().map(|text| text.unwrap_or_else(|| "…".to_owned())).collect()
+}
+
+fn key_of(step: &Value) -> Option<&Value> {
+    if let Value::List(words) = step { words.get(1) } else { None }
 }
 
 fn contains(item: &Value, value: &Value) -> bool {

@@ -60,6 +60,16 @@ fn a_long_response_keeps_what_the_other_operations_mention() {
 }
 
 #[test]
+fn a_long_transaction_keeps_the_steps_on_shared_keys() {
+    let write = r#"{"type": "txn", "txn": [["w", 4, 1], ["w", 5, 2]]}"#;
+    let steps: Vec<_> = (1..9).map(|key| format!(r#"["r", {key}, {}]"#, u8::from(key == 4))).collect();
+    let read = format!(r#"{{"type": "txn", "txn": [{}]}}"#, steps.join(", "));
+    let trace =
+        trace_of(vec![(0, call(0, write)), (1, ok(0, write)), (2, call(1, &read)), (3, ok(1, &read))]);
+    assert_eq!(labels(&chart_of(&trace, 100).unwrap()), ["txn → w 4=1; w 5=2", "txn → …; r 4=1; r 5=0; …"]);
+}
+
+#[test]
 fn only_the_faults_of_that_time_are_drawn_and_a_lone_operation_needs_one() {
     let start = |fault, kind| EventKind::FaultStart { fault: FaultId(fault), kind };
     let mut events = vec![
