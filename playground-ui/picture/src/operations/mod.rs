@@ -46,7 +46,7 @@ pub struct ChartBar {
     pub line: usize,
     /// An operation with an unknown outcome can still take effect, so its bar continues to the last column.
     pub is_open: bool,
-    /// Whether this operation completes the witness.
+    /// Whether this operation starts after all others have ended. Then it is the one that reveals the failure.
     pub is_last: bool,
     /// The node that got the request. If the bar is too short for its name, the label has it instead.
     pub node: Option<String>,
@@ -158,9 +158,7 @@ fn operation_bar(
         to: operation.to,
         columns,
         is_open: operation.is_open(),
-        is_last: all
-            .iter()
-            .all(|other| other.to.unwrap_or(other.from) <= operation.to.unwrap_or(operation.from)),
+        is_last: all.iter().all(|other| other.from == operation.from || other.end() < operation.from),
         node: has_room.then(|| node.to_owned()),
         label: vec![[if has_room { request } else { format!("{request} on {node}") }, response]],
         line: 0,

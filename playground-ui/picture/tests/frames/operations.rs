@@ -42,6 +42,7 @@ fn order_and_overlap_are_visible_whatever_the_durations() {
     assert!(write.columns.end < cas.columns.start && write.columns.len() == read.columns.len(), "{chart:#?}");
     assert!(cas.columns.start < read.columns.start && read.columns.end < cas.columns.end, "{chart:#?}");
     assert_eq!([write.is_open, cas.is_open, cas.line == read.line], [false, true, false]);
+    assert!(!cas.is_last && !read.is_last, "either of two concurrent operations may be the wrong one");
 }
 
 #[test]
