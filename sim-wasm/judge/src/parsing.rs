@@ -6,15 +6,15 @@ use python::{NodeProgram, Scenarios};
 use std::cell::RefCell;
 use trace::Diagnostic;
 
-type ScenarioSources = (String, Vec<(String, String)>);
-type ProgramSources = (Vec<GivenFile>, Vec<String>, String);
+type ScenarioTexts = (String, Vec<(String, String)>);
+type ProgramTexts = (Vec<GivenFile>, Vec<String>, String);
 
 /// A program with the notes that each of its runs reports.
 pub type NotedProgram = (NodeProgram, Vec<Diagnostic>);
 
 thread_local! {
-    static LAST_SCENARIOS: RefCell<Option<(ScenarioSources, Scenarios)>> = const { RefCell::new(None) };
-    static LAST_PROGRAM: RefCell<Option<(ProgramSources, NotedProgram)>> = const { RefCell::new(None) };
+    static LAST_SCENARIOS: RefCell<Option<(ScenarioTexts, Scenarios)>> = const { RefCell::new(None) };
+    static LAST_PROGRAM: RefCell<Option<(ProgramTexts, NotedProgram)>> = const { RefCell::new(None) };
 }
 
 pub fn parse_scenarios(spec: &TaskSpec) -> Result<Scenarios, Diagnostic> {
