@@ -2,7 +2,7 @@
 
 use crate::built_in;
 use std::path::{Path, PathBuf};
-use tracks::{CourseScan, CourseSource, FileTree, Task};
+use tracks::{CourseScan, CourseSource, FileTree, PROJECTS, Task};
 
 /// An author's own course is in this folder, unless `--root` names another.
 pub const DEFAULT_ROOT: &str = "tracks";
@@ -107,13 +107,15 @@ pub fn normalize(name: &str) -> String {
     name.trim_start_matches("./").trim_start_matches("tracks/").trim_matches('/').to_owned()
 }
 
-/// Returns the ID that equals `name`, or the only one whose last part does.
+/// Returns the ID that equals `name`, or the only one whose last part does. A task wins over a project of the same name.
 pub fn resolve<'a>(kind: &str, name: &str, ids: &'a [String]) -> Result<&'a str, String> {
     let ids = || ids.iter().map(String::as_str);
     if let Some(id) = ids().find(|id| *id == name) {
         return Ok(id);
     }
-    match ids().filter(|id| last_part(id) == name).collect::<Vec<_>>().as_slice() {
+    let (projects, others): (Vec<&str>, Vec<&str>) =
+        ids().filter(|id| last_part(id) == name).partition(|id| id.split('/').next() == Some(PROJECTS));
+    match if others.is_empty() { projects } else { others }.as_slice() {
         [id] => Ok(id),
         [] => {
             let advice =
@@ -151,15 +153,17 @@ mod tests {
     #[test]
     fn a_name_is_resolved_or_gets_suggestions() {
         let ids = ["01-messages/echo", "08-store/mvcc", "16-indexes/mvcc", "06-elections/persistent-vote"];
-        let ids = ids.map(str::to_owned);
+        let ids: Vec<_> =
+            ids.into_iter().chain(["projects/echo", "projects/queue"]).map(str::to_owned).collect();
         let find =
             |name: &str| resolve("task", &normalize(name), &ids).map_or_else(|error| error, str::to_owned);
         for name in ["echo", "tracks/01-messages/echo/", "http://127.0.0.1:8080/#/01-messages/echo"] {
             assert_eq!(find(name), "01-messages/echo");
         }
         for (name, ending) in [
-            ("01-messages/ehco", "Did you mean 01-messages/echo?"),
-            ("1-message/Echo", "Did you mean 01-messages/echo?"),
+            ("queue", "projects/queue"),
+            ("01-messages/ehco", "Did you mean 01-messages/echo or projects/echo?"),
+            ("1-message/Echo", "Did you mean 01-messages/echo or projects/echo?"),
             ("persistent", "Did you mean 06-elections/persistent-vote?"),
             ("mvcc", "Did you mean 08-store/mvcc or 16-indexes/mvcc?"),
             ("blockchain", "`netsplit list` shows all tasks."),

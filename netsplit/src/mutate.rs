@@ -107,6 +107,9 @@ fn format_table(reports: &[MutationReport]) -> String {
 }
 
 fn test_task(files: &FileTree, task: &Task) -> Result<MutationReport, String> {
+    if task.project.is_some() {
+        return Err(format!("{} is a project, and `mutate` changes only the functions of tasks.", task.id));
+    }
     let explanations = read_explanations(files, task)?;
     let spec = task.spec();
     let runs = scenario_seeds(&spec)?;

@@ -20,7 +20,9 @@ pub(super) fn show(
     starts_browser: bool,
 ) -> Result<(), String> {
     let built_in = course::built_in_course().scan_track(task.id.split('/').next().unwrap_or_default());
-    if !course::tasks(&built_in).any(|known| known.spec() == task.spec()) {
+    let is_same =
+        |known: &Task| (0..=known.stages().len()).any(|stage| known.at_stage(stage).spec() == task.spec());
+    if !course::tasks(&built_in).any(is_same) {
         return Err(format!("--open can't show {}, because the page has only the built-in tasks.", task.id));
     }
     let own = &job.programs.own;

@@ -34,6 +34,17 @@ fn our_own_solutions_of_the_earlier_tasks_leave_every_run_as_it_is() {
 }
 
 #[test]
+fn the_short_path_has_the_tasks_that_its_later_ones_build_on() {
+    let path =
+        tracks::scan_course(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks")).path.unwrap().tasks;
+    let tasks = tasks();
+    let needed: Vec<&String> =
+        path.iter().flat_map(|id| &find(&tasks, id).earlier).map(|earlier| &earlier.id).collect();
+    let missing: Vec<_> = needed.iter().filter(|id| !path.contains(id)).collect();
+    assert!(!needed.is_empty() && missing.is_empty(), "{missing:?}");
+}
+
+#[test]
 fn a_bug_from_an_earlier_task_fails_a_later_one() {
     let tasks = tasks();
     let task = find(&tasks, "08-store/replicated-kv");

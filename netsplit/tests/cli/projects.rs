@@ -62,6 +62,8 @@ fn a_program_grows_through_the_stages() {
     );
     folder.expect("run projects/broadcast --stage 6", 2, "Its stages are 1 to 5.");
     folder.expect("run projects/broadcast --stage 0", 2, "Its stages are 1 to 5.");
+    folder.expect("mutate broadcast", 2, "is a project");
+    folder.expect("init unique-ids", 0, "02-identifiers/unique-ids");
     folder.expect("run echo --stage 1", 2, "has no stages");
     folder.expect("run projects/broadcast --mix solution", 2, "messages between nodes are your own");
 }

@@ -29,19 +29,7 @@ impl CourseReader {
             }
             previous = position.or(previous);
         }
-        self.check_path_is_complete(&file, &path, tracks);
         Some(path)
-    }
-
-    /// A lesson relies on the tasks whose solutions are in its given code.
-    fn check_path_is_complete(&mut self, file: &str, path: &LearningPath, tracks: &[Track]) {
-        let tasks = tracks.iter().flat_map(|track| &track.tasks).filter(|task| path.tasks.contains(&task.id));
-        for task in tasks {
-            for missing in task.earlier.iter().filter(|earlier| !path.tasks.contains(&earlier.id)) {
-                let message = format!("{} builds on {}, which the path leaves out", task.id, missing.id);
-                self.report(AuthorError::new(LintRule::TaskList, file, message, "add it"));
-            }
-        }
     }
 
     /// A track can build only on earlier ones, which rules out cycles. All tracks of the base count as earlier.
