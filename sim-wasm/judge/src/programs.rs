@@ -10,7 +10,7 @@ use std::sync::Arc;
 use trace::{Diagnostic, Origin, Severity, Value};
 
 /// An error lists the available modules up to this count. Above it, the error suggests the most similar name.
-const LISTED_NAMES_MAX: usize = 10;
+const LISTED_NAMES_MAX: usize = 12;
 
 /// The programs that the processes of one task can run.
 #[derive(Clone)]
