@@ -10,9 +10,9 @@ import { run } from "../../tests/browser/support/course.mjs";
 import { stepTimes } from "./debugger.mjs";
 import { measureVisits } from "./first-run.mjs";
 import { longestTask } from "./main-thread.mjs";
-import { lastStageTimes } from "./projects.mjs";
+import { stageTimes } from "./projects.mjs";
 import { dist } from "../../tests/browser/support/paths.mjs";
-import { projects } from "../../tests/browser/support/projects.mjs";
+import { project, projects } from "../../tests/browser/support/projects.mjs";
 import { serve } from "../../tests/browser/support/serve.mjs";
 import { withoutOfflineCopy } from "../../tests/browser/support/session.mjs";
 
@@ -152,8 +152,10 @@ async function measureDebugger() {
 }
 
 async function measureProject(slug) {
-  const { firstSeconds, seconds } = await inNewPage((page, open) => lastStageTimes(page, open, slug));
-  return { ...atMost(`last stage of ${slug}`, seconds, "s", 10), beside: { name: "first result", value: firstSeconds } };
+  const runs = [];
+  for (const index of project(slug).stages.keys()) runs.push(await inNewPage((page, open) => stageTimes(page, open, slug, index + 1)));
+  const { firstSeconds, seconds } = runs.toSorted((a, b) => b.seconds - a.seconds)[0];
+  return { ...atMost(`slowest stage of ${slug}`, seconds, "s", 10), beside: { name: "first result", value: firstSeconds } };
 }
 
 async function measureSessions() {

@@ -1,7 +1,7 @@
-// Measures one Run of a project's last stage with its reference solution.
+// Measures one Run of a project's stage with its reference solution.
 
 import { openTask, setProgram } from "../../tests/browser/support/course.mjs";
-import { project, projectSolution } from "../../tests/browser/support/projects.mjs";
+import { projectSolution } from "../../tests/browser/support/projects.mjs";
 import { part } from "../../tests/browser/support/session.mjs";
 
 // Presses Run, and returns the seconds until the first scenario has a verdict and until the run ends.
@@ -20,8 +20,8 @@ function timeRun(button) {
   });
 }
 
-export async function lastStageTimes(page, open, slug) {
-  await openTask(page, open, `projects/${slug}?stage=${project(slug).stages.length}`);
+export async function stageTimes(page, open, slug, stage) {
+  await openTask(page, open, `projects/${slug}?stage=${stage}`);
   await setProgram(page, projectSolution(slug));
   // The list of scenarios comes from the simulator, so that has loaded.
   await page.locator("[data-scenario]").first().waitFor();

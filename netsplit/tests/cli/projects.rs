@@ -98,7 +98,8 @@ fn verify_names_what_is_wrong_with_the_files_of_a_project() {
 #[test]
 fn verify_rejects_an_idle_stage_a_misplaced_mistake_and_a_failing_second_solution() {
     let folder = with_own_project("project-rules");
-    let idle = "@scenario(\"Nothing happens\")\nasync def idle():\n    happened(operations=0)\n\n\n# Stage 2\n";
+    let idle =
+        "@scenario(\"Nothing happens\")\nasync def idle():\n    happened(operations=1)\n\n\n# Stage 2\n";
     replace(&folder, "scenarios.py", "# Stage 2", "# The second part");
     replace(&folder, "scenarios.py", "# Stage 1", &format!("# Stage 1\n{idle}#"));
     folder.write(&format!("{PROJECT}/second/main.py"), "x = 1\n");

@@ -43,7 +43,7 @@ fn with_scenarios() -> RunResults {
 fn results_after(responses: Vec<Response>, outcome: Option<JobOutcome>) -> RunResults {
     let mut runs = with_scenarios();
     runs.start(RunConfig {
-        earlier: std::rc::Rc::default(),
+        earlier: Rc::default(),
         program: Rc::from("pass"),
         seed: 1,
         node_programs: NodePrograms::Learner,

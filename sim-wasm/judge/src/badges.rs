@@ -163,7 +163,7 @@ fn summarise_log(variable: &Variable) -> Option<(String, Value)> {
 /// Replaces a collection with its size, and drops constants and values that don't fit on a badge.
 fn summarise(Variable { name, value, size }: Variable) -> Option<(String, Value)> {
     let summary = match value {
-        _ if !name.starts_with(char::is_lowercase) => return None,
+        _ if !name.split('.').all(|part| part.starts_with(char::is_lowercase)) => return None,
         Value::List(_) if name == NEIGHBOURS => value,
         _ if size.is_some() => Value::Int(size? as i64),
         Value::List(items) => Value::Int(items.len() as i64),

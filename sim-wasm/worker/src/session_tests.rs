@@ -62,7 +62,8 @@ fn summarize(responses: &[Response]) -> Vec<String> {
 
 #[test]
 fn badges_show_the_size_of_a_variable_that_changes() {
-    let program = format!("LIMIT = 3\nidle = 0\nseen = set()\n{SOLUTION}    seen.add((1, 2))\n");
+    let start = "import config\nLIMIT = 3\nidle = 0\nseen = set()\n";
+    let program = format!("{start}{SOLUTION}    seen.add((1, 2))\n# file: config.py\nTIMEOUT = 5\n");
     let request = Request::Badges {
         program: TaskProgram { spec: spec(), source: program },
         plan: RunPlan::whole("calm", 1),

@@ -7,7 +7,7 @@ use trace::PartSelection;
 
 fn config() -> RunConfig {
     RunConfig {
-        earlier: std::rc::Rc::default(),
+        earlier: Rc::default(),
         program: "x = 1".into(),
         seed: 1,
         node_programs: NodePrograms::Learner,
