@@ -1,13 +1,13 @@
 // Test helpers that read the course's projects, and operate their page.
 
-import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { expect } from "@playwright/test";
 import { toml } from "./course.mjs";
 import { button, part } from "./session.mjs";
 
 const root = new URL("../../../tracks/projects/", import.meta.url);
 
-export const projects = toml("projects/track").tasks.filter((slug) => existsSync(new URL(`${slug}/project.toml`, root)));
+export const projects = toml("projects/track").tasks;
 
 export const project = (slug) => toml(`projects/${slug}/project`);
 

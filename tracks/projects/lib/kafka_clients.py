@@ -18,7 +18,7 @@ def is_offset(value: Any) -> bool:
 
 
 def form_problem(kind: str, body: dict) -> str:
-    """What is wrong inside the fields of a response, or an empty text."""
+    """Returns the problem in the fields of a response, or an empty text."""
     if kind == "send" and not is_offset(body["offset"]):
         return "`offset` must be a whole number from 0 on."
     if kind == "list_committed_offsets" and not all([is_offset(offset) for offset in body["offsets"].values()]):

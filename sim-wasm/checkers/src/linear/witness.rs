@@ -1,5 +1,5 @@
-//! Picks the few operations that show a failure on their own: an operation that the model rejects, the change that it
-//! saw, the change that it missed, and whatever forces these into that order.
+//! Picks the few operations that show a failure on their own. These are an operation that the model rejects, the change
+//! that it saw, and the change that it missed. Operations that force this order are added.
 
 use super::checker::OrderChecker;
 use super::explain::{RejectedOperation, ReplayedOrder};
