@@ -11,6 +11,7 @@ mod bytes;
 mod cluster;
 mod connections;
 mod cut;
+mod data;
 mod faults;
 mod grid;
 mod hit;
@@ -32,6 +33,7 @@ pub use bytes::{printable_text, to_hex};
 pub use cluster::*;
 pub use connections::ConnectionInfo;
 pub use cut::{CutShape, classify_cut};
+pub use data::{Drawing, DrawingOptions, DrawnShape, PictureHistory, ShapeGroup, draw_picture, ring_order};
 pub use faults::{FaultExtent, FaultSpan};
 pub use index::{
     Downtime, DowntimeReason, Lane, OperationSpan, PhaseSpan, TraceIndex, Transmission, TransmissionKind,

@@ -1,0 +1,120 @@
+//! A finished drawing: shapes for the page, a standalone SVG, lines of text, and a check of its labels.
+
+use super::text::{Font, escape};
+
+const TOKENS: &str = include_str!("../../../../www/styles/tokens.css");
+const STYLES: &str = include_str!("../../../../www/styles/picture.css");
+
+/// The page renders this as `<svg class="drawing">` with one `<g>` per group, in this order.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Drawing {
+    pub width: f64,
+    pub height: f64,
+    pub groups: Vec<ShapeGroup>,
+    pub(super) lines: Vec<String>,
+    pub(super) error: Option<String>,
+}
+
+/// Shapes that move together. Their coordinates are relative to `x` and `y`.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct ShapeGroup {
+    /// The key is unique within a drawing. An item keeps its key in the next drawing, even if it has moved.
+    pub key: String,
+    pub x: f64,
+    pub y: f64,
+    pub class: String,
+    /// The whole text of an item whose label is shortened or left out.
+    pub tooltip: Option<String>,
+    pub shapes: Vec<DrawnShape>,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub enum DrawnShape {
+    /// `outline` is the attribute `d` of a `<path>`.
+    Path { class: &'static str, outline: String },
+    /// `x` is the middle of the text and `y` is its baseline, unless the class anchors it at one end.
+    Text { class: &'static str, x: f64, y: f64, text: String },
+}
+
+/// A rectangle, by its top left corner.
+#[derive(Debug, Clone, Copy, PartialEq, Default)]
+pub(super) struct Area {
+    pub x: f64,
+    pub y: f64,
+    pub width: f64,
+    pub height: f64,
+}
+
+impl Area {
+    pub const fn new(x: f64, y: f64, width: f64, height: f64) -> Self {
+        Self { x, y, width, height }
+    }
+
+    pub fn overlaps(self, other: Self) -> bool {
+        self.x < other.x + other.width
+            && other.x < self.x + self.width
+            && self.y < other.y + other.height
+            && other.y < self.y + self.height
+    }
+}
+
+impl Drawing {
+    /// Returns the sentence that stands in place of data that couldn't be read.
+    #[must_use]
+    pub fn error(&self) -> Option<&str> {
+        self.error.as_deref()
+    }
+
+    /// Describes the data in lines, including most of what the shapes have folded away.
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        self.lines.join("\n")
+    }
+
+    /// The attribute `data-theme="dark"` on the root element selects the dark theme.
+    #[must_use]
+    pub fn to_svg(&self) -> String {
+        let Self { width, height, .. } = self;
+        let mut svg = format!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"drawing\" role=\"img\" width=\"{width}\" \
+             height=\"{height}\" viewBox=\"0 0 {width} {height}\">\n<desc>{}</desc>\n<style>{}{}</style>\n\
+             <rect class=\"d-paper\" width=\"{width}\" height=\"{height}\"/>\n",
+            escape(&self.to_text()),
+            escape(TOKENS),
+            escape(STYLES)
+        );
+        for ShapeGroup { x, y, class, tooltip, shapes, .. } in &self.groups {
+            svg += &format!("<g class=\"{class}\" transform=\"translate({x} {y})\">");
+            svg.extend(tooltip.iter().map(|text| format!("<title>{}</title>", escape(text))));
+            svg.extend(shapes.iter().map(|shape| match shape {
+                DrawnShape::Path { class, outline } => format!("<path class=\"{class}\" d=\"{outline}\"/>"),
+                DrawnShape::Text { class, x, y, text } => {
+                    format!("<text class=\"{class}\" x=\"{x}\" y=\"{y}\">{}</text>", escape(text))
+                }
+            }));
+            svg += "</g>\n";
+        }
+        svg + "</svg>\n"
+    }
+
+    /// Returns a sentence for each label that overlaps another one or leaves the picture.
+    #[must_use]
+    pub fn problems(&self) -> Vec<String> {
+        let (mut problems, mut labels) = (Vec::new(), Vec::<(&str, Area)>::new());
+        for group in &self.groups {
+            for shape in &group.shapes {
+                let DrawnShape::Text { class, x, y, text } = shape else { continue };
+                let area = Font(class).area(text, group.x + x, group.y + y);
+                let (right, bottom) = (area.x + area.width, area.y + area.height);
+                if !(area.x >= 0.0 && area.y >= 0.0 && right <= self.width && bottom <= self.height) {
+                    problems.push(format!("The label \"{text}\" leaves the picture."));
+                }
+                for (other, _) in labels.iter().filter(|(_, other)| other.overlaps(area)) {
+                    problems.push(format!("The labels \"{other}\" and \"{text}\" overlap."));
+                }
+                labels.push((text, area));
+            }
+        }
+        problems
+    }
+}
