@@ -95,7 +95,7 @@ fn module_process(
             setup.module, setup.name
         ));
     };
-    let process = module.create_process(&parse_options(&setup.options)?);
+    let process = module.create_pictured_process(&parse_options(&setup.options)?);
     process.map_err(|reason| format!("{} can't start: {reason}", setup.name))
 }
 

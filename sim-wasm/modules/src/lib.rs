@@ -39,6 +39,7 @@ mod wire;
 pub use reference::reference;
 
 use engine::Process;
+use kit::{ModuleProcess, PicturedProcess};
 use settings::{Setting, Settings};
 use trace::Value;
 
@@ -59,7 +60,7 @@ pub struct Module {
     pub description: &'static str,
     pub role: ModuleRole,
     pub settings: &'static [Setting],
-    factory: fn(&Settings) -> Box<dyn Process>,
+    factory: fn(&Settings) -> Box<dyn ModuleProcess>,
 }
 
 impl Module {
@@ -68,6 +69,18 @@ impl Module {
     /// # Errors
     /// Returns a message if an option is unknown or has an invalid value.
     pub fn create_process(&self, options: &[(String, Value)]) -> Result<Box<dyn Process>, String> {
+        Ok(self.instantiate(options)?)
+    }
+
+    /// Creates an instance whose view also has the field `picture`, if the module draws one.
+    ///
+    /// # Errors
+    /// Returns a message if an option is unknown or has an invalid value.
+    pub fn create_pictured_process(&self, options: &[(String, Value)]) -> Result<Box<dyn Process>, String> {
+        Ok(Box::new(PicturedProcess(self.instantiate(options)?)))
+    }
+
+    fn instantiate(&self, options: &[(String, Value)]) -> Result<Box<dyn ModuleProcess>, String> {
         let settings = Settings::read(&format!("module \"{}\"", self.name), self.settings, options)?;
         Ok((self.factory)(&settings))
     }

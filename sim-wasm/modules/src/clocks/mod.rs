@@ -8,7 +8,9 @@ mod writes;
 
 use crate::kit::bodies::{int, reject_unknown};
 use crate::kit::error_codes::{MALFORMED, REFUSED, UNAVAILABLE};
-use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable, list};
+use crate::kit::{
+    Fields, Message, ModuleProcess, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable, list,
+};
 use crate::{Module, ModuleRole};
 use engine::{Context, Input, Process};
 use hybrid::{HybridClock, HybridStamp, MAX_OFFSET_MS, TOO_FAR_AHEAD};
@@ -214,5 +216,15 @@ impl Process for IntervalProcess {
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
         self.store.view(context)
+    }
+}
+
+impl ModuleProcess for IntervalProcess {
+    fn picture(&self, context: &mut Context<'_>) -> Option<Value> {
+        self.store.picture(context)
+    }
+
+    fn boxed_clone(&self) -> Box<dyn ModuleProcess> {
+        Box::new(self.clone())
     }
 }

@@ -5,9 +5,8 @@ mod streams;
 
 use crate::kit::bodies::{int, natural, reject_unknown};
 use crate::kit::error_codes::{MALFORMED, NOT_FOUND, PRECONDITION_FAILED};
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, Save, list};
+use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, ModuleProcess, NodeContext, Save, list};
 use crate::{Module, ModuleRole};
-use engine::Process;
 use settings::Settings;
 use streams::{AppendRequest, EventStreams};
 use trace::Value;
@@ -38,7 +37,7 @@ pub const MODULES: &[Module] = &[
     },
 ];
 
-fn create(_settings: &Settings) -> Box<dyn Process> {
+fn create(_settings: &Settings) -> Box<dyn ModuleProcess> {
     Box::new(DurableProcess::new(EventStore::default()))
 }
 

@@ -4,7 +4,7 @@
 //! Messages and timers wait until all actions are done, so a handler may change its state at once: nobody sees the
 //! change before it is durable. If the disk fails, the process exits.
 
-use super::{Fields, Message, NodeContext, ReplyTo};
+use super::{Fields, Message, ModuleProcess, NodeContext, ReplyTo};
 use engine::{Context, DiskError, Effect, Input, Process};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -60,6 +60,11 @@ pub trait DiskProtocol: Clone + Default + Send + 'static {
     }
 
     fn view(&self, context: &NodeContext<'_, '_>) -> Fields;
+
+    /// See [`super::Protocol::picture`].
+    fn picture(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
+        None
+    }
 }
 
 #[derive(Debug, Clone)]
@@ -161,5 +166,15 @@ impl<P: DiskProtocol> Process for DiskProcess<P> {
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
         Some(Value::map(self.protocol.view(&NodeContext { context })))
+    }
+}
+
+impl<P: DiskProtocol> ModuleProcess for DiskProcess<P> {
+    fn picture(&self, context: &mut Context<'_>) -> Option<Value> {
+        self.protocol.picture(&NodeContext { context })
+    }
+
+    fn boxed_clone(&self) -> Box<dyn ModuleProcess> {
+        Box::new(self.clone())
     }
 }

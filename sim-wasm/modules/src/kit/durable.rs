@@ -3,7 +3,7 @@
 //!
 //! Messages and timers wait during a sync. If the disk fails, the process exits.
 
-use super::{Fields, Message, NodeContext, journal};
+use super::{Fields, Message, ModuleProcess, NodeContext, journal};
 use engine::{Context, DiskError, Effect, Input, Process, ViewUpdate};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -49,6 +49,11 @@ pub trait DurableProtocol: Clone + Send + 'static {
 
     /// Returns the state for checks and the inspector. It must always have the same fields.
     fn view(&self, context: &NodeContext<'_, '_>) -> Fields;
+
+    /// See [`super::Protocol::picture`].
+    fn picture(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
+        None
+    }
 
     /// Returns the changes of the view since the last call, if that is cheaper than the whole view. `fields`
     /// are the watched fields, or empty for all.
@@ -209,5 +214,15 @@ impl<P: DurableProtocol> Process for DurableProcess<P> {
             return ViewUpdate::Fields(changes);
         }
         ViewUpdate::Whole(self.view(context))
+    }
+}
+
+impl<P: DurableProtocol> ModuleProcess for DurableProcess<P> {
+    fn picture(&self, context: &mut Context<'_>) -> Option<Value> {
+        if self.is_recovered { self.protocol.picture(&NodeContext { context }) } else { None }
+    }
+
+    fn boxed_clone(&self) -> Box<dyn ModuleProcess> {
+        Box::new(self.clone())
     }
 }

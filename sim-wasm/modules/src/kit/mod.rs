@@ -8,6 +8,7 @@ mod durable;
 pub mod error_codes;
 pub(crate) mod journal;
 mod message;
+mod picture;
 mod reply_to;
 mod rpc_table;
 
@@ -15,6 +16,8 @@ pub use context::NodeContext;
 pub(crate) use disk_protocol::{DiskAction, DiskPlan, DiskProcess, DiskProtocol, StorageFailure};
 pub use durable::{DurableProcess, DurableProtocol, Save};
 pub use message::{Message, list};
+pub use picture::{Item, Picture, PictureData, Tone};
+pub(crate) use picture::{ModuleProcess, PicturedProcess};
 pub use reply_to::ReplyTo;
 pub use rpc_table::RpcTable;
 
@@ -57,6 +60,12 @@ pub trait Protocol: Clone + Send + 'static {
 
     /// Returns the state that checks can read, with the field names that the module's tasks use.
     fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
+        None
+    }
+
+    /// Returns this node's part of a picture, or a list of such parts. Only live sessions ask for it. They record
+    /// each change in full, so a part should hold only what can be seen.
+    fn picture(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         None
     }
 
@@ -115,6 +124,16 @@ impl<P: Protocol> Process for ProtocolProcess<P> {
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
         self.0.view(&NodeContext { context })
+    }
+}
+
+impl<P: Protocol> ModuleProcess for ProtocolProcess<P> {
+    fn picture(&self, context: &mut Context<'_>) -> Option<Value> {
+        self.0.picture(&NodeContext { context })
+    }
+
+    fn boxed_clone(&self) -> Box<dyn ModuleProcess> {
+        Box::new(self.clone())
     }
 }
 

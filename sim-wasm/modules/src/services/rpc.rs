@@ -1,6 +1,7 @@
 //! Parses requests and builds responses for all Maelstrom services. Each request gets exactly one response: a
 //! result, or an error with a code and an explanation.
 
+use crate::kit::ModuleProcess;
 use engine::{Context, Effect, Input, Process};
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Value};
@@ -35,6 +36,12 @@ impl<S: RpcService> Process for ServiceProcess<S> {
 
     fn fork(&self) -> Option<Box<dyn Process>> {
         Some(Box::new(self.clone()))
+    }
+}
+
+impl<S: RpcService> ModuleProcess for ServiceProcess<S> {
+    fn boxed_clone(&self) -> Box<dyn ModuleProcess> {
+        Box::new(self.clone())
     }
 }
 

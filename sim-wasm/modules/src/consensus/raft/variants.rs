@@ -2,9 +2,8 @@
 //! only if its peers can install a snapshot.
 
 use super::RaftNode;
-use crate::kit::DurableProcess;
+use crate::kit::{DurableProcess, ModuleProcess};
 use crate::{Module, ModuleRole};
-use engine::Process;
 use settings::{Settings, count};
 
 pub const PLAIN: Module = Module {
@@ -58,7 +57,7 @@ pub const STORE_WITH_SNAPSHOTS: Module = Module {
     ..PLAIN
 };
 
-fn create(settings: &Settings, mut node: RaftNode) -> Box<dyn Process> {
+fn create(settings: &Settings, mut node: RaftNode) -> Box<dyn ModuleProcess> {
     node.heartbeat_ms = settings.count("heartbeat_ms");
     node.election_timeout_ms = settings.count("election_timeout_ms");
     Box::new(DurableProcess::new(node))

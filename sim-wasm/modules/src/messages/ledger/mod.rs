@@ -25,10 +25,9 @@ mod backend;
 mod frontend;
 
 use crate::kit::error_codes::NOT_SUPPORTED;
-use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
+use crate::kit::{Fields, Message, ModuleProcess, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use backend::KeyedBackend;
-use engine::Process;
 use frontend::KeyedFrontend;
 use settings::Settings;
 
@@ -60,12 +59,12 @@ pub const FORGETS_KEYS: Module =
 pub const ACKS_BEFORE_SYNC: Module =
     buggy_variant("ledger-acks-before-sync", |_| new_process(Some(LedgerBug::AcksBeforeSync)));
 
-const fn buggy_variant(name: &'static str, factory: fn(&Settings) -> Box<dyn Process>) -> Module {
+const fn buggy_variant(name: &'static str, factory: fn(&Settings) -> Box<dyn ModuleProcess>) -> Module {
     let description = "A `ledger` with one bug, which its name describes. The bug has no effect as long as there are no faults.";
     Module { name, description, factory, ..MODULE }
 }
 
-fn new_process(bug: Option<LedgerBug>) -> Box<dyn Process> {
+fn new_process(bug: Option<LedgerBug>) -> Box<dyn ModuleProcess> {
     Box::new(ProtocolProcess(LedgerNode::new(bug)))
 }
 
