@@ -2,6 +2,7 @@
 
 use crate::demo::DemoCard;
 use crate::earlier::EarlierTask;
+use crate::figure::LessonFigure;
 use crate::project::{Project, ProjectCard};
 use crate::signature::FailureSignature;
 use crate::source;
@@ -146,6 +147,11 @@ pub struct Task {
     pub modules: Vec<String>,
     /// The variables that nodes show in the cluster view. If there are none, the worker chooses.
     pub badges: Vec<String>,
+    /// The function that draws the state of a run, as `module.function`.
+    pub picture: Option<String>,
+    /// The modules of `lib` that `picture` and `figures` need, as (name, source).
+    pub picture_library: Vec<(String, String)>,
+    pub figures: Vec<LessonFigure>,
     /// The lesson in Markdown.
     pub lesson: String,
     /// The initial content of the editor.

@@ -51,11 +51,34 @@ pub struct TaskFile {
     pub modules: Vec<String>,
     #[serde(default)]
     pub badges: Vec<String>,
+    pub picture: Option<String>,
+    #[serde(default)]
+    pub figures: IndexMap<String, FigureFile>,
     pub hints: Vec<String>,
     /// The description of each check by name, in display order.
     pub checks: IndexMap<String, String>,
     #[serde(default)]
     pub cites: Vec<Citation>,
+}
+
+/// [`crate::LessonFigure`] documents the fields.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct FigureFile {
+    pub scenario: Option<String>,
+    pub seed: Option<u64>,
+    pub program: FigureProgram,
+    pub picture: Option<String>,
+    pub at_ms: Option<u64>,
+    pub shows: Vec<String>,
+}
+
+#[derive(Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FigureProgram {
+    #[default]
+    Solution,
+    Starter,
 }
 
 /// The content of `project.toml`. [`crate::Project`] and [`crate::ProjectCard`] document the fields that a task lacks.

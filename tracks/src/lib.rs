@@ -9,6 +9,7 @@
 mod course;
 pub mod demo;
 mod earlier;
+mod figure;
 mod pack;
 mod project;
 pub mod search;
@@ -35,6 +36,7 @@ pub use course::{
 pub use earlier::{EARLIER_FILE, EarlierSolution, EarlierTask};
 #[cfg(not(target_arch = "wasm32"))]
 pub use error::{AuthorError, LintRule};
+pub use figure::{FIGURE_SCHEME, FIGURES_FILE, LessonFigure};
 #[cfg(not(target_arch = "wasm32"))]
 pub use folder::{
     CourseScan, CourseSource, FileTree, FolderEntry, PROJECT_FILE, SOLUTION_FOLDERS, read_course, read_track,

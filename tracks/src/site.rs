@@ -16,7 +16,9 @@ pub fn write_packs(root: &Path, output_folder: &Path) -> Result<String, String> 
         return Err(format!("{}: there is no such folder", root.display()));
     }
     let scan = scan_course(root);
-    let (demos, demo_errors) = scan_demos(root);
+    let (mut demos, demo_errors) = scan_demos(root);
+    let list = encode(&demos.iter().map(|demo| &demo.card).collect::<Vec<_>>());
+    demos.iter_mut().for_each(|demo| demo.card.thumbnail = None);
     let course = Course {
         tracks: scan.tracks.iter().map(|track| track.card.clone()).collect(),
         path: scan.path,
@@ -30,7 +32,7 @@ pub fn write_packs(root: &Path, output_folder: &Path) -> Result<String, String> 
         let name = pack_name(&track.card.slug);
         bytes += write(output_folder, &name, &encode(&TrackPack::new(without_test_programs(track))))?;
     }
-    bytes += write(output_folder, DEMO_INDEX_NAME, &encode(&course.demos))?;
+    bytes += write(output_folder, DEMO_INDEX_NAME, &list)?;
     for demo in &demos {
         bytes += write(output_folder, &demo_pack_name(&demo.card.slug), &encode(demo))?;
     }

@@ -18,7 +18,7 @@ pub struct TrackPack {
 fn shared_files(track: &mut Track) -> impl Iterator<Item = &mut String> {
     track.tasks.iter_mut().flat_map(|task| {
         let given = task.given.iter_mut().map(|file| &mut file.text);
-        given.chain(task.library.iter_mut().map(|(_, text)| text))
+        given.chain(task.library.iter_mut().chain(&mut task.picture_library).map(|(_, text)| text))
     })
 }
 

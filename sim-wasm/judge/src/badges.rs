@@ -2,15 +2,15 @@
 //! is repeated and their variables are read after each handler. Judging itself pays nothing for this.
 
 use crate::disk_crashes;
+use crate::pictures::{PICTURE_FIELD, PictureOptions, PictureSampler};
 use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
-use engine::{Limits, World};
+use crate::stale::StaleProcesses;
+use engine::{Limits, ProcessState, World};
 use protocol::RunBadges;
 use protocol::failure::{RunPlan, TaskProgram};
-use std::collections::{BTreeMap, BTreeSet};
-use trace::{
-    Diagnostic, Event, EventId, EventKind, ProcessId, StreamEvent, Value, Variable, ViewChange, ViewSnapshot,
-};
+use std::collections::BTreeMap;
+use trace::{Diagnostic, EventId, ProcessId, Value, Variable, ViewChange, ViewSnapshot};
 
 /// All reads of a run may copy about this many bytes. A run that would need more is read less often.
 const BUDGET_BYTES: u64 = 64 << 20;
@@ -25,39 +25,40 @@ const TEXT_BYTES_MAX: usize = 16;
 const NEIGHBOURS: &str = "neighbours";
 
 /// Repeats a run that has `events` events. Fails like [`crate::run`].
-pub fn badges(program: &TaskProgram, plan: &RunPlan, events: u64) -> Result<RunBadges, Vec<Diagnostic>> {
+pub fn badges(
+    program: &TaskProgram,
+    plan: &RunPlan,
+    events: u64,
+    options: PictureOptions<'_>,
+) -> Result<RunBadges, Vec<Diagnostic>> {
     let mut run = PlannedRun::new(&PreparedTask::of(program)?, plan, Limits::default())?;
-    let mut sampler = BadgeSampler::default();
-    let (mut seen, mut is_over) = (0, false);
-    let mut crashes = Vec::new();
+    let (mut sampler, mut pictures) =
+        (BadgeSampler::default(), PictureSampler::new(program, events, options));
+    let (mut stale, mut crashes, mut is_over) = (StaleProcesses::default(), Vec::new(), false);
     run.world().take_crashed_disks();
     while !is_over {
         let continues = run.step();
-        let (world, first) = (run.world(), EventId(seen as u32));
-        world.recorder().log.iter_from(seen).for_each(|event| sampler.note(event));
-        seen = world.recorder().log.len();
+        let world = run.world();
+        let new = stale.follow(world);
+        let (first, seen) = (EventId(new.start as u32), new.end);
         let described = world.take_crashed_disks().into_iter().filter_map(disk_crashes::describe);
         crashes.extend(described.take(CRASHES_MAX - crashes.len()));
         is_over = !continues || seen as u64 >= events;
         if is_over || sampler.spent <= BUDGET_BYTES / 4 + BUDGET_BYTES * seen as u64 / events {
-            std::mem::take(&mut sampler.stale)
-                .into_iter()
-                .for_each(|process| sampler.read(world, process, first));
+            stale.take().into_iter().for_each(|process| sampler.read(world, process, first));
         }
+        pictures.follow(world, is_over);
     }
     sampler.views.iter_mut().for_each(|view| view.at = run.shown_time(view.event, view.at));
     crashes
         .iter_mut()
         .for_each(|crash: &mut trace::DiskCrash| crash.at = run.shown_time(crash.event, crash.at));
-    Ok(RunBadges { names: sampler.names(), links: sampler.links(run.world()), views: sampler.views, crashes })
+    let (names, links, pictures) = (sampler.names(), sampler.links(run.world()), pictures.into_frames(&run));
+    Ok(RunBadges { names, links, views: sampler.views, crashes, pictures })
 }
 
 #[derive(Default)]
 struct BadgeSampler {
-    /// The receiver of each message.
-    receivers: Vec<ProcessId>,
-    /// The processes that have handled something since they were last read.
-    stale: BTreeSet<ProcessId>,
     spent: u64,
     latest: BTreeMap<ProcessId, Value>,
     /// For each field that has changed, how much more often it rose than fell.
@@ -66,22 +67,9 @@ struct BadgeSampler {
 }
 
 impl BadgeSampler {
-    fn note(&mut self, event: &Event) {
-        match event.kind {
-            EventKind::Send { to, .. } => self.receivers.push(to),
-            EventKind::Deliver { message, .. } => self.stale.extend(self.receivers.get(message.index())),
-            EventKind::Start { process, .. }
-            | EventKind::Timer { process }
-            | EventKind::Synced { process, .. }
-            | EventKind::Stream { detail: StreamEvent::Handle { by: process }, .. } => {
-                _ = self.stale.insert(process)
-            }
-            _ => {}
-        }
-    }
-
     fn read(&mut self, world: &mut World, process: ProcessId, event: EventId) {
-        if world.kind(process) != Some(trace::ProcessKind::Node) {
+        let is_down = matches!(world.state(process), Some(ProcessState::Dead | ProcessState::Removed));
+        if is_down || world.kind(process) != Some(trace::ProcessKind::Node) {
             return;
         }
         let fields = state_of(world, process);
@@ -142,7 +130,13 @@ fn state_of(world: &mut World, process: ProcessId) -> Vec<Variable> {
             variables.retain(|variable| variable.name != "deadline");
         }
         variables.retain(|variable| fields.iter().all(|(name, _)| *name != variable.name));
-        variables.extend(fields.into_iter().map(|(name, value)| Variable { name, value, size: None }));
+        variables.extend(
+            fields.into_iter().filter(|(name, _)| name != PICTURE_FIELD).map(|(name, value)| Variable {
+                name,
+                value,
+                size: None,
+            }),
+        );
     }
     variables
 }

@@ -9,9 +9,11 @@
 pub mod debug;
 pub mod failure;
 pub mod live;
+mod picture;
 mod program_files;
 mod task;
 
+pub use picture::{PictureFrame, PictureSpec};
 pub use program_files::{ProgramFile, join_files, split_files};
 pub use task::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 
@@ -22,7 +24,7 @@ use crate::failure::{
 };
 use crate::live::{Catalog, LiveSlice, LoadVerdict, SessionRecord, SliceRequest};
 use serde::{Deserialize, Serialize};
-use trace::{Diagnostic, DiskCrash, Event, ProcessId, ScenarioReport, Variable, ViewSnapshot};
+use trace::{Diagnostic, DiskCrash, Event, EventId, ProcessId, ScenarioReport, Variable, ViewSnapshot};
 
 /// **Run** tries each scenario on this many seeds, beginning with [`FIRST_SEED`].
 pub const SEEDS_PER_RUN: u32 = 3;
@@ -69,6 +71,9 @@ pub enum Request {
         program: TaskProgram,
         plan: RunPlan,
         events: u64,
+        picture: Option<PictureSpec>,
+        /// A long run isn't drawn after every event, but it is after these.
+        exact: Vec<EventId>,
     },
     /// Reads the top-level variables of every node just after an event. The response is
     /// [`Response::Inspected`].
@@ -183,6 +188,7 @@ pub struct RunBadges {
     pub views: Vec<ViewSnapshot>,
     /// The crashes of processes that had files, in order.
     pub crashes: Vec<DiskCrash>,
+    pub pictures: Vec<PictureFrame>,
 }
 
 /// The description of a scenario, which is available without running it.

@@ -43,8 +43,8 @@ mod withheld;
 pub use api::{ApiEntry, ApiPage, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NODE_PAGE, reference};
 pub use debug::{ConditionError, LineRecorder, NodeCondition, RecordingScope};
 pub use director::{
-    LibraryNodes, ProgramProvider, ProvidedProgram, ScenarioDeclaration, Scenarios, ScriptDirector,
-    outcome_of,
+    LibraryNodes, PictureFunction, ProgramProvider, ProvidedProgram, ScenarioDeclaration, Scenarios,
+    ScriptDirector, outcome_of,
 };
 pub use interpreter::set_parallel_runs;
 pub use mutants::{Mutant, mutants};

@@ -47,8 +47,10 @@ impl WorkerSession {
                 post(Response::Recorded { text: recording.to_json() });
             }
             Request::Replay { spec, program, recorded_run } => replay(&spec, &program, &recorded_run, post)?,
-            Request::Badges { program, plan, events } => {
-                post(Response::Badges(judge::badges(&program, &plan, events)?))
+            Request::Badges { program, plan, events, picture, exact } => {
+                let pictures =
+                    judge::PictureOptions { spec: picture.as_ref(), exact: &exact, ..Default::default() };
+                post(Response::Badges(judge::badges(&program, &plan, events, pictures)?))
             }
             Request::Inspect { program, plan, event } => {
                 let known = self.inspector.take().filter(|inspector| inspector.is_for(&program, &plan));

@@ -68,6 +68,8 @@ fn badges_show_the_size_of_a_variable_that_changes() {
         program: TaskProgram { spec: spec(), source: program },
         plan: RunPlan::whole("calm", 1),
         events: 100,
+        picture: None,
+        exact: Vec::new(),
     };
     let [Response::Badges(badges)] = &responses_to(request)[..] else { panic!("expected badges") };
     assert_eq!(badges.names, ["seen"]);

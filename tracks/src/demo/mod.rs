@@ -34,11 +34,15 @@ pub fn demo_pack_name(slug: &str) -> String {
     format!("demo-{slug}.pack")
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DemoCard {
     pub slug: String,
     pub title: String,
     pub summary: String,
+    /// The name of the demo's folder. It is empty for a demo directly in `demos/`.
+    pub topic: String,
+    /// The picture after the step [`Demo::thumbnail_step`]. Of the packs, only the list of demos has it.
+    pub thumbnail: Option<trace::Value>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,6 +63,8 @@ pub struct Demo {
     pub captions: Vec<DemoCaption>,
     pub steps: Vec<DemoStep>,
     pub pictures: Vec<DemoPicture>,
+    /// The step that ends at the demo's key moment, counted from 1.
+    pub thumbnail_step: Option<usize>,
 }
 
 /// A row of still frames from one run of a demo's cluster.

@@ -39,6 +39,7 @@ pub struct DemoFile {
     captions: Vec<DemoCaption>,
     steps: Vec<DemoStep>,
     pictures: Vec<DemoPicture>,
+    thumbnail: Option<usize>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -59,14 +60,14 @@ struct DemoLoad {
 }
 
 impl DemoFile {
-    /// Returns the demo, or its first problem.
-    pub fn into_demo(self, slug: &str, starter: String) -> Result<Demo, String> {
+    /// Returns the demo, or its first problem. `card` has the fields that don't come from this file.
+    pub fn into_demo(self, card: DemoCard, starter: String) -> Result<Demo, String> {
         let setup = self.setup();
         self.check(&setup)?;
         let editable = setup.nodes.iter().filter(|node| node.module == self.module);
         let editable = editable.map(|node| node.name.clone()).collect();
         let Self { title, summary, task, badges, names, buttons, captions, steps, pictures, .. } = self;
-        let card = DemoCard { slug: slug.to_owned(), title, summary };
+        let card = DemoCard { title, summary, ..card };
         let slowdown = self.slowdown.unwrap_or(100);
         Ok(Demo {
             card,
@@ -81,6 +82,7 @@ impl DemoFile {
             captions,
             steps,
             pictures,
+            thumbnail_step: self.thumbnail,
         })
     }
 
@@ -118,6 +120,9 @@ impl DemoFile {
         if self.title.is_empty() || self.summary.is_empty() || self.module.is_empty() || self.steps.is_empty()
         {
             return Err("a demo needs `title`, `summary`, `module` and at least one step".to_owned());
+        }
+        if self.thumbnail.is_some_and(|step| !(1..=self.steps.len()).contains(&step)) {
+            return Err("`thumbnail` must be the number of a step, from 1".to_owned());
         }
         setup.validate()?;
         let processes = setup.processes();

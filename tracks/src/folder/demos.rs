@@ -1,8 +1,8 @@
 //! Reads the demos of a course. They lie in `demos/`, or in its folders for topics.
 
 use super::demo_file::DemoFile;
-use super::{CourseReader, CourseSource, FolderEntry};
-use crate::demo::{DEMOS_FOLDER, Demo};
+use super::{CourseReader, CourseSource, FolderEntry, file_name};
+use crate::demo::{DEMOS_FOLDER, Demo, DemoCard};
 use crate::error::{AuthorError, LintRule};
 use crate::{format, is_slug};
 use std::collections::BTreeMap;
@@ -57,8 +57,17 @@ impl CourseReader {
         let starter = self.read_starter(folder, slug, &file);
         let report = |problem| self.report(AuthorError::new(LintRule::Fields, &path, problem, FIX));
         let (order, starter) = (file.order, starter.map_err(report).ok()?);
+        let card = DemoCard {
+            slug: slug.to_owned(),
+            topic: Some(file_name(folder))
+                .filter(|name| *name != DEMOS_FOLDER)
+                .unwrap_or_default()
+                .to_owned(),
+            thumbnail: self.read_picture_data(&format!("{folder}/{slug}.json")),
+            ..DemoCard::default()
+        };
         let is_task = |task: &str| self.is_file(&format!("{}/{task}/task.toml", self.course_name));
-        let problem = match file.into_demo(slug, starter) {
+        let problem = match file.into_demo(card, starter) {
             Err(problem) => problem,
             Ok(Demo { task: Some(task), .. }) if !is_task(&task) => format!("there is no task {task}"),
             Ok(demo) if is_slug(slug) => return Some((order, demo)),

@@ -4,6 +4,7 @@
 
 mod demo_file;
 mod demos;
+mod figures;
 mod file_tree;
 mod files;
 mod library;

@@ -5,7 +5,7 @@ use crate::course::{Mistake, Task, TaskCard};
 use crate::error::{AuthorError, LintRule};
 use crate::format::TaskFile;
 use crate::signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE};
-use crate::{lint, source};
+use crate::{FIGURES_FILE, lint, source};
 use indexmap::IndexMap;
 use protocol::GivenFile;
 
@@ -32,7 +32,7 @@ impl CourseReader {
         let file = file?;
         let (given, solution) = self.read_given_and_solution(&path, &file);
         let TaskFile { title, level, minutes, achievement, .. } = file;
-        let task = Task {
+        let mut task = Task {
             id: format!("{track}/{slug}"),
             card: TaskCard { slug: slug.to_owned(), title, level, minutes, achievement, project: None },
             concepts: file.concepts,
@@ -41,18 +41,19 @@ impl CourseReader {
             checks: file.checks.into_iter().collect(),
             functions: file.functions,
             given,
-            earlier: Vec::new(),
             submission: file.submission,
             modules: file.modules,
             badges: file.badges,
+            picture: file.picture,
             lesson: lesson?,
             starter: starter?,
             solution,
             scenarios: scenarios?,
             library,
             mistakes,
-            project: None,
+            ..Task::default()
         };
+        self.read_pictures(&path, &mut task, file.figures);
         self.errors.extend(lint::check_task(&path, &task));
         Some(task)
     }
@@ -62,7 +63,10 @@ impl CourseReader {
             let is_expected = if is_folder {
                 name == "mistakes" || name == GIVEN_FOLDER
             } else {
-                TASK_FILES.contains(&name.as_str()) || name == SOLUTION_FILE || name == MUTANTS_FILE
+                TASK_FILES
+                    .iter()
+                    .chain(&[SOLUTION_FILE, MUTANTS_FILE, FIGURES_FILE])
+                    .any(|file| *file == name)
             };
             if !is_expected {
                 let message = format!(

@@ -58,6 +58,7 @@ pub fn with_module(module: &str) -> Demo {
             slug: "sandbox".to_owned(),
             title: texts::TITLE.to_owned(),
             summary: texts::SUMMARY.to_owned(),
+            ..DemoCard::default()
         },
         task: None,
         setup: LiveSetup::new(module, MODULE_NODES),
@@ -70,6 +71,7 @@ pub fn with_module(module: &str) -> Demo {
         captions: Vec::new(),
         steps: Vec::new(),
         pictures: Vec::new(),
+        thumbnail_step: None,
     }
 }
 

@@ -21,8 +21,13 @@ pub fn use_badges(task: &Rc<Task>, supervisor: Option<Supervisor>, state: &UseRe
         if report.diagnostics.iter().any(|diagnostic| diagnostic.severity == Severity::Fatal) {
             return;
         }
-        let request =
-            Request::Badges { program: config.programs(&task).own, plan, events: report.statistics.events };
+        let request = Request::Badges {
+            program: config.programs(&task).own,
+            plan,
+            events: report.statistics.events,
+            picture: task.picture_spec(None),
+            exact: Vec::new(),
+        };
         let on_update = Callback::from(move |update| {
             if let JobUpdate::Response(response) = update
                 && let Response::Badges(mut badges) = *response

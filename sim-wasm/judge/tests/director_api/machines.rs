@@ -205,7 +205,13 @@ works(True, "")
 "#;
     let events = assert_passes(body).statistics.events;
     let program = protocol::failure::TaskProgram { spec: spec(body), source: NODE.to_owned() };
-    let badges = judge::badges(&program, &protocol::failure::RunPlan::whole("play", 1), events).unwrap();
+    let badges = judge::badges(
+        &program,
+        &protocol::failure::RunPlan::whole("play", 1),
+        events,
+        judge::PictureOptions::default(),
+    )
+    .unwrap();
     let after = |crash: &trace::DiskCrash| -> Vec<_> {
         crash.files[0].after.iter().map(|span| (span.state, span.length)).collect()
     };

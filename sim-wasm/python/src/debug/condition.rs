@@ -1,14 +1,11 @@
 //! Evaluates a Python expression on copies of the nodes' variables. It has an interpreter of its own, so it can't
 //! change a node.
 
-use super::show::{fields, show};
+use super::copies::{copy_variables, words_of};
 use crate::interpreter::{Host, HostResponse, Interpreter, TimeLimit};
 use crate::rewrite::{TextEdit, apply, insert};
 use crate::source::SourceText;
-use crate::values::{to_python, unwrapped};
-use crate::variables::PythonVariables;
 use engine::World;
-use monty_types::unstable::{MontyNode, node};
 use monty_types::{CallArgs, MontyException, MontyObject, ObjectRef};
 use protocol::debug::CONDITION_CHARS_MAX;
 use ruff_python_ast::helpers::any_over_expr;
@@ -16,12 +13,9 @@ use ruff_python_ast::visitor::{Visitor, walk_expr};
 use ruff_python_ast::{Expr, Stmt};
 use ruff_text_size::{Ranged, TextRange};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Origin, ProcessId, Value};
+use trace::{Origin, ProcessId};
 
-/// A node's variables are cut off after this many values, because a small object with shared parts can be huge as a copy.
-const VALUES_MAX: usize = 200_000;
 const HOST_CALLS_MAX: u32 = 10_000;
-const KEY_CHARS: usize = 200;
 
 #[derive(Debug)]
 pub struct NodeCondition {
@@ -63,14 +57,14 @@ impl NodeCondition {
         let (mut interpreter, mut host) =
             (Interpreter::new(0, TimeLimit::LEARNER_CODE), ConditionHost::default());
         interpreter.feed(&source, &mut host).map_err(message_of)?;
-        let words =
-            text.split(|next: char| !next.is_alphanumeric() && next != '_').map(str::to_owned).collect();
+        let words = words_of(text).map(str::to_owned).collect();
         Ok(Self { interpreter, host, words, latest: BTreeMap::new() })
     }
 
     /// Reads a node again and evaluates the condition for it. Returns `None` if the node hasn't changed.
     pub fn update(&mut self, world: &mut World, process: ProcessId) -> Option<Result<bool, ConditionError>> {
-        let variables = self.read(world, process).unwrap_or_else(MontyObject::none);
+        let variables =
+            copy_variables(world, process, &self.words).map_or_else(MontyObject::none, |copy| copy.0);
         if self.latest.get(&process) == Some(&variables) {
             return None;
         }
@@ -84,78 +78,12 @@ impl NodeCondition {
             Err(exception) => Some(Err(ConditionError::Fatal(message_of(exception)))),
         }
     }
-
-    /// A module has no variables, so the fields of its view take their place.
-    fn read(&self, world: &mut World, process: ProcessId) -> Option<MontyObject> {
-        let native = world.inspect(process, |program, context| program.native_variables(context))?;
-        let Some(variables) = native.and_then(|native| native.downcast::<PythonVariables>().ok()) else {
-            let Some(Value::Map(mut view)) = world.view(process) else { return Some(MontyObject::dict([])) };
-            view.retain(|(name, _)| self.words.contains(name));
-            return Some(to_python(&Value::Map(view)));
-        };
-        let mut budget = VALUES_MAX;
-        // The variables of a learner's module have names such as `ring.nodes`, and are known here as `nodes`.
-        let named = variables.iter().filter_map(|(name, value)| Some((name.rsplit('.').next()?, value)));
-        let used = named.filter(|(name, _)| self.words.contains(*name));
-        Some(MontyObject::dict(
-            used.map(|(name, value)| (MontyObject::string(name), copy(value, 0, &mut budget))),
-        ))
-    }
 }
 
 fn message_of(exception: MontyException) -> String {
     match crate::explain::limit_explanation(&exception, "the condition") {
         Some((message, _)) => message,
         None => exception.message().unwrap_or_default().to_owned(),
-    }
-}
-
-/// Copies a value for another interpreter. An instance becomes a dict of its fields, and a value without a copy `...`.
-fn copy(object: ObjectRef<'_>, depth: usize, budget: &mut usize) -> MontyObject {
-    *budget = budget.saturating_sub(1);
-    if depth > Value::DEPTH_MAX || *budget == 0 {
-        return MontyObject::ellipsis();
-    }
-    let object = unwrapped(object);
-    let (items, mut inner) =
-        (object.items().unwrap_or_default().into_iter(), |item| copy(item, depth + 1, budget));
-    match node(object) {
-        MontyNode::List(_) => MontyObject::list(items.map(inner)),
-        MontyNode::Tuple(_) => MontyObject::tuple(items.map(inner)),
-        MontyNode::Set(_) | MontyNode::FrozenSet(_) => MontyObject::set(items.map(key)),
-        MontyNode::Dict(_) => {
-            let pairs = object.pairs().unwrap_or_default().into_iter();
-            MontyObject::dict(pairs.map(|(name, value)| (key(name), inner(value))))
-        }
-        MontyNode::ClassInstance { .. } => {
-            // An enum member keeps its name in `_name_`.
-            let fields = fields(object).unwrap_or_default().into_iter();
-            let name = |name: &str| {
-                MontyObject::string(if name.ends_with('_') { name.trim_matches('_') } else { name })
-            };
-            MontyObject::dict(fields.map(|(field, value)| (name(field), inner(value))))
-        }
-        MontyNode::NamedTuple { field_names, .. } => {
-            MontyObject::dict(field_names.iter().map(MontyObject::string).zip(items.map(inner)))
-        }
-        _ if is_scalar(object) => object.to_owned(),
-        _ => MontyObject::ellipsis(),
-    }
-}
-
-fn is_scalar(object: ObjectRef<'_>) -> bool {
-    matches!(object.type_name(), "NoneType" | "bool" | "int" | "float" | "str" | "bytes")
-}
-
-/// A key must be hashable, so an instance becomes its text.
-fn key(object: ObjectRef<'_>) -> MontyObject {
-    let is_plain_tuple = || {
-        object.type_name() == "tuple" && object.items().is_some_and(|items| items.into_iter().all(is_scalar))
-    };
-    if is_scalar(object) || is_plain_tuple() {
-        object.to_owned()
-    } else {
-        MontyObject::string(show(object, KEY_CHARS))
     }
 }
 

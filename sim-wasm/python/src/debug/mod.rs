@@ -2,14 +2,16 @@
 //!
 //! - `sites` makes the statements of functions report themselves to `tracer.py`, which passes the reports to the host.
 //! - `recorder` turns the reports into steps, and `changes` and `show` describe their values.
-//! - `condition` evaluates an expression on copies of the nodes' variables.
+//! - `condition` evaluates an expression on `copies` of the nodes' variables.
 
 mod changes;
 mod condition;
+mod copies;
 mod recorder;
 mod show;
 mod sites;
 
 pub use condition::{ConditionError, NodeCondition};
+pub use copies::{copy_variables, words_of};
 pub use recorder::{LineRecorder, RecordingScope};
 pub use show::{fields, is_constant, show};

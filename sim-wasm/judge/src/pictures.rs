@@ -1,0 +1,132 @@
+//! Collects the pictures of a run while it is repeated: those of the task's function, or of the learner's own views.
+
+use crate::planned_run::PlannedRun;
+use crate::prepared::PreparedTask;
+use crate::stale::StaleProcesses;
+use engine::{Limits, World};
+use protocol::failure::{RunPlan, TaskProgram};
+use protocol::{PictureFrame, PictureSpec};
+use python::PictureFunction;
+use std::collections::{BTreeMap, BTreeSet};
+use trace::{Diagnostic, EventId, ProcessId, ScenarioReport, Value};
+
+/// A small picture is drawn about this often in a long run.
+const FRAMES: u64 = 1_200;
+/// Copying this many values counts as one more frame, so a large picture is drawn less often.
+const VALUES_PER_FRAME: u64 = 600;
+/// The field of a view that holds a picture.
+pub const PICTURE_FIELD: &str = "picture";
+
+/// A picture that is a sentence begins like this if the task's function has failed.
+pub const CANT_DRAW: &str = "This state can't be drawn";
+
+#[derive(Debug, Clone, Copy)]
+pub struct PictureOptions<'a> {
+    pub spec: Option<&'a PictureSpec>,
+    /// The run is drawn after each of these events, however long it is.
+    pub exact: &'a [EventId],
+    pub frames: u64,
+}
+
+impl Default for PictureOptions<'_> {
+    fn default() -> Self {
+        Self { spec: None, exact: &[], frames: FRAMES }
+    }
+}
+
+/// Repeats a run that has `events` events to its end, and returns its pictures. Fails like [`crate::run`].
+pub fn pictures(
+    program: &TaskProgram,
+    plan: &RunPlan,
+    events: u64,
+    options: PictureOptions<'_>,
+) -> Result<(Vec<PictureFrame>, ScenarioReport), Vec<Diagnostic>> {
+    let mut run = PlannedRun::new(&PreparedTask::of(program)?, plan, Limits::default())?;
+    let mut sampler = PictureSampler::new(program, events, options);
+    while run.step() {
+        sampler.follow(run.world(), false);
+    }
+    sampler.follow(run.world(), true);
+    Ok((sampler.into_frames(&run), run.into_report()))
+}
+
+pub struct PictureSampler<'a> {
+    options: PictureOptions<'a>,
+    events: u64,
+    function: Option<Result<PictureFunction, String>>,
+    /// Most programs draw nothing, and then their views aren't evaluated.
+    reads_views: bool,
+    stale: StaleProcesses,
+    /// The number of events at the last frame.
+    drawn_events: usize,
+    /// The cost so far, in values.
+    spent: u64,
+    latest: BTreeMap<Option<ProcessId>, Option<Value>>,
+    frames: Vec<PictureFrame>,
+}
+
+impl<'a> PictureSampler<'a> {
+    pub fn new(program: &TaskProgram, events: u64, options: PictureOptions<'a>) -> Self {
+        Self {
+            options,
+            events: events.max(1),
+            function: options.spec.map(PictureFunction::new),
+            reads_views: program.source.contains(PICTURE_FIELD),
+            stale: StaleProcesses::default(),
+            drawn_events: 0,
+            spent: 0,
+            latest: BTreeMap::new(),
+            frames: Vec::new(),
+        }
+    }
+
+    /// Draws the run after a step, unless that would use up the frames before its end.
+    pub fn follow(&mut self, world: &mut World, is_over: bool) {
+        let new = self.stale.follow(world);
+        let budget = self.options.frames * VALUES_PER_FRAME;
+        let is_due = self.spent <= budget / 4 + budget * new.end as u64 / self.events
+            || self.options.exact.iter().any(|event| new.contains(&event.index()));
+        if new.end > self.drawn_events && (is_over || (is_due && !new.is_empty())) {
+            let (changed, event) = (self.stale.take(), EventId(new.start.min(new.end - 1) as u32));
+            self.draw(world, &changed, event);
+            self.drawn_events = new.end;
+        }
+    }
+
+    fn draw(&mut self, world: &mut World, changed: &BTreeSet<ProcessId>, event: EventId) {
+        let mut parts = Vec::new();
+        for process in changed.iter().filter(|_| self.reads_views) {
+            let part = world.view(*process).and_then(|view| view.get(PICTURE_FIELD).cloned());
+            self.spent += part.as_ref().map_or(0, Value::count) as u64;
+            parts.push((Some(*process), part));
+        }
+        if let Some(function) = &mut self.function {
+            let picture = function.as_mut().map_err(|reason| reason.clone()).and_then(|function| {
+                let picture = function.call(world, changed);
+                self.spent += std::mem::take(&mut function.copied) as u64;
+                picture
+            });
+            parts.push((
+                None,
+                Some(picture.unwrap_or_else(|reason| Value::Text(format!("{CANT_DRAW} ({reason}).")))),
+            ));
+        }
+        self.spent += VALUES_PER_FRAME;
+        for (source, part) in parts {
+            let latest = self.latest.entry(source).or_default();
+            // Equal maps can differ in the order of their keys, which a picture shows.
+            if latest.as_ref().map(Value::to_json) != part.as_ref().map(Value::to_json) {
+                latest.clone_from(&part);
+                self.frames.push(PictureFrame { event, at: world.now(), source, part });
+            }
+        }
+    }
+
+    /// A learner's own picture replaces the task's.
+    pub fn into_frames(mut self, run: &PlannedRun) -> Vec<PictureFrame> {
+        let has_own = self.frames.iter().any(|frame| frame.source.is_some());
+        self.frames.retain(|frame| frame.source.is_some() == has_own);
+        self.frames.iter_mut().for_each(|frame| frame.at = run.shown_time(frame.event, frame.at));
+        self.frames
+    }
+}

@@ -1,0 +1,192 @@
+//! Runs a task's picture function. It lies in a module of `lib`, like the helpers of scenarios. But it has an
+//! interpreter of its own and gets only copies, so it can't change a run.
+
+mod names;
+mod records;
+
+use super::files::ScenarioFiles;
+use super::functions::generated_prelude;
+use super::scenarios::PRELUDE;
+use super::script::TIME_LIMIT;
+use crate::debug::{copy_variables, show};
+use crate::interpreter::{Host, HostResponse, Interpreter};
+use crate::values::unwrapped;
+use engine::{ProcessState, World};
+use monty_types::{CallArgs, MontyException, MontyObject, ObjectRef};
+use protocol::PictureSpec;
+use records::{RunRecords, milliseconds};
+use std::collections::BTreeSet;
+use trace::{ProcessId, ProcessKind, Value};
+
+/// A picture is cut off after this many values.
+const VALUES_MAX: usize = 20_000;
+const TEXT_CHARS_MAX: usize = 200;
+const HOST_CALLS_MAX: u32 = 10_000;
+
+#[derive(Debug)]
+pub struct PictureFunction {
+    interpreter: Interpreter,
+    /// The pending call of the driver. Without it, the interpreter has ended.
+    waiting: Option<u32>,
+    words: BTreeSet<String>,
+    records: RunRecords,
+    /// The number of values that all calls have copied in and out.
+    pub copied: usize,
+}
+
+impl PictureFunction {
+    /// Fails with a message for the task's author.
+    pub fn new(spec: &PictureSpec) -> Result<Self, String> {
+        let (module, function) =
+            spec.name.split_once('.').ok_or_else(|| format!("{:?} is not `module.function`", spec.name))?;
+        let main =
+            format!("from lib.{module} import {function}\n_sim_picture_functions.append({function})\n");
+        let files = ScenarioFiles::parse(&main, &spec.library).map_err(|error| error.message)?;
+        let (mut interpreter, mut host) = (Interpreter::new(0, TIME_LIMIT), PictureHost::default());
+        load(&files, &mut interpreter, &mut host).map_err(|exception| exception.summary())?;
+        let words = names::reachable_words(function, &spec.library);
+        Ok(Self { interpreter, waiting: host.waiting, words, records: RunRecords::default(), copied: 0 })
+    }
+
+    /// Reads the `changed` processes again, and returns the picture or the exception that the function raised.
+    pub fn call(&mut self, world: &mut World, changed: &BTreeSet<ProcessId>) -> Result<Value, String> {
+        let call = self.waiting.take().ok_or("it needs too much time or memory")?;
+        let states: Vec<_> = changed.iter().filter_map(|process| self.state(world, *process)).collect();
+        let updates = self.records.updates(world, |list| self.words.contains(list));
+        let updates = updates.into_iter().map(|(list, index, fields)| {
+            let fields = fields.into_iter().map(|(name, value)| (MontyObject::string(name), value));
+            MontyObject::tuple([
+                MontyObject::string(list),
+                MontyObject::int(index as i64),
+                MontyObject::dict(fields),
+            ])
+        });
+        let news = MontyObject::tuple([
+            milliseconds(world.now()),
+            MontyObject::list(states),
+            MontyObject::list(updates),
+        ]);
+        let mut host = PictureHost { world: Some(world), ..PictureHost::default() };
+        self.interpreter
+            .resolve(call, HostResponse::Value(news), &mut host)
+            .map_err(|exception| exception.summary())?;
+        self.waiting = host.waiting;
+        self.copied += host.copied;
+        host.result.unwrap_or(Ok(Value::Null))
+    }
+
+    /// Returns the name of a process, the field of `run` that lists it, and its variables.
+    fn state(&mut self, world: &mut World, process: ProcessId) -> Option<MontyObject> {
+        let place = match (world.kind(process)?, world.state(process)?) {
+            (ProcessKind::Client, _) => return None,
+            (_, ProcessState::Starting | ProcessState::Removed) => "",
+            (_, ProcessState::Dead) => "crashed",
+            (ProcessKind::Node, _) => "nodes",
+            (ProcessKind::Service, _) => "services",
+        };
+        let is_read = ["nodes", "services", "crashed"].iter().any(|field| self.words.contains(*field));
+        let copy = is_read.then(|| copy_variables(world, process, &self.words)).flatten();
+        let (variables, count) = copy.unwrap_or((MontyObject::none(), 0));
+        self.copied += count;
+        let name = MontyObject::string(world.directory().name(process));
+        Some(MontyObject::tuple([name, MontyObject::string(place), variables]))
+    }
+}
+
+fn load(
+    files: &ScenarioFiles,
+    interpreter: &mut Interpreter,
+    host: &mut PictureHost<'_>,
+) -> Result<(), MontyException> {
+    // A module may import one that serves scenarios, and that one needs their prelude to load.
+    for source in [PRELUDE, generated_prelude(), include_str!("driver.py")] {
+        interpreter.feed(source, host)?;
+    }
+    crate::polyfill::load(files.scripts(), interpreter, host)?;
+    files.scripts().try_for_each(|script| interpreter.feed(&script.text, host))?;
+    interpreter.feed("await _sim_picture_loop(_sim_picture_functions[0])", host)
+}
+
+#[derive(Default)]
+struct PictureHost<'a> {
+    world: Option<&'a World>,
+    waiting: Option<u32>,
+    result: Option<Result<Value, String>>,
+    copied: usize,
+    calls: u32,
+}
+
+impl PictureHost<'_> {
+    fn files(&mut self, name: &str) -> MontyObject {
+        let disk = self.world.and_then(|world| world.disk(world.directory().id(name)?));
+        let files =
+            disk.iter().flat_map(|disk| disk.list().filter_map(|name| Some((name, disk.content(name)?))));
+        MontyObject::dict(files.map(|(name, content)| {
+            // The function will probably parse the content, so a few bytes cost as much as a value.
+            self.copied += content.len() / 8;
+            (MontyObject::string(name), MontyObject::bytes(content))
+        }))
+    }
+}
+
+impl Host for PictureHost<'_> {
+    fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse {
+        let text = args.arg(0).and_then(|argument| argument.as_str()).unwrap_or_default();
+        match name {
+            "_sim_picture_next" => {
+                self.waiting = Some(id);
+                return HostResponse::Pending;
+            }
+            "_sim_picture_files" => return HostResponse::Value(self.files(text)),
+            "_sim_picture_error" => self.result = Some(Err(text.to_owned())),
+            "_sim_picture_result" => {
+                let mut budget = VALUES_MAX;
+                self.result = args.arg(0).map(|picture| Ok(plain_data(picture, 0, &mut budget)));
+                self.copied += VALUES_MAX - budget;
+            }
+            _ => {}
+        }
+        HostResponse::none()
+    }
+
+    fn wall_clock(&self) -> u64 {
+        0
+    }
+
+    fn monotonic_clock(&self) -> u64 {
+        0
+    }
+
+    fn print(&mut self, _line: String) {}
+
+    fn admit_call(&mut self) -> bool {
+        self.calls += 1;
+        self.calls <= HOST_CALLS_MAX
+    }
+}
+
+/// A broken program can put anything into its variables. So whatever JSON can't hold becomes a list or a text.
+fn plain_data(object: ObjectRef<'_>, depth: usize, budget: &mut usize) -> Value {
+    *budget = budget.saturating_sub(1);
+    if depth >= Value::DEPTH_MAX || *budget == 0 {
+        return Value::text("…");
+    }
+    let object = unwrapped(object);
+    let text =
+        |object: ObjectRef<'_>| object.as_str().map_or_else(|| show(object, TEXT_CHARS_MAX), str::to_owned);
+    let (count, mut inner) = (*budget, |item| plain_data(item, depth + 1, budget));
+    match (object.type_name(), object.items()) {
+        ("NoneType", _) => Value::Null,
+        ("bool", _) => Value::Bool(object.as_bool().unwrap_or_default()),
+        ("int", _) if let Some(number) = object.as_int() => Value::Int(number),
+        ("float", _) if let Some(number) = object.as_float().filter(|number| number.is_finite()) => {
+            Value::Float(number)
+        }
+        ("dict", _) => {
+            let pairs = object.pairs().unwrap_or_default().into_iter().take(count);
+            Value::map(pairs.map(|(key, value)| (text(key), inner(value))))
+        }
+        (_, Some(items)) => Value::List(items.into_iter().take(count).map(inner).collect()),
+        _ => Value::Text(text(object)),
+    }
+}

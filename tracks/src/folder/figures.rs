@@ -1,0 +1,82 @@
+//! Reads the picture functions of a task, and the figures of its lesson.
+
+use super::CourseReader;
+use crate::error::{AuthorError, LintRule};
+use crate::figure::{FIGURE_SCHEME, FIGURES_FILE, LessonFigure};
+use crate::format::{FigureFile, FigureProgram};
+use crate::{Task, source};
+use indexmap::IndexMap;
+use trace::{EventId, Value};
+
+const FIX: &str = "docs/drawing.md describes pictures and figures";
+
+impl CourseReader {
+    pub(super) fn read_pictures(
+        &mut self,
+        path: &str,
+        task: &mut Task,
+        figures: IndexMap<String, FigureFile>,
+    ) {
+        let stored = self.read_picture_data(&format!("{path}/{FIGURES_FILE}"));
+        let figure = |(name, file): (String, FigureFile)| {
+            let field = |field| stored.as_ref()?.get(&name)?.get(field);
+            LessonFigure {
+                scenario: file
+                    .scenario
+                    .unwrap_or_else(|| first_scenario(&task.scenarios).unwrap_or_default()),
+                seed: file.seed.unwrap_or(protocol::FIRST_SEED),
+                is_starter: file.program == FigureProgram::Starter,
+                picture: file.picture.or_else(|| task.picture.clone()).unwrap_or_default(),
+                at_ms: file.at_ms,
+                shows: file.shows,
+                event: EventId(field("event").and_then(Value::as_int).unwrap_or_default() as u32),
+                data: field("data").cloned().unwrap_or(Value::Null),
+                name,
+            }
+        };
+        task.figures = figures.into_iter().map(figure).collect();
+        let (file, mut library) = (format!("{path}/task.toml"), Vec::new());
+        for name in task.picture.iter().chain(task.figures.iter().map(|figure| &figure.picture)) {
+            let (module, function) = name.split_once('.').unwrap_or_default();
+            if !module.is_empty() {
+                library.extend(self.read_library(&file, &format!("from lib.{module} import {function}")));
+            }
+            let defines = |(other, text): &(String, String)| {
+                other == module && source::function_text(text, function).is_some()
+            };
+            if !library.iter().any(defines) {
+                let message = format!("the picture {name:?} is no `module.function` in a lib folder");
+                self.report(AuthorError::new(LintRule::Fields, &file, message, FIX));
+            }
+        }
+        task.picture_library = library.into_iter().collect::<IndexMap<_, _>>().into_iter().collect();
+        self.check_figure_names(path, task);
+    }
+
+    /// Reads a file that `verify --bless` has written, if there is one.
+    pub(super) fn read_picture_data(&mut self, path: &str) -> Option<Value> {
+        let text = self.is_file(path).then(|| self.read_text(path))??;
+        let fix = "delete it, and run `netsplit verify --bless`";
+        let report =
+            |error: trace::ValueError| self.report(AuthorError::new(LintRule::Fields, path, error.0, fix));
+        Value::from_json(&text).map_err(report).ok()
+    }
+
+    fn check_figure_names(&mut self, path: &str, task: &Task) {
+        let opening = format!("]({FIGURE_SCHEME}");
+        let mut shown: Vec<&str> =
+            task.lesson.split(&opening).skip(1).filter_map(|rest| rest.split(')').next()).collect();
+        let mut described: Vec<&str> = task.figures.iter().map(|figure| figure.name.as_str()).collect();
+        shown.sort_unstable();
+        described.sort_unstable();
+        if shown != described {
+            let message = format!("the lesson shows the figures {shown:?}, but task.toml has {described:?}");
+            self.report(AuthorError::new(LintRule::Lesson, format!("{path}/lesson.md"), message, FIX));
+        }
+    }
+}
+
+fn first_scenario(scenarios: &str) -> Option<String> {
+    let (_, definition) = scenarios.split_once("\n@scenario")?.1.split_once("def ")?;
+    definition.split('(').next().map(str::to_owned)
+}
