@@ -93,7 +93,7 @@ for request_type in ("acquire", "release", "put"):
 
 @node.on("leader")
 def leader(msg: dict) -> None:
-    reply(msg, {"type": "leader_ok", "leader": raft.leader, "term": raft.term})
+    reply(msg, {"type": "leader_ok", "leader": raft.leader, "term": raft.log.term})
 
 
 @node.on("watch")

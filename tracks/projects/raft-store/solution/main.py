@@ -62,4 +62,4 @@ async def read(msg: dict) -> None:
 
 @node.on("leader")
 def leader(msg: dict) -> None:
-    reply(msg, {"type": "leader_ok", "leader": raft.leader, "term": raft.term})
+    reply(msg, {"type": "leader_ok", "leader": raft.leader, "term": raft.log.term})

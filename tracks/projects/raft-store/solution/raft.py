@@ -38,7 +38,7 @@ class Follower:
 
     def __init__(self, name: str, last_index: int) -> None:
         self.name = name
-        self.match = 0  # Its log certainly equals the leader's up to this index.
+        self.matched = 0  # Its log certainly equals the leader's up to this index.
         self.prev = last_index  # The next message carries the entries after this index.
         # The leader numbers its messages. These are the last one to this follower, and the last one that it confirmed.
         self.sent = 0
@@ -72,10 +72,6 @@ class Raft:
         node.on("append_entries")(self.on_append_entries)
         node.on("appended")(self.on_appended)
         node.on("forward")(self.on_forward)
-
-    @property
-    def term(self) -> int:
-        return self.log.term
 
     def is_leader(self) -> bool:
         return self.leader == self.id
@@ -237,8 +233,8 @@ class Raft:
             return
         follower = self.followers[msg["src"]]
         follower.confirmed = max(follower.confirmed, body["number"])
-        follower.match = max(follower.match, body["match"])
-        follower.prev = follower.match
+        follower.matched = max(follower.matched, body["match"])
+        follower.prev = follower.matched
         self.commit()
         self.replicate()
 
@@ -246,7 +242,7 @@ class Raft:
         return sorted(numbers)[-self.majority]
 
     def commit(self) -> None:
-        index = self.reached_by_majority([self.saved_index] + [follower.match for follower in self.followers.values()])
+        index = self.reached_by_majority([self.saved_index] + [follower.matched for follower in self.followers.values()])
         # A later leader can replace an entry of an earlier term, even if a majority has it (Figure 8).
         if index >= self.first_index:
             self.apply_up_to(index)

@@ -3,8 +3,8 @@
 All of it is in one write-ahead log, a file with one checksummed record per change. A change is visible in memory at
 once, and is on disk when `flush` returns. Handlers that flush at the same time share one sync (group commit).
 """
+import binascii
 import json
-import zlib
 
 from sim import disk, mailbox
 
@@ -14,13 +14,13 @@ COMPACT_BYTES = 8000
 
 def encode(record: list) -> str:
     text = json.dumps(record)
-    return f"{zlib.crc32(text.encode())} {text}"
+    return f"{binascii.crc32(text.encode())} {text}"
 
 
 def decode(line: str) -> list | None:
     """Returns None for a record that a crash has torn."""
     checksum, _, text = line.partition(" ")
-    return json.loads(text) if checksum == str(zlib.crc32(text.encode())) else None
+    return json.loads(text) if checksum == str(binascii.crc32(text.encode())) else None
 
 
 class Storage:
