@@ -34,6 +34,7 @@ class Cluster:
         self.last_leader = None
         self.connected, self.cut = self.nodes, None
         self.context = "The nodes started at 0 ms."
+        self.faults: list[tuple] = []  # The time, the context and the connected nodes of each `note`.
 
     async def __aenter__(self) -> Any:
         return self
@@ -65,6 +66,7 @@ class Cluster:
     def note(self, connected: list[str], event: str) -> None:
         self.connected, self.last_leader = sorted(connected), None
         self.context = f"At {now():,.0f} ms, {event}."
+        self.faults.append((now(), self.context, self.connected))
 
     def split(self, majority: list[str], minority: Any = ()) -> None:
         """Replaces the last partition. Each node that is in neither group is alone."""

@@ -3,7 +3,7 @@ from typing import Any
 
 from lib.elected import Cluster, may_have_worked, precedes
 from lib.outside import is_served, outcome
-from sim import check, client, crypto, fault, gather, random, sleep, trace
+from sim import check, client, crypto, fault, gather, measure, random, sleep, trace
 
 CAS_OK = {"type": "cas_ok"}
 
@@ -109,9 +109,35 @@ class Store(Election):
         history = [op for op in self.ops if op.request["key"] not in self.unjudged]
         refused = [op for op in history if op.request["type"] == "cas" and op.code in (20, 22)]
         if any(op.ok for op in history):
-            check.lin_kv("linearizable", [op for op in history if op.request["type"] != "cas" or op.code in (None, 0, 13)])
+            judged = [op for op in history if op.request["type"] != "cas" or op.code in (None, 0, 13)]
+            if measure.lin_kv(judged)["valid"] is False:
+                for op in [op for op in history if op.request["type"] == "read" and is_served(op)]:
+                    self.explain_read(op, [other for other in history if other.request["key"] == op.request["key"]])
+            check.lin_kv("linearizable", judged)
         for op in refused:
             judge_refusal(op, [other for other in history if other.request["key"] == op.request["key"]])
+
+    def explain_read(self, op: Any, ops: list) -> None:
+        """Reports the two simplest wrong reads together with the faults around them, which `check.lin_kv` doesn't know."""
+        value = op.body.get("value")
+        sources = [other for other in ops if other.request["type"] != "read" and value_after(other) == value]
+        seen = [other for other in ops if other.ok and precedes(other, op) and value_after(other) != value]
+        if sources and all(source.code == 11 for source in sources):
+            reason = f"{outcome(sources[-1])}, which promises that it has no effect. But {outcome(op)}. "
+            reason += "If a request can still take effect, respond with error 0 (timeout)."
+            check("linearizable", False, reason, [sources[-1], op])
+        elif seen and (sources or not op.ok):
+            last = max(seen, key=lambda other: other.events[0])
+            if all(source.ok and precedes(source, last) for source in sources if may_have_worked(source)):
+                faults = [entry for entry in self.faults if entry[0] <= op.sent_at]
+                # The last fault before `last` decided which nodes took part in it.
+                first = max(0, len([entry for entry in faults if entry[0] <= last.sent_at]) - 1)
+                story = [(last.sent_at, f"{outcome(last)}."), *faults[first:][-3:]]
+                reason = " ".join([entry[1] for entry in sorted(story, key=lambda entry: (entry[0], len(entry) == 2))])
+                reason += f" Then {outcome(op)} (expected: {value_after(last)} or a newer value)."
+                if faults and op.node not in faults[-1][2]:
+                    reason += f" {op.node} was cut off from the majority, so it couldn't know the current value."
+                check("linearizable", False, reason, [*sources[-1:], last, op])
 
     def fresh(self, key: Any) -> dict:
         """A write of a value that no other write has, so that each read shows which write it saw."""
