@@ -171,20 +171,31 @@ async def tear_writes(clients, since):
         await gather(*[clients.send(node, random.choice(clients.keys), 50) for node in group])
 
 
-async def restore_power(clients):
-    context = f"The power failed at {now():,.0f} ms, and the brokers restarted {PROBE_MS} ms later."
+def disk_bytes(clients):
+    return sum([len(content) for node in clients.nodes for content in disks.files(node).values()])
+
+
+async def cut_power(clients, history, bytes_before):
+    """`history` begins a failure message. It tells what happened to the disks earlier."""
+    fault.power_cut(clients.nodes)
+    context = f"{history} The power failed at {now():,.0f} ms, and the brokers restarted {PROBE_MS} ms later.".strip()
+    bytes_after = disk_bytes(clients)
+    if bytes_after < bytes_before:
+        context += f" Their files shrank from {bytes_before:,} to {bytes_after:,} bytes. Only synced data is safe."
     await sleep(PROBE_MS)
     await heal(0)
-    await clients.expect_recovery(clients.nodes, context)
+    await clients.expect_recovery(clients.nodes, context, risks_data=True)
 
 
 @scenario("The power fails during writes, and right after responses", checks=CHECKS)
 async def power_cuts():
     clients = await warm_up()
     pollers = {node: client() for node in clients.nodes}
+    history = ""
     # Torn writes come first, because a broker that leaves them in the file loses data only in the next crash.
     for moment in ["write", "poll", "send", "commit"]:
         node, key = random.choice(clients.nodes), random.choice(clients.keys)
+        bytes_before = disk_bytes(clients)
         if moment == "write":
             await tear_writes(clients, STARTUP_MS)
         elif moment == "poll":
@@ -195,8 +206,8 @@ async def power_cuts():
             await clients.send(node, key)
         if moment == "commit":
             await clients.commit(node, [key])
-        fault.power_cut(clients.nodes)
-        await restore_power(clients)
+        await cut_power(clients, history, bytes_before)
+        history = "An earlier power failure may have left torn writes in the files, and the brokers have written more since."
     clients.check_history()
 
 
@@ -233,9 +244,11 @@ async def lost_disks():
     for moment in ["after a response", "during a cut", "after a cut"]:
         victim = busiest(intact, restarted)
         intact.remove(victim)
+        first = len(clients.ops)
         if moment != "after a response":
             cut_from_brokers(clients, victim)
             await keep_trying(clients, victim, 1700 if moment == "during a cut" else 700)
+        lone_sends = [op for op in clients.ops[first:] if op.ok and op.request["type"] == "send"]
         if moment != "during a cut":
             await heal(0)
             await clients.must_work(victim, now() + RECOVERY_MS, f"All brokers have been connected since {now():,.0f} ms.")
@@ -243,11 +256,15 @@ async def lost_disks():
         await heal(0)
         restarted = now()
         await clients.send(victim, random.choice(clients.keys), PROBE_MS)
-        await clients.expect_recovery(clients.nodes, f"{victim} restarted with an empty disk at {restarted:,.0f} ms.", restarted)
+        context = f"{victim} restarted with an empty disk at {restarted:,.0f} ms."
+        if lone_sends:
+            confirmed = lone_sends[-1].done_at
+            context = f"{victim} confirmed a send at {confirmed:,.0f} ms, while it couldn't reach another broker. {context}"
+        await clients.expect_recovery(clients.nodes, context, restarted, risks_data=True)
         await sleep(max(0, restarted + RECOVERY_MS - now()))
     # The copies that the brokers have fetched since must be on their disks, too.
-    fault.power_cut(clients.nodes)
-    await restore_power(clients)
+    history = "One broker after the other lost its disk, and had 3 s to save new copies of the messages."
+    await cut_power(clients, history, disk_bytes(clients))
     clients.check_history()
 
 

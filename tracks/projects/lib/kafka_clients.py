@@ -1,7 +1,8 @@
 # The clients of the Kafka-style log. They remember what brokers have confirmed, and read it back.
 from typing import Any
 
-from lib.outside import Call, all_served, calls, outcome, well_formed
+from lib.outside import Call, all_served, calls, is_served, outcome, well_formed
+from lib.requests import ask_all
 from sim import activity, check, client, gather, now, random, sleep
 
 STARTUP_MS = 2000
@@ -99,7 +100,7 @@ class Clients:
                 return False
         return await self.commit(node, self.keys, timeout) is not None
 
-    async def must_work(self, node: str, deadline: float, context: str) -> float:
+    async def must_work(self, node: str, deadline: float, context: str, risks_data: bool = False) -> float:
         """Uses a broker until everything succeeds, which it must from the deadline on. Returns when that was."""
         while now() < deadline:
             began = now()
@@ -109,8 +110,28 @@ class Clients:
             await sleep(max(0, began + PROBE_MS - now()))
         before = len(self.ops)
         await self.use(node)
-        all_served("available", [op for op in self.ops[before:] if op.client == self.callers[node].name], context)
+        failed = [op for op in calls(self.ops[before:]) if op.client == self.callers[node].name and not is_served(op)]
+        if failed:
+            await self.report_outage(failed[0], context, risks_data)
+        else:
+            check("available", True)
         return now()
+
+    async def report_outage(self, failed: Any, context: str, risks_data: bool) -> None:
+        """A broker that misses data often refuses every request. So polls find out whether any broker has the messages."""
+        body = {"type": "poll", "offsets": {key: 0 for key in self.keys}}
+        polls = calls(await ask_all(client(), self.nodes, body, PROBE_MS))
+        working = [op.node for op in polls if op.ok]
+        if risks_data and self.ends and len(polls) == len(self.nodes) and not working:
+            key = max(self.ends, key=lambda name: self.ends[name][1].done_at)
+            end, source = self.ends[key]
+            reason = f"{context} After 3 s to recover, no broker returns any message, not even offset {end} of key {key}, "
+            reason += f"which {source.node} reported at {source.done_at:,.0f} ms. The brokers have lost data, or can't load it: "
+            check("kept", False, f"{reason}{outcome(polls[0])} (expected: poll_ok).", [source, *polls])
+        reason = f"{context} After 3 s to recover, {outcome(failed)} (expected: {failed.request['type']}_ok)."
+        if working and failed.node not in working:
+            reason += f" Polls work on {' and '.join(working)}, so check how {failed.node} catches up."
+        check("available", False, reason, failed)
 
     async def read_back(self, node: str, deadline: float = 0, context: str = "", offsets: dict | None = None) -> None:
         """Polls a broker until it has returned the last known message of every key, which it must from the deadline on."""
@@ -143,11 +164,14 @@ class Clients:
                 await sleep(PROBE_MS)
         check("kept", True)
 
-    async def expect_recovery(self, nodes: list[str], context: str, since: float | None = None) -> float:
-        """These brokers must handle all requests and return all messages within 3 s. Returns the ms until they worked."""
+    async def expect_recovery(self, nodes: list[str], context: str, since: float | None = None, risks_data: bool = False) -> float:
+        """These brokers must handle all requests and return all messages within 3 s. Returns the ms until they worked.
+
+        `risks_data` says that the fault has erased a disk, or its unsynced content.
+        """
         since = float(now() if since is None else since)
         deadline = since + RECOVERY_MS
-        times = await gather(*[self.must_work(node, deadline, context) for node in nodes])
+        times = await gather(*[self.must_work(node, deadline, context, risks_data) for node in nodes])
         await gather(*[self.read_back(node, deadline, context) for node in nodes])
         return max(times) - since
 
