@@ -5,8 +5,8 @@ from lib.outside import outcome, show_costs, show_recovery
 from lib.traffic import busiest, bytes_to
 from lib.txn_clients import QUIET_MS, Transactions, reads
 from sim import (
-    check, clock, cluster, disks, fault, gather, heal, net, now, random, scenario, service, sleep, start, uniform,
-    wait_for, workload,
+    check, clock, cluster, disks, fault, gather, heal, measure, net, now, random, scenario, service, sleep, start,
+    uniform, wait_for, workload,
 )
 
 START_MS, RECOVER_MS = 1500, 3000
@@ -140,7 +140,11 @@ async def concurrent():
     # The audit reads every key that these clients have used, so it will also show the order of the workload's appends.
     await clients.run("n1", reads(sorted({0, *[step[1] for op in load.ops() for step in op["request"]["txn"]]})))
     await clients.audit(nodes, now() + RECOVER_MS, "The other clients stopped 3 s ago, but")
-    check.txn_list_append("snapshot-isolation", models=["snapshot-isolation"])
+    # A pass of the ready-made check notes that it didn't look for stale reads. This stage allows them, so that is no gap.
+    if measure.txn_list_append(models=["snapshot-isolation"])["valid"] is True:
+        check("snapshot-isolation", True)
+    else:
+        check.txn_list_append("snapshot-isolation", models=["snapshot-isolation"])
     happened(operations=40)
 
 
