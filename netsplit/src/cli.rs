@@ -1,6 +1,6 @@
 //! The commands of `netsplit`, their help texts, and the exit codes.
 
-use crate::{check, init, list, mutate, new, run, site, terminal, verify};
+use crate::{check, draw, init, list, mutate, new, run, site, terminal, verify};
 use clap::{CommandFactory as _, Parser, Subcommand};
 use std::process::ExitCode;
 
@@ -40,6 +40,9 @@ pub enum CliCommand {
     /// Run your program in the scenarios of a task, as the page does
     #[command(after_help = run::EXAMPLES)]
     Run(run::RunOptions),
+    /// Print the picture of a run as text, or write it as SVG
+    #[command(after_help = draw::EXAMPLES)]
+    Draw(draw::DrawOptions),
     /// Check histories that another tool has recorded
     #[command(after_help = check::after_help())]
     Check(check::CheckOptions),
@@ -77,6 +80,7 @@ impl Cli {
             CliCommand::List(options) => list::command(&options),
             CliCommand::Init(options) => init::command(&options),
             CliCommand::Run(options) => run::command(&options),
+            CliCommand::Draw(options) => draw::command(&options),
             CliCommand::Check(options) => check::command(options),
             CliCommand::Site(options) => site::export::command(&options),
             CliCommand::Single(options) => site::single::command(&options),

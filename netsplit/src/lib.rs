@@ -10,6 +10,7 @@ mod built_in;
 mod check;
 pub mod cli;
 pub mod course;
+pub mod draw;
 pub mod files;
 mod init;
 pub mod judging;

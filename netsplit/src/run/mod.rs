@@ -6,7 +6,7 @@
 pub mod failures;
 mod options;
 mod page;
-mod program;
+pub(crate) mod program;
 mod recording;
 mod scenarios;
 mod stages;

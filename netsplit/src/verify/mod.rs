@@ -10,6 +10,7 @@ pub mod coverage;
 pub mod demos;
 pub mod messages;
 mod options;
+mod pictures;
 pub mod probe;
 pub mod problem;
 pub mod results;
@@ -104,7 +105,8 @@ fn prepare<'a>(
             mistake_spec: task.spec_for_mistakes(),
             scenarios: scenarios.unwrap_or_default(),
             seeds: u64::from(seeds),
-            is_solution_only: options.solutions || options.scenario.is_some(),
+            is_solution_only: options.solutions || options.pictures || options.scenario.is_some(),
+            checks_pictures: !options.solutions && options.scenario.is_none(),
             only_scenario: options.scenario.clone(),
             is_aborted: AtomicBool::new(false),
         };
@@ -119,13 +121,18 @@ fn prepare<'a>(
     Ok(prepared)
 }
 
-/// Runs every mistake and records its failure signatures.
+/// Records thumbnails, figures, and the failure signatures of every mistake.
 fn bless(options: &VerifyOptions) -> Result<(), String> {
     let (root, source) = (options.course.folder("--bless")?, options.course.open()?);
     let (scan, options) = (source.scan(), &options.with_full_id(&source)?);
-    let mut tasks = select_tasks(&scan, options)?;
+    demos::write_thumbnails(&root, &source, options)?;
+    let mut tasks =
+        if demos::selects_only_demos(options) { Vec::new() } else { select_tasks(&scan, options)? };
+    in_parallel(&tasks, |task| pictures::write_figures(&root, task))
+        .into_iter()
+        .collect::<Result<(), _>>()?;
     // Another design can fail in the same way for another reason, so the page explains no mistakes in projects.
-    tasks.retain(|task| task.project.is_none());
+    tasks.retain(|task| task.project.is_none() && !options.pictures);
     let prepared = prepare(&tasks, options)?;
     in_parallel(&prepared, |(context, _)| probe::run_probe(context, &TaskProbe::Empty));
     let jobs: Vec<_> = prepared
@@ -149,7 +156,7 @@ fn bless(options: &VerifyOptions) -> Result<(), String> {
 }
 
 fn seed_counts(tasks: &[&Task], options: &VerifyOptions) -> Result<Vec<u32>, String> {
-    let default_seeds = options.seeds.unwrap_or(protocol::SEEDS_PER_RUN);
+    let default_seeds = options.seeds.unwrap_or(if options.pictures { 1 } else { protocol::SEEDS_PER_RUN });
     if !options.changed {
         return Ok(vec![default_seeds; tasks.len()]);
     }
@@ -170,6 +177,7 @@ fn probes<'a>(context: &'a TaskContext<'a>) -> Vec<TaskProbe<'a>> {
         .map(|(seed, scenario)| TaskProbe::SecondSolution { scenario: &scenario.name, seed });
     let solution =
         runs.map(|(seed, scenario)| TaskProbe::Solution { scenario: &scenario.name, seed }).chain(second);
+    let solution = solution.chain(context.checks_pictures.then_some(TaskProbe::Pictures));
     if context.is_solution_only {
         return solution.collect();
     }

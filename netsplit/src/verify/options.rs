@@ -28,7 +28,10 @@ pub struct VerifyOptions {
     /// Run only the solutions, and only in this scenario
     #[arg(long, value_name = "NAME")]
     pub scenario: Option<String>,
-    /// First record how each mistake fails, in mistakes/seen.toml
+    /// Check only the pictures and the lessons' figures
+    #[arg(long, conflicts_with_all = ["seeds", "solutions", "scenario", "cache"])]
+    pub pictures: bool,
+    /// First record how each mistake fails in mistakes/seen.toml, and the data of figures and thumbnails
     #[arg(long)]
     pub bless: bool,
     /// Use 20 seeds for the tasks that differ from the last commit

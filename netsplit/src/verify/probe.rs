@@ -1,6 +1,7 @@
 //! A probe is one test of a task, such as running the starter or one mistake. Probes are independent, so they
 //! can run in parallel.
 
+use crate::draw::drawn_run::JudgedRun;
 use crate::stopwatch::CpuClock;
 use crate::verify::MISTAKE_SEEDS_MIN;
 use crate::verify::coverage::ScenarioCoverage;
@@ -25,6 +26,7 @@ pub struct TaskContext<'a> {
     pub seeds: u64,
     /// Whether to skip all probes except those of the solution.
     pub is_solution_only: bool,
+    pub checks_pictures: bool,
     pub only_scenario: Option<String>,
     /// Set when a scenario can't finish with an idle program. The results of other probes are meaningless in
     /// that case.
@@ -55,6 +57,8 @@ pub enum TaskProbe<'a> {
     Stage(usize),
     /// Every search must prove the solution, and find fault with the starter.
     Searches,
+    /// The starter's run must have a picture, and the figures must be up to date.
+    Pictures,
     /// The mistake must fail its check.
     Mistake(&'a Mistake),
     /// A module must pass this scenario on seeds 1 to `seeds`, alone or together with the solution.
@@ -99,6 +103,7 @@ pub fn run_probe(context: &TaskContext<'_>, probe: &TaskProbe<'_>) -> ProbeResul
             runner.check_staged_mistake(mistake, *stage)
         }
         TaskProbe::Searches => return super::searches::probe(context),
+        TaskProbe::Pictures => return super::pictures::probe(context),
         TaskProbe::Mistake(mistake) => runner.check_mistake(mistake),
         TaskProbe::Module { node_programs, scenario, seeds } => {
             runner.check_module(node_programs, scenario, *seeds)
@@ -234,10 +239,22 @@ impl ProbeRunner<'_> {
         self.result.coverage = Some(ScenarioCoverage::from_report(&report));
         self.check_solution_report(name, &report);
         if seed == 1 {
-            let second_run = self.run(name, solution, scenario, seed);
-            if second_run.map(|second_run| second_run.digest) != Ok(report.digest) {
-                self.add_problem(Problem::Nondeterministic { scenario: scenario.to_owned(), seed });
+            self.check_repeat(name, &report);
+        }
+    }
+
+    /// The repeat also draws the task's picture, which must not change the run.
+    fn check_repeat(&mut self, name: &str, report: &ScenarioReport) {
+        let (task, clock) = (self.context.task, CpuClock::start());
+        let repeat = super::pictures::check_run(&JudgedRun { task, source: &task.solution, report }, name);
+        self.result.runs += 1;
+        self.result.cpu_time += clock.elapsed();
+        match repeat {
+            Ok(repeat) if repeat.digest == report.digest => {}
+            Ok(ScenarioReport { scenario, seed, .. }) => {
+                self.add_problem(Problem::Nondeterministic { scenario, seed })
             }
+            Err(problem) => self.add_problem(problem),
         }
     }
 

@@ -69,6 +69,8 @@ pub enum Problem {
     },
     /// The strings are the name of a search, and what is wrong with its result.
     Search(String, String),
+    /// A picture or a figure can't be drawn, or is out of date.
+    Picture(String),
     /// The string is the name of the check.
     Check(String, CheckProblem),
     /// The string is the mistake's path in the task's folder.

@@ -2,13 +2,13 @@
 //! is repeated and their variables are read after each handler. Judging itself pays nothing for this.
 
 use crate::disk_crashes;
-use crate::pictures::{PICTURE_FIELD, PictureOptions, PictureSampler};
+use crate::pictures::{PictureOptions, PictureSampler};
 use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
 use crate::stale::StaleProcesses;
 use engine::{Limits, ProcessState, World};
-use protocol::RunBadges;
 use protocol::failure::{RunPlan, TaskProgram};
+use protocol::{PICTURE_FIELD, RunBadges};
 use std::collections::BTreeMap;
 use trace::{Diagnostic, EventId, ProcessId, Value, Variable, ViewChange, ViewSnapshot};
 

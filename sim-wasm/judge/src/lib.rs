@@ -38,7 +38,7 @@ pub use live_programs::live_simulator;
 pub use live_verdict::judge_load;
 pub use mixing::can_mix;
 pub use orders::{next_moves, search_orders, suggest_move};
-pub use pictures::{CANT_DRAW, PictureOptions, pictures};
+pub use pictures::{PictureOptions, RunPictures, pictures};
 pub use recording::{RecordedRun, record, replay};
 pub use run::{run, run_for_verdict, run_plan};
 pub use seeds::SeedRunner;

@@ -5,7 +5,7 @@ use crate::prepared::PreparedTask;
 use crate::stale::StaleProcesses;
 use engine::{Limits, World};
 use protocol::failure::{RunPlan, TaskProgram};
-use protocol::{PictureFrame, PictureSpec};
+use protocol::{PICTURE_FIELD, PictureFrame, PictureSpec};
 use python::PictureFunction;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Diagnostic, EventId, ProcessId, ScenarioReport, Value};
@@ -14,11 +14,9 @@ use trace::{Diagnostic, EventId, ProcessId, ScenarioReport, Value};
 const FRAMES: u64 = 1_200;
 /// Copying this many values counts as one more frame, so a large picture is drawn less often.
 const VALUES_PER_FRAME: u64 = 600;
-/// The field of a view that holds a picture.
-pub const PICTURE_FIELD: &str = "picture";
 
-/// A picture that is a sentence begins like this if the task's function has failed.
-pub const CANT_DRAW: &str = "This state can't be drawn";
+/// The learner sees this if the task's function fails, which a broken state may make it do.
+const CANT_DRAW: &str = "The picture can't show this state. Click a node to see its variables.";
 
 #[derive(Debug, Clone, Copy)]
 pub struct PictureOptions<'a> {
@@ -34,20 +32,33 @@ impl Default for PictureOptions<'_> {
     }
 }
 
-/// Repeats a run that has `events` events to its end, and returns its pictures. Fails like [`crate::run`].
+#[derive(Debug)]
+pub struct RunPictures {
+    pub frames: Vec<PictureFrame>,
+    /// The first failure of the task's function, for its author.
+    pub error: Option<String>,
+    pub report: ScenarioReport,
+}
+
+/// Repeats a run that has `events` events, and stops early after the event `last`. Fails like [`crate::run`].
 pub fn pictures(
     program: &TaskProgram,
     plan: &RunPlan,
-    events: u64,
+    (events, last): (u64, Option<EventId>),
     options: PictureOptions<'_>,
-) -> Result<(Vec<PictureFrame>, ScenarioReport), Vec<Diagnostic>> {
+) -> Result<RunPictures, Vec<Diagnostic>> {
     let mut run = PlannedRun::new(&PreparedTask::of(program)?, plan, Limits::default())?;
-    let mut sampler = PictureSampler::new(program, events, options);
-    while run.step() {
-        sampler.follow(run.world(), false);
+    let (mut sampler, mut continues) = (PictureSampler::new(program, events, options), true);
+    while continues && last.is_none_or(|last| run.world().recorder().log.len() <= last.index()) {
+        continues = run.step();
+        let is_over = !continues || run.world().recorder().log.len() as u64 >= events;
+        sampler.follow(run.world(), is_over);
     }
-    sampler.follow(run.world(), true);
-    Ok((sampler.into_frames(&run), run.into_report()))
+    Ok(RunPictures {
+        error: sampler.error.take(),
+        frames: sampler.into_frames(&run),
+        report: run.into_report(),
+    })
 }
 
 pub struct PictureSampler<'a> {
@@ -63,6 +74,7 @@ pub struct PictureSampler<'a> {
     spent: u64,
     latest: BTreeMap<Option<ProcessId>, Option<Value>>,
     frames: Vec<PictureFrame>,
+    error: Option<String>,
 }
 
 impl<'a> PictureSampler<'a> {
@@ -77,6 +89,7 @@ impl<'a> PictureSampler<'a> {
             spent: 0,
             latest: BTreeMap::new(),
             frames: Vec::new(),
+            error: None,
         }
     }
 
@@ -106,10 +119,10 @@ impl<'a> PictureSampler<'a> {
                 self.spent += std::mem::take(&mut function.copied) as u64;
                 picture
             });
-            parts.push((
-                None,
-                Some(picture.unwrap_or_else(|reason| Value::Text(format!("{CANT_DRAW} ({reason}).")))),
-            ));
+            if let (Err(reason), None) = (&picture, &self.error) {
+                self.error = Some(format!("at {}: {reason}", world.now()));
+            }
+            parts.push((None, Some(picture.unwrap_or_else(|_| Value::text(CANT_DRAW)))));
         }
         self.spent += VALUES_PER_FRAME;
         for (source, part) in parts {

@@ -13,7 +13,7 @@ mod picture;
 mod program_files;
 mod task;
 
-pub use picture::{PictureFrame, PictureSpec};
+pub use picture::{PICTURE_FIELD, PictureFrame, PictureSpec};
 pub use program_files::{ProgramFile, join_files, split_files};
 pub use task::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 

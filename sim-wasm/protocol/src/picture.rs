@@ -3,6 +3,9 @@
 use serde::{Deserialize, Serialize};
 use trace::{EventId, ProcessId, Time, Value};
 
+/// The field of a view that holds a picture.
+pub const PICTURE_FIELD: &str = "picture";
+
 /// A function of a task that turns the state of a run into a picture.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PictureSpec {

@@ -1,6 +1,6 @@
 //! Reads the picture functions of a task, and the figures of its lesson.
 
-use super::CourseReader;
+use super::{CourseReader, CourseSource};
 use crate::error::{AuthorError, LintRule};
 use crate::figure::{FIGURE_SCHEME, FIGURES_FILE, LessonFigure};
 use crate::format::{FigureFile, FigureProgram};
@@ -9,6 +9,16 @@ use indexmap::IndexMap;
 use trace::{EventId, Value};
 
 const FIX: &str = "docs/drawing.md describes pictures and figures";
+
+impl CourseSource {
+    /// Returns the modules that the picture function `module.function` needs, or the first error.
+    pub fn picture_library(&self, name: &str) -> Result<Vec<(String, String)>, String> {
+        let mut reader = CourseReader::new(self);
+        reader.find_modules();
+        let library = reader.read_picture_library("--picture", name);
+        reader.errors.first().map_or(Ok(library), |error| Err(error.to_string()))
+    }
+}
 
 impl CourseReader {
     pub(super) fn read_pictures(
@@ -37,20 +47,22 @@ impl CourseReader {
         task.figures = figures.into_iter().map(figure).collect();
         let (file, mut library) = (format!("{path}/task.toml"), Vec::new());
         for name in task.picture.iter().chain(task.figures.iter().map(|figure| &figure.picture)) {
-            let (module, function) = name.split_once('.').unwrap_or_default();
-            if !module.is_empty() {
-                library.extend(self.read_library(&file, &format!("from lib.{module} import {function}")));
-            }
-            let defines = |(other, text): &(String, String)| {
-                other == module && source::function_text(text, function).is_some()
-            };
-            if !library.iter().any(defines) {
-                let message = format!("the picture {name:?} is no `module.function` in a lib folder");
-                self.report(AuthorError::new(LintRule::Fields, &file, message, FIX));
-            }
+            library.extend(self.read_picture_library(&file, name));
         }
         task.picture_library = library.into_iter().collect::<IndexMap<_, _>>().into_iter().collect();
         self.check_figure_names(path, task);
+    }
+
+    fn read_picture_library(&mut self, file: &str, name: &str) -> Vec<(String, String)> {
+        let (module, function) = name.split_once('.').unwrap_or_default();
+        let import =
+            if module.is_empty() { String::new() } else { format!("from lib.{module} import {function}") };
+        let library = self.read_library(file, &import);
+        if library.last().and_then(|(_, text)| source::function_text(text, function)).is_none() {
+            let message = format!("the picture {name:?} is no `module.function` in a lib folder");
+            self.report(AuthorError::new(LintRule::Fields, file, message, FIX));
+        }
+        library
     }
 
     /// Reads a file that `verify --bless` has written, if there is one.

@@ -111,7 +111,10 @@ impl CourseReader {
             let is_released = RELEASED_MODULES.contains(&module.as_str()) && files.len() == 1;
             if !self.modules_used.contains(&module) && !is_released {
                 for file in files {
-                    self.report_unexpected_file(&file, "no scenario imports this module");
+                    self.report_unexpected_file(
+                        &file,
+                        "no scenario imports this module, and no task draws with it",
+                    );
                 }
             }
         }

@@ -28,8 +28,7 @@ impl CourseReader {
             ["lesson.md", "starter.py", "scenarios.py"].map(|name| self.read_text(&format!("{path}/{name}")));
         let library =
             self.read_library(&format!("{path}/scenarios.py"), scenarios.as_deref().unwrap_or_default());
-        let mistakes = self.read_mistakes(&path);
-        let file = file?;
+        let (mistakes, file) = (self.read_mistakes(&path), file?);
         let (given, solution) = self.read_given_and_solution(&path, &file);
         let TaskFile { title, level, minutes, achievement, .. } = file;
         let mut task = Task {

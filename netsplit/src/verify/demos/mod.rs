@@ -7,7 +7,9 @@ use super::VerifyOptions;
 use playthrough::Playthrough;
 use protocol::live::LiveSetup;
 use serde::Serialize;
+use std::path::Path;
 use std::rc::Rc;
+use trace::Value;
 use tracks::demo::{DEMOS_FOLDER, Demo};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
@@ -33,7 +35,7 @@ pub fn verify(source: &tracks::CourseSource, options: &VerifyOptions) -> Result<
     let (demos, errors) = source.scan_demos();
     let mut reports = Vec::new();
     for error in errors {
-        let slug = std::path::Path::new(&error.path).file_stem().unwrap_or_default();
+        let slug = Path::new(&error.path).file_stem().unwrap_or_default();
         let id = format!("{DEMOS_FOLDER}/{}", slug.display());
         if is_selected(&id) {
             reports.push(DemoReport { id, problems: vec![error.to_string()], transcript: String::new() });
@@ -60,22 +62,68 @@ pub fn verify(source: &tracks::CourseSource, options: &VerifyOptions) -> Result<
     Ok(reports)
 }
 
+/// Returns the demo's setup with the starter on its first `count` nodes.
+fn with_starter(demo: &Demo, count: usize) -> LiveSetup {
+    demo.setup.with_program(&demo.starter, |name| demo.editable.iter().take(count).any(|node| node == name))
+}
+
+/// Returns the picture at the end of each step.
+#[must_use]
+pub fn step_pictures(demo: &Demo, runs_starter: bool) -> Vec<Option<Value>> {
+    let setup = if runs_starter { with_starter(demo, usize::MAX) } else { demo.setup.clone() };
+    Playthrough::play(&Rc::new(demo.clone()), setup).pictures
+}
+
+fn thumbnail(demo: &Demo, pictures: &[Option<Value>]) -> Option<String> {
+    pictures.get(demo.thumbnail_step? - 1)?.as_ref().map(Value::to_json)
+}
+
+/// Stores the thumbnails of the selected demos beside their TOML files.
+pub fn write_thumbnails(
+    root: &Path,
+    source: &tracks::CourseSource,
+    options: &VerifyOptions,
+) -> Result<(), String> {
+    let filter = options.filter.as_deref().unwrap_or(DEMOS_FOLDER);
+    for demo in source.scan_demos().0 {
+        let (slug, folder) = (&demo.card.slug, root.join(DEMOS_FOLDER).join(&demo.card.topic));
+        if (filter == DEMOS_FOLDER || filter == format!("{DEMOS_FOLDER}/{slug}"))
+            && let Some(data) = thumbnail(&demo, &step_pictures(&demo, false))
+        {
+            crate::files::write(&folder.join(format!("{slug}.json")), data + "\n")?;
+        }
+    }
+    Ok(())
+}
+
+/// A demo with a thumbnail shows its idea in a picture, so the starter must draw one too.
+fn picture_problem(demo: &Demo, setup: &LiveSetup, pictures: &[Option<Value>]) -> Option<&'static str> {
+    let stored = demo.card.thumbnail.as_ref().map(Value::to_json);
+    match demo.thumbnail_step.map(|_| thumbnail(demo, pictures))? {
+        None => Some("there is no picture after the step of the thumbnail"),
+        drawn if *setup == demo.setup && drawn != stored => {
+            Some("the thumbnail is out of date. Run `verify` with `--bless`")
+        }
+        Some(_) => None,
+    }
+}
+
 /// Returns the problems and the transcript.
 fn play(demo: &Rc<Demo>, seeds: u32) -> (Vec<String>, String) {
-    let with_starter = |count: usize| {
-        demo.setup
-            .with_program(&demo.starter, |name| demo.editable.iter().take(count).any(|node| node == name))
-    };
     let mut variants = vec![
         ("the module".to_owned(), demo.setup.clone()),
-        ("the starter on all nodes".to_owned(), with_starter(usize::MAX)),
-        ("the starter on the first node".to_owned(), with_starter(1)),
+        ("the starter on all nodes".to_owned(), with_starter(demo, usize::MAX)),
+        ("the starter on the first node".to_owned(), with_starter(demo, 1)),
     ];
     let other_seeds = (1..seeds).map(|offset| demo.setup.seed.wrapping_add(offset.into()));
     variants
         .extend(other_seeds.map(|seed| (format!("seed {seed}"), LiveSetup { seed, ..demo.setup.clone() })));
     let (mut problems, mut transcript) = (Vec::new(), String::new());
-    let runs = variants.into_iter().map(|(label, setup)| (label, Playthrough::play(demo, setup)));
+    let runs = variants.into_iter().map(|(label, setup)| {
+        let mut played = Playthrough::play(demo, setup.clone());
+        played.problems.extend(picture_problem(demo, &setup, &played.pictures).map(str::to_owned));
+        (label, played)
+    });
     let pictures = demo.pictures.iter().map(|picture| {
         let demo = Rc::new(demo.for_picture(picture));
         let played = Playthrough::play(&demo, demo.setup.clone());

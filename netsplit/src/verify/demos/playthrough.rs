@@ -1,10 +1,13 @@
 //! Plays a demo once, like a viewer who follows all steps and then presses every button.
 
 use crate::report::diagnostic_line;
+use crate::verify::pictures::check_drawing;
 use live::LiveSimulator;
+use picture::PictureHistory;
+use protocol::PICTURE_FIELD;
 use protocol::live::{LiveRun, LiveSetup, Place, SessionRecord};
 use std::rc::Rc;
-use trace::{CurrentViews, ProcessId, Severity, Time};
+use trace::{CurrentViews, ProcessId, Severity, Time, Value};
 use tracks::demo::{Demo, DemoButton, DemoCaption, DemoStep, Guide, StepOutcome, UNKNOWN_VALUE};
 
 const SLICE: Time = Time::from_ms(100);
@@ -14,6 +17,8 @@ const BUTTON_PAUSE: Time = Time::from_ms(500);
 pub struct Playthrough {
     pub lines: Vec<String>,
     pub problems: Vec<String>,
+    /// The picture at the end of each step that reached its goal.
+    pub pictures: Vec<Option<Value>>,
     simulator: LiveSimulator,
     run: LiveRun,
     guide: Guide,
@@ -29,6 +34,7 @@ impl Playthrough {
         let mut this = Self {
             lines: Vec::new(),
             problems: Vec::new(),
+            pictures: Vec::new(),
             simulator: judge::live_simulator(),
             is_original: setup == demo.setup,
             run: LiveRun::new(SessionRecord::new(setup)),
@@ -74,6 +80,7 @@ impl Playthrough {
             }
         };
         self.move_to(place);
+        self.draw(number);
         match &result {
             Some(result) => self.check_text(result),
             None => self.problems.push(format!("step {number} hasn't reached its goal by {}", place.at)),
@@ -143,6 +150,19 @@ impl Playthrough {
         }
     }
 
+    fn draw(&mut self, step: usize) {
+        let (mut views, mut history) = (CurrentViews::default(), PictureHistory::default());
+        for view in &self.run.views {
+            views.apply(view);
+            let part = views.get(view.process).and_then(|view| view.get(PICTURE_FIELD));
+            history.add(view.event, view.at, Some(view.process), part.cloned());
+        }
+        let data = history.data(&self.run.trace, self.place.event_count(&self.run.trace));
+        let flaw = data.as_ref().and_then(|data| check_drawing(data).err());
+        self.problems.extend(flaw.map(|flaw| format!("the picture after step {step} has a flaw: {flaw}")));
+        self.pictures.push(data);
+    }
+
     fn write_views(&mut self) {
         let (mut views, count) = (CurrentViews::default(), self.place.event_count(&self.run.trace));
         self.run
@@ -151,7 +171,11 @@ impl Playthrough {
             .take_while(|view| view.event.index() < count)
             .for_each(|view| views.apply(view));
         for (id, process) in (0..).zip(&self.run.trace.processes) {
-            self.lines.extend(views.get(ProcessId(id)).map(|view| format!("      {} {view}", process.name)));
+            let Some(mut view) = views.get(ProcessId(id)).cloned() else { continue };
+            if let Value::Map(fields) = &mut view {
+                fields.retain(|(name, _)| name != PICTURE_FIELD);
+            }
+            self.lines.push(format!("      {} {view}", process.name));
         }
     }
 }

@@ -14,6 +14,12 @@ class _SimRun:
     def files(self, name: str) -> dict:
         return _sim_picture_files(name)
 
+    def clock(self, name: str) -> float:
+        return _sim_picture_clocks(name)[0]
+
+    def wall_clock(self, name: str) -> float:
+        return _sim_picture_clocks(name)[1]
+
 
 _sim_picture_functions = []
 

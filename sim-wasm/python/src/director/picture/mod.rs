@@ -109,7 +109,7 @@ fn load(
 
 #[derive(Default)]
 struct PictureHost<'a> {
-    world: Option<&'a World>,
+    world: Option<&'a mut World>,
     waiting: Option<u32>,
     result: Option<Result<Value, String>>,
     copied: usize,
@@ -117,8 +117,15 @@ struct PictureHost<'a> {
 }
 
 impl PictureHost<'_> {
+    fn clocks(&mut self, name: &str) -> MontyObject {
+        let read = |world: &mut World| {
+            world.inspect(world.directory().id(name)?, |_, context| [context.now, context.clock])
+        };
+        MontyObject::tuple(self.world.as_deref_mut().and_then(read).unwrap_or_default().map(milliseconds))
+    }
+
     fn files(&mut self, name: &str) -> MontyObject {
-        let disk = self.world.and_then(|world| world.disk(world.directory().id(name)?));
+        let disk = self.world.as_deref().and_then(|world| world.disk(world.directory().id(name)?));
         let files =
             disk.iter().flat_map(|disk| disk.list().filter_map(|name| Some((name, disk.content(name)?))));
         MontyObject::dict(files.map(|(name, content)| {
@@ -138,6 +145,7 @@ impl Host for PictureHost<'_> {
                 return HostResponse::Pending;
             }
             "_sim_picture_files" => return HostResponse::Value(self.files(text)),
+            "_sim_picture_clocks" => return HostResponse::Value(self.clocks(text)),
             "_sim_picture_error" => self.result = Some(Err(text.to_owned())),
             "_sim_picture_result" => {
                 let mut budget = VALUES_MAX;

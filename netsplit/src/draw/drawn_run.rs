@@ -1,0 +1,96 @@
+//! A run of a task with its pictures, and the moments that a lesson's figures select.
+
+use crate::judging::{self, guarded};
+use crate::report::format_diagnostics;
+use judge::PictureOptions;
+use picture::{DrawingOptions, PictureHistory, draw_picture};
+use protocol::PictureSpec;
+use protocol::failure::{RunPlan, TaskProgram};
+use trace::{EventId, Outcome, ScenarioReport, Time, Value};
+use tracks::{LessonFigure, Task};
+
+pub struct DrawnRun {
+    pub report: ScenarioReport,
+    /// The events after which the picture changes.
+    pub changes: Vec<EventId>,
+    /// The first failure of the picture function.
+    pub error: Option<String>,
+    history: PictureHistory,
+}
+
+/// A program and its run, which is repeated for the pictures.
+pub struct JudgedRun<'a> {
+    pub task: &'a Task,
+    pub source: &'a str,
+    pub report: &'a ScenarioReport,
+}
+
+pub fn judge(task: &Task, source: &str, scenario: &str, seed: u64) -> Result<ScenarioReport, String> {
+    judging::run(&task.spec(), source, scenario, seed).map_err(|errors| format_diagnostics(&errors))
+}
+
+/// Returns the last event up to a time.
+pub fn event_at(report: &ScenarioReport, at: Time) -> EventId {
+    EventId(report.trace.events.partition_point(|event| event.at <= at).saturating_sub(1) as u32)
+}
+
+/// Returns the moment and the message of the first failed check.
+pub fn failure(report: &ScenarioReport) -> Option<(EventId, &str)> {
+    report.checks.iter().find_map(|check| match &check.outcome {
+        Outcome::Fail { witness, reason } => {
+            Some((witness.last().copied().unwrap_or(event_at(report, Time(u64::MAX))), reason.as_str()))
+        }
+        Outcome::Pass | Outcome::Unknown { .. } => None,
+    })
+}
+
+impl JudgedRun<'_> {
+    /// Repeats the run to its end, or up to the event `last`.
+    pub fn draw(&self, options: PictureOptions<'_>, last: Option<EventId>) -> Result<DrawnRun, String> {
+        let program = TaskProgram { spec: self.task.spec(), source: self.source.to_owned() };
+        let (plan, events) =
+            (RunPlan::whole(&self.report.scenario, self.report.seed), self.report.statistics.events);
+        let pictures = guarded(|| judge::pictures(&program, &plan, (events, last), options));
+        let judge::RunPictures { frames, error, report } =
+            pictures.map_err(|errors| format_diagnostics(&errors))?;
+        let (mut history, changes) =
+            (PictureHistory::default(), frames.iter().map(|frame| frame.event).collect());
+        frames.into_iter().for_each(|frame| history.add(frame.event, frame.at, frame.source, frame.part));
+        Ok(DrawnRun { report, changes, error, history })
+    }
+}
+
+impl DrawnRun {
+    pub fn data_after(&self, event: EventId) -> Value {
+        self.history.data(&self.report.trace, event.index() + 1).unwrap_or(Value::Null)
+    }
+
+    pub fn time_of(&self, event: EventId) -> Time {
+        self.report.trace.events.get(event.index()).map_or(Time::ZERO, |event| event.at)
+    }
+}
+
+/// Returns the event and the data of a figure. It looks no further than the event `last`.
+pub fn find_figure(
+    task: &Task,
+    figure: &LessonFigure,
+    last: Option<EventId>,
+) -> Result<(EventId, Value), String> {
+    let source = if figure.is_starter { &task.starter } else { &task.solution };
+    let report = judge(task, source, &figure.scenario, figure.seed)?;
+    let earliest = figure.at_ms.map(Time::from_ms).or(figure.shows.is_empty().then_some(Time(u64::MAX)));
+    let first = earliest.map_or(EventId(0), |at| event_at(&report, at));
+    let spec: Option<PictureSpec> = task.picture_spec(Some(&figure.picture));
+    let options = PictureOptions { spec: spec.as_ref(), exact: &[first], ..PictureOptions::default() };
+    let run = JudgedRun { task, source, report: &report }.draw(options, last)?;
+    if let Some(error) = &run.error {
+        return Err(format!("{} fails {error}", figure.picture));
+    }
+    let events = std::iter::once(first).chain(run.changes.iter().copied().filter(|event| *event > first));
+    let shows_all = |(_, data): &(EventId, Value)| {
+        let text = draw_picture(data, &DrawingOptions::default()).to_text();
+        *data != Value::Null && figure.shows.iter().all(|phrase| text.contains(phrase))
+    };
+    let found = events.map(|event| (event, run.data_after(event))).find(shows_all);
+    found.ok_or_else(|| format!("no picture shows {:?}. `netsplit draw --frames` lists them", figure.shows))
+}

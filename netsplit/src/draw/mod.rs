@@ -1,0 +1,161 @@
+//! `netsplit draw`: prints the pictures of tasks and demos as text, and writes them as SVG.
+
+pub mod drawn_run;
+
+use crate::course::{self, CourseOption};
+use crate::verify::demos::step_pictures;
+use crate::{files, judging, report, terminal};
+use drawn_run::{JudgedRun, event_at, failure, find_figure};
+use judge::PictureOptions;
+use picture::{Drawing, DrawingOptions, draw_picture};
+use std::path::PathBuf;
+use trace::{EventId, Time};
+use tracks::Task;
+use tracks::demo::DEMOS_FOLDER;
+
+pub const EXAMPLES: &str = "\
+Examples:
+  netsplit draw lru-cache                     the picture of the solution's run, as text
+  netsplit draw lru-cache my.py --at 300      your program, at 300 ms
+  netsplit draw 10-caches --out pictures      a track's pictures and figures, as SVG
+  netsplit draw demos/b-tree --out pictures   the picture after each step of a demo";
+
+#[derive(Debug, Clone, clap::Args)]
+pub struct DrawOptions {
+    /// The track, task or demo
+    #[arg(value_name = "TRACK[/TASK]")]
+    pub target: String,
+    /// The program [default: the solution]
+    pub file: Option<PathBuf>,
+    /// Run the starter
+    #[arg(long, conflicts_with = "file")]
+    pub starter: bool,
+    /// The scenario [default: the first]
+    #[arg(long, value_name = "NAME")]
+    pub scenario: Option<String>,
+    #[arg(long, value_name = "N", default_value_t = protocol::FIRST_SEED)]
+    pub seed: u64,
+    /// The time in ms [default: the moment of the failure, or two thirds into the run]
+    #[arg(long, value_name = "MS")]
+    pub at: Option<u32>,
+    /// Print every change of the picture from --at on
+    #[arg(long, conflicts_with = "out")]
+    pub frames: bool,
+    /// Draw with this function instead of the task's
+    #[arg(long, value_name = "MODULE.FUNCTION")]
+    pub picture: Option<String>,
+    /// Also write each picture to DIR as SVG, with the figures of the lesson
+    #[arg(long, value_name = "DIR")]
+    pub out: Option<PathBuf>,
+    #[command(flatten)]
+    pub course: CourseOption,
+}
+
+/// The name of a picture's file, a heading, and the picture.
+type NamedDrawing = (String, String, Drawing);
+
+/// Returns whether everything could be drawn.
+pub fn command(options: &DrawOptions) -> Result<bool, String> {
+    let target = course::normalize(&options.target);
+    let is_demo = target.split('/').next() == Some(DEMOS_FOLDER);
+    let results = if is_demo { draw_demos(&target, options)? } else { draw_tasks(&target, options)? };
+    if results.is_empty() {
+        return Err(format!("{target} has no picture."));
+    }
+    for result in &results {
+        match result {
+            Ok((name, heading, drawing)) => {
+                terminal::print_plain(&format!("{heading}\n{}\n\n", drawing.to_text()));
+                let write =
+                    |folder: &PathBuf| files::write(&folder.join(format!("{name}.svg")), drawing.to_svg());
+                options.out.iter().try_for_each(write)?;
+            }
+            Err(message) => terminal::print_error(message),
+        }
+    }
+    Ok(results.iter().all(Result::is_ok))
+}
+
+fn draw_demos(target: &str, options: &DrawOptions) -> Result<Vec<Result<NamedDrawing, String>>, String> {
+    let (demos, errors) = options.course.open()?.scan_demos();
+    let mut results: Vec<_> = errors.iter().map(|error| Err(error.to_string())).collect();
+    for demo in demos {
+        let (slug, id) = (&demo.card.slug, format!("{DEMOS_FOLDER}/{}", demo.card.slug));
+        if target == DEMOS_FOLDER || target == id {
+            let pictures = judging::on_judge_thread(|| step_pictures(&demo, options.starter));
+            results.extend((1..).zip(pictures).filter_map(|(step, data)| {
+                let drawing = draw_picture(&data?, &DrawingOptions::default());
+                Some(Ok((format!("{slug}-{step}"), format!("{id}, after step {step}:"), drawing)))
+            }));
+        }
+    }
+    Ok(results)
+}
+
+fn draw_tasks(target: &str, options: &DrawOptions) -> Result<Vec<Result<NamedDrawing, String>>, String> {
+    let source = options.course.open()?;
+    let id = course::find_track_or_task(&source, target)?;
+    let scan = source.scan_track(id.split('/').next().unwrap_or_default());
+    let tasks: Vec<&Task> = course::tasks(&scan).filter(|task| !id.contains('/') || task.id == id).collect();
+    let drawn = judging::in_parallel(&tasks, |task| {
+        let mut results = match draw_run(task, options) {
+            Ok(drawings) => drawings.into_iter().map(Ok).collect(),
+            Err(message) => vec![Err(format!("{}: {message}", task.id))],
+        };
+        let has_figures = options.out.is_some() && options.file.is_none() && !options.starter;
+        results.extend(task.figures.iter().filter(|_| has_figures).map(|figure| {
+            let heading = format!("{}, figure {}:", task.id, figure.name);
+            let (_, data) =
+                find_figure(task, figure, None).map_err(|message| format!("{heading} {message}"))?;
+            Ok((
+                format!("{}-figure-{}", task.card.slug, figure.name),
+                heading,
+                draw_picture(&data, &DrawingOptions::default()),
+            ))
+        }));
+        results
+    });
+    Ok(scan.errors.iter().map(|error| Err(error.to_string())).chain(drawn.into_iter().flatten()).collect())
+}
+
+fn draw_run(task: &Task, options: &DrawOptions) -> Result<Vec<NamedDrawing>, String> {
+    let source = match &options.file {
+        Some(path) => {
+            crate::run::program::read(task, &crate::run::program::find_main(task, Some(path))?)?.text
+        }
+        None if options.starter => task.starter.clone(),
+        None => task.solution.clone(),
+    };
+    let report = drawn_run::judge(task, &source, &scenario_name(task, options)?, options.seed)?;
+    let (failure, at) = (failure(&report), options.at.map(|ms| event_at(&report, Time::from_ms(ms.into()))));
+    let moment =
+        at.or(failure.map(|(event, _)| event)).unwrap_or(EventId((report.statistics.events * 2 / 3) as u32));
+    let mut task = task.clone();
+    if let Some(name) = &options.picture {
+        task.picture_library = options.course.open()?.picture_library(name)?;
+    }
+    let spec = task.picture_spec(options.picture.as_deref());
+    let pictures = PictureOptions { spec: spec.as_ref(), exact: &[moment], ..PictureOptions::default() };
+    let run = JudgedRun { task: &task, source: &source, report: &report }
+        .draw(pictures, (!options.frames).then_some(moment))?;
+    run.error
+        .iter()
+        .for_each(|error| terminal::note(&format!("{}: the picture's function fails {error}", task.id)));
+    let later = run.changes.iter().copied().filter(|event| Some(*event) >= at);
+    let events = if options.frames || run.changes.is_empty() { later.collect() } else { vec![moment] };
+    let draw = |event| {
+        let failure = failure.filter(|(since, _)| event >= *since).map(|(_, message)| message);
+        let drawing =
+            draw_picture(&run.data_after(event), &DrawingOptions { failure, ..DrawingOptions::default() });
+        let heading = format!("{}, scenario {}, at {}:", task.id, report.scenario, run.time_of(event));
+        (task.card.slug.clone() + if options.starter { "-starter" } else { "" }, heading, drawing)
+    };
+    Ok(events.into_iter().map(draw).collect())
+}
+
+fn scenario_name(task: &Task, options: &DrawOptions) -> Result<String, String> {
+    let scenarios = judging::list(&task.spec()).map_err(|errors| report::format_diagnostics(&errors))?;
+    let names: Vec<String> = scenarios.into_iter().map(|scenario| scenario.name).collect();
+    let found = names.iter().find(|name| options.scenario.as_ref().is_none_or(|wanted| wanted == *name));
+    found.cloned().ok_or_else(|| format!("There is no such scenario. The task has: {}.", names.join(", ")))
+}

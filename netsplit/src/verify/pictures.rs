@@ -1,0 +1,88 @@
+//! Checks the pictures of a task, and checks or records the figures of its lesson.
+
+use crate::draw::drawn_run::{self, JudgedRun, find_figure};
+use crate::files;
+use crate::stopwatch::CpuClock;
+use crate::verify::probe::{ProbeResult, TaskContext};
+use crate::verify::problem::Problem;
+use judge::PictureOptions;
+use picture::{DrawingOptions, draw_picture};
+use std::path::Path;
+use trace::{ScenarioReport, Value};
+use tracks::{FIGURES_FILE, LessonFigure, Task};
+
+/// Each run is drawn about this often.
+const FRAMES: u64 = 24;
+const PHONE_WIDTH: f64 = 300.0;
+
+/// Fails if the data can't be drawn, or if labels overlap or leave the picture.
+pub fn check_drawing(data: &Value) -> Result<(), String> {
+    for options in
+        [DrawingOptions::default(), DrawingOptions { width: PHONE_WIDTH, ..DrawingOptions::default() }]
+    {
+        let drawing = draw_picture(data, &options);
+        drawing.error().map(str::to_owned).or(drawing.problems().pop()).map_or(Ok(()), Err)?;
+    }
+    Ok(())
+}
+
+/// Repeats a run with the task's picture, and returns the report of the repeat.
+pub fn check_run(run: &JudgedRun<'_>, program: &str) -> Result<ScenarioReport, Problem> {
+    let (spec, name) = (run.task.picture_spec(None), run.task.picture.as_deref().unwrap_or_default());
+    let place = format!("{name} with {program} in the scenario {}", run.report.scenario);
+    let problem = |message| Problem::Picture(format!("The picture {place} fails {message}"));
+    let options = PictureOptions { spec: spec.as_ref(), exact: &[], frames: FRAMES };
+    let drawn = run.draw(options, None).map_err(problem)?;
+    let check = |event: &_| {
+        check_drawing(&drawn.data_after(*event))
+            .map_err(|message| format!("at {}: {message}", drawn.time_of(*event)))
+    };
+    drawn.error.clone().map_or_else(|| drawn.changes.iter().try_for_each(check), Err).map_err(problem)?;
+    Ok(drawn.report)
+}
+
+/// The starter's first run must have a picture, and the figures must be up to date.
+pub fn probe(context: &TaskContext<'_>) -> ProbeResult {
+    let (clock, task) = (CpuClock::start(), context.task);
+    let scenario = context.scenarios.first().filter(|_| task.picture.is_some());
+    let report = scenario.and_then(|scenario| drawn_run::judge(task, &task.starter, &scenario.name, 1).ok());
+    let starter = report.and_then(|report| {
+        check_run(&JudgedRun { task, source: &task.starter, report: &report }, "starter.py").err()
+    });
+    let figures = task.figures.iter().filter_map(|figure| {
+        let message = check_figure(task, figure).err()?;
+        Some(Problem::Picture(format!("The figure {} {message}", figure.name)))
+    });
+    let problems = starter.into_iter().chain(figures).collect();
+    ProbeResult { problems, cpu_time: clock.elapsed(), ..ProbeResult::default() }
+}
+
+fn check_figure(task: &Task, figure: &LessonFigure) -> Result<(), String> {
+    let is_stored =
+        |(event, data): (_, Value)| event == figure.event && data.to_json() == figure.data.to_json();
+    if find_figure(task, figure, Some(figure.event)).is_ok_and(is_stored) {
+        return check_drawing(&figure.data).map_err(|message| format!("has a flaw: {message}"));
+    }
+    find_figure(task, figure, None).map_err(|message| format!("can't be found: {message}"))?;
+    Err(format!(
+        "differs from {FIGURES_FILE}. Run `netsplit verify {} --bless`, and check its caption",
+        task.id
+    ))
+}
+
+/// Writes the figures that can be found, one per line. [`probe`] reports the others.
+pub fn write_figures(root: &Path, task: &Task) -> Result<(), String> {
+    let line = |figure: &LessonFigure| {
+        let (event, data) = find_figure(task, figure, None).ok()?;
+        let stored = Value::map([("event", Value::Int(event.0.into())), ("data", data)]);
+        Some(format!("{}: {}", Value::text(figure.name.as_str()).to_json(), stored.to_json()))
+    };
+    let (path, lines) =
+        (root.join(&task.id).join(FIGURES_FILE), task.figures.iter().filter_map(line).collect::<Vec<_>>());
+    if lines.is_empty() {
+        // Most tasks have no such file.
+        _ = std::fs::remove_file(path);
+        return Ok(());
+    }
+    files::write(&path, format!("{{\n{}\n}}\n", lines.join(",\n")))
+}
