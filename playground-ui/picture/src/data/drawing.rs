@@ -1,6 +1,7 @@
 //! A finished drawing: shapes for the page, a standalone SVG, lines of text, and a check of its labels.
 
 use super::text::{Font, escape};
+use crate::StagePoint;
 
 const TOKENS: &str = include_str!("../../../../www/styles/tokens.css");
 const STYLES: &str = include_str!("../../../../www/styles/picture.css");
@@ -23,7 +24,7 @@ pub struct ShapeGroup {
     pub x: f64,
     pub y: f64,
     pub class: String,
-    /// The whole text of an item whose label is shortened or left out.
+    /// The whole text of an item, whose label may be shortened or left out.
     pub tooltip: Option<String>,
     pub shapes: Vec<DrawnShape>,
 }
@@ -38,23 +39,40 @@ pub enum DrawnShape {
 
 /// A rectangle, by its top left corner.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
-pub(super) struct Area {
+pub(super) struct LabelArea {
     pub x: f64,
     pub y: f64,
     pub width: f64,
     pub height: f64,
 }
 
-impl Area {
+impl LabelArea {
     pub const fn new(x: f64, y: f64, width: f64, height: f64) -> Self {
         Self { x, y, width, height }
     }
 
+    pub fn around(x: f64, y: f64, width: f64, height: f64) -> Self {
+        Self::new(x - width / 2.0, y - height / 2.0, width, height)
+    }
+
+    pub fn right(self) -> f64 {
+        self.x + self.width
+    }
+
+    pub fn bottom(self) -> f64 {
+        self.y + self.height
+    }
+
+    pub fn middle(self) -> StagePoint {
+        StagePoint::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
+    }
+
+    pub fn grown(self, by: f64) -> Self {
+        Self::new(self.x - by, self.y - by, self.width + 2.0 * by, self.height + 2.0 * by)
+    }
+
     pub fn overlaps(self, other: Self) -> bool {
-        self.x < other.x + other.width
-            && other.x < self.x + self.width
-            && self.y < other.y + other.height
-            && other.y < self.y + self.height
+        self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
     }
 }
 
@@ -100,12 +118,12 @@ impl Drawing {
     /// Returns a sentence for each label that overlaps another one or leaves the picture.
     #[must_use]
     pub fn problems(&self) -> Vec<String> {
-        let (mut problems, mut labels) = (Vec::new(), Vec::<(&str, Area)>::new());
+        let (mut problems, mut labels) = (Vec::new(), Vec::<(&str, LabelArea)>::new());
         for group in &self.groups {
             for shape in &group.shapes {
                 let DrawnShape::Text { class, x, y, text } = shape else { continue };
-                let area = Font(class).area(text, group.x + x, group.y + y);
-                let (right, bottom) = (area.x + area.width, area.y + area.height);
+                let area = Font(class).area(text, group.x + x, group.y + y - Font(class).drop());
+                let (right, bottom) = (area.right(), area.bottom());
                 if !(area.x >= 0.0 && area.y >= 0.0 && right <= self.width && bottom <= self.height) {
                     problems.push(format!("The label \"{text}\" leaves the picture."));
                 }

@@ -1,12 +1,54 @@
-//! Draws the plain data that docs/drawing.md describes.
+//! Draws the plain data that docs/drawing.md describes. Any value gives a drawing, if need be one sentence.
+//!
+//! Text keeps its size, so a picture that is too large is folded. A label is drawn either where the layout has made
+//! room for it, or only if its place is still free. That is why labels never overlap.
 
+mod canvas;
+mod chart;
+mod columns;
 mod drawing;
+mod fold;
+mod graph;
+mod grid;
 mod history;
+mod item;
+mod merge;
+mod ring;
+mod scale;
+mod spans;
 mod text;
+mod timeline;
+mod tree;
 
+use canvas::{MARGIN, PaintLayer, PictureCanvas};
 pub use drawing::{Drawing, DrawnShape, ShapeGroup};
 pub use history::PictureHistory;
+use item::{PictureReader, field, list};
+use text::{Font, text_of};
 use trace::Value;
+
+type KindLayout = fn(&mut PictureCanvas<'_>, &Value) -> Result<(), String>;
+
+/// Each kind has its function, and says whether its note is centred.
+const KINDS: [(&str, KindLayout, bool); 10] = [
+    ("cells", columns::cells, false),
+    ("logs", columns::logs, false),
+    ("table", columns::table, false),
+    ("ranges", spans::ranges, false),
+    ("intervals", spans::intervals, false),
+    ("ring", ring::ring, true),
+    ("tree", tree::tree, true),
+    ("graph", graph::graph, true),
+    ("chart", chart::chart, false),
+    ("timeline", timeline::timeline, false),
+];
+const PICTURES_MAX: usize = 3;
+const WIDTH_MIN: f64 = 240.0;
+/// Pictures stand side by side if each gets this width.
+const COLUMN_MIN: f64 = 380.0;
+/// A picture gets at least this height between its title and its note, even if that exceeds `height_max`.
+const BODY_MIN: f64 = 84.0;
+const LINE: f64 = 16.0;
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct DrawingOptions<'a> {
@@ -24,30 +66,130 @@ impl Default for DrawingOptions<'_> {
 
 #[must_use]
 pub fn draw_picture(data: &Value, options: &DrawingOptions<'_>) -> Drawing {
-    let mut drawing = Drawing { width: options.width, height: 8.0, ..Drawing::default() };
-    let Some(Value::Map(rows)) = data.get("rows") else { return drawing };
-    for (name, row) in rows {
-        let Value::List(items) = row else { continue };
-        for (place, item) in items.iter().enumerate() {
-            let text = item.as_text().map_or_else(|| item.to_json(), str::to_owned);
-            let (key, x, y) = (format!("{name}/{place}"), 8.0 + 64.0 * place as f64, drawing.height);
-            let shapes = vec![
-                DrawnShape::Path { class: "d-box", outline: "M0 0h58v30h-58z".to_owned() },
-                DrawnShape::Text { class: "d-label", x: 29.0, y: 20.0, text },
-            ];
-            drawing.groups.push(ShapeGroup { key, x, y, class: "d-item".to_owned(), tooltip: None, shapes });
+    let pictures: Vec<&Value> =
+        list(data).iter().filter(|picture| **picture != Value::Null).take(PICTURES_MAX).collect();
+    let mut reader = PictureReader::default();
+    reader.failure = options.failure.unwrap_or("").to_owned();
+    pictures
+        .iter()
+        .flat_map(|picture| list(field(picture, "colors")))
+        .for_each(|color| _ = reader.color(&text_of(color)));
+    let (width, height) =
+        (WIDTH_MIN.max(options.width.floor()).min(4000.0), options.height_max.floor().min(4000.0));
+    let is_row = width >= COLUMN_MIN * pictures.len() as f64;
+    let own_width = if is_row { (width / pictures.len().max(1) as f64).floor() } else { width };
+    let mut parts: Vec<Drawing> =
+        pictures.iter().map(|picture| draw_one(picture, &mut reader, own_width, height)).collect();
+    if !is_row {
+        // The lowest pictures take what they need of an equal share, and leave the rest to the others.
+        let mut room = height + MARGIN * (parts.len().max(1) - 1) as f64;
+        for (done, index) in fold::order_by(parts.len(), &|index| parts[index].height).into_iter().enumerate()
+        {
+            let share = (room / (parts.len() - done) as f64).floor();
+            if parts[index].height > share {
+                parts[index] = draw_one(pictures[index], &mut reader, width, share);
+            }
+            room -= parts[index].height;
         }
-        drawing.lines.push(format!("{name}: {row}"));
-        drawing.height += 38.0;
     }
-    drawing
+    combine(parts, width, is_row)
 }
 
-/// Returns the labels of the nodes of the first ring in the data, clockwise from the top.
+fn combine(parts: Vec<Drawing>, width: f64, is_row: bool) -> Drawing {
+    let (mut whole, mut x, mut y) = (Drawing { width, height: 2.0 * MARGIN, ..Drawing::default() }, 0.0, 0.0);
+    for (index, mut part) in parts.into_iter().enumerate() {
+        // The order of keys puts the layers in order. It also keeps elements in their place in the DOM, where moving
+        // one would cancel its transition.
+        let mut order: Vec<usize> =
+            (0..part.groups.len()).filter(|index| !part.groups[*index].shapes.is_empty()).collect();
+        fold::sort_indexes(&mut order, &|a, b| part.groups[a].key.cmp(&part.groups[b].key));
+        let (mut last, mut repeats) = (String::new(), 0);
+        for group in order.into_iter().map(|index| std::mem::take(&mut part.groups[index])) {
+            repeats = if group.key == last { repeats + 1 } else { 0 };
+            let key = format!("{index} {repeats} {}", group.key);
+            whole.groups.push(ShapeGroup { key, x: group.x + x, y: group.y + y, ..group });
+            last = group.key;
+        }
+        whole.lines.append(&mut part.lines);
+        whole.error = whole.error.or(part.error);
+        whole.height = whole.height.max(y + part.height);
+        if is_row { x += part.width } else { y += part.height - MARGIN }
+    }
+    whole
+}
+
+fn draw_one(data: &Value, reader: &mut PictureReader, width: f64, height_max: f64) -> Drawing {
+    let sentence = |text: &str| Value::map([("note", Value::text(text))]);
+    let name = field(data, "kind").as_text();
+    let drawn = match (data, KINDS.iter().find(|kind| Some(kind.0) == name)) {
+        (Value::Text(text), _) => draw_framed(&sentence(text), None, reader, (width, height_max)),
+        (_, Some(kind)) => draw_framed(data, Some((kind.1, kind.2)), reader, (width, height_max)),
+        _ => {
+            Err(format!("it must be a dict whose \"kind\" is one of {}", KINDS.map(|kind| kind.0).join(", ")))
+        }
+    };
+    drawn.unwrap_or_else(|reason| {
+        let error = format!("Can't draw this picture, because {reason}.");
+        let drawing = draw_framed(&sentence(&error), None, reader, (width, height_max)).unwrap_or_default();
+        Drawing { error: Some(error), ..drawing }
+    })
+}
+
+/// Draws the title, then the kind, and then the note.
+fn draw_framed(
+    data: &Value,
+    kind: Option<(KindLayout, bool)>,
+    reader: &mut PictureReader,
+    (width, height_max): (f64, f64),
+) -> Result<Drawing, String> {
+    reader.unit = text_of(field(data, "unit"));
+    let (title, note, room) =
+        (text_of(field(data, "title")), reader.item(field(data, "note")), width - 2.0 * MARGIN);
+    let titles = Font::TITLE.wrap(&title, room, if height_max < 240.0 { 1 } else { 2 });
+    let top = MARGIN + if titles.is_empty() { 0.0 } else { 18.0 * titles.len() as f64 + 8.0 };
+    let spare = height_max - top - MARGIN - if kind.is_some() { BODY_MIN + 10.0 } else { 0.0 };
+    let notes = Font::NOTE.wrap(
+        &note.label,
+        room,
+        (spare / LINE).clamp(1.0, if kind.is_some() { 4.0 } else { 12.0 }) as usize,
+    );
+    let footer = if notes.is_empty() { 0.0 } else { LINE * notes.len() as f64 + 10.0 };
+    let (drawing, bottom) =
+        (Drawing { width, ..Drawing::default() }, (height_max - MARGIN - footer).max(top + BODY_MIN));
+    let mut canvas = PictureCanvas { drawing, reader, right: width - MARGIN, top, bottom, taken: Vec::new() };
+    canvas.background("title");
+    titles
+        .iter()
+        .enumerate()
+        .for_each(|(index, line)| canvas.text(Font::TITLE, MARGIN, MARGIN + 7.0 + 18.0 * index as f64, line));
+    canvas.drawing.lines.extend(Some(title).filter(|title| !title.is_empty()));
+    if let Some((draw, _)) = kind {
+        draw(&mut canvas, data)?;
+        let lowest = fold::largest(canvas.taken.iter().map(|area| area.bottom()));
+        canvas.top = canvas.top.max(lowest) + if notes.is_empty() { 0.0 } else { 10.0 };
+    }
+    let (font, x) =
+        if kind.is_some_and(|kind| kind.1) { (Font::NOTE, width / 2.0) } else { (Font::NOTE_START, MARGIN) };
+    canvas.group(PaintLayer::Back, "note", &format!("d-caption {}", note.class()), 0.0, canvas.top);
+    for line in &notes {
+        canvas.text(font, x, canvas.top + LINE / 2.0, line);
+        canvas.top += LINE;
+    }
+    canvas.drawing.lines.extend(Some(note.label).filter(|note| !note.is_empty()));
+    Ok(Drawing { height: (canvas.top + MARGIN - 0.01).ceil(), ..canvas.drawing })
+}
+
+/// Returns the labels of the nodes of the first ring in the data, clockwise from the top and without repeats.
 #[must_use]
 pub fn ring_order(data: &Value) -> Vec<String> {
-    let Some(Value::List(nodes)) = data.get("nodes") else { return Vec::new() };
-    let mut nodes: Vec<_> = nodes.iter().collect();
-    nodes.sort_by_key(|node| node.get("at").and_then(Value::as_int));
-    nodes.iter().filter_map(|node| Some(node.get("label")?.as_text()?.to_owned())).collect()
+    let ring = list(data).iter().find(|picture| field(picture, "kind").as_text() == Some("ring"));
+    let nodes =
+        ring.and_then(|ring| ring::RingItems::read(&mut PictureReader::default(), ring, "nodes").ok());
+    let mut order = Vec::new();
+    for node in nodes.into_iter().flat_map(|nodes| nodes.items) {
+        if !order.contains(&node.label) {
+            order.push(node.label);
+        }
+    }
+    order
 }

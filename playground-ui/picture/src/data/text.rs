@@ -1,16 +1,155 @@
-//! Measures text without a browser.
+//! Turns values into text, and measures, shortens and wraps text without a browser.
 
-use super::drawing::Area;
+use super::drawing::LabelArea;
+use trace::Value;
 
-/// The classes of a text.
+/// The widths of the ASCII characters from the space on, in Plex Sans at weight 600. `a` is 0.04 em, `b` is 0.08 em,
+/// and so on. They are rounded up, which leaves room for lighter weights and most fallback fonts.
+const WIDTHS: &[u8; 95] =
+    b"fhlroxrgiinohkhkoooooooooohhooomwqqqroorrknqnurrqrqporpxqpoikiooonomoninoggohwoooojmjonunnmjjjo";
+const CHARACTERS_MAX: usize = 400;
+
+/// The classes of a text in picture.css, which decide its size and the end at which it is anchored.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Font(pub &'static str);
 
 impl Font {
-    pub fn area(self, text: &str, x: f64, baseline: f64) -> Area {
-        let width = text.chars().count() as f64 * 8.0;
-        Area::new(x - width / 2.0, baseline - 10.0, width, 13.0)
+    pub const TITLE: Self = Self("d-title d-start");
+    pub const NAME: Self = Self("d-label d-name d-start");
+    pub const LABEL: Self = Self("d-label");
+    pub const NOTE: Self = Self("d-note");
+    pub const NOTE_START: Self = Self("d-note d-start");
+    pub const BESIDE: Self = Self("d-note d-beside d-start");
+    pub const BESIDE_END: Self = Self("d-note d-beside d-end");
+    pub const TAG: Self = Self("d-note d-tag");
+    pub const TAG_START: Self = Self("d-note d-tag d-start");
+    pub const SMALL: Self = Self("d-small");
+    pub const SMALL_START: Self = Self("d-small d-start");
+    pub const SMALL_END: Self = Self("d-small d-end");
+    pub const INSIDE: Self = Self("d-small d-inside");
+    pub const ON_LINE: Self = Self("d-small d-on-line");
+
+    pub fn size(self) -> f64 {
+        match self.0.as_bytes().get(2) {
+            Some(b't') => 14.0,
+            Some(b'l') => 13.0,
+            Some(b'n') => 12.0,
+            _ => 11.0,
+        }
     }
+
+    pub fn width(self, text: &str) -> f64 {
+        text.chars().map(character_width).sum::<f64>() * self.size()
+    }
+
+    /// Returns the area of a text whose letters are centred on the height `y`.
+    pub fn area(self, text: &str, x: f64, y: f64) -> LabelArea {
+        let (width, height) = (self.width(text), self.size());
+        let before = if self.0.ends_with("start") {
+            0.0
+        } else if self.0.ends_with("end") {
+            width
+        } else {
+            width / 2.0
+        };
+        LabelArea::new(x - before, y - height / 2.0, width, height)
+    }
+
+    /// The distance from the middle of the letters to their baseline.
+    pub fn drop(self) -> f64 {
+        self.size() * 0.35
+    }
+
+    /// Returns the length in bytes of the longest start of the text that fits.
+    fn fitting(self, text: &str, width: f64) -> usize {
+        let mut left = width / self.size() + 0.001;
+        let overflow = text.char_indices().find(|(_, character)| {
+            left -= character_width(*character);
+            left < 0.0
+        });
+        overflow.map_or(text.len(), |(index, _)| index)
+    }
+
+    pub fn shorten(self, text: &str, width: f64) -> String {
+        if self.fitting(text, width) == text.len() {
+            return text.to_owned();
+        }
+        let start = text[..self.fitting(text, width - self.width("…"))].trim_end();
+        if start.is_empty() { String::new() } else { format!("{start}…") }
+    }
+
+    /// Breaks lines at spaces if it can, and shortens the last line.
+    pub fn wrap(self, text: &str, width: f64, lines_max: usize) -> Vec<String> {
+        let (mut lines, mut rest) = (Vec::new(), text.trim());
+        while !rest.is_empty() {
+            let end = self.fitting(rest, width);
+            if end == rest.len() || end == 0 || lines.len() + 1 >= lines_max {
+                lines.push(self.shorten(rest, width));
+                break;
+            }
+            let end = if rest[end..].starts_with(' ') { end } else { rest[..end].rfind(' ').unwrap_or(end) };
+            lines.push(rest[..end].to_owned());
+            rest = rest[end..].trim_start();
+        }
+        lines
+    }
+}
+
+fn character_width(character: char) -> f64 {
+    match character {
+        ' '..='~' => f64::from(WIDTHS[character as usize - 32] - b'a' + 1) * 0.04,
+        '·' => 0.4,
+        '–' | '×' | '−' | 'µ' => 0.64,
+        '…' | '\0'..='\u{52f}' => 0.9,
+        '\u{530}'..='\u{25ff}' | '\u{2e80}'..='\u{d7ff}' => 1.05,
+        _ => 1.4,
+    }
+}
+
+/// Writes any value on one short line. A list reads `[1 0 2]`, as vector clocks do in textbooks.
+pub fn text_of(value: &Value) -> String {
+    let join = |parts: &mut dyn Iterator<Item = String>| parts.take(40).collect::<Vec<_>>().join(" ");
+    let text = match value {
+        Value::Null => return String::new(),
+        Value::Bool(bool) => return if *bool { "True" } else { "False" }.to_owned(),
+        Value::Int(int) => return int.to_string(),
+        Value::Float(float) => return number_text(*float),
+        Value::Text(text) => text,
+        Value::List(items) => &format!("[{}]", join(&mut items.iter().map(text_of))),
+        Value::Map(pairs) => {
+            let pairs = pairs.iter().filter(|(key, _)| key != "changed" && key != "down");
+            &join(&mut pairs.map(|(key, value)| format!("{key}:{}", text_of(value))))
+        }
+    };
+    printable(text)
+}
+
+/// XML forbids most control characters, even if they are escaped.
+pub fn printable(text: &str) -> String {
+    let is_forbidden =
+        |character: char| character.is_control() || matches!(character, '\u{fffe}' | '\u{ffff}');
+    text.chars()
+        .take(CHARACTERS_MAX)
+        .map(|character| if is_forbidden(character) { ' ' } else { character })
+        .collect()
+}
+
+/// Keeps two decimals, or three significant digits of a number below 1.
+pub fn number_text(number: f64) -> String {
+    let mut scale = 100.0;
+    while number.abs() * scale < 100.0 && scale < 1e9 {
+        scale *= 10.0;
+    }
+    if number.abs() < 1e15 {
+        ((number * scale).round() / scale + 0.0).to_string()
+    } else {
+        format!("{number:.2e}")
+    }
+}
+
+/// Joins two texts with a space, unless one is empty.
+pub fn spaced(first: &str, second: &str) -> String {
+    format!("{first} {second}").trim().to_owned()
 }
 
 pub fn escape(text: &str) -> String {

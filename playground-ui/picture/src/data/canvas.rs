@@ -1,0 +1,281 @@
+//! The surface on which one picture is drawn. All coordinates are those of the picture, and texts are placed by
+//! the height of their middle.
+
+use super::drawing::{Drawing, DrawnShape, LabelArea, ShapeGroup};
+use super::fold::{FoldedPart, fold, largest};
+use super::item::{ItemTone, PictureItem, PictureReader, PictureRow};
+use super::text::Font;
+use crate::StagePoint;
+
+pub const MARGIN: f64 = 12.0;
+/// The height of a box with a label and a note below it.
+pub const STACKED: f64 = 36.0;
+/// The height of the line that stands for hidden rows.
+pub const MORE: f64 = 18.0;
+/// The room that a box needs in addition to its text.
+pub const PADDING: f64 = 8.0;
+const DESCRIBED_MAX: f64 = 64.0;
+
+#[derive(Clone, Copy)]
+pub enum PaintLayer {
+    Back,
+    Links,
+    Items,
+    Front,
+}
+
+pub struct PictureCanvas<'a> {
+    pub drawing: Drawing,
+    pub reader: &'a mut PictureReader,
+    pub right: f64,
+    /// A kind draws from `top` to at most `bottom`, and then moves `top` below what it has drawn.
+    pub top: f64,
+    pub bottom: f64,
+    /// The areas that optional labels must avoid.
+    pub taken: Vec<LabelArea>,
+}
+
+fn round(number: f64) -> f64 {
+    (number * 10.0).round() / 10.0 + 0.0
+}
+
+impl PictureCanvas<'_> {
+    /// Starts the group that gets the following shapes.
+    pub fn group(&mut self, layer: PaintLayer, key: &str, class: &str, x: f64, y: f64) {
+        let (key, class) = (format!("{}{key}", layer as u8), class.to_owned());
+        self.drawing.groups.push(ShapeGroup {
+            key,
+            x: round(x),
+            y: round(y),
+            class,
+            ..ShapeGroup::default()
+        });
+    }
+
+    pub fn background(&mut self, key: &str) {
+        self.group(PaintLayer::Back, key, "", 0.0, 0.0);
+    }
+
+    pub fn item_group(&mut self, key: &str, item: &PictureItem<'_>, class: &str, x: f64, y: f64) {
+        self.group(PaintLayer::Items, key, &format!("{class} {}", item.class()), x, y);
+        if let Some(group) = self.drawing.groups.last_mut() {
+            group.tooltip = (!item.label.is_empty()).then(|| item.describe());
+        }
+    }
+
+    fn relative(&self, x: f64, y: f64) -> (f64, f64) {
+        self.drawing.groups.last().map_or((x, y), |group| (round(x - group.x), round(y - group.y)))
+    }
+
+    /// Returns a point as the argument of a path command.
+    pub fn point(&self, point: StagePoint) -> String {
+        let (x, y) = self.relative(point.x, point.y);
+        format!("{x} {y}")
+    }
+
+    fn push(&mut self, shape: DrawnShape) {
+        if let Some(group) = self.drawing.groups.last_mut() {
+            group.shapes.push(shape);
+        }
+    }
+
+    pub fn path(&mut self, class: &'static str, outline: String) {
+        self.push(DrawnShape::Path { class, outline });
+    }
+
+    pub fn line(&mut self, class: &'static str, points: &[(f64, f64)]) {
+        let points: Vec<String> = points.iter().map(|(x, y)| self.point(StagePoint::new(*x, *y))).collect();
+        self.path(class, format!("M{}", points.join("L")));
+    }
+
+    pub fn rectangle(&mut self, class: &'static str, area: LabelArea, radius: f64) {
+        let r = round(radius.min(area.width / 2.0).min(area.height / 2.0));
+        let (w, h) = (round(area.width - 2.0 * r).max(0.0), round(area.height - 2.0 * r).max(0.0));
+        let (start, arc) = (self.point(StagePoint::new(area.x + r, area.y)), format!("a{r} {r} 0 0 1"));
+        self.path(
+            class,
+            format!("M{start}h{w}{arc} {r} {r}v{h}{arc} -{r} {r}h-{w}{arc} -{r} -{r}v-{h}{arc} {r} -{r}z"),
+        );
+    }
+
+    pub fn circle(&mut self, class: &'static str, x: f64, y: f64, radius: f64) {
+        self.rectangle(class, LabelArea::around(x, y, 2.0 * radius, 2.0 * radius), radius);
+    }
+
+    pub fn cross(&mut self, class: &'static str, x: f64, y: f64, radius: f64) {
+        let (start, size) = (self.point(StagePoint::new(x - radius, y - radius)), 2.0 * radius);
+        self.path(class, format!("M{start}l{size} {size}m0 -{size}l-{size} {size}"));
+    }
+
+    /// Draws a text for which the layout has made room.
+    pub fn text(&mut self, font: Font, x: f64, y: f64, text: &str) {
+        if !text.is_empty() {
+            self.taken.push(font.area(text, x, y));
+            let (x, y) = self.relative(x, y + font.drop());
+            self.push(DrawnShape::Text { class: font.0, x, y, text: text.to_owned() });
+        }
+    }
+
+    pub fn is_free(&self, area: LabelArea) -> bool {
+        let wider = LabelArea::new(area.x - 2.5, area.y - 0.4, area.width + 5.0, area.height + 0.8);
+        let is_inside = wider.x >= 0.0 && wider.right() <= self.drawing.width && wider.y >= 0.0;
+        is_inside
+            && area.bottom() <= self.bottom + 1.0
+            && !self.taken.iter().any(|taken| taken.overlaps(wider))
+    }
+
+    /// Draws a text only if its place is free.
+    pub fn try_text(&mut self, font: Font, x: f64, y: f64, text: &str) -> bool {
+        let is_free = self.is_free(font.area(text, x, y));
+        if is_free {
+            self.text(font, x, y, text);
+        }
+        is_free
+    }
+
+    /// Moves the middle of a text so far that the text stays in the picture.
+    pub fn inside(&self, font: Font, x: f64, text: &str) -> f64 {
+        let half = font.width(text) / 2.0 + 3.0;
+        x.min(self.drawing.width - half).max(half)
+    }
+
+    /// Draws the mark of an item that has changed or that the failure message names.
+    pub fn halo(&mut self, item: &PictureItem<'_>, area: LabelArea, radius: f64) {
+        if item.is_named || item.is_changed {
+            self.rectangle(
+                if item.is_named { "d-named" } else { "d-changed" },
+                area.grown(2.5),
+                radius + 2.5,
+            );
+        }
+    }
+
+    pub fn item_box(&mut self, item: &PictureItem<'_>, area: LabelArea, radius: f64) {
+        self.halo(item, area, radius);
+        self.rectangle("d-box", area, radius);
+        if item.tone == ItemTone::Bad {
+            let (x, y) = (area.right() - 1.0 - radius / 4.0, area.y + radius / 4.0);
+            self.circle("d-badge", x, y, 5.0);
+            self.cross("d-badge-cross", x, y, 2.0);
+        }
+    }
+
+    /// Writes as much of the label and the note as fits into the box.
+    pub fn item_text(&mut self, item: &PictureItem<'_>, area: LabelArea) {
+        let (StagePoint { x, y }, room) = (area.middle(), area.width - PADDING + 2.0);
+        let (is_tall, has_note) = (area.height >= STACKED, !item.note.is_empty());
+        if is_tall && has_note && !item.label.is_empty() {
+            self.text(Font::LABEL, x, y - 7.0, &Font::LABEL.shorten(&item.label, room));
+            self.text(Font::INSIDE, x, y + 8.0, &Font::INSIDE.shorten(&item.note, room));
+        } else if has_note && item.width(false) <= room {
+            let (half, label) = (item.width(false) / 2.0, Font::LABEL.width(&item.label));
+            self.text(Font::LABEL, x - half + label / 2.0, y, &item.label);
+            self.text(Font::INSIDE, x + half - Font::INSIDE.width(&item.note) / 2.0, y + 0.7, &item.note);
+        } else {
+            let lines =
+                Font::LABEL.wrap(&item.label, room, if is_tall && item.label.contains(' ') { 2 } else { 1 });
+            for (index, line) in lines.iter().enumerate() {
+                self.text(Font::LABEL, x, y + 14.0 * index as f64 - 7.0 * (lines.len() - 1) as f64, line);
+            }
+        }
+    }
+
+    pub fn cell(&mut self, key: &str, item: &PictureItem<'_>, class: &str, area: LabelArea, radius: f64) {
+        self.item_group(key, item, class, area.x, area.y);
+        self.item_box(item, area, radius);
+        self.item_text(item, area);
+    }
+
+    pub fn dot(&mut self, key: &str, item: &PictureItem<'_>, x: f64, y: f64) {
+        self.item_group(key, item, "d-point", x, y);
+        let area = LabelArea::around(x, y, 10.0, 10.0);
+        self.halo(item, area.grown(if item.tone == ItemTone::Marked { 2.5 } else { 0.0 }), 8.0);
+        match item.tone {
+            ItemTone::Bad => self.cross("d-cross", x, y, 4.5),
+            ItemTone::Solid => self.rectangle("d-dot", area, 1.5),
+            ItemTone::Marked => {
+                self.circle("d-box", x, y, 7.5);
+                self.circle("d-dot", x, y, 3.5);
+            }
+            _ => self.circle("d-dot", x, y, 4.5),
+        }
+    }
+
+    /// Starts a group with an arrow that bends towards the second of the three points.
+    pub fn arrow(
+        &mut self,
+        key: &str,
+        item: &PictureItem<'_>,
+        [from, bend, to]: [StagePoint; 3],
+        has_head: bool,
+    ) {
+        let class = format!("d-link {}{}", item.class(), if item.is_changed { " d-new" } else { "" });
+        self.group(PaintLayer::Links, key, &class, 0.0, 0.0);
+        let base = to.towards(bend, if has_head { 7.0 / to.distance(bend).max(7.0) } else { 0.0 });
+        self.path("d-edge", format!("M{}Q{} {}", self.point(from), self.point(bend), self.point(base)));
+        if has_head {
+            let (dx, dy) = ((to.y - base.y) / 2.0, (base.x - to.x) / 2.0);
+            self.line("d-head", &[(base.x + dx, base.y + dy), (to.x, to.y), (base.x - dx, base.y - dy)]);
+        }
+    }
+
+    /// Writes an arrow's label at the first of the places that is free.
+    pub fn arrow_label(&mut self, key: &str, item: &PictureItem<'_>, places: &[StagePoint]) {
+        let text = Font::ON_LINE.shorten(&super::text::spaced(&item.label, &item.note), 150.0);
+        if !text.is_empty() {
+            self.group(PaintLayer::Front, key, &format!("d-link {}", item.class()), 0.0, 0.0);
+            places
+                .iter()
+                .any(|at| self.try_text(Font::ON_LINE, self.inside(Font::ON_LINE, at.x, &text), at.y, &text));
+        }
+    }
+
+    /// Returns where the rows begin, right of their names.
+    pub fn gutter(&self, rows: &[PictureRow<'_>]) -> f64 {
+        let widest = largest(rows.iter().map(|row| row.indent + row.name.width(true)));
+        MARGIN + if widest > 0.0 { widest.min(self.right * 0.3) + 10.0 } else { 0.0 }
+    }
+
+    /// A name with a note needs a row that is 26 px high.
+    pub fn row_name(&mut self, row: &PictureRow<'_>, gutter: f64, y: f64) {
+        let (x, name) = (MARGIN + row.indent, &row.name);
+        let (room, lift) =
+            (gutter - 10.0 - x, if name.note.is_empty() || name.label.is_empty() { 0.0 } else { 6.5 });
+        let is_down = !row.items.is_empty() && row.items.iter().all(|item| item.is_down);
+        self.item_group(&format!("row {}", name.label), name, if is_down { "d-down" } else { "" }, x, y);
+        let label = Font::NAME.shorten(&name.label, room);
+        self.text(Font::NAME, x, y - lift, &label);
+        self.text(Font::SMALL_START, x, y + lift, &Font::SMALL.shorten(&name.note, room));
+        if name.is_named {
+            let width = name.width(true).min(room);
+            self.halo(name, LabelArea::new(x - 1.0, y - lift - 7.0, width + 2.0, 14.0 + 2.0 * lift), 2.0);
+        }
+    }
+
+    pub fn fold_rows(rows: &[PictureRow<'_>], room: f64, height: &dyn Fn(usize) -> f64) -> Vec<FoldedPart> {
+        fold(&rows.iter().map(PictureRow::urgency).collect::<Vec<_>>(), room, MORE, height)
+    }
+
+    /// Writes a line such as "+3 rows".
+    pub fn more(&mut self, count: usize, noun: &str) {
+        self.background("more");
+        let text = format!("+{count} {noun}{}", if count == 1 { "" } else { "s" });
+        self.text(Font::SMALL_START, MARGIN, self.top + 7.0, &text);
+        self.top += MORE;
+    }
+
+    /// Adds a line to the picture's text. Of very many items it lists the urgent ones and both ends.
+    pub fn describe(&mut self, name: &str, items: &[PictureItem<'_>], text: &dyn Fn(usize) -> String) {
+        let urgency = |(index, item): (usize, &PictureItem<'_>)| {
+            item.urgency().max(u8::from(index == 0 || index + 1 == items.len()))
+        };
+        let parts =
+            fold(&items.iter().enumerate().map(urgency).collect::<Vec<_>>(), DESCRIBED_MAX, 1.0, &|_| 1.0);
+        let texts = parts.into_iter().map(|part| match part {
+            FoldedPart::Shown(index) => text(index),
+            FoldedPart::Hidden(range) => format!("{} more", range.len()),
+        });
+        let texts = if items.is_empty() { "empty".to_owned() } else { texts.collect::<Vec<_>>().join(", ") };
+        self.drawing.lines.push(if name.is_empty() { texts } else { format!("{name}: {texts}") });
+    }
+}

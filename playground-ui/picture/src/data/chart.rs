@@ -1,0 +1,275 @@
+//! The kind `chart`: lines that carry their names at their ends, or bars.
+
+use super::canvas::{MARGIN, PaintLayer, PictureCanvas};
+use super::drawing::LabelArea;
+use super::fold::{largest, most_urgent, order_by, spread};
+use super::item::{ItemTone, PictureItem, PictureRow, field, is_set, list, number, pairs};
+use super::scale::{AXIS, NumberScale};
+use super::spans::{AxisBar, AxisRows};
+use super::text::{Font, number_text, printable, spaced, text_of};
+use trace::Value;
+
+const BUCKETS_MAX: usize = 128;
+const LINES_MAX: usize = 8;
+const PLOT_MAX: f64 = 210.0;
+
+struct ChartLine<'a> {
+    item: PictureItem<'a>,
+    points: Vec<(f64, f64)>,
+}
+
+/// Reads a number, or the `value` of an item.
+pub fn amount(value: &Value) -> Option<f64> {
+    match value.get("value").or(value.get("label")).unwrap_or(value) {
+        Value::Bool(bool) => Some(f64::from(u8::from(*bool))),
+        other => number(other),
+    }
+}
+
+/// Returns the indexes of at most 258 points: the two ends, and the lowest and highest point of each stretch, so
+/// that no spike is lost. The stretches double in length, which keeps a growing line from flickering.
+pub fn thin(count: usize, y: &dyn Fn(usize) -> f64) -> Vec<usize> {
+    let (size, mut kept) = (count.div_ceil(BUCKETS_MAX).next_power_of_two(), Vec::new());
+    for start in (0..count).step_by(size) {
+        let (mut low, mut high) = ((start, y(start)), (start, y(start)));
+        for point in (start + 1..count.min(start + size)).map(|index| (index, y(index))) {
+            (low, high) =
+                (if point.1 < low.1 { point } else { low }, if point.1 >= high.1 { point } else { high });
+        }
+        kept.extend([if start == 0 { 0 } else { low.0.min(high.0) }, low.0.min(high.0), low.0.max(high.0)]);
+    }
+    kept.extend(count.checked_sub(1));
+    kept.dedup();
+    kept
+}
+
+pub fn chart(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> {
+    let limits = pairs(data, "lines")?
+        .iter()
+        .filter_map(|(name, at)| Some((printable(name), text_of(at), number(at)?)));
+    let limits: Vec<(String, String, f64)> = limits.take(24).collect();
+    if data.get("bars").is_some() {
+        return bars(canvas, data, &limits);
+    }
+    let mut lines = read_lines(canvas, data)?;
+    let count_max = (((canvas.bottom - canvas.top - 56.0) / 15.0) as usize).clamp(1, LINES_MAX);
+    let kept = most_urgent(&lines.iter().map(|line| line.item.urgency()).collect::<Vec<_>>(), count_max);
+    let (hidden, mut indexes) = (lines.len() - kept.len(), 0..);
+    lines.retain(|_| indexes.next().is_some_and(|index| kept.contains(&index)));
+    let (xs, ys): (Vec<f64>, Vec<f64>) = lines.iter().flat_map(|line| line.points.iter().copied()).unzip();
+    let names =
+        largest(lines.iter().map(|line| Font::TAG.width(&line.item.label) + 14.0)).min(canvas.right * 0.27);
+    let (y, left) = draw_plot(canvas, data, ys, &limits, canvas.right - names, hidden);
+    let x = NumberScale::new(&xs, field(data, "span"), (left, canvas.right - names));
+    draw_lines(canvas, &lines, [x, y], is_set(data, "steps"));
+    x.draw_bands(canvas, data, y.ends.1)?;
+    draw_limits(canvas, &limits, y, x.ends);
+    x.draw(canvas, &x.ticks(64.0), &text_of(field(data, "x_unit")));
+    Ok(())
+}
+
+fn read_lines<'a>(canvas: &mut PictureCanvas<'_>, data: &'a Value) -> Result<Vec<ChartLine<'a>>, String> {
+    let mut lines = Vec::new();
+    for (name, series) in pairs(data, "series")? {
+        let mut item = canvas.reader.item(if series.get("points").is_some() { series } else { &Value::Null });
+        (item.label, item.is_named) = (printable(name), canvas.reader.names(name, ""));
+        item.color = item.color.or_else(|| Some(canvas.reader.color(name)));
+        let point = |(index, point): (usize, &Value)| match list(point) {
+            [x, y] => number(x).zip(amount(y)),
+            _ => Some((index as f64, amount(point)?)),
+        };
+        let all: Vec<(f64, f64)> =
+            list(series.get("points").unwrap_or(series)).iter().enumerate().filter_map(point).collect();
+        let points: Vec<(f64, f64)> =
+            thin(all.len(), &|index| all[index].1).into_iter().map(|index| all[index]).collect();
+        let ys = || points.iter().map(|point| point.1);
+        let facts = [
+            ("first", ys().next()),
+            ("lowest", ys().reduce(f64::min)),
+            ("highest", ys().reduce(f64::max)),
+            ("last", ys().next_back()),
+        ];
+        let unit = text_of(field(data, "unit"));
+        let facts: Vec<String> =
+            facts.iter().filter_map(|(word, y)| Some(format!("{word} {}", number_text((*y)?)))).collect();
+        let facts = if facts.is_empty() { "empty".to_owned() } else { spaced(&facts.join(", "), &unit) };
+        canvas.drawing.lines.push(format!("{}: {facts}", item.describe()));
+        lines.push(ChartLine { item, points });
+    }
+    Ok(lines)
+}
+
+/// Draws the vertical axis and moves the canvas's `top` to its foot. Returns the scale and the plot's left edge.
+fn draw_plot(
+    canvas: &mut PictureCanvas<'_>,
+    data: &Value,
+    mut numbers: Vec<f64>,
+    limits: &[(String, String, f64)],
+    right: f64,
+    hidden: usize,
+) -> (NumberScale, f64) {
+    canvas.background("plot");
+    let (unit, more) =
+        (text_of(field(data, "unit")), if hidden > 0 { format!("+{hidden} lines") } else { String::new() });
+    canvas.text(
+        Font::SMALL_START,
+        MARGIN,
+        canvas.top + 5.0,
+        &Font::SMALL.shorten(&unit, canvas.right - 100.0),
+    );
+    canvas.text(Font::SMALL_END, canvas.right, canvas.top + 5.0, &more);
+    let top = canvas.top + if unit.is_empty() && hidden == 0 { 6.0 } else { 19.0 };
+    canvas.top = (canvas.bottom - AXIS).min(top + PLOT_MAX).max(top + 20.0);
+    numbers.extend(limits.iter().map(|limit| limit.2).chain([0.0]));
+    let mut scale = NumberScale::new(&numbers, &Value::Null, (canvas.top, top));
+    // The labels of bands and limits need room above the highest point.
+    scale.high += (scale.high - scale.low) * 18.0 / (canvas.top - top).max(60.0);
+    let ticks = scale.ticks(30.0);
+    let left =
+        MARGIN + 6.0 + largest(ticks.iter().map(|(_, text)| Font::SMALL.width(text))).clamp(14.0, 70.0);
+    for (number, text) in &ticks {
+        canvas.line("d-rule", &[(left, scale.at(*number)), (right, scale.at(*number))]);
+        canvas.try_text(Font::SMALL_END, left - 6.0, scale.at(*number), text);
+    }
+    canvas.line("d-axis", &[(left, top), (left, canvas.top)]);
+    (scale, left)
+}
+
+fn draw_limits(
+    canvas: &mut PictureCanvas<'_>,
+    limits: &[(String, String, f64)],
+    y: NumberScale,
+    (left, right): (f64, f64),
+) {
+    for (name, text, at) in limits {
+        canvas.drawing.lines.push(format!("{name} at {text}"));
+        let (y, label) = (y.at(*at), Font::ON_LINE.shorten(name, right - left - 12.0));
+        canvas.group(PaintLayer::Front, name, "d-link d-plain", 0.0, 0.0);
+        canvas.line("d-limit", &[(left, y), (right, y)]);
+        let half = Font::ON_LINE.width(&label) / 2.0 + 5.0;
+        [left + half, right - half].iter().any(|x| canvas.try_text(Font::ON_LINE, *x, y - 8.0, &label));
+    }
+}
+
+fn draw_lines(
+    canvas: &mut PictureCanvas<'_>,
+    lines: &[ChartLine<'_>],
+    [x, y]: [NumberScale; 2],
+    has_steps: bool,
+) {
+    let end = |line: &ChartLine<'_>| {
+        line.points.last().map_or((x.ends.1, y.ends.0), |last| (x.at(last.0), y.at(last.1)))
+    };
+    let lines: Vec<_> =
+        order_by(lines.len(), &|index| end(&lines[index]).1).iter().map(|index| &lines[*index]).collect();
+    let lines_max = ((y.ends.0 - y.ends.1) / 15.0 / lines.len() as f64).clamp(1.0, 3.0) as usize;
+    let wrap =
+        |line: &&ChartLine<'_>| Font::TAG.wrap(&line.item.label, canvas.right - x.ends.1 - 10.0, lines_max);
+    let names: Vec<Vec<String>> = lines.iter().map(wrap).collect();
+    let sizes: Vec<f64> = names.iter().map(|name| 13.0 * name.len() as f64 + 2.0).collect();
+    let wishes: Vec<f64> = lines.iter().map(|line| end(line).1).collect();
+    for ((line, name), middle) in
+        lines.iter().zip(&names).zip(spread(&wishes, &sizes, y.ends.1 - 6.0, y.ends.0 + 5.0))
+    {
+        line.draw(canvas, [x, y], has_steps, middle);
+        let top = middle - 6.5 * (name.len() as f64 - 1.0);
+        for (index, text) in name.iter().enumerate() {
+            canvas.text(Font::TAG_START, x.ends.1 + 11.0, top + 13.0 * index as f64, text);
+        }
+    }
+}
+
+impl ChartLine<'_> {
+    /// A dotted line leads from the last point to the name, which is at the height `middle`.
+    fn draw(&self, canvas: &mut PictureCanvas<'_>, [x, y]: [NumberScale; 2], has_steps: bool, middle: f64) {
+        canvas.item_group(&self.item.label, &self.item, "d-series", 0.0, 0.0);
+        let mut points: Vec<(f64, f64)> = Vec::new();
+        for (x, y) in self.points.iter().map(|point| (x.at(point.0), y.at(point.1))) {
+            // A step that is narrower than the line is wide would only make the line look ragged.
+            points.extend(points.last().filter(|last| has_steps && x - last.0 > 6.0).map(|last| (x, last.1)));
+            points.push((x, y));
+        }
+        if let Some(&last) = points.last() {
+            canvas.line("d-line", &points);
+            canvas.line("d-leader", &[last, (x.ends.1, last.1), (x.ends.1 + 9.0, middle)]);
+            canvas.halo(&self.item, LabelArea::around(last.0, last.1, 6.0, 6.0), 3.0);
+            if self.item.tone == ItemTone::Bad {
+                canvas.cross("d-cross", last.0, last.1, 3.5);
+            } else {
+                canvas.circle("d-dot", last.0, last.1, 3.0);
+            }
+        }
+    }
+}
+
+/// Bars lie on their side, which leaves room for their names. Many bars with short names stand, as in a histogram.
+fn bars(
+    canvas: &mut PictureCanvas<'_>,
+    data: &Value,
+    limits: &[(String, String, f64)],
+) -> Result<(), String> {
+    let (mut rows, mut amounts, unit) = (Vec::new(), Vec::new(), text_of(field(data, "unit")));
+    for (name, value) in pairs(data, "bars")?.iter().filter(|(_, value)| *value != Value::Null) {
+        let amount =
+            amount(value).ok_or_else(|| format!("the bar \"{}\" needs a number", printable(name)))?;
+        let mut item = canvas.reader.item(value);
+        if value.get("label").is_none() {
+            item.label = number_text(amount);
+        }
+        let row = PictureRow { items: vec![item], ..canvas.reader.row(data, name) };
+        canvas
+            .drawing
+            .lines
+            .push(spaced(&format!("{}: {}", row.name.describe(), row.items[0].describe()), &unit));
+        rows.push(row);
+        amounts.push(amount);
+    }
+    let lacks_room = rows.len() > 10 || rows.len() as f64 * 22.0 > canvas.bottom - canvas.top - 40.0;
+    if lacks_room && rows.len() as f64 * 5.0 < canvas.right - 100.0 && canvas.gutter(&rows) < 76.0 {
+        standing_bars(canvas, data, &rows, &amounts, limits);
+        return Ok(());
+    }
+    let numbers: Vec<f64> =
+        amounts.iter().copied().chain(limits.iter().map(|limit| limit.2)).chain([0.0]).collect();
+    let scale =
+        NumberScale::new(&numbers, field(data, "span"), (canvas.gutter(&rows) + 4.0, canvas.right - 4.0));
+    let bar = |to: &f64| {
+        vec![AxisBar { item: 0, from: scale.at(to.min(0.0)), to: scale.at(to.max(0.0)), is_point: false }]
+    };
+    let bars: Vec<Vec<AxisBar>> = amounts.iter().map(bar).collect();
+    AxisRows { rows: &rows, bars: &bars, scale, lines: limits, has_labels: false }.draw(canvas, data)?;
+    scale.draw(canvas, &scale.ticks(64.0), &unit);
+    Ok(())
+}
+
+fn standing_bars(
+    canvas: &mut PictureCanvas<'_>,
+    data: &Value,
+    rows: &[PictureRow<'_>],
+    amounts: &[f64],
+    limits: &[(String, String, f64)],
+) {
+    let (y, left) = draw_plot(canvas, data, amounts.to_vec(), limits, canvas.right, 0);
+    let count = rows.len() as f64;
+    let x = NumberScale::new(&[0.0, count], &Value::Null, (left + 2.0, canvas.right));
+    let width = ((x.at(1.0) - x.at(0.0)) * 0.78).min(48.0);
+    let has_labels = rows.iter().all(|row| Font::SMALL.width(&row.items[0].label) < width + 3.0);
+    for (index, (row, amount)) in rows.iter().zip(amounts).enumerate() {
+        let (middle, top) = (x.at(index as f64 + 0.5), y.at(amount.max(0.0)));
+        let area = LabelArea::new(middle - width / 2.0, top, width, y.at(amount.min(0.0)) - top);
+        let item = PictureItem { is_named: row.name.is_named, ..row.items[0].clone() };
+        canvas.item_group(&row.name.label, &item, "", area.x, canvas.top);
+        canvas.item_box(&item, area, 1.5);
+        if has_labels || item.urgency() > 0 {
+            canvas.try_text(Font::ON_LINE, middle, top - 10.0, &item.label);
+        }
+    }
+    draw_limits(canvas, limits, y, (left, canvas.right));
+    let stride = ((canvas.gutter(rows) - MARGIN - 4.0) / (x.at(1.0) - x.at(0.0))).ceil().max(1.0) as usize;
+    let ticks = rows
+        .iter()
+        .enumerate()
+        .step_by(stride)
+        .map(|(index, row)| (index as f64 + 0.5, row.name.label.clone()));
+    x.draw(canvas, &ticks.collect::<Vec<_>>(), &text_of(field(data, "x_unit")));
+}

@@ -1,0 +1,282 @@
+//! Reads items and rows from plain data, chooses their colours, and finds those that a failure message names.
+
+use super::text::{Font, printable, spaced, text_of};
+use trace::Value;
+
+pub const COLORS: usize = 6;
+/// Red is given only to those who ask for it, because it also means `bad`.
+const COLOR_NAMES: [&str; COLORS + 1] = ["blue", "green", "purple", "orange", "teal", "pink", "red"];
+
+/// A missing field reads as `None` does.
+pub fn field<'a>(value: &'a Value, name: &str) -> &'a Value {
+    value.get(name).unwrap_or(&Value::Null)
+}
+
+/// A single value counts as a list of one.
+pub fn list(value: &Value) -> &[Value] {
+    match value {
+        Value::Null => &[],
+        Value::List(items) => items,
+        _ => std::slice::from_ref(value),
+    }
+}
+
+/// Returns the pairs of a field that must be a dict, if it is there at all.
+pub fn pairs<'a>(data: &'a Value, name: &str) -> Result<&'a [(String, Value)], String> {
+    match field(data, name) {
+        Value::Map(pairs) => Ok(pairs),
+        other if list(other).is_empty() => Ok(&[]),
+        _ => Err(format!("\"{name}\" must be a dict")),
+    }
+}
+
+/// The limit keeps sums and differences finite.
+pub fn number(value: &Value) -> Option<f64> {
+    match value {
+        Value::Int(int) => Some(*int as f64),
+        Value::Float(float) if float.is_finite() => Some(float.clamp(-1e40, 1e40)),
+        _ => None,
+    }
+}
+
+pub fn is_set(value: &Value, name: &str) -> bool {
+    matches!(field(value, name), Value::Bool(true))
+}
+
+/// Reads a field that is either one value for all rows or a dict by row.
+pub fn per_row<'a>(data: &'a Value, name: &str, row: &str) -> &'a Value {
+    match field(data, name) {
+        by_row @ Value::Map(_) => field(by_row, row),
+        for_all => for_all,
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ItemTone {
+    Plain,
+    Solid,
+    Dashed,
+    Faded,
+    Marked,
+    Bad,
+}
+
+impl ItemTone {
+    const ALL: [Self; 6] = [Self::Plain, Self::Solid, Self::Dashed, Self::Faded, Self::Marked, Self::Bad];
+
+    pub fn name(self) -> &'static str {
+        ["plain", "solid", "dashed", "faded", "marked", "bad"][self as usize]
+    }
+}
+
+#[derive(Debug, Clone)]
+pub struct PictureItem<'a> {
+    pub value: &'a Value,
+    pub label: String,
+    pub note: String,
+    pub color: Option<usize>,
+    pub tone: ItemTone,
+    /// The item's column, in the kinds that have columns.
+    pub place: usize,
+    pub is_changed: bool,
+    /// Whether only crashed nodes have given this item.
+    pub is_down: bool,
+    /// Whether the failure message names this item.
+    pub is_named: bool,
+}
+
+impl PictureItem<'_> {
+    pub const CHANGED: u8 = 2;
+    pub const MARKED: u8 = 3;
+    pub const NAMED: u8 = 5;
+
+    pub fn labelled(label: String) -> Self {
+        let (value, note, tone) = (&Value::Null, String::new(), ItemTone::Plain);
+        Self {
+            value,
+            label,
+            note,
+            color: None,
+            tone,
+            place: 0,
+            is_changed: false,
+            is_down: false,
+            is_named: false,
+        }
+    }
+
+    pub fn id(&self) -> String {
+        self.value.get("id").map_or_else(|| self.label.clone(), text_of)
+    }
+
+    pub fn number(&self, name: &str) -> Result<f64, String> {
+        number(field(self.value, name))
+            .ok_or_else(|| format!("the item \"{}\" needs a number in \"{name}\"", self.label))
+    }
+
+    /// Folding hides the items with the lowest urgency first.
+    pub fn urgency(&self) -> u8 {
+        match self.tone {
+            _ if self.is_named => Self::NAMED,
+            ItemTone::Bad => Self::MARKED + 1,
+            ItemTone::Marked => Self::MARKED,
+            _ if self.is_changed => Self::CHANGED,
+            _ => 0,
+        }
+    }
+
+    /// Returns the width of the texts, with the note either below the label or after it.
+    pub fn width(&self, is_stacked: bool) -> f64 {
+        let (label, note) = (Font::LABEL.width(&self.label), Font::SMALL.width(&self.note));
+        if is_stacked || note == 0.0 { label.max(note) } else { label + 4.0 + note }
+    }
+
+    pub fn class(&self) -> String {
+        let color = self.color.map_or(String::new(), |color| format!(" d-color-{}", color + 1));
+        format!("d-{}{color}{}", self.tone.name(), if self.is_down { " d-down" } else { "" })
+    }
+
+    pub fn describe(&self) -> String {
+        let details = [
+            (!self.note.is_empty(), self.note.as_str()),
+            (self.tone != ItemTone::Plain, self.tone.name()),
+            (self.is_changed, "changed"),
+            (self.is_down, "down"),
+            (self.is_named, "named by the failed check"),
+        ];
+        let details: Vec<&str> = details.iter().filter(|(is_so, _)| *is_so).map(|(_, text)| *text).collect();
+        if details.is_empty() {
+            self.label.clone()
+        } else {
+            spaced(&self.label, &format!("({})", details.join(", ")))
+        }
+    }
+}
+
+pub struct PictureRow<'a> {
+    /// The row's key in the data.
+    pub key: &'a str,
+    pub name: PictureItem<'a>,
+    pub items: Vec<PictureItem<'a>>,
+    pub indent: f64,
+}
+
+impl PictureRow<'_> {
+    pub fn urgency(&self) -> u8 {
+        self.items.iter().chain([&self.name]).map(PictureItem::urgency).max().unwrap_or(0)
+    }
+}
+
+/// What the pictures of one drawing share while their items are read.
+#[derive(Debug, Clone, Default)]
+pub struct PictureReader {
+    pub failure: String,
+    pub unit: String,
+    /// The value that each colour stands for.
+    owners: [Option<String>; COLORS],
+}
+
+impl PictureReader {
+    /// The first six values get different colours. `n2` and term 2 prefer the second, so that pictures agree.
+    pub fn color(&mut self, value: &str) -> usize {
+        if let Some(color) = COLOR_NAMES.iter().position(|name| *name == value) {
+            return color;
+        }
+        let digits = &value[value.trim_end_matches(|character: char| character.is_ascii_digit()).len()..];
+        let wish = digits.parse::<u64>().ok().map(|number| (number % 6) as usize + COLORS - 1);
+        let mut colors = (0..COLORS).map(|step| (wish.unwrap_or(0) + step) % COLORS);
+        let Some(color) =
+            colors.find(|color| self.owners[*color].as_ref().is_none_or(|owner| owner == value))
+        else {
+            return wish.unwrap_or_else(|| value.bytes().map(usize::from).sum()) % COLORS;
+        };
+        self.owners[color].get_or_insert_with(|| value.to_owned());
+        color
+    }
+
+    pub fn item<'a>(&mut self, value: &'a Value) -> PictureItem<'a> {
+        const FIELDS: [&str; 9] = ["id", "note", "tone", "color", "from", "at", "keys", "children", "points"];
+        let label = match value.get("label") {
+            Some(label) => text_of(label),
+            None if FIELDS.iter().any(|name| value.get(name).is_some()) => String::new(),
+            None => text_of(value),
+        };
+        let (tone, color) = (field(value, "tone").as_text(), field(value, "color"));
+        PictureItem {
+            value,
+            note: text_of(field(value, "note")),
+            color: (*color != Value::Null).then(|| self.color(&text_of(color))),
+            tone: ItemTone::ALL
+                .into_iter()
+                .find(|known| Some(known.name()) == tone)
+                .unwrap_or(ItemTone::Plain),
+            place: 0,
+            is_changed: is_set(value, "changed"),
+            is_down: is_set(value, "down"),
+            is_named: self.names(&label, &self.unit),
+            label,
+        }
+    }
+
+    /// `None` leaves its place empty.
+    pub fn items<'a>(&mut self, value: &'a Value) -> Vec<PictureItem<'a>> {
+        let values = list(value).iter().enumerate().filter(|(_, value)| **value != Value::Null);
+        values.map(|(place, value)| PictureItem { place, ..self.item(value) }).collect()
+    }
+
+    /// Reads items that show their ID if they have no label.
+    pub fn nodes<'a>(&mut self, value: &'a Value) -> Vec<PictureItem<'a>> {
+        let mut nodes = self.items(value);
+        for node in nodes.iter_mut().filter(|node| node.value.get("label").is_none()) {
+            node.label = node.id();
+            node.is_named = self.names(&node.label, &self.unit);
+        }
+        nodes
+    }
+
+    /// Returns a row without items.
+    pub fn row<'a>(&self, data: &Value, key: &'a str) -> PictureRow<'a> {
+        let mut name = PictureItem::labelled(printable(key));
+        (name.note, name.is_named) = (text_of(field(field(data, "notes"), key)), self.names(key, &self.unit));
+        let indent = 10.0 * number(per_row(data, "depths", key)).unwrap_or(0.0).clamp(0.0, 5.0);
+        PictureRow { key, name, items: Vec::new(), indent }
+    }
+
+    /// A list in place of the dict is one row without a name.
+    pub fn rows<'a>(&mut self, data: &'a Value) -> Result<Vec<PictureRow<'a>>, String> {
+        let rows = match field(data, "rows") {
+            row @ Value::List(_) => vec![("", row)],
+            _ => pairs(data, "rows")?.iter().map(|(key, row)| (key.as_str(), row)).collect(),
+        };
+        Ok(rows
+            .into_iter()
+            .map(|(key, row)| PictureRow { items: self.items(row), ..self.row(data, key) })
+            .collect())
+    }
+
+    /// Whether the failure message has the label as whole words. A number must follow its unit, as in "index 3",
+    /// because messages are full of times and counts. So must the word "a", unless it is quoted.
+    pub fn names(&self, label: &str, unit: &str) -> bool {
+        if self.failure.is_empty() || !label.chars().any(char::is_alphanumeric) {
+            return false;
+        }
+        let is_joined = |character: char| character.is_alphanumeric() || matches!(character, '_' | '-');
+        let follows = |before: &str, word: &str| {
+            let rest = before.to_lowercase().strip_suffix(&(word.to_lowercase() + " ")).map(str::to_owned);
+            !word.is_empty() && rest.is_some_and(|rest| !rest.ends_with(is_joined))
+        };
+        let is_number = label.starts_with(|first: char| first.is_ascii_digit() || first == '-')
+            && label.trim_end_matches(" ms").chars().all(|character| !character.is_alphabetic());
+        self.failure.match_indices(label).any(|(start, _)| {
+            let (before, after) = (&self.failure[..start], &self.failure[start + label.len()..]);
+            let goes_on = after.strip_prefix(['.', ',']).unwrap_or(after).starts_with(is_joined);
+            let is_meant = match label {
+                "a" | "A" => {
+                    before.ends_with(['"', '\'', '`']) || follows(before, "key") || follows(before, unit)
+                }
+                _ => !is_number || follows(before, unit),
+            };
+            is_meant && !goes_on && !before.ends_with(is_joined)
+        })
+    }
+}

@@ -1,0 +1,225 @@
+//! The kind `ring`. Nodes are pinned to the outside and keys are labelled on the inside, so that a node never hides
+//! the keys next to it.
+
+use super::canvas::{MARGIN, PaintLayer, PictureCanvas, STACKED};
+use super::drawing::LabelArea;
+use super::fold::{by_urgency, largest, order_by};
+use super::graph::{curve_points, read_edges};
+use super::item::{PictureItem, PictureReader, field, number};
+use super::scale::range_text;
+use super::text::{Font, spaced};
+use crate::StagePoint;
+use trace::Value;
+
+/// With more nodes than this, their names are plain labels.
+const BADGES_MAX: usize = 16;
+const POINTS_MAX: usize = 200;
+
+/// The items of a ring in clockwise order, each with its position as a fraction of a turn.
+pub struct RingItems<'a> {
+    pub items: Vec<PictureItem<'a>>,
+    pub turns: Vec<f64>,
+}
+
+impl<'a> RingItems<'a> {
+    /// Without a `size`, the ring has the next power of two.
+    pub fn read(reader: &mut PictureReader, data: &'a Value, name: &str) -> Result<Self, String> {
+        let mut size = number(field(data, "size")).filter(|size| *size > 1e-9).unwrap_or(0.0);
+        if size == 0.0 {
+            let all = ["nodes", "keys"].into_iter().flat_map(|name| super::item::list(field(data, name)));
+            let last = largest(all.filter_map(|item| number(field(item, "at"))));
+            size = std::iter::successors(Some(1.0), |size| Some(size * 2.0))
+                .find(|size| *size > last)
+                .unwrap_or(1.0);
+        }
+        let items = reader.nodes(field(data, name));
+        let turns = items.iter().map(|item| Ok(item.number("at")?.rem_euclid(size) / size));
+        let turns = turns.collect::<Result<Vec<f64>, String>>()?;
+        let order = order_by(items.len(), &|index| turns[index]);
+        let (items, turns) = order.into_iter().map(|index| (items[index].clone(), turns[index])).unzip();
+        Ok(Self { items, turns })
+    }
+
+    /// Returns the first item at or after a position.
+    pub fn successor(&self, turn: f64) -> Option<&PictureItem<'a>> {
+        self.items.get(self.turns.partition_point(|own| *own < turn)).or(self.items.first())
+    }
+
+    /// Returns the most urgent items first. The others follow in strides, so that a sample covers the whole ring.
+    fn sample(&self) -> Vec<usize> {
+        let urgencies: Vec<u8> = self.items.iter().map(PictureItem::urgency).collect();
+        let stride = urgencies.len().div_ceil(POINTS_MAX);
+        let urgent = by_urgency(&urgencies).into_iter().take_while(|index| urgencies[*index] > 0);
+        let others = (0..urgencies.len()).filter(|index| urgencies[*index] == 0 && index % stride == 0);
+        urgent.take(POINTS_MAX).chain(others).collect()
+    }
+}
+
+#[derive(Clone, Copy)]
+struct RingCircle {
+    centre: StagePoint,
+    radius: f64,
+}
+
+pub fn ring(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> {
+    let (mut nodes, mut keys) =
+        (RingItems::read(canvas.reader, data, "nodes")?, RingItems::read(canvas.reader, data, "keys")?);
+    // Colours go by the order of the data, which is more stable than the order on the ring.
+    for index in order_by(nodes.items.len(), &|index| nodes.items[index].place as f64) {
+        let node = &mut nodes.items[index];
+        node.color = node.color.or_else(|| Some(canvas.reader.color(&node.label)));
+    }
+    for (key, turn) in keys.items.iter_mut().zip(&keys.turns) {
+        key.color = key.color.or_else(|| nodes.successor(*turn)?.color);
+    }
+    describe(canvas, &nodes, &keys);
+    let has_badges = nodes.items.len() <= BADGES_MAX && canvas.bottom - canvas.top >= 150.0;
+    let sizes = || nodes.items.iter().map(|node| label_size(node, has_badges));
+    let (wide, tall) =
+        (largest(sizes().map(|size| size.0)) + 12.0, largest(sizes().map(|size| size.1)).max(12.0) + 12.0);
+    let radius = ((canvas.bottom - canvas.top) / 2.0 - tall)
+        .min((canvas.right - MARGIN) / 2.0 - wide)
+        .clamp(10.0, 150.0);
+    let circle = RingCircle {
+        centre: StagePoint::new(canvas.drawing.width / 2.0, canvas.top + tall + radius),
+        radius,
+    };
+    canvas.bottom = circle.centre.y + radius + tall;
+    circle.draw_arcs(canvas, &nodes);
+    for index in nodes.sample() {
+        circle.draw_node(canvas, &nodes.items[index], nodes.turns[index], has_badges);
+    }
+    circle.draw_keys(canvas, &keys);
+    circle.draw_arrows(canvas, data, [&nodes, &keys])?;
+    let hidden = nodes.items.len() + keys.items.len() - nodes.sample().len() - keys.sample().len();
+    if hidden > 0 {
+        canvas.background("hidden");
+        canvas.try_text(Font::SMALL, circle.centre.x, circle.centre.y, &format!("+{hidden}"));
+    }
+    canvas.top = canvas.bottom;
+    Ok(())
+}
+
+fn describe(canvas: &mut PictureCanvas<'_>, nodes: &RingItems<'_>, keys: &RingItems<'_>) {
+    canvas.describe("nodes", &nodes.items, &|index| {
+        spaced(&nodes.items[index].describe(), &range_text(&nodes.items[index]))
+    });
+    canvas.describe("keys", &keys.items, &|index| {
+        let owner = nodes
+            .successor(keys.turns[index])
+            .map_or(String::new(), |node| format!(" before {}", node.label));
+        spaced(&keys.items[index].describe(), &range_text(&keys.items[index])) + &owner
+    });
+}
+
+fn label_size(node: &PictureItem<'_>, is_badge: bool) -> (f64, f64) {
+    let height = if node.note.is_empty() { 28.0 } else { STACKED };
+    if is_badge {
+        ((node.width(true) + 12.0).clamp(height, 92.0), height)
+    } else {
+        (Font::TAG.width(&node.label).min(70.0), 12.0)
+    }
+}
+
+impl RingCircle {
+    fn at(self, turn: f64, outwards: f64) -> StagePoint {
+        let offset = StagePoint::on_circle(turn, self.radius + outwards);
+        StagePoint::new(self.centre.x + offset.x, self.centre.y + offset.y)
+    }
+
+    /// Returns an area that keeps this distance from the ring. A negative distance is inside.
+    fn beside(self, turn: f64, distance: f64, (width, height): (f64, f64)) -> LabelArea {
+        let reach = height / 2.0 + StagePoint::on_circle(turn, (width - height).max(0.0) / 2.0).x.abs();
+        let middle = self.at(turn, distance + reach.copysign(distance));
+        LabelArea::around(middle.x, middle.y, width, height)
+    }
+
+    /// Each node owns the arc that ends at it.
+    fn draw_arcs(self, canvas: &mut PictureCanvas<'_>, nodes: &RingItems<'_>) {
+        canvas.background(" ring");
+        canvas.circle("d-track", self.centre.x, self.centre.y, self.radius);
+        let mut from = nodes.turns.last().map_or(0.0, |last| last - 1.0);
+        for (node, to) in nodes.items.iter().zip(&nodes.turns) {
+            if (to - from) * self.radius > 0.15 {
+                canvas.group(PaintLayer::Back, "arc", &node.class(), 0.0, 0.0);
+                let [start, middle, end] =
+                    [from, (from + to) / 2.0, *to].map(|turn| canvas.point(self.at(turn, 0.0)));
+                let arc = format!("A{0} {0} 0 0 1 ", (self.radius * 10.0).ceil() / 10.0);
+                canvas.path("d-arc", format!("M{start}{arc}{middle}{arc}{end}"));
+                from = *to;
+            }
+        }
+    }
+
+    fn draw_node(self, canvas: &mut PictureCanvas<'_>, node: &PictureItem<'_>, turn: f64, is_badge: bool) {
+        let (size, foot) = (label_size(node, is_badge), self.at(turn, 0.0));
+        let shifts = [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0, 4.0, -4.0, 6.0, -6.0, 8.0, -8.0]
+            .map(|step| step * 1.6 / self.radius);
+        let mut areas = shifts[..if is_badge { shifts.len() } else { 1 }]
+            .iter()
+            .map(|shift| self.beside(turn + shift, 11.0, size));
+        let area = areas.find(|area| area.y >= canvas.top && canvas.is_free(*area));
+        canvas.item_group(&format!("node {}", node.id()), node, "d-node", foot.x, foot.y);
+        let mut pin = vec![self.at(turn, -6.5).pair(), self.at(turn, 7.0).pair()];
+        pin.extend(area.filter(|_| is_badge).map(|area| area.middle().pair()));
+        canvas.line("d-pin", &pin);
+        match area {
+            Some(area) if is_badge => {
+                canvas.item_box(node, area, 14.0);
+                canvas.item_text(node, area);
+                canvas.taken.push(area);
+            }
+            Some(area) => {
+                canvas.halo(node, area, 3.0);
+                canvas.text(
+                    Font::TAG,
+                    area.middle().x,
+                    area.middle().y,
+                    &Font::TAG.shorten(&node.label, size.0),
+                );
+            }
+            None => canvas.halo(node, LabelArea::around(foot.x, foot.y, 10.0, 10.0), 5.0),
+        }
+    }
+
+    fn draw_keys(self, canvas: &mut PictureCanvas<'_>, keys: &RingItems<'_>) {
+        let is_crowded = keys.items.len() as f64 > self.radius / 3.0;
+        for index in keys.sample() {
+            let (key, turn) = (&keys.items[index], keys.turns[index]);
+            let (at, text) =
+                (self.at(turn, 0.0), Font::TAG.shorten(&spaced(&key.label, &key.note), self.radius * 0.8));
+            canvas.dot(&format!("key {}", key.id()), key, at.x, at.y);
+            let distances =
+                [-12.0, -27.0, -42.0].into_iter().filter(|distance| -distance < self.radius * 0.6);
+            let mut places = distances
+                .map(|distance| self.beside(turn, distance, (Font::TAG.width(&text), 12.0)).middle());
+            if !is_crowded || key.urgency() > 0 {
+                places.any(|place| canvas.try_text(Font::TAG, place.x, place.y, &text));
+            }
+        }
+    }
+
+    fn draw_arrows(
+        self,
+        canvas: &mut PictureCanvas<'_>,
+        data: &Value,
+        all: [&RingItems<'_>; 2],
+    ) -> Result<(), String> {
+        let arrows = read_edges(canvas, field(data, "arrows"))?;
+        let items = all
+            .iter()
+            .flat_map(|items| items.items.iter().zip(&items.turns))
+            .take(if arrows.is_empty() { 0 } else { 2000 });
+        let turns: Vec<(String, f64)> = items.map(|(item, turn)| (item.id(), *turn)).collect();
+        let turn = |id: &String| turns.iter().find(|(known, _)| known == id).map(|(_, turn)| *turn);
+        for (arrow, [from, to]) in &arrows {
+            let (Some(start), Some(end)) = (turn(from), turn(to)) else { continue };
+            let (start, end, key) = (self.at(start, -8.0), self.at(end, -8.0), format!("{from}\t{to}"));
+            let pull = (0.25 + start.distance(end) / self.radius / 4.0).min(0.6);
+            let curve = [start, start.towards(end, 0.5).towards(self.centre, pull), end];
+            canvas.arrow(&key, arrow, curve, true);
+            canvas.arrow_label(&key, arrow, &curve_points(curve));
+        }
+        Ok(())
+    }
+}
