@@ -3,7 +3,8 @@
 //!
 //! Architecture Invariant: this crate contains no DOM, colours or user-facing text. The style sheet and the
 //! page choose those from this crate's enums. Only the viewport is drawn, so the size of a frame does not
-//! grow with the run. The labels of `operations` are the one exception, because their lengths decide its layout.
+//! grow with the run. The labels of `operations` and `data` are the exceptions, because their lengths decide the
+//! layout. `data` also embeds the page's style sheet in the SVG files that it exports.
 
 mod axis;
 mod builder;

@@ -4,7 +4,7 @@
 use super::drawing::{Drawing, DrawnShape, LabelArea, ShapeGroup};
 use super::fold::{FoldedPart, fold, largest};
 use super::item::{ItemTone, PictureItem, PictureReader, PictureRow};
-use super::text::Font;
+use super::text::{Font, spaced};
 use crate::StagePoint;
 
 pub const MARGIN: f64 = 12.0;
@@ -120,7 +120,7 @@ impl PictureCanvas<'_> {
         let wider = LabelArea::new(area.x - 2.5, area.y - 0.4, area.width + 5.0, area.height + 0.8);
         let is_inside = wider.x >= 0.0 && wider.right() <= self.drawing.width && wider.y >= 0.0;
         is_inside
-            && area.bottom() <= self.bottom + 1.0
+            && area.bottom() <= self.bottom + 0.005
             && !self.taken.iter().any(|taken| taken.overlaps(wider))
     }
 
@@ -135,7 +135,7 @@ impl PictureCanvas<'_> {
 
     /// Moves the middle of a text so far that the text stays in the picture.
     pub fn inside(&self, font: Font, x: f64, text: &str) -> f64 {
-        let half = font.width(text) / 2.0 + 3.0;
+        let half = font.width(text) / 2.0 + 4.0;
         x.min(self.drawing.width - half).max(half)
     }
 
@@ -154,10 +154,14 @@ impl PictureCanvas<'_> {
         self.halo(item, area, radius);
         self.rectangle("d-box", area, radius);
         if item.tone == ItemTone::Bad {
-            let (x, y) = (area.right() - 1.0 - radius / 4.0, area.y + radius / 4.0);
-            self.circle("d-badge", x, y, 5.0);
-            self.cross("d-badge-cross", x, y, 2.0);
+            self.badge(area.right() - 1.0 - radius / 4.0, area.y + radius / 4.0);
         }
+    }
+
+    /// Draws the sign of the tone `bad`.
+    pub fn badge(&mut self, x: f64, y: f64) {
+        self.circle("d-badge", x, y, 5.5);
+        self.cross("d-badge-cross", x, y, 2.0);
     }
 
     /// Writes as much of the label and the note as fits into the box.
@@ -191,7 +195,7 @@ impl PictureCanvas<'_> {
         let area = LabelArea::around(x, y, 10.0, 10.0);
         self.halo(item, area.grown(if item.tone == ItemTone::Marked { 2.5 } else { 0.0 }), 8.0);
         match item.tone {
-            ItemTone::Bad => self.cross("d-cross", x, y, 4.5),
+            ItemTone::Bad => self.badge(x, y),
             ItemTone::Solid => self.rectangle("d-dot", area, 1.5),
             ItemTone::Marked => {
                 self.circle("d-box", x, y, 7.5);
@@ -221,12 +225,13 @@ impl PictureCanvas<'_> {
 
     /// Writes an arrow's label at the first of the places that is free.
     pub fn arrow_label(&mut self, key: &str, item: &PictureItem<'_>, places: &[StagePoint]) {
-        let text = Font::ON_LINE.shorten(&super::text::spaced(&item.label, &item.note), 150.0);
-        if !text.is_empty() {
-            self.group(PaintLayer::Front, key, &format!("d-link {}", item.class()), 0.0, 0.0);
-            places
-                .iter()
-                .any(|at| self.try_text(Font::ON_LINE, self.inside(Font::ON_LINE, at.x, &text), at.y, &text));
+        let (font, text) = (Font::ON_LINE, Font::ON_LINE.shorten(&spaced(&item.label, &item.note), 150.0));
+        let mut areas = places.iter().map(|at| font.area(&text, self.inside(font, at.x, &text), at.y));
+        if let Some(area) = areas.find(|area| !text.is_empty() && self.is_free(*area)) {
+            let StagePoint { x, y } = area.middle();
+            self.group(PaintLayer::Front, key, &format!("d-link {}", item.class()), x, y);
+            self.rectangle("d-paper", LabelArea::around(x, y, area.width * 0.9, 12.0), 3.0);
+            self.text(font, x, y, &text);
         }
     }
 
@@ -254,6 +259,12 @@ impl PictureCanvas<'_> {
 
     pub fn fold_rows(rows: &[PictureRow<'_>], room: f64, height: &dyn Fn(usize) -> f64) -> Vec<FoldedPart> {
         fold(&rows.iter().map(PictureRow::urgency).collect::<Vec<_>>(), room, MORE, height)
+    }
+
+    /// Says that a row or a picture has no items, so that it doesn't look broken.
+    pub fn empty(&mut self, font: Font, x: f64, y: f64) {
+        self.group(PaintLayer::Back, "empty", "d-faded", x, y);
+        self.text(font, x, y, "empty");
     }
 
     /// Writes a line such as "+3 rows".

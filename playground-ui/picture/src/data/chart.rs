@@ -194,7 +194,7 @@ impl ChartLine<'_> {
             canvas.line("d-leader", &[last, (x.ends.1, last.1), (x.ends.1 + 9.0, middle)]);
             canvas.halo(&self.item, LabelArea::around(last.0, last.1, 6.0, 6.0), 3.0);
             if self.item.tone == ItemTone::Bad {
-                canvas.cross("d-cross", last.0, last.1, 3.5);
+                canvas.badge(last.0, last.1);
             } else {
                 canvas.circle("d-dot", last.0, last.1, 3.0);
             }

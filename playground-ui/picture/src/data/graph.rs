@@ -93,7 +93,7 @@ fn draw_edge(canvas: &mut PictureCanvas<'_>, key: &str, edge: &PictureItem<'_>, 
     let places = curve_points(curve);
     canvas.arrow(key, edge, curve, true);
     if edge.tone == ItemTone::Bad {
-        canvas.cross("d-cross", places[5].x, places[5].y, 3.5);
+        canvas.badge(places[5].x, places[5].y);
     }
     let above = places.map(|place| StagePoint::new(place.x, place.y - 9.0));
     let is_flat = (curve[0].y - curve[2].y).abs() < 12.0;

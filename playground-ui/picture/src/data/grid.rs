@@ -84,14 +84,14 @@ impl<'a> RowGrid<'a> {
             self.columns.iter_mut().for_each(|column| column.width = widest);
         }
         let total =
-            |limit: f64| self.columns.iter().map(|column| column.width.clamp(22.0, limit) + GAP).sum::<f64>();
-        let mut limit = widest.min(room - GAP - if count > 1.0 { 2.0 * MARKER } else { 0.0 }).max(22.0);
+            |limit: f64| self.columns.iter().map(|column| column.width.clamp(20.0, limit) + GAP).sum::<f64>();
+        let mut limit = widest.min(room - GAP - if count > 1.0 { 2.0 * MARKER } else { 0.0 }).max(20.0);
         while limit > WIDTH_KEPT && total(limit) > room {
             limit = (limit - 8.0).max(WIDTH_KEPT);
         }
         let spare = ((room - total(limit)) / count)
             .clamp(0.0, if self.kind == GridKind::Table { 36.0 } else { 12.0 });
-        self.columns.iter_mut().for_each(|column| column.width = column.width.clamp(22.0, limit) + spare);
+        self.columns.iter_mut().for_each(|column| column.width = column.width.clamp(20.0, limit) + spare);
         let needs_two_lines = self.items().any(|item| {
             !item.note.is_empty()
                 || (item.label.contains(' ') && item.width(true) + PADDING > limit + spare + 2.0)
@@ -106,6 +106,7 @@ impl<'a> RowGrid<'a> {
         let urgencies: Vec<u8> = self.columns.iter().map(|column| column.urgency).collect();
         let pitch = self.columns.first().map_or(room, |column| column.width + GAP);
         let mut per_line = ((room / pitch + 0.001) as usize).max(1);
+        // Bits are easier to count in lines of 8, 12 or 16.
         if per_line > 8 && per_line < urgencies.len() && urgencies.len().is_multiple_of(8) {
             per_line -= per_line % 4;
         }
@@ -136,7 +137,12 @@ impl<'a> RowGrid<'a> {
         let height = canvas.bottom - canvas.top - head - if self.ends.is_empty() { -GAP } else { 14.0 };
         let room = canvas.right - self.left + GAP;
         self.measure(room, height / self.rows.len().max(1) as f64);
-        let lines = self.lines(room, height);
+        let mut lines = self.lines(room, height);
+        let is_folded = lines.iter().flatten().any(|part| matches!(part, FoldedPart::Hidden(_)));
+        if is_folded && self.kind == GridKind::Cells && self.height < STACKED {
+            self.height = self.height.min(24.0);
+            lines = self.lines(room, height);
+        }
         let places = self.places(&lines[0], lines.len() > 1);
         self.draw_heads(canvas, &places, head);
         let top = canvas.top;
@@ -169,6 +175,9 @@ impl<'a> RowGrid<'a> {
             }
             if index == 0 {
                 canvas.row_name(&self.rows[row], self.left, canvas.top + self.height / 2.0);
+            }
+            if self.lengths[row] == 0 && self.rows[row].items.is_empty() {
+                canvas.empty(Font::SMALL_START, self.left, canvas.top + self.height / 2.0);
             }
             self.draw_line(canvas, row, &places);
         }

@@ -187,6 +187,7 @@ impl PictureHistory {
             };
             add_series(picture, alive, &tracks("values"), trace, events);
             add_stamps(picture, alive, &tracks("stamps"), trace, latest);
+            alive.into_iter().for_each(|alive| note_crashes(picture, alive, trace));
             if !colors.is_empty() && picture.get("colors").is_none() {
                 set(picture, "colors", Value::List(colors.clone()));
             }
@@ -210,6 +211,18 @@ fn milliseconds(time: Time) -> Value {
         Value::Int(time.as_ms() as i64)
     } else {
         Value::Float(time.0 as f64 / 1000.0)
+    }
+}
+
+/// The row of a crashed node says so, in place of a note such as "leader" that is no longer true.
+fn note_crashes(picture: &mut Value, alive: &Value, trace: &Trace) {
+    let has_row = |data: &Value, name: &str| {
+        ["rows", "stamps"].iter().any(|rows| field(data, rows).get(name).is_some())
+    };
+    for name in trace.processes.iter().map(|process| &process.name) {
+        if has_row(picture, name) && !has_row(alive, name) {
+            join(picture, &Value::map([("notes", Value::map([(name, Value::text("down"))]))]), true);
+        }
     }
 }
 
@@ -273,7 +286,7 @@ fn add_stamps(
         let track = tracks.iter().find(|track| track.name == *name);
         track.map_or(&[][..], |track| track.until(latest.index() + 1))
     };
-    let (mut rows, mut arrows) = (Vec::new(), Vec::new());
+    let (mut rows, mut arrows, mut sends) = (Vec::new(), Vec::new(), Vec::<&Event>::new());
     for (name, _) in &stamps {
         let all = past(name);
         let is_down = alive.is_some_and(|alive| field(alive, "stamps").get(name).is_none());
@@ -281,8 +294,12 @@ fn add_stamps(
         for (event, at, stamp) in &all[all.len().saturating_sub(STAMPS_MAX)..] {
             points.push(stamp_point(stamp, *at, [*event == latest && all.len() > 1, is_down]));
             let message = messages(trace, *event, *at).find(|(_, to, _)| row_of(*to) == Some(name));
+            // A durable node can change its stamp twice for one message.
+            let message =
+                message.filter(|(_, _, send)| sends.last().is_none_or(|last| !std::ptr::eq(*last, *send)));
             if let Some((from, send)) = message.and_then(|(from, _, send)| Some((row_of(from)?, send))) {
                 let end = |row: &String, at| Value::List(vec![Value::text(row), milliseconds(at)]);
+                sends.push(send);
                 let start = end(from, departure(trace, send, past(from)));
                 arrows.push(Value::map([("from", start), ("to", end(name, *at))]));
             }

@@ -23,7 +23,7 @@ mod tree;
 use canvas::{MARGIN, PaintLayer, PictureCanvas};
 pub use drawing::{Drawing, DrawnShape, ShapeGroup};
 pub use history::PictureHistory;
-use item::{PictureReader, field, list};
+use item::{PictureItem, PictureReader, field, list};
 use text::{Font, text_of};
 use trace::Value;
 
@@ -165,18 +165,25 @@ fn draw_framed(
     canvas.drawing.lines.extend(Some(title).filter(|title| !title.is_empty()));
     if let Some((draw, _)) = kind {
         draw(&mut canvas, data)?;
+        if canvas.top <= top {
+            canvas.empty(Font::SMALL_START, MARGIN, top + 8.0);
+        }
         let lowest = fold::largest(canvas.taken.iter().map(|area| area.bottom()));
         canvas.top = canvas.top.max(lowest) + if notes.is_empty() { 0.0 } else { 10.0 };
     }
+    draw_note(&mut canvas, &note, &notes, kind.is_some_and(|kind| kind.1));
+    Ok(Drawing { height: (canvas.top + MARGIN - 0.01).ceil(), ..canvas.drawing })
+}
+
+fn draw_note(canvas: &mut PictureCanvas<'_>, note: &PictureItem<'_>, lines: &[String], is_centred: bool) {
     let (font, x) =
-        if kind.is_some_and(|kind| kind.1) { (Font::NOTE, width / 2.0) } else { (Font::NOTE_START, MARGIN) };
+        if is_centred { (Font::NOTE, canvas.drawing.width / 2.0) } else { (Font::NOTE_START, MARGIN) };
     canvas.group(PaintLayer::Back, "note", &format!("d-caption {}", note.class()), 0.0, canvas.top);
-    for line in &notes {
+    for line in lines {
         canvas.text(font, x, canvas.top + LINE / 2.0, line);
         canvas.top += LINE;
     }
-    canvas.drawing.lines.extend(Some(note.label).filter(|note| !note.is_empty()));
-    Ok(Drawing { height: (canvas.top + MARGIN - 0.01).ceil(), ..canvas.drawing })
+    canvas.drawing.lines.extend(Some(note.label.clone()).filter(|note| !note.is_empty()));
 }
 
 /// Returns the labels of the nodes of the first ring in the data, clockwise from the top and without repeats.

@@ -5,7 +5,7 @@ use super::canvas::{MARGIN, PaintLayer, PictureCanvas, STACKED};
 use super::drawing::LabelArea;
 use super::fold::{by_urgency, largest, order_by};
 use super::graph::{curve_points, read_edges};
-use super::item::{PictureItem, PictureReader, field, number};
+use super::item::{COLORS, PictureItem, PictureReader, field, list, number};
 use super::scale::range_text;
 use super::text::{Font, spaced};
 use crate::StagePoint;
@@ -26,7 +26,7 @@ impl<'a> RingItems<'a> {
     pub fn read(reader: &mut PictureReader, data: &'a Value, name: &str) -> Result<Self, String> {
         let mut size = number(field(data, "size")).filter(|size| *size > 1e-9).unwrap_or(0.0);
         if size == 0.0 {
-            let all = ["nodes", "keys"].into_iter().flat_map(|name| super::item::list(field(data, name)));
+            let all = ["nodes", "keys"].into_iter().flat_map(|name| list(field(data, name)));
             let last = largest(all.filter_map(|item| number(field(item, "at"))));
             size = std::iter::successors(Some(1.0), |size| Some(size * 2.0))
                 .find(|size| *size > last)
@@ -38,6 +38,25 @@ impl<'a> RingItems<'a> {
         let order = order_by(items.len(), &|index| turns[index]);
         let (items, turns) = order.into_iter().map(|index| (items[index].clone(), turns[index])).unzip();
         Ok(Self { items, turns })
+    }
+
+    /// Colours go by the order of the data, which is more stable than the order on the ring. With more nodes than
+    /// colours, a node gives way to the one before it.
+    fn choose_colors(&mut self, reader: &mut PictureReader) {
+        for index in order_by(self.items.len(), &|index| self.items[index].place as f64) {
+            let node = &mut self.items[index];
+            node.color = node.color.or_else(|| Some(reader.color(&node.label)));
+        }
+        for index in 1..self.items.len() {
+            let (last, node) = (&self.items[index - 1], &self.items[index]);
+            let is_free = || {
+                node.value.get("color").is_none()
+                    && self.items.iter().filter(|other| other.label == node.label).count() == 1
+            };
+            if self.items.len() <= POINTS_MAX && node.color == last.color && is_free() {
+                self.items[index].color = node.color.map(|color| (color + 1) % COLORS);
+            }
+        }
     }
 
     /// Returns the first item at or after a position.
@@ -64,11 +83,7 @@ struct RingCircle {
 pub fn ring(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> {
     let (mut nodes, mut keys) =
         (RingItems::read(canvas.reader, data, "nodes")?, RingItems::read(canvas.reader, data, "keys")?);
-    // Colours go by the order of the data, which is more stable than the order on the ring.
-    for index in order_by(nodes.items.len(), &|index| nodes.items[index].place as f64) {
-        let node = &mut nodes.items[index];
-        node.color = node.color.or_else(|| Some(canvas.reader.color(&node.label)));
-    }
+    nodes.choose_colors(canvas.reader);
     for (key, turn) in keys.items.iter_mut().zip(&keys.turns) {
         key.color = key.color.or_else(|| nodes.successor(*turn)?.color);
     }
@@ -189,12 +204,16 @@ impl RingCircle {
             let (at, text) =
                 (self.at(turn, 0.0), Font::TAG.shorten(&spaced(&key.label, &key.note), self.radius * 0.8));
             canvas.dot(&format!("key {}", key.id()), key, at.x, at.y);
-            let distances =
-                [-12.0, -27.0, -42.0].into_iter().filter(|distance| -distance < self.radius * 0.6);
-            let mut places = distances
-                .map(|distance| self.beside(turn, distance, (Font::TAG.width(&text), 12.0)).middle());
-            if !is_crowded || key.urgency() > 0 {
-                places.any(|place| canvas.try_text(Font::TAG, place.x, place.y, &text));
+            let size = (Font::TAG.width(&text), 12.0);
+            let places = [-12.0, -29.0].map(|distance| (distance, self.beside(turn, distance, size)));
+            let is_wanted = !text.is_empty() && (!is_crowded || key.urgency() > 0);
+            if let Some((distance, area)) =
+                places.into_iter().find(|(_, area)| is_wanted && canvas.is_free(*area))
+            {
+                canvas.text(Font::TAG, area.middle().x, area.middle().y, &text);
+                if distance < -12.0 {
+                    canvas.line("d-leader", &[at.pair(), self.at(turn, distance).pair()]);
+                }
             }
         }
     }

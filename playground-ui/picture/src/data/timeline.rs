@@ -4,12 +4,14 @@
 use super::canvas::{MARGIN, MORE, PictureCanvas};
 use super::fold::{FoldedPart, by_urgency, order_by};
 use super::item::{ItemTone, PictureItem, PictureRow, field, list, number};
-use super::scale::{AXIS, NumberScale, range_text};
+use super::scale::range_text;
 use super::text::{Font, number_text, spaced, text_of};
 use crate::StagePoint;
 use trace::Value;
 
 const STEP: f64 = 13.0;
+/// The height of the line of times.
+const TIMES: f64 = 25.0;
 const LABEL_MAX: f64 = 130.0;
 /// The room for the "…" that stands for hidden moments.
 const ELLIPSIS: f64 = 20.0;
@@ -37,29 +39,56 @@ pub fn timeline(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), Stri
     let left = canvas.gutter(&rows);
     place(&mut moments, 2 * rows.len(), left, canvas.right);
     let heights = draw_rows(canvas, &rows, left, arrows.iter().any(|arrow| !arrow.label.is_empty()));
+    draw_points(canvas, &rows, &ends, &moments, &heights);
+    draw_arrows(canvas, &arrows, &ends, &moments, &heights);
+    draw_gaps(canvas, &moments, &heights, left);
+    draw_times(canvas, &moments, &data.get("unit").map_or("ms".to_owned(), text_of));
+    Ok(())
+}
+
+/// The label of a point gives way to an arrow that arrives from above.
+fn draw_points(
+    canvas: &mut PictureCanvas<'_>,
+    rows: &[PictureRow<'_>],
+    ends: &ArrowEnds,
+    moments: &[TimelineMoment],
+    heights: &[Option<f64>],
+) {
     for (moment, x) in moments.iter().filter_map(|moment| Some((moment, moment.x?))) {
-        for (row, index, y) in
-            moment.points.iter().filter_map(|(row, index)| Some((*row, *index, heights[*row]?)))
-        {
-            let point = &rows[row].items[index];
+        for &(row, index) in &moment.points {
+            let (point, Some(y)) = (&rows[row].items[index], heights[row]) else { continue };
+            let has_room = heights[row + 1..].iter().flatten().next().is_none_or(|next| next - y >= 45.0);
+            let is_hit = ends.iter().rev().any(|[from, to]| *to == (row, moment.at) && from.0 < row);
+            let side = if is_hit && has_room && point.note.is_empty() { 16.0 } else { -16.0 };
+            let label = Font::TAG.shorten(&point.label, LABEL_MAX);
             canvas.dot(&format!("{row} {}", moment.at), point, x, y);
-            canvas.try_text(Font::TAG, x, y - 16.0, &Font::TAG.shorten(&point.label, LABEL_MAX));
+            [side, -16.0].iter().any(|side| canvas.try_text(Font::TAG, x, y + side, &label));
             canvas.try_text(Font::ON_LINE, x, y + 15.0, &Font::SMALL.shorten(&point.note, LABEL_MAX));
         }
     }
-    draw_arrows(canvas, &arrows, &ends, &moments, &heights);
-    let shown =
-        moments.iter().filter_map(|moment| Some((moment.x?, number_text((moment.at * 10.0).round() / 10.0))));
-    let mut ticks: Vec<(f64, String)> = shown.collect();
-    ticks.dedup_by(|next, last| next.1 == last.1 || next.0 - last.0 < 44.0);
-    let axis = NumberScale::new(
-        &[],
-        &Value::List(vec![Value::Float(left), Value::Float(canvas.right)]),
-        (left, canvas.right),
-    );
-    draw_gaps(canvas, &moments, &heights, left);
-    axis.draw(canvas, &ticks, &data.get("unit").map_or("ms".to_owned(), text_of));
-    Ok(())
+}
+
+/// Writes as many times as fit, from the right. The first one written has the unit.
+fn draw_times(canvas: &mut PictureCanvas<'_>, moments: &[TimelineMoment], mut unit: &str) {
+    let (mut free, mut last) = (f64::MAX, String::new());
+    canvas.background("times");
+    for (moment, x) in moments.iter().rev().filter_map(|moment| Some((moment, moment.x?))) {
+        let time = number_text(if moment.at < 100.0 {
+            (moment.at * 10.0).round() / 10.0
+        } else {
+            moment.at.floor()
+        });
+        let text = Font::SMALL.shorten(&spaced(&time, unit), LABEL_MAX);
+        let (middle, half) = (canvas.inside(Font::SMALL, x, &text), Font::SMALL.width(&text) / 2.0);
+        if time != last
+            && middle + half + 14.0 < free
+            && canvas.try_text(Font::SMALL, middle, canvas.top + 19.0, &text)
+        {
+            canvas.line("d-axis", &[(x, canvas.top + 8.0), (x, canvas.top + 12.0)]);
+            (free, last, unit) = (middle - half, time, "");
+        }
+    }
+    canvas.top += if moments.is_empty() { 0.0 } else { TIMES };
 }
 
 /// Leaves out the arrows from and to rows that aren't there, and those that have no time of arrival yet.
@@ -178,7 +207,7 @@ fn draw_rows(
     has_labels: bool,
 ) -> Vec<Option<f64>> {
     let has_notes = rows.iter().flat_map(|row| &row.items).any(|point| !point.note.is_empty());
-    let (least, room) = (if has_notes { 46.0 } else { 37.0 }, canvas.bottom - canvas.top - AXIS);
+    let (least, room) = (if has_notes { 46.0 } else { 37.0 }, canvas.bottom - canvas.top - TIMES);
     let parts = PictureCanvas::fold_rows(rows, room, &|_| least);
     let used: f64 =
         parts.iter().map(|part| if matches!(part, FoldedPart::Shown(_)) { least } else { MORE }).sum();

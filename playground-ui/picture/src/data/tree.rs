@@ -35,10 +35,11 @@ struct TreePlace {
 }
 
 pub fn tree(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> {
-    let nodes = read(canvas, field(data, "roots"));
+    let mut nodes = read(canvas, field(data, "roots"));
     let roots = 0..nodes.iter().take_while(|node| node.parent.is_none()).count();
     describe(&mut canvas.drawing.lines, &nodes, roots.clone(), 0);
     let mut levels = fold_levels(&nodes, roots.collect(), canvas.right - MARGIN + GAP);
+    widen(&mut nodes, &mut levels, canvas.right - MARGIN + GAP);
     position(&mut levels, MARGIN - GAP / 2.0, canvas.right + GAP / 2.0);
     let has_notes = nodes.iter().any(|node| node.has_keys && !node.item.note.is_empty());
     let has_key_notes = nodes.iter().flat_map(|node| &node.boxes).any(|(item, _)| !item.note.is_empty());
@@ -53,9 +54,8 @@ pub fn tree(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> 
     let urgencies: Vec<u8> =
         levels.iter().enumerate().map(|(depth, level)| own(level).unwrap_or(0).max(is_end(depth))).collect();
     let parts = fold(&urgencies, room + gap, MORE + gap, &|_| height + gap);
-    canvas.top += 3.0;
     for (index, part) in parts.iter().enumerate() {
-        canvas.top += if index > 0 { gap } else { 0.0 };
+        canvas.top += if index > 0 { gap } else { 3.0 };
         let FoldedPart::Shown(depth) = *part else {
             canvas.more(part.range().len(), "level");
             continue;
@@ -91,9 +91,10 @@ fn read<'a>(canvas: &mut PictureCanvas<'_>, roots: &'a Value) -> Vec<TreeNode<'a
     }
     // The path to one of the deepest nodes stays in view, so that the tree keeps its height.
     let depth_of = |node: usize| std::iter::successors(Some(node), |node| nodes[*node].parent).count();
-    let deepest =
-        (0..nodes.len()).rev().take_while(|node| depth_of(*node) == depth_of(nodes.len() - 1)).last();
-    deepest.into_iter().for_each(|node| nodes[node].urgency = nodes[node].urgency.max(1));
+    let deepest = (0..nodes.len()).rev().take_while(|node| depth_of(*node) == depth_of(nodes.len() - 1));
+    if let Some(node) = deepest.max_by_key(|node| nodes[*node].urgency) {
+        nodes[node].urgency = nodes[node].urgency.max(1);
+    }
     for index in (0..nodes.len()).rev() {
         if let Some(parent) = nodes[index].parent {
             nodes[parent].urgency = nodes[parent].urgency.max(nodes[index].urgency);
@@ -163,6 +164,21 @@ fn fold_levels(nodes: &[TreeNode<'_>], mut candidates: Vec<usize>, room: f64) ->
         levels.push(level);
     }
     levels
+}
+
+/// Gives all boxes more padding, as far as the fullest level allows.
+fn widen(nodes: &mut [TreeNode<'_>], levels: &mut [Vec<TreePlace>], room: f64) {
+    let spare = |level: &Vec<TreePlace>| {
+        let boxes: usize = level.iter().map(|place| nodes[place.nodes[0]].boxes.len()).sum();
+        (room - level.iter().map(|place| place.width + GAP).sum::<f64>()) / boxes as f64
+    };
+    let extra = levels.iter().map(spare).fold(8.0, f64::min).max(0.0).floor();
+    for place in levels.iter_mut().flatten().filter(|place| place.is_shown) {
+        for (_, width) in &mut nodes[place.nodes[0]].boxes {
+            *width += extra;
+            place.width += extra;
+        }
+    }
 }
 
 /// Gives each subtree a share of the width, and then centres each node over its children as far as its level allows.

@@ -1,0 +1,151 @@
+//! Adds parts to a history, and checks the joined picture at each event.
+
+use crate::{json, with_class};
+use picture::{DrawingOptions, PictureHistory, draw_picture};
+use std::sync::Arc;
+use trace::{
+    Event, EventId, EventKind, MessageId, Payload, ProcessId, ProcessInfo, ProcessKind, Time, Trace, Value,
+};
+
+/// A run with a part at every event, 10 ms apart.
+struct PictureRun {
+    trace: Trace,
+    history: PictureHistory,
+}
+
+impl PictureRun {
+    /// Each part comes with its node's number. Node 0 is the task's function, and an empty part is a crash.
+    fn of(parts: &[(u32, &str)]) -> Self {
+        let process = |name: &str| ProcessInfo { name: name.to_owned(), kind: ProcessKind::Node };
+        let mut trace = Trace { processes: vec![process("n1"), process("n2")], events: Vec::new() };
+        let mut history = PictureHistory::default();
+        for (event, (node, part)) in (0..).zip(parts) {
+            let at = Time::from_ms(10 * u64::from(event));
+            trace.events.push(Event { at, cause: None, kind: EventKind::Timer { process: ProcessId(0) } });
+            history.add(
+                EventId(event),
+                at,
+                node.checked_sub(1).map(ProcessId),
+                (!part.is_empty()).then(|| json(part)),
+            );
+        }
+        Self { trace, history }
+    }
+
+    fn data(&self, events: usize) -> Value {
+        self.history.data(&self.trace, events).unwrap()
+    }
+
+    fn text(&self, events: usize) -> String {
+        draw_picture(&self.data(events), &DrawingOptions::default()).to_text()
+    }
+}
+
+#[test]
+fn parts_join_in_the_order_of_nodes_and_the_latest_running_one_wins() {
+    let run = PictureRun::of(&[
+        (2, r#"{"kind": "cells", "rows": {"n2": ["b"]}, "note": "first"}"#),
+        (1, r#"{"kind": "cells", "rows": {"n1": ["a"]}, "note": "second", "notes": {"n1": "leader"}}"#),
+        (1, ""),
+    ]);
+    assert_eq!(run.history.data(&run.trace, 0), None);
+    assert_eq!(run.text(1), "n2: b\nfirst");
+    assert_eq!(run.text(2), "n1 (leader): a (changed)\nn2: b\nsecond");
+    assert_eq!(run.text(3), "n1 (down): a (down)\nn2: b\nfirst");
+}
+
+#[test]
+fn lists_join_without_duplicates_and_titles_keep_pictures_apart() {
+    let run = PictureRun::of(&[
+        (1, r#"{"kind": "graph", "title": "A", "nodes": ["x", "y"], "changes": false}"#),
+        (2, r#"[{"kind": "graph", "title": "A", "nodes": ["y", "z"]}, {"kind": "graph", "title": "B"}]"#),
+    ]);
+    assert_eq!(run.text(2), "A\nnodes: x, y, z\nB\nnodes: empty");
+}
+
+#[test]
+fn a_picture_of_a_node_replaces_that_of_the_task() {
+    let run = PictureRun::of(&[(0, r#""task""#), (1, r#""own""#), (0, r#""task again""#)]);
+    assert_eq!([run.text(1), run.text(3)], ["task", "own"]);
+    assert_eq!(run.history.version(2), run.history.version(3));
+}
+
+#[test]
+fn only_what_is_new_is_marked() {
+    let ring = |more| {
+        format!(
+            r#""size": 9, "keys": [{{"id": "A", "at": 1}}, {{"id": "B", "at": 5}}], "nodes": [{{"id": "x", "at": 8}}{more}]"#
+        )
+    };
+    for (kind, before, after, changed) in [
+        ("cells", r#""rows": ["a", "b"]"#, r#""rows": ["b", {"label": "a", "tone": "solid"}, "c"]"#, "c"),
+        ("cells", r#""rows": [0, 1, 0]"#, r#""rows": [1, 0, 0]"#, "0 1"),
+        ("logs", r#""rows": {"n": ["a", "b", "c"]}"#, r#""rows": {"n": ["b", "a"]}, "first": 2"#, "a"),
+        ("table", r#""rows": {"n": {"x": 1, "y": 2}}"#, r#""rows": {"n": {"y": 2, "x": 3}}"#, "3"),
+        (
+            "tree",
+            r#""roots": [{"id": "r", "children": ["a"]}]"#,
+            r#""roots": [{"id": "r", "children": ["a", "b"]}]"#,
+            "b",
+        ),
+        ("ring", &ring(""), &ring(r#", {"id": "y", "at": 3}"#), "A y"),
+    ] {
+        let [before, after] = [before, after].map(|fields| format!(r#"{{"kind": "{kind}", {fields}}}"#));
+        let drawing =
+            draw_picture(&PictureRun::of(&[(1, &before), (1, &after)]).data(2), &DrawingOptions::default());
+        assert_eq!(with_class(&drawing, "d-changed").join(" "), changed, "{after}");
+    }
+}
+
+#[test]
+fn a_colour_stays_when_earlier_items_go() {
+    let run = PictureRun::of(&[
+        (
+            1,
+            r#"{"kind": "cells", "rows": [{"label": "a", "color": "read"}, {"label": "b", "color": "write"}]}"#,
+        ),
+        (1, r#"{"kind": "cells", "rows": [{"label": "b", "color": "write"}]}"#),
+    ]);
+    assert_eq!(with_class(&draw_picture(&run.data(2), &DrawingOptions::default()), "d-color-2"), ["b"]);
+}
+
+#[test]
+fn values_become_a_line_that_reaches_the_present() {
+    let parts = [1, 5, 5, 5].map(|value| format!(r#"{{"kind": "chart", "values": {{"queue": {value}}}}}"#));
+    let run = PictureRun::of(&parts.each_ref().map(|part| (1, part.as_str())));
+    assert_eq!(
+        run.data(4).get("series"),
+        Some(&json(r#"{"queue": {"points": [[0, 1], [10, 5], [30, 5]]}}"#))
+    );
+    assert_ne!(run.history.version(3), run.history.version(4));
+}
+
+#[test]
+fn a_stamp_that_a_message_has_caused_gets_an_arrow() {
+    let stamp = |node, clock| format!(r#"{{"kind": "timeline", "stamps": {{"n{node}": {clock}}}}}"#);
+    let mut run = PictureRun::of(&[(1, &stamp(1, 1)), (2, &stamp(2, 2)), (2, &stamp(2, 3))]);
+    let (message, payload) = (MessageId(0), Arc::new(Payload::Text(String::new())));
+    run.trace.events[0].kind = EventKind::Send { message, from: ProcessId(0), to: ProcessId(1), payload };
+    run.trace.events[1].kind = EventKind::Deliver { message, copy: 0, altered: None };
+    assert_eq!(run.text(3), "n1: 1 at 0\nn2: 2 at 10, 3 (changed) at 20\narrows: from n1 at 0 to n2 at 10");
+    // A durable node changes its stamp again when the sync for that message has finished.
+    run.trace.events[2].kind = EventKind::Synced { process: ProcessId(1), file: "log".to_owned(), ok: true };
+    run.trace.events[2].cause = Some(EventId(1));
+    assert!(run.text(3).ends_with("to n2 at 10"));
+    let mut late = PictureRun::of(&[(1, &stamp(1, 1)), (1, &stamp(1, 1)), (2, &stamp(2, 2))]);
+    late.trace = run.trace;
+    assert!(late.text(3).ends_with("arrows: from n1 at 0 to n2 at 20"));
+}
+
+#[test]
+fn a_version_changes_with_the_data_and_is_not_reused_after_truncation() {
+    let mut run = PictureRun::of(&[(1, r#""a""#), (1, r#""a""#), (1, r#""b""#)]);
+    let versions = [0, 1, 2, 3].map(|events| run.history.version(events));
+    assert!(versions[0] != versions[1] && versions[1] == versions[2] && versions[2] != versions[3]);
+    run.history.truncate(2);
+    assert_eq!(run.text(3), "a");
+    run.history.add(EventId(2), Time::from_ms(20), Some(ProcessId(0)), Some(json(r#""c""#)));
+    assert!(!versions.contains(&run.history.version(3)));
+    run.history.truncate(0);
+    assert!(run.history.is_empty());
+}

@@ -1,0 +1,141 @@
+//! Draws plain data, and checks the texts, the marks and the geometry of the drawings.
+
+#![cfg(test)]
+
+mod history;
+mod kinds;
+mod random;
+
+use picture::{Drawing, DrawingOptions, DrawnShape, ShapeGroup, draw_picture};
+use trace::Value;
+
+fn json(text: &str) -> Value {
+    Value::from_json(text).unwrap()
+}
+
+fn draw(text: &str) -> Drawing {
+    draw_failed(text, None)
+}
+
+fn draw_failed(text: &str, failure: Option<&str>) -> Drawing {
+    let drawing = draw_picture(&json(text), &DrawingOptions { failure, ..DrawingOptions::default() });
+    assert_eq!(drawing.problems(), [""; 0]);
+    drawing
+}
+
+/// Returns a JSON list.
+fn list_of(count: usize, item: impl Fn(usize) -> String) -> String {
+    format!("[{}]", (0..count).map(item).collect::<Vec<_>>().join(", "))
+}
+
+fn texts(group: &ShapeGroup) -> impl Iterator<Item = &str> {
+    group.shapes.iter().filter_map(|shape| match shape {
+        DrawnShape::Text { text, .. } => Some(text.as_str()),
+        DrawnShape::Path { .. } => None,
+    })
+}
+
+fn shows(drawing: &Drawing, label: &str) -> bool {
+    drawing.groups.iter().flat_map(texts).any(|text| text == label)
+}
+
+fn group<'a>(drawing: &'a Drawing, label: &str) -> &'a ShapeGroup {
+    let found = drawing.groups.iter().find(|group| texts(group).any(|text| text == label));
+    found.unwrap_or_else(|| panic!("{label} isn't drawn"))
+}
+
+/// Returns the sorted texts of the groups that have this class, or a path with it.
+fn with_class<'a>(drawing: &'a Drawing, name: &str) -> Vec<&'a str> {
+    let has_class = |group: &&ShapeGroup| {
+        group.class.split(' ').any(|class| class == name)
+            || group
+                .shapes
+                .iter()
+                .any(|shape| matches!(shape, DrawnShape::Path { class, .. } if *class == name))
+    };
+    let mut labels: Vec<&str> = drawing.groups.iter().filter(has_class).flat_map(texts).collect();
+    labels.sort_unstable();
+    labels
+}
+
+#[test]
+fn data_that_cannot_be_read_gives_a_sentence() {
+    for (data, reason) in [
+        (r#"{"kind": "rong"}"#, "\"kind\" is one of cells, logs"),
+        ("7", "must be a dict"),
+        (r#"{"kind": "logs", "rows": 3}"#, "\"rows\" must be a dict"),
+        (r#"{"kind": "ring", "nodes": ["n1"]}"#, "the item \"n1\" needs a number in \"at\""),
+    ] {
+        let drawing = draw(data);
+        assert!(drawing.error().unwrap().contains(reason), "{data}");
+        assert_eq!(drawing.error(), Some(drawing.to_text().as_str()));
+    }
+    let sentence = draw(r#""No log yet.""#);
+    assert!(sentence.error().is_none() && shows(&sentence, "No log yet."));
+}
+
+#[test]
+fn an_empty_picture_shows_its_title_and_its_rows() {
+    for kind in random::KINDS {
+        let drawing = draw(&format!(r#"{{"kind": "{kind}", "title": "Jobs", "rows": {{"n1": []}}}}"#));
+        assert!(drawing.error().is_none() && shows(&drawing, "Jobs"), "{kind}");
+        assert_eq!(shows(&drawing, "n1"), !["ring", "tree", "graph", "chart"].contains(&kind), "{kind}");
+    }
+}
+
+#[test]
+fn text_stays_text_in_an_svg() {
+    let svg = draw(r#"{"kind": "cells", "title": "<b>&\u0000", "rows": {"</text>": ["<i>"]}}"#).to_svg();
+    assert!(svg.contains("&lt;b&gt;&amp;") && svg.contains("&lt;/text&gt;") && svg.contains("&lt;i&gt;"));
+    assert!(!svg.contains("<b>") && !svg.contains("<i>") && !svg.contains('\0'));
+}
+
+#[test]
+fn problems_finds_labels_that_overlap_or_leave_the_picture() {
+    let mut drawing = draw(r#"{"kind": "cells", "rows": ["a", "b"]}"#);
+    drawing.groups[1].x = drawing.groups[0].x + 2.0;
+    assert_eq!(drawing.problems(), ["The labels \"a\" and \"b\" overlap."]);
+    drawing.groups[1].x = drawing.width;
+    assert_eq!(drawing.problems(), ["The label \"b\" leaves the picture."]);
+}
+
+#[test]
+fn a_failure_marks_whole_words_and_numbers_with_their_unit() {
+    let data =
+        r#"{"kind": "cells", "unit": "job", "rows": {"n1": [310, 12, 1, "milk", "a"], "n10": ["mil"]}}"#;
+    let named = |failure| with_class(&draw_failed(data, Some(failure)), "d-named").join(" ");
+    assert_eq!(named("n10 lost milk after 310 ms, which is a long time."), "milk n10");
+    assert_eq!(named("Job 12 ran twice on n1."), "12 n1");
+    assert_eq!(named("The key 'a' of job 1.5 is gone."), "a");
+    let table = r#"{"kind": "table", "rows": {"n1": {"term": 3, "vote": 4}, "n2": {"term": 4}}}"#;
+    let drawing = draw_failed(table, Some("Two leaders in term 4 after 3 ms."));
+    assert_eq!(with_class(&drawing, "d-named"), ["4"]);
+    assert!(drawing.to_text().contains("n2: term = 4 (named by the failed check)"));
+}
+
+#[test]
+fn a_note_wraps_without_losing_words() {
+    let note =
+        "The leader has appended an entry, but only one of its four followers has stored that entry so far.";
+    let drawing = draw(&format!(r#"{{"kind": "logs", "note": "{note}"}}"#));
+    let lines: Vec<&str> =
+        drawing.groups.iter().filter(|group| group.class.contains("d-caption")).flat_map(texts).collect();
+    assert_eq!((lines.len(), lines.join(" ").as_str()), (2, note));
+}
+
+#[test]
+fn several_pictures_share_the_height_or_stand_side_by_side() {
+    let data = json(r#"[{"kind": "chart", "title": "First"}, {"kind": "ring", "title": "Second"}]"#);
+    let narrow = draw_picture(&data, &DrawingOptions::default());
+    assert!(narrow.height <= 340.0 && group(&narrow, "Second").y > 100.0);
+    let wide = draw_picture(&data, &DrawingOptions { width: 900.0, ..DrawingOptions::default() });
+    assert_eq!((group(&wide, "Second").x, group(&wide, "Second").y), (450.0, 0.0));
+}
+
+#[test]
+fn the_style_sheet_has_the_font_sizes_that_the_layout_assumes() {
+    let styles = include_str!("../../../../www/styles/picture.css");
+    let sizes: Vec<&str> =
+        styles.lines().filter_map(|line| line.trim().strip_prefix("font-size: ")).collect();
+    assert_eq!(sizes, ["14px;", "13px;", "12px;", "11px;"]);
+}
