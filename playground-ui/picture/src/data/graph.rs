@@ -45,6 +45,8 @@ pub fn curve_points([from, bend, to]: [StagePoint; 3]) -> [StagePoint; 7] {
 /// The nodes that are shown, and the edges between them.
 struct ShownGraph {
     sizes: Vec<(f64, f64)>,
+    /// The earliest layer of each node.
+    ranks: Vec<usize>,
     edges: Vec<[usize; 2]>,
     room: LabelArea,
     /// The width of the longest label of an edge.
@@ -109,25 +111,25 @@ fn arrange(
     label: f64,
 ) -> (Vec<usize>, Vec<LabelArea>) {
     let height = if nodes.iter().any(|node| !node.note.is_empty()) { STACKED } else { 28.0 };
-    let is_round = field(data, "layout").as_text() == Some("circle");
     let top = canvas.top + if ends.iter().any(|[from, to]| from == to) { 18.0 } else { 6.0 };
     for count in (1..=nodes.len().min(NODES_MAX)).rev() {
         let kept = most_urgent(urgencies, count);
-        let size = |index: &usize| {
-            ((nodes[*index].width(true) + 16.0).clamp(height, (canvas.right / 3.2).min(160.0)), height)
-        };
+        let widest = (canvas.right / 3.2).min(160.0);
+        let size = |index: &usize| ((nodes[*index].width(true) + 16.0).clamp(height, widest), height);
         let edges = ends
             .iter()
             .filter_map(|[from, to]| Some([kept.binary_search(from).ok()?, kept.binary_search(to).ok()?]));
         let bottom = canvas.bottom - 8.0 - if count < nodes.len() { MORE } else { 0.0 };
         let room = LabelArea::new(MARGIN, top, canvas.right - MARGIN, bottom - top);
+        let rank = |index: &usize| nodes[*index].number("layer").unwrap_or(0.0).min(40.0) as usize;
         let graph = ShownGraph {
+            ranks: kept.iter().map(rank).collect(),
             sizes: kept.iter().map(size).collect(),
             edges: edges.filter(|[from, to]| from != to).collect(),
             room,
             label,
         };
-        let layers = graph.layers().filter(|_| !is_round);
+        let layers = graph.layers().filter(|_| field(data, "layout").as_text() != Some("circle"));
         let layered = layers
             .and_then(|layers| graph.in_layers(&layers, true).or_else(|| graph.in_layers(&layers, false)));
         if let Some(areas) = layered.or_else(|| graph.on_ellipse()) {
@@ -140,7 +142,7 @@ fn arrange(
 impl ShownGraph {
     /// Puts each node one layer after its latest predecessor. Returns `None` if there is a cycle.
     fn layers(&self) -> Option<Vec<Vec<usize>>> {
-        let mut ranks = vec![0; self.sizes.len()];
+        let mut ranks = self.ranks.clone();
         for round in 0.. {
             let before = ranks.clone();
             self.edges.iter().for_each(|[from, to]| ranks[*to] = ranks[*to].max(ranks[*from] + 1));
@@ -151,7 +153,12 @@ impl ShownGraph {
             }
         }
         let layer = |rank| (0..ranks.len()).filter(|node| ranks[*node] == rank).collect();
-        Some((0..=ranks.iter().copied().max()?).map(layer).collect())
+        Some(
+            (0..=ranks.iter().copied().max()?)
+                .map(layer)
+                .filter(|layer: &Vec<usize>| !layer.is_empty())
+                .collect(),
+        )
     }
 
     /// The layers follow each other from left to right, or else from top to bottom.

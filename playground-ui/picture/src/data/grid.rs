@@ -179,6 +179,7 @@ impl<'a> RowGrid<'a> {
             if self.lengths[row] == 0 && self.rows[row].items.is_empty() {
                 canvas.empty(Font::SMALL_START, self.left, canvas.top + self.height / 2.0);
             }
+            self.draw_changes(canvas, row, &places);
             self.draw_line(canvas, row, &places);
         }
     }
@@ -215,6 +216,31 @@ impl<'a> RowGrid<'a> {
         canvas.top += height;
     }
 
+    /// Whether an item and a neighbour have both changed.
+    fn is_in_run(&self, row: usize, place: usize) -> bool {
+        let items = &self.rows[row].items;
+        let has_changed = |place| {
+            items.binary_search_by_key(&place, |item| item.place).is_ok_and(|index| items[index].is_changed)
+        };
+        has_changed(place) && (has_changed(place.wrapping_sub(1)) || has_changed(place + 1))
+    }
+
+    /// Neighbours that have changed share one ring, which is calmer than a chain of rings.
+    fn draw_changes(&self, canvas: &mut PictureCanvas<'_>, row: usize, places: &[(FoldedPart, f64, f64)]) {
+        let is_in_run =
+            |part: &FoldedPart| matches!(part, FoldedPart::Shown(place) if self.is_in_run(row, *place));
+        for run in places.split(|(part, ..)| !is_in_run(part)) {
+            if let (Some((_, left, _)), Some((_, x, width))) = (run.first(), run.last()) {
+                canvas.background("changes");
+                canvas.rectangle(
+                    "d-changed",
+                    LabelArea::new(*left, canvas.top, x + width - left, self.height).grown(2.5),
+                    6.5,
+                );
+            }
+        }
+    }
+
     fn draw_line(&self, canvas: &mut PictureCanvas<'_>, index: usize, places: &[(FoldedPart, f64, f64)]) {
         let row = &self.rows[index];
         let class = if self.kind == GridKind::Table { "d-quiet" } else { "" };
@@ -225,7 +251,9 @@ impl<'a> RowGrid<'a> {
             let key = format!("{}\t{}", row.name.label, range.start);
             match (part, items.first()) {
                 (FoldedPart::Shown(_), Some(item)) => {
-                    canvas.cell(&self.key(row, item).unwrap_or(key), item, class, area, 4.0);
+                    let key = self.key(row, item).unwrap_or(key);
+                    let is_changed = item.is_changed && !self.is_in_run(index, item.place);
+                    canvas.cell(&key, &PictureItem { is_changed, ..item.clone() }, class, area, 4.0);
                 }
                 (FoldedPart::Shown(place), None) if self.kind == GridKind::Table => {
                     let mut dash = PictureItem::labelled("–".to_owned());

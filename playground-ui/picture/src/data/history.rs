@@ -1,6 +1,7 @@
 //! Keeps the parts of a picture over time, and returns the whole picture at any event.
 
 use super::chart::{amount, thin};
+use super::fold::order_by;
 use super::item::{COLORS, field, list, pairs};
 use super::merge::{flag, flag_missing, is_same_picture, join, set};
 use std::collections::BTreeMap;
@@ -137,23 +138,25 @@ impl PictureHistory {
 
     /// Where parts disagree, the running source that has changed last wins.
     fn joined(sources: &[(bool, &[PartChange])], has_crashed_ones: bool) -> Vec<Value> {
-        let (mut pictures, mut best) = (Vec::<Value>::new(), (false, 0));
+        let (mut pictures, mut parts) = (Vec::<Value>::new(), Vec::new());
         for (_, changes) in sources {
             let is_running = changes.last().is_some_and(|change| change.part.is_some());
-            let Some(change) = changes.iter().rfind(|change| change.part.is_some()) else { continue };
-            let (rank, known) = ((is_running, change.number), pictures.len());
-            for part in change
-                .part
-                .iter()
-                .flat_map(list)
-                .filter(|part| (is_running || has_crashed_ones) && **part != Value::Null)
-            {
-                match pictures[..known].iter_mut().find(|picture| is_same_picture(picture, part)) {
-                    Some(picture) => join(picture, part, rank > best),
+            let change = changes.iter().rfind(|change| change.part.is_some());
+            let Some(change) = change.filter(|_| is_running || has_crashed_ones) else { continue };
+            let (rank, known) = (change.number as f64 + if is_running { 1e12 } else { 0.0 }, pictures.len());
+            for part in change.part.iter().flat_map(list).filter(|part| **part != Value::Null) {
+                let index = pictures[..known].iter().position(|picture| is_same_picture(picture, part));
+                parts.push((index.unwrap_or(pictures.len()), part, rank));
+                match index {
+                    Some(index) => join(&mut pictures[index], part, false),
                     None => pictures.push(part.clone()),
                 }
             }
-            best = best.max(rank);
+        }
+        // The first pass has put everything in the order of the nodes. This one settles the disagreements.
+        for index in order_by(parts.len(), &|index| parts[index].2).into_iter().filter(|_| sources.len() > 1)
+        {
+            join(&mut pictures[parts[index].0], parts[index].1, true);
         }
         pictures
     }

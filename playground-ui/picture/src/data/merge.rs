@@ -15,10 +15,11 @@ pub fn is_same_picture(a: &Value, b: &Value) -> bool {
     }
 }
 
-/// Joins dicts by key and lists without duplicates. Other values are replaced only if the part `wins`.
+/// Joins dicts by key and lists without duplicates. A part that `wins` leaves the lists alone, and replaces the
+/// other values and whole items.
 pub fn join(whole: &mut Value, part: &Value, wins: bool) {
     match (whole, part) {
-        (Value::Map(pairs), Value::Map(more)) => {
+        (Value::Map(pairs), Value::Map(more)) if part.get("label").is_none() => {
             for (index, (key, value)) in more.iter().enumerate() {
                 // Replicas mostly have their keys in the same order, so the search starts at the same place.
                 let mut places = (index..pairs.len()).chain(0..index.min(pairs.len()));
@@ -31,6 +32,7 @@ pub fn join(whole: &mut Value, part: &Value, wins: bool) {
                 }
             }
         }
+        (Value::List(_), Value::List(_)) if wins => {}
         (Value::List(items), Value::List(more)) => {
             let known = counts(items.iter());
             items.extend(more.iter().filter(|item| !known.contains_key(&fingerprint(item, true))).cloned());
@@ -41,7 +43,7 @@ pub fn join(whole: &mut Value, part: &Value, wins: bool) {
 
 fn replace(whole: &mut Value, part: &Value, wins: bool) {
     let is_blank = |value: &Value| *value == Value::Null || value.as_text() == Some("");
-    if is_blank(whole) || (wins && !is_blank(part)) {
+    if is_blank(whole) || (wins && !is_blank(part) && whole != part) {
         whole.clone_from(part);
     }
 }

@@ -13,6 +13,7 @@ mod grid;
 mod history;
 mod item;
 mod merge;
+mod moments;
 mod ring;
 mod scale;
 mod spans;
@@ -48,6 +49,8 @@ const WIDTH_MIN: f64 = 240.0;
 const COLUMN_MIN: f64 = 380.0;
 /// A picture gets at least this height between its title and its note, even if that exceeds `height_max`.
 const BODY_MIN: f64 = 84.0;
+/// Pictures that stand on top of each other share this much of their margins.
+const OVERLAP: f64 = 6.0;
 const LINE: f64 = 16.0;
 
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -82,7 +85,7 @@ pub fn draw_picture(data: &Value, options: &DrawingOptions<'_>) -> Drawing {
         pictures.iter().map(|picture| draw_one(picture, &mut reader, own_width, height)).collect();
     if !is_row {
         // The lowest pictures take what they need of an equal share, and leave the rest to the others.
-        let mut room = height + MARGIN * (parts.len().max(1) - 1) as f64;
+        let mut room = height + OVERLAP * (parts.len().max(1) - 1) as f64;
         for (done, index) in fold::order_by(parts.len(), &|index| parts[index].height).into_iter().enumerate()
         {
             let share = (room / (parts.len() - done) as f64).floor();
@@ -113,7 +116,7 @@ fn combine(parts: Vec<Drawing>, width: f64, is_row: bool) -> Drawing {
         whole.lines.append(&mut part.lines);
         whole.error = whole.error.or(part.error);
         whole.height = whole.height.max(y + part.height);
-        if is_row { x += part.width } else { y += part.height - MARGIN }
+        if is_row { x += part.width } else { y += part.height - OVERLAP }
     }
     whole
 }

@@ -316,7 +316,7 @@ impl RowLanes<'_> {
 
 impl AxisBar {
     fn area(&self, y: f64, height: f64) -> LabelArea {
-        let width = if self.is_point { 10.0 } else { (self.to - self.from - 2.0).max(3.0) };
+        let width = if self.is_point { 14.0 } else { (self.to - self.from - 2.0).max(3.0) };
         LabelArea::new((self.from + self.to - width) / 2.0, y, width, height)
     }
 

@@ -55,6 +55,16 @@ fn parts_join_in_the_order_of_nodes_and_the_latest_running_one_wins() {
 }
 
 #[test]
+fn a_newer_part_without_a_field_does_not_decide_that_field() {
+    let run = PictureRun::of(&[
+        (2, r#"{"kind": "ring", "note": "old"}"#),
+        (3, r#"{"kind": "ring", "note": "new"}"#),
+        (1, r#"{"kind": "ring"}"#),
+    ]);
+    assert_eq!(run.data(3).get("note"), Some(&Value::text("new")));
+}
+
+#[test]
 fn lists_join_without_duplicates_and_titles_keep_pictures_apart() {
     let run = PictureRun::of(&[
         (1, r#"{"kind": "graph", "title": "A", "nodes": ["x", "y"], "changes": false}"#),
@@ -79,7 +89,7 @@ fn only_what_is_new_is_marked() {
     };
     for (kind, before, after, changed) in [
         ("cells", r#""rows": ["a", "b"]"#, r#""rows": ["b", {"label": "a", "tone": "solid"}, "c"]"#, "c"),
-        ("cells", r#""rows": [0, 1, 0]"#, r#""rows": [1, 0, 0]"#, "0 1"),
+        ("cells", r#""rows": [1, 1, 0]"#, r#""rows": [0, 1, 1]"#, "0 1"),
         ("logs", r#""rows": {"n": ["a", "b", "c"]}"#, r#""rows": {"n": ["b", "a"]}, "first": 2"#, "a"),
         ("table", r#""rows": {"n": {"x": 1, "y": 2}}"#, r#""rows": {"n": {"y": 2, "x": 3}}"#, "3"),
         (

@@ -152,3 +152,22 @@ fn a_timeline_keeps_its_latest_points_and_a_bad_one() {
             && shows(&drawing, "…")
     );
 }
+
+#[test]
+fn messages_that_take_no_time_follow_each_other() {
+    let drawing = draw(
+        r#"{"kind": "timeline", "rows": {"c1": [], "n1": [{"label": "hit", "at": 5}]}, "arrows": [
+            {"label": "get", "from": ["c1", 5], "to": ["n1", 5]}, {"label": "ok", "from": ["n1", 5], "to": ["c1", 5]}]}"#,
+    );
+    assert!(
+        ["get", "hit", "ok"].map(|label| group(&drawing, label).x).is_sorted_by(|left, right| left < right)
+    );
+}
+
+#[test]
+fn neighbours_that_have_changed_share_one_ring() {
+    let cells = list_of(5, |index| format!(r#"{{"label": {index}, "changed": {}}}"#, index != 3));
+    let drawing = draw(&format!(r#"{{"kind": "cells", "rows": {cells}}}"#));
+    assert_eq!(with_class(&drawing, "d-changed"), ["4"]);
+    assert_eq!(drawing.to_svg().matches("class=\"d-changed\"").count(), 2);
+}
