@@ -1,6 +1,7 @@
 //! A project is a task that starts with an empty editor and grows through stages. The projects form one more track.
 
 use crate::course::Task;
+use crate::demo::Selector;
 use serde::{Deserialize, Serialize};
 
 /// The slug of the track that holds the projects.
@@ -48,6 +49,8 @@ pub struct ProjectSession {
     #[serde(default)]
     pub services: Vec<String>,
     pub workload: Option<String>,
+    /// The node that the buttons send requests to, and crash. The default is the first one that runs.
+    pub target: Option<Selector>,
     /// Examples of requests, as JSON.
     #[serde(default)]
     pub requests: Vec<String>,

@@ -82,7 +82,7 @@ fn setup(live: &ProjectSession) -> LiveSetup {
 fn buttons(live: &ProjectSession) -> Option<Vec<DemoButton>> {
     let select = |text: &str| Selector::try_from(text.to_owned()).ok();
     let button = |label: &str, actions| DemoButton { label: label.to_owned(), actions };
-    let (first, all) = (select("running, first 1")?, select("all")?);
+    let (first, all) = (live.target.clone().or_else(|| select("running, first 1"))?, select("all")?);
     let request = |body: &String| {
         let Value::Text(kind) = Value::from_json(body).ok()?.get("type")?.clone() else { return None };
         let action = DemoAction::Request { to: first.clone(), from: None, body: body.clone() };
