@@ -5,7 +5,7 @@ use tracks::{FileTree, PLACEHOLDER};
 
 const SOLUTION: &str = "tracks/01-mine/double/solution.py";
 
-fn with_finished_task(test: &str) -> UserFolder {
+pub fn with_finished_task(test: &str) -> UserFolder {
     let folder = UserFolder::empty(test);
     folder.expect("new 01-mine/double", 0, "netsplit verify 01-mine/double --bless");
     folder.expect("verify", 1, PLACEHOLDER);

@@ -8,6 +8,7 @@ mod course_notes;
 mod debugged_course;
 mod earlier_code;
 mod init;
+mod pictures;
 mod projects;
 mod run;
 mod several_files;

@@ -19,6 +19,7 @@ mod node_faults;
 mod node_limits;
 mod node_streams;
 mod own_files;
+mod pictures;
 mod programs;
 mod python_language;
 mod recording;

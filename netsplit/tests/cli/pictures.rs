@@ -1,0 +1,48 @@
+//! Tests `draw`, and how `verify` keeps the figures of a lesson up to date.
+
+use crate::UserFolder;
+use crate::authoring::with_finished_task;
+
+const TASK: &str = "tracks/01-mine/double";
+const MODULE: &str = "tracks/01-mine/lib/mine.py";
+const FUNCTION: &str = "def asked(run):\n    rows = {'c1': [op['request']['type'] for op in run.operations[:2]]}\n    \
+                        return {'kind': 'cells', 'title': '<Asked>', 'rows': rows}\n";
+
+fn with_figure(test: &str) -> UserFolder {
+    let folder = with_finished_task(test);
+    let append = |file: &str, before: &str, after: &str| {
+        let path = format!("{TASK}/{file}");
+        folder.write(&path, format!("{before}{}{after}", folder.read(&path)));
+    };
+    folder.write(MODULE, FUNCTION);
+    append("task.toml", "picture = \"mine.asked\"\n", "\n[figures.first]\nshows = [\"double\"]\n");
+    folder.expect("verify --pictures", 1, "the lesson shows the figures [], but task.toml has [\"first\"]");
+    append("lesson.md", "", "\n![The first request.](figure:first)\n");
+    folder
+}
+
+#[test]
+fn a_figure_must_be_what_the_run_gives() {
+    let folder = with_figure("figure");
+    folder.expect("verify", 1, "The figure first differs from figures.json");
+    folder.expect("verify --pictures --bless", 0, "2 passed");
+    assert!(folder.read(&format!("{TASK}/figures.json")).contains("<Asked>"));
+    folder.write(MODULE, FUNCTION.replace("<Asked>", "Requests"));
+    folder.expect("verify", 1, "The figure first differs from figures.json");
+    folder.write(MODULE, FUNCTION.replace("'type'", "'kind'"));
+    folder.expect("verify --pictures", 1, "KeyError");
+    folder.write(MODULE, FUNCTION.replace("asked", "other"));
+    folder.expect("verify --pictures", 1, "\"mine.asked\" is no `module.function`");
+}
+
+#[test]
+fn draw_prints_text_and_writes_svg() {
+    let folder = with_figure("draw");
+    folder.expect("draw double --out out", 0, "<Asked>");
+    for name in ["double", "double-figure-first"] {
+        assert!(folder.read(&format!("out/{name}.svg")).contains("&lt;Asked&gt;"));
+    }
+    folder.expect("draw double --picture drawing.messages", 0, "double_ok");
+    folder.expect("draw double --scenario missing", 1, "There is no such scenario");
+    UserFolder::empty("draw-demo").expect("draw demos/b-tree", 0, "demos/b-tree, after step 4:");
+}
