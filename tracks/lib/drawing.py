@@ -37,7 +37,8 @@ def sequence(run: Run, chosen: list[dict], label: Callable[[dict], Any] = messag
         if end is None:
             arrow["tone"], end = ("bad", message["sent"]) if message["lost"] else ("dashed", run.now)
         arrows.append({**arrow, "from": [message["src"], message["sent"]], "to": [message["dest"], end]})
-    rows = {name: [] for name in sorted(names, key=lambda name: (name[0] != "c", len(name), name))}
+    # Clients come first, then numbered nodes, and then services.
+    rows = {name: [] for name in sorted(names, key=lambda name: (not name[-1].isdigit(), name[0], len(name), name))}
     return {"kind": "timeline", "title": title, "rows": rows, "arrows": arrows}
 
 
