@@ -1,22 +1,23 @@
 //! Tests what a task's picture function sees, and that it can't harm a run.
 
-use crate::common::spec;
+use crate::common::{format_diagnostics, spec};
 use judge::{PictureOptions, RunPictures};
 use protocol::PictureSpec;
 use protocol::failure::{RunPlan, TaskProgram};
 use trace::{EventId, EventKind};
 
 const SCENARIOS: &str = r#"
-from sim import activity, client, cluster, fault, scenario, sleep
+from sim import activity, check, client, cluster, fault, scenario, sleep
 
-@scenario("Requests, and then a crash", checks=[])
+@scenario("Requests, and then a crash", checks=["done"])
 async def play():
-    cluster(nodes=2, latency=5)
+    cluster(nodes=2)
     caller = client()
     for number in range(40):
         await caller.call("n1", {"type": "add", "value": number})
-    fault.crash("n1")
+    fault.kill("n1")
     await sleep(10)
+    check("done", True, "")
     activity(True, "")
 "#;
 
@@ -36,6 +37,7 @@ def add(msg):
 fn draw_with(source: &str, body: &str, options: PictureOptions<'_>) -> RunPictures {
     let program = TaskProgram { spec: spec(SCENARIOS), source: source.to_owned() };
     let report = judge::run(&program.spec, source, "play", 1).unwrap();
+    assert!(report.passed(), "{}", format_diagnostics(&report.diagnostics));
     let library = vec![("mine".to_owned(), format!("def draw(run):\n    {body}\n"))];
     let picture = PictureSpec { name: "mine.draw".to_owned(), library };
     let (plan, events) = (RunPlan::whole("play", 1), report.statistics.events);
@@ -73,7 +75,7 @@ fn a_function_sees_messages_operations_and_files() {
     let frames = frames_of(
         r#"return [len(run.messages), [op["response"]["type"] for op in run.operations[-2:] if op["response"]], run.files("n1")]"#,
     );
-    assert!(frames.contains(&r#"[80, ["add_ok", "add_ok"], {"last": "b'39'"}]"#.to_owned()), "{frames:?}");
+    assert!(frames.contains(&r#"[80, ["add_ok"], {"last": "b'39'"}]"#.to_owned()), "{frames:?}");
 }
 
 #[test]

@@ -69,7 +69,7 @@ pub const HANDLERS: ApiSection = ApiSection {
         entry(
             "node.view",
             "@",
-            "Returns a value that shows this node's state to checks and to the page. It can hold whatever a message can, and more of it. A view can only read state: sending, writing, starting timers and `put` raise `RuntimeError`. Don't change variables or use `random` in it.",
+            "Returns a value that shows this node's state to checks and to the page. It can hold whatever a message can, and more of it. A view can only read state: sending, writing, starting timers and `put` raise `RuntimeError`. Don't change variables or use `random` in it. The page draws the field `picture` beside the cluster, for example `{\"picture\": {\"kind\": \"cells\", \"rows\": {node.id: queue}}}`. The other kinds are `logs`, `table`, `ranges`, `intervals`, `ring`, `tree`, `graph`, `chart` and `timeline`.",
         ),
     ],
 };
