@@ -26,6 +26,11 @@ pub fn check_drawing(data: &Value) -> Result<(), String> {
     Ok(())
 }
 
+/// Reading JSON can change the last digit of a float, so fresh data takes the same way. The order of keys counts.
+pub fn is_stored_as(data: &Value, stored: &Value) -> bool {
+    Value::from_json(&data.to_json()).is_ok_and(|data| data.to_json() == stored.to_json())
+}
+
 /// Repeats a run with the task's picture, and returns the report of the repeat.
 pub fn check_run(run: &JudgedRun<'_>, program: &str) -> Result<ScenarioReport, Problem> {
     let (spec, name) = (run.task.picture_spec(None), run.task.picture.as_deref().unwrap_or_default());
@@ -58,8 +63,7 @@ pub fn probe(context: &TaskContext<'_>) -> ProbeResult {
 }
 
 fn check_figure(task: &Task, figure: &LessonFigure) -> Result<(), String> {
-    let is_stored =
-        |(event, data): (_, Value)| event == figure.event && data.to_json() == figure.data.to_json();
+    let is_stored = |(event, data): (_, Value)| event == figure.event && is_stored_as(&data, &figure.data);
     if find_figure(task, figure, Some(figure.event)).is_ok_and(is_stored) {
         return check_drawing(&figure.data).map_err(|message| format!("has a flaw: {message}"));
     }

@@ -4,6 +4,7 @@
 mod playthrough;
 
 use super::VerifyOptions;
+use super::pictures::is_stored_as;
 use playthrough::Playthrough;
 use protocol::live::LiveSetup;
 use serde::Serialize;
@@ -74,8 +75,8 @@ pub fn step_pictures(demo: &Demo, runs_starter: bool) -> Vec<Option<Value>> {
     Playthrough::play(&Rc::new(demo.clone()), setup).pictures
 }
 
-fn thumbnail(demo: &Demo, pictures: &[Option<Value>]) -> Option<String> {
-    pictures.get(demo.thumbnail_step? - 1)?.as_ref().map(Value::to_json)
+fn thumbnail(demo: &Demo, pictures: &[Option<Value>]) -> Option<Value> {
+    pictures.get(demo.thumbnail_step? - 1)?.clone()
 }
 
 /// Stores the thumbnails of the selected demos beside their TOML files.
@@ -90,7 +91,7 @@ pub fn write_thumbnails(
         if (filter == DEMOS_FOLDER || filter == format!("{DEMOS_FOLDER}/{slug}"))
             && let Some(data) = thumbnail(&demo, &step_pictures(&demo, false))
         {
-            crate::files::write(&folder.join(format!("{slug}.json")), data + "\n")?;
+            crate::files::write(&folder.join(format!("{slug}.json")), data.to_json() + "\n")?;
         }
     }
     Ok(())
@@ -98,10 +99,10 @@ pub fn write_thumbnails(
 
 /// A demo with a thumbnail shows its idea in a picture, so the starter must draw one too.
 fn picture_problem(demo: &Demo, setup: &LiveSetup, pictures: &[Option<Value>]) -> Option<&'static str> {
-    let stored = demo.card.thumbnail.as_ref().map(Value::to_json);
+    let stored = demo.card.thumbnail.as_ref().unwrap_or(&Value::Null);
     match demo.thumbnail_step.map(|_| thumbnail(demo, pictures))? {
         None => Some("there is no picture after the step of the thumbnail"),
-        drawn if *setup == demo.setup && drawn != stored => {
+        Some(data) if *setup == demo.setup && !is_stored_as(&data, stored) => {
             Some("the thumbnail is out of date. Run `verify` with `--bless`")
         }
         Some(_) => None,

@@ -6,10 +6,10 @@ use monty_types::MontyObject;
 use std::collections::BTreeMap;
 use trace::{ConnectionId, Event, EventKind, OpOutcome, Payload, ProcessId, StreamEvent, Time, Value};
 
-type Fields = Vec<(&'static str, MontyObject)>;
+type RowFields = Vec<(&'static str, MontyObject)>;
 
 /// The name of a list, an index in it, and the fields that are new there.
-pub type RowUpdate = (&'static str, usize, Fields);
+pub type RowUpdate = (&'static str, usize, RowFields);
 
 #[derive(Debug, Default)]
 pub struct RunRecords {
