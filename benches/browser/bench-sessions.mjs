@@ -4,7 +4,7 @@ import { framesPerSecond } from "./busy-cluster.mjs";
 import { CPU_SLOWDOWN } from "./first-run.mjs";
 import { demoFrame, element } from "../../tests/browser/support/host.mjs";
 import { longestTask } from "./main-thread.mjs";
-import { CLIPBOARD, RAFT, SANDBOX, configure, copyLink, keys, openSession, part, settled, withoutOfflineCopy } from "../../tests/browser/support/session.mjs";
+import { CLIPBOARD, RAFT, SANDBOX, configure, copyLink, keys, openSession, part, replayWith, settled, withoutOfflineCopy } from "../../tests/browser/support/session.mjs";
 
 const MESSAGES_MIN = 100;
 const EVENTS_MIN = 200_000;
@@ -62,6 +62,34 @@ export async function liveFrameRate(page, open) {
   const rate = await framesPerSecond(page);
   const longest = await longestTask(page, () => keys(page, "1", "c").then(() => framesPerSecond(page)));
   return { rate, longest };
+}
+
+// The page draws at most three pictures at once. Each of these has more data than fits, and changes at every tick.
+const LARGEST_PICTURE = `from sim import every, node
+ticks = []
+every(50, lambda: ticks.append(len(ticks)))
+@node.view
+def view():
+    items = [len(ticks) + place for place in range(40)]
+    keys = [{"label": f"{node.id}.{item}", "at": (item * 37 + int(node.id[1:]) * 11) % 360} for item in items]
+    return {"picture": [
+        {"kind": "logs", "rows": {node.id: items}},
+        {"kind": "ring", "size": 360, "nodes": [{"label": node.id, "at": int(node.id[1:]) * 40}], "keys": keys},
+        {"kind": "chart", "values": {node.id: len(ticks) % 17}},
+    ]}
+`;
+
+// Nine nodes change the picture about 20 times per real second.
+export async function pictureFrameRate(page, open) {
+  await withoutOfflineCopy(page);
+  await openSession({ page, open }, "#/sandbox?start=module:echo&speed=1");
+  await configure(page, { Nodes: 9 });
+  await keys(page, "1", "e");
+  await page.getByLabel("Run on").selectOption("all nodes");
+  await replayWith(page, LARGEST_PICTURE);
+  await keys(page, "Space");
+  await part(page, "drawing").waitFor();
+  return framesPerSecond(page);
 }
 
 // Returns the longest task while a session grows to its limit, and the viewer then goes back and acts near its end.

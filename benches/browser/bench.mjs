@@ -3,7 +3,7 @@
 
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { brotliCompressSync, constants } from "node:zlib";
-import { firstFrame, firstFrameOfEmbed, liveFrameRate, longestTaskOfLongSession } from "./bench-sessions.mjs";
+import { firstFrame, firstFrameOfEmbed, liveFrameRate, longestTaskOfLongSession, pictureFrameRate } from "./bench-sessions.mjs";
 import { frameRate, longestTaskOfLongRun } from "./busy-cluster.mjs";
 import { launch } from "../../tests/browser/support/chromium.mjs";
 import { run } from "../../tests/browser/support/course.mjs";
@@ -166,6 +166,7 @@ async function measureSessions() {
     atMost("first frame of a demo, CPU 4x slower", Math.min(...seconds), "s", 1),
     atLeast("live, 25 nodes, 100 messages", Math.round(rate), "frames/s", 60),
     taskRow("its longest task", longest),
+    atLeast("live, the largest picture", Math.round(await inNewPage(pictureFrameRate)), "frames/s", 60),
     taskRow("live, 200,000 events, longest task", await inNewPage(longestTaskOfLongSession)),
   ];
 }

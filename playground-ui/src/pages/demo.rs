@@ -1,13 +1,14 @@
-//! The page of one demo, and the list of all demos.
+//! The page of one demo.
 
-use crate::components::{GuidePanel, Header, Notice, NoticeLevel, SessionView, load_failure};
-use crate::hooks::{FetchState, HEADING_ID, use_demo, use_demo_list, use_new_session, use_page, use_view};
+use super::DemoList;
+use crate::components::{GuidePanel, Header, SessionView, load_failure};
+use crate::hooks::{FetchState, HEADING_ID, use_demo, use_new_session, use_page, use_view};
 use crate::route::Route;
 use crate::session::SessionOptions;
-use crate::strings::session::{demos as texts, sandbox};
+use crate::strings::session::demos as texts;
 use std::rc::Rc;
 use yew::prelude::*;
-use yew_router::prelude::{Link, use_location};
+use yew_router::prelude::use_location;
 
 #[derive(Properties, PartialEq)]
 pub struct DemoPageProps {
@@ -46,40 +47,4 @@ pub fn session_heading(title: &str) -> Html {
 
 pub fn loading() -> Html {
     html! { <p class="quiet session-busy" role="status">{ texts::LOADING }</p> }
-}
-
-#[derive(Properties, PartialEq)]
-pub struct DemoListProps {
-    /// The list stands in for a demo that doesn't exist.
-    #[prop_or_default]
-    pub is_fallback: bool,
-}
-
-#[component]
-pub fn DemoList(props: &DemoListProps) -> Html {
-    let (cards, retry) = use_demo_list();
-    use_page(texts::TITLE);
-    let card = |to: Route, title: &str, summary: &str| {
-        html! { <li><Link<Route> {to} classes="demo-card"><h2>{ title }</h2><p>{ summary }</p></Link<Route>></li> }
-    };
-    let list = match cards {
-        FetchState::Ready(cards) => html! {
-            <ol class="demo-cards" data-test="demos">
-                { for cards.iter().map(|demo| card(Route::demo(&demo.slug), &demo.title, &demo.summary)) }
-                { card(Route::Sandbox, sandbox::TITLE, sandbox::SUMMARY) }
-            </ol>
-        },
-        FetchState::Failed(reason) => load_failure(texts::LIST_FAILED, &reason, &retry),
-        FetchState::Loading | FetchState::NotFound => loading(),
-    };
-    html! {
-        <>
-            <Header />
-            <main class="home is-wide" id="content">
-                <div class="page-head">{ session_heading(texts::TITLE) }<p class="lead">{ texts::LEAD }</p></div>
-                if props.is_fallback { <Notice level={NoticeLevel::Warning} title={texts::MISSING} test_id="missing" /> }
-                { list }
-            </main>
-        </>
-    }
 }

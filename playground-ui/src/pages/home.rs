@@ -28,7 +28,7 @@ pub fn Home() -> Html {
                         <p class="lead">{ texts::LEAD }</p>
                         <div class="hero-course">{ progress.ready().as_deref().map(next_step) }</div>
                     </div>
-                    <InlineDemo slug={HOME_DEMO} />
+                    <InlineDemo slug={HOME_DEMO} is_cluster_only=true />
                 </div>
                 if !*has_storage {
                     <Notice key="storage" level={NoticeLevel::Warning} title={common::STORAGE_BLOCKED}

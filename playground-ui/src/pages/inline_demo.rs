@@ -3,6 +3,7 @@
 use super::demo::loading;
 use crate::components::{ClusterStill, SessionView, load_failure, render_code_spans};
 use crate::hooks::{FetchState, use_demo, use_new_session, use_session};
+use crate::player::PictureBox;
 use crate::route::Route;
 use crate::session::{LiveSession, SessionOptions};
 use crate::strings::session::demos;
@@ -15,13 +16,20 @@ use yew_router::prelude::Link;
 #[derive(Properties, PartialEq)]
 pub struct InlineDemoProps {
     pub slug: AttrValue,
+    /// Leaves out the picture of the data.
+    #[prop_or_default]
+    pub is_cluster_only: bool,
 }
 
 #[component]
-pub fn InlineDemo(InlineDemoProps { slug }: &InlineDemoProps) -> Html {
+pub fn InlineDemo(InlineDemoProps { slug, is_cluster_only }: &InlineDemoProps) -> Html {
     let (demo, retry) = use_demo(slug);
     let title = demo.ready().map(|demo| format!("{}. ", demo.card.title));
-    let content = match (use_new_session(demo.ready(), SessionOptions::default()), demo) {
+    let session = use_new_session(demo.ready(), SessionOptions::default());
+    use_memo(session.clone().filter(|_| *is_cluster_only), |session| {
+        session.iter().for_each(|session| session.player.set_picture_box(PictureBox::Hidden));
+    });
+    let content = match (session, demo) {
         (Some(session), _) => {
             html! { <SessionView {session} route={Route::demo(slug)} has_start_button=true /> }
         }
@@ -42,7 +50,7 @@ pub fn InlineDemo(InlineDemoProps { slug }: &InlineDemoProps) -> Html {
 
 /// The [`InlineDemo`] on the same page reports a failed download.
 #[component]
-pub fn DemoPictures(InlineDemoProps { slug }: &InlineDemoProps) -> Html {
+pub fn DemoPictures(InlineDemoProps { slug, .. }: &InlineDemoProps) -> Html {
     let (demo, _) = use_demo(slug);
     let Some(demo) = demo.ready() else { return Html::default() };
     let section = |picture: &DemoPicture| {

@@ -2,6 +2,7 @@
 
 mod course;
 mod demo;
+mod demo_list;
 mod home;
 mod inline_demo;
 mod not_found;
@@ -11,7 +12,8 @@ mod track;
 
 pub use course::CoursePage;
 pub use course::projects::ProjectsPage;
-pub use demo::{DemoList, DemoPage};
+pub use demo::DemoPage;
+pub use demo_list::DemoList;
 pub use home::Home;
 pub use not_found::NotFound;
 pub use sandbox::SandboxPage;

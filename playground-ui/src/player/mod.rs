@@ -3,9 +3,11 @@
 
 mod live;
 mod moments;
+mod pictures;
 mod playback;
 
 pub use moments::{KeyMoment, MomentTone};
+pub use pictures::PictureBox;
 
 use crate::state::SharedReport;
 use picture::{ClusterIndex, ClusterState, Flight, RunCursor};

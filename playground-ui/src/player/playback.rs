@@ -1,8 +1,10 @@
 //! The state of a player, and the rules for where its clock stops.
 
-use super::{KeyMoment, MomentTone};
+use super::pictures::LatestPicture;
+use super::{KeyMoment, MomentTone, PictureBox};
 use crate::state::SharedReport;
 use picture::{ClusterIndex, Playhead, RunCursor};
+use std::cell::RefCell;
 use trace::{Time, Trace};
 
 /// A long run is indexed over several frames, so that the page keeps responding.
@@ -29,6 +31,8 @@ pub struct Playback {
     pub(super) stop_at: Option<RunCursor>,
     pub(super) span: Time,
     pub(super) stepped_to: Option<RunCursor>,
+    pub(super) picture_box: PictureBox,
+    pub(super) latest_picture: RefCell<LatestPicture>,
     report: Option<SharedReport>,
     /// The end of the lead-up that is playing.
     target: Option<RunCursor>,

@@ -12,7 +12,7 @@ pub use commands::SessionCommand;
 pub use state::SessionState;
 pub use steps::{StepCard, StepPhase};
 
-use crate::player::{Player, PlayerSubscription};
+use crate::player::{PictureBox, Player, PlayerSubscription};
 use crate::services::AppServices;
 use std::cell::{Cell, Ref, RefCell};
 use std::rc::{Rc, Weak};
@@ -39,6 +39,9 @@ impl LiveSession {
     pub fn open(demo: Rc<Demo>, options: &SessionOptions, services: AppServices) -> Rc<Self> {
         let player = Player::live();
         player.set_badges(demo.badges.clone());
+        if demo.thumbnail_step.is_some() {
+            player.set_picture_box(PictureBox::Reserved);
+        }
         player.set_slowdown(options.slowdown.unwrap_or(demo.slowdown));
         let state = RefCell::new(SessionState::new(Rc::clone(&demo), player.clone(), options));
         let session = Rc::new_cyclic(|session: &Weak<Self>| {

@@ -3,7 +3,7 @@
 use super::steps::StepProgress;
 use super::worker::WorkerContact;
 use super::{SessionCommand, SessionOptions};
-use crate::player::{KeyMoment, MomentTone, Player};
+use crate::player::{KeyMoment, MomentTone, PictureBox, Player};
 use crate::strings::session::problems;
 use links::SessionLink;
 use picture::RunCursor;
@@ -129,6 +129,10 @@ impl SessionState {
         player.extend(run.trace.processes.clone(), run.trace.events[change.kept_events..].to_vec());
         player.add_views(run.views[change.kept_views..].to_vec());
         player.set_links(if run.trace.events.is_empty() { Vec::new() } else { run.links.clone() });
+        // The viewer's own code may draw nothing, unlike the demo's module.
+        if run.record().setup.program.is_some() {
+            player.set_picture_box(PictureBox::IfNeeded);
+        }
         let moments = change.views.iter().filter_map(|view| {
             let (title, text) = demo.caption(&run.trace, view)?;
             let cursor = RunCursor::after(&run.trace, view.event.index() + 1);

@@ -4,6 +4,7 @@ mod course;
 mod culprit;
 mod debugger;
 mod failures;
+mod figure;
 mod files;
 mod report;
 mod run_view;
@@ -20,6 +21,7 @@ pub use failures::{
     FailureAction, FailureFocus, PlayAction, PlayState, SearchPanel, SeedSweep, StoryAction, StoryPhase,
     StoryState, ToolProblem,
 };
+pub use figure::{AwaitedFigure, FigurePlan};
 pub use files::{EditorFile, EditorFiles, FileLines, file_name, program_files};
 pub use report::{OutputLine, SharedReport, join_report_parts};
 pub use run_view::{

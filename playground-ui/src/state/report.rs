@@ -30,6 +30,11 @@ impl Deref for SharedReport {
 }
 
 impl SharedReport {
+    /// Returns whether the run hit a limit. Repeating it would keep a worker busy until it hits the limit again.
+    pub fn was_aborted(&self) -> bool {
+        self.diagnostics.iter().any(|diagnostic| diagnostic.severity == Severity::Fatal)
+    }
+
     /// Returns the first exception of a run that did not pass, and the event that reports it.
     pub fn exception(&self) -> Option<(&Diagnostic, Option<EventId>)> {
         let is_exception =

@@ -2,6 +2,7 @@
 
 use super::debugger::{DebuggerAction, DebuggerState};
 use super::failures::{FailureAction, FailureTools, PlannedReport};
+use super::figure::{AwaitedFigure, FigurePlan};
 use super::report::SharedReport;
 use super::run_view::{Inspection, RunViewAction, RunViewState};
 use super::runs::{RunConfig, RunResults, RunStatus};
@@ -37,8 +38,10 @@ pub struct TaskState {
     pub run_view: RunViewState,
     pub failures: FailureTools,
     pub debugger: DebuggerState,
-    /// The latest run that one of the failure tools has opened in the run view.
-    planned: Option<PlannedReport>,
+    /// The latest run that a figure or one of the failure tools has opened in the run view.
+    pub(super) planned: Option<PlannedReport>,
+    pub awaited_figure: Option<AwaitedFigure>,
+    pub(super) loaded_figure: Option<(SharedReport, Rc<FigurePlan>)>,
     pub workbench: Workbench,
     pub hints_revealed: usize,
     pub solution: SolutionVisibility,
@@ -103,6 +106,9 @@ pub enum TaskAction {
     ListUpdate(JobUpdate),
     RunUpdate(JobUpdate),
     InspectUpdate(EventId, JobUpdate),
+    /// The learner clicked the lesson's figure of this name.
+    OpenFigure(String),
+    FigureUpdate(Rc<FigurePlan>, JobUpdate),
     ShowRun(SharedReport),
     /// Brings a run into view, and then changes its selection.
     ShowInRun(SharedReport, RunViewAction),
@@ -138,6 +144,8 @@ impl TaskState {
             failures: FailureTools::default(),
             debugger: DebuggerState::default(),
             planned: None,
+            awaited_figure: None,
+            loaded_figure: None,
             workbench: Workbench::default(),
             hints_revealed: 0,
             solution: SolutionVisibility::default(),
@@ -195,6 +203,10 @@ impl TaskState {
             TaskAction::OpenStage(number, progress) => self.open_stage(number, progress),
             TaskAction::RevealHint => self.hints_revealed += 1,
             TaskAction::SetSolution(solution) => self.solution = solution,
+            TaskAction::OpenFigure(name) => {
+                self.awaited_figure = Some(AwaitedFigure { name, has_failed: false })
+            }
+            TaskAction::FigureUpdate(plan, update) => self.handle_figure_update(plan, update),
             TaskAction::ShowRun(report) => _ = self.show(&report),
             TaskAction::ShowInRun(report, action) => self.show(&report).apply(action),
             TaskAction::ShowWitness(report, check) => self.show(&report).show_witness(&check),
@@ -203,6 +215,14 @@ impl TaskState {
             TaskAction::RunView(action) => self.run_view.apply(action),
             TaskAction::Debugger(action) => self.debugger.apply(action, &mut self.run_view),
             TaskAction::ListVisits(line) => self.list_visits(line),
+        }
+        self.update_debugger();
+    }
+
+    /// The debugger would show the code of the solution in a figure's run.
+    fn update_debugger(&mut self) {
+        if self.debugger.is_open && self.shown_figure().is_some() {
+            self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
         }
         self.debugger.follow(&self.run_view);
     }
@@ -227,7 +247,7 @@ impl TaskState {
     /// The story of an earlier failure would stand above the new results, so it closes.
     fn start_run(&mut self, config: RunConfig) {
         self.runs.start(config);
-        self.failures.focus = None;
+        (self.failures.focus, self.awaited_figure) = (None, None);
         self.workbench.start_run();
     }
 
@@ -235,7 +255,7 @@ impl TaskState {
     fn open_stage(&mut self, number: usize, progress: TaskProgress) {
         (self.stage, self.progress, self.hints_revealed) = (Some(number), progress, 0);
         self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
-        (self.runs, self.run_view, self.planned) = Default::default();
+        (self.runs, self.run_view, self.planned, self.awaited_figure) = Default::default();
         (self.failures.focus, self.failures.search, self.failures.sweep) = (None, None, None);
         self.workbench.results_tab = ResultsTab::Results;
         self.workbench.apply(WorkbenchAction::ShowReading(Reading::Lesson));
@@ -285,7 +305,7 @@ impl TaskState {
         self.shown_run().is_some_and(|(config, _)| *config.program != self.draft.text)
     }
 
-    /// Returns the plan of the run view's run, if one of the failure tools has opened it.
+    /// Returns the plan of the run view's run, if a figure or one of the failure tools has opened it.
     pub fn shown_plan(&self) -> Option<&RunPlan> {
         let report = &self.run_view.run.as_ref()?.report;
         self.planned.as_ref().filter(|planned| planned.report == *report).map(|planned| &planned.plan)

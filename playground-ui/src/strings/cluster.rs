@@ -17,6 +17,7 @@ pub const AS_TEXT: &str = "As text";
 pub const AT_START: &str = "Press Play to watch the run, or step through it one event at a time.";
 pub const WHILE_PLAYING: &str = "Each dot is a message: filled for a request, hollow for a response.";
 pub const AT_END: &str = "The run is over.";
+pub const NO_DATA: &str = "The data appears here as the run plays.";
 pub const PROCESS: &str = "Process";
 pub const STATE: &str = "State";
 pub const RUNNING: &str = "running";

@@ -12,6 +12,25 @@ pub mod demos {
     pub const START: &str = "Start the cluster";
     pub const INVITATION: &str = "Start the cluster, then break it. ";
     pub const TOUR: &str = "Explain it step by step";
+    pub const OWN: &str = "Your own cluster";
+
+    /// Returns the heading for a folder of demos. An author's own folder shows its name.
+    pub fn topic(folder: &str) -> String {
+        match folder {
+            "consensus" => "Consensus and transactions",
+            "messaging" => "Messages and connections",
+            "replication" => "Replication",
+            "time" => "Clocks and order",
+            "coordination" => "Locks and leases",
+            "storage" => "Storage engines",
+            "scaling" => "Spreading the load",
+            "processing" => "Search and stream processing",
+            "operations" => "Running in production",
+            "" => "More demos",
+            other => return other.replace('-', " "),
+        }
+        .to_owned()
+    }
 }
 
 /// The line above the stage.

@@ -32,6 +32,15 @@ pub mod panes {
     }
 }
 
+/// A figure in a lesson.
+pub mod figure {
+    pub const OPEN: &str = "Open this run";
+    pub const OPENING: &str = "Opening…";
+    pub const FAILED: &str = "Couldn't open the run. Try again.";
+    pub const OF_SOLUTION: &str = "The solution's run";
+    pub const OF_STARTER: &str = "The starter's run";
+}
+
 pub mod lesson {
     pub const PANE: &str = "Lesson and reference";
     pub const TITLE: &str = "Lesson";

@@ -5,11 +5,11 @@ use super::flights::{Flight, FlightEnd, FlightKey, FlightTable};
 use super::series::EventSeries;
 use super::views::LookTable;
 use super::{MomentKind, RunCursor};
-use crate::{DowntimeReason, network_shape};
+use crate::{DowntimeReason, PictureHistory, network_shape};
 use std::collections::BTreeMap;
 use trace::{
     ConnectionId, DropReason, EventId, EventKind, FaultId, FaultKind, MessageId, ProcessId, ProcessKind,
-    StreamEvent, Time, Trace, ViewSnapshot,
+    StreamEvent, Time, Trace, ViewChange, ViewSnapshot,
 };
 
 /// The assumed duration of a hop until a message has arrived.
@@ -21,6 +21,8 @@ pub struct ClusterIndex {
     pub links: Vec<(ProcessId, ProcessId)>,
     /// In a live session, every cut is a fault, because the setup states the network's shape.
     pub is_live: bool,
+    /// A live session feeds this through its views. A recorded run gets its parts from the worker.
+    pub pictures: PictureHistory,
     events: usize,
     hop: Option<Time>,
     sends: EventSeries<(ProcessId, ProcessId)>,
@@ -79,9 +81,14 @@ impl ClusterIndex {
     }
 
     pub fn add_view(&mut self, change: ViewSnapshot) {
-        let (event, process) = (change.event, change.process);
+        let ViewSnapshot { event, at, process, .. } = change;
+        let is_removed = change.change == ViewChange::Removed;
         if self.looks.add(change) {
             self.moments.insert(event, MomentKind::Elected(process));
+        }
+        if self.is_live {
+            let part = self.looks.picture(process).filter(|_| !is_removed).cloned();
+            self.pictures.add(event, at, Some(process), part);
         }
     }
 
@@ -105,6 +112,7 @@ impl ClusterIndex {
         self.first_error = self.first_error.filter(|event| event.index() < events);
         self.flights.truncate(RunCursor::after(trace, events));
         self.looks.truncate(events);
+        self.pictures.truncate(events);
         self.sends.truncate(events);
         self.invocations.truncate(events);
         self.moments.truncate(events);

@@ -41,6 +41,21 @@ impl StageSize {
         Self { width: width / scale, height: height / scale, scale }
     }
 
+    /// Magnifies a stage that shares its room with a picture, as far as its nodes allow. One node needs little
+    /// height in a wide stage, and little width in a high one.
+    #[must_use]
+    pub fn magnified(self, is_one_node: bool, scale_max: f64) -> Self {
+        let (width, height) = (self.width * self.scale, self.height * self.scale);
+        let fit = |needed: (f64, f64)| (width / needed.0).min(height / needed.1);
+        let scale = if is_one_node {
+            fit((WIDE_MIN, 150.0)).max(fit((230.0, 330.0)))
+        } else {
+            fit((480.0, HEIGHT_MIN))
+        };
+        let scale = scale.min(scale_max).max(self.scale);
+        Self { width: width / scale, height: height / scale, scale }
+    }
+
     /// Trades the space between the nodes for larger text.
     #[must_use]
     pub fn projected(width: f64, height: f64) -> Self {
@@ -73,6 +88,8 @@ pub struct ClusterLayout {
     pub seats: Vec<Seat>,
     /// The lines between the sides of a partition, from top to bottom.
     pub walls: Vec<(StagePoint, StagePoint)>,
+    /// The nodes that stand in the order of a picture's ring.
+    pub ring: Vec<ProcessId>,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -86,7 +103,19 @@ struct StageArea {
 impl ClusterLayout {
     #[must_use]
     pub fn new(trace: &Trace, index: &ClusterIndex, groups: &[Vec<ProcessId>], size: StageSize) -> Self {
-        let mut layout = Self { seats: vec![Seat::default(); trace.processes.len()], walls: Vec::new() };
+        Self::around_ring(trace, index, groups, size, &[])
+    }
+
+    /// Seats the nodes that `ring` names clockwise in that order, and the other nodes after them.
+    #[must_use]
+    pub fn around_ring(
+        trace: &Trace,
+        index: &ClusterIndex,
+        groups: &[Vec<ProcessId>],
+        size: StageSize,
+        ring: &[String],
+    ) -> Self {
+        let mut layout = Self { seats: vec![Seat::default(); trace.processes.len()], ..Self::default() };
         let mut area = StageArea {
             left: 6.0,
             top: TOP_MARGIN,
@@ -104,8 +133,13 @@ impl ClusterLayout {
                 );
             }
         }
-        let nodes = processes_of(trace, ProcessKind::Node);
-        let (shape, rows) = (shaped(&nodes, &index.links), index.looks.rows.max(1));
+        let mut nodes = processes_of(trace, ProcessKind::Node);
+        let place =
+            |node: &ProcessId| ring.iter().position(|name| *name == trace.processes[node.index()].name);
+        nodes.sort_by_cached_key(|node| place(node).unwrap_or(usize::MAX));
+        layout.ring = nodes.iter().copied().take_while(|node| place(node).is_some()).collect();
+        let shape = if layout.ring.is_empty() { shaped(&nodes, &index.links) } else { None };
+        let rows = index.looks.rows.max(1);
         let is_split = shape.is_none() && (2..=SIDES_MAX).contains(&groups.len());
         layout.seat_nodes(&[(&nodes, shape.unwrap_or_else(|| circle(nodes.len())), area)], rows);
         if is_split {

@@ -3,7 +3,8 @@
 use trace::{Time, Value};
 
 /// These fields have a shape of their own, so they never become badges.
-const DRAWN_FIELDS: [&str; 7] = ["role", "deadline", "timeout", "votes", "log", "highlight", "neighbours"];
+const DRAWN_FIELDS: [&str; 8] =
+    ["role", "deadline", "timeout", "votes", "log", "highlight", "neighbours", "picture"];
 const BADGES_MAX: usize = 3;
 const VALUE_CHARS_MAX: usize = 12;
 /// A badge of this length fits inside a node.

@@ -4,7 +4,7 @@ use super::NodeLook;
 use super::series::EventSeries;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use trace::{CurrentViews, ProcessId, ViewChange, ViewSnapshot};
+use trace::{CurrentViews, ProcessId, Value, ViewChange, ViewSnapshot};
 
 /// A change can't be undone, so cutting back applies up to this many changes to an earlier copy.
 const CHECKPOINT_INTERVAL: usize = 1_024;
@@ -42,6 +42,11 @@ impl LookTable {
             self.checkpoints.push(self.current.clone());
         }
         is_elected
+    }
+
+    /// Returns the field `picture` of a node's latest view.
+    pub fn picture(&self, process: ProcessId) -> Option<&Value> {
+        self.current.get(process)?.get("picture")
     }
 
     pub fn after(&self, process: ProcessId, events: usize) -> Option<&Rc<NodeLook>> {

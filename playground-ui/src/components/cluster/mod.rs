@@ -1,4 +1,4 @@
-//! The cluster view: a stage with nodes and moving messages, a caption, and the controls of a [`Player`]. It
+//! The cluster view: a stage with nodes and moving messages, a picture of their data, a caption, and the controls of a [`Player`]. It
 //! shows recorded runs and live sessions alike.
 
 mod caption;
@@ -7,6 +7,7 @@ mod legend;
 mod motion;
 mod network;
 mod process;
+mod scene;
 mod stage;
 mod still;
 mod text;
@@ -23,7 +24,7 @@ use crate::strings::cluster as texts;
 use caption::ClusterCaption;
 use legend::ClusterLegend;
 use picture::ClusterTarget;
-use stage::ClusterStage;
+use scene::ClusterScene;
 use text::ClusterText;
 use trace::{ProcessId, Time};
 use transport::TransportBar;
@@ -67,7 +68,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         <div ref={node} class="cluster" data-test="cluster" data-playing={is_playing.to_string()}
             onkeydown={player.callback(handle_key)}>
             <div class="cluster-frame">
-                <ClusterStage ..props.clone() />
+                <ClusterScene ..props.clone() />
                 { props.overlay.clone() }
             </div>
             if let Some(caption) = &props.caption {

@@ -6,16 +6,18 @@ use super::gestures::use_gestures;
 use super::motion::MotionLayer;
 use super::network::{line, network};
 use super::process::ProcessGlyph;
+use super::scene::is_one_node;
 use crate::describe::cluster::{call_summary, fault_name};
 use crate::hooks::{prefers_reduced_motion, use_frames, use_player, use_size};
 use crate::player::Player;
 use crate::strings::cluster as texts;
 use picture::{
     ClusterLayout, ClusterState, ClusterTarget, MessageDot, ProcessPicture, StageSize, message_dots,
+    ring_order,
 };
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
-use web_sys::HtmlElement;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// Nodes take this long to move to the sides of a partition and back.
@@ -60,17 +62,19 @@ pub struct StageLayerProps {
 pub fn ClusterStage(props: &ClusterViewProps) -> Html {
     let (player, node) = (&props.player, use_node_ref());
     let (width, height) = use_size(&node, (560.0, 340.0));
-    let measure = if props.is_projected { StageSize::projected } else { StageSize::from_pixels };
-    let (size, is_still) = (measure(width, height), prefers_reduced_motion());
+    let (size, is_still) = (stage_size(props, width, height), prefers_reduced_motion());
     let (revision, _) = use_player(player, |player| (player.playback().revision, player.cursor().events));
     let mut state = player.state();
     if props.on_split.is_some() {
         state.show_all_links();
     }
-    let layout =
-        use_memo((player.clone(), revision, state.groups.clone(), size), |(player, _, groups, size)| {
-            player.read(|trace, index| ClusterLayout::new(trace, index, groups, *size))
-        });
+    let ring = player.picture().map(|data| ring_order(&data)).unwrap_or_default();
+    let layout = use_memo(
+        (player.clone(), revision, state.groups.clone(), size, ring),
+        |(player, _, groups, size, ring)| {
+            player.read(|trace, index| ClusterLayout::around_ring(trace, index, groups, *size, ring))
+        },
+    );
     let layout = use_glide(layout, is_still);
     let (state, marked) = (Rc::new(state), props.marked.clone());
     let content = StageContent { player: player.clone(), state, layout, size, marked, is_still };
@@ -94,9 +98,18 @@ pub fn ClusterStage(props: &ClusterViewProps) -> Html {
     }
 }
 
+fn stage_size(props: &ClusterViewProps, width: f64, height: f64) -> StageSize {
+    let (size, scale_max) = if props.is_projected {
+        (StageSize::projected(width, height), f64::MAX)
+    } else {
+        (StageSize::from_pixels(width, height), 1.0)
+    };
+    if props.player.has_picture_box() { size.magnified(is_one_node(&props.player), scale_max) } else { size }
+}
+
 /// Lets the styles of an overlay find the middle of the nodes.
 fn publish_centre(stage: &NodeRef, (x, y): (f64, f64)) -> Option<()> {
-    let frame: HtmlElement = stage.get()?.parent_element()?.unchecked_into();
+    let frame: HtmlElement = stage.cast::<Element>()?.closest(".cluster-frame").ok()??.unchecked_into();
     frame.style().set_property("--nodes-x", &format!("{}px", x as i32)).ok()?;
     frame.style().set_property("--nodes-y", &format!("{}px", y as i32)).ok()
 }
@@ -130,13 +143,14 @@ fn StateLayer(props: &StageLayerProps) -> Html {
     }
 }
 
-/// Returns a layout that glides to `target` when a partition begins or ends.
+/// Returns a layout that glides to `target` when a partition begins or ends, or the order on a ring changes.
 #[hook]
 fn use_glide(target: Rc<ClusterLayout>, is_still: bool) -> Rc<ClusterLayout> {
     let update = use_force_update();
     let glide = use_mut_ref(|| (Rc::clone(&target), Rc::clone(&target), 1.0));
     let (mut from, previous, mut progress) = glide.borrow().clone();
-    if previous != target && !is_still && !(previous.walls.is_empty() && target.walls.is_empty()) {
+    let is_split = !previous.walls.is_empty() || !target.walls.is_empty();
+    if previous != target && !is_still && (is_split || previous.ring != target.ring) {
         (from, progress) = (Rc::new(previous.blended(&from, progress)), 0.0);
     }
     glide.replace((Rc::clone(&from), Rc::clone(&target), progress));

@@ -1,6 +1,6 @@
-//! The stage alone, as a picture without controls.
+//! The stage and the picture of the data, without controls.
 
-use super::stage::ClusterStage;
+use super::scene::ClusterScene;
 use crate::hooks::use_clock;
 use crate::player::Player;
 use yew::prelude::*;
@@ -18,7 +18,7 @@ pub fn ClusterStill(ClusterStillProps { player, label }: &ClusterStillProps) -> 
     use_clock(player, &node);
     html! {
         <div ref={node} role="img" aria-label={label}>
-            <div ~inert={true}><ClusterStage player={player.clone()} /></div>
+            <div ~inert={true}><ClusterScene player={player.clone()} /></div>
         </div>
     }
 }

@@ -1,6 +1,7 @@
-//! The stage in words: a table of the processes and a list of the messages under way. Its buttons let a
+//! The stage in words: a table of the processes, the picture of their data, and a list of the messages under way. Its buttons let a
 //! keyboard pick what a pointer can pick on the stage.
 
+use super::scene::PictureText;
 use super::{ClusterPick, ClusterViewProps};
 use crate::describe::cluster::{call_summary, flight_label, process_name};
 use crate::hooks::use_player;
@@ -36,6 +37,7 @@ pub fn ClusterText(props: &ClusterViewProps) -> Html {
                 <thead><tr><th scope="col">{ texts::PROCESS }</th><th scope="col">{ texts::STATE }</th></tr></thead>
                 <tbody>{ for state.processes.iter().map(row) }</tbody>
             </table>
+            <PictureText player={player.clone()} />
             <p>{ texts::under_way(flights.len()) }</p>
             <ul>{ for flights.iter().take(MESSAGES_MAX).map(item) }</ul>
         </div>

@@ -2,7 +2,9 @@
 //! can't inject a script.
 
 use super::code::CodeBlock;
+use crate::components::lesson::figure::FigureView;
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
+use tracks::FIGURE_SCHEME;
 use yew::prelude::*;
 
 pub fn render(text: &str) -> Html {
@@ -42,6 +44,8 @@ struct MarkdownRenderer {
     children: Vec<Html>,
     text: String,
     in_table_head: bool,
+    /// The open paragraph has a figure, which is not allowed inside a `<p>`.
+    has_figure: bool,
     alignments: Vec<Alignment>,
     column: usize,
 }
@@ -81,7 +85,7 @@ impl MarkdownRenderer {
                 };
                 OpenElement::Code { language }
             }
-            Tag::Image { .. } => OpenElement::Image,
+            Tag::Image { dest_url, .. } if !dest_url.starts_with(FIGURE_SCHEME) => OpenElement::Image,
             Tag::HtmlBlock | Tag::MetadataBlock(_) => OpenElement::Ignored,
             other => OpenElement::Node(other),
         };
@@ -114,6 +118,11 @@ impl MarkdownRenderer {
     fn element(&mut self, tag: Tag<'static>, content: Vec<Html>) -> Html {
         let content: Html = content.into_iter().collect();
         match tag {
+            Tag::Paragraph if std::mem::take(&mut self.has_figure) => html! { <div>{ content }</div> },
+            Tag::Image { dest_url, .. } => {
+                self.has_figure = matches!(self.stack.last(), Some((OpenElement::Node(Tag::Paragraph), _)));
+                html! { <FigureView name={dest_url[FIGURE_SCHEME.len()..].to_owned()} caption={content} /> }
+            }
             Tag::Paragraph => html! { <p>{ content }</p> },
             Tag::Heading { level, .. } => heading(level, content),
             Tag::BlockQuote(_) => html! { <blockquote>{ content }</blockquote> },
@@ -137,7 +146,6 @@ impl MarkdownRenderer {
             | Tag::Subscript
             | Tag::CodeBlock(_)
             | Tag::HtmlBlock
-            | Tag::Image { .. }
             | Tag::MetadataBlock(_) => content,
         }
     }

@@ -1,6 +1,7 @@
 //! The lesson of a task, with its sources.
 
 pub mod achievement;
+pub mod figure;
 pub mod hints;
 pub mod solution;
 pub mod sources;

@@ -33,6 +33,10 @@ pub struct RunViewProps {
     pub run_view: RunViewState,
     /// A run that consists of chosen moves has no seed.
     pub has_seed: bool,
+    /// Says whose run this is, unless it is the learner's.
+    pub origin: Option<&'static str>,
+    /// Whether a picture is going to arrive with the badges.
+    pub has_picture: bool,
     pub on_action: Callback<RunViewAction>,
     pub on_inspect: Callback<EventId>,
     /// The controls at the end of the head.
@@ -65,11 +69,9 @@ struct OpenRunProps {
 
 #[component]
 fn OpenRun(props: &OpenRunProps) -> Html {
-    let OpenRunProps {
-        run,
-        view: RunViewProps { run_view, has_seed, on_action, on_inspect, tools, debugger },
-    } = props;
-    let player = use_run_player(run, run_view, on_action);
+    let OpenRunProps { run, view: RunViewProps { run_view, on_action, on_inspect, tools, debugger, .. } } =
+        props;
+    let player = use_run_player(run, &props.view);
     let (picked, on_pick) = use_picked(&player, &props.view);
     let witness_bar =
         run_view.witness.as_ref().map(|cursor| witness_bar(cursor, props, &player)).unwrap_or_default();
@@ -84,8 +86,7 @@ fn OpenRun(props: &OpenRunProps) -> Html {
                     onclick={present.reform(|_| true)}><Icon icon={IconKind::Present} /></button>
                 { tools.clone() }
             </header>
-            <h2 class="run-title" title={run.report.title.clone()}><span>{ run.report.title.clone() }</span>{ " " }
-                <span class="run-seed" hidden={!has_seed}>{ texts::SEED }{ " " }{ run.report.seed }</span></h2>
+            { title(props) }
             <div class="run-body">
                 if *is_presenting {
                     <RunPresenter {player} title={run.report.title.clone()} on_exit={present.reform(|()| false)} />
@@ -103,6 +104,18 @@ fn OpenRun(props: &OpenRunProps) -> Html {
             </div>
             <div class="run-debugger">{ debugger.clone() }</div>
         </section>
+    }
+}
+
+fn title(OpenRunProps { run, view }: &OpenRunProps) -> Html {
+    html! {
+        <h2 class="run-title" title={run.report.title.clone()}>
+            <span>
+                if let Some(origin) = view.origin { <span class="run-origin">{ origin }</span>{ " " } }
+                { run.report.title.clone() }
+            </span>{ " " }
+            <span class="run-seed" hidden={!view.has_seed}>{ texts::SEED }{ " " }{ run.report.seed }</span>
+        </h2>
     }
 }
 

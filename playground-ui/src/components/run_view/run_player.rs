@@ -1,7 +1,8 @@
 //! Plays the run of a task, and keeps the player and the selected event in step with each other.
 
+use super::RunViewProps;
 use crate::hooks::prefers_reduced_motion;
-use crate::player::{KeyMoment, MomentTone, Player, PlayerEvent};
+use crate::player::{KeyMoment, MomentTone, PictureBox, Player, PlayerEvent};
 use crate::session::SessionOptions;
 use crate::state::{IndexedRun, RunViewAction, RunViewState, RunViewTab, failure_event};
 use crate::strings::cluster as texts;
@@ -10,12 +11,16 @@ use trace::{CheckReport, Outcome, ScenarioReport};
 use yew::prelude::*;
 
 #[hook]
-pub fn use_run_player(
-    run: &IndexedRun,
-    run_view: &RunViewState,
-    on_action: &Callback<RunViewAction>,
-) -> Player {
-    let player = (*use_memo(run.report.clone(), |report| Player::recorded(report.clone()))).clone();
+pub fn use_run_player(run: &IndexedRun, view: &RunViewProps) -> Player {
+    let RunViewProps { run_view, on_action, has_picture, .. } = view;
+    let player = use_memo(run.report.clone(), |report| {
+        let player = Player::recorded(report.clone());
+        if *has_picture && !report.was_aborted() {
+            player.set_picture_box(PictureBox::Reserved);
+        }
+        player
+    });
+    let player = (*player).clone();
     use_effect_with((player.clone(), on_action.clone()), |(player, on_action)| {
         if let Some(slowdown) = SessionOptions::current().slowdown {
             player.set_slowdown(slowdown);
@@ -55,6 +60,8 @@ fn use_loaded_badges(player: &Player, run_view: &RunViewState) {
             }
             player.set_badges(badges.names.clone());
             player.add_views(badges.views.clone());
+            player.add_pictures(badges.pictures.clone());
+            player.set_picture_box(PictureBox::IfNeeded);
         }
     });
 }

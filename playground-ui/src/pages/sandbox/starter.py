@@ -48,5 +48,5 @@ def compare_and_set(msg: dict) -> None:
 
 @node.view
 def view() -> dict:
-    """The picture shows these fields on the node."""
+    """The cluster view shows these fields on the node."""
     return data

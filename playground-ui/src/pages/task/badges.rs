@@ -1,10 +1,10 @@
-//! Asks the worker for the state of the nodes whenever the run view opens another run.
+//! Asks the worker for the state of the nodes and its picture whenever the run view opens another run.
 
-use crate::state::{RunViewAction, TaskAction, TaskState};
+use crate::state::{RunViewAction, SharedReport, TaskAction, TaskState, failure_event};
 use crate::supervisor::{JobUpdate, Supervisor};
 use protocol::{Request, Response};
 use std::rc::Rc;
-use trace::Severity;
+use trace::{EventId, Outcome};
 use tracks::Task;
 use yew::prelude::*;
 
@@ -17,16 +17,16 @@ pub fn use_badges(task: &Rc<Task>, supervisor: Option<Supervisor>, state: &UseRe
             return;
         };
         let report = run.report.clone();
-        // A run that hit a limit would keep the worker busy until it hits the limit again.
-        if report.diagnostics.iter().any(|diagnostic| diagnostic.severity == Severity::Fatal) {
+        if report.was_aborted() {
             return;
         }
+        let figure = state.shown_figure();
         let request = Request::Badges {
             program: config.programs(&task).own,
             plan,
             events: report.statistics.events,
-            picture: task.picture_spec(None),
-            exact: Vec::new(),
+            picture: task.picture_spec(figure.map(|figure| figure.picture.as_str())),
+            exact: failure_events(&report).into_iter().chain(figure.map(|figure| figure.event)).collect(),
         };
         let on_update = Callback::from(move |update| {
             if let JobUpdate::Response(response) = update
@@ -41,4 +41,16 @@ pub fn use_badges(task: &Rc<Task>, supervisor: Option<Supervisor>, state: &UseRe
         });
         supervisor.submit(&request, on_update);
     });
+}
+
+/// Returns the events at which the run view stops to show a failure. Each costs a drawing, so a long witness is cut short.
+fn failure_events(report: &SharedReport) -> Vec<EventId> {
+    const EVENTS_PER_CHECK_MAX: usize = 8;
+    let mut events = Vec::from_iter(report.exception().and_then(|(_, event)| event));
+    for check in &report.checks {
+        if let Outcome::Fail { witness, .. } = &check.outcome {
+            events.extend(witness.iter().copied().take(EVENTS_PER_CHECK_MAX).chain(failure_event(witness)));
+        }
+    }
+    events
 }

@@ -3,6 +3,7 @@
 
 use super::controller::{TaskController, use_task_controller};
 use super::keys::use_shortcuts;
+use super::lesson_figures::use_lesson_figures;
 use super::navigation::{breadcrumbs, tabs, use_itinerary};
 use super::panes::Panes;
 use crate::components::{Header, PaneEdge, Splitter};
@@ -55,6 +56,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     use_page(&itinerary.title);
     use_shortcuts(&panes, &frame);
     use_saved_workbench(bench);
+    let figures = use_lesson_figures(&controller, &run);
     let on_panel =
         controller.on_action.reform(|panel| TaskAction::Workbench(WorkbenchAction::ShowPanel(panel)));
     html! {
@@ -65,7 +67,7 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
                 data-lesson={bench.shows_lesson(is_wide).to_string()} data-maximized={bench.maximized.map(Pane::slug)}>
                 // The lesson's heading is out of view while the lesson is closed.
                 <h1 class="visually-hidden spare-title">{ &task.card.title }</h1>
-                <div ref={&lesson} class="workspace-lesson">{ panes.lesson() }</div>
+                <div ref={&lesson} class="workspace-lesson">{ panes.lesson(figures) }</div>
                 <Splitter name="lesson-width" label={texts::LESSON_WIDTH} pane={lesson} edge={PaneEdge::Right} />
                 { panes.editor() }
                 <Splitter name="results-height" label={texts::RESULTS_HEIGHT} pane={results.clone()} edge={PaneEdge::Top} />

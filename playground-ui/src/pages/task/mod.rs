@@ -8,6 +8,7 @@ mod failure_jobs;
 mod figures;
 mod keys;
 mod layout;
+mod lesson_figures;
 mod navigation;
 mod panes;
 mod stages;

@@ -4,10 +4,10 @@ use super::controller::TaskController;
 use super::figures::ProjectFigures;
 use super::navigation::{Itinerary, next_links};
 use crate::components::{
-    ApiReference, Debugger, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart, FilesPane,
-    FocusPane, FunctionList, Hints, Icon, IconKind, Lesson, NodeProgramsSelect, Output, RareFailures,
-    Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView, SeedField, SolutionDialogs, ToolContext,
-    debug_button, maximize_button, pane_tab, traced_lines,
+    ApiReference, Debugger, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart,
+    FigureContext, FilesPane, FocusPane, FunctionList, Hints, Icon, IconKind, Lesson, NodeProgramsSelect,
+    Output, RareFailures, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView, SeedField,
+    SolutionDialogs, ToolContext, debug_button, maximize_button, pane_tab, traced_lines,
 };
 use crate::editor::{EditorHandle, EditorMark};
 use crate::route::Route;
@@ -15,7 +15,7 @@ use crate::state::{
     FailureAction, FailureFocus, FileLines, Pane, Reading, ResultsTab, RunConfig, RunStatus, StageProgress,
     StoryAction, TaskAction, WorkbenchAction,
 };
-use crate::strings::task::{lesson, panes as texts, results};
+use crate::strings::task::{figure, lesson, panes as texts, results};
 use protocol::failure::RunPlan;
 use protocol::{FIRST_SEED, NodePrograms, Submission};
 use std::rc::Rc;
@@ -69,7 +69,7 @@ impl Panes<'_> {
         })
     }
 
-    pub fn lesson(&self) -> Html {
+    pub fn lesson(&self, figures: FigureContext) -> Html {
         let state = &self.controller.state;
         let selected = state.workbench.reading;
         let tab = |reading, label| {
@@ -94,7 +94,9 @@ impl Panes<'_> {
                 </header>
                 <div class="lesson-column" tabindex="0" role="group" aria-label={lesson::TITLE}
                     data-covered={(selected != Reading::Lesson).to_string()}>
-                    <Lesson task={self.task} progress={state.progress} stage={self.controller.stage} />
+                    <ContextProvider<FigureContext> context={figures}>
+                        <Lesson task={self.task} progress={state.progress} stage={self.controller.stage} />
+                    </ContextProvider<FigureContext>>
                     // An empty node holds the place. Otherwise the link would replace the lesson, which has the focus.
                     { next_links(self.itinerary).unwrap_or_default() }
                 </div>
@@ -251,7 +253,16 @@ impl Panes<'_> {
         let has_seed = !matches!(state.shown_plan(), Some(RunPlan::Moves { .. }));
         let (on_action, is_open) =
             (self.controller.on_action.reform(TaskAction::Debugger), state.debugger.is_open);
-        let button = state.run_view.run.as_ref().map(|_| debug_button(is_open, &on_action));
+        let figure = state.shown_figure();
+        let origin =
+            figure.map(|shown| if shown.is_starter { figure::OF_STARTER } else { figure::OF_SOLUTION });
+        let has_picture = figure.is_some() || self.task.picture.is_some();
+        let button = state
+            .run_view
+            .run
+            .as_ref()
+            .filter(|_| figure.is_none())
+            .map(|_| debug_button(is_open, &on_action));
         let debugger = html! {
             if is_open {
                 { self.with_lines(state.shown_run().map(|(config, _)| config).as_ref(), html! {
@@ -262,7 +273,7 @@ impl Panes<'_> {
         };
         html! {
             <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} on_inspect={inspect}
-                {debugger} tools={html! { <>{ button }{ self.maximize(Pane::Run, texts::RUN) }</> }} />
+                {origin} {has_picture} {debugger} tools={html! { <>{ button }{ self.maximize(Pane::Run, texts::RUN) }</> }} />
         }
     }
 

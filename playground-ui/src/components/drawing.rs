@@ -1,0 +1,63 @@
+//! Draws a picture of data: beside the cluster, as a figure of a lesson, or as the thumbnail of a demo.
+
+use super::diagram::scene::px;
+use picture::{DrawingOptions, DrawnShape, ShapeGroup, draw_picture};
+use std::cell::Cell;
+use std::rc::Rc;
+use trace::Value;
+use yew::prelude::*;
+
+/// The sizes are in the units of the drawing. The style sheet decides how large it appears.
+#[derive(Properties, PartialEq)]
+pub struct DataDrawingProps {
+    pub data: Rc<Value>,
+    pub width: f64,
+    pub height_max: f64,
+    /// Takes all of `height_max`, with the picture in the middle.
+    #[prop_or_default]
+    pub is_centred: bool,
+    /// The message of a failed check, whose subject is marked.
+    #[prop_or_default]
+    pub failure: Option<String>,
+}
+
+#[component]
+pub fn DataDrawing(props: &DataDrawingProps) -> Html {
+    let DataDrawingProps { ref data, width, height_max, is_centred, ref failure } = *props;
+    let drawing = draw_picture(data, &DrawingOptions { width, height_max, failure: failure.as_deref() });
+    // The greatest height so far decides the margin, so that a note that comes and goes moves nothing.
+    let tallest = use_memo((width, height_max), |_| Cell::new(0.0));
+    tallest.set(drawing.height.max(tallest.get()));
+    let (height, top) = if is_centred {
+        (drawing.height.max(height_max), (height_max - tallest.get()).max(0.0) / 2.0)
+    } else {
+        (drawing.height, 0.0)
+    };
+    html! {
+        // A picture of another size starts anew, because gliding there would suggest that the data has changed.
+        <svg key={format!("{width} {height_max}")} class="drawing" viewBox={format!("0 0 {} {height}", drawing.width)}
+            role="img" aria-label={drawing.to_text()} data-test="drawing">
+            <g class="drawing-content" transform={translation(0.0, top)}>{ for drawing.groups.into_iter().map(group) }</g>
+        </svg>
+    }
+}
+
+fn group(ShapeGroup { key, x, y, class, tooltip, shapes }: ShapeGroup) -> Html {
+    html! {
+        <g {key} {class} transform={translation(x, y)}>
+            { for shapes.into_iter().map(shape) }
+            if let Some(tooltip) = tooltip { <title>{ tooltip }</title> }
+        </g>
+    }
+}
+
+fn shape(shape: DrawnShape) -> Html {
+    match shape {
+        DrawnShape::Path { class, outline } => html! { <path {class} d={outline} /> },
+        DrawnShape::Text { class, x, y, text } => html! { <text {class} x={px(x)} y={px(y)}>{ text }</text> },
+    }
+}
+
+fn translation(x: f64, y: f64) -> String {
+    format!("translate({} {})", px(x), px(y))
+}

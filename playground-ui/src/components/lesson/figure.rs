@@ -1,0 +1,58 @@
+//! A figure of a lesson: the picture of a moment in a real run, which a click opens in the run view.
+
+use crate::components::DataDrawing;
+use crate::hooks::use_width;
+use crate::state::AwaitedFigure;
+use crate::strings::task::figure as texts;
+use picture::DrawingOptions;
+use std::rc::Rc;
+use trace::Value;
+use tracks::Task;
+use yew::prelude::*;
+
+/// A wider lesson shows the figure in its middle.
+const WIDTH_MAX: f64 = 560.0;
+
+/// Figures are deep inside the lesson's Markdown, so they get this as a context.
+#[derive(Clone, PartialEq)]
+pub struct FigureContext {
+    pub task: Rc<Task>,
+    pub awaited: Option<AwaitedFigure>,
+    /// Receives the name of a figure.
+    pub on_open: Callback<String>,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct FigureViewProps {
+    pub name: String,
+    pub caption: Html,
+}
+
+#[component]
+pub fn FigureView(FigureViewProps { name, caption }: &FigureViewProps) -> Html {
+    let (node, context) = (use_node_ref(), use_context::<FigureContext>());
+    let default = DrawingOptions::default();
+    let width = use_width(&node, default.width).min(WIDTH_MAX);
+    let figure =
+        context.as_ref().and_then(|context| context.task.figures.iter().find(|figure| figure.name == *name));
+    let data = figure.filter(|figure| figure.data != Value::Null).map(|figure| Rc::new(figure.data.clone()));
+    let (Some(data), Some(FigureContext { awaited, on_open, .. })) = (data, context) else {
+        return html! { <p><em>{ caption.clone() }</em></p> };
+    };
+    let awaited = awaited.filter(|awaited| awaited.name == *name);
+    let status = awaited.map(|awaited| if awaited.has_failed { texts::FAILED } else { texts::OPENING });
+    let name = name.clone();
+    let on_click = on_open.reform(move |_: MouseEvent| name.clone());
+    html! {
+        <figure class="lesson-figure" data-test="lesson-figure">
+            <div ref={node} class="figure-drawing" onclick={&on_click}>
+                <DataDrawing {data} {width} height_max={default.height_max} />
+            </div>
+            <figcaption>
+                { caption.clone() }{ " " }
+                <button type="button" class="link" onclick={on_click}>{ texts::OPEN }</button>
+                { " " }<span role="status">{ status }</span>
+            </figcaption>
+        </figure>
+    }
+}

@@ -1,0 +1,85 @@
+//! The list of all demos, by topic. Its thumbnails are stored with the list, so it simulates nothing.
+
+use super::demo::{loading, session_heading};
+use crate::components::{DataDrawing, Header, Notice, NoticeLevel, load_failure};
+use crate::hooks::{FetchState, use_demo_list, use_page};
+use crate::route::Route;
+use crate::strings::session::{demos as texts, sandbox};
+use std::rc::Rc;
+use trace::Value;
+use tracks::demo::DemoCard;
+use yew::prelude::*;
+use yew_router::prelude::Link;
+
+/// A thumbnail is drawn at this size, and then scaled to its card. `front.css` has the same proportions.
+const THUMBNAIL_SIZE: (f64, f64) = (420.0, 260.0);
+
+#[derive(Properties, PartialEq)]
+pub struct DemoListProps {
+    /// The list stands in for a demo that doesn't exist.
+    #[prop_or_default]
+    pub is_fallback: bool,
+}
+
+#[component]
+pub fn DemoList(props: &DemoListProps) -> Html {
+    let (cards, retry) = use_demo_list();
+    use_page(texts::TITLE);
+    let list = match cards {
+        FetchState::Ready(cards) => groups(&cards),
+        FetchState::Failed(reason) => load_failure(texts::LIST_FAILED, &reason, &retry),
+        FetchState::Loading | FetchState::NotFound => loading(),
+    };
+    html! {
+        <>
+            <Header />
+            <main class="home is-wide" id="content">
+                <div class="page-head">{ session_heading(texts::TITLE) }<p class="lead">{ texts::LEAD }</p></div>
+                if props.is_fallback { <Notice level={NoticeLevel::Warning} title={texts::MISSING} test_id="missing" /> }
+                { list }
+            </main>
+        </>
+    }
+}
+
+/// The topics stand in the order of their first demos.
+fn groups(demos: &[DemoCard]) -> Html {
+    let mut topics = Vec::new();
+    for demo in demos {
+        if !topics.contains(&&demo.topic) {
+            topics.push(&demo.topic);
+        }
+    }
+    let of_topic = |topic: &String| {
+        let cards = demos.iter().filter(|demo| demo.topic == *topic);
+        let cards = cards
+            .map(|demo| card(Route::demo(&demo.slug), &demo.title, &demo.summary, demo.thumbnail.as_ref()));
+        group(&texts::topic(topic), cards.collect())
+    };
+    html! {
+        <div class="demo-groups" data-test="demos">
+            { for topics.into_iter().map(of_topic) }
+            { group(texts::OWN, card(Route::Sandbox, sandbox::TITLE, sandbox::SUMMARY, None)) }
+        </div>
+    }
+}
+
+fn group(heading: &str, cards: Html) -> Html {
+    html! { <section><h2>{ heading }</h2><ul class="demo-cards">{ cards }</ul></section> }
+}
+
+fn card(to: Route, title: &str, summary: &str, thumbnail: Option<&Value>) -> Html {
+    let (width, height_max) = THUMBNAIL_SIZE;
+    html! {
+        <li>
+            <Link<Route> {to} classes="demo-card">
+                if let Some(data) = thumbnail {
+                    <div class="demo-thumbnail" aria-hidden="true">
+                        <DataDrawing data={Rc::new(data.clone())} {width} {height_max} is_centred=true />
+                    </div>
+                }
+                <h3>{ title }</h3><p>{ summary }</p>
+            </Link<Route>>
+        </li>
+    }
+}

@@ -1,0 +1,53 @@
+//! Connects the figures of the lesson to the worker that repeats their runs.
+
+use super::controller::TaskController;
+use crate::components::{FigureContext, dom};
+use crate::services::AppServices;
+use crate::state::{FigurePlan, TaskAction, join_report_parts};
+use crate::supervisor::{JobUpdate, Supervisor};
+use protocol::Request;
+use std::cell::RefCell;
+use std::rc::Rc;
+use tracks::Task;
+use yew::prelude::*;
+
+/// The run view can cover the lesson, so the focus moves there with the figure's run.
+#[hook]
+pub fn use_lesson_figures(controller: &TaskController, run_view: &NodeRef) -> FigureContext {
+    let TaskController { task, state, on_action, .. } = controller;
+    let services = use_context::<AppServices>();
+    let loading = state.awaited_figure.clone().filter(|awaited| !awaited.has_failed);
+    let (for_job, dispatch) = (Rc::clone(task), on_action.clone());
+    use_effect_with(loading, move |loading| {
+        if let (Some(loading), Some(services)) = (loading, services) {
+            submit(&services.supervisor, &for_job, &loading.name, dispatch);
+        }
+    });
+    let shown = state.shown_figure().and(state.run_view.run.clone());
+    use_effect_with((shown, run_view.clone()), |(shown, run_view)| {
+        dom::focus(shown.as_ref().and_then(|_| dom::find(run_view, ".stage")));
+    });
+    let on_open =
+        use_callback(on_action.clone(), |name, on_action| on_action.emit(TaskAction::OpenFigure(name)));
+    FigureContext { task: Rc::clone(task), awaited: state.awaited_figure.clone(), on_open }
+}
+
+/// The job is never cancelled, because it takes less time than replacing the worker would.
+fn submit(supervisor: &Supervisor, task: &Task, name: &str, dispatch: Callback<TaskAction>) {
+    let Some(plan) = FigurePlan::of(task, name).map(Rc::new) else { return };
+    let request = Request::Judge {
+        spec: plan.config.spec(task),
+        program: plan.config.program.to_string(),
+        scenarios: vec![plan.figure.scenario.clone()],
+        seed: plan.figure.seed,
+        seeds: 1,
+    };
+    let early_events = RefCell::default();
+    let on_update = dispatch.reform(move |mut update: JobUpdate| {
+        if let JobUpdate::Response(response) = &mut update {
+            join_report_parts(&mut early_events.borrow_mut(), response);
+        }
+        TaskAction::FigureUpdate(Rc::clone(&plan), update)
+    });
+    supervisor.submit(&request, on_update);
+}

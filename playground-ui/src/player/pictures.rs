@@ -1,0 +1,72 @@
+//! The part of the player that says which picture of the data belongs to the clock's place.
+
+use super::{MomentTone, Player};
+use protocol::PictureFrame;
+use std::cmp::Reverse;
+use std::rc::Rc;
+use trace::Value;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum PictureBox {
+    #[default]
+    IfNeeded,
+    /// The box is there before the picture arrives, so that the cluster doesn't move then.
+    Reserved,
+    Hidden,
+}
+
+/// Several components ask for the picture in every frame, but it is merged only once per change.
+#[derive(Default)]
+pub(super) struct LatestPicture {
+    /// The revision of the run, and the version of its picture.
+    key: Option<(u32, usize)>,
+    data: Option<Rc<Value>>,
+}
+
+impl Player {
+    pub fn set_picture_box(&self, picture_box: PictureBox) {
+        self.change_run(|playback| playback.picture_box = picture_box);
+    }
+
+    pub fn add_pictures(&self, frames: Vec<PictureFrame>) {
+        self.change_run(|playback| {
+            for PictureFrame { event, at, source, part } in frames {
+                playback.index.pictures.add(event, at, source, part);
+            }
+        });
+    }
+
+    pub fn has_picture_box(&self) -> bool {
+        let playback = self.playback();
+        match playback.picture_box {
+            PictureBox::IfNeeded => !playback.index.pictures.is_empty(),
+            PictureBox::Reserved => true,
+            PictureBox::Hidden => false,
+        }
+    }
+
+    /// Returns the same pointer for as long as the picture stays the same, which makes comparisons cheap.
+    pub fn picture(&self) -> Option<Rc<Value>> {
+        let (playback, events) = (self.playback(), self.cursor().events);
+        let (history, mut latest) = (&playback.index.pictures, playback.latest_picture.borrow_mut());
+        let key = Some((playback.revision, history.version(events)));
+        if latest.key != key && self.has_picture_box() {
+            let data = history.data(playback.trace(), events);
+            if data.as_ref() != latest.data.as_deref() {
+                latest.data = data.map(Rc::new);
+            }
+            latest.key = key;
+        }
+        latest.data.clone().filter(|_| self.has_picture_box())
+    }
+
+    /// Returns the message of the latest failed check that the clock has reached.
+    pub fn failure(&self) -> Option<String> {
+        let (playback, now) = (self.playback(), self.cursor());
+        let failures = playback.added_moments.iter().filter(|moment| moment.tone == MomentTone::Failure);
+        // Of simultaneous failures, the caption shows the first.
+        let latest =
+            failures.filter(|moment| moment.cursor <= now).min_by_key(|moment| Reverse(moment.cursor));
+        latest.map(|moment| moment.text.clone())
+    }
+}

@@ -1,0 +1,73 @@
+//! Opens the run behind a figure of the lesson. That run isn't the learner's, so it stays apart from the results
+//! and the progress, and the debugger doesn't show its code.
+
+use super::failures::PlannedReport;
+use super::{Pane, RunConfig, RunViewAction, RunViewTab, SharedReport, TaskState};
+use crate::supervisor::JobUpdate;
+use protocol::failure::RunPlan;
+use protocol::{NodePrograms, Response};
+use std::rc::Rc;
+use tracks::{LessonFigure, Task};
+
+/// A figure that the learner has clicked, until its run has arrived.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AwaitedFigure {
+    pub name: String,
+    pub has_failed: bool,
+}
+
+/// Everything that is needed to run a figure and to show its moment.
+#[derive(Debug, Clone, PartialEq)]
+pub struct FigurePlan {
+    pub figure: LessonFigure,
+    pub config: RunConfig,
+}
+
+impl FigurePlan {
+    pub fn of(task: &Task, name: &str) -> Option<Self> {
+        let figure = task.figures.iter().find(|figure| figure.name == name)?.clone();
+        let config = RunConfig {
+            program: if figure.is_starter { &task.starter } else { &task.solution }.as_str().into(),
+            seed: figure.seed,
+            node_programs: NodePrograms::Learner,
+            reference: Vec::new(),
+            earlier: Rc::default(),
+        };
+        Some(Self { figure, config })
+    }
+}
+
+impl TaskState {
+    /// Returns the figure whose run is in the run view.
+    pub fn shown_figure(&self) -> Option<&LessonFigure> {
+        let (report, plan) = self.loaded_figure.as_ref()?;
+        (self.run_view.run.as_ref()?.report == *report).then_some(&plan.figure)
+    }
+
+    pub(super) fn handle_figure_update(&mut self, plan: Rc<FigurePlan>, update: JobUpdate) {
+        let Some(awaited) = self.awaited_figure.as_mut().filter(|awaited| awaited.name == plan.figure.name)
+        else {
+            return;
+        };
+        match update {
+            JobUpdate::Response(response) => {
+                let Response::Report(report) = *response else { return };
+                self.awaited_figure = None;
+                self.show_figure((*report).into(), plan);
+            }
+            JobUpdate::Finished(_) => awaited.has_failed = true,
+            JobUpdate::Slow => {}
+        }
+    }
+
+    fn show_figure(&mut self, report: SharedReport, plan: Rc<FigurePlan>) {
+        self.run_view.show(&report);
+        self.run_view.apply(RunViewAction::Tab(RunViewTab::Cluster));
+        self.run_view.apply(RunViewAction::Select(plan.figure.event));
+        self.workbench.reveal(Pane::Run);
+        let whole = RunPlan::whole(&report.scenario, report.seed);
+        self.planned =
+            Some(PlannedReport { report: report.clone(), config: plan.config.clone(), plan: whole });
+        self.loaded_figure = Some((report, plan));
+    }
+}
