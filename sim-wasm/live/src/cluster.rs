@@ -3,7 +3,7 @@
 use crate::actions::set_latency;
 use crate::clients::LiveClients;
 use engine::{Engine, Limits, Process, Random, World};
-use modules::{ModuleFamily, ModuleRole};
+use modules::{Module, ModuleFamily, ModuleRole};
 use protocol::live::{EVENTS_MAX, LiveSetup, LoadSetup, ProcessSetup, TIME_MAX};
 use spelling::nearest;
 use trace::{Diagnostic, ProcessId, ProcessInfo, Time, Value};
@@ -17,6 +17,8 @@ pub type ProgramLoader = fn(&str, usize) -> Result<Vec<Box<dyn Process>>, Diagno
 pub struct LivePrograms {
     pub families: &'static [ModuleFamily],
     pub loader: Option<ProgramLoader>,
+    /// Whether modules add pictures to their views.
+    pub has_pictures: bool,
 }
 
 #[derive(Debug)]
@@ -75,19 +77,20 @@ fn programs(setup: &LiveSetup, available: LivePrograms) -> Result<Vec<Box<dyn Pr
     };
     let nodes = setup.nodes.iter().map(|node| match edited.pop_if(|_| node.is_edited) {
         Some(program) => Ok(program),
-        None => module_process(available.families, ModuleRole::Node, node),
+        None => module_process(available, ModuleRole::Node, node),
     });
     let services =
-        setup.services.iter().map(|service| module_process(available.families, ModuleRole::Service, service));
+        setup.services.iter().map(|service| module_process(available, ModuleRole::Service, service));
     Ok(nodes.chain(services).collect::<Result<_, _>>()?)
 }
 
 fn module_process(
-    families: &[ModuleFamily],
+    available: LivePrograms,
     role: ModuleRole,
     setup: &ProcessSetup,
 ) -> Result<Box<dyn Process>, String> {
-    let modules = || families.iter().flat_map(|(_, modules)| *modules).filter(|module| module.role == role);
+    let modules =
+        || available.families.iter().flat_map(|(_, modules)| *modules).filter(|module| module.role == role);
     let Some(module) = modules().find(|module| module.name == setup.module) else {
         let suggestion = nearest(&setup.module, modules().map(|module| module.name));
         return Err(format!(
@@ -95,7 +98,9 @@ fn module_process(
             setup.module, setup.name
         ));
     };
-    let process = module.create_pictured_process(&parse_options(&setup.options)?);
+    let create =
+        if available.has_pictures { Module::create_pictured_process } else { Module::create_process };
+    let process = create(module, &parse_options(&setup.options)?);
     process.map_err(|reason| format!("{} can't start: {reason}", setup.name))
 }
 

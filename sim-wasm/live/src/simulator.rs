@@ -31,7 +31,10 @@ struct OpenSession {
 /// The default simulator runs all modules, but no Python.
 impl Default for LiveSimulator {
     fn default() -> Self {
-        Self { programs: LivePrograms { families: FAMILIES, loader: None }, session: None }
+        Self {
+            programs: LivePrograms { families: FAMILIES, loader: None, has_pictures: true },
+            session: None,
+        }
     }
 }
 
@@ -39,12 +42,18 @@ impl LiveSimulator {
     /// Returns a simulator for the setups that [`protocol::live::LiveSetup::is_like_home_page`] accepts.
     #[must_use]
     pub const fn for_home_page() -> Self {
-        Self { programs: LivePrograms { families: HOME_FAMILIES, loader: None }, session: None }
+        Self {
+            programs: LivePrograms { families: HOME_FAMILIES, loader: None, has_pictures: true },
+            session: None,
+        }
     }
 
     #[must_use]
     pub const fn with_loader(loader: ProgramLoader) -> Self {
-        Self { programs: LivePrograms { families: FAMILIES, loader: Some(loader) }, session: None }
+        Self {
+            programs: LivePrograms { families: FAMILIES, loader: Some(loader), has_pictures: true },
+            session: None,
+        }
     }
 
     /// Simulates the next slice. A session that can't start gives a slice without events that says why.
@@ -65,7 +74,7 @@ impl LiveSimulator {
     /// # Errors
     /// Returns a sentence for the viewer if the load doesn't reach its end.
     pub fn play_to_end(&self, record: &SessionRecord) -> Result<EndedLoad, String> {
-        ending::play_to_end(record, self.programs)
+        ending::play_to_end(record, LivePrograms { has_pictures: false, ..self.programs })
     }
 
     /// Feeds slices to a run in the same process, until the run is known up to `until` or has ended.

@@ -77,7 +77,7 @@ impl Module {
     /// # Errors
     /// Returns a message if an option is unknown or has an invalid value.
     pub fn create_pictured_process(&self, options: &[(String, Value)]) -> Result<Box<dyn Process>, String> {
-        Ok(Box::new(PicturedProcess(self.instantiate(options)?)))
+        Ok(Box::new(PicturedProcess::new(self.instantiate(options)?)))
     }
 
     fn instantiate(&self, options: &[(String, Value)]) -> Result<Box<dyn ModuleProcess>, String> {

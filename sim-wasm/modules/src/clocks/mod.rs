@@ -3,6 +3,7 @@
 
 mod history;
 mod hybrid;
+mod picture;
 mod reads;
 mod writes;
 
@@ -14,6 +15,7 @@ use crate::kit::{
 use crate::{Module, ModuleRole};
 use engine::{Context, Input, Process};
 use hybrid::{HybridClock, HybridStamp, MAX_OFFSET_MS, TOO_FAR_AHEAD};
+use picture::FinishedSnapshot;
 use reads::{SnapshotRead, VersionRead};
 use settings::count;
 use std::collections::{BTreeMap, VecDeque};
@@ -74,6 +76,7 @@ struct MvccStore {
     reads: Vec<VersionRead>,
     snapshots: BTreeMap<u64, SnapshotRead>,
     calls: RpcTable<StoreCall>,
+    last_snapshot: Option<FinishedSnapshot>,
 }
 
 fn owner(key: &str, context: &NodeContext<'_, '_>) -> ProcessId {
@@ -174,6 +177,10 @@ impl Protocol for MvccStore {
 
     fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         Some(Value::map(self.variables()))
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        Some(self.draw(context.name(context.me())))
     }
 
     fn variables(&self) -> Fields {

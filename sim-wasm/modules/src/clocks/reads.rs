@@ -1,6 +1,7 @@
 //! Snapshot reads: any node asks the owner of each key for its version at one timestamp.
 
 use super::hybrid::HybridStamp;
+use super::picture::FinishedSnapshot;
 use super::{MvccStore, StoreCall, StoreRefusal, owner, stamp_field};
 use crate::kit::bodies::field;
 use crate::kit::error_codes::{MALFORMED, UNAVAILABLE};
@@ -102,6 +103,8 @@ impl MvccStore {
         if self.snapshots.get(&id).is_some_and(|snapshot| snapshot.values.len() == snapshot.key_count)
             && let Some(SnapshotRead { stamp, values, client, .. }) = self.snapshots.remove(&id)
         {
+            let missing = values.iter().find(|(_, value)| **value == Value::Null).map(|(key, _)| key.clone());
+            self.last_snapshot = Some(FinishedSnapshot { stamp, missing });
             client.reply("read_ok", [("values", Value::map(values)), ("stamp", stamp.to_value())], context);
         }
     }

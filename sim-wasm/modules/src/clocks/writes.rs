@@ -16,7 +16,7 @@ pub struct VersionWrite {
     pub key: String,
     pub stamp: HybridStamp,
     value: Value,
-    is_commit: bool,
+    pub is_commit: bool,
     client: ReplyTo,
 }
 

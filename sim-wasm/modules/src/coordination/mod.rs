@@ -3,6 +3,7 @@
 //!
 //! Architecture Invariant: there is no replication and no access control.
 
+mod picture;
 mod tree;
 mod watches;
 
@@ -10,7 +11,7 @@ use crate::kit::bodies::{field, int, reject_unknown};
 use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, ReplyTo, Save, list};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
-use trace::Value;
+use trace::{ProcessId, Value};
 use tree::{ZnodeEvent, ZnodeTree};
 use watches::{WatchKind, WatchTable};
 
@@ -36,7 +37,7 @@ const ITEMS_MAX: usize = 4096;
 const REQUEST_BYTES_MAX: usize = 16_000;
 
 /// A code of `KeeperException`, and its name.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct KeeperError(i64, &'static str);
 
 const BAD_ARGUMENTS: KeeperError = KeeperError(-8, "BadArguments");
@@ -66,6 +67,8 @@ struct CoordinationServer {
     changes: Vec<(String, ZnodeEvent)>,
     /// The client whose record is being synced.
     client: Option<ReplyTo>,
+    /// The sender of the last request, if its session had ended. Only the picture reads this.
+    refused: Option<ProcessId>,
 }
 
 fn has_flag(request: &Message<'_>, name: &str) -> bool {
@@ -135,7 +138,9 @@ impl DurableProtocol for CoordinationServer {
     }
 
     fn on_message(&mut self, request: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<Save> {
-        match self.decide(request, context.now_ms()) {
+        let action = self.decide(request, context.now_ms());
+        self.refused = matches!(action, Err(SESSION_EXPIRED)).then_some(request.from);
+        match action {
             Ok(KeeperAction::Commit(mut fields)) => {
                 self.client = Some(ReplyTo::new(request));
                 fields.push(("type", Value::text(request.kind)));
@@ -192,5 +197,9 @@ impl DurableProtocol for CoordinationServer {
             ("sessions", list(self.sessions.keys().copied().map(Value::Int))),
             ("watches", int(self.watches.count())),
         ]
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        Some(self.draw(context))
     }
 }

@@ -61,6 +61,18 @@ impl ZnodeTree {
         paths.filter_map(|path| path.rsplit('/').next())
     }
 
+    /// Returns the paths of the children, in the order of their sequence numbers.
+    pub fn child_paths(&self, parent: &str) -> Vec<&str> {
+        let paths = self.0.keys().map(String::as_str);
+        let mut paths: Vec<_> = paths.filter(|path| *path != "/" && parent_of(path) == parent).collect();
+        paths.sort_by_key(|path| path.get(path.len().saturating_sub(10)..));
+        paths
+    }
+
+    pub fn owner(&self, path: &str) -> Option<i64> {
+        self.0.get(path)?.owner
+    }
+
     pub fn read(&self, kind: &str, path: &str) -> Result<Fields, KeeperError> {
         let znode = self.0.get(path);
         let version = ("version", znode.map_or(Value::Null, |znode| Value::Int(znode.version)));

@@ -20,7 +20,11 @@ struct ZnodeWatch {
 }
 
 #[derive(Debug, Clone, Default)]
-pub struct WatchTable(Vec<ZnodeWatch>);
+pub struct WatchTable {
+    watches: Vec<ZnodeWatch>,
+    /// A sentence about the last watches that fired, for the picture.
+    last_event: Option<String>,
+}
 
 impl WatchTable {
     pub fn add(
@@ -31,21 +35,29 @@ impl WatchTable {
         session: Option<i64>,
     ) -> Result<(), KeeperError> {
         let watch = ZnodeWatch { path: path.to_owned(), kind, client, session };
-        if !self.0.contains(&watch) {
-            if self.0.len() >= ITEMS_MAX {
+        if !self.watches.contains(&watch) {
+            if self.watches.len() >= ITEMS_MAX {
                 return Err(QUOTA_EXCEEDED);
             }
-            self.0.push(watch);
+            self.watches.push(watch);
         }
         Ok(())
     }
 
     pub fn remove_session(&mut self, session: i64) {
-        self.0.retain(|watch| watch.session != Some(session));
+        self.watches.retain(|watch| watch.session != Some(session));
     }
 
     pub const fn count(&self) -> usize {
-        self.0.len()
+        self.watches.len()
+    }
+
+    pub fn watchers(&self, path: &str) -> impl Iterator<Item = ProcessId> {
+        self.watches.iter().filter(move |watch| watch.path == path).map(|watch| watch.client)
+    }
+
+    pub const fn last_event(&self) -> Option<&String> {
+        self.last_event.as_ref()
     }
 
     pub fn trigger(&mut self, path: &str, event: ZnodeEvent, context: &mut NodeContext<'_, '_>) {
@@ -63,7 +75,7 @@ impl WatchTable {
     /// A client with several matching watches gets one event.
     fn fire(&mut self, path: &str, kinds: &[WatchKind], name: &str, context: &mut NodeContext<'_, '_>) {
         let mut notified = Vec::new();
-        self.0.retain(|watch| {
+        self.watches.retain(|watch| {
             let is_triggered = watch.path == path && kinds.contains(&watch.kind);
             if is_triggered && !notified.contains(&watch.client) {
                 notified.push(watch.client);
@@ -75,5 +87,9 @@ impl WatchTable {
             }
             !is_triggered
         });
+        if !notified.is_empty() {
+            let clients: Vec<_> = notified.iter().map(|client| context.name(*client)).collect();
+            self.last_event = Some(format!("Only {} got the event {name} for {path}.", clients.join(", ")));
+        }
     }
 }

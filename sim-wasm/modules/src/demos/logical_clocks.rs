@@ -7,7 +7,9 @@ use super::counts::{self, number};
 use super::saved_request::{save_request, saved_request};
 use crate::kit::bodies::{field, reject_unknown};
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, Save};
+use crate::kit::{
+    DurableProcess, DurableProtocol, Fields, Item, Message, NodeContext, Picture, PictureData, Save,
+};
 use crate::{Module, ModuleRole};
 use trace::{ProcessId, Value};
 
@@ -37,6 +39,14 @@ fn time_of_day(ms: i64) -> String {
 }
 
 impl LogicalClocks {
+    fn vector(&self, context: &NodeContext<'_, '_>) -> Value {
+        counts::raised(&field(&self.stamp, "vector"), 0, context)
+    }
+
+    fn vector_text(&self, context: &NodeContext<'_, '_>) -> String {
+        format!("({})", counts::joined(&self.vector(context), " ", context))
+    }
+
     /// Returns a stamp that is later than both the last one and `received`.
     fn next_stamp(&self, event: &str, received: &Value, context: &NodeContext<'_, '_>) -> Fields {
         let lamport = number(&self.stamp, "lamport").max(number(received, "lamport"));
@@ -89,14 +99,27 @@ impl DurableProtocol for LogicalClocks {
     }
 
     fn view(&self, context: &NodeContext<'_, '_>) -> Fields {
-        let vector = counts::raised(&field(&self.stamp, "vector"), 0, context);
         vec![
             ("lamport", Value::Int(number(&self.stamp, "lamport"))),
             ("wall", Value::Text(time_of_day(number(&self.stamp, "wall_ms")))),
-            ("vector", Value::Text(format!("({})", counts::joined(&vector, " ", context)))),
-            ("seen", vector),
+            ("vector", Value::Text(self.vector_text(context))),
+            ("seen", self.vector(context)),
             ("wall_ms", field(&self.stamp, "wall_ms")),
             ("event", field(&self.stamp, "event")),
         ]
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let (me, lamport) = (context.name(context.me()), number(&self.stamp, "lamport"));
+        let timeline = |title, item: Item| {
+            Picture::new("timeline", title).entry("stamps", me, (lamport > 0).then_some(item))
+        };
+        let wall = time_of_day(number(&self.stamp, "wall_ms"));
+        let counters = timeline(
+            "Lamport clocks, with the wall clock of each event",
+            Item::new(lamport).with("note", wall),
+        );
+        let vectors = timeline("The same events with vector clocks", Item::new(self.vector_text(context)));
+        Some([counters, vectors].into_value())
     }
 }

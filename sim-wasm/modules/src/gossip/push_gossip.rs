@@ -9,7 +9,7 @@
 //! | client | `read {}` | `read_ok {value}`, with the newest rumor or 0 |
 
 use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED};
-use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
+use crate::kit::{Fields, Item, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, Tone};
 use crate::{Module, ModuleRole};
 use settings::count;
 use trace::Value;
@@ -41,20 +41,31 @@ struct PushGossip {
     rounds_left: u64,
     /// The process that told this node the rumor.
     source: Value,
+    /// How often the node has heard the rumor.
+    copies: u64,
 }
 
 impl PushGossip {
     const fn new(fanout: i64, rounds: u64) -> Self {
-        Self { initial_fanout: fanout, rounds, fanout, rumor: 0, rounds_left: 0, source: Value::Null }
+        Self {
+            initial_fanout: fanout,
+            rounds,
+            fanout,
+            rumor: 0,
+            rounds_left: 0,
+            source: Value::Null,
+            copies: 0,
+        }
     }
 
     fn learn(&mut self, rumor: i64, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if rumor > self.rumor {
-            (self.rumor, self.rounds_left) = (rumor, self.rounds);
+            (self.rumor, self.rounds_left, self.copies) = (rumor, self.rounds, 0);
             self.source = Value::text(context.name(message.from));
             // Nodes that started together have their rounds together, which makes the doubling easy to see.
             context.set_timer(ROUND_TIMER, ROUND_MS - context.now_ms() % ROUND_MS);
         }
+        self.copies += u64::from(rumor == self.rumor);
     }
 }
 
@@ -103,5 +114,22 @@ impl Protocol for PushGossip {
             ("fanout", Value::Int(self.fanout)),
             ("source", self.source.clone()),
         ]
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let me = context.name(context.me());
+        let graph = Picture::new("graph", "Who first told whom the rumor");
+        let Some(source) = self.source.as_text() else {
+            return Some(graph.with("nodes", [Item::new(me).tone(Tone::Dashed)]).into_value());
+        };
+        let tone = if self.rounds_left > 0 { Tone::Solid } else { Tone::Plain };
+        let graph = graph.with(
+            "nodes",
+            [Item::new(me).with("note", format!("{}×", self.copies)).with("color", self.rumor).tone(tone)],
+        );
+        let is_from_node = context.lookup(source).is_some_and(|source| context.nodes().contains(&source));
+        let note =
+            format!("Solid nodes tell {} of their peers per round. 2× means: heard it twice.", self.fanout);
+        Some(graph.with("edges", is_from_node.then_some([[source, me]])).with("note", note).into_value())
     }
 }

@@ -3,7 +3,7 @@
 use trace::Value;
 
 /// The start of 2024, in ms since 1970.
-const EPOCH_MS: u64 = 1_704_067_200_000;
+pub const EPOCH_MS: u64 = 1_704_067_200_000;
 const SEQUENCES: u64 = 1 << 12;
 const WORKERS: u64 = 1 << 10;
 

@@ -1,10 +1,12 @@
 //! `snowflake`: issues IDs below a high-water mark, which it keeps in its lease or, without a store, on its disk.
 
-use super::generator::{SnowflakeGenerator, decode, mark_of};
+use super::generator::{EPOCH_MS, SnowflakeGenerator, decode, mark_of};
 use super::worker_lease::WorkerLease;
 use crate::kit::bodies::reject_unknown;
 use crate::kit::error_codes::UNAVAILABLE;
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, Save};
+use crate::kit::{
+    DurableProcess, DurableProtocol, Fields, Item, Message, NodeContext, Picture, PictureData, Save, Tone,
+};
 use crate::{Module, ModuleRole};
 use trace::Value;
 
@@ -26,6 +28,8 @@ struct SnowflakeNode {
     generator: SnowflakeGenerator,
     lease: Option<WorkerLease>,
     last_id: Option<u64>,
+    /// The wall clock when the last ID was issued, in ms since the epoch.
+    last_clock_ms: u64,
 }
 
 impl SnowflakeNode {
@@ -43,7 +47,7 @@ impl SnowflakeNode {
             return Some(Save::ThenRepeat(Value::map([("reserved_until", mark)])));
         }
         if let Some(id) = self.worker(context).and_then(|worker| self.generator.issue(ms, worker)) {
-            self.last_id = Some(id);
+            (self.last_id, self.last_clock_ms) = (Some(id), context.clock_ms().saturating_sub(EPOCH_MS));
             context.reply(request, "generate_ok", [("id", Value::Int(id.cast_signed()))]);
         } else {
             context.reply_error(request, UNAVAILABLE, "no worker ID or no reserved time");
@@ -87,5 +91,22 @@ impl DurableProtocol for SnowflakeNode {
         let part =
             |index: usize| self.last_id.map_or(Value::Null, |id| Value::Int(decode(id)[index].cast_signed()));
         vec![("time", part(0)), ("worker", part(1)), ("sequence", part(2))]
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let me = context.name(context.me());
+        let timeline = Picture::new("timeline", "IDs as they are issued: time | worker | sequence");
+        let Some([time, worker, sequence]) = self.last_id.map(decode) else {
+            return Some(timeline.into_value());
+        };
+        let (clock, is_ahead) = (self.last_clock_ms, time > self.last_clock_ms);
+        let note = is_ahead.then(|| match sequence {
+            0 => format!("{me} has restarted, and goes on from the time {time} that it had saved."),
+            _ => format!("The clock of {me} went back, so it keeps the time {time} and counts up."),
+        });
+        let stamp =
+            Item::new(format!("{time} | {worker} | {sequence}")).with("note", format!("clock {clock}"));
+        let stamp = stamp.tone(if is_ahead { Tone::Marked } else { Tone::Plain });
+        Some(timeline.entry("stamps", me, stamp).with("note", note).into_value())
     }
 }

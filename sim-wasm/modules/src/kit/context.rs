@@ -60,6 +60,11 @@ impl<'b> NodeContext<'_, 'b> {
         self.context.clock.as_ms()
     }
 
+    /// Returns the wall-clock time since midnight, when runs start. It can't restart, so nodes can share an axis.
+    pub fn day_ms(&self) -> u64 {
+        self.clock_ms() % 86_400_000
+    }
+
     /// Returns 1 after the first start, and one more after each restart.
     pub fn incarnation(&self) -> u32 {
         self.context.incarnation

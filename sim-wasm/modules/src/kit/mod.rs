@@ -11,6 +11,7 @@ mod message;
 mod picture;
 mod reply_to;
 mod rpc_table;
+mod spans;
 
 pub use context::NodeContext;
 pub(crate) use disk_protocol::{DiskAction, DiskPlan, DiskProcess, DiskProtocol, StorageFailure};
@@ -20,6 +21,7 @@ pub use picture::{Item, Picture, PictureData, Tone};
 pub(crate) use picture::{ModuleProcess, PicturedProcess};
 pub use reply_to::ReplyTo;
 pub use rpc_table::RpcTable;
+pub(crate) use spans::{Span, SpanHistory};
 
 /// The fields of a message body, in the order in which they are sent.
 pub type Fields = Vec<(&'static str, Value)>;

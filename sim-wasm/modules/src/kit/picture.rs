@@ -4,6 +4,9 @@ use engine::{Context, Input, Process, ViewUpdate};
 use trace::{FieldChange, Value, Variable};
 
 const FIELD: &str = "picture";
+/// The pictures of all nodes may use a quarter of what a run can retain, so that they never cut a session short.
+const CLUSTER_BYTES_MAX: usize = 16 << 20;
+const TOO_LONG: &str = "This run is too long to draw. Go back in time to see its pictures.";
 
 /// Anything that can be a field of a picture or of an item.
 pub trait PictureData {
@@ -173,7 +176,24 @@ pub trait ModuleProcess: Process {
 }
 
 /// Runs a module, and adds its picture to its view.
-pub struct PicturedProcess(pub Box<dyn ModuleProcess>);
+pub struct PicturedProcess {
+    module: Box<dyn ModuleProcess>,
+    last_picture: Option<Value>,
+    recorded_bytes: usize,
+}
+
+impl PicturedProcess {
+    pub fn new(module: Box<dyn ModuleProcess>) -> Self {
+        Self { module, last_picture: None, recorded_bytes: 0 }
+    }
+
+    fn picture(&self, context: &mut Context<'_>) -> Option<Value> {
+        if self.recorded_bytes > CLUSTER_BYTES_MAX / context.directory.nodes.len().max(1) {
+            return Some(Value::text(TOO_LONG));
+        }
+        self.module.picture(context)
+    }
+}
 
 fn with_picture(view: Option<Value>, picture: Option<Value>) -> Option<Value> {
     match (view, picture) {
@@ -188,36 +208,44 @@ fn with_picture(view: Option<Value>, picture: Option<Value>) -> Option<Value> {
 
 impl Process for PicturedProcess {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
-        self.0.handle(input, context);
+        self.module.handle(input, context);
     }
 
     fn on_crash(&mut self) {
-        self.0.on_crash();
+        self.module.on_crash();
     }
 
     fn fork(&self) -> Option<Box<dyn Process>> {
-        Some(Box::new(Self(self.0.boxed_clone())))
+        Some(Box::new(Self {
+            module: self.module.boxed_clone(),
+            last_picture: self.last_picture.clone(),
+            ..*self
+        }))
     }
 
     fn reads_text(&self) -> bool {
-        self.0.reads_text()
+        self.module.reads_text()
     }
 
     fn accepts_connections(&self) -> bool {
-        self.0.accepts_connections()
+        self.module.accepts_connections()
     }
 
     fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {
-        self.0.variables(context)
+        self.module.variables(context)
     }
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
-        with_picture(self.0.view(context), self.0.picture(context))
+        with_picture(self.module.view(context), self.picture(context))
     }
 
     fn view_update(&mut self, fields: &[String], context: &mut Context<'_>) -> ViewUpdate {
-        let picture = self.0.picture(context);
-        match self.0.view_update(fields, context) {
+        let picture = self.picture(context);
+        if picture != self.last_picture {
+            self.recorded_bytes += picture.as_ref().map_or(0, Value::footprint);
+            self.last_picture.clone_from(&picture);
+        }
+        match self.module.view_update(fields, context) {
             ViewUpdate::Whole(view) => ViewUpdate::Whole(with_picture(view, picture)),
             ViewUpdate::Fields(mut changes) => {
                 changes.push((FIELD.to_owned(), picture.map_or(FieldChange::Removed, FieldChange::Whole)));

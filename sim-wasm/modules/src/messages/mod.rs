@@ -10,6 +10,7 @@ mod relaying;
 mod reserving_shop;
 mod retrier;
 mod retry_budget;
+mod retrying_client;
 mod rpc_relay;
 mod scatter_gather;
 mod strict_boxes;
@@ -29,6 +30,7 @@ pub const MODULES: &[Module] = &[
     retrier::MODULE,
     backoff_client::MODULE,
     retry_budget::MODULE,
+    retrying_client::MODULE,
     windowed_counter::MODULE,
     open_loop::MODULE,
     numbered_ledger::MODULE,

@@ -39,18 +39,24 @@ const TIMEOUT_MARGIN_MS: u64 = 50;
 
 /// The balance of the token bucket, in tenths of a token.
 #[derive(Debug, Clone, Copy)]
-struct RetryBudget(i64);
+pub(super) struct RetryBudget(i64);
+
+impl Default for RetryBudget {
+    fn default() -> Self {
+        Self(Self::MAX)
+    }
+}
 
 impl RetryBudget {
     const TOKEN: i64 = 10;
     const MAX: i64 = 10 * Self::TOKEN;
 
-    fn deposit(&mut self) {
+    pub fn deposit(&mut self) {
         self.0 = Self::MAX.min(self.0 + 1);
     }
 
     /// Takes one token for a retry, or returns false if there is none.
-    const fn try_withdraw(&mut self) -> bool {
+    pub const fn try_withdraw(&mut self) -> bool {
         let has_token = self.0 >= Self::TOKEN;
         if has_token {
             self.0 -= Self::TOKEN;
@@ -74,7 +80,7 @@ struct ForwardedRequest {
 
 impl RetryLayer {
     fn new() -> Self {
-        Self { budget: RetryBudget(RetryBudget::MAX), attempts: RpcTable::default() }
+        Self { budget: RetryBudget::default(), attempts: RpcTable::default() }
     }
 
     /// For a retry, the caller must already have taken a token from the budget.

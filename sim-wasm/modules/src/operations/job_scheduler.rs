@@ -1,7 +1,9 @@
 //! `job-scheduler`: leases jobs to workers. A lease's fencing token is also the token of its timer.
 
-use crate::kit::bodies::{field, int, reject_unknown};
-use crate::kit::{Message, NodeContext, Protocol, ProtocolProcess};
+use crate::kit::bodies::{field, int, reject_unknown, to_text};
+use crate::kit::{
+    Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, Span, SpanHistory, Tone,
+};
 use crate::{Module, ModuleRole};
 use trace::{ProcessId, Value};
 
@@ -35,6 +37,7 @@ struct JobScheduler {
     last_token: i64,
     done: usize,
     refused: usize,
+    history: SpanHistory,
 }
 
 impl JobScheduler {
@@ -48,12 +51,41 @@ impl JobScheduler {
         job.token = Some(self.last_token);
         job.attempts += 1;
         context.set_timer(self.last_token.cast_unsigned(), LEASE_MS);
+        let span = Span::running(
+            self.last_token,
+            context.name(worker),
+            to_text(&job.name),
+            context.now_ms(),
+            LEASE_MS,
+        );
+        self.history.add(span.with_note(format!("token {}", self.last_token)));
         let token = Value::Int(self.last_token);
         context.send(
             worker,
             "run",
             [("job", job.name.clone()), ("token", token), ("work_ms", job.work_ms.clone())],
         );
+    }
+
+    fn extend(&mut self, token: i64, context: &mut NodeContext<'_, '_>) {
+        context.set_timer(token.cast_unsigned(), LEASE_MS);
+        if let Some(span) = self.history.find(token) {
+            span.end(context.now_ms() + LEASE_MS, Tone::Dashed, format!("token {token}, extended"));
+        }
+    }
+
+    fn end_span(&mut self, token: i64, tone: Tone, ending: &str, context: &NodeContext<'_, '_>) {
+        if let Some(span) = self.history.find(token) {
+            span.end(context.now_ms(), tone, format!("token {token}, {ending}"));
+        }
+    }
+
+    fn refuse(&mut self, token: i64, worker: ProcessId, context: &NodeContext<'_, '_>) {
+        let worker = context.name(worker);
+        self.refused += 1;
+        self.history.add(Span::point(worker, "refused", Tone::Bad, context.now_ms()));
+        self.history.note =
+            Some(format!("The result of {worker} is refused, because token {token} has expired."));
     }
 }
 
@@ -77,10 +109,11 @@ impl Protocol for JobScheduler {
                 context.reply(message, "submit_ok", []);
             }
             ("idle", _) => self.lease_next(message.from, context),
-            ("extend", Some(_)) => context.set_timer(token.cast_unsigned(), LEASE_MS),
+            ("extend", Some(_)) => self.extend(token, context),
             ("extend", None) => {}
             ("ran", Some(index)) => {
                 self.done += 1;
+                self.end_span(token, Tone::Solid, "done", context);
                 context.cancel_timer(token.cast_unsigned());
                 context.send(
                     self.jobs.remove(index).client,
@@ -88,7 +121,7 @@ impl Protocol for JobScheduler {
                     [("job", name), ("token", Value::Int(token))],
                 );
             }
-            ("ran", None) => self.refused += 1,
+            ("ran", None) => self.refuse(token, message.from, context),
             _ => reject_unknown(message, "submit", context),
         }
     }
@@ -96,6 +129,7 @@ impl Protocol for JobScheduler {
     fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         let Some(index) = self.leased(token.cast_signed()) else { return };
         self.jobs[index].token = None;
+        self.end_span(token.cast_signed(), Tone::Marked, "expired", context);
         if self.jobs[index].attempts == MAX_ATTEMPTS {
             let job = self.jobs.remove(index);
             context.send(job.client, "failed", [("job", job.name)]);
@@ -108,5 +142,14 @@ impl Protocol for JobScheduler {
             ("done", int(self.done)),
             ("refused", int(self.refused)),
         ]))
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let workers = context.peers().into_iter().map(|worker| context.name(worker));
+        let rows = workers
+            .fold(Picture::new("intervals", "Each worker's leases on jobs"), |picture, name| {
+                picture.row(name, [0; 0])
+            });
+        Some(self.history.draw(rows).into_value())
     }
 }

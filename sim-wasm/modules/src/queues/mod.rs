@@ -7,7 +7,10 @@ mod queue;
 
 use crate::kit::bodies::{field, int, reject_unknown};
 use crate::kit::error_codes::{MALFORMED, NOT_FOUND};
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, ReplyTo, Save};
+use crate::kit::{
+    DurableProcess, DurableProtocol, Fields, Message, NodeContext, Picture, PictureData, ReplyTo, Save, Span,
+    SpanHistory, Tone,
+};
 use crate::{Module, ModuleRole};
 use groups::ConsumerGroups;
 use logs::PartitionLogs;
@@ -38,6 +41,8 @@ struct MessageBroker {
     groups: ConsumerGroups,
     /// The client whose record is being synced.
     client: Option<ReplyTo>,
+    /// The last deliveries. The ID of a span is that of its message.
+    history: SpanHistory,
 }
 
 fn queue_record(kind: &str, id: usize) -> Value {
@@ -52,14 +57,37 @@ impl MessageBroker {
 
     fn end_delivery(&mut self, request: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<Save> {
         match self.queue.find_delivery(request.text("receipt")) {
-            Some(id) if request.kind == "ack" => return Some(self.save(request, queue_record("ack", id))),
+            Some(id) if request.kind == "ack" => {
+                self.end_span(id, Tone::Solid, "acknowledged", context);
+                self.history.note = self.queue.describe_duplicate(id);
+                return Some(self.save(request, queue_record("ack", id)));
+            }
             Some(id) => {
+                self.end_span(id, Tone::Marked, "given back", context);
                 self.queue.back_off(id, context);
                 context.reply(request, "nack_ok", []);
             }
-            None => context.reply_error(request, NOT_FOUND, "the receipt is unknown or has expired"),
+            None => {
+                self.history.add(
+                    Span::point(context.name(request.from), "too late", Tone::Bad, context.now_ms())
+                        .with_note(request.kind),
+                );
+                context.reply_error(request, NOT_FOUND, "the receipt is unknown or has expired");
+            }
         }
         None
+    }
+
+    fn start_delivery(&mut self, request: &Message<'_>, id: usize, context: &NodeContext<'_, '_>) -> Save {
+        let (consumer, label) = (context.name(request.from), self.queue.label(id));
+        self.history.add(Span::running(id as i64, consumer, label, context.now_ms(), self.visibility_ms));
+        self.save(request, queue_record("dequeue", id))
+    }
+
+    fn end_span(&mut self, id: usize, tone: Tone, note: &str, context: &NodeContext<'_, '_>) {
+        if let Some(span) = self.history.find(id as i64).filter(|span| span.tone == Tone::Dashed) {
+            span.end(context.now_ms(), tone, note);
+        }
     }
 }
 
@@ -85,8 +113,16 @@ impl DurableProtocol for MessageBroker {
             }
             "dequeue" => match self.queue.next_visible() {
                 Some((id, true)) => return Some(Save::ThenRepeat(queue_record("dead_letter", id))),
-                Some((id, false)) => return Some(self.save(request, queue_record("dequeue", id))),
-                None => ("value", Value::Null),
+                Some((id, false)) => return Some(self.start_delivery(request, id, context)),
+                None => {
+                    self.history.add(Span::point(
+                        context.name(request.from),
+                        "gets nothing",
+                        Tone::Plain,
+                        context.now_ms(),
+                    ));
+                    ("value", Value::Null)
+                }
             },
             "ack" | "nack" => return self.end_delivery(request, context),
             "dead_letters" => ("values", self.queue.dead_letters()),
@@ -106,8 +142,10 @@ impl DurableProtocol for MessageBroker {
         None
     }
 
-    fn on_timer(&mut self, token: u64, _context: &mut NodeContext<'_, '_>) -> Option<Save> {
-        self.queue.make_visible(usize::try_from(token).ok()?);
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) -> Option<Save> {
+        let id = usize::try_from(token).ok()?;
+        self.queue.make_visible(id);
+        self.end_span(id, Tone::Marked, "timed out", context);
         None
     }
 
@@ -126,5 +164,16 @@ impl DurableProtocol for MessageBroker {
         let mut fields = self.queue.view();
         fields.push(("logged", int(self.logs.message_count())));
         fields
+    }
+
+    fn picture(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
+        let queue =
+            Picture::new("cells", "Messages in the broker").row("queue", self.queue.cells()).with("slots", 4);
+        let mut pictures = vec![queue];
+        if !self.history.spans.is_empty() {
+            pictures.push(self.history.draw(Picture::new("intervals", "Deliveries to consumers")));
+        }
+        // The picture shows only the queue, so it would mislead about a broker that holds logs.
+        (self.logs.message_count() == 0).then(|| pictures.into_value())
     }
 }

@@ -1,10 +1,11 @@
 //! The broker's queue. A delivered message is hidden until its timer fires, whose token is the message's ID.
 
-use crate::kit::bodies::{field, int, natural};
-use crate::kit::{Fields, NodeContext, list};
+use crate::kit::bodies::{field, int, natural, to_text};
+use crate::kit::{Fields, Item, NodeContext, Tone, list};
 use trace::Value;
 
 const DELIVERIES_MAX: u32 = 5;
+const CELLS_MAX: usize = 8;
 const FIRST_BACKOFF_MS: u64 = 100;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -39,6 +40,10 @@ pub struct AckQueue {
 }
 
 impl AckQueue {
+    fn get(&self, id: usize) -> Option<&QueuedValue> {
+        self.messages.iter().find(|message| message.id == id)
+    }
+
     fn get_mut(&mut self, id: usize) -> Option<&mut QueuedValue> {
         self.messages.iter_mut().find(|message| message.id == id)
     }
@@ -112,6 +117,27 @@ impl AckQueue {
     pub fn dead_letters(&self) -> Value {
         let dead = self.messages.iter().filter(|message| message.state == QueuedState::Dead);
         list(dead.map(|message| message.value.clone()))
+    }
+
+    pub fn label(&self, id: usize) -> String {
+        self.get(id).map(|message| to_text(&message.value)).unwrap_or_default()
+    }
+
+    pub fn describe_duplicate(&self, id: usize) -> Option<String> {
+        let count = self.get(id)?.deliveries;
+        (count > 1).then(|| format!("The broker has delivered this message {count} times."))
+    }
+
+    /// Returns the oldest messages for a picture.
+    pub fn cells(&self) -> impl Iterator<Item = Item> {
+        self.messages.iter().take(CELLS_MAX).map(|message| {
+            let (note, tone) = match message.state {
+                QueuedState::Visible => ("visible", Tone::Plain),
+                QueuedState::InFlight(_) | QueuedState::BackingOff => ("hidden", Tone::Dashed),
+                QueuedState::Dead => ("dead", Tone::Faded),
+            };
+            Item::new(to_text(&message.value)).with("id", message.id).with("note", note).tone(tone)
+        })
     }
 
     pub fn view(&self) -> Fields {

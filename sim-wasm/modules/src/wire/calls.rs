@@ -3,9 +3,9 @@
 
 use super::FILE;
 use super::channel::FrameOutbox;
-use crate::kit::bodies::{field, natural};
+use crate::kit::bodies::{field, natural, to_text};
 use crate::kit::error_codes::{MALFORMED, NOT_SUPPORTED, OUTCOME_UNKNOWN, UNAVAILABLE};
-use crate::kit::{Fields, Message, NodeContext, ReplyTo};
+use crate::kit::{Fields, Message, NodeContext, ReplyTo, Span, SpanHistory, Tone};
 use trace::Value;
 
 const PART_CHARACTERS: usize = 1024;
@@ -25,6 +25,8 @@ pub struct MultiplexedCalls {
     running: Vec<(u64, Value)>,
     /// The unsent text and the ID of each response that travels in parts.
     responses: Vec<(String, Value)>,
+    /// The outgoing calls, and the pings while they waited.
+    pub history: SpanHistory,
 }
 
 fn error_frame(request: &Value, code: i64) -> Fields {
@@ -41,7 +43,10 @@ impl MultiplexedCalls {
     }
 
     /// Returns the request frame for a client's `call`.
-    pub fn start(&mut self, id: i64, call: &Message<'_>) -> Fields {
+    pub fn start(&mut self, id: i64, call: &Message<'_>, now: u64) -> Fields {
+        let value = call.get("args").and_then(|args| args.get("value"));
+        let label = value.or_else(|| call.get("method")).map(to_text).unwrap_or_default();
+        self.history.add(Span::running(id, &format!("call {id}"), label, now, 0));
         self.outgoing.push(OutgoingCall {
             id: Value::Int(id),
             client: ReplyTo::new(call),
@@ -62,7 +67,11 @@ impl MultiplexedCalls {
         if frame.get("part").is_some() && field(frame, "last") != Value::Bool(true) {
             return;
         }
-        let OutgoingCall { client, parts, .. } = self.outgoing.remove(index);
+        let OutgoingCall { id, client, parts } = self.outgoing.remove(index);
+        self.end_span(&id, Tone::Solid, "done", context);
+        if let Some(older) = self.outgoing.first().filter(|_| index > 0) {
+            self.history.note = Some(format!("Call {id} has overtaken call {}.", older.id));
+        }
         if let Some(code) = field(frame, "error").as_int() {
             return client.reply_error(code, "the method failed", context);
         }
@@ -73,8 +82,15 @@ impl MultiplexedCalls {
         );
     }
 
+    fn end_span(&mut self, id: &Value, tone: Tone, note: &str, context: &NodeContext<'_, '_>) {
+        if let Some(span) = id.as_int().and_then(|id| self.history.find(id)) {
+            span.end(context.now_ms(), tone, note);
+        }
+    }
+
     pub fn fail_all(&mut self, context: &mut NodeContext<'_, '_>) {
         for call in std::mem::take(&mut self.outgoing) {
+            self.end_span(&call.id, Tone::Bad, "failed", context);
             call.client.reply_error(OUTCOME_UNKNOWN, "the connection closed", context);
         }
     }

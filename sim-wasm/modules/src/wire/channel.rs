@@ -2,7 +2,7 @@
 
 use super::calls::MultiplexedCalls;
 use super::flow_control::CreditStreams;
-use crate::kit::{Fields, Message, NodeContext};
+use crate::kit::{Fields, Message, NodeContext, Span, Tone};
 use engine::{ReadResult, Socket};
 use trace::Value;
 
@@ -43,7 +43,7 @@ impl RpcChannel {
     pub fn start_request(&mut self, request: &Message<'_>, context: &NodeContext<'_, '_>) {
         self.last_id += 1;
         self.outbox.push(if request.kind == "call" {
-            self.calls.start(self.last_id, request)
+            self.calls.start(self.last_id, request, context.now_ms())
         } else {
             self.streams
                 .start(Value::Text(format!("{}-{}", context.name(context.me()), self.last_id)), request)
@@ -66,6 +66,11 @@ impl RpcChannel {
         } else {
             streams.reset(self.socket)
         };
+        self.calls.history.note = Some(match is_readable {
+            Some(true) => format!("{PINGS_MAX} pings got no response, so the connection counts as dead."),
+            Some(false) => "The other side has closed the connection.".to_owned(),
+            None => "The other side has reset the connection.".to_owned(),
+        });
         self.calls.fail_all(context);
         self.streams.fail_all(context);
         false
@@ -128,6 +133,14 @@ impl RpcChannel {
     fn keep_alive(&mut self, ping_ms: u64, now: u64) -> bool {
         if now >= self.ping_due(ping_ms) {
             self.pings += 1;
+            if self.pings <= PINGS_MAX && self.calls.open_count() > 0 {
+                self.calls.history.add(Span::point(
+                    "pings",
+                    format!("ping {}", self.pings),
+                    Tone::Plain,
+                    now,
+                ));
+            }
             self.outbox.push(vec![("ping", Value::Int(1))]);
         }
         self.pings <= PINGS_MAX

@@ -7,7 +7,9 @@ mod flow_control;
 
 use crate::kit::bodies::{int, reject_unknown};
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
+use crate::kit::{
+    Fields, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, SpanHistory, Tone,
+};
 use crate::{Module, ModuleRole};
 use channel::RpcChannel;
 use engine::{Notice, Socket, StreamRules};
@@ -49,11 +51,13 @@ struct RpcNode {
     ping_ms: u64,
     channels: Vec<RpcChannel>,
     phase: ShutdownPhase,
+    /// The calls of the last connection that has closed.
+    closed: SpanHistory,
 }
 
 impl RpcNode {
-    const fn new(ping_ms: u64) -> Self {
-        Self { ping_ms, channels: Vec::new(), phase: ShutdownPhase::Serving }
+    fn new(ping_ms: u64) -> Self {
+        Self { ping_ms, channels: Vec::new(), phase: ShutdownPhase::Serving, closed: SpanHistory::default() }
     }
 
     fn channel_to(
@@ -75,7 +79,13 @@ impl RpcNode {
     /// Does all work that is possible now, and sets the only timer for the next work that is due.
     fn advance(&mut self, context: &mut NodeContext<'_, '_>) {
         let is_serving = self.phase == ShutdownPhase::Serving;
-        self.channels.retain_mut(|channel| channel.advance(is_serving, self.ping_ms, context));
+        self.channels.retain_mut(|channel| {
+            let is_open = channel.advance(is_serving, self.ping_ms, context);
+            if !is_open {
+                self.closed = std::mem::take(&mut channel.calls.history);
+            }
+            is_open
+        });
         let limit = self.advance_shutdown(context);
         match self.channels.iter().map(|channel| channel.next_due(self.ping_ms)).chain(limit).min() {
             Some(due) => context.set_timer(0, due.saturating_sub(context.now_ms()).max(1)),
@@ -154,5 +164,15 @@ impl Protocol for RpcNode {
             ("calls", total(|channel| channel.calls.open_count())),
             ("pings", total(|channel| usize::from(channel.pings))),
         ]
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let mut histories = self.channels.iter().map(|channel| &channel.calls.history).chain([&self.closed]);
+        let mut history = histories.find(|history| !history.spans.is_empty())?.clone();
+        for span in history.spans.iter_mut().filter(|span| span.tone == Tone::Dashed) {
+            span.end(context.now_ms(), Tone::Dashed, "waiting");
+        }
+        let title = format!("Calls of {} on one connection", context.name(context.me()));
+        Some(history.draw(Picture::new("intervals", &title)).into_value())
     }
 }

@@ -8,11 +8,12 @@
 //! | `decided {value}` | `ack {}` |
 
 mod ballot;
+mod picture;
 mod proposer;
 
 use crate::kit::bodies::{field, names, reject_unknown, text_or_null};
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, ReplyTo, Save};
+use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, PictureData, ReplyTo, Save};
 use crate::{Module, ModuleRole};
 use ballot::{PaxosBallot, PaxosProposal};
 use proposer::PaxosAttempt;
@@ -191,5 +192,9 @@ impl DurableProtocol for PaxosNode {
             ("votes", names(self.attempt.iter().flat_map(|attempt| &attempt.votes), context)),
             ("highlight", text_or_null(self.decided.as_ref().map(|_| "knows the chosen value"))),
         ]
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        Some(self.draw(context).into_value())
     }
 }

@@ -14,7 +14,7 @@ pub struct PaxosAttempt {
     pub ballot: PaxosBallot,
     pub votes: BTreeSet<ProcessId>,
     /// The value that the acceptors are asked to accept, or `None` in the prepare phase.
-    value: Option<Value>,
+    pub value: Option<Value>,
     /// The accepted proposal with the highest ballot among the promises.
     highest: Option<PaxosProposal>,
 }

@@ -76,6 +76,7 @@ impl RaftNode {
             && let Some(entry) = self.log.entry(self.last_applied + 1)
         {
             self.last_applied += 1;
+            self.last_read = None;
             let result = self.state.apply(context.me(), &field(entry, "command"));
             self.on_applied(natural(entry, "term"), &result, context);
         }

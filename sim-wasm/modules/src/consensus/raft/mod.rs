@@ -16,6 +16,7 @@ mod clients;
 mod election;
 mod log;
 mod pending;
+mod picture;
 mod reads;
 mod replication;
 mod snapshots;
@@ -27,7 +28,8 @@ pub use variants::{PLAIN, STORE, STORE_WITH_SNAPSHOTS, WITH_SNAPSHOTS};
 use crate::kit::bodies::{int, names, natural, reject_unknown, text_or_null};
 use crate::kit::{DurableProtocol, Fields, Message, NodeContext, Save};
 use log::RaftLog;
-use pending::PendingCommands;
+use pending::{PendingCommands, RaftWait};
+use picture::RecentVotes;
 use replication::FollowerProgress;
 use state_machine::RaftStateMachine;
 use std::collections::{BTreeMap, BTreeSet};
@@ -44,6 +46,16 @@ enum RaftRole {
     Follower,
     Candidate,
     Leader,
+}
+
+impl RaftRole {
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Follower => "follower",
+            Self::Candidate => "candidate",
+            Self::Leader => "leader",
+        }
+    }
 }
 
 #[derive(Debug, Clone, Default)]
@@ -72,6 +84,11 @@ struct RaftNode {
     proposed: Vec<Value>,
     state: RaftStateMachine,
     pending: PendingCommands,
+
+    // Only the picture reads these. It shows the log, unless the node keeps its votes.
+    recent_votes: Option<RecentVotes>,
+    /// Whether a majority confirmed the last read, until the next entry is applied.
+    last_read: Option<bool>,
 }
 
 impl RaftNode {
@@ -82,13 +99,8 @@ impl RaftNode {
     fn view_without_log(&self, context: &NodeContext<'_, '_>) -> Fields {
         let timer =
             |ms: u64| if self.role == RaftRole::Leader { Value::Null } else { Value::Int(ms.cast_signed()) };
-        let role = match self.role {
-            RaftRole::Follower => "follower",
-            RaftRole::Candidate => "candidate",
-            RaftRole::Leader => "leader",
-        };
         let mut fields = vec![
-            ("role", Value::text(role)),
+            ("role", Value::text(self.role.name())),
             ("term", int(self.current_term)),
             ("vote", text_or_null(self.voted_for.as_deref())),
             ("commit", int(self.commit_index)),
@@ -134,6 +146,9 @@ impl DurableProtocol for RaftNode {
             self.log.replace_after(natural(record, "after"), entries);
         }
         if let Some(vote) = record.get("vote") {
+            if let Some(votes) = &mut self.recent_votes {
+                votes.record(natural(record, "term").saturating_sub(self.current_term), vote.as_text());
+            }
             if natural(record, "term") > self.current_term {
                 self.enter_term(natural(record, "term"));
             }
@@ -166,7 +181,13 @@ impl DurableProtocol for RaftNode {
             TIMER if self.role == RaftRole::Leader => self.replicate(context),
             TIMER => return Some(self.start_election(context)),
             BATCH_TIMER => return self.save_proposed(),
-            id => self.pending.take(id)?.time_out(context),
+            id => {
+                let command = self.pending.take(id)?;
+                if matches!(command.wait, RaftWait::Majority { .. }) {
+                    self.last_read = Some(false);
+                }
+                command.time_out(context);
+            }
         }
         None
     }
@@ -198,5 +219,9 @@ impl DurableProtocol for RaftNode {
         let log = is_watched("log").then(|| ("log".to_owned(), self.log.take_change()));
         let others = self.view_without_log(context).into_iter().filter(|(name, _)| is_watched(name));
         Some(others.map(|(name, value)| (name.to_owned(), FieldChange::Whole(value))).chain(log).collect())
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        Some(self.draw(context))
     }
 }

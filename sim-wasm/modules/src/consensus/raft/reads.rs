@@ -37,6 +37,7 @@ impl RaftNode {
             && let Some(read) = self.pending.take(id)
         {
             let response = self.state.execute(context.me(), &read.body);
+            self.last_read = Some(true);
             read.respond(&response, context);
         }
     }

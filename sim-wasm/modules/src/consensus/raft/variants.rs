@@ -2,9 +2,10 @@
 //! only if its peers can install a snapshot.
 
 use super::RaftNode;
+use super::picture::RecentVotes;
 use crate::kit::{DurableProcess, ModuleProcess};
 use crate::{Module, ModuleRole};
-use settings::{Settings, count};
+use settings::{Setting, SettingType, Settings, count};
 
 pub const PLAIN: Module = Module {
     name: "raft",
@@ -25,6 +26,11 @@ pub const PLAIN: Module = Module {
             (1, 60_000),
             "The shortest election timeout. The longest is twice as long.",
         ),
+        Setting {
+            name: "picture",
+            value_type: SettingType::Choice { default: "log", choices: &["log", "votes"] },
+            description: "Whether a live session draws the `log`, or the `votes` of each term.",
+        },
     ],
     factory: |settings| create(settings, RaftNode::default()),
 };
@@ -60,5 +66,6 @@ pub const STORE_WITH_SNAPSHOTS: Module = Module {
 fn create(settings: &Settings, mut node: RaftNode) -> Box<dyn ModuleProcess> {
     node.heartbeat_ms = settings.count("heartbeat_ms");
     node.election_timeout_ms = settings.count("election_timeout_ms");
+    node.recent_votes = (settings.choice("picture") == "votes").then(RecentVotes::default);
     Box::new(DurableProcess::new(node))
 }

@@ -7,7 +7,7 @@
 use super::payments::{CommitDecision, Payment, PaymentTable};
 use crate::kit::bodies::{field, names, reject_unknown, text_or_null};
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{Fields, Message, NodeContext, ReplyTo, Save};
+use crate::kit::{Fields, Item, Message, NodeContext, Picture, ReplyTo, Save, Tone};
 use settings::Settings;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{ProcessId, Value};
@@ -22,6 +22,8 @@ struct CoordinatorState {
     unacked: BTreeSet<ProcessId>,
     deadline_ms: u64,
     clients: Vec<ReplyTo>,
+    /// Whether the payment aborted because an inquiry found no record of it.
+    is_presumed: bool,
 }
 
 impl Payment<CoordinatorState> {
@@ -58,6 +60,7 @@ impl CommitCoordinator {
     pub fn apply(&mut self, record: &Value, context: &NodeContext<'_, '_>) {
         let payment = self.payments.change(record);
         payment.decision = CommitDecision::read(record);
+        payment.state.is_presumed = record.get("unacked").is_none();
         if let Some(Value::List(names)) = record.get("unacked") {
             payment.state.unacked = names.iter().filter_map(|name| context.lookup(name.as_text()?)).collect();
         }
@@ -163,5 +166,21 @@ impl CommitCoordinator {
             ),
             ("transaction", payment.map_or(Value::Null, |payment| payment.txn.clone())),
         ]
+    }
+
+    pub fn draw(&self, table: Picture, me: &str) -> Picture {
+        let payment = self.payments.last_changed();
+        let note = payment.and_then(|payment| {
+            Some(match payment.decision? {
+                CommitDecision::Commit => format!("All banks voted yes, so {me} commits."),
+                _ if payment.state.is_presumed => {
+                    format!("{me} finds no decision on its disk, so it aborts.")
+                }
+                CommitDecision::Abort => format!("Not all banks voted yes, so {me} aborts."),
+            })
+        });
+        let undecided = || Item::new("undecided").tone(Tone::Dashed);
+        let decision = payment.map(|payment| payment.decision.map_or_else(undecided, CommitDecision::item));
+        table.table_row(me, [("decision", decision)]).entry("notes", me, "coordinator").with("note", note)
     }
 }

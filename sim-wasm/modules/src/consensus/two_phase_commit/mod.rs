@@ -11,7 +11,7 @@ mod coordinator;
 mod participant;
 mod payments;
 
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, Save};
+use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, Picture, PictureData, Save};
 use crate::{Module, ModuleRole};
 use coordinator::CommitCoordinator;
 use participant::CommitParticipant;
@@ -102,5 +102,17 @@ impl DurableProtocol for TwoPhaseCommit {
 
     fn view(&self, context: &NodeContext<'_, '_>) -> Fields {
         if coordinates(context) { self.coordinator.view() } else { self.participant.view() }
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let me = context.name(context.me());
+        let table = Picture::new("table", "The latest payment")
+            .with("columns", ["balance", "change", "vote", "decision"]);
+        let part = if coordinates(context) {
+            self.coordinator.draw(table, me)
+        } else {
+            self.participant.draw(table, me)
+        };
+        Some(part.into_value())
     }
 }

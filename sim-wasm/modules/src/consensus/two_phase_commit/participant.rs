@@ -2,9 +2,9 @@
 //! however long that takes. Its records are `{txn, vote, account, delta}` and `{txn, decision}`.
 
 use super::coordinator_id;
-use super::payments::{CommitDecision, PaymentTable};
+use super::payments::{CommitDecision, Payment, PaymentTable};
 use crate::kit::bodies::{field, int, reject_unknown, text_or_null};
-use crate::kit::{Fields, Message, NodeContext, Save};
+use crate::kit::{Fields, Item, Message, NodeContext, Picture, Save, Tone};
 use settings::Settings;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
@@ -14,6 +14,8 @@ const INITIAL_BALANCE: i64 = 100;
 #[derive(Debug, Clone, Default)]
 struct ParticipantState {
     vote: Option<&'static str>,
+    /// The change that the node voted on. Only the picture reads this.
+    delta: Option<i64>,
     /// The locked account and its change, between a yes and the decision.
     prepared: Option<(String, i64)>,
 }
@@ -50,8 +52,8 @@ impl CommitParticipant {
         if payment.decision.is_none() {
             let prepared = read_change(record).filter(|_| field(record, "vote").as_text() == Some("yes"));
             self.locked.extend(prepared.iter().map(|(account, _)| account.clone()));
-            payment.state =
-                ParticipantState { vote: Some(if prepared.is_some() { "yes" } else { "no" }), prepared };
+            let vote = Some(if prepared.is_some() { "yes" } else { "no" });
+            payment.state = ParticipantState { vote, delta: field(record, "delta").as_int(), prepared };
         } else if let Some((account, delta)) = payment.state.prepared.take() {
             self.locked.remove(&account);
             self.in_doubt.remove(&payment.number);
@@ -124,11 +126,15 @@ impl CommitParticipant {
         }
     }
 
+    fn total_balance(&self) -> i64 {
+        self.balances.values().copied().fold(0, i64::saturating_add)
+    }
+
     pub fn view(&self) -> Fields {
         let payment = self.payments.last_changed();
         vec![
             ("role", Value::text("participant")),
-            ("balance", Value::Int(self.balances.values().copied().fold(0, i64::saturating_add))),
+            ("balance", Value::Int(self.total_balance())),
             ("vote", text_or_null(payment.and_then(|payment| payment.state.vote))),
             (
                 "decision",
@@ -139,5 +145,31 @@ impl CommitParticipant {
             ("in_doubt", int(self.in_doubt.len())),
             ("highlight", text_or_null(self.locked.first().map(|_| "holds a lock"))),
         ]
+    }
+
+    pub fn draw(&self, table: Picture, me: &str) -> Picture {
+        let is_locked = !self.locked.is_empty();
+        let balance = Item::new(self.total_balance()).with("note", is_locked.then_some("locked"));
+        let mut cells =
+            vec![("balance", Some(balance.tone(if is_locked { Tone::Marked } else { Tone::Plain })))];
+        let mut note = None;
+        if let Some(Payment { number, decision, state, .. }) = self.payments.last_changed() {
+            let is_blocked = self.in_doubt.contains(number);
+            let (label, tone) = if is_blocked { ("blocked", Tone::Bad) } else { ("waiting", Tone::Dashed) };
+            let vote = |vote| Item::new(vote).tone(if vote == "no" { Tone::Bad } else { Tone::Plain });
+            cells.extend([
+                ("change", state.delta.map(|delta| Item::new(format!("{delta:+}")))),
+                ("vote", state.vote.map(vote)),
+                (
+                    "decision",
+                    Some(decision.map_or_else(|| Item::new(label).tone(tone), CommitDecision::item)),
+                ),
+            ]);
+            note = state.prepared.as_ref().map(|_| match is_blocked {
+                true => "No decision arrives, and a bank that voted yes can't decide alone.",
+                false => "A bank that votes yes locks its account until the decision.",
+            });
+        }
+        table.table_row(me, cells).entry("notes", me, "bank").with("note", note)
     }
 }

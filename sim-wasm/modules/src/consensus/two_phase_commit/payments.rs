@@ -1,7 +1,7 @@
 //! The payments that a node knows. Each gets a number, which is also the token of its timer.
 
 use crate::kit::bodies::field;
-use crate::kit::{Message, NodeContext};
+use crate::kit::{Item, Message, NodeContext, Tone};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -22,6 +22,10 @@ impl CommitDecision {
             Self::Commit => "commit",
             Self::Abort => "abort",
         }
+    }
+
+    pub fn item(self) -> Item {
+        Item::new(self.word()).tone(if self == Self::Commit { Tone::Solid } else { Tone::Marked })
     }
 
     pub fn fields(self, txn: &Value) -> [(&'static str, Value); 2] {

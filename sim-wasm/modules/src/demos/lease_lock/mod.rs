@@ -11,7 +11,7 @@ mod store;
 mod worker;
 
 use super::saved_request::saved_request;
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, Save};
+use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, Picture, PictureData, Save};
 use crate::{Module, ModuleRole};
 use trace::{ProcessId, Value};
 
@@ -82,10 +82,11 @@ impl DurableProtocol for LeaseLock {
     }
 
     fn on_saved(&mut self, record: &Value, context: &mut NodeContext<'_, '_>) -> Option<Save> {
+        self.server.note_ending(context);
         let request = saved_request(record, context)?;
         match role(context) {
             LockRole::Server => self.server.grant(&request, context),
-            _ => context.reply(&request, &format!("{}_ok", request.kind), []),
+            _ => self.store.confirm(&request, context),
         }
         None
     }
@@ -96,5 +97,16 @@ impl DurableProtocol for LeaseLock {
             LockRole::Server => self.server.view(),
             LockRole::Store => self.store.view(),
         }
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let me = context.name(context.me());
+        let picture = Picture::new("intervals", "Leases, work under the lock, and writes").row(me, [0; 0]);
+        let part = match role(context) {
+            LockRole::Worker { .. } => self.worker.history.draw(picture).entry("notes", me, "worker"),
+            LockRole::Server => self.server.draw(picture, context).entry("notes", me, "leases"),
+            LockRole::Store => self.store.draw(picture, me),
+        };
+        Some(part.into_value())
     }
 }

@@ -4,11 +4,13 @@ use crate::demos::counts::number;
 use crate::demos::saved_request::save_request;
 use crate::kit::bodies::{reject_unknown, text_or_null};
 use crate::kit::error_codes::UNAVAILABLE;
-use crate::kit::{Fields, Message, NodeContext, Save};
+use crate::kit::{Fields, Message, NodeContext, Picture, Save, Span, SpanHistory, Tone};
 use trace::Value;
 
 const LEASE_MS: u64 = 150;
 const LEASE_TIMER: u64 = 0;
+/// The picture shows this much time before and after its leases.
+const MARGIN_MS: u64 = 15;
 
 #[derive(Debug, Clone, Default)]
 pub struct LockServer {
@@ -17,6 +19,7 @@ pub struct LockServer {
     /// How the last lease ended, while there is no holder.
     ending: Option<String>,
     deadline_ms: Option<i64>,
+    history: SpanHistory,
 }
 
 impl LockServer {
@@ -27,6 +30,7 @@ impl LockServer {
             holder: text("source"),
             ending: text("ending"),
             deadline_ms: None,
+            history: std::mem::take(&mut self.history),
         };
     }
 
@@ -45,6 +49,9 @@ impl LockServer {
 
     pub fn grant(&mut self, request: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         self.start_lease(context);
+        let (me, label) = (context.name(context.me()), format!("token {}", self.token));
+        let span = Span::running(self.token, me, label, context.day_ms(), LEASE_MS);
+        self.history.add(span.with_note(format!("for {}", context.name(request.from))));
         context.reply(request, "acquire_ok", [("token", Value::Int(self.token))]);
     }
 
@@ -69,5 +76,19 @@ impl LockServer {
             ("deadline", self.deadline_ms.map_or(Value::Null, Value::Int)),
             ("timeout", Value::Int(LEASE_MS.cast_signed())),
         ]
+    }
+
+    pub fn note_ending(&mut self, context: &NodeContext<'_, '_>) {
+        if let (Some(ending), Some(span)) = (&self.ending, self.history.find(self.token)) {
+            span.end(context.day_ms(), if ending == "expired" { Tone::Marked } else { Tone::Plain }, ending);
+        }
+    }
+
+    /// The axis of all rows shows the last two leases, and a late write after them.
+    pub fn draw(&self, picture: Picture, context: &NodeContext<'_, '_>) -> Picture {
+        let leases = || self.history.spans.iter().rev().take(2);
+        let start = leases().map(|span| span.from_ms.saturating_sub(MARGIN_MS)).min();
+        let end = leases().filter_map(|span| span.to_ms).fold(context.day_ms(), u64::max) + MARGIN_MS;
+        self.history.draw(picture).with("span", start.map(|start| [start, end]))
     }
 }

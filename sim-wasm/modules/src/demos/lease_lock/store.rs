@@ -4,7 +4,7 @@ use crate::demos::counts::number;
 use crate::demos::saved_request::save_request;
 use crate::kit::bodies::{field, reject_unknown};
 use crate::kit::error_codes::{MALFORMED, PRECONDITION_FAILED};
-use crate::kit::{Fields, Message, NodeContext, Save};
+use crate::kit::{Fields, Message, NodeContext, Picture, Save, Span, SpanHistory, Tone};
 use trace::Value;
 
 #[derive(Debug, Clone, Default)]
@@ -14,6 +14,7 @@ pub struct FencedStore {
     /// The token of the last write.
     token: i64,
     highest_token: i64,
+    history: SpanHistory,
 }
 
 impl FencedStore {
@@ -26,11 +27,12 @@ impl FencedStore {
         }
     }
 
-    pub fn on_message(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<Save> {
+    pub fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<Save> {
         let copy = |name| (name, field(message.body, name));
         match (message.kind, message.int("token"), message.get("fencing")) {
             ("write", Some(token), _) if self.is_fencing && token < self.highest_token => {
                 context.reply_error(message, PRECONDITION_FAILED, "the token is stale");
+                self.add_write(token, "rejected", Tone::Marked, context);
             }
             ("write", Some(_), _) => {
                 return Some(save_request(message, vec![copy("token"), copy("value")], context));
@@ -43,6 +45,31 @@ impl FencedStore {
             _ => reject_unknown(message, "write and set", context),
         }
         None
+    }
+
+    /// Responds to a request that has been saved.
+    pub fn confirm(&mut self, request: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        context.reply(request, &format!("{}_ok", request.kind), []);
+        match request.kind {
+            "write" if self.token < self.highest_token => {
+                self.add_write(self.token, "accepted", Tone::Bad, context)
+            }
+            "write" => self.add_write(self.token, "accepted", Tone::Solid, context),
+            _ => self.history.note = None,
+        }
+    }
+
+    fn add_write(&mut self, token: i64, outcome: &str, tone: Tone, context: &NodeContext<'_, '_>) {
+        let span = Span::point(context.name(context.me()), format!("write {token}"), tone, context.day_ms());
+        self.history.add(span.with_note(outcome));
+        let highest = self.highest_token;
+        self.history.note = (token < highest).then(|| {
+            format!("The store {outcome} a write with token {token} after one with token {highest}.")
+        });
+    }
+
+    pub fn draw(&self, picture: Picture, me: &str) -> Picture {
+        self.history.draw(picture).entry("notes", me, if self.is_fencing { "fencing" } else { "no fencing" })
     }
 
     pub fn view(&self) -> Fields {

@@ -3,7 +3,7 @@
 
 use crate::kit::bodies::{reject_unknown, text_or_null};
 use crate::kit::error_codes::UNAVAILABLE;
-use crate::kit::{Fields, Message, NodeContext};
+use crate::kit::{Fields, Message, NodeContext, Span, SpanHistory, Tone};
 use trace::{ProcessId, Value};
 
 const RETRY_MS: u64 = 70;
@@ -25,6 +25,7 @@ enum JobPhase {
 pub struct LockWorker {
     phase: JobPhase,
     outcome: Option<&'static str>,
+    pub history: SpanHistory,
 }
 
 impl LockWorker {
@@ -43,6 +44,14 @@ impl LockWorker {
             ("acquire_ok", JobPhase::Waiting, Some(token)) => {
                 self.phase = JobPhase::Working(token);
                 context.set_timer(PHASE_TIMER, WORK_MS);
+                let me = context.name(context.me());
+                self.history.add(Span::running(
+                    token,
+                    me,
+                    format!("token {token}"),
+                    context.day_ms(),
+                    WORK_MS,
+                ));
             }
             (kind, JobPhase::Writing(token), _) if message.in_reply_to() == Some(token) => {
                 self.finish(if kind == "write_ok" { "accepted" } else { "rejected" }, token, server, context);
@@ -57,6 +66,7 @@ impl LockWorker {
             JobPhase::Waiting => self.acquire(server, context),
             JobPhase::Working(token) => {
                 self.phase = JobPhase::Writing(token);
+                self.end_work(token, context.day_ms());
                 let value = Value::Text(format!("by {}", context.name(context.me())));
                 // There is one write per token, so the token also identifies the response.
                 context.send(
@@ -70,8 +80,16 @@ impl LockWorker {
         }
     }
 
+    fn end_work(&mut self, token: i64, now_ms: u64) {
+        let Some(span) = self.history.find(token) else { return };
+        match now_ms.saturating_sub(span.from_ms + WORK_MS) {
+            0 => span.tone = Tone::Plain,
+            late_ms => span.end(now_ms, Tone::Marked, format!("{late_ms} ms late after a pause")),
+        }
+    }
+
     fn acquire(&mut self, server: ProcessId, context: &mut NodeContext<'_, '_>) {
-        *self = Self { phase: JobPhase::Waiting, outcome: None };
+        (self.phase, self.outcome) = (JobPhase::Waiting, None);
         context.send(server, "acquire", []);
         context.set_timer(PHASE_TIMER, RETRY_MS);
     }
@@ -83,7 +101,7 @@ impl LockWorker {
         server: ProcessId,
         context: &mut NodeContext<'_, '_>,
     ) {
-        *self = Self { phase: JobPhase::Idle, outcome: Some(outcome) };
+        (self.phase, self.outcome) = (JobPhase::Idle, Some(outcome));
         context.cancel_timer(PHASE_TIMER);
         context.send(server, "release", [("token", Value::Int(token))]);
     }

@@ -1,0 +1,212 @@
+//! `retrying-client`: a steady load with retries, which can keep a `queue-server` overloaded after an outage
+//! (Bronson and others, Metastable Failures in Distributed Systems, 2021).
+//!
+//! Each attempt has the next number as its `id`. The server responds in order, even after a timeout, so the
+//! highest `id` in a response tells the client how many attempts still wait there.
+
+use super::retry_budget::RetryBudget;
+use crate::kit::bodies::{int, reject_unknown};
+use crate::kit::error_codes::MALFORMED;
+use crate::kit::{
+    Item, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, RpcTable, Tone,
+};
+use crate::{Module, ModuleRole};
+use rand::Rng;
+use std::collections::VecDeque;
+use trace::{ProcessId, Value};
+
+pub const MODULE: Module = Module {
+    name: "retrying-client",
+    description: "After `run {server, backoff, budget}` → `run_ok {}`, it sends 50 requests per second to that \
+           `queue-server`. It makes up to four attempts, each with a timeout of 100 ms. If `backoff` is true, a \
+           retry waits for a random time of up to 200, 400 and then 800 ms. If `budget` is true, a retry costs one \
+           token, and ten requests earn one. Another `run` changes both, and `stop {}` → `stop_ok {}` ends the load.",
+    role: ModuleRole::Node,
+    settings: &[],
+    factory: |_| Box::new(ProtocolProcess(RetryingClient::default())),
+};
+
+const REQUEST_GAP_MS: u64 = 20;
+const TIMEOUT_MS: u64 = 100;
+const ATTEMPTS_MAX: u32 = 4;
+const BACKOFF_MS: u64 = 100;
+/// The view changes only this often, so that a long session records little.
+const SAMPLE_MS: u64 = 100;
+const OUTCOMES_MAX: usize = 20;
+const BANDS_MAX: usize = 4;
+const REQUEST_TIMER: u64 = 0;
+const SAMPLE_TIMER: u64 = 1;
+
+/// Both states hold the number of attempts so far.
+#[derive(Debug, Clone, Copy)]
+enum RetryState {
+    Sent(u32),
+    BackingOff(u32),
+}
+
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+struct RetryPolicy {
+    has_backoff: bool,
+    has_budget: bool,
+}
+
+impl RetryPolicy {
+    const fn name(self) -> &'static str {
+        match (self.has_backoff, self.has_budget) {
+            (false, false) => "retry at once",
+            (true, false) => "backoff",
+            (false, true) => "budget",
+            (true, true) => "backoff + budget",
+        }
+    }
+}
+
+#[derive(Debug, Clone, Default)]
+struct RetryingClient {
+    server: Option<ProcessId>,
+    is_running: bool,
+    policy: RetryPolicy,
+    budget: RetryBudget,
+    calls: RpcTable<RetryState>,
+    last_sent: i64,
+    last_served: i64,
+    /// Whether each of the last requests succeeded.
+    outcomes: VecDeque<bool>,
+    /// The name of this client's line in the chart, which is its first policy.
+    line: Option<&'static str>,
+    /// When the last response arrived, or when the server got work again.
+    heard_at_ms: u64,
+    /// The label, start and end of the last outages and changes of the policy.
+    bands: VecDeque<(&'static str, u64, u64)>,
+    sampled_queue: i64,
+    sampled_success: usize,
+}
+
+impl RetryingClient {
+    fn run(&mut self, request: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(server) = request.text("server").and_then(|name| context.lookup(name)) else {
+            return context.reply_error(request, MALFORMED, "`server` must name a service");
+        };
+        let flag = |name| request.get(name) == Some(&Value::Bool(true));
+        let policy = RetryPolicy { has_backoff: flag("backoff"), has_budget: flag("budget") };
+        if self.line.is_some() && policy != self.policy {
+            self.extend_band(policy.name(), context.day_ms(), context.day_ms());
+        }
+        self.line.get_or_insert(policy.name());
+        (self.server, self.policy, self.is_running) = (Some(server), policy, true);
+        context.set_timer(REQUEST_TIMER, REQUEST_GAP_MS);
+        context.set_timer(SAMPLE_TIMER, SAMPLE_MS);
+        context.reply(request, "run_ok", []);
+    }
+
+    fn send_attempt(&mut self, attempts: u32, context: &mut NodeContext<'_, '_>) {
+        let Some(server) = self.server else { return };
+        if self.last_sent == self.last_served {
+            self.heard_at_ms = context.day_ms();
+        }
+        self.last_sent += 1;
+        let work = Value::map([("type", Value::text("work")), ("id", Value::Int(self.last_sent))]);
+        self.calls.send_with_timeout(TIMEOUT_MS, server, &work, RetryState::Sent(attempts + 1), context);
+    }
+
+    fn on_timeout(&mut self, attempts: u32, context: &mut NodeContext<'_, '_>) {
+        if attempts == ATTEMPTS_MAX || (self.policy.has_budget && !self.budget.try_withdraw()) {
+            self.finish(false);
+        } else if self.policy.has_backoff {
+            let wait_ms = context.rng().gen_range(0..=BACKOFF_MS << attempts);
+            self.calls.pause(wait_ms, RetryState::BackingOff(attempts), context);
+        } else {
+            self.send_attempt(attempts, context);
+        }
+    }
+
+    fn finish(&mut self, is_success: bool) {
+        self.outcomes.push_front(is_success);
+        self.outcomes.truncate(OUTCOMES_MAX);
+    }
+
+    fn extend_band(&mut self, label: &'static str, from_ms: u64, to_ms: u64) {
+        self.bands.retain(|band| (band.0, band.1) != (label, from_ms));
+        self.bands.push_front((label, from_ms, to_ms));
+        self.bands.truncate(BANDS_MAX);
+    }
+
+    fn sample(&mut self, context: &mut NodeContext<'_, '_>) {
+        self.sampled_queue = self.last_sent - self.last_served;
+        let successes = self.outcomes.iter().filter(|is_success| **is_success).count();
+        self.sampled_success = 100 * successes / self.outcomes.len().max(1);
+        if self.sampled_queue > 0 && context.day_ms() > self.heard_at_ms + TIMEOUT_MS {
+            self.extend_band("outage", self.heard_at_ms, context.day_ms());
+        }
+        if self.is_running || self.sampled_queue > 0 {
+            context.set_timer(SAMPLE_TIMER, SAMPLE_MS);
+        }
+    }
+}
+
+impl Protocol for RetryingClient {
+    fn restarted(&self) -> Self {
+        Self::default()
+    }
+
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        match message.kind {
+            "run" => self.run(message, context),
+            "stop" => {
+                self.is_running = false;
+                context.cancel_timer(REQUEST_TIMER);
+                context.reply(message, "stop_ok", []);
+            }
+            "work_ok" => {
+                // A response to an earlier incarnation can have a number that this one hasn't used yet.
+                self.last_served = message.int("id").unwrap_or(0).clamp(self.last_served, self.last_sent);
+                self.heard_at_ms = context.day_ms();
+                if self.calls.complete(message, context).is_some() {
+                    self.finish(true);
+                }
+            }
+            _ => reject_unknown(message, "run and stop", context),
+        }
+    }
+
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        match (token, self.calls.expire(token)) {
+            (REQUEST_TIMER, _) => {
+                self.budget.deposit();
+                self.send_attempt(0, context);
+                context.set_timer(REQUEST_TIMER, REQUEST_GAP_MS);
+            }
+            (SAMPLE_TIMER, _) => self.sample(context),
+            (_, Some(RetryState::Sent(attempts))) => self.on_timeout(attempts, context),
+            (_, Some(RetryState::BackingOff(attempts))) => self.send_attempt(attempts, context),
+            (_, None) => {}
+        }
+    }
+
+    fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
+        Some(Value::map([
+            ("policy", self.line.map(|_| self.policy.name()).into_value()),
+            ("queue", Value::Int(self.sampled_queue)),
+            ("success", int(self.sampled_success)),
+        ]))
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let (me, line) = (context.name(context.me()), self.line?);
+        // All clients see an outage at nearly the same time, so only the first one draws it.
+        let bands = (context.nodes().first() == Some(&context.me())).then(|| {
+            let band = |&(label, from_ms, to_ms): &(&str, u64, u64)| Item::new(label).between(from_ms, to_ms);
+            self.bands.iter().map(band).collect::<Vec<_>>()
+        });
+        let queues = Picture::new("chart", "Requests in the queue of each client's server")
+            .entry("values", &format!("{me}: {line}"), self.sampled_queue)
+            .with("bands", bands);
+        let tone = if self.sampled_success < 50 { Tone::Bad } else { Tone::Plain };
+        let bar =
+            Item::new(format!("{}%", self.sampled_success)).with("value", self.sampled_success).tone(tone);
+        let successes = Picture::new("chart", "Requests that succeed now")
+            .entry("bars", &format!("{me}: {}", self.policy.name()), bar)
+            .with("unit", "%");
+        Some([queues, successes].into_value())
+    }
+}

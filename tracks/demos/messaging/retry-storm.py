@@ -1,0 +1,154 @@
+"""A steady load with retries, backoff and a retry budget.
+
+Try ATTEMPTS = 2. Does the storm still outlast the outage?
+"""
+
+import random
+
+from sim import after, clock, every, mailbox, node, reply, send, sleep
+
+REQUEST_GAP_MS = 20
+TIMEOUT_MS = 100
+ATTEMPTS = 4
+BACKOFF_MS = 100
+TOKEN = 10  # the bucket counts tenths of a token
+FULL = 10 * TOKEN
+
+server: str | None = None  # None while the load is stopped
+has_backoff = False
+has_budget = False
+bucket = FULL
+inboxes: dict = {}  # a mailbox per open attempt, by its ID
+last_sent = 0
+last_served = 0  # the server responds in order
+
+
+async def make_request() -> None:
+    global bucket
+    if server is None:
+        return
+    dest, bucket = server, min(FULL, bucket + 1)
+    succeeded = await attempt(dest)
+    for retry in range(1, ATTEMPTS):
+        if succeeded or (has_budget and not spend()):
+            break
+        if has_backoff:
+            await sleep(random.randint(0, BACKOFF_MS * 2**retry))
+        succeeded = await attempt(dest)
+    outcomes.append(succeeded)
+    if len(outcomes) > 20:
+        outcomes.pop(0)
+
+
+def spend() -> bool:
+    global bucket
+    if bucket < TOKEN:
+        return False
+    bucket -= TOKEN
+    return True
+
+
+async def attempt(dest: str) -> bool:
+    """Return whether the server responds before the timeout."""
+    global last_sent, heard_at
+    if last_sent == last_served:
+        heard_at = day_ms()
+    last_sent += 1
+    number, inbox = last_sent, mailbox()
+    inboxes[number] = inbox
+    send(dest, {"type": "work", "id": number})
+    after(TIMEOUT_MS, lambda: inbox.put(False))
+    succeeded = await inbox.take()
+    del inboxes[number]
+    return succeeded
+
+
+@node.on("work_ok")
+def on_response(msg: dict) -> None:
+    global last_served, heard_at
+    number = msg["body"]["id"]
+    last_served = min(last_sent, max(last_served, number))
+    heard_at = day_ms()
+    if number in inboxes:
+        inboxes[number].put(True)
+
+
+@node.on("run")
+def run(msg: dict) -> None:
+    global server, has_backoff, has_budget, line
+    body, before = msg["body"], policy()
+    server = body["server"]
+    has_backoff = body.get("backoff", False)
+    has_budget = body.get("budget", False)
+    if line is None:
+        line = policy()
+        every(REQUEST_GAP_MS, lambda: after(0, make_request))
+        every(100, sample)
+    elif policy() != before:
+        add_band(policy(), day_ms())
+    reply(msg, {"type": "run_ok"})
+
+
+@node.on("stop")
+def stop(msg: dict) -> None:
+    global server
+    server = None
+    reply(msg, {"type": "stop_ok"})
+
+
+# ---- The view ----
+
+outcomes: list[bool] = []  # of the last requests
+line: str | None = None  # the first policy names the line
+heard_at = 0
+bands: dict[int, dict] = {}  # by their start
+shown = {"queue": 0, "success": 0}
+
+
+def day_ms() -> int:
+    return clock() % 86_400_000
+
+
+def policy() -> str:
+    names = ["backoff"] * has_backoff + ["budget"] * has_budget
+    return " + ".join(names) or "retry at once"
+
+
+def add_band(label: str, start: int) -> None:
+    bands[start] = {"label": label, "from": start, "to": day_ms()}
+
+
+def sample() -> None:
+    shown["queue"] = last_sent - last_served
+    shown["success"] = 100 * sum(outcomes) // max(1, len(outcomes))
+    if shown["queue"] and day_ms() > heard_at + TIMEOUT_MS:
+        add_band("outage", heard_at)
+
+
+def picture() -> list[dict]:
+    success = shown["success"]
+    bar = {"label": f"{success}%", "value": success}
+    if success < 50:
+        bar["tone"] = "bad"
+    is_first = node.id == node.ids[0]
+    return [
+        {
+            "kind": "chart",
+            "title": "Requests in the queue of each client's server",
+            "values": {f"{node.id}: {line}": shown["queue"]},
+            "bands": list(bands.values())[-4:] if is_first else [],
+        },
+        {
+            "kind": "chart",
+            "title": "Requests that succeed now",
+            "bars": {f"{node.id}: {policy()}": bar},
+            "unit": "%",
+        },
+    ]
+
+
+@node.view
+def view() -> dict:
+    if line is None:
+        return shown
+    return {**shown, "policy": policy(), "picture": picture()}
