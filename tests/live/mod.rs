@@ -6,6 +6,7 @@ mod guide;
 mod limits;
 mod links;
 mod mutated_links;
+mod pictures;
 mod programs;
 mod replay;
 mod verdicts;

@@ -218,6 +218,47 @@ async def run() -> None:
             await start_ballot()
 
 
+# ---- The view ----
+
+
+def ballot_label(pair: list) -> str:
+    return f"{pair[0]}.{pair[1]}"
+
+
+def describe_proposal() -> str | None:
+    if proposed is not None and is_decided() and proposed != saved["decided"]:
+        ending = f"a majority had accepted {saved['decided']}"
+        return f"{node.id} wanted {proposed}, but {ending}."
+    if ballot and phase == "prepare":
+        share = f"{len(votes)} of the {MAJORITY} promises"
+        return f"{node.id} has {share} that ballot {ballot_label(ballot)} needs."
+    if phase == "accept":
+        ending = f"asks all nodes to accept {saved['accepted_value']}"
+        return f"{node.id} has {MAJORITY} promises, and {ending}."
+    return None
+
+
+def picture() -> dict:
+    cells: dict = {}
+    if proposed is not None:
+        cells["wants"] = {"label": proposed, "color": proposed, "tone": "dashed"}
+    if saved["promised"]:
+        cells["promised"] = ballot_label(saved["promised"])
+    if saved["accepted_ballot"]:
+        value, note = saved["accepted_value"], ballot_label(saved["accepted_ballot"])
+        cells["accepted"] = {"label": value, "color": value, "note": note}
+    if is_decided():
+        value = saved["decided"]
+        cells["chosen"] = {"label": value, "color": value, "tone": "solid"}
+    return {
+        "kind": "table",
+        "title": "Ballots and values of each node",
+        "columns": ["wants", "promised", "accepted", "chosen"],
+        "rows": {node.id: cells},
+        "note": describe_proposal(),
+    }
+
+
 @node.view
 def view() -> dict:
     is_proposer = proposed is not None and not is_decided()
@@ -230,4 +271,5 @@ def view() -> dict:
         "phase": phase,
         "votes": sorted(votes),
         "highlight": label if is_decided() else None,
+        "picture": picture(),
     }

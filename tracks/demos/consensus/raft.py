@@ -3,7 +3,11 @@
 Try a majority of 2 in count_vote() and advance_commit(), and
 split the network. Can both sides commit a write now?
 """
+PICTURE = "log"  # or "votes"
+CELLS_MAX = 6
+
 timeout = 0
+past_votes: dict[int, str | None] = {}  # by term, since the last restart
 former_role: str | None = None  # shown until a new term is saved
 
 
@@ -14,6 +18,14 @@ async def receive(handler: Callable, msg: dict) -> None:
     await persist_vote()
     former_role = None
     await handler(msg)
+
+
+async def persist_vote() -> None:
+    global saved_vote
+    if saved_vote != (current_term, voted_for):
+        past_votes[saved_vote[0]] = saved_vote[1]
+        await save_vote()
+        saved_vote = (current_term, voted_for)
 
 
 def reset_timer() -> None:
@@ -30,6 +42,69 @@ def on_elected() -> None:
         propose(None)  # This no-op commits the entries of earlier terms.
 
 
+# ---- The view ----
+
+
+def command_label(command: dict | None) -> str:
+    if command is None:
+        return "empty"
+    sign = {"write": "=", "append": "+="}.get(command["type"])
+    if sign is None:
+        return f"{command['type']} {command['key']}"
+    return f"{command['key']}{sign}{command['value']}"
+
+
+def row_notes() -> dict:
+    return {} if role == "follower" else {node.id: role}
+
+
+def log_picture() -> dict:
+    last, majority = last_index(), len(node.ids) // 2 + 1
+    cells = [
+        {"label": command_label(e["command"]), "note": e["term"], "color": e["term"]}
+        for e in log[-CELLS_MAX:]
+    ]
+    picture = {
+        "kind": "logs",
+        "title": "Logs with terms: solid entries are committed",
+        "rows": {node.id: cells},
+        "first": {node.id: last - len(cells) + 1},
+        "commit": {node.id: commit_index},
+        "notes": row_notes(),
+    }
+    if role == "leader" and commit_index < last:
+        copies = 1 + len([n for n in match_index.values() if n >= last])
+        share = f"{copies} of the {majority} confirmations"
+        picture["note"] = f"{node.id} has {share} that its entry {last} needs."
+    return picture
+
+
+def votes_picture() -> dict:
+    term, majority = saved_vote[0], len(node.ids) // 2 + 1
+    known = {**past_votes, term: saved_vote[1]}
+    first = max(1, min(known), term + 1 - CELLS_MAX)
+    cells = [
+        {"label": name, "color": name} if name else {"label": "–", "tone": "faded"}
+        for name in [known.get(at) for at in range(first, term + 1)]
+    ]
+    picture = {
+        "kind": "logs",
+        "title": "Whom each node voted for as leader",
+        "unit": "term",
+        "rows": {node.id: cells},
+        "first": {node.id: first},
+        "notes": row_notes(),
+    }
+    if role == "leader":
+        cells[-1]["tone"] = "solid"
+        picture["note"] = f"{node.id} won a majority of the votes in term {term}."
+    elif role == "candidate" and term == current_term:
+        cells[-1]["tone"] = "dashed"
+        share = f"{len(votes)} of the {majority} votes"
+        picture["note"] = f"{node.id} has {share} that it needs in term {term}."
+    return picture
+
+
 @node.view
 def view() -> dict:
     return {
@@ -39,4 +114,5 @@ def view() -> dict:
         "votes": [] if role == "follower" else sorted(votes),
         "deadline": None if role == "leader" else deadline,
         "timeout": None if role == "leader" else timeout,
+        "picture": votes_picture() if PICTURE == "votes" else log_picture(),
     }

@@ -12,6 +12,8 @@ DOUBT_MS = 100
 balances = defaultdict(int, {"a0": 100})
 undecided: set[int] = set()  # payments that the view shows without a decision
 own_votes: dict[int, str] = {}
+deltas: dict[int, int] = {}  # the change that this bank voted on
+presumed: set[int] = set()  # aborted because there was no record
 overdue: set[int] = set()  # the vote is at least DOUBT_MS old
 latest = 0  # the payment in the view
 
@@ -47,6 +49,7 @@ async def on_inquire(msg: dict) -> None:
     txn = msg["body"]["txn"]
     if txn not in decisions and txn not in undecided:
         undecided.add(txn)
+        presumed.add(txn)
         await decide(txn, False)
     decision = decisions.get(txn, "unknown")
     reply(msg, {"type": "inquire_ok", "txn": txn, "decision": decision})
@@ -88,6 +91,7 @@ async def show_vote(msg: dict) -> None:
     await on_prepare(msg)
     if is_new:
         latest = txn
+        deltas[txn] = msg["body"]["delta"]
         own_votes[txn] = "yes" if txn in prepared else "no"
         undecided.add(txn)
         await sleep(DOUBT_MS)
@@ -107,14 +111,58 @@ def show_log() -> None:
     for record in read_log():
         latest = record["txn"]
         if "account" in record:
-            own_votes[latest] = "yes"
+            own_votes[latest], deltas[latest] = "yes", record["delta"]
     overdue.update(prepared)
+
+
+def describe(decision: str | None) -> str | None:
+    if node.id != COORDINATOR:
+        if latest not in prepared:
+            return None
+        if latest in overdue:
+            return "No decision arrives, and a bank that voted yes can't decide alone."
+        return "A bank that votes yes locks its account until the decision."
+    if decision == "commit":
+        return f"All banks voted yes, so {node.id} commits."
+    if decision and latest in presumed:
+        return f"{node.id} finds no decision on its disk, so it aborts."
+    return decision and f"Not all banks voted yes, so {node.id} aborts."
+
+
+def picture(decision: str | None) -> dict:
+    is_bank = node.id != COORDINATOR
+    cells: dict = {}
+    if is_bank:
+        lock = {"note": "locked", "tone": "marked"} if prepared else {}
+        cells["balance"] = {"label": sum(balances.values()), **lock}
+    if latest in own_votes:
+        cells["change"] = f"{deltas[latest]:+}"
+        is_yes = own_votes[latest] == "yes"
+        cells["vote"] = "yes" if is_yes else {"label": "no", "tone": "bad"}
+    if decision:
+        tone = "solid" if decision == "commit" else "marked"
+        cells["decision"] = {"label": decision, "tone": tone}
+    elif latest in prepared and latest in overdue:
+        cells["decision"] = {"label": "blocked", "tone": "bad"}
+    elif latest:
+        label = "waiting" if is_bank else "undecided"
+        cells["decision"] = {"label": label, "tone": "dashed"}
+    return {
+        "kind": "table",
+        "title": "The latest payment",
+        "columns": ["balance", "change", "vote", "decision"],
+        "rows": {node.id: cells},
+        "notes": {node.id: "bank" if is_bank else "coordinator"},
+        "note": describe(decision),
+    }
 
 
 @node.view
 def view() -> dict:
+    decision = None if latest in undecided else decisions.get(latest)
     payment = {
-        "decision": None if latest in undecided else decisions.get(latest),
+        "decision": decision,
+        "picture": picture(decision),
         "transaction": latest or None,
     }
     if node.id == COORDINATOR:

@@ -6,7 +6,7 @@ from a long pause now? How long does n2 have to wait?
 
 import json
 
-from sim import disk, node, now, reply, rpc, send, sleep
+from sim import clock, disk, node, now, reply, rpc, send, sleep
 
 LEASE_MS = 150
 RETRY_MS = 70
@@ -19,6 +19,8 @@ lock: dict = {"token": 0, "holder": None, "lease": None}
 store: dict = {"token": 0, "file": None, "fencing": "off"}
 highest_token: int = 0  # that the store has accepted
 deadline: int | None = None  # of the lease
+spans: list[dict] = []  # this node's row of the picture
+note: str | None = None  # under the picture
 
 
 # ---- The store ----
@@ -30,15 +32,19 @@ async def write(msg: dict) -> None:
     token = msg["body"]["token"]
     if store["fencing"] == "on" and token < highest_token:
         fail(msg, 22, "the token is stale")
+        show_write(token, "rejected", "marked")
         return
     highest_token = max(highest_token, token)
     store.update(token=token, file=msg["body"]["value"])
     await save()
     reply(msg, {"type": "write_ok"})
+    show_write(token, "accepted", "bad" if token < highest_token else "solid")
 
 
 @node.on("set")
 async def set_fencing(msg: dict) -> None:
+    global note
+    note = None
     is_on = msg["body"]["fencing"]
     store["fencing"] = "on" if is_on else "off"
     await save()
@@ -57,6 +63,7 @@ async def acquire(msg: dict) -> None:
     lock.update(token=token, holder=msg["src"], lease=None)
     await save()
     reply(msg, {"type": "acquire_ok", "token": token})
+    start_span(token, LEASE_MS)["note"] = f"for {msg['src']}"
     await watch_lease(token)
 
 
@@ -77,6 +84,9 @@ async def end_lease(token: int, ending: str) -> None:
     if lock["holder"] and token == lock["token"]:
         lock.update(holder=None, lease=ending)
         deadline = None
+        for span in spans[-1:]:
+            tone = "marked" if ending == "expired" else None
+            span.update(to=day_ms(), note=ending, tone=tone)
         await save()
 
 
@@ -106,7 +116,12 @@ async def do_job(msg: dict) -> None:
         return
     token = msg["body"]["token"]
     job.update(role="working", token=token)
+    span = start_span(token, WORK_MS)
     await sleep(WORK_MS)
+    span["tone"], late_ms = None, day_ms() - span["to"]
+    if late_ms > 0:
+        text = f"{late_ms} ms late after a pause"
+        span.update(to=day_ms(), note=text, tone="marked")
     job["role"] = "writing"
     outcome = await write_file(token)
     job.update(role="idle", token=None, write=outcome)
@@ -146,13 +161,50 @@ async def recover() -> None:
         await watch_lease(lock["token"])
 
 
+# ---- The view ----
+
+
+def day_ms() -> int:
+    return clock() % 86_400_000
+
+
+def start_span(token: int, ms: int) -> dict:
+    times = {"from": day_ms(), "to": day_ms() + ms}
+    spans.append({"label": f"token {token}", "tone": "dashed", **times})
+    return spans[-1]
+
+
+def show_write(token: int, outcome: str, tone: str) -> None:
+    global note
+    label, note = f"write {token}", None
+    spans.append({"label": label, "note": outcome, "tone": tone, "from": day_ms()})
+    if token < highest_token:
+        ending = f"after one with token {highest_token}"
+        note = f"The store {outcome} a write with token {token} {ending}."
+
+
+def picture(role: str) -> dict:
+    part = {
+        "kind": "intervals",
+        "title": "Leases, work under the lock, and writes",
+        "rows": {node.id: spans[-7:]},
+        "notes": {node.id: role},
+        "note": note,
+    }
+    if node.id == SERVER and spans:  # the axis shows the last two leases
+        end = max(spans[-1]["to"], day_ms())
+        part["span"] = [max(0, spans[-2:][0]["from"] - 15), end + 15]
+    return part
+
+
 @node.view
 def view() -> dict:
     if node.id == SERVER:
         timer = {"deadline": deadline, "timeout": LEASE_MS}
-        return {**lock, **timer}
+        return {**lock, **timer, "picture": picture("leases")}
     if node.id == STORE:
         is_stale = store["token"] < highest_token
-        return {**store, "is_stale": is_stale}
+        role = "fencing" if store["fencing"] == "on" else "no fencing"
+        return {**store, "is_stale": is_stale, "picture": picture(role)}
     label = job["token"] and "acts as the lock holder"
-    return {**job, "highlight": label}
+    return {**job, "highlight": label, "picture": picture("worker")}

@@ -14,6 +14,7 @@ fanout: int = 1  # peers to tell per round
 rumor: int = 0  # a higher rumor replaces a lower one
 source: str | None = None
 is_spreading: bool = False
+copies: int = 0  # how often this node has heard the rumor
 
 
 def tell_peers() -> None:
@@ -24,11 +25,14 @@ def tell_peers() -> None:
 
 @node.on("gossip")
 async def learn(msg: dict) -> None:
-    global rumor, source, is_spreading
+    global rumor, source, is_spreading, copies
     heard = msg["body"]["rumor"]
+    if heard == rumor:
+        copies += 1
     if heard <= rumor:
         return
     rumor, source, is_spreading = heard, msg["src"], True
+    copies = 1
     for _ in range(ROUNDS):
         await sleep(ROUND_MS - now() % ROUND_MS)
         if rumor != heard:
@@ -55,6 +59,20 @@ def read(msg: dict) -> None:
     reply(msg, {"type": "read_ok", "value": rumor})
 
 
+def picture() -> dict:
+    graph = {"kind": "graph", "title": "Who first told whom the rumor"}
+    if source is None:
+        return {**graph, "nodes": [{"label": node.id, "tone": "dashed"}]}
+    item = {"label": node.id, "note": f"{copies}×", "color": rumor}
+    return {
+        **graph,
+        "nodes": [{**item, "tone": "solid" if is_spreading else None}],
+        "edges": [[source, node.id]] if source in node.ids else [],
+        "note": f"Solid nodes tell {fanout} of their peers per round. "
+        "2× means: heard it twice.",
+    }
+
+
 @node.view
 def view() -> dict:
     label = "spreads the rumor" if is_spreading else None
@@ -63,4 +81,5 @@ def view() -> dict:
         "fanout": fanout,
         "source": source,
         "highlight": label,
+        "picture": picture(),
     }

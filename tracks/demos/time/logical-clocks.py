@@ -77,12 +77,23 @@ def time_of_day(ms: int) -> str:
     return f"{hours % 24:02}:{minutes:02}:{seconds:02}"
 
 
+def timeline(title: str, item: dict) -> dict:
+    stamps = {node.id: item} if last["lamport"] else {}
+    return {"kind": "timeline", "title": title, "stamps": stamps}
+
+
 @node.view
 def view() -> dict:
     counts = [str(n) for n in last["vector"].values()]
+    wall, text = time_of_day(last["wall_ms"]), f"({' '.join(counts)})"
+    title = "Lamport clocks, with the wall clock of each event"
     return {
         **last,
-        "wall": time_of_day(last["wall_ms"]),
-        "vector": f"({' '.join(counts)})",
+        "wall": wall,
+        "vector": text,
         "seen": last["vector"],
+        "picture": [
+            timeline(title, {"label": last["lamport"], "note": wall}),
+            timeline("The same events with vector clocks", {"label": text}),
+        ],
     }

@@ -1,0 +1,36 @@
+//! Tests the pictures that modules add to their views.
+
+use crate::live::viewer::*;
+use protocol::live::{LiveAction, LiveSetup};
+use trace::{CurrentViews, ProcessId, Value};
+
+fn picture_of(viewer: &TestViewer, node: ProcessId) -> Value {
+    let mut views = CurrentViews::default();
+    viewer.run.views.iter().for_each(|change| views.apply(change));
+    views.get(node).unwrap().get("picture").unwrap().clone()
+}
+
+#[test]
+fn a_module_that_reports_only_changes_keeps_its_picture_up_to_date() {
+    let mut viewer = TestViewer::new(LiveSetup::new("raft", 1));
+    let body = r#"{"type": "write", "key": "x", "value": 7}"#.to_owned();
+    viewer.act(400, LiveAction::Request { client: ProcessId(1), node: N1, body });
+    viewer.watch(500);
+    let picture = picture_of(&viewer, N1);
+    assert_eq!(picture.get("rows").unwrap().to_json(), r#"{"n1":[{"label":"x=7","note":1,"color":1}]}"#);
+    assert_eq!(picture.get("commit").unwrap().to_json(), r#"{"n1":1}"#);
+}
+
+#[test]
+fn a_sentence_replaces_a_picture_that_has_changed_too_often_and_the_run_goes_on() {
+    let mut viewer = TestViewer::new(LiveSetup::new("push-gossip", 50));
+    for rumor in 1..=900 {
+        let body = format!(r#"{{"type": "spread", "rumor": {rumor}}}"#);
+        let action = LiveAction::Request { client: ProcessId(50), node: N1, body };
+        viewer.act(rumor / 10, action);
+    }
+    viewer.watch(110);
+    assert!(picture_of(&viewer, N1).as_text().unwrap().contains("too long to draw"));
+    assert_eq!(picture_of(&viewer, N2).get("kind"), Some(&Value::text("graph")));
+    assert_eq!(viewer.run.end, None);
+}
