@@ -59,6 +59,7 @@ def log_picture() -> dict:
     picture = {
         "kind": "logs",
         "title": "Logs with terms: solid entries are committed",
+        "differences": True,
         "rows": {node.id: cells},
         "first": {node.id: last - len(cells) + 1},
         "commit": {node.id: commit_index},

@@ -79,6 +79,7 @@ impl RaftNode {
             Item::new(command_label(&field(entry, "command"))).with("note", term).with("color", term)
         };
         Picture::new("logs", "Logs with terms: solid entries are committed")
+            .with("differences", true)
             .row(me, self.log.entries_after(hidden).iter().map(cell))
             .entry("first", me, hidden + 1)
             .entry("commit", me, self.commit_index)
