@@ -233,8 +233,8 @@ def describe_proposal() -> str | None:
         share = f"{len(votes)} of the {MAJORITY} promises"
         return f"{node.id} has {share} that ballot {ballot_label(ballot)} needs."
     if phase == "accept":
-        ending = f"asks all nodes to accept {saved['accepted_value']}"
-        return f"{node.id} has {MAJORITY} promises, and {ending}."
+        share = f"{len(votes)} of the {MAJORITY} acceptances"
+        return f"{node.id} knows of {share} that {saved['accepted_value']} needs."
     return None
 
 
@@ -249,11 +249,11 @@ def picture() -> dict:
         cells["accepted"] = {"label": value, "color": value, "note": note}
     if is_decided():
         value = saved["decided"]
-        cells["chosen"] = {"label": value, "color": value, "tone": "solid"}
+        cells["learned"] = {"label": value, "color": value, "tone": "solid"}
     return {
         "kind": "table",
         "title": "Ballots and values of each node",
-        "columns": ["wants", "promised", "accepted", "chosen"],
+        "columns": ["wants", "promised", "accepted", "learned"],
         "rows": {node.id: cells},
         "note": describe_proposal(),
     }

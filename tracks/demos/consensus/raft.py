@@ -58,39 +58,55 @@ def row_notes() -> dict:
     return {} if role == "follower" else {node.id: role}
 
 
-def log_picture() -> dict:
+def describe_leader(is_repeat: bool) -> str | None:
     last, majority = last_index(), len(node.ids) // 2 + 1
-    cells = [
-        {"label": command_label(e["command"]), "note": e["term"], "color": e["term"]}
-        for e in log[-CELLS_MAX:]
-    ]
-    picture = {
-        "kind": "logs",
-        "title": "Logs with terms: solid entries are committed",
-        "differences": True,
-        "rows": {node.id: cells},
-        "first": {node.id: last - len(cells) + 1},
-        "commit": {node.id: commit_index},
-        "notes": row_notes(),
-    }
-    if role == "leader" and commit_index < last:
+    if last == 0:
+        return f"{node.id} is the leader, so only it can add entries."
+    if commit_index < last:
         copies = 1 + len([n for n in match_index.values() if n >= last])
         share = f"{copies} of the {majority} confirmations"
-        picture["note"] = f"{node.id} has {share} that its entry {last} needs."
-    return picture
+        return f"{node.id} has {share} that its entry {last} needs."
+    if is_repeat:
+        return f"Entry {last} repeats a client's request, so it changes nothing."
+    if term_at(last) < current_term:
+        return None
+    return f"A majority has stored entry {last} of {node.id}, so it's committed."
+
+
+def log_picture() -> dict:
+    cells, requests = [], []
+    for entry in log[-CELLS_MAX:]:
+        command, term = entry["command"], entry["term"]
+        request = command and "seq" in command and (command["client"], command["seq"])
+        note = "retry" if request and request in requests else f"term {term}"
+        requests.append(request)
+        cells.append({"label": command_label(command), "note": note, "color": term})
+    is_repeat = bool(cells) and cells[-1]["note"] == "retry"
+    return {
+        "kind": "logs",
+        "title": "Each node's log: solid entries are committed",
+        "differences": True,
+        "rows": {node.id: cells},
+        "first": {node.id: last_index() - len(cells) + 1},
+        "commit": {node.id: commit_index},
+        "notes": row_notes(),
+        "note": describe_leader(is_repeat) if role == "leader" else None,
+    }
 
 
 def votes_picture() -> dict:
     term, majority = saved_vote[0], len(node.ids) // 2 + 1
     known = {**past_votes, term: saved_vote[1]}
     first = max(1, min(known), term + 1 - CELLS_MAX)
-    cells = [
-        {"label": name, "color": name} if name else {"label": "–", "tone": "faded"}
-        for name in [known.get(at) for at in range(first, term + 1)]
-    ]
+    cells = []
+    for at in range(first, term + 1):
+        if name := known.get(at):
+            cells.append({"label": f"for {name}", "color": name})
+        else:
+            cells.append({"label": "none", "tone": "faded"})
     picture = {
         "kind": "logs",
-        "title": "Whom each node voted for as leader",
+        "title": "Votes for a leader, in each term",
         "unit": "term",
         "rows": {node.id: cells},
         "first": {node.id: first},

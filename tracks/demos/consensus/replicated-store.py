@@ -5,10 +5,11 @@ What does the old leader return now?
 """
 CELLS_MAX = 6
 
-news: dict[str, str] = {}  # the note under the table
+last_read: str | None = None  # its outcome, until the next write
 
 
 async def serve(command: dict) -> dict:
+    global last_read
     if command["type"] != "read":
         return await replicate(command)
     response = await read(command)
@@ -16,20 +17,19 @@ async def serve(command: dict) -> dict:
         text = f"No majority confirmed that {node.id} leads, so it refused"
     else:
         text = f"A majority confirmed that {node.id} leads, so it served"
-    news["note"] = f"{text} a read."
+    last_read = f"{text} a read."
     return response
 
 
 def apply(command: dict) -> dict:
-    news.clear()
+    """Run each request of a client session only once."""
+    global last_read
+    last_read = None
     if "client" not in command:
         return execute(command)
     client, seq = command["client"], command["seq"]
     if client not in sessions or seq > sessions[client]["seq"]:
         sessions[client] = {"seq": seq, "response": execute(command)}
-    else:
-        text = "is in the log again, but it doesn't run again."
-        news["note"] = f"The request of {client} {text}"
     last = sessions[client]
     return last["response"] if seq == last["seq"] else error(14)
 
@@ -47,37 +47,47 @@ def command_label(command: dict | None) -> str:
 
 
 def row_notes() -> dict:
-    return {} if role == "follower" else {node.id: role}
+    state = [] if role == "follower" else [role]
+    if len(store) == 1:
+        state += [f"{key}={value}" for key, value in store.items()]
+    return {node.id: ", ".join(state)}
+
+
+def describe_leader(is_repeat: bool) -> str | None:
+    last, majority = last_index(), len(node.ids) // 2 + 1
+    if last == 0:
+        return f"{node.id} is the leader, so only it can add entries."
+    if commit_index < last:
+        copies = 1 + len([n for n in match_index.values() if n >= last])
+        share = f"{copies} of the {majority} confirmations"
+        return f"{node.id} has {share} that its entry {last} needs."
+    if is_repeat:
+        return f"Entry {last} repeats a client's request, so it changes nothing."
+    if term_at(last) < current_term:
+        return None
+    return f"A majority has stored entry {last} of {node.id}, so it's committed."
 
 
 def log_picture() -> dict:
-    last, majority = last_index(), len(node.ids) // 2 + 1
-    cells = [
-        {"label": command_label(e["command"]), "note": e["term"], "color": e["term"]}
-        for e in log[-CELLS_MAX:]
-    ]
-    picture = {
+    cells, requests = [], []
+    for entry in log[-CELLS_MAX:]:
+        command, term = entry["command"], entry["term"]
+        request = command and "seq" in command and (command["client"], command["seq"])
+        note = "retry" if request and request in requests else f"term {term}"
+        requests.append(request)
+        cells.append({"label": command_label(command), "note": note, "color": term})
+    is_repeat = bool(cells) and cells[-1]["note"] == "retry"
+    note = last_read or describe_leader(is_repeat)
+    return {
         "kind": "logs",
-        "title": "Logs with terms: solid entries are committed",
+        "title": "Each node's log: solid entries are committed",
         "differences": True,
         "rows": {node.id: cells},
-        "first": {node.id: last - len(cells) + 1},
+        "first": {node.id: last_index() - len(cells) + 1},
         "commit": {node.id: commit_index},
         "notes": row_notes(),
+        "note": note if role == "leader" else None,
     }
-    if role == "leader" and commit_index < last:
-        copies = 1 + len([n for n in match_index.values() if n >= last])
-        share = f"{copies} of the {majority} confirmations"
-        picture["note"] = f"{node.id} has {share} that its entry {last} needs."
-    return picture
-
-
-def store_picture() -> dict:
-    cells = {key: store[key] for key in sorted(store)[:3]}
-    for client in sorted(sessions)[:1]:
-        cells[f"last request of {client}"] = f"number {sessions[client]['seq']}"
-    title = "Each node's copy of the store"
-    return {"kind": "table", "title": title, "rows": {node.id: cells}, **news}
 
 
 @node.view
@@ -86,5 +96,5 @@ def view() -> dict:
         **raft_view(),
         "store": store,
         "sessions": sessions,
-        "picture": [log_picture(), store_picture()],
+        "picture": log_picture(),
     }

@@ -140,8 +140,8 @@ def picture(decision: str | None) -> dict:
         is_yes = own_votes[latest] == "yes"
         cells["vote"] = "yes" if is_yes else {"label": "no", "tone": "bad"}
     if decision:
-        tone = "solid" if decision == "commit" else "marked"
-        cells["decision"] = {"label": decision, "tone": tone}
+        color = "green" if decision == "commit" else "orange"
+        cells["decision"] = {"label": decision, "color": color, "tone": "solid"}
     elif latest in prepared and latest in overdue:
         cells["decision"] = {"label": "blocked", "tone": "bad"}
     elif latest:

@@ -1,7 +1,7 @@
 """The state that the demo shows."""
 from sim import node
 
-news: dict[str, str] = {}  # the notes under the two pictures
+news: dict[str, str] = {}  # for the note under the picture
 
 
 def notify(client: str, path: str, event: str) -> None:
@@ -19,18 +19,23 @@ def note_refusal(request: dict) -> None:
 guards.insert(0, note_refusal)
 
 
+def child_paths(parent: str) -> list[str]:
+    paths = [path for path in tree if path != "/" and parent_of(path) == parent]
+    return sorted(paths, key=lambda path: path[-10:])[:5]  # by sequence number
+
+
 def znode_item(path: str, is_first: bool) -> dict:
-    paths = [other for other in tree if other != "/" and parent_of(other) == path]
-    paths.sort(key=lambda other: other[-10:])  # by sequence number
-    children = [znode_item(child, child == paths[0]) for child in paths[:5]]
+    paths = child_paths(path)
+    children = [znode_item(child, child == paths[0]) for child in paths]
     watchers = [*data_watches.get(path, []), *child_watches.get(path, [])]
     for label in [f"{client} watches" for client in watchers]:
         children.append({"label": label, "id": f"{label} {path}", "tone": "dashed"})
-    item = {"label": name_of(path) or "/", "id": path, "children": children}
+    name = path if parent_of(path) == "/" else name_of(path)
+    item = {"label": name, "id": path, "children": children}
     if owner := tree[path].owner:
         item.update(color=owner, note=f"session {owner}")
         if is_first:
-            item.update(tone="solid", note=f"first: session {owner}")
+            item["tone"] = "solid"
     return item
 
 
@@ -45,15 +50,14 @@ def picture() -> list[dict]:
     return [
         {
             "kind": "tree",
-            "title": "Znodes",
-            "roots": [znode_item("/", False)],
-            "note": news.get("event"),
+            "title": "Znodes: the solid one is first in line",
+            "roots": [znode_item(path, False) for path in child_paths("/")],
         },
         {
             "kind": "cells",
             "title": "Sessions of the clients",
             "rows": {"session": [session_item(session) for session in newest]},
-            "note": news.get("refusal"),
+            "note": news.get("refusal") or news.get("event"),
         },
     ]
 

@@ -68,8 +68,8 @@ def picture() -> dict:
         **graph,
         "nodes": [{**item, "tone": "solid" if is_spreading else None}],
         "edges": [[source, node.id]] if source in node.ids else [],
-        "note": f"Solid nodes tell {fanout} of their peers per round. "
-        "2× means: heard it twice.",
+        "note": f"Solid nodes still spread it, with fan-out {fanout}. "
+        "2× means heard twice.",
     }
 
 

@@ -30,6 +30,7 @@ def on_dequeue(msg: dict) -> None:
     message = visible[0]
     message.deliveries += 1
     item = {"label": message.value, "to": message.visible_at, "tone": "dashed"}
+    item["note"] = "hidden from others"
     deliveries[message.id] = item = add_span(msg, item)
     after(VISIBILITY_MS, lambda: time_out(item))
 
@@ -42,7 +43,7 @@ async def on_ack(msg: dict) -> None:
             count = message.deliveries
             news["note"] = f"The broker has delivered this message {count} times."
     else:
-        add_span(msg, {"label": "too late", "note": "ack", "tone": "bad"})
+        add_span(msg, {"label": "ack too late", "tone": "bad"})
     await ack(msg)
 
 

@@ -14,7 +14,6 @@ def tick(channel: Channel) -> None:
     silence = now() - channel.heard_at
     if silence >= 4 * PING_MS:
         channel.conn.reset()
-        news["note"] = "3 pings got no response, so the connection counts as dead."
     elif silence >= (channel.pings + 1) * PING_MS:
         channel.pings += 1
         send_frame(channel, {"ping": 1})
@@ -37,7 +36,9 @@ async def show_call(msg: dict) -> None:
     await on_call(msg)
     if channel not in channels:
         item.update(to=now(), tone="bad", note="failed")
-        news.setdefault("note", "The other side has reset the connection.")
+        news["note"] = "The other side has reset the connection."
+        if now() - channel.heard_at >= 4 * PING_MS:
+            news["note"] = "3 pings got no response, so the connection counts as dead."
         return
     item.update(to=now(), tone="solid", note="done")
     if channel.calls and min(channel.calls) < number:

@@ -35,9 +35,6 @@ async def make_request() -> None:
         if has_backoff:
             await sleep(random.randint(0, BACKOFF_MS * 2**retry))
         succeeded = await attempt(dest)
-    outcomes.append(succeeded)
-    if len(outcomes) > 20:
-        outcomes.pop(0)
 
 
 def spend() -> bool:
@@ -60,6 +57,9 @@ async def attempt(dest: str) -> bool:
     after(TIMEOUT_MS, lambda: inbox.put(False))
     succeeded = await inbox.take()
     del inboxes[number]
+    outcomes.append(succeeded)
+    if len(outcomes) > 20:
+        outcomes.pop(0)
     return succeeded
 
 
@@ -75,7 +75,7 @@ def on_response(msg: dict) -> None:
 
 @node.on("run")
 def run(msg: dict) -> None:
-    global server, has_backoff, has_budget, line
+    global server, has_backoff, has_budget, line, changed_at
     body, before = msg["body"], policy()
     server = body["server"]
     has_backoff = body.get("backoff", False)
@@ -85,7 +85,7 @@ def run(msg: dict) -> None:
         every(REQUEST_GAP_MS, lambda: after(0, make_request))
         every(100, sample)
     elif policy() != before:
-        add_band(policy(), day_ms())
+        changed_at = day_ms()
     reply(msg, {"type": "run_ok"})
 
 
@@ -98,11 +98,15 @@ def stop(msg: dict) -> None:
 
 # ---- The view ----
 
-outcomes: list[bool] = []  # of the last requests
+outcomes: list[bool] = []  # of the last attempts
 line: str | None = None  # the first policy names the line
 heard_at = 0
+changed_at: int | None = None  # the policy, until the queue is short
 bands: dict[int, dict] = {}  # by their start
 shown = {"queue": 0, "success": 0}
+sent = {"count": 0, "rate": 0}  # at the last sample
+QUEUE_IN_TIME = 9  # a request behind a longer queue times out
+COLORS = {"retry at once": "red", "backoff": "purple"}
 
 
 def day_ms() -> int:
@@ -119,36 +123,37 @@ def add_band(label: str, start: int) -> None:
 
 
 def sample() -> None:
+    global changed_at
+    sent.update(count=last_sent, rate=10 * (last_sent - sent["count"]))
     shown["queue"] = last_sent - last_served
     shown["success"] = 100 * sum(outcomes) // max(1, len(outcomes))
     if shown["queue"] and day_ms() > heard_at + TIMEOUT_MS:
         add_band("outage", heard_at)
+    if changed_at is not None:
+        add_band(policy(), changed_at)
+        if shown["queue"] <= QUEUE_IN_TIME:
+            changed_at = None
 
 
-def picture() -> list[dict]:
-    success = shown["success"]
-    bar = {"label": f"{success}%", "value": success}
-    if success < 50:
-        bar["tone"] = "bad"
-    is_first = node.id == node.ids[0]
-    return [
-        {
-            "kind": "chart",
-            "title": "Requests in the queue of each client's server",
-            "values": {f"{node.id}: {line}": shown["queue"]},
-            "bands": list(bands.values())[-4:] if is_first else [],
-        },
-        {
-            "kind": "chart",
-            "title": "Requests that succeed now",
-            "bars": {f"{node.id}: {policy()}": bar},
-            "unit": "%",
-        },
-    ]
+def picture(name: str) -> dict:
+    point = {"value": shown["queue"], "color": COLORS.get(name, "blue")}
+    point["id"] = sent["count"]  # so an unchanged value gets a point too
+    chart = {
+        "kind": "chart",
+        "title": "Requests in the queue of each client's server",
+        "values": {f"{node.id}: {name}": point},
+        "lines": {"timeout": QUEUE_IN_TIME},
+        "steps": False,
+    }
+    if node.id != node.ids[0]:
+        return chart
+    attempts = f"{sent['rate']} attempts per second"
+    note = f"{node.id} makes {attempts}, and {shown['success']}% succeed."
+    return {**chart, "bands": list(bands.values())[-4:], "note": note}
 
 
 @node.view
 def view() -> dict:
     if line is None:
         return shown
-    return {**shown, "policy": policy(), "picture": picture()}
+    return {**shown, "policy": policy(), "picture": picture(line)}

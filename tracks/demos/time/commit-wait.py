@@ -2,7 +2,7 @@
 UNCERTAINTY_MS = 50
 MS_PER_DAY = 86_400_000
 
-commits: list[list[int]] = []  # the timestamps of the last commits
+commits: list[list[int]] = []  # the timestamps of this node's commits
 last_snapshot: dict = {}  # its line and note in the picture
 
 
@@ -39,19 +39,22 @@ def write_item(label: str, key: str, stamp: list[int], tone: str) -> dict:
 
 def picture() -> list[dict]:
     done = sorted((at, key) for key in versions for at, _ in versions[key])[-2:]
-    stamps, rows = {}, {}
+    stamps, rows, note = {}, {}, None
     for at, key in done:
         stamps[node.id] = write_item(key, key, at, "solid")
         ms = at[0] % MS_PER_DAY
         point = {"label": key, "note": ms, "color": key, "from": ms}
         rows.setdefault(node.id, []).append(point)
+        text = f"{node.id} waited until timestamp {ms} was surely past."
+        note = text if at in commits else None
     for key, at in pending:
         if at in commits:
             stamps[node.id] = write_item(f"{key} waits", key, at, "dashed")
+    extra = {"note": note, **last_snapshot}
     title = "The same writes, by their timestamps"
     return [
         {"kind": "timeline", "title": "Writes in real time", "stamps": stamps},
-        {"kind": "intervals", "title": title, "rows": rows, **last_snapshot},
+        {"kind": "intervals", "title": title, "rows": rows, **extra},
     ]
 
 

@@ -77,23 +77,28 @@ def time_of_day(ms: int) -> str:
     return f"{hours % 24:02}:{minutes:02}:{seconds:02}"
 
 
-def timeline(title: str, item: dict) -> dict:
-    stamps = {node.id: item} if last["lamport"] else {}
-    return {"kind": "timeline", "title": title, "stamps": stamps}
+NOTES = {
+    "receive": f"{node.id} takes the larger of each counter, "
+    "and then counts the event.",
+    "note": f"{node.id} writes a note. No other node knows about this event.",
+}
 
 
 @node.view
 def view() -> dict:
     counts = [str(n) for n in last["vector"].values()]
     wall, text = time_of_day(last["wall_ms"]), f"({' '.join(counts)})"
-    title = "Lamport clocks, with the wall clock of each event"
+    stamp = {"label": f"{last['lamport']} {text}", "note": wall}
     return {
         **last,
         "wall": wall,
         "vector": text,
         "seen": last["vector"],
-        "picture": [
-            timeline(title, {"label": last["lamport"], "note": wall}),
-            timeline("The same events with vector clocks", {"label": text}),
-        ],
+        "picture": {
+            "kind": "timeline",
+            "title": "Lamport clock and (vector clock), over the wall clock",
+            "rows": {node.id: []},
+            "stamps": {node.id: stamp} if last["lamport"] else {},
+            "note": NOTES.get(last["event"]),
+        },
     }

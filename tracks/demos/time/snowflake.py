@@ -7,6 +7,7 @@ last: dict = dict(time=None, worker=None, sequence=None)
 picture: dict = {
     "kind": "timeline",
     "title": "IDs as they are issued: time | worker | sequence",
+    "rows": {node.id: []},
 }
 
 
@@ -20,7 +21,7 @@ async def on_generate(msg: dict) -> None:
 
 def show(time: int, number: int, clock_ms: int) -> None:
     stamp = {"label": f"{time} | {WORKER} | {number}", "note": f"clock {clock_ms}"}
-    note = None
+    note = f"The worker ID {WORKER} keeps the IDs of {node.id} apart from all others."
     if time > clock_ms:
         stamp["tone"] = "marked"
         if number == 0:

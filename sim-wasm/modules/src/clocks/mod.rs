@@ -76,6 +76,8 @@ struct MvccStore {
     reads: Vec<VersionRead>,
     snapshots: BTreeMap<u64, SnapshotRead>,
     calls: RpcTable<StoreCall>,
+    // Only the picture reads these.
+    last_commit: Option<HybridStamp>,
     last_snapshot: Option<FinishedSnapshot>,
 }
 

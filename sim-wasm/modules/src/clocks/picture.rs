@@ -39,7 +39,11 @@ impl MvccStore {
         let point = |(key, stamp): &&(String, HybridStamp)| {
             Item::new(key).with("note", day_ms(*stamp)).with("color", key).with("from", day_ms(*stamp))
         };
-        let mut by_stamp = Picture::new("intervals", "The same writes, by their timestamps");
+        let note = self
+            .last_commit
+            .map(|stamp| format!("{me} waited until timestamp {} was surely past.", day_ms(stamp)));
+        let mut by_stamp =
+            Picture::new("intervals", "The same writes, by their timestamps").with("note", note);
         if !versions.is_empty() {
             by_stamp = by_stamp.row(me, versions.iter().map(point));
         }

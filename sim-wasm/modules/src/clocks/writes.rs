@@ -115,6 +115,7 @@ impl MvccStore {
     fn show(&mut self, id: u64, context: &mut NodeContext<'_, '_>) {
         let Some(write) = self.writes.remove(&id) else { return };
         self.versions.insert((write.key, write.stamp), write.value);
+        self.last_commit = write.is_commit.then_some(write.stamp);
         let kind = if write.is_commit { "commit_ok" } else { "put_ok" };
         write.client.reply(kind, [("stamp", write.stamp.to_value())], context);
         for read in std::mem::take(&mut self.reads) {

@@ -10,9 +10,9 @@ const SESSIONS_MAX: i64 = 5;
 
 impl CoordinationServer {
     pub(super) fn draw(&self, context: &NodeContext<'_, '_>) -> Value {
-        let tree = Picture::new("tree", "Znodes")
-            .with("roots", [self.draw_znode("/", false, 0, context)])
-            .with("note", self.watches.last_event());
+        let roots = self.tree.child_paths("/").into_iter().take(CHILDREN_MAX);
+        let roots: Vec<_> = roots.map(|path| self.draw_znode(path, false, 1, context)).collect();
+        let tree = Picture::new("tree", "Znodes: the solid one is first in line").with("roots", roots);
         let cell = |session: i64| {
             let is_open = self.sessions.contains_key(&session);
             let (note, tone) = if is_open { ("open", Tone::Plain) } else { ("ended", Tone::Faded) };
@@ -23,7 +23,7 @@ impl CoordinationServer {
         });
         let sessions = Picture::new("cells", "Sessions of the clients")
             .row("session", ((self.last_session - SESSIONS_MAX).max(0) + 1..=self.last_session).map(cell))
-            .with("note", refusal);
+            .with("note", refusal.as_ref().or_else(|| self.watches.last_event()));
         [tree, sessions].into_value()
     }
 
@@ -41,9 +41,8 @@ impl CoordinationServer {
         });
         let owner = self.tree.owner(path);
         let is_winner = is_first && owner.is_some();
-        let note =
-            owner.map(|session| format!("{}session {session}", if is_winner { "first: " } else { "" }));
-        Item::new(path.rsplit('/').next().filter(|name| !name.is_empty()).unwrap_or("/"))
+        let note = owner.map(|session| format!("session {session}"));
+        Item::new(path.rsplit('/').next().filter(|_| depth > 1).unwrap_or(path))
             .with("id", path)
             .with("note", note)
             .with("color", owner)

@@ -111,15 +111,17 @@ impl DurableProtocol for LogicalClocks {
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
         let (me, lamport) = (context.name(context.me()), number(&self.stamp, "lamport"));
-        let timeline = |title, item: Item| {
-            Picture::new("timeline", title).entry("stamps", me, (lamport > 0).then_some(item))
+        let stamp = Item::new(format!("{lamport} {}", self.vector_text(context)))
+            .with("note", time_of_day(number(&self.stamp, "wall_ms")));
+        let note = match field(&self.stamp, "event").as_text() {
+            Some("receive") => {
+                Some(format!("{me} takes the larger of each counter, and then counts the event."))
+            }
+            Some("note") => Some(format!("{me} writes a note. No other node knows about this event.")),
+            _ => None,
         };
-        let wall = time_of_day(number(&self.stamp, "wall_ms"));
-        let counters = timeline(
-            "Lamport clocks, with the wall clock of each event",
-            Item::new(lamport).with("note", wall),
-        );
-        let vectors = timeline("The same events with vector clocks", Item::new(self.vector_text(context)));
-        Some([counters, vectors].into_value())
+        let timeline = Picture::new("timeline", "Lamport clock and (vector clock), over the wall clock");
+        let timeline = timeline.row(me, [0; 0]).entry("stamps", me, (lamport > 0).then_some(stamp));
+        Some(timeline.with("note", note).into_value())
     }
 }

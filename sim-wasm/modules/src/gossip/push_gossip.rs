@@ -129,7 +129,7 @@ impl Protocol for PushGossip {
         );
         let is_from_node = context.lookup(source).is_some_and(|source| context.nodes().contains(&source));
         let note =
-            format!("Solid nodes tell {} of their peers per round. 2× means: heard it twice.", self.fanout);
+            format!("Solid nodes still spread it, with fan-out {}. 2× means heard twice.", self.fanout);
         Some(graph.with("edges", is_from_node.then_some([[source, me]])).with("note", note).into_value())
     }
 }

@@ -95,15 +95,17 @@ impl DurableProtocol for SnowflakeNode {
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
         let me = context.name(context.me());
-        let timeline = Picture::new("timeline", "IDs as they are issued: time | worker | sequence");
+        let timeline =
+            Picture::new("timeline", "IDs as they are issued: time | worker | sequence").row(me, [0; 0]);
         let Some([time, worker, sequence]) = self.last_id.map(decode) else {
             return Some(timeline.into_value());
         };
         let (clock, is_ahead) = (self.last_clock_ms, time > self.last_clock_ms);
-        let note = is_ahead.then(|| match sequence {
+        let note = match sequence {
+            _ if !is_ahead => format!("The worker ID {worker} keeps the IDs of {me} apart from all others."),
             0 => format!("{me} has restarted, and goes on from the time {time} that it had saved."),
             _ => format!("The clock of {me} went back, so it keeps the time {time} and counts up."),
-        });
+        };
         let stamp =
             Item::new(format!("{time} | {worker} | {sequence}")).with("note", format!("clock {clock}"));
         let stamp = stamp.tone(if is_ahead { Tone::Marked } else { Tone::Plain });

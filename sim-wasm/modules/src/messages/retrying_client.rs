@@ -7,9 +7,7 @@
 use super::retry_budget::RetryBudget;
 use crate::kit::bodies::{int, reject_unknown};
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{
-    Item, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, RpcTable, Tone,
-};
+use crate::kit::{Item, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, RpcTable};
 use crate::{Module, ModuleRole};
 use rand::Rng;
 use std::collections::VecDeque;
@@ -32,6 +30,8 @@ const ATTEMPTS_MAX: u32 = 4;
 const BACKOFF_MS: u64 = 100;
 /// The view changes only this often, so that a long session records little.
 const SAMPLE_MS: u64 = 100;
+/// With the default server and network, a request behind a longer queue times out.
+const QUEUE_IN_TIME: i64 = 9;
 const OUTCOMES_MAX: usize = 20;
 const BANDS_MAX: usize = 4;
 const REQUEST_TIMER: u64 = 0;
@@ -59,6 +59,14 @@ impl RetryPolicy {
             (true, true) => "backoff + budget",
         }
     }
+
+    const fn color(self) -> &'static str {
+        match (self.has_backoff, self.has_budget) {
+            (false, false) => "red",
+            (true, false) => "purple",
+            (_, true) => "blue",
+        }
+    }
 }
 
 #[derive(Debug, Clone, Default)]
@@ -70,15 +78,20 @@ struct RetryingClient {
     calls: RpcTable<RetryState>,
     last_sent: i64,
     last_served: i64,
-    /// Whether each of the last requests succeeded.
+    /// Whether each of the last attempts succeeded.
     outcomes: VecDeque<bool>,
-    /// The name of this client's line in the chart, which is its first policy.
-    line: Option<&'static str>,
+    /// This policy names the client's line in the chart.
+    first_policy: Option<RetryPolicy>,
+    /// When the policy changed, until the queue is short.
+    changed_at_ms: Option<u64>,
     /// When the last response arrived, or when the server got work again.
     heard_at_ms: u64,
     /// The label, start and end of the last outages and changes of the policy.
     bands: VecDeque<(&'static str, u64, u64)>,
     sampled_queue: i64,
+    sampled_sent: i64,
+    /// In attempts per second.
+    sampled_rate: i64,
     sampled_success: usize,
 }
 
@@ -89,10 +102,10 @@ impl RetryingClient {
         };
         let flag = |name| request.get(name) == Some(&Value::Bool(true));
         let policy = RetryPolicy { has_backoff: flag("backoff"), has_budget: flag("budget") };
-        if self.line.is_some() && policy != self.policy {
-            self.extend_band(policy.name(), context.day_ms(), context.day_ms());
+        if self.first_policy.is_some() && policy != self.policy {
+            self.changed_at_ms = Some(context.day_ms());
         }
-        self.line.get_or_insert(policy.name());
+        self.first_policy.get_or_insert(policy);
         (self.server, self.policy, self.is_running) = (Some(server), policy, true);
         context.set_timer(REQUEST_TIMER, REQUEST_GAP_MS);
         context.set_timer(SAMPLE_TIMER, SAMPLE_MS);
@@ -110,9 +123,11 @@ impl RetryingClient {
     }
 
     fn on_timeout(&mut self, attempts: u32, context: &mut NodeContext<'_, '_>) {
+        self.add_outcome(false);
         if attempts == ATTEMPTS_MAX || (self.policy.has_budget && !self.budget.try_withdraw()) {
-            self.finish(false);
-        } else if self.policy.has_backoff {
+            return;
+        }
+        if self.policy.has_backoff {
             let wait_ms = context.rng().gen_range(0..=BACKOFF_MS << attempts);
             self.calls.pause(wait_ms, RetryState::BackingOff(attempts), context);
         } else {
@@ -120,7 +135,7 @@ impl RetryingClient {
         }
     }
 
-    fn finish(&mut self, is_success: bool) {
+    fn add_outcome(&mut self, is_success: bool) {
         self.outcomes.push_front(is_success);
         self.outcomes.truncate(OUTCOMES_MAX);
     }
@@ -133,10 +148,16 @@ impl RetryingClient {
 
     fn sample(&mut self, context: &mut NodeContext<'_, '_>) {
         self.sampled_queue = self.last_sent - self.last_served;
+        self.sampled_rate = (self.last_sent - self.sampled_sent) * (1000 / SAMPLE_MS).cast_signed();
+        self.sampled_sent = self.last_sent;
         let successes = self.outcomes.iter().filter(|is_success| **is_success).count();
         self.sampled_success = 100 * successes / self.outcomes.len().max(1);
         if self.sampled_queue > 0 && context.day_ms() > self.heard_at_ms + TIMEOUT_MS {
             self.extend_band("outage", self.heard_at_ms, context.day_ms());
+        }
+        if let Some(from_ms) = self.changed_at_ms {
+            self.extend_band(self.policy.name(), from_ms, context.day_ms());
+            self.changed_at_ms.take_if(|_| self.sampled_queue <= QUEUE_IN_TIME);
         }
         if self.is_running || self.sampled_queue > 0 {
             context.set_timer(SAMPLE_TIMER, SAMPLE_MS);
@@ -162,7 +183,7 @@ impl Protocol for RetryingClient {
                 self.last_served = message.int("id").unwrap_or(0).clamp(self.last_served, self.last_sent);
                 self.heard_at_ms = context.day_ms();
                 if self.calls.complete(message, context).is_some() {
-                    self.finish(true);
+                    self.add_outcome(true);
                 }
             }
             _ => reject_unknown(message, "run and stop", context),
@@ -185,28 +206,33 @@ impl Protocol for RetryingClient {
 
     fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         Some(Value::map([
-            ("policy", self.line.map(|_| self.policy.name()).into_value()),
+            ("policy", self.first_policy.map(|_| self.policy.name()).into_value()),
             ("queue", Value::Int(self.sampled_queue)),
             ("success", int(self.sampled_success)),
         ]))
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let (me, line) = (context.name(context.me()), self.line?);
-        // All clients see an outage at nearly the same time, so only the first one draws it.
-        let bands = (context.nodes().first() == Some(&context.me())).then(|| {
-            let band = |&(label, from_ms, to_ms): &(&str, u64, u64)| Item::new(label).between(from_ms, to_ms);
-            self.bands.iter().map(band).collect::<Vec<_>>()
-        });
-        let queues = Picture::new("chart", "Requests in the queue of each client's server")
-            .entry("values", &format!("{me}: {line}"), self.sampled_queue)
-            .with("bands", bands);
-        let tone = if self.sampled_success < 50 { Tone::Bad } else { Tone::Plain };
-        let bar =
-            Item::new(format!("{}%", self.sampled_success)).with("value", self.sampled_success).tone(tone);
-        let successes = Picture::new("chart", "Requests that succeed now")
-            .entry("bars", &format!("{me}: {}", self.policy.name()), bar)
-            .with("unit", "%");
-        Some([queues, successes].into_value())
+        let (me, first) = (context.name(context.me()), self.first_policy?);
+        let line = Item::new(Value::Null).with("value", self.sampled_queue).with("color", first.color());
+        // With a new ID, an unchanged value gets a point too. Otherwise a flat line would become a slope.
+        let line = line.with("id", self.sampled_sent);
+        let chart = Picture::new("chart", "Requests in the queue of each client's server")
+            .entry("values", &format!("{me}: {}", first.name()), line)
+            .entry("lines", "timeout", QUEUE_IN_TIME)
+            .with("steps", false);
+        // All clients see an outage at nearly the same time, so only the first one describes it.
+        if context.nodes().first() != Some(&context.me()) {
+            return Some(chart.into_value());
+        }
+        let band = |&(label, from_ms, to_ms): &(&str, u64, u64)| Item::new(label).between(from_ms, to_ms);
+        let (rate, success) = (self.sampled_rate, self.sampled_success);
+        let note = format!("{me} makes {rate} attempts per second, and {success}% succeed.");
+        Some(
+            chart
+                .with("bands", self.bands.iter().map(band).collect::<Vec<_>>())
+                .with("note", note)
+                .into_value(),
+        )
     }
 }

@@ -68,10 +68,8 @@ impl MessageBroker {
                 context.reply(request, "nack_ok", []);
             }
             None => {
-                self.history.add(
-                    Span::point(context.name(request.from), "too late", Tone::Bad, context.now_ms())
-                        .with_note(request.kind),
-                );
+                let label = format!("{} too late", request.kind);
+                self.history.add(Span::point(context.name(request.from), label, Tone::Bad, context.now_ms()));
                 context.reply_error(request, NOT_FOUND, "the receipt is unknown or has expired");
             }
         }
@@ -80,7 +78,8 @@ impl MessageBroker {
 
     fn start_delivery(&mut self, request: &Message<'_>, id: usize, context: &NodeContext<'_, '_>) -> Save {
         let (consumer, label) = (context.name(request.from), self.queue.label(id));
-        self.history.add(Span::running(id as i64, consumer, label, context.now_ms(), self.visibility_ms));
+        let span = Span::running(id as i64, consumer, label, context.now_ms(), self.visibility_ms);
+        self.history.add(span.with_note("hidden from others"));
         self.save(request, queue_record("dequeue", id))
     }
 

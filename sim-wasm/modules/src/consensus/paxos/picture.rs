@@ -1,4 +1,4 @@
-//! Draws what each node wants, has promised, has accepted and knows to be chosen.
+//! Draws what each node wants, has promised, has accepted and has learned to be chosen.
 
 use super::PaxosNode;
 use super::ballot::PaxosBallot;
@@ -6,7 +6,7 @@ use crate::kit::bodies::to_text;
 use crate::kit::{Item, NodeContext, Picture, Tone};
 use trace::Value;
 
-const COLUMNS: [&str; 4] = ["wants", "promised", "accepted", "chosen"];
+const COLUMNS: [&str; 4] = ["wants", "promised", "accepted", "learned"];
 
 fn ballot_label(ballot: &PaxosBallot) -> String {
     format!("{}.{}", ballot.round, ballot.proposer)
@@ -44,7 +44,7 @@ impl PaxosNode {
         let (count, ballot) = (attempt.votes.len(), ballot_label(&attempt.ballot));
         Some(match &attempt.value {
             Some(value) => {
-                format!("{me} has {majority} promises, and asks all nodes to accept {}.", to_text(value))
+                format!("{me} knows of {count} of the {majority} acceptances that {} needs.", to_text(value))
             }
             None => format!("{me} has {count} of the {majority} promises that ballot {ballot} needs."),
         })

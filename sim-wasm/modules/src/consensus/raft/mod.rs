@@ -26,7 +26,7 @@ mod variants;
 pub use variants::{PLAIN, STORE, STORE_WITH_SNAPSHOTS, WITH_SNAPSHOTS};
 
 use crate::kit::bodies::{int, names, natural, reject_unknown, text_or_null};
-use crate::kit::{DurableProtocol, Fields, Message, NodeContext, Save};
+use crate::kit::{DurableProtocol, Fields, Message, NodeContext, PictureData, Save};
 use log::RaftLog;
 use pending::{PendingCommands, RaftWait};
 use picture::RecentVotes;
@@ -222,6 +222,6 @@ impl DurableProtocol for RaftNode {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        Some(self.draw(context))
+        Some(self.draw(context).into_value())
     }
 }

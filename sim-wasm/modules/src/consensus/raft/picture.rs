@@ -1,8 +1,8 @@
-//! Draws the votes of each term, or the log. A store also draws its copy of the data.
+//! Draws the votes of each term, or the log.
 
 use super::{RaftNode, RaftRole};
 use crate::kit::bodies::{field, natural, to_text};
-use crate::kit::{Item, NodeContext, Picture, PictureData, Tone};
+use crate::kit::{Item, NodeContext, Picture, Tone};
 use std::collections::VecDeque;
 use trace::Value;
 
@@ -34,16 +34,26 @@ fn command_label(command: &Value) -> String {
     }
 }
 
+/// Returns whether the last of these entries repeats the request of an earlier one.
+fn ends_with_repeat(entries: &[Value]) -> bool {
+    fn request(entry: &Value) -> Option<(&Value, &Value)> {
+        let command = entry.get("command")?;
+        command.get("client").zip(command.get("seq"))
+    }
+    let Some((last, earlier)) = entries.split_last() else { return false };
+    request(last).is_some() && earlier.iter().any(|entry| request(entry) == request(last))
+}
+
 impl RaftNode {
-    pub(super) fn draw(&self, context: &NodeContext<'_, '_>) -> Value {
+    pub(super) fn draw(&self, context: &NodeContext<'_, '_>) -> Picture {
         let (me, majority) = (context.name(context.me()), context.nodes().len() / 2 + 1);
-        let role = (self.role != RaftRole::Follower).then(|| self.role.name());
+        let role = (self.role != RaftRole::Follower).then(|| self.role.name().to_owned());
+        let state: Vec<_> = role.into_iter().chain(self.state.summary().filter(|_| self.is_store)).collect();
         let picture = match &self.recent_votes {
             Some(votes) => self.draw_votes(votes, me, majority),
             None => self.draw_log(me, majority),
         };
-        let picture = picture.entry("notes", me, role);
-        if self.is_store { [picture, self.draw_store(me)].into_value() } else { picture.into_value() }
+        picture.entry("notes", me, state.join(", "))
     }
 
     fn draw_votes(&self, votes: &RecentVotes, me: &str, majority: usize) -> Picture {
@@ -60,12 +70,14 @@ impl RaftNode {
         };
         let first = term + 1 - votes.0.len();
         let cell = |(at, vote): (usize, &Option<String>)| match vote {
-            Some(name) => {
-                Item::new(name).with("color", name).tone(if at == term { own_tone } else { Tone::Plain })
-            }
-            None => Item::new("–").tone(Tone::Faded),
+            Some(name) => Item::new(format!("for {name}")).with("color", name).tone(if at == term {
+                own_tone
+            } else {
+                Tone::Plain
+            }),
+            None => Item::new("none").tone(Tone::Faded),
         };
-        Picture::new("logs", "Whom each node voted for as leader")
+        Picture::new("logs", "Votes for a leader, in each term")
             .with("unit", "term")
             .row(me, (first..).zip(&votes.0).map(cell))
             .entry("first", me, first)
@@ -74,37 +86,38 @@ impl RaftNode {
 
     fn draw_log(&self, me: &str, majority: usize) -> Picture {
         let hidden = self.log.last_index().saturating_sub(CELLS_MAX).max(self.log.snapshot_index());
-        let cell = |entry: &Value| {
+        let entries = self.log.entries_after(hidden);
+        let cell = |(index, entry): (usize, &Value)| {
             let term = natural(entry, "term");
-            Item::new(command_label(&field(entry, "command"))).with("note", term).with("color", term)
+            let note = if ends_with_repeat(&entries[..=index]) {
+                "retry".to_owned()
+            } else {
+                format!("term {term}")
+            };
+            Item::new(command_label(&field(entry, "command"))).with("note", note).with("color", term)
         };
-        Picture::new("logs", "Logs with terms: solid entries are committed")
+        let note = self.describe_leader(me, majority, ends_with_repeat(entries));
+        Picture::new("logs", "Each node's log: solid entries are committed")
             .with("differences", true)
-            .row(me, self.log.entries_after(hidden).iter().map(cell))
+            .row(me, entries.iter().enumerate().map(cell))
             .entry("first", me, hidden + 1)
             .entry("commit", me, self.commit_index)
-            .with("note", self.describe_last_entry(me, majority))
+            .with("note", note.filter(|_| self.role == RaftRole::Leader))
     }
 
-    fn describe_last_entry(&self, me: &str, majority: usize) -> Option<String> {
+    fn describe_leader(&self, me: &str, majority: usize, is_repeat: bool) -> Option<String> {
         let last = self.log.last_index();
         let copies = 1 + self.followers.values().filter(|follower| follower.match_index >= last).count();
-        (self.role == RaftRole::Leader && self.commit_index < last).then(|| {
-            format!("{me} has {copies} of the {majority} confirmations that its entry {last} needs.")
+        Some(match self.last_read {
+            Some(true) => format!("A majority confirmed that {me} leads, so it served a read."),
+            Some(false) => format!("No majority confirmed that {me} leads, so it refused a read."),
+            None if last == 0 => format!("{me} is the leader, so only it can add entries."),
+            None if self.commit_index < last => {
+                format!("{me} has {copies} of the {majority} confirmations that its entry {last} needs.")
+            }
+            None if is_repeat => format!("Entry {last} repeats a client's request, so it changes nothing."),
+            None if self.log.last_term() < self.current_term => return None,
+            None => format!("A majority has stored entry {last} of {me}, so it's committed."),
         })
-    }
-
-    fn draw_store(&self, me: &str) -> Picture {
-        let repeat = self
-            .state
-            .last_repeat()
-            .map(|client| format!("The request of {client} is in the log again, but it doesn't run again."));
-        let read = self.last_read.map(|is_confirmed| match is_confirmed {
-            true => format!("A majority confirmed that {me} leads, so it served a read."),
-            false => format!("No majority confirmed that {me} leads, so it refused a read."),
-        });
-        Picture::new("table", "Each node's copy of the store")
-            .table_row(me, self.state.cells())
-            .with("note", read.or(repeat))
     }
 }

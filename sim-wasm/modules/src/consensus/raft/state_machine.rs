@@ -14,8 +14,6 @@ pub struct RaftStateMachine {
     store: BTreeMap<String, Value>,
     /// The last `{seq, response}` of each client.
     sessions: BTreeMap<String, Value>,
-    /// The client of the last command, if that command was a repeat. Only the picture reads this.
-    last_repeat: Option<String>,
 }
 
 fn error(code: i64) -> Value {
@@ -40,21 +38,13 @@ impl RaftStateMachine {
         ]
     }
 
-    pub fn last_repeat(&self) -> Option<&String> {
-        self.last_repeat.as_ref()
-    }
-
-    /// Returns the first values and sessions as the cells of a table.
-    pub fn cells(&self) -> impl Iterator<Item = (String, String)> {
-        let values = self.store.iter().take(3).map(|(key, value)| (key.clone(), to_text(value)));
-        let sessions = self.sessions.iter().take(1).map(|(client, session)| {
-            (format!("last request of {client}"), format!("number {}", field(session, "seq")))
-        });
-        values.chain(sessions)
+    /// Returns the only key with its value, such as `x=1`. More keys wouldn't fit into a picture.
+    pub fn summary(&self) -> Option<String> {
+        let (key, value) = self.store.first_key_value().filter(|_| self.store.len() == 1)?;
+        Some(format!("{key}={}", to_text(value)))
     }
 
     pub fn apply(&mut self, node: ProcessId, command: &Value) -> Value {
-        self.last_repeat = None;
         if let Value::Int(amount) = command {
             let balance = self.balance.checked_add(*amount).filter(|balance| *balance >= 0);
             self.balance = balance.unwrap_or(self.balance);
@@ -71,7 +61,6 @@ impl RaftStateMachine {
             && let Some(last) = field(session, "seq").as_int()
             && seq <= last
         {
-            self.last_repeat = Some(client);
             return if seq == last { field(session, "response") } else { error(REFUSED) };
         }
         // All replicas must store the same response, and those in Python don't explain their errors.

@@ -25,7 +25,8 @@ impl CommitDecision {
     }
 
     pub fn item(self) -> Item {
-        Item::new(self.word()).tone(if self == Self::Commit { Tone::Solid } else { Tone::Marked })
+        let color = if self == Self::Commit { "green" } else { "orange" };
+        Item::new(self.word()).with("color", color).tone(Tone::Solid)
     }
 
     pub fn fields(self, txn: &Value) -> [(&'static str, Value); 2] {
