@@ -6,10 +6,12 @@ use super::fold::{FoldedPart, fold, largest};
 use super::item::{ItemTone, PictureItem, PictureReader, PictureRow};
 use super::text::{Font, spaced};
 use crate::StagePoint;
+use std::fmt::Write;
 
 pub const MARGIN: f64 = 12.0;
 /// The height of a box with a label and a note below it.
 pub const STACKED: f64 = 36.0;
+pub const STACKED_MIN: f64 = 28.0;
 /// The height of the line that stands for hidden rows.
 pub const MORE: f64 = 18.0;
 /// The room that a box needs in addition to its text.
@@ -37,6 +39,17 @@ pub struct PictureCanvas<'a> {
 
 fn round(number: f64) -> f64 {
     (number * 10.0).round() / 10.0 + 0.0
+}
+
+/// Writes a coordinate with one decimal. Formatting floats would take most of the time of a drawing.
+fn decimal(number: f64) -> String {
+    let tenths = (number * 10.0).round() as i32;
+    let mut text = if tenths < 0 { "-".to_owned() } else { String::new() };
+    let _ = write!(text, "{}", tenths.unsigned_abs() / 10);
+    if tenths % 10 != 0 {
+        text.extend(['.', char::from(b'0' + (tenths.unsigned_abs() % 10) as u8)]);
+    }
+    text
 }
 
 impl PictureCanvas<'_> {
@@ -70,7 +83,7 @@ impl PictureCanvas<'_> {
     /// Returns a point as the argument of a path command.
     pub fn point(&self, point: StagePoint) -> String {
         let (x, y) = self.relative(point.x, point.y);
-        format!("{x} {y}")
+        decimal(x) + " " + &decimal(y)
     }
 
     fn push(&mut self, shape: DrawnShape) {
@@ -90,8 +103,9 @@ impl PictureCanvas<'_> {
 
     pub fn rectangle(&mut self, class: &'static str, area: LabelArea, radius: f64) {
         let r = round(radius.min(area.width / 2.0).min(area.height / 2.0));
-        let (w, h) = (round(area.width - 2.0 * r).max(0.0), round(area.height - 2.0 * r).max(0.0));
-        let (start, arc) = (self.point(StagePoint::new(area.x + r, area.y)), format!("a{r} {r} 0 0 1"));
+        let [w, h] = [area.width, area.height].map(|size| decimal((size - 2.0 * r).max(0.0)));
+        let (start, r) = (self.point(StagePoint::new(area.x + r, area.y)), decimal(r));
+        let arc = format!("a{r} {r} 0 0 1");
         self.path(
             class,
             format!("M{start}h{w}{arc} {r} {r}v{h}{arc} -{r} {r}h-{w}{arc} -{r} -{r}v-{h}{arc} {r} -{r}z"),
@@ -167,14 +181,18 @@ impl PictureCanvas<'_> {
     /// Writes as much of the label and the note as fits into the box.
     pub fn item_text(&mut self, item: &PictureItem<'_>, area: LabelArea) {
         let (StagePoint { x, y }, room) = (area.middle(), area.width - PADDING + 2.0);
-        let (is_tall, has_note) = (area.height >= STACKED, !item.note.is_empty());
+        let (is_tall, has_note) = (area.height >= STACKED_MIN, !item.note.is_empty());
         if is_tall && has_note && !item.label.is_empty() {
-            self.text(Font::LABEL, x, y - 7.0, &Font::LABEL.shorten(&item.label, room));
-            self.text(Font::INSIDE, x, y + 8.0, &Font::INSIDE.shorten(&item.note, room));
+            let offset = (area.height / 4.0 - 0.6).min(7.5);
+            self.text(Font::LABEL, x, y - offset + 0.3, &Font::LABEL.shorten(&item.label, room));
+            self.text(Font::INSIDE, x, y + offset, &Font::INSIDE.shorten(&item.note, room));
         } else if has_note && item.width(false) <= room {
             let (half, label) = (item.width(false) / 2.0, Font::LABEL.width(&item.label));
             self.text(Font::LABEL, x - half + label / 2.0, y, &item.label);
             self.text(Font::INSIDE, x + half - Font::INSIDE.width(&item.note) / 2.0, y + 0.7, &item.note);
+        } else if Font::LABEL.width(&item.label) > room + 0.01 && Font::TIGHT.width(&item.label) <= room + 2.0
+        {
+            self.text(Font::TIGHT, x, y, &item.label);
         } else {
             let lines =
                 Font::LABEL.wrap(&item.label, room, if is_tall && item.label.contains(' ') { 2 } else { 1 });
@@ -213,10 +231,13 @@ impl PictureCanvas<'_> {
         [from, bend, to]: [StagePoint; 3],
         has_head: bool,
     ) {
-        let class = format!("d-link {}{}", item.class(), if item.is_changed { " d-new" } else { "" });
-        self.group(PaintLayer::Links, key, &class, 0.0, 0.0);
+        self.group(PaintLayer::Links, key, &format!("d-link {}", item.class()), 0.0, 0.0);
         let base = to.towards(bend, if has_head { 7.0 / to.distance(bend).max(7.0) } else { 0.0 });
-        self.path("d-edge", format!("M{}Q{} {}", self.point(from), self.point(bend), self.point(base)));
+        let outline = format!("M{}Q{} {}", self.point(from), self.point(bend), self.point(base));
+        if item.is_changed {
+            self.path("d-edge d-glow", outline.clone());
+        }
+        self.path("d-edge", outline);
         if has_head {
             let (dx, dy) = ((to.y - base.y) / 2.0, (base.x - to.x) / 2.0);
             self.line("d-head", &[(base.x + dx, base.y + dy), (to.x, to.y), (base.x - dx, base.y - dy)]);

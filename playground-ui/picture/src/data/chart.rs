@@ -120,6 +120,7 @@ fn draw_plot(
     canvas.text(Font::SMALL_END, canvas.right, canvas.top + 5.0, &more);
     let top = canvas.top + if unit.is_empty() && hidden == 0 { 6.0 } else { 19.0 };
     canvas.top = (canvas.bottom - AXIS).min(top + PLOT_MAX).max(top + 20.0);
+    canvas.drawing.spare = (canvas.top - top - 70.0).max(0.0);
     numbers.extend(limits.iter().map(|limit| limit.2).chain([0.0]));
     let mut scale = NumberScale::new(&numbers, &Value::Null, (canvas.top, top));
     // The labels of bands and limits need room above the highest point.
@@ -186,7 +187,7 @@ impl ChartLine<'_> {
         let mut points: Vec<(f64, f64)> = Vec::new();
         for (x, y) in self.points.iter().map(|point| (x.at(point.0), y.at(point.1))) {
             // A step that is narrower than the line is wide would only make the line look ragged.
-            points.extend(points.last().filter(|last| has_steps && x - last.0 > 6.0).map(|last| (x, last.1)));
+            points.extend(points.last().filter(|last| has_steps && x - last.0 > 4.0).map(|last| (x, last.1)));
             points.push((x, y));
         }
         if let Some(&last) = points.last() {

@@ -3,7 +3,9 @@
 use super::canvas::PictureCanvas;
 use super::fold::order_by;
 use super::grid::{GridColumn, GridKind, RowGrid};
-use super::item::{ItemTone, PictureItem, PictureRow, field, is_set, list, number, pairs, per_row};
+use super::item::{
+    ItemTone, PictureItem, PictureReader, PictureRow, field, is_set, list, number, pairs, per_row,
+};
 use super::text::{printable, text_of};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -41,32 +43,14 @@ pub fn logs(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> 
     // The unit is the word for a position, so "index 3" doesn't name the entries with the label 3.
     canvas.reader.unit.clear();
     let mut grid = RowGrid::new(GridKind::Logs, canvas.reader.rows(data)?);
-    let position =
-        |name, row| number(per_row(data, name, row)).map(|number| number.clamp(-1e15, 1e15) as i64);
-    let firsts: Vec<i64> = grid.rows.iter().map(|row| position("first", row.key).unwrap_or(1)).collect();
-    let mut next: Option<i64> = None;
-    for index in order_by(firsts.len(), &|index| firsts[index] as f64) {
-        let (row, first) = (&mut grid.rows[index], firsts[index]);
-        let Some(end) = row.items.last().map(|item| first + item.place as i64 + 1) else { continue };
-        if next.is_some_and(|next| next < first) {
-            grid.columns.push(GridColumn { head: "…".to_owned(), ..GridColumn::default() });
-        }
-        let from = next.unwrap_or(first).max(first);
-        let (start, commit) = (grid.columns.len() - (from - first) as usize, position("commit", row.key));
-        for head in (from..end).map(|position| position.to_string()) {
-            let is_framed = canvas.reader.names(&head, &unit);
-            grid.columns.push(GridColumn { head, is_framed, ..GridColumn::default() });
-        }
-        next = Some(from.max(end));
-        for item in &mut row.items {
-            if let (ItemTone::Plain, Some(commit)) = (item.tone, commit) {
-                item.tone =
-                    if first + item.place as i64 <= commit { ItemTone::Solid } else { ItemTone::Dashed };
-            }
-            item.place += start;
-        }
-    }
+    let next = grid.line_up(canvas.reader, data, &unit);
     grid.find_conflict(is_set(data, "differences"));
+    // Empty positions show where the logs will grow.
+    let slots = number(field(data, "slots")).unwrap_or(0.0).min(SLOTS_MAX) as usize;
+
+    let empty = (next..).map(|position| GridColumn { head: position.to_string(), ..GridColumn::default() });
+    grid.columns.extend(empty.take(slots.saturating_sub(grid.columns.len())));
+    grid.lengths.fill(if slots > 0 { grid.columns.len() } else { 0 });
     grid.corner = unit;
     grid.draw(canvas);
     Ok(())
@@ -113,6 +97,36 @@ pub fn table(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String>
 }
 
 impl RowGrid<'_> {
+    /// Gives a column to each position that some log has, and returns the position after the last.
+    fn line_up(&mut self, reader: &PictureReader, data: &Value, unit: &str) -> i64 {
+        let position =
+            |name, row| number(per_row(data, name, row)).map(|number| number.clamp(-1e15, 1e15) as i64);
+        let firsts: Vec<i64> = self.rows.iter().map(|row| position("first", row.key).unwrap_or(1)).collect();
+        let mut next: Option<i64> = None;
+        for index in order_by(firsts.len(), &|index| firsts[index] as f64) {
+            let (row, first) = (&mut self.rows[index], firsts[index]);
+            let Some(end) = row.items.last().map(|item| first + item.place as i64 + 1) else { continue };
+            if next.is_some_and(|next| next < first) {
+                self.columns.push(GridColumn { head: "…".to_owned(), ..GridColumn::default() });
+            }
+            let from = next.unwrap_or(first).max(first);
+            let (start, commit) = (self.columns.len() - (from - first) as usize, position("commit", row.key));
+            for head in (from..end).map(|position| position.to_string()) {
+                let is_framed = reader.names(&head, unit);
+                self.columns.push(GridColumn { head, is_framed, ..GridColumn::default() });
+            }
+            next = Some(from.max(end));
+            for item in &mut row.items {
+                if let (ItemTone::Plain, Some(commit)) = (item.tone, commit) {
+                    item.tone =
+                        if first + item.place as i64 <= commit { ItemTone::Solid } else { ItemTone::Dashed };
+                }
+                item.place += start;
+            }
+        }
+        next.or(firsts.first().copied()).unwrap_or(1)
+    }
+
     /// Keeps the end of the logs in view, and the first position at which they disagree.
     fn find_conflict(&mut self, is_framed: bool) {
         let mut firsts: Vec<Option<&PictureItem<'_>>> = vec![None; self.columns.len()];

@@ -14,6 +14,8 @@ pub struct Drawing {
     pub groups: Vec<ShapeGroup>,
     pub(super) lines: Vec<String>,
     pub(super) error: Option<String>,
+    /// How much lower the picture could be drawn without folding more.
+    pub(super) spare: f64,
 }
 
 /// Shapes that move together. Their coordinates are relative to `x` and `y`.
@@ -115,22 +117,32 @@ impl Drawing {
         svg + "</svg>\n"
     }
 
+    pub(super) fn labels(&self) -> Vec<(&str, LabelArea)> {
+        let mut labels = Vec::new();
+        for group in &self.groups {
+            for shape in &group.shapes {
+                if let DrawnShape::Text { class, x, y, text } = shape {
+                    labels.push((
+                        text.as_str(),
+                        Font(class).area(text, group.x + x, group.y + y - Font(class).drop()),
+                    ));
+                }
+            }
+        }
+        labels
+    }
+
     /// Returns a sentence for each label that overlaps another one or leaves the picture.
     #[must_use]
     pub fn problems(&self) -> Vec<String> {
-        let (mut problems, mut labels) = (Vec::new(), Vec::<(&str, LabelArea)>::new());
-        for group in &self.groups {
-            for shape in &group.shapes {
-                let DrawnShape::Text { class, x, y, text } = shape else { continue };
-                let area = Font(class).area(text, group.x + x, group.y + y - Font(class).drop());
-                let (right, bottom) = (area.right(), area.bottom());
-                if !(area.x >= 0.0 && area.y >= 0.0 && right <= self.width && bottom <= self.height) {
-                    problems.push(format!("The label \"{text}\" leaves the picture."));
-                }
-                for (other, _) in labels.iter().filter(|(_, other)| other.overlaps(area)) {
-                    problems.push(format!("The labels \"{other}\" and \"{text}\" overlap."));
-                }
-                labels.push((text, area));
+        let (mut problems, labels) = (Vec::new(), self.labels());
+        for (index, (text, area)) in labels.iter().enumerate() {
+            if !(area.x >= 0.0 && area.y >= 0.0 && area.right() <= self.width && area.bottom() <= self.height)
+            {
+                problems.push(format!("The label \"{text}\" leaves the picture."));
+            }
+            for (other, _) in labels[..index].iter().filter(|(_, other)| other.overlaps(*area)) {
+                problems.push(format!("The labels \"{other}\" and \"{text}\" overlap."));
             }
         }
         problems

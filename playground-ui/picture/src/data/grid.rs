@@ -1,6 +1,6 @@
 //! Lays out rows of boxes whose columns line up.
 
-use super::canvas::{MARGIN, PADDING, PaintLayer, PictureCanvas, STACKED};
+use super::canvas::{MARGIN, PADDING, PaintLayer, PictureCanvas, STACKED, STACKED_MIN};
 use super::drawing::LabelArea;
 use super::fold::{FoldedPart, fold, largest};
 use super::item::{ItemTone, PictureItem, PictureRow};
@@ -44,6 +44,8 @@ pub struct RowGrid<'a> {
     pub ids: BTreeMap<String, usize>,
     left: f64,
     height: f64,
+    /// Whether cells have two lines of text.
+    is_stacked: bool,
 }
 
 impl<'a> RowGrid<'a> {
@@ -59,6 +61,7 @@ impl<'a> RowGrid<'a> {
             ids,
             left: 0.0,
             height: 0.0,
+            is_stacked: false,
         }
     }
 
@@ -68,7 +71,7 @@ impl<'a> RowGrid<'a> {
 
     /// Chooses the widths of the columns and the height of the cells.
     fn measure(&mut self, room: f64, row_height: f64) {
-        let (can_stack, count) = (row_height >= STACKED + GAP, self.columns.len().max(1) as f64);
+        let (can_stack, count) = (row_height >= STACKED_MIN + GAP, self.columns.len().max(1) as f64);
         let has_many_heads = self.columns.iter().filter(|column| !column.head.is_empty()).count() > 1;
         for column in self.columns.iter_mut().filter(|_| has_many_heads || self.kind == GridKind::Table) {
             column.width = self.kind.head_font().width(&column.head) + 1.0;
@@ -90,33 +93,40 @@ impl<'a> RowGrid<'a> {
             limit = (limit - 8.0).max(WIDTH_KEPT);
         }
         let spare = ((room - total(limit)) / count)
-            .clamp(0.0, if self.kind == GridKind::Table { 36.0 } else { 12.0 });
+            .clamp(0.0, if self.kind == GridKind::Table { 40.0 } else { 20.0 });
         self.columns.iter_mut().for_each(|column| column.width = column.width.clamp(20.0, limit) + spare);
         let needs_two_lines = self.items().any(|item| {
             !item.note.is_empty()
                 || (item.label.contains(' ') && item.width(true) + PADDING > limit + spare + 2.0)
         });
         let least = if self.rows.iter().any(|row| !row.name.note.is_empty()) { 24.0 } else { 20.0 };
-        self.height =
-            if can_stack && needs_two_lines { STACKED } else { (row_height - GAP).clamp(least, 30.0) };
+        self.is_stacked = can_stack && needs_two_lines;
+        self.height = (row_height - GAP).clamp(least, if self.is_stacked { STACKED } else { 30.0 });
     }
 
     /// Returns the columns of each line. Rows of cells wrap as far as the height allows, and the rest is folded.
     fn lines(&self, room: f64, height: f64) -> Vec<Vec<FoldedPart>> {
         let urgencies: Vec<u8> = self.columns.iter().map(|column| column.urgency).collect();
         let pitch = self.columns.first().map_or(room, |column| column.width + GAP);
-        let mut per_line = ((room / pitch + 0.001) as usize).max(1);
-        // Bits are easier to count in lines of 8, 12 or 16.
-        if per_line > 8 && per_line < urgencies.len() && urgencies.len().is_multiple_of(8) {
-            per_line -= per_line % 4;
-        }
-        let has_heads = self.columns.iter().skip(per_line).any(|column| !column.head.is_empty());
-        let fits = |count: &usize| {
+        let most = ((room / pitch + 0.001) as usize).max(1);
+        let has_heads = self
+            .columns
+            .iter()
+            .skip(if most > 8 { most - most % 4 } else { most })
+            .any(|column| !column.head.is_empty());
+        let fits = |per_line: usize, count: usize| {
             let lines: usize =
-                self.lengths.iter().map(|length| length.div_ceil(per_line).clamp(1, *count)).sum();
-            lines as f64 * (self.height + GAP + if has_heads { HEAD } else { 0.0 }) <= height
+                self.lengths.iter().map(|length| length.div_ceil(per_line).clamp(1, count)).sum();
+            lines as f64 * (self.height + GAP + if has_heads { HEAD } else { 0.0 })
+                - if has_heads { HEAD } else { 0.0 }
+                <= height
         };
-        match (2..=urgencies.len().div_ceil(per_line).min(8)).rev().find(fits) {
+        // Bits are easier to count in lines of 8, 12 or 16.
+        let (even, count) = (most - most % 4, urgencies.len());
+        let is_even =
+            most > 8 && count > most && count.is_multiple_of(8) && count <= even * 8 && fits(even, 8);
+        let per_line = if is_even { even } else { most };
+        match (2..=urgencies.len().div_ceil(per_line).min(8)).rev().find(|count| fits(per_line, *count)) {
             Some(count) if self.kind == GridKind::Cells => {
                 fold(&urgencies, (count * per_line) as f64, 1.0, &|_| 1.0)
                     .chunks(per_line)
@@ -139,7 +149,7 @@ impl<'a> RowGrid<'a> {
         self.measure(room, height / self.rows.len().max(1) as f64);
         let mut lines = self.lines(room, height);
         let is_folded = lines.iter().flatten().any(|part| matches!(part, FoldedPart::Hidden(_)));
-        if is_folded && self.kind == GridKind::Cells && self.height < STACKED {
+        if is_folded && self.kind == GridKind::Cells && !self.is_stacked {
             self.height = self.height.min(24.0);
             lines = self.lines(room, height);
         }
@@ -154,6 +164,8 @@ impl<'a> RowGrid<'a> {
                 FoldedPart::Hidden(range) => canvas.more(range.len(), "row"),
             }
         }
+        let least = if self.is_stacked { STACKED_MIN } else { 24.0 };
+        canvas.drawing.spare = (self.height - least).max(0.0) * self.rows.len() as f64;
         canvas.top -= GAP;
         self.draw_frames(canvas, &places, top);
         self.draw_ends(canvas, places.last().map_or(self.left, |(_, x, width)| x + width));
@@ -249,6 +261,7 @@ impl<'a> RowGrid<'a> {
             let before = |place| row.items.partition_point(|item| item.place < place);
             let items = &row.items[before(range.start)..before(range.end)];
             let key = format!("{}\t{}", row.name.label, range.start);
+            let is_compacted = self.kind == GridKind::Logs && before(range.start) < row.items.len();
             match (part, items.first()) {
                 (FoldedPart::Shown(_), Some(item)) => {
                     let key = self.key(row, item).unwrap_or(key);
@@ -260,22 +273,12 @@ impl<'a> RowGrid<'a> {
                     dash.tone = if self.columns[*place].is_expected { ItemTone::Marked } else { dash.tone };
                     canvas.cell(&key, &dash, class, area, 4.0);
                 }
-                (_, None) if range.start >= self.lengths[index] => {}
+                (_, None) if range.start >= self.lengths[index] || is_compacted => {}
                 (FoldedPart::Shown(_), None) => {
                     canvas.group(PaintLayer::Back, &key, "", area.x, area.y);
                     canvas.rectangle("d-slot", area, 4.0);
                 }
-                (FoldedPart::Hidden(_), _) => {
-                    let count = format!("+{}", items.len());
-                    let fits = !items.is_empty() && Font::SMALL.width(&count) < width + GAP;
-                    canvas.group(PaintLayer::Back, &key, "", area.x, area.y);
-                    canvas.text(
-                        Font::SMALL,
-                        x + width / 2.0,
-                        area.middle().y,
-                        if fits { &count } else { "…" },
-                    );
-                }
+                (FoldedPart::Hidden(_), _) => draw_marker(canvas, &key, items.len(), area),
             }
         }
         canvas.top += self.height + GAP;
@@ -334,6 +337,13 @@ impl<'a> RowGrid<'a> {
             canvas.drawing.lines.push(format!("framed: {}", spaced(&self.corner, &column.head)));
         }
     }
+}
+
+fn draw_marker(canvas: &mut PictureCanvas<'_>, key: &str, count: usize, area: LabelArea) {
+    let text = format!("+{count}");
+    let fits = count > 0 && Font::SMALL.width(&text) < area.width + GAP;
+    canvas.group(PaintLayer::Back, key, "", area.x, area.y);
+    canvas.text(Font::SMALL, area.middle().x, area.middle().y, if fits { &text } else { "…" });
 }
 
 impl GridKind {

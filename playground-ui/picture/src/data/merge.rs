@@ -170,7 +170,7 @@ fn moved_keys(picture: &Value, before: &Value) -> Vec<usize> {
 
 fn flag_by_place(items: &mut Value, others: &Value, shift: isize, name: &str) {
     let compare = |item: &mut Value, other: Option<&Value>| {
-        if other.is_none_or(|other| fingerprint(other, true) != fingerprint(item, true)) {
+        if other.is_none_or(|other| other != item && fingerprint(other, true) != fingerprint(item, true)) {
             flag(item, name);
         }
     };

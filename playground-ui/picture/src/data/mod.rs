@@ -28,27 +28,30 @@ use item::{PictureItem, PictureReader, field, list};
 use text::{Font, text_of};
 use trace::Value;
 
-type KindLayout = fn(&mut PictureCanvas<'_>, &Value) -> Result<(), String>;
+struct PictureKind {
+    name: &'static str,
+    draw: fn(&mut PictureCanvas<'_>, &Value) -> Result<(), String>,
+    /// The kind gets at least this height between the title and the note, even if that exceeds `height_max`.
+    height_min: f64,
+    is_centred: bool,
+}
 
-/// Each kind has its function, and says whether its note is centred.
-const KINDS: [(&str, KindLayout, bool); 10] = [
-    ("cells", columns::cells, false),
-    ("logs", columns::logs, false),
-    ("table", columns::table, false),
-    ("ranges", spans::ranges, false),
-    ("intervals", spans::intervals, false),
-    ("ring", ring::ring, true),
-    ("tree", tree::tree, true),
-    ("graph", graph::graph, true),
-    ("chart", chart::chart, false),
-    ("timeline", timeline::timeline, false),
+const KINDS: [PictureKind; 10] = [
+    PictureKind { name: "cells", draw: columns::cells, height_min: 56.0, is_centred: false },
+    PictureKind { name: "logs", draw: columns::logs, height_min: 56.0, is_centred: false },
+    PictureKind { name: "table", draw: columns::table, height_min: 56.0, is_centred: false },
+    PictureKind { name: "ranges", draw: spans::ranges, height_min: 64.0, is_centred: false },
+    PictureKind { name: "intervals", draw: spans::intervals, height_min: 64.0, is_centred: false },
+    PictureKind { name: "ring", draw: ring::ring, height_min: 84.0, is_centred: true },
+    PictureKind { name: "tree", draw: tree::tree, height_min: 84.0, is_centred: true },
+    PictureKind { name: "graph", draw: graph::graph, height_min: 84.0, is_centred: true },
+    PictureKind { name: "chart", draw: chart::chart, height_min: 84.0, is_centred: false },
+    PictureKind { name: "timeline", draw: timeline::timeline, height_min: 74.0, is_centred: false },
 ];
 const PICTURES_MAX: usize = 3;
 const WIDTH_MIN: f64 = 240.0;
 /// Pictures stand side by side if each gets this width.
 const COLUMN_MIN: f64 = 380.0;
-/// A picture gets at least this height between its title and its note, even if that exceeds `height_max`.
-const BODY_MIN: f64 = 84.0;
 /// Pictures that stand on top of each other share this much of their margins.
 const OVERLAP: f64 = 6.0;
 const LINE: f64 = 16.0;
@@ -84,18 +87,28 @@ pub fn draw_picture(data: &Value, options: &DrawingOptions<'_>) -> Drawing {
     let mut parts: Vec<Drawing> =
         pictures.iter().map(|picture| draw_one(picture, &mut reader, own_width, height)).collect();
     if !is_row {
-        // The lowest pictures take what they need of an equal share, and leave the rest to the others.
-        let mut room = height + OVERLAP * (parts.len().max(1) - 1) as f64;
-        for (done, index) in fold::order_by(parts.len(), &|index| parts[index].height).into_iter().enumerate()
-        {
-            let share = (room / (parts.len() - done) as f64).floor();
-            if parts[index].height > share {
-                parts[index] = draw_one(pictures[index], &mut reader, width, share);
-            }
-            room -= parts[index].height;
-        }
+        share_height(&mut parts, height, &mut |index, share| {
+            draw_one(pictures[index], &mut reader, width, share)
+        });
     }
     combine(parts, width, is_row)
+}
+
+fn share_height(parts: &mut [Drawing], height: f64, redraw: &mut dyn FnMut(usize, f64) -> Drawing) {
+    let mut room = height + OVERLAP * (parts.len().max(1) - 1) as f64;
+    let (total, spare) = parts.iter().fold((0.0, 0.0), |sum, part| (sum.0 + part.height, sum.1 + part.spare));
+    let squeeze = ((total - room) / f64::max(spare, 1.0)).clamp(0.0, 1.0);
+    let wishes: Vec<f64> = parts.iter().map(|part| part.height - part.spare * squeeze).collect();
+    // Pictures first give up what they can spare. If that isn't enough, the highest ones are folded.
+    let order = fold::order_by(parts.len(), &|index| wishes[index]);
+    for (done, &index) in order.iter().enumerate() {
+        let later: f64 = order[done + 1..].iter().map(|index| wishes[*index]).sum();
+        let share = (room - later).max(wishes[index].min(room / (order.len() - done) as f64)).floor();
+        if parts[index].height > share {
+            parts[index] = redraw(index, share);
+        }
+        room -= parts[index].height;
+    }
 }
 
 fn combine(parts: Vec<Drawing>, width: f64, is_row: bool) -> Drawing {
@@ -124,12 +137,13 @@ fn combine(parts: Vec<Drawing>, width: f64, is_row: bool) -> Drawing {
 fn draw_one(data: &Value, reader: &mut PictureReader, width: f64, height_max: f64) -> Drawing {
     let sentence = |text: &str| Value::map([("note", Value::text(text))]);
     let name = field(data, "kind").as_text();
-    let drawn = match (data, KINDS.iter().find(|kind| Some(kind.0) == name)) {
+    let drawn = match (data, KINDS.iter().find(|kind| Some(kind.name) == name)) {
         (Value::Text(text), _) => draw_framed(&sentence(text), None, reader, (width, height_max)),
-        (_, Some(kind)) => draw_framed(data, Some((kind.1, kind.2)), reader, (width, height_max)),
-        _ => {
-            Err(format!("it must be a dict whose \"kind\" is one of {}", KINDS.map(|kind| kind.0).join(", ")))
-        }
+        (_, Some(kind)) => draw_framed(data, Some(kind), reader, (width, height_max)),
+        _ => Err(format!(
+            "it must be a dict whose \"kind\" is one of {}",
+            KINDS.map(|kind| kind.name).join(", ")
+        )),
     };
     drawn.unwrap_or_else(|reason| {
         let error = format!("Can't draw this picture, because {reason}.");
@@ -141,7 +155,7 @@ fn draw_one(data: &Value, reader: &mut PictureReader, width: f64, height_max: f6
 /// Draws the title, then the kind, and then the note.
 fn draw_framed(
     data: &Value,
-    kind: Option<(KindLayout, bool)>,
+    kind: Option<&PictureKind>,
     reader: &mut PictureReader,
     (width, height_max): (f64, f64),
 ) -> Result<Drawing, String> {
@@ -150,7 +164,8 @@ fn draw_framed(
         (text_of(field(data, "title")), reader.item(field(data, "note")), width - 2.0 * MARGIN);
     let titles = Font::TITLE.wrap(&title, room, if height_max < 240.0 { 1 } else { 2 });
     let top = MARGIN + if titles.is_empty() { 0.0 } else { 18.0 * titles.len() as f64 + 8.0 };
-    let spare = height_max - top - MARGIN - if kind.is_some() { BODY_MIN + 10.0 } else { 0.0 };
+    let body = kind.map_or(0.0, |kind| kind.height_min);
+    let spare = height_max - top - MARGIN - body - 10.0;
     let notes = Font::NOTE.wrap(
         &note.label,
         room,
@@ -158,7 +173,7 @@ fn draw_framed(
     );
     let footer = if notes.is_empty() { 0.0 } else { LINE * notes.len() as f64 + 10.0 };
     let (drawing, bottom) =
-        (Drawing { width, ..Drawing::default() }, (height_max - MARGIN - footer).max(top + BODY_MIN));
+        (Drawing { width, ..Drawing::default() }, (height_max - MARGIN - footer).max(top + body));
     let mut canvas = PictureCanvas { drawing, reader, right: width - MARGIN, top, bottom, taken: Vec::new() };
     canvas.background("title");
     titles
@@ -166,15 +181,15 @@ fn draw_framed(
         .enumerate()
         .for_each(|(index, line)| canvas.text(Font::TITLE, MARGIN, MARGIN + 7.0 + 18.0 * index as f64, line));
     canvas.drawing.lines.extend(Some(title).filter(|title| !title.is_empty()));
-    if let Some((draw, _)) = kind {
-        draw(&mut canvas, data)?;
+    if let Some(kind) = kind {
+        (kind.draw)(&mut canvas, data)?;
         if canvas.top <= top {
             canvas.empty(Font::SMALL_START, MARGIN, top + 8.0);
         }
         let lowest = fold::largest(canvas.taken.iter().map(|area| area.bottom()));
         canvas.top = canvas.top.max(lowest) + if notes.is_empty() { 0.0 } else { 10.0 };
     }
-    draw_note(&mut canvas, &note, &notes, kind.is_some_and(|kind| kind.1));
+    draw_note(&mut canvas, &note, &notes, kind.is_some_and(|kind| kind.is_centred));
     Ok(Drawing { height: (canvas.top + MARGIN - 0.01).ceil(), ..canvas.drawing })
 }
 

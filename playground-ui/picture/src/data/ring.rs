@@ -11,8 +11,8 @@ use super::text::{Font, spaced};
 use crate::StagePoint;
 use trace::Value;
 
-/// With more nodes than this, their names are plain labels.
-const BADGES_MAX: usize = 16;
+/// Each node needs this much of the ring's diameter for a badge. With less, the names are plain labels.
+const BADGE_ROOM: f64 = 22.0;
 const POINTS_MAX: usize = 200;
 
 /// The items of a ring in clockwise order, each with its position as a fraction of a turn.
@@ -88,18 +88,19 @@ pub fn ring(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> 
         key.color = key.color.or_else(|| nodes.successor(*turn)?.color);
     }
     describe(canvas, &nodes, &keys);
-    let has_badges = nodes.items.len() <= BADGES_MAX && canvas.bottom - canvas.top >= 150.0;
+    let height = canvas.bottom - canvas.top;
+    let has_badges =
+        height >= 150.0 && nodes.items.len() as f64 * BADGE_ROOM <= height.min(canvas.right).min(380.0);
     let sizes = || nodes.items.iter().map(|node| label_size(node, has_badges));
     let (wide, tall) =
-        (largest(sizes().map(|size| size.0)) + 12.0, largest(sizes().map(|size| size.1)).max(12.0) + 12.0);
-    let radius = ((canvas.bottom - canvas.top) / 2.0 - tall)
-        .min((canvas.right - MARGIN) / 2.0 - wide)
-        .clamp(10.0, 150.0);
+        (largest(sizes().map(|size| size.0)) + 12.0, largest(sizes().map(|size| size.1)).max(12.0) + 9.5);
+    let radius = (height / 2.0 - tall).min((canvas.right - MARGIN) / 2.0 - wide).clamp(10.0, 150.0);
     let circle = RingCircle {
         centre: StagePoint::new(canvas.drawing.width / 2.0, canvas.top + tall + radius),
         radius,
     };
     canvas.bottom = circle.centre.y + radius + tall;
+    canvas.drawing.spare = (radius - 60.0).max(0.0) * 2.0;
     circle.draw_arcs(canvas, &nodes);
     for index in nodes.sample() {
         circle.draw_node(canvas, &nodes.items[index], nodes.turns[index], has_badges);
@@ -128,7 +129,7 @@ fn describe(canvas: &mut PictureCanvas<'_>, nodes: &RingItems<'_>, keys: &RingIt
 }
 
 fn label_size(node: &PictureItem<'_>, is_badge: bool) -> (f64, f64) {
-    let height = if node.note.is_empty() { 28.0 } else { STACKED };
+    let height = if node.note.is_empty() { 26.0 } else { STACKED };
     if is_badge {
         ((node.width(true) + 12.0).clamp(height, 92.0), height)
     } else {
@@ -172,7 +173,7 @@ impl RingCircle {
             .map(|step| step * 1.6 / self.radius);
         let mut areas = shifts[..if is_badge { shifts.len() } else { 1 }]
             .iter()
-            .map(|shift| self.beside(turn + shift, 11.0, size));
+            .map(|shift| self.beside(turn + shift, 9.0, size));
         let area = areas.find(|area| area.y >= canvas.top && canvas.is_free(*area));
         canvas.item_group(&format!("node {}", node.id()), node, "d-node", foot.x, foot.y);
         let mut pin = vec![self.at(turn, -6.5).pair(), self.at(turn, 7.0).pair()];

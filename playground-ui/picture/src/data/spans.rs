@@ -7,6 +7,7 @@ use super::fold::{FoldedPart, by_urgency, most_urgent, order_by};
 use super::item::{PictureItem, PictureRow, field, list, number, pairs};
 use super::scale::{AXIS, NumberScale, range_text};
 use super::text::{Font, printable, spaced, text_of};
+use crate::StagePoint;
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -144,6 +145,9 @@ impl AxisRows<'_> {
         let height = |row: usize| self.row_height(row, &lanes[row], plan);
         let air =
             ((room - (0..lanes.len()).map(height).sum::<f64>()) / lanes.len().max(1) as f64).clamp(0.0, 8.0);
+        let low = LanePlan { height: if plan.height == STACKED { STACKED } else { 18.0 }, ..plan };
+        canvas.drawing.spare =
+            (0..lanes.len()).map(|row| height(row) + air - self.row_height(row, &lanes[row], low)).sum();
         for part in PictureCanvas::fold_rows(self.rows, room, &height) {
             let FoldedPart::Shown(row) = part else {
                 canvas.more(part.range().len(), "row");
@@ -151,27 +155,16 @@ impl AxisRows<'_> {
             };
             let y = canvas.top + air / 2.0;
             canvas.top += height(row) + air;
-            canvas.row_name(
-                &self.rows[row],
-                left,
-                y + (height(row) - ROW_GAP - self.footer(&lanes[row])) / 2.0,
-            );
-            canvas.taken.push(LabelArea::new(
-                0.0,
-                y,
-                left - 6.0,
-                height(row) - ROW_GAP - self.footer(&lanes[row]),
-            ));
+            let height = height(row) - ROW_GAP - self.footer(&lanes[row]);
+            canvas.row_name(&self.rows[row], left, y + height / 2.0);
+            canvas.taken.push(LabelArea::new(0.0, y, left - 6.0, height));
             self.draw_row(canvas, row, &lanes[row], plan, y);
             if lanes.iter().any(|row| row.lanes.len() > 1) && row + 1 < lanes.len() {
                 canvas.background("rule");
                 canvas.line("d-rule", &[(MARGIN, canvas.top - 2.0), (canvas.right, canvas.top - 2.0)]);
             }
         }
-        for (name, x, y) in tiers {
-            canvas.group(PaintLayer::Links, name, "", x, 0.0);
-            canvas.line("d-limit", &[(x, y), (x, canvas.top)]);
-        }
+        tiers.into_iter().for_each(|(name, x, y)| draw_line(canvas, name, x, y));
         self.scale.draw_bands(canvas, data, top)
     }
 
@@ -304,6 +297,26 @@ impl AxisRows<'_> {
     }
 }
 
+/// Draws a vertical line over the bars, with a gap wherever it would cross a label.
+fn draw_line(canvas: &mut PictureCanvas<'_>, name: &str, x: f64, mut y: f64) {
+    let areas = canvas.drawing.labels().into_iter().map(|(_, area)| area.grown(1.0));
+    let gaps: Vec<LabelArea> = areas.filter(|area| area.x < x && x < area.right()).collect();
+    let mut outline = String::new();
+    canvas.group(PaintLayer::Front, &format!("line {name}"), "", x, 0.0);
+    let gaps = order_by(gaps.len(), &|index| gaps[index].y)
+        .into_iter()
+        .map(|index| (gaps[index].y, gaps[index].bottom()));
+    for (start, end) in gaps.chain([(canvas.top, canvas.top)]) {
+        if start > y {
+            let [from, to] = [y, start].map(|y| canvas.point(StagePoint::new(x, y)));
+            outline += &format!("M{from}L{to}");
+        }
+        y = y.max(end);
+    }
+    canvas.path("d-limit-back", outline.clone());
+    canvas.path("d-limit", outline);
+}
+
 fn lane_height(lane: &[(&AxisBar, f64, f64)], plan: LanePlan) -> f64 {
     if lane.iter().all(|(bar, ..)| bar.is_point) { 13.0 } else { plan.height }
 }
@@ -325,6 +338,7 @@ impl AxisBar {
         let room = if self.is_point { -1.0 } else { self.area(0.0, height).width - PADDING + 2.0 };
         let text = match item.width(height >= STACKED && !item.label.is_empty()) <= room {
             true => String::new(),
+            false if item.note.is_empty() && Font::TIGHT.width(&item.label) <= room + 2.0 => String::new(),
             false if Font::LABEL.width(&item.label) <= room && height < STACKED => item.note.clone(),
             false => spaced(&item.label, &item.note),
         };

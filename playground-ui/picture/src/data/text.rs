@@ -27,6 +27,7 @@ impl Font {
     pub const SMALL_START: Self = Self("d-small d-start");
     pub const SMALL_END: Self = Self("d-small d-end");
     pub const INSIDE: Self = Self("d-small d-inside");
+    pub const TIGHT: Self = Self("d-small d-inside d-tight");
     pub const ON_LINE: Self = Self("d-small d-on-line");
 
     pub fn size(self) -> f64 {
@@ -87,7 +88,10 @@ impl Font {
                 lines.push(self.shorten(rest, width));
                 break;
             }
-            let end = if rest[end..].starts_with(' ') { end } else { rest[..end].rfind(' ').unwrap_or(end) };
+            let gap = rest[..end]
+                .rfind(' ')
+                .or_else(|| rest[..end].rfind(['-', '/', '_', ',']).map(|index| index + 1));
+            let end = if rest[end..].starts_with(' ') { end } else { gap.unwrap_or(end) };
             lines.push(rest[..end].to_owned());
             rest = rest[end..].trim_start();
         }
@@ -126,6 +130,9 @@ pub fn text_of(value: &Value) -> String {
 
 /// XML forbids most control characters, even if they are escaped.
 pub fn printable(text: &str) -> String {
+    if text.len() <= CHARACTERS_MAX && text.bytes().all(|byte| (b' '..=b'~').contains(&byte)) {
+        return text.to_owned();
+    }
     let is_forbidden =
         |character: char| character.is_control() || matches!(character, '\u{fffe}' | '\u{ffff}');
     text.chars()
@@ -149,7 +156,7 @@ pub fn number_text(number: f64) -> String {
 
 /// Joins two texts with a space, unless one is empty.
 pub fn spaced(first: &str, second: &str) -> String {
-    format!("{first} {second}").trim().to_owned()
+    [first, second].join(if first.is_empty() || second.is_empty() { "" } else { " " })
 }
 
 pub fn escape(text: &str) -> String {

@@ -1,7 +1,7 @@
 //! The kind `timeline`: points on one line per row, and arrows between the rows.
 
 use super::canvas::{MARGIN, MORE, PictureCanvas};
-use super::fold::{FoldedPart, by_urgency};
+use super::fold::{FoldedPart, by_urgency, order_by};
 use super::item::{ItemTone, PictureItem, PictureRow, field, list, number};
 use super::moments::{LABEL_MAX, TimelineArrow, TimelineMoment, moments, place};
 use super::scale::range_text;
@@ -72,7 +72,7 @@ fn draw_times(canvas: &mut PictureCanvas<'_>, moments: &[TimelineMoment], mut un
             (free, last, unit) = (middle - half, time, "");
         }
     }
-    canvas.top += if moments.is_empty() { 0.0 } else { TIMES };
+    canvas.top += if last.is_empty() { 0.0 } else { TIMES };
 }
 
 /// Leaves out the arrows from and to rows that aren't there, and those that have no time of arrival yet.
@@ -106,12 +106,16 @@ fn draw_rows(
     has_labels: bool,
 ) -> Vec<Option<f64>> {
     let has_notes = rows.iter().flat_map(|row| &row.items).any(|point| !point.note.is_empty());
-    let (least, room) = (if has_notes { 46.0 } else { 37.0 }, canvas.bottom - canvas.top - TIMES);
+    let (least, room) = (if has_notes { 46.0 } else { 37.0 }, canvas.bottom - canvas.top);
+    // The times give way before rows are folded.
+    let room = if rows.len() as f64 * least + TIMES <= room { room - TIMES } else { room };
     let parts = PictureCanvas::fold_rows(rows, room, &|_| least);
     let used: f64 =
         parts.iter().map(|part| if matches!(part, FoldedPart::Shown(_)) { least } else { MORE }).sum();
     let air =
         ((room - used) / (parts.len().max(2) - 1) as f64).clamp(0.0, if has_labels { 40.0 } else { 24.0 });
+    canvas.drawing.spare =
+        (air - if has_labels { 8.0 } else { 0.0 }).max(0.0) * (parts.len().max(1) - 1) as f64;
     let mut heights = vec![None; rows.len()];
     for (index, part) in parts.iter().enumerate() {
         canvas.top += if index > 0 { air } else { 0.0 };
@@ -146,7 +150,8 @@ fn draw_arrows(
     let shown = by_urgency(&urgencies)
         .into_iter()
         .filter_map(|index| Some((index, places[index][0]?, places[index][1]?)));
-    for (index, (from, _), (to, has_point)) in shown.take(150) {
+    let shown: Vec<_> = shown.take(150).collect();
+    for &(index, (from, _), (to, has_point)) in &shown {
         let TimelineArrow { item: arrow, ends: [start, end] } = &arrows[index];
         let (key, is_lost) = (format!("{} {} {}", start.0, start.1, end.0), arrow.tone == ItemTone::Bad);
         let short = if has_point { 6.0 / from.distance(to).max(6.0) } else { 0.0 };
@@ -157,13 +162,41 @@ fn draw_arrows(
         if is_lost {
             canvas.cross("d-cross", tip.x, tip.y, 4.0);
         }
-        let crossed = start.0.abs_diff(end.0).clamp(1, 4);
-        let parts = (0..crossed)
-            .flat_map(|space| [0.42, 0.62, 0.24].map(|part| (space as f64 + part) / crossed as f64));
-        let places: Vec<StagePoint> =
-            parts.map(|part| from.towards(bend, part).towards(bend.towards(to, part), part)).collect();
-        canvas.arrow_label(&key, arrow, &places);
+        let others = shown.iter().filter(|other| other.0 != index).map(|(_, from, to)| [from.0, to.0]);
+        canvas.arrow_label(
+            &key,
+            arrow,
+            &label_places(arrow, [from, bend, to], start.0.abs_diff(end.0), &others.collect::<Vec<_>>()),
+        );
     }
+}
+
+/// Returns places in the spaces between the rows that an arrow crosses. Those that other arrows cross come last.
+fn label_places(
+    arrow: &PictureItem<'_>,
+    [from, bend, to]: [StagePoint; 3],
+    spaces: usize,
+    others: &[[StagePoint; 2]],
+) -> Vec<StagePoint> {
+    let (spaces, half) = (
+        if arrow.label.is_empty() && arrow.note.is_empty() { 0 } else { spaces.clamp(1, 4) },
+        arrow.width(false) * 0.4,
+    );
+    let parts = (0..spaces)
+        .flat_map(|space| [0.42, 0.62, 0.26, 0.74].map(|part| (space as f64 + part) / spaces as f64));
+    let places: Vec<StagePoint> =
+        parts.map(|part| from.towards(bend, part).towards(bend.towards(to, part), part)).collect();
+    let crossings = |index: usize| {
+        let points = [-1.0, -0.5, 0.0, 0.5, 1.0]
+            .map(|part| StagePoint::new(places[index].x + part * half, places[index].y));
+        let covers_tip = (places[index].y - to.y).abs() < 15.0;
+        f64::from(u8::from(covers_tip)) * 3.0
+            + others
+                .iter()
+                .filter(|[from, to]| points.iter().any(|point| point.distance_to_segment(*from, *to) < 7.0))
+                .count() as f64
+    };
+    order_by(places.len(), &crossings).into_iter().map(|index| places[index]).collect()
 }
 
 /// Writes "…" before each moment that follows hidden ones.

@@ -68,6 +68,7 @@ pub fn tree(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> 
         canvas.top += height;
     }
     canvas.top += footer;
+    canvas.drawing.spare = (gap - 20.0).max(0.0) * (parts.len().max(1) - 1) as f64;
     Ok(())
 }
 

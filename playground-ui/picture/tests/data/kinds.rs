@@ -34,6 +34,14 @@ fn logs_line_up_by_position_and_show_what_is_committed() {
 }
 
 #[test]
+fn slots_show_the_positions_that_a_log_has_yet_to_reach() {
+    let drawing =
+        draw(r#"{"kind": "logs", "rows": {"n1": ["a", "b"], "n2": ["B"]}, "first": {"n2": 2}, "slots": 4}"#);
+    assert!(shows(&drawing, "4") && !shows(&drawing, "5"));
+    assert_eq!(drawing.to_svg().matches("class=\"d-slot\"").count(), 4);
+}
+
+#[test]
 fn long_logs_keep_their_end_their_conflict_and_the_index_of_a_failure() {
     let log =
         |odd| list_of(300, |index| format!("\"{}{}\"", if index == odd { "x" } else { "e" }, index + 1));

@@ -133,6 +133,14 @@ fn several_pictures_share_the_height_or_stand_side_by_side() {
 }
 
 #[test]
+fn a_chart_shrinks_before_the_rows_of_another_picture_are_folded() {
+    let drawing = draw(
+        r#"[{"kind": "chart"}, {"kind": "cells", "rows": {"a": [], "b": [], "c": [], "d": [], "e": [], "f": [], "g": []}}]"#,
+    );
+    assert!(drawing.height <= 340.0 && shows(&drawing, "g"));
+}
+
+#[test]
 fn the_style_sheet_has_the_font_sizes_that_the_layout_assumes() {
     let styles = include_str!("../../../../www/styles/picture.css");
     let sizes: Vec<&str> =

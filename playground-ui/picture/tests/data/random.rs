@@ -173,7 +173,8 @@ fn check(drawing: &Drawing, height_max: f64, case: &str) {
     let keys: BTreeSet<&String> = drawing.groups.iter().map(|group| &group.key).collect();
     assert_eq!(keys.len(), drawing.groups.len(), "{case} repeats a key");
     for group in &drawing.groups {
-        let is_broken = |shape: &DrawnShape| matches!(shape, DrawnShape::Path { outline, .. } if ["NaN", "inf", "--"].iter().any(|word| outline.contains(word)));
+        // An infinite coordinate is written as the largest `i32`, in tenths.
+        let is_broken = |shape: &DrawnShape| matches!(shape, DrawnShape::Path { outline, .. } if outline.contains("--") || outline.contains("214748"));
         assert!((group.x + group.y).is_finite() && !group.shapes.iter().any(is_broken), "{case}: {group:?}");
     }
 }
