@@ -1,0 +1,94 @@
+# Parts of pictures about requests between processes: who called whom, when, and with which result.
+import json
+from typing import Any
+
+from lib.drawing import Run, sequence
+
+
+def calls(run: Run, kinds: list[str], recent: int = 150) -> list[dict]:
+    """The requests of these types among the recent messages, in the form of `run.operations`, with `arrived`."""
+    found, waiting = [], {}
+    for message in run.messages[-recent:]:
+        body = message["body"]
+        if "in_reply_to" in body:
+            call = waiting.get((message["dest"], body["in_reply_to"]))
+            if call and message["arrived"] is not None:
+                call.update({"response": body, "end": message["arrived"]})
+        elif body.get("type") in kinds:
+            call = {"client": message["src"], "node": message["dest"], "request": body, "response": None}
+            call.update({"start": message["sent"], "arrived": message["arrived"], "end": None})
+            waiting[(message["src"], body.get("msg_id"))] = call
+            found.append(call)
+    return found
+
+
+def operations(run: Run, kind: str, count: int) -> list[dict]:
+    """The last requests of this type from clients."""
+    return [op for op in run.operations if op["request"].get("type") == kind][-count:]
+
+
+def numbered(run: Run, kind: str, count: int) -> list[tuple]:
+    """The last requests of this type from clients, each with its number from 1 on."""
+    return list(enumerate(operations(run, kind, len(run.operations)), 1))[-count:]
+
+
+def is_ok(call: dict) -> bool:
+    """Whether a response has arrived that isn't an error."""
+    return call["response"] is not None and call["response"].get("type") != "error"
+
+
+def result(call: dict, field: str, default: Any = None) -> Any:
+    """A field of the response, if there is one."""
+    return (call["response"] or {}).get(field, default)
+
+
+def end_of(run: Run, call: dict) -> float:
+    """When the call ended, or the current time while it runs."""
+    return run.now if call["end"] is None else call["end"]
+
+
+def bar(run: Run, call: dict, label: Any, tone: str | None = None) -> dict:
+    """An interval from a request to its response, which is dashed while the response is missing."""
+    tone = "dashed" if call["response"] is None and tone != "bad" else tone
+    return {"label": label, "from": call["start"], "to": end_of(run, call), "tone": tone}
+
+
+def strip(title: str, items: list, count: int = 7) -> dict:
+    """A row with the last few items of a history."""
+    return {"kind": "cells", "title": f"{title}, from old to new", "rows": {"": items[-count:]}}
+
+
+def waterfall(title: str, rows: dict, **fields: Any) -> dict:
+    """Rows of intervals. Running requests grow at every event, so changes aren't marked."""
+    return {"kind": "intervals", "title": title, "rows": rows, "changes": False, **fields}
+
+
+def arrows(run: Run, title: str, names: list[str], label_of: Any, count: int = 10) -> dict:
+    """A timeline of the last messages for which `label_of(body)` has a text. Idle processes in the middle get no row."""
+    between = [message for message in run.messages[-6 * count:] if message["src"] in names and message["dest"] in names]
+    chosen = [message for message in between if label_of(message["body"])][-count:]
+    picture = sequence(run, chosen, lambda message: label_of(message["body"]), title)
+    return {**picture, "rows": {name: [] for name in names if name in picture["rows"] or name in (names[0], names[-1])}}
+
+
+def state_of(run: Run, name: str) -> dict:
+    """The variables of a node, which are empty while it is down."""
+    return run.nodes.get(name) or {}
+
+
+def lines_of(content: bytes) -> list[str]:
+    """The lines of a file, including an incomplete last one."""
+    return [line for line in content.decode("utf-8", "replace").split("\n") if line]
+
+
+def from_json(text: str) -> Any:
+    """The value of a JSON text, or None if the text is damaged."""
+    try:
+        return json.loads(text)
+    except ValueError:
+        return None
+
+
+def records_of(content: bytes) -> list:
+    """The intact records of a file with one JSON value per line."""
+    return [record for record in [from_json(line) for line in lines_of(content)] if record is not None]
