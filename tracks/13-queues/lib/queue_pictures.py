@@ -1,0 +1,224 @@
+# Pictures of queues and logs: where each message is, and how far its consumers have come.
+from lib.call_pictures import arrows, bar, calls, end_of, is_ok, numbered, operations, records_of, result, state_of, strip, waterfall
+from lib.drawing import Run
+
+
+def journal(run: Run) -> list[dict]:
+    """Draws the queue in memory above the journal from which a restart rebuilds it."""
+    records = []
+    for record in records_of(run.files("n1").get("journal", b"")):
+        is_added = record.get("op") == "enqueue"
+        records.append({"label": record.get("value"), "note": "enqueue"} if is_added else {"label": "dequeue", "tone": "dashed"})
+    note = "" if records else "The journal is empty."
+    queue = {"kind": "cells", "title": "Queue in memory", "rows": {"waiting": state_of(run, "n1").get("waiting", [])}}
+    return [
+        {**queue, "slots": 4, "ends": ["out next", "newest"]},
+        {"kind": "logs", "title": "Journal on disk", "rows": {"journal": records}, "unit": "record", "note": note},
+    ]
+
+
+def message_item(run: Run, message: dict) -> dict:
+    """A message of the queue, which is dashed while it is hidden."""
+    is_hidden = run.clock("n1") < message["visible_at"] and not message["dead"]
+    note = "dead" if message["dead"] else "hidden" if is_hidden else "visible"
+    return {"id": message["id"], "label": message["value"], "note": note, "tone": "dashed" if is_hidden else None}
+
+
+def deliveries(run: Run) -> dict:
+    """Draws each delivery until its acknowledgement or its timeout."""
+    acks = {op["request"]["receipt"]: op["start"] for op in operations(run, "ack", 12) if is_ok(op)}
+    rows: dict = {}
+    for op in [op for op in operations(run, "dequeue", 6) if is_ok(op)]:
+        value, acked_at = result(op, "value"), acks.get(result(op, "receipt"))
+        if value is None:
+            item = {"label": "nothing", "tone": "faded"}
+        elif acked_at is not None:
+            item = {"label": f"{value}, acknowledged", "to": acked_at, "tone": "solid"}
+        else:
+            is_over = run.now >= op["start"] + 1000
+            item = {"label": f"{value}, timed out" if is_over else value, "to": op["start"] + 1000}
+            item["tone"] = "faded" if is_over else "dashed"
+        rows.setdefault(op["client"], []).append({**item, "from": op["start"]})
+    return waterfall("Deliveries and their timeouts", rows, lines={"now": run.now})
+
+
+def visibility(run: Run) -> list[dict]:
+    """Draws the queue with its hidden messages, and the last deliveries."""
+    row = [message_item(run, message) for message in state_of(run, "n1").get("messages", {}).values()]
+    return [{"kind": "cells", "title": "Messages at the broker", "rows": {"queue": row}, "slots": 4}, deliveries(run)]
+
+
+def dead_letters(run: Run) -> list[dict]:
+    """Draws the queue and the dead letters with their counts of deliveries."""
+    rows: dict = {"queue": [], "dead letters": []}
+    for message in state_of(run, "n1").get("messages", {}).values():
+        item = {**message_item(run, message), "note": f"{message['deliveries']} of 5"}
+        rows["dead letters" if message["dead"] else "queue"].append(item)
+    taken = []
+    for number, op in numbered(run, "dequeue", 20):
+        if result(op, "value") is not None:
+            taken.append({"id": number, "label": result(op, "value"), "note": f"{op['start']:,.0f} ms"})
+    queues = {"kind": "cells", "title": "Messages and their counts of deliveries", "rows": rows, "slots": 3}
+    return [queues, strip("Last deliveries", taken, 6)]
+
+
+def payment_label(body: dict) -> str | None:
+    """A short text for the messages of a payment."""
+    values = body.get("values") or body.get("set") or {}
+    parts = [str(value) if key.startswith("balance") else "marker" for key, value in values.items() if value is not None]
+    labels = {"read_ok": "read " + " + ".join(parts), "write": "write " + " + ".join(parts), "error": "refused"}
+    return {**labels, "payment": f"pay {body.get('amount')}", "payment_ok": "ack"}.get(body["type"])
+
+
+def payments(run: Run) -> dict:
+    """Draws the messages of the last payments, and the database that they leave."""
+    stored = {"balance/a": 0}
+    for call in calls(run, ["write"], 600):
+        request = call["request"]
+        expected = (request.get("expect") or {}).items()
+        # The writer may crash before the response, so the condition decides whether the write has happened.
+        is_accepted = all([stored.get(key, 0 if key.startswith("balance") else None) == value for key, value in expected])
+        if is_ok(call) or call["response"] is None and call["arrived"] is not None and is_accepted:
+            stored.update(request.get("set", {}))
+    balances = [f"{key} = {value}" for key, value in stored.items() if key.startswith("balance")]
+    markers = [key for key in stored if not key.startswith("balance")]
+    note = f"Database: {', '.join(balances + markers[-3:])}"
+    return {**arrows(run, "Order of the messages", ["broker", "n1", "n2", "db"], payment_label, 7), "note": note}
+
+
+def outbox(run: Run) -> dict:
+    """Draws the way of each order's event. An order is wrong if its event is nowhere."""
+    state = run.nodes.get("n2") or run.crashed.get("n2") or {}
+    pending = [event.get("order_id") for event in state.get("outbox", [])]
+    sent = [call["request"]["value"].get("order_id") for call in calls(run, ["enqueue"], 400) if call["arrived"] is not None]
+    rows: dict = {"orders": [], "outbox": [{"id": f"event {name}", "label": name, "note": "event"} for name in pending]}
+    for order in state.get("orders", []):
+        is_lost = order["id"] not in pending + sent
+        rows["orders"].append({"label": order["id"], "note": "no event" if is_lost else "order", "tone": "bad" if is_lost else None})
+    rows["broker"] = []
+    for index, name in enumerate(sent):
+        item = {"id": f"sent {index}", "label": name, "note": "copy" if name in sent[:index] else "event"}
+        rows["broker"].append({**item, "tone": "solid"})
+    notes = {"orders": "on n2", "outbox": "on n2", "broker": "n1"}
+    return {"kind": "cells", "title": "Orders and their events", "rows": rows, "notes": notes, "slots": 4}
+
+
+def offset_logs(title: str, rows: dict) -> dict:
+    """Logs whose positions are offsets."""
+    return {"kind": "logs", "title": title, "rows": rows, "first": 0, "unit": "offset"}
+
+
+def partitions(run: Run) -> dict:
+    """Draws each log with the groups' committed offsets, and what each consumer's last poll returned."""
+    state, rows, first = state_of(run, "n1"), {}, {}
+    for key in sorted({op["request"]["key"] for op in operations(run, "send", 50)}):
+        rows[key], first[key] = [], 0
+        for offset, value in enumerate(state.get("logs", {}).get(key, [])):
+            groups = [group or "committed" for group, offsets in state.get("committed", {}).items() if offsets.get(key) == offset]
+            rows[key].append({"label": value, "note": ", ".join(groups), "tone": "solid"})
+    for op in operations(run, "poll", 4):
+        for key, batch in result(op, "msgs", {}).items():
+            name = f"{op['client']} polled {key}"
+            rows[name], first[name] = [value for _, value in batch], batch[0][0] if batch else 0
+    return {**offset_logs("Logs, and each consumer's last poll", rows), "first": first}
+
+
+def committed_offset(run: Run) -> int:
+    """The last offset of p0 that the broker was asked to commit."""
+    commits = [call for call in calls(run, ["commit_offsets"], 600) if call["arrived"] is not None]
+    return commits[-1]["request"]["offsets"].get("p0", -1) if commits else -1
+
+
+def commit_note(offset: int) -> str:
+    """A sentence about the committed offset."""
+    return f"The committed offset is {offset}." if offset >= 0 else "No offset is committed."
+
+
+def emails(run: Run) -> dict:
+    """Draws the log up to the committed offset, and how often each message was processed."""
+    values = [op["request"]["msg"] for op in run.operations if op["request"]["type"] == "send" and is_ok(op)]
+    counts: dict = {}
+    for message in run.messages:
+        if message["dest"] == "mailer":
+            counts[message["body"]["value"]] = counts.get(message["body"]["value"], 0) + 1
+    done = max([offset + 1 for offset, value in enumerate(values) if value in counts], default=0)
+    first, committed = max(0, done - 9), committed_offset(run)
+    shown = list(enumerate(values))[first:first + 12]
+    rows = {"p0": [{"label": value, "tone": "solid" if offset <= committed else "dashed"} for offset, value in shown], "emails": []}
+    for _, value in shown[:done - first]:
+        count = counts.get(value, 0)
+        rows["emails"].append({"label": f"{count}×", "tone": "bad" if count == 0 else "marked" if count > 1 else None})
+    return {**offset_logs("Messages, and the emails sent for each", rows), "first": first, "note": commit_note(committed)}
+
+
+def assignments(run: Run) -> dict:
+    """Draws the partitions of each member. A partition with two owners in a group is wrong."""
+    rows, notes = {}, {}
+    for name, group in state_of(run, "n1").get("groups", {}).items():
+        owned = [partition for share in group["assignment"].values() for partition in share]
+        for member, share in group["assignment"].items():
+            silence = run.clock("n1") - group["last_seen"].get(member, 0)
+            rows[member], notes[member] = [], f"{name}, silent" if silence > 400 else name
+            for partition in share:
+                is_shared = owned.count(partition) > 1
+                item = {"id": f"{member if is_shared else name} {partition}", "label": partition}
+                rows[member].append({**item, "tone": "bad"} if is_shared else {**item, "color": partition})
+    return {"kind": "cells", "title": "Partitions of each member", "rows": rows, "notes": notes}
+
+
+def long_polls(run: Run) -> dict:
+    """Draws how long each request waits at the broker, and when messages arrive."""
+    polls, rows = operations(run, "dequeue", 8), {}
+    since = polls[0]["start"] if polls else 0
+    arrivals = [op for op in operations(run, "enqueue", 8) if op["start"] >= since]
+    rows["new messages"] = [{"label": op["request"]["value"], "from": op["start"]} for op in arrivals]
+    for op in polls:
+        value = result(op, "value")
+        label = "waits" if op["response"] is None else "gets nothing" if value is None else f"gets {value}"
+        rows.setdefault(op["client"], []).append(bar(run, op, label, "faded" if value is None else "solid"))
+    return waterfall("Requests that wait for a message", rows)
+
+
+def congestion_windows(run: Run) -> dict:
+    """Draws the window of each producer over time."""
+    values = {name: round(state["window"], 1) for name, state in run.nodes.items() if "window" in state}
+    return {"kind": "chart", "title": "Congestion window", "values": values, "unit": "messages"}
+
+
+def workers(run: Run) -> list[dict]:
+    """Draws the state of each offset, and the updates of each key. Updates of one key must not overlap."""
+    keys = [op["request"]["msg"][0] for op in run.operations if op["request"]["type"] == "send" and is_ok(op)]
+    states, rows, previous = {}, {}, {}
+    started_at = run.now - run.clock("n2") - 1 if "n2" in run.nodes else run.now
+    for call in calls(run, ["update"], 600):
+        offset, key = call["request"]["offset"], call["request"]["key"]
+        if states.get(offset) != "finished":
+            states[offset] = "finished" if is_ok(call) else "running"
+        earlier, previous[key] = previous.get(key), call
+        is_overlapping = earlier and end_of(run, earlier) > call["start"] and earlier["start"] >= started_at
+        label = f"{offset} failed" if result(call, "type") == "error" else offset
+        if call["start"] >= started_at:
+            rows.setdefault(key, []).append(bar(run, call, label, "bad" if is_overlapping else None))
+    committed, log = committed_offset(run), []
+    for offset, key in enumerate(keys):
+        state = states.get(offset, "queued")
+        tone = "solid" if offset <= committed else None if state == "finished" else "dashed"
+        log.append({"label": key, "note": state, "tone": "bad" if offset <= committed and state != "finished" else tone})
+    updates = waterfall("Updates by key, with their offsets", {key: row[-6:] for key, row in rows.items()})
+    return [{**offset_logs("Messages of the partition", {"p0": log}), "note": commit_note(committed)}, updates]
+
+
+def transactions(run: Run) -> dict:
+    """Draws the records of each log with the states of their transactions."""
+    rows, stable = {}, []
+    for key, records in state_of(run, "n1").get("logs", {}).items():
+        states = [record["transaction"]["state"] for record in records]
+        tones = {"committed": "solid", "open": "dashed", "aborted": "faded"}
+        values = [str(record["value"]).removeprefix("invoice for ") for record in records]
+        rows[key] = [{"label": value, "note": state, "tone": tones.get(state, "bad")} for value, state in zip(values, states)]
+        stable.append(f"{(states + ['open']).index('open')} in {key}")
+    note = f"The last stable offset is {' and '.join(stable)}." if stable else ""
+    for op in [op for op in run.operations[-1:] if op["request"]["type"] == "poll" and is_ok(op)]:
+        offsets = ", ".join([str(offset) for offset, _ in result(op, "msgs")])
+        note += f" A poll of {op['request']['key']} has returned {offsets or 'nothing'}."
+    return {**offset_logs("Records and their transactions", rows), "note": note}
