@@ -1,0 +1,108 @@
+# Pictures of a Kafka-style broker: segments, batches, replicas and the owners of partitions.
+from lib.call_pictures import calls, is_ok, lines_of, operations, records_of, result, state_of, strip
+from lib.drawing import Run
+
+
+def offset_logs(title: str, rows: dict, notes: dict) -> dict:
+    """Logs whose positions are offsets."""
+    return {"kind": "logs", "title": title, "rows": rows, "notes": notes, "first": 0, "unit": "offset"}
+
+
+def segment_files(run: Run) -> dict:
+    """Draws the records of each segment with their sizes, and fades the expired ones."""
+    files, rows, first, notes = sorted(run.files("n1").items()), {}, {}, {}
+    expired, appended = 0, 0
+    for op in run.operations:
+        if op["request"]["type"] == "expire":
+            expired = max(expired, min(op["request"]["offset"], appended))
+        elif result(op, "offset") is not None:
+            appended = result(op, "offset") + 1
+            expired = min(expired, appended - 1)
+    for name, content in files:
+        row, base = f"segment {int(name[:20])}", int(name[:20])
+        first[row], notes[row], rows[row] = base, "active" if name == files[-1][0] else "closed", []
+        for offset, line in enumerate(lines_of(content), base):
+            rows[row].append({"label": f"{len(line.encode()) + 1} B", "tone": "faded" if offset < expired else "solid"})
+    note = f"The records below offset {expired} have expired." if expired else ""
+    return {**offset_logs("Records in each file, with their sizes", rows, notes), "first": first, "note": note}
+
+
+def batches(run: Run) -> list[dict]:
+    """Draws each record with its sequence number, which is wrong after a gap or a repeat, and the last responses."""
+    rows, expected, responses = {}, {}, []
+    for batch in records_of(run.files("n1").get("journal", b"")):
+        source = (batch["partition"], batch["producer"], batch["epoch"])
+        is_next = batch["sequence"] == expected.get(source, 0)
+        expected[source] = batch["sequence"] + len(batch["values"])
+        for number, value in enumerate(batch["values"], batch["sequence"]):
+            item = {"label": value, "note": f"seq {number}", "color": batch["producer"], "tone": None if is_next else "bad"}
+            rows.setdefault(batch["partition"], []).append(item)
+    for op in operations(run, "produce", 5):
+        note = f"offset {result(op, 'offset')}" if is_ok(op) else "refused" if op["response"] else "…"
+        tone = None if is_ok(op) else "marked" if op["response"] else "dashed"
+        responses.append({"label": f"seq {op['request']['sequence']}", "note": note, "tone": tone})
+    return [offset_logs("Stored records", rows, {}), strip("Last batches", responses, 5)]
+
+
+def in_sync(run: Run) -> dict:
+    """Draws the replicas up to the leader's high watermark. A committed record that the ISR lacks is wrong."""
+    leader, rows, notes = state_of(run, "n1"), {}, {}
+    isr, proposed, watermark = leader.get("isr", []), leader.get("proposed", []), leader.get("high_watermark", 0)
+    safe = min([len(state.get("log", [])) for name, state in run.nodes.items() if name in isr], default=0)
+    for name, state in sorted(run.nodes.items()):
+        tones = ["bad" if safe <= at < watermark else "solid" if at < watermark else "dashed" for at in range(len(state.get("log", [])))]
+        rows[name] = [{"label": value, "tone": tone} for value, tone in zip(state.get("log", []), tones)]
+        roles = {(True, True): "in sync", (True, False): "leaving", (False, True): "joining", (False, False): "out of sync"}
+        notes[name] = "leader" if name == "n1" else roles[(name in isr, name in proposed)]
+    return {**offset_logs("Replicas of the partition", rows, notes), "note": f"The high watermark is {watermark}."}
+
+
+def leader_epochs(run: Run) -> dict:
+    """Draws each replica's records in the colours of their leader epochs."""
+    states, rows, notes = {**run.crashed, **run.nodes}, {}, {}
+    newest = max([state.get("leader_epoch", 0) for state in states.values()], default=0)
+    for name, state in sorted(states.items()):
+        rows[name] = []
+        for record in state.get("log", []):
+            number = str(record["value"]).removeprefix("order-")
+            rows[name].append({"label": f"#{number}", "note": f"e{record['epoch']}", "color": record["epoch"]})
+        role = "follower" if state.get("leader") != name else "leader" if state["leader_epoch"] == newest else "old leader"
+        notes[name] = "crashed" if name in run.crashed else role
+    return offset_logs("Orders in each replica, with their epochs", rows, notes)
+
+
+def lost_records(run: Run) -> dict:
+    """Draws the replicas beside the confirmed records. A confirmed record that the leader lacks is lost."""
+    reports = [call["response"] for call in calls(run, ["heartbeat"], 60) if call["response"]]
+    report = reports[-1] if reports else {"leader": "n1", "isr": ["n1", "n2", "n3"]}
+    states, rows, notes = {**run.crashed, **run.nodes}, {}, {}
+    confirmed = [op["request"]["value"] for op in run.operations if op["request"]["type"] == "produce" and is_ok(op)]
+    kept = states.get(report["leader"], {}).get("log", confirmed)
+    lost = [value for value in confirmed if value not in kept]
+    for name, state in sorted(states.items()):
+        tones = {value: "bad" if value in lost else "solid" for value in confirmed}
+        rows[name] = [{"label": value, "tone": tones.get(value, "dashed")} for value in state.get("log", [])]
+        role = "leader" if name == report["leader"] else "in sync" if name in report["isr"] else "out of sync"
+        notes[name] = f"{role}, down" if name in run.crashed else role
+    names = ", ".join([str(value) for value in lost[:8]]) + ", …" * (len(lost) > 8)
+    note = {"label": f"Confirmed, but not in the leader's log: {names}", "tone": "bad"} if lost else ""
+    return {**offset_logs("Replicas of the partition", rows, notes), "note": note if report["leader"] else "There is no leader."}
+
+
+def handover(run: Run) -> dict:
+    """Draws who should own each partition, who does, and who may still be working on it."""
+    state, working = state_of(run, "n1"), {}
+    for op in operations(run, "heartbeat", 20):
+        if is_ok(op) and op["client"] in state.get("epochs", {}):
+            working[op["client"]] = op["request"]["owned"] + result(op, "partitions", [])
+    targets = {partition: member for member, share in state.get("target", {}).items() for partition in share}
+    rows: dict = {"target": {}, "owner": {}, "working on it": {}}
+    for partition in ["p0", "p1", "p2", "p3"]:
+        users = [member for member, partitions in working.items() if partition in partitions]
+        for row, names in [("target", [targets.get(partition)]), ("owner", [state.get("owners", {}).get(partition)]), ("working on it", users)]:
+            if len(names) > 1:
+                rows[row][partition] = {"label": " + ".join(names), "tone": "bad"}
+            elif names and names[0]:
+                rows[row][partition] = {"label": names[0], "color": names[0]}
+    note = ", ".join([f"{member} has epoch {epoch}" for member, epoch in state.get("epochs", {}).items()])
+    return {"kind": "table", "title": "Members by partition", "rows": rows, "columns": ["p0", "p1", "p2", "p3"], "note": note}
