@@ -1,0 +1,224 @@
+"""Pictures of physical and logical clocks."""
+from typing import Any, Callable
+
+from lib.drawing import Run, bars, sequence
+
+# The true time at which each event was first seen, by node and position in its history.
+# The position adds a microsecond each, so that events of one instant stay apart.
+EVENT_TIMES: dict[tuple[str, int], float] = {}
+
+
+def vector_text(vector: Any, names: list[str]) -> str:
+    """Returns a vector timestamp as [1 0 2], in the order of the names."""
+    if not isinstance(vector, dict):
+        return str(vector)
+    return "[" + " ".join(str(vector.get(name, 0)) for name in names) + "]"
+
+
+def stamped_events(run: Run, title: str, label: Callable[[Any], str], is_later: Callable[[Any, Any], bool]) -> dict:
+    """Draws the nodes' events with their timestamps. A receipt is wrong unless it is later than its sending."""
+    events = [
+        (name, EVENT_TIMES.setdefault((name, index), round(run.now + index / 1000, 3)), index, event)
+        for name, state in run.nodes.items()
+        for index, event in list(enumerate(state.get("history", [])))[-6:]
+    ]
+    sent = {event["id"]: (name, at, event["stamp"]) for name, at, _, event in events if event["kind"] == "send"}
+    rows, arrows = {name: [] for name in run.nodes}, []
+    for name, at, index, event in events:
+        point = {"id": f"{name} {index}", "at": at, "label": "refused" if event["kind"] == "refuse" else label(event["stamp"])}
+        if event["kind"] in ("receive", "refuse") and event["id"] in sent:
+            sender, sent_at, stamp = sent[event["id"]]
+            arrows.append({"id": point["id"], "label": "", "from": [sender, sent_at], "to": [name, at]})
+            if event["kind"] == "receive" and not is_later(event["stamp"], stamp):
+                point["tone"] = "bad"
+        rows[name].append(point)
+    return {"kind": "timeline", "title": title, "rows": rows, "arrows": arrows}
+
+
+def is_larger(later: Any, earlier: Any) -> bool:
+    """Returns whether two timestamps can be compared, and the first is larger."""
+    try:
+        return later > earlier
+    except TypeError:
+        return False
+
+
+def lamport(run: Run) -> dict:
+    """Draws each event with its Lamport timestamp."""
+    return stamped_events(run, "Events and their Lamport timestamps", str, is_larger)
+
+
+def hybrid(run: Run) -> dict:
+    """Draws each event with its hybrid timestamp."""
+    return stamped_events(run, "Events and their timestamps [ms, count]", str, is_larger)
+
+
+def vectors(run: Run) -> dict:
+    """Draws each event with its vector timestamp."""
+    names = list(run.nodes)
+
+    def covers(later: Any, earlier: Any) -> bool:
+        is_vector = isinstance(later, dict) and isinstance(earlier, dict)
+        return is_vector and later != earlier and all(later.get(name, 0) >= count for name, count in earlier.items())
+
+    title = f"Events and their vector timestamps [{' '.join(names)}]"
+    return stamped_events(run, title, lambda stamp: vector_text(stamp, names), covers)
+
+
+def job_durations(run: Run) -> dict:
+    """Draws each job as long as it really took, with the duration that its node reported."""
+
+    def label(operation: dict) -> dict:
+        took = (operation["response"] or {}).get("took")
+        if operation["end"] is None or not isinstance(took, (int, float)):
+            return {"label": "job"}
+        is_right = abs(took - (operation["end"] - operation["start"])) < 50
+        return {"label": f"took {took}", **({} if is_right else {"tone": "bad"})}
+
+    return bars(run, run.operations[-6:], label, "Jobs, and the durations that nodes report")
+
+
+def clock_offsets(run: Run) -> list[dict]:
+    """Draws how far each wall clock is ahead of its monotonic clock, and the dates of the stored readings."""
+    offsets = {name: round(run.wall_clock(name) - run.clock(name)) for name in run.nodes}
+    rows = {
+        name: [{"id": reading["value"], "label": f"{reading['date']:,}"} for reading in state.get("readings", [])]
+        for name, state in run.nodes.items()
+    }
+    return [
+        {"kind": "chart", "title": "Offset: clock() - now()", "values": offsets, "unit": "ms", "steps": True},
+        {"kind": "cells", "title": "Dates of the readings that wait for an upload", "rows": rows},
+    ]
+
+
+def time_samples(run: Run) -> dict:
+    """Draws the times that each of the first node's samples allows now, measured from the true time."""
+    rows, name = {}, next(iter(run.nodes), "")
+    samples, true_ms = run.nodes.get(name, {}).get("samples", []), 60_000 + run.now
+    errors = [sample["error"] + 0.0002 * (run.clock(name) - sample["received"]) for sample in samples]
+    for sample, error in list(zip(samples, errors))[-8:]:
+        middle = sample["ms"] + run.clock(name) - sample["received"] - true_ms
+        tone = "bad" if abs(middle) > error else "solid" if error == min(errors) else None
+        bar = {"label": f"±{error:.0f}", "from": round(middle - error), "to": round(middle + error), "tone": tone}
+        rows[f"from {sample['received'] / 1000:.1f} s"] = [bar]
+    return {"kind": "intervals", "title": f"The time by each sample of {name}", "rows": rows, "lines": {"true time": 0}}
+
+
+def server_intervals(run: Run) -> dict:
+    """Draws the intervals of the time servers in the last response, and the result."""
+    bodies = [message["body"] for message in run.messages[-60:] if "intervals" in message["body"]]
+    body = bodies[-1] if bodies else {"intervals": {}}
+    start = min([low for low, _ in body["intervals"].values()], default=0)
+    rows = {server: [{"label": "", "from": low - start, "to": high - start}] for server, (low, high) in sorted(body["intervals"].items())}
+    notes = {server: "falseticker" for server in rows if server in (body.get("falsetickers") or [])}
+    if body.get("agreed"):
+        rows["result"] = [{"label": "", "from": body["agreed"][0] - start, "to": body["agreed"][1] - start, "tone": "solid"}]
+    # A falseticker can be so far off that the other intervals would shrink to lines.
+    trusted = [row[0] for name, row in rows.items() if name not in notes] or [{"from": 0, "to": 0}]
+    span = [min(bar["from"] for bar in trusted) - 20, max(bar["to"] for bar in trusted) + 20]
+    for server in notes:
+        rows[server][0]["tone"] = "faded"
+    return {"kind": "intervals", "title": "Where each server places the true time", "rows": rows, "notes": notes, "span": span, "changes": False}
+
+
+def chat(run: Run) -> dict:
+    """Draws the posts that each node has delivered, and those that it holds back."""
+
+    def items(posts: list[dict], tone: str | None) -> list[dict]:
+        return [{"label": post["text"], "note": post["author"], "color": post["author"], "tone": tone} for post in posts[-5:]]
+
+    rows = {name: items(state.get("timeline", []), None) + items(state.get("held", []), "dashed") for name, state in run.nodes.items()}
+    note = "Dashed posts are held back." if any(state.get("held") for state in run.nodes.values()) else None
+    return {"kind": "cells", "title": "Posts in the order of delivery", "rows": rows, "note": note}
+
+
+def accesses(run: Run) -> dict:
+    """Draws each access with its vector timestamp, and marks those for which the store reported a race."""
+    chosen = [operation for operation in run.operations[-12:] if "stamp" in operation["request"]][-7:]
+    names = sorted({name for operation in chosen for name in operation["request"]["stamp"]})
+    rows = {name: [] for name in names}
+    for operation in chosen:
+        request, races = operation["request"], (operation["response"] or {}).get("races")
+        label = f"{request['type']} {vector_text(request['stamp'], names)}"
+        point = {"at": operation["start"], "label": label + (" race" if races else ""), "tone": "marked" if races else None}
+        rows.setdefault(operation["client"], []).append(point)
+    return {"kind": "timeline", "title": f"Accesses and their timestamps [{' '.join(names)}]", "rows": rows}
+
+
+def lock_requests(run: Run) -> dict:
+    """Draws who asks for the lock, whose replies it lacks, and whom it makes wait."""
+    holders = [name for name, state in run.nodes.items() if state.get("holding")]
+    rows = {}
+    for name, state in run.nodes.items():
+        status = {"label": "holds lock", "tone": "bad" if len(holders) > 1 else "solid"}
+        rows[name] = {
+            "state": status if name in holders else "idle" if state.get("my_stamp") is None else "waits",
+            "timestamp": state.get("my_stamp"),
+            "needs": " ".join(sorted(state.get("missing", []))) or None,
+            "defers": " ".join(state.get("deferred", [])) or None,
+        }
+    return {"kind": "table", "title": "Requests for the lock", "rows": rows}
+
+
+def lock_messages(run: Run) -> dict:
+    """Draws the requests and replies between the nodes."""
+    chosen = [message for message in run.messages if message["body"].get("type") in ("request", "reply")]
+    chosen = [message for message in chosen if message["src"] in ("n1", "n2") and message["dest"] in ("n1", "n2")]
+    return sequence(run, chosen[-6:], lambda message: f"{message['body']['type']} {message['body'].get('stamp', '')}".strip())
+
+
+def markers(run: Run) -> dict:
+    """Draws the markers and transfers between the banks, and what the banks have recorded for the latest snapshot."""
+
+    def label(message: dict) -> dict:
+        is_marker = message["body"]["type"] == "marker"
+        return {"label": "", "color": "purple"} if is_marker else {"label": message["body"].get("amount"), "color": "green"}
+
+    chosen = [message for message in run.messages[-60:] if message["body"].get("type") in ("marker", "transfer")][-9:]
+    picture, in_flight = sequence(run, chosen, label, "Transfers with their amounts, and markers"), []
+    for name, state in run.nodes.items():
+        for id, recording in list(state.get("recordings", {}).items())[-1:]:
+            sent = [message["sent"] for message in chosen if message["src"] == name and message["body"].get("id") == id]
+            picture["rows"][name] = [{"label": f"records {recording['balance']}", "at": at, "color": "purple"} for at in sent[:1]]
+            in_flight += [f"{amount} to {name}" for amount in recording["in_flight"]]
+    return {**picture, "note": "Recorded in flight: " + (", ".join(in_flight[-6:]) or "nothing")}
+
+
+def siblings(run: Run) -> dict:
+    """Draws each replica's siblings of the first key with their dots, and its context."""
+    key = min([key for state in run.nodes.values() for key in state.get("entries", {})], default="")
+    rows, notes = {}, {}
+    for name, state in run.nodes.items():
+        entry = state.get("entries", {}).get(key, {"siblings": {}, "context": {}})
+        rows[name] = [{"label": value, "note": f"({dot[0]}, {dot[1]})", "color": dot[0]} for dot, value in sorted(entry["siblings"].items())]
+        notes[name] = vector_text(entry["context"], list(run.nodes))
+    note = f"Beside each replica stands its context [{' '.join(run.nodes)}]."
+    return {"kind": "cells", "title": f"Siblings of {key or 'a key'}, with their dots", "rows": rows, "notes": notes, "slots": 2, "note": note}
+
+
+def key_versions(run: Run) -> dict:
+    """Draws the versions of each key at their timestamps, and the timestamp of the latest snapshot."""
+    rows = {}
+    for state in run.nodes.values():
+        for key, versions in state.get("versions", {}).items():
+            rows[key] = [{"label": value, "from": stamp[0]} for stamp, value in versions[-4:]]
+        for key, stamp in state.get("pending", []):
+            rows.setdefault(key, []).append({"label": "saving", "from": stamp[0], "tone": "dashed"})
+    reads = [operation["request"]["stamp"] for operation in run.operations[-6:] if operation["request"].get("type") == "read_at"]
+    lines = {"snapshot": reads[-1][0]} if reads else {}
+    return {"kind": "intervals", "title": "Versions by timestamp", "rows": dict(sorted(rows.items())), "lines": lines}
+
+
+def commit_waits(run: Run) -> dict:
+    """Draws each commit from its request to its response, with its timestamp."""
+    commits = [operation for operation in run.operations[-12:] if operation["request"].get("type") == "commit"][-5:]
+    done = [(operation["end"], operation["response"]["stamp"]) for operation in commits if "stamp" in (operation["response"] or {})]
+
+    def label(operation: dict) -> dict:
+        stamp = (operation["response"] or {}).get("stamp")
+        if not isinstance(stamp, list):
+            return {"label": f"commit on {operation['node']}"}
+        is_too_small = any(end <= operation["start"] and is_larger(earlier, stamp) for end, earlier in done)
+        return {"label": f"timestamp {stamp[0]}", **({"tone": "bad"} if is_too_small else {})}
+
+    return bars(run, commits, label, "Commits in real time")
