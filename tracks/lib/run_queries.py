@@ -1,0 +1,66 @@
+"""Finds things in a run, for pictures of tasks in which the scenario plays the stores and the workers."""
+from lib.drawing import Run
+
+# A picture function gets the moments of a run in order, so each call has to read only the new messages.
+scanned: dict[tuple, tuple[int, list[dict]]] = {}
+unanswered: dict[tuple, dict] = {}
+
+
+def variables(run: Run, name: str = "n1") -> dict:
+    """Returns the variables of a node, or its last ones if it is down."""
+    return run.nodes.get(name) or run.crashed.get(name) or {}
+
+
+def of_type(run: Run, *types: str) -> list[dict]:
+    """Returns the messages of these types. Each has the field `reply`: the message with its first response, or None."""
+    count, found = scanned.get(types, (0, []))
+    for message in run.messages[count:]:
+        body = message["body"]
+        request = unanswered.pop((types, message["dest"], message["src"], str(body.get("in_reply_to"))), None)
+        if request:
+            request["reply"] = message
+        if body.get("type") in types:
+            message["reply"] = None
+            found.append(message)
+            if "msg_id" in body:
+                unanswered[types, message["src"], message["dest"], str(body["msg_id"])] = message
+    scanned[types] = (len(run.messages), found)
+    return found
+
+
+def delivered(run: Run, *types: str) -> list[dict]:
+    """Returns the messages of these types that have arrived, in the order of arrival."""
+    found = [message for message in of_type(run, *types) if message["arrived"] is not None]
+    return sorted(found, key=lambda message: message["arrived"])
+
+
+def last_body(run: Run, *types: str) -> dict:
+    """Returns the body of the latest message of these types, or an empty dict."""
+    found = of_type(run, *types)
+    return found[-1]["body"] if found else {}
+
+
+def response_to(message: dict) -> dict:
+    """Returns the body of the response to a message from `of_type`, or an empty dict."""
+    return message["reply"]["body"] if message["reply"] else {}
+
+
+def last_answered(run: Run) -> dict:
+    """Returns the latest operation that has a response, because a client often sends the next one at once."""
+    answered = [operation for operation in run.operations[-2:] if operation["response"]]
+    return answered[-1] if answered else {"request": {}, "response": {}}
+
+
+def down(run: Run) -> dict:
+    """Returns a note for each node that is down."""
+    return {name: "down" for name in run.crashed}
+
+
+def lines_of(run: Run, name: str, file: str) -> list[str]:
+    """Returns the complete lines of a node's file."""
+    return run.files(name).get(file, b"").decode("utf-8", "replace").split("\n")[:-1]
+
+
+def counted(number: int, noun: str) -> str:
+    """Returns a text such as "1 record" or "2 records"."""
+    return f"{number} {noun}" if number == 1 else f"{number} {noun}s"
