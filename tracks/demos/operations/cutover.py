@@ -3,6 +3,11 @@ from sim import node, reply, rpc, sleep
 
 phase = "dual"
 writes = {"held": 0, "open": 0}
+news: dict[str, str] = {}  # a note about what this proxy did last
+
+
+def tell(text: str) -> None:
+    news["note"] = f"{node.id} {text}."
 
 
 def current_store() -> str:
@@ -18,18 +23,26 @@ async def call(store: str, body: dict) -> dict:
 
 @node.on("read")
 async def read(msg: dict) -> None:
-    reply(msg, await call(current_store(), msg["body"]))
+    store = current_store()
+    response = await call(store, msg["body"])
+    if response["type"] == "read_ok":
+        tell(f"read {response['value']} from {store}")
+    reply(msg, response)
 
 
 @node.on("write")
 async def write(msg: dict) -> None:
     writes["held"] += 1
+    if phase.startswith("hold"):
+        tell(f"holds a write of {msg['body']['value']}")
     while phase.startswith("hold"):
         await sleep(5)
     writes["held"] -= 1
     writes["open"] += 1
     store = current_store()
     response = await call(store, msg["body"])
+    if response["type"] == "write_ok":
+        tell(f"wrote {msg['body']['value']} to {store}")
     reply(msg, response)
     if store == "old-store" and response["type"] == "write_ok":
         copy = {**msg["body"], "version": response.get("version")}
@@ -42,11 +55,32 @@ async def write(msg: dict) -> None:
 async def change_phase(msg: dict) -> None:
     global phase
     phase = msg["body"]["phase"]
+    tell(f"has switched to the phase {phase}")
     while phase.startswith("hold") and writes["open"] > 0:
         await sleep(5)
     reply(msg, {"type": "phase_ok"})
 
 
+def picture() -> dict:
+    label = "reads" if phase.startswith("hold") else "reads, writes"
+    edges = [{"label": label, "from": node.id, "to": current_store()}]
+    if phase == "dual":
+        copies = {"label": "copies", "to": "new-store", "tone": "dashed"}
+        edges.append({**copies, "from": node.id})
+    tone = "marked" if writes["held"] else None
+    return {
+        "kind": "graph",
+        "title": "The phase of each proxy, and the store that it uses",
+        "nodes": [
+            {"label": node.id, "note": phase, "tone": tone},
+            {"label": "old-store", "color": "purple", "layer": 1, "tone": "solid"},
+            {"label": "new-store", "color": "green", "layer": 1, "tone": "solid"},
+        ],
+        "edges": edges,
+        **news,
+    }
+
+
 @node.view
 def view() -> dict:
-    return {"phase": phase, "held": writes["held"]}
+    return {"phase": phase, "held": writes["held"], "picture": picture()}

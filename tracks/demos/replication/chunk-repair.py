@@ -14,6 +14,8 @@ MASTER = node.ids[0]
 chunks: dict[str, int] = {}  # name: known since
 reports: dict[str, list[str]] = {}  # by live server
 last_heard: dict[str, int] = {}
+copied_from: dict[str, str] = {}  # by repaired chunk
+recovered: list[str] = []  # the chunks from before a restart
 
 
 # ---- The master ----
@@ -73,7 +75,10 @@ def heartbeat() -> None:
 
 @node.on("store")
 def on_store(msg: dict) -> None:
-    save(msg["body"]["chunk"])
+    chunk = msg["body"]["chunk"]
+    if chunk not in chunks and msg["src"] != MASTER:
+        copied_from[chunk] = f"from {msg['src']}"
+    save(chunk)
     heartbeat()
 
 
@@ -98,18 +103,57 @@ def start() -> None:
     for name in disk.list():
         if name.startswith("chunk-"):
             chunks[name.removeprefix("chunk-")] = now()
+    recovered.extend(chunks)
     tick = repair_rarest if node.id == MASTER else heartbeat
     tick()
     every(HEARTBEAT_MS, tick)
 
 
+def draw_chunks() -> dict:
+    items = [
+        {"label": c, "color": c, "note": copied_from.get(c)}
+        for c in sorted(chunks)
+    ]
+    title = "Chunks on each server"
+    return dict(kind="cells", title=title, rows={node.id: items})
+
+
+def draw_locations() -> dict:
+    rows, notes = {}, {}
+    for chunk in sorted(chunks):
+        name, servers = f"chunk {chunk}", sorted(holders(chunk))
+        rows[name] = [{"label": s, "color": chunk} for s in servers]
+        if len(servers) < COPIES:
+            notes[name] = f"only {len(servers)} of {COPIES}"
+    silent = ", ".join(p for p in node.peers if p not in reports)
+    note = "All servers report their chunks in heartbeats."
+    if recovered:
+        note = "The master has restarted, and rebuilds"
+        note += " this table from heartbeats."
+    elif silent:
+        note = f"The master gets no heartbeats from {silent}."
+    return {
+        "kind": "cells",
+        "title": "Copies that the master knows of",
+        "rows": rows,
+        "notes": notes,
+        "slots": COPIES,
+        "note": note,
+    }
+
+
 @node.view
 def view() -> dict:
     if node.id != MASTER:
-        return {"role": "server", "chunks": sorted(chunks)}
+        return {
+            "role": "server",
+            "chunks": sorted(chunks),
+            "picture": draw_chunks(),
+        }
     copies = [len(holders(chunk)) for chunk in chunks]
     return {
         "role": "master",
         "servers": len(reports),
         "fewest_copies": min(copies, default=None),
+        "picture": draw_locations() if chunks else None,
     }

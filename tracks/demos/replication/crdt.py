@@ -17,6 +17,7 @@ state: dict = {
 }
 saved: dict = json.loads(json.dumps(state))  # on disk
 behind: set[str] = set()  # peers that may lack a change
+unanswered: dict[str, int] = {}  # gossip messages, by peer
 source: str | None = None  # who caused the last change
 is_round_planned: bool = False
 
@@ -26,7 +27,7 @@ def merge(ours: dict, theirs: dict) -> dict:
         name: max(count, theirs["counts"][name])
         for name, count in ours["counts"].items()
     }
-    adds = {**theirs["adds"], **ours["adds"]}
+    adds = {**ours["adds"], **theirs["adds"]}
     removed = ours["removed"] + [
         tag
         for tag in theirs["removed"]
@@ -78,6 +79,7 @@ def read(msg: dict) -> None:
 @node.on("gossip_ok")
 async def learn(msg: dict) -> None:
     global state
+    unanswered.pop(msg["src"], None)
     theirs = msg["body"]["state"]
     merged = merge(state, theirs)
     if merged != state:
@@ -97,6 +99,7 @@ def gossip() -> None:
     global is_round_planned
     is_round_planned = False
     for peer in sorted(behind):
+        unanswered[peer] = unanswered.get(peer, 0) + 1
         send(peer, {"type": "gossip", "state": saved})
     plan_round()
 
@@ -134,6 +137,36 @@ def recover() -> None:
         publish(text)
 
 
+def draw_add(tag: str) -> dict:
+    item = {"label": saved["adds"][tag], "id": tag, "color": tag}
+    if tag in saved["removed"]:
+        return {**item, "note": f"{tag} removed", "tone": "faded"}
+    return {**item, "note": tag}
+
+
+def picture() -> list[dict]:
+    counts = saved["counts"]
+    row = {f"likes at {name}": counts[name] for name in counts}
+    parts: list[dict] = [{
+        "kind": "table",
+        "title": "Each node's copy of the counter",
+        "rows": {node.id: {**row, "total": value()}},
+        "differences": True,
+    }]
+    if tags := list(saved["adds"])[-12:]:
+        parts.append({
+            "kind": "cells",
+            "title": "Each node's cart, with one tag per add",
+            "rows": {node.id: [draw_add(tag) for tag in tags]},
+        })
+    else:
+        parts[0]["note"] = "A merge keeps the larger number of each node."
+    silent = [p for p in node.peers if unanswered.get(p, 0) > 1]
+    if peers := ", ".join(silent):
+        parts[-1]["notes"] = {node.id: f"can't reach {peers}"}
+    return parts
+
+
 @node.view
 def view() -> dict:
     counts = saved["counts"]
@@ -143,4 +176,5 @@ def view() -> dict:
         "cart": elements(),
         "counts": counts,
         "source": source,
+        "picture": picture(),
     }

@@ -15,6 +15,7 @@ MAJORITY = len(node.ids) // 2 + 1
 
 entry: dict = {"time": 0, "writer": "", "value": None}
 pending: dict[int, dict] = {}  # requests by msg_id
+latest: dict = {}  # the request that the picture shows
 
 
 def version(of: dict) -> tuple[int, str]:
@@ -34,18 +35,21 @@ async def write(msg: dict) -> None:
     }
     await keep_newest(new)
     body = {"type": "store", "entry": new}
-    if await collect("W", size, body) is None:
+    shown = show(f"write {new['value']}", f"W = {size}", new)
+    if await collect(shown, size, body) is None:
         fail(msg, 0)  # unknown: some nodes have the value
     else:
+        shown["cells"]["result"] = "ok"
         reply(msg, {"type": "write_ok"})
 
 
 @node.on("read")
 async def read(msg: dict) -> None:
     size = msg["body"].get("r", MAJORITY)
+    shown = show("read", f"R = {size}", entry)
     found = {}
     if size > 1:
-        found = await collect("R", size, {"type": "load"})
+        found = await collect(shown, size, {"type": "load"})
     if found is None:
         fail(msg, 11)  # temporarily unavailable
         return
@@ -54,17 +58,18 @@ async def read(msg: dict) -> None:
     for peer, body in found.items():  # read repair
         if version(body["entry"]) < version(entry):
             send(peer, {"type": "store", "entry": entry})
+    shown["cells"]["result"] = label(entry)
     reply(msg, {"type": "read_ok", "value": entry["value"]})
 
 
 async def collect(
-    name: str, size: int, body: dict
+    shown: dict, size: int, body: dict
 ) -> dict[str, dict] | None:
     """Returns the peers' responses, or None on timeout."""
     msg_id = random.randint(1, 10**15)
     inbox, found = mailbox(), {}
     pending[msg_id] = {
-        "quorum": f"{name} = {size}",
+        "quorum": shown["quorum"],
         "inbox": inbox,
         "found": found,
     }
@@ -75,8 +80,11 @@ async def collect(
         while 1 + len(found) < size:  # this node counts too
             msg = await inbox.take()
             if msg is None:
+                shown["cells"]["result"] = NO_QUORUM
                 return None
             found[msg["src"]] = msg["body"]
+            theirs = {**body, **msg["body"]}["entry"]
+            show_response(shown, msg["src"], theirs)
         return found
     finally:
         pending.pop(msg_id)
@@ -125,6 +133,47 @@ def recover() -> None:
         entry = max(entry, json.loads(line), key=version)
 
 
+# ---- The picture and the view ----
+
+NO_QUORUM = {"label": "no quorum", "tone": "bad"}
+WAITING = {"label": "waiting", "tone": "dashed"}
+
+
+def label(of: dict) -> str:
+    return "empty" if of["value"] is None else str(of["value"])
+
+
+def show(action: str, quorum: str, own: dict) -> dict:
+    """Starts the row of a request with this node's entry."""
+    global latest
+    cells = {"result": WAITING}
+    latest = dict(action=action, quorum=quorum, cells=cells)
+    show_response(latest, node.id, own)
+    return latest
+
+
+def show_response(shown: dict, name: str, of: dict) -> None:
+    text = label(of) if shown["action"] == "read" else "stored"
+    item = {"label": text, "color": label(of), "tone": "solid"}
+    shown["cells"][name] = item
+
+
+def picture() -> dict:
+    value = {"label": label(entry), "color": label(entry)}
+    table = {
+        "kind": "table",
+        "title": "Replicas, and the quorums of the latest requests",
+        "columns": [*node.ids, "result"],
+        "rows": {"value now": {node.id: value}},
+    }
+    if latest:
+        name = f"{latest['action']} at {node.id}"
+        table["rows"][name] = latest["cells"]
+        table["notes"] = {name: latest["quorum"]}
+        table["note"] = "A request needs responses from W or R replicas."
+    return table
+
+
 @node.view
 def view() -> dict:
     last = list(pending.values())[-1] if pending else {}
@@ -133,4 +182,5 @@ def view() -> dict:
         "quorum": last.get("quorum"),
         "role": "coordinator" if last else "replica",
         "votes": [node.id, *last["found"]] if last else [],
+        "picture": picture(),
     }

@@ -21,6 +21,9 @@ layout: dict = {
 }
 keys: set[str] = set()
 new_keys: set[str] = set()  # arrived with this layout
+before: dict[str, str] = {}  # owners before the last resize
+servers_before = 0
+located: str | None = None  # the key of the last locate
 
 
 def point(text: str) -> int:
@@ -49,6 +52,8 @@ def owner(key: str) -> str:
 
 @node.on("locate")
 def locate(msg: dict) -> None:
+    global located
+    located = msg["body"]["keys"][0]
     owners = [owner(key) for key in msg["body"]["keys"]]
     reply(msg, {"type": "locate_ok", "owners": owners})
 
@@ -63,8 +68,12 @@ async def on_members(msg: dict) -> None:
 
 
 async def adopt(theirs: dict) -> None:
-    global layout
+    global layout, before, servers_before, located
     if theirs["version"] > layout["version"]:
+        before, servers_before, located = {}, len(members()), None
+        if theirs["placement"] == layout["placement"]:
+            if sorted(theirs["nodes"]) != members():
+                before = {key: owner(key) for key in KEYS}
         layout = {name: theirs[name] for name in layout}
         new_keys.clear()
         await save()
@@ -139,6 +148,53 @@ async def recover() -> None:
     await move_keys()
 
 
+def note() -> str:
+    if located:
+        return (
+            f"{located} has the hash {point(located)},"
+            f" so it belongs to {owner(located)}."
+        )
+    if before:
+        moved = len([k for k in KEYS if before[k] != owner(k)])
+        return (
+            f"Going from {servers_before} to {len(members())}"
+            f" servers moves {moved} of {len(KEYS)} keys."
+        )
+    if layout["placement"] == "ring":
+        return "Each key belongs to the next server clockwise."
+    return "Each key belongs to the server that its remainder picks."
+
+
+def draw_key(key: str) -> dict:
+    has_moved = key in before and key in new_keys
+    tone = "marked" if has_moved else None
+    item = {"label": key, "id": key, "tone": tone}
+    if layout["placement"] == "ring":
+        return {**item, "at": point(key), "color": node.id}
+    return {**item, "note": f"from {before[key]}"} if has_moved else item
+
+
+def picture() -> dict:
+    items = [draw_key(key) for key in sorted(keys)]
+    if layout["placement"] != "ring":
+        return {
+            "kind": "cells",
+            "title": "Keys placed by hash modulo the number of servers",
+            "rows": {node.id: items},
+            "note": note(),
+        }
+    me = {"label": node.id, "at": point(node.id), "color": node.id}
+    return {
+        "kind": "ring",
+        "title": "Keys and servers on a hash ring",
+        "size": RING_SIZE,
+        "nodes": [me] if node.id in members() else [],
+        "keys": items,
+        "arrows": [[k, owner(k)] for k in KEYS if k == located],
+        "note": note(),
+    }
+
+
 @node.view
 def view() -> dict:
     is_member = node.id in members()
@@ -154,4 +210,5 @@ def view() -> dict:
         "highlight": "got new keys" if new_keys else None,
         "neighbours": neighbours,
         "layout": layout,
+        "picture": picture(),
     }

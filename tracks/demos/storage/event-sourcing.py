@@ -3,6 +3,26 @@
 Try to make matches() always true. How much can the clients withdraw?
 """
 conflicts = 0
+served = 0
+requests: dict[str, dict] = {}  # the latest four, as rows of a table
+
+
+def describe(event: dict) -> str:
+    data = list((event.get("data") or {}).values())
+    return f"{event['type']} {data[0]}" if data else event["type"]
+
+
+def record(msg: dict, response: dict) -> None:
+    global served, requests
+    body, served = msg["body"], served + 1
+    row = {
+        "request": describe(body["events"][0]) if "events" in body else "read",
+        "response": response,
+    }
+    if body.get("expected", ANY) >= 0:
+        row["expects"] = f"revision {body['expected']}"
+    requests = dict(list(requests.items())[-3:])
+    requests[f"#{served} from {msg['src']}"] = row
 
 
 @node.on("append")
@@ -10,10 +30,43 @@ async def on_append(msg: dict) -> None:
     global conflicts
     body = msg["body"]
     expected = body.get("expected", ANY)
+    is_retry = (body["stream"], body["events"][0]["id"]) in responses
     response = await append(body["stream"], expected, body["events"])
     if response["type"] == "error":
         conflicts += 1
+        note = f"stream is at {response['actual']}"
+        record(msg, {"label": "refused", "note": note, "tone": "bad"})
+    elif is_retry:
+        record(msg, {"label": "already stored", "note": "same event ID"})
+    else:
+        record(msg, {"label": "stored", "tone": "solid"})
     reply(msg, response)
+
+
+def reply_page(msg: dict, events: list[dict]) -> None:
+    """Respond with the first events. Readers see only synced ones."""
+    page = events[:msg["body"].get("max_count", 20)]
+    page = [event for event in page if event["position"] <= durable]
+    record(msg, {"label": f"events: {len(page)}"})
+    reply(msg, {"type": msg["body"]["type"] + "_ok", "events": page})
+
+
+def picture() -> list[dict]:
+    shown = {name: streams[name][-8:] for name in sorted(streams)}
+    logs = {
+        "kind": "logs",
+        "title": "Streams of events",
+        "unit": "revision",
+        "rows": {name: [describe(e) for e in shown[name]] for name in shown},
+        "first": {name: shown[name][0]["revision"] for name in shown},
+    }
+    table = {
+        "kind": "table",
+        "title": "Requests to the store",
+        "columns": ["request", "expects", "response"],
+        "rows": requests,
+    }
+    return [logs, table] if requests else [logs]
 
 
 @node.view
@@ -22,4 +75,5 @@ def view() -> dict:
         "events": len(all_events),
         "conflicts": conflicts,
         "revisions": {name: len(streams[name]) - 1 for name in streams},
+        "picture": picture(),
     }

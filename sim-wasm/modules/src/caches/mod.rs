@@ -2,11 +2,14 @@
 
 mod server;
 
-use crate::kit::bodies::{field, reject_unknown};
+use crate::kit::bodies::{field, reject_unknown, to_text};
 use crate::kit::error_codes::{MALFORMED, OUTCOME_UNKNOWN, UNAVAILABLE};
-use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
+use crate::kit::{
+    Fields, Item, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, ReplyTo, RpcTable,
+    Tone,
+};
 use crate::{Module, ModuleRole};
-use server::LeasingCache;
+use server::{LeasingCache, axis_ms};
 use trace::Value;
 
 pub const MODULES: &[Module] = &[Module {
@@ -25,6 +28,7 @@ const CACHE_TIMEOUT_MS: u64 = 50;
 const DB_TIMEOUT_MS: u64 = 500;
 const PAUSE_MS: u64 = 50;
 const TTL_MS: i64 = 1_000;
+const DRAWN_KEYS_MAX: usize = 8;
 
 #[derive(Debug, Clone)]
 enum CacheAsidePhase {
@@ -44,16 +48,19 @@ struct CacheAsideRequest {
     client: ReplyTo,
     body: Value,
     phase: CacheAsidePhase,
+    phase_began_ms: u64,
 }
 
 #[derive(Debug, Clone, Default)]
 struct CachedStore {
     server: LeasingCache,
     calls: RpcTable<CacheAsideRequest>,
+    /// The latest call to the database: a point while it is open, and then an interval.
+    db_call: Option<Item>,
 }
 
 impl CachedStore {
-    fn begin_phase(&mut self, request: CacheAsideRequest, context: &mut NodeContext<'_, '_>) {
+    fn begin_phase(&mut self, mut request: CacheAsideRequest, context: &mut NodeContext<'_, '_>) {
         let (to, kind, names): (_, _, &[&str]) = match request.phase {
             CacheAsidePhase::Lookup => (CACHE, "cache_get", &["key", "lease"]),
             CacheAsidePhase::Pause => return self.calls.pause(PAUSE_MS, request, context),
@@ -61,10 +68,33 @@ impl CachedStore {
             CacheAsidePhase::Write => ("db", "write", &["key", "value"]),
             CacheAsidePhase::Delete => (CACHE, "cache_delete", &["key"]),
         };
+        request.phase_began_ms = axis_ms(context);
+        if to != CACHE {
+            self.db_call = Some(
+                Item::new(format!("{kind}s db…")).with("from", request.phase_began_ms).tone(Tone::Dashed),
+            );
+        }
         let fields = names.iter().filter_map(|name| Some((*name, request.body.get(name)?.clone())));
         let body = Value::map([("type", Value::text(kind))].into_iter().chain(fields));
         let timeout_ms = if to == CACHE { CACHE_TIMEOUT_MS } else { DB_TIMEOUT_MS };
         self.calls.send_by_name(timeout_ms, to, &body, request, context);
+    }
+
+    fn end_db_call(
+        &mut self,
+        request: &CacheAsideRequest,
+        response: Option<&Message<'_>>,
+        context: &NodeContext<'_, '_>,
+    ) {
+        let call = match (&request.phase, response) {
+            (CacheAsidePhase::Lookup | CacheAsidePhase::Pause | CacheAsidePhase::Delete, _) => return,
+            (_, None) => Item::new("no response from db").tone(Tone::Bad),
+            (CacheAsidePhase::Write, _) => {
+                Item::new(format!("writes {}", to_text(&field(&request.body, "value"))))
+            }
+            (_, Some(response)) => Item::new(format!("reads {}", to_text(&field(response.body, "value")))),
+        };
+        self.db_call = Some(call.between(request.phase_began_ms, axis_ms(context)));
     }
 
     /// `response` is `None` after a timeout.
@@ -75,7 +105,8 @@ impl CachedStore {
         context: &mut NodeContext<'_, '_>,
     ) {
         use CacheAsidePhase::{Delete, Lookup, Pause, Read, Write};
-        let CacheAsideRequest { client, body, phase } = request;
+        self.end_db_call(&request, response, context);
+        let CacheAsideRequest { client, body, phase, phase_began_ms } = request;
         let value = response.map_or(Value::Null, |response| field(response.body, "value"));
         let phase = match (phase, response) {
             (Lookup, _) if value != Value::Null => {
@@ -98,7 +129,7 @@ impl CachedStore {
             (Write, Some(_)) | (Delete, None) => Delete,
             (Delete, Some(_)) => return client.reply("put_ok", [], context),
         };
-        self.begin_phase(CacheAsideRequest { client, body, phase }, context);
+        self.begin_phase(CacheAsideRequest { client, body, phase, phase_began_ms }, context);
     }
 }
 
@@ -113,7 +144,7 @@ impl Protocol for CachedStore {
             ("put", Some(_)) => CacheAsidePhase::Write,
             ("get" | "put", None) => return context.reply_error(message, MALFORMED, "`key` must be a text"),
             ("cache_get", Some(key)) => return self.server.get(key, message, context),
-            ("cache_set", Some(key)) => return self.server.set(key, message),
+            ("cache_set", Some(key)) => return self.server.set(key, message, context),
             ("cache_delete", Some(key)) => return self.server.delete(key, message, context),
             _ => {
                 return match self.calls.complete(message, context) {
@@ -122,7 +153,12 @@ impl Protocol for CachedStore {
                 };
             }
         };
-        let request = CacheAsideRequest { client: ReplyTo::new(message), body: message.body.clone(), phase };
+        let request = CacheAsideRequest {
+            client: ReplyTo::new(message),
+            body: message.body.clone(),
+            phase,
+            phase_began_ms: 0,
+        };
         self.begin_phase(request, context);
     }
 
@@ -139,5 +175,20 @@ impl Protocol for CachedStore {
 
     fn variables(&self) -> Fields {
         self.server.view()
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let (me, events) = (
+            context.name(context.me()),
+            Picture::new("intervals", "Calls to the database, and events at the cache"),
+        );
+        if me != CACHE {
+            return Some(events.row(me, self.db_call.clone()).into_value());
+        }
+        // This title joins the cache's row with that of the database.
+        let values = Picture::new("table", "Stored values")
+            .with("note", self.server.note())
+            .table_row(me, self.server.values().take(DRAWN_KEYS_MAX));
+        Some([events.row(me, self.server.requests.items().cloned()), values].into_value())
     }
 }

@@ -1,11 +1,16 @@
 //! A cache server with leases, as in Nishtala and others, Scaling Memcache at Facebook (2013). A miss grants a
 //! token, a delete cancels it, and a set with a cancelled token is refused.
 
-use crate::kit::bodies::{field, int, text_or_null};
-use crate::kit::{Fields, Message, NodeContext};
+use crate::kit::bodies::{field, int, text_or_null, to_text};
+use crate::kit::{Fields, Item, Message, NodeContext, Recent, Tone};
 use trace::Value;
 
 const LEASE_MS: u64 = 500;
+
+/// Returns a time that all nodes share, even after a restart, and that is short enough for an axis.
+pub fn axis_ms(context: &NodeContext<'_, '_>) -> u64 {
+    context.clock_ms() % 100_000
+}
 
 #[derive(Debug, Clone)]
 struct FillLease {
@@ -21,9 +26,28 @@ pub struct LeasingCache {
     granted_count: i64,
     /// The outcome of the latest request, for badges and captions.
     last: Option<&'static str>,
+    /// The latest requests, as points in time.
+    pub requests: Recent<Item, 3>,
 }
 
 impl LeasingCache {
+    fn log(&mut self, label: String, tone: Tone, context: &NodeContext<'_, '_>) {
+        self.requests.push(Item::new(label).with("from", axis_ms(context)).tone(tone));
+    }
+
+    pub fn note(&self) -> Option<&'static str> {
+        match self.last? {
+            "stored" => Some("The cache has stored the value that a reader got from the database."),
+            "refused" => Some("The reader's lease has ended, so the cache has refused its value."),
+            "hit" => Some("The cache has served its own value, without asking the database."),
+            _ => None,
+        }
+    }
+
+    pub fn values(&self) -> impl Iterator<Item = (&String, &Value)> {
+        self.values.iter().map(|(key, value)| (key, value))
+    }
+
     pub fn get(&mut self, key: &str, request: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (outcome, response) = if let Some((_, value)) = self.values.iter().find(|(name, _)| name == key) {
             ("hit", ("value", value.clone()))
@@ -35,6 +59,12 @@ impl LeasingCache {
             ("miss", ("token", self.grant(key, context)))
         };
         self.last = Some(outcome);
+        let label = match &response {
+            ("value", value) => format!("hit {}", to_text(value)),
+            ("token", Value::Int(_)) => "miss, lease".to_owned(),
+            _ => "miss".to_owned(),
+        };
+        self.log(label, Tone::Plain, context);
         context.reply(request, "cache_get_ok", [response]);
     }
 
@@ -49,20 +79,23 @@ impl LeasingCache {
     }
 
     /// A set without a token is always accepted, as in plain cache-aside. Missing values aren't cached.
-    pub fn set(&mut self, key: &str, request: &Message<'_>) {
+    pub fn set(&mut self, key: &str, request: &Message<'_>, context: &NodeContext<'_, '_>) {
         let (token, value) = (field(request.body, "token"), field(request.body, "value"));
         if token != Value::Null && !self.leases.iter().any(|lease| lease.key == key && lease.token == token) {
             self.last = Some("refused");
-            return;
+            return self.log(format!("refuses {}", to_text(&value)), Tone::Marked, context);
         }
         self.remove(key);
         if value != Value::Null {
+            self.log(format!("stores {}", to_text(&value)), Tone::Solid, context);
             self.values.push((key.to_owned(), value));
             self.last = Some("stored");
         }
     }
 
     pub fn delete(&mut self, key: &str, request: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let has_lease = self.leases.iter().any(|lease| lease.key == key);
+        self.log(if has_lease { "delete ends lease" } else { "delete" }.to_owned(), Tone::Plain, context);
         self.remove(key);
         self.last = Some("deleted");
         context.reply(request, "cache_delete_ok", []);

@@ -30,6 +30,10 @@ impl HintStore {
         node == context.me() || context.now_ms() < self.heard_at_ms.get(&node).unwrap_or(&0) + SILENCE_MS
     }
 
+    pub fn down(&self, context: &NodeContext<'_, '_>) -> Vec<ProcessId> {
+        context.peers().into_iter().filter(|peer| !self.is_up(*peer, context)).collect()
+    }
+
     /// Returns each node that gets a copy, with the primary that it stands for.
     pub fn targets(&self, key: &str, context: &NodeContext<'_, '_>) -> Vec<(ProcessId, ProcessId)> {
         let nodes = preference_list(key, context);

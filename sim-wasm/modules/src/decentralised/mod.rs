@@ -5,6 +5,8 @@ mod chord;
 mod entries;
 mod hints;
 mod merkle;
+mod picture;
+mod request;
 mod store;
 
 use crate::kit::{DurableProcess, ProtocolProcess};

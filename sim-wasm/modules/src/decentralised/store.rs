@@ -4,6 +4,8 @@
 use super::entries::SiblingSet;
 use super::hints::{HintStore, REPLICA_COUNT, preference_list};
 use super::merkle::{FIRST_LEAF, build_tree, entries_in, read_numbers};
+use super::picture::RingStoreHistory;
+use super::request::{QUORUM, RingRequest};
 use crate::kit::bodies::{field, int, pairs, reject_unknown, set_field, text_or_null, to_text};
 use crate::kit::error_codes::{MALFORMED, OUTCOME_UNKNOWN, UNAVAILABLE};
 use crate::kit::{DurableProtocol, Fields, Message, NodeContext, ReplyTo, RpcTable, Save, list};
@@ -11,8 +13,6 @@ use rand::RngCore;
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
-/// This is both R and W.
-const QUORUM: usize = 2;
 const TIMEOUT_MS: u64 = 100;
 const SLOPPY_ATTEMPTS: u32 = 6;
 const REPAIR_ATTEMPTS: u32 = 10;
@@ -21,18 +21,6 @@ const HANDOFF_MS: u64 = 200;
 
 const HEARTBEAT_TIMER: u64 = 0;
 const HANDOFF_TIMER: u64 = 1;
-
-/// One attempt at a `put` or a `get`.
-#[derive(Debug, Clone)]
-struct RingRequest {
-    client: ReplyTo,
-    key: String,
-    /// The ID and entry of a `put`.
-    write: Option<(String, Value)>,
-    attempt: u32,
-    pending_count: usize,
-    responses: Vec<(ProcessId, Value)>,
-}
 
 #[derive(Debug, Clone)]
 struct TreeRepair {
@@ -61,6 +49,7 @@ pub struct RingStore {
     calls: RpcTable<RingCall>,
     /// The response that waits for the current sync.
     response: Option<(ReplyTo, String, Fields)>,
+    history: RingStoreHistory,
 }
 
 fn write_body(key: &str, entry: Value) -> Value {
@@ -76,10 +65,7 @@ fn batch_record(entries: Value) -> Value {
 }
 
 fn finish_read(request: RingRequest, context: &mut NodeContext<'_, '_>) {
-    let mut merged = SiblingSet::default();
-    for (_, entry) in &request.responses {
-        merged.merge(entry);
-    }
+    let merged = request.entry();
     let latest = merged.to_value();
     for (node, _) in request.responses.iter().filter(|(_, entry)| *entry != latest) {
         context.send_body(*node, write_body(&request.key, latest.clone()));
@@ -90,6 +76,11 @@ fn finish_read(request: RingRequest, context: &mut NodeContext<'_, '_>) {
 impl RingStore {
     pub fn new(is_sloppy: bool) -> Self {
         Self { is_sloppy, ..Self::default() }
+    }
+
+    /// Only the nodes of a sloppy quorum send heartbeats.
+    fn down(&self, context: &NodeContext<'_, '_>) -> Vec<ProcessId> {
+        if self.is_sloppy { self.fallback.down(context) } else { Vec::new() }
     }
 
     fn coordinate(&mut self, message: &Message<'_>, key: &str, context: &mut NodeContext<'_, '_>) {
@@ -149,6 +140,9 @@ impl RingStore {
         let Some(mut request) = self.requests.remove(&number) else { return };
         request.pending_count -= 1;
         request.responses.extend(response.map(|response| (response.from, field(response.body, "entry"))));
+        if request.responses.len() >= QUORUM || request.pending_count == 0 {
+            self.history.request = Some(request.summary(self.down(context)));
+        }
         match (&request.write, request.responses.len() >= QUORUM) {
             (Some((id, _)), true) => request.client.reply("put_ok", [("id", Value::text(id))], context),
             (None, true) => finish_read(request, context),
@@ -285,7 +279,11 @@ impl DurableProtocol for RingStore {
         }
         let slot = (to_text(&field(record, "primary")), to_text(&field(record, "key")));
         match field(record, "entry") {
-            Value::Null => drop(self.fallback.hints.remove(&slot)),
+            Value::Null => {
+                if let Some(hint) = self.fallback.hints.remove_entry(&slot) {
+                    self.history.handed_off.push(hint);
+                }
+            }
             entry => self.fallback.hints.entry(slot).or_default().merge(&entry),
         }
     }
@@ -353,8 +351,14 @@ impl DurableProtocol for RingStore {
     fn view(&self, context: &NodeContext<'_, '_>) -> Fields {
         let values = self.entries.values().flat_map(|entry| entry.values.values());
         let primaries = self.fallback.hints.keys().map(|(primary, _)| Value::text(primary));
-        let down =
-            context.peers().into_iter().filter(|peer| self.is_sloppy && !self.fallback.is_up(*peer, context));
-        vec![("values", int(values.count())), ("hints_for", list(primaries)), ("down", int(down.count()))]
+        vec![
+            ("values", int(values.count())),
+            ("hints_for", list(primaries)),
+            ("down", int(self.down(context).len())),
+        ]
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        Some(self.history.draw(&self.entries, &self.fallback, context))
     }
 }

@@ -7,8 +7,12 @@ use super::counts;
 use super::saved_request::{save_request, saved_request};
 use crate::kit::bodies::{field, reject_unknown};
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, Save, list};
+use crate::kit::{
+    DurableProcess, DurableProtocol, Fields, Item, Message, NodeContext, Picture, PictureData, Save, Tone,
+    list,
+};
 use crate::{Module, ModuleRole};
+use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
 pub const MODULE: Module = Module {
@@ -20,12 +24,18 @@ pub const MODULE: Module = Module {
     settings: &[],
     factory: |_| {
         let state = CounterAndSet::read(&Value::Null);
-        Box::new(DurableProcess::new(CrdtReplica { state, behind: Vec::new(), source: Value::Null }))
+        Box::new(DurableProcess::new(CrdtReplica {
+            state,
+            behind: Vec::new(),
+            unanswered: BTreeMap::new(),
+            source: Value::Null,
+        }))
     },
 };
 
 const ROUND_MS: u64 = 30;
 const ROUND_TIMER: u64 = 0;
+const DRAWN_ADDS_MAX: usize = 12;
 
 #[derive(Debug, Clone, PartialEq)]
 struct CounterAndSet {
@@ -92,6 +102,28 @@ impl CounterAndSet {
         }
         Some(change)
     }
+
+    fn draw_counter(&self, context: &NodeContext<'_, '_>) -> Picture {
+        let counts = context.nodes().into_iter().map(|node| context.name(node));
+        let counts = counts.map(|name| (format!("likes at {name}"), counts::number(&self.counts, name)));
+        let total = ("total".to_owned(), counts::total(&self.counts, context));
+        Picture::new("table", "Each node's copy of the counter")
+            .table_row(context.name(context.me()), counts.chain([total]))
+            .with("differences", true)
+    }
+
+    fn draw_set(&self, context: &NodeContext<'_, '_>) -> Picture {
+        let newest = &self.adds[self.adds.len().saturating_sub(DRAWN_ADDS_MAX)..];
+        let items = newest.iter().map(|(tag, element)| {
+            let item = Item::new(element).with("id", tag).with("color", tag);
+            if self.removed.contains(&Value::text(tag)) {
+                item.with("note", format!("{tag} removed")).tone(Tone::Faded)
+            } else {
+                item.with("note", tag)
+            }
+        });
+        Picture::new("cells", "Each node's cart, with one tag per add").row(context.name(context.me()), items)
+    }
 }
 
 #[derive(Debug, Clone)]
@@ -99,13 +131,16 @@ struct CrdtReplica {
     state: CounterAndSet,
     /// The peers that may lack a part of the state.
     behind: Vec<ProcessId>,
+    /// The number of gossip messages to each peer since it was last heard from.
+    unanswered: BTreeMap<ProcessId, usize>,
     /// The process that caused the last change.
     source: Value,
 }
 
 impl CrdtReplica {
-    fn gossip(&self, context: &mut NodeContext<'_, '_>) {
+    fn gossip(&mut self, context: &mut NodeContext<'_, '_>) {
         for peer in &self.behind {
+            *self.unanswered.entry(*peer).or_default() += 1;
             context.send(*peer, "gossip", [("state", self.state.to_value())]);
         }
         self.schedule_round(context);
@@ -119,6 +154,7 @@ impl CrdtReplica {
     }
 
     fn on_gossip(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<Save> {
+        self.unanswered.remove(&message.from);
         let theirs = CounterAndSet::read(message.get("state")?);
         if self.state.merged(&theirs, context) != self.state {
             let source = Value::text(context.name(message.from));
@@ -188,5 +224,20 @@ impl DurableProtocol for CrdtReplica {
             ("counts", self.state.counts.clone()),
             ("source", self.source.clone()),
         ]
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let silent = self.unanswered.iter().filter(|(_, count)| **count > 1);
+        let silent: Vec<&str> = silent.map(|(peer, _)| context.name(*peer)).collect();
+        let warning = (!silent.is_empty()).then(|| format!("can't reach {}", silent.join(", ")));
+        let (me, counter) = (context.name(context.me()), self.state.draw_counter(context));
+        Some(if self.state.adds.is_empty() {
+            counter
+                .entry("notes", me, warning)
+                .with("note", "A merge keeps the larger number of each node.")
+                .into_value()
+        } else {
+            [counter, self.state.draw_set(context).entry("notes", me, warning)].into_value()
+        })
     }
 }

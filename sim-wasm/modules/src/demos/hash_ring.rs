@@ -6,7 +6,9 @@
 
 use crate::kit::bodies::{field, int, names, reject_unknown, text_or_null};
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, Save};
+use crate::kit::{
+    DurableProcess, DurableProtocol, Fields, Item, Message, NodeContext, Picture, PictureData, Save, Tone,
+};
 use crate::{Module, ModuleRole};
 use trace::{Digest, ProcessId, Value};
 
@@ -95,6 +97,10 @@ struct HashRing {
     is_new: [bool; KEYS.len()],
     /// The version of the layout for which this incarnation has started to move keys.
     moved_version: i64,
+    /// The layout before the last change, which tells where the keys came from.
+    previous: Option<KeyLayout>,
+    /// The key that a client has asked for since the last change of the layout.
+    located: Option<String>,
 }
 
 fn key_index(body: &Value) -> Option<usize> {
@@ -167,14 +173,41 @@ impl HashRing {
         None
     }
 
-    fn locate(&self, request: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn locate(&mut self, request: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (layout, keys) = (self.layout(context), request.list("keys"));
         let owners: Vec<_> =
             keys.iter().filter_map(|key| Some(layout.owner(key.as_text()?, context))).collect();
         if keys.is_empty() || owners.len() < keys.len() {
             return context.reply_error(request, MALFORMED, "`keys` must be a list of at least one text");
         }
+        self.located = keys.first().and_then(Value::as_text).map(str::to_owned);
         context.reply(request, "locate_ok", [("owners", names(&owners, context))]);
+    }
+
+    /// Returns the previous layout if only the members have changed since.
+    fn resized_from(&self, layout: &KeyLayout) -> Option<&KeyLayout> {
+        self.previous
+            .as_ref()
+            .filter(|previous| previous.is_ring == layout.is_ring && previous.members != layout.members)
+    }
+
+    fn note(&self, layout: &KeyLayout, context: &NodeContext<'_, '_>) -> String {
+        if let Some(key) = &self.located {
+            let owner = context.name(layout.owner(key, context));
+            return format!("{key} has the hash {}, so it belongs to {owner}.", point(key));
+        }
+        let Some(previous) = self.resized_from(layout) else {
+            let rule = if layout.is_ring {
+                "the next server clockwise"
+            } else {
+                "the server that its remainder picks"
+            };
+            return format!("Each key belongs to {rule}.");
+        };
+        let moved =
+            KEYS.iter().filter(|key| previous.owner(key, context) != layout.owner(key, context)).count();
+        let (before, after) = (previous.members.len(), layout.members.len());
+        format!("Going from {before} to {after} servers moves {moved} of {} keys.", KEYS.len())
     }
 }
 
@@ -184,6 +217,7 @@ impl DurableProtocol for HashRing {
             let holds = field(record, "holds") == Value::Bool(true);
             (self.holds[index], self.is_new[index]) = (Some(holds), holds);
         } else {
+            (self.previous, self.located) = (Some(self.layout(context)), None);
             (self.layout, self.is_new) = (KeyLayout::read(record, context), Default::default());
         }
     }
@@ -237,5 +271,41 @@ impl DurableProtocol for HashRing {
             ("neighbours", names(&next, context)),
             ("layout", layout.to_value(context)),
         ]
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let (layout, me) = (self.layout(context), context.name(context.me()));
+        let keys = (0..KEYS.len()).filter(|index| self.has(*index)).map(|index| {
+            let key = KEYS[index];
+            let previous = self.resized_from(&layout).filter(|_| self.is_new[index]);
+            let item = Item::new(key).with("id", key).tone(if previous.is_some() {
+                Tone::Marked
+            } else {
+                Tone::Plain
+            });
+            if layout.is_ring {
+                item.with("at", point(key)).with("color", me)
+            } else {
+                item.with(
+                    "note",
+                    previous.map(|previous| format!("from {}", context.name(previous.owner(key, context)))),
+                )
+            }
+        });
+        let picture = if layout.is_ring {
+            let server = layout
+                .members
+                .contains(&context.me())
+                .then(|| Item::new(me).with("at", point(me)).with("color", me));
+            let arrow = self.located.as_ref().filter(|key| KEYS.contains(&key.as_str()));
+            Picture::new("ring", "Keys and servers on a hash ring")
+                .with("size", RING_SIZE)
+                .with("nodes", Vec::from_iter(server))
+                .with("keys", keys.collect::<Vec<_>>())
+                .with("arrows", arrow.map(|key| [[key.as_str(), context.name(layout.owner(key, context))]]))
+        } else {
+            Picture::new("cells", "Keys placed by hash modulo the number of servers").row(me, keys)
+        };
+        Some(picture.with("note", self.note(&layout, context)).into_value())
     }
 }

@@ -5,9 +5,12 @@
 
 use super::counts::number;
 use super::saved_request::{save_request, saved_request};
-use crate::kit::bodies::{field, names, natural, reject_unknown, text_or_null};
+use crate::kit::bodies::{field, names, natural, reject_unknown, text_or_null, to_text};
 use crate::kit::error_codes::{MALFORMED, OUTCOME_UNKNOWN, UNAVAILABLE};
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, ReplyTo, Save};
+use crate::kit::{
+    DurableProcess, DurableProtocol, Fields, Item, Message, NodeContext, Picture, PictureData, ReplyTo, Save,
+    Tone,
+};
 use crate::{Module, ModuleRole};
 use trace::{ProcessId, Value};
 
@@ -21,7 +24,7 @@ pub const MODULE: Module = Module {
     settings: &[],
     factory: |_| {
         let entry = new_entry(0, "", Value::Null);
-        Box::new(DurableProcess::new(QuorumRegister { entry, pending: Vec::new(), last_id: 0 }))
+        Box::new(DurableProcess::new(QuorumRegister { entry, pending: Vec::new(), ended: None, last_id: 0 }))
     },
 };
 
@@ -36,12 +39,45 @@ struct QuorumRequest {
     size: usize,
     /// The replicas that have responded, each with the entry that it reported.
     responses: Vec<(ProcessId, Value)>,
+    /// The value that a write stores, or that a read returns.
+    value: Value,
+}
+
+fn value_label(value: &Value) -> String {
+    if *value == Value::Null { "empty".to_owned() } else { to_text(value) }
+}
+
+impl QuorumRequest {
+    fn quorum(&self) -> String {
+        format!("{} = {}", if self.is_read { "R" } else { "W" }, self.size)
+    }
+
+    fn draw(&self, table: Picture, has_ended: bool, context: &NodeContext<'_, '_>) -> Picture {
+        let (me, value) = (context.name(context.me()), value_label(&self.value));
+        let name = if self.is_read { format!("read at {me}") } else { format!("write {value} at {me}") };
+        let responses = self.responses.iter().map(|(replica, entry)| {
+            let color = if self.is_read { value_label(&field(entry, "value")) } else { value.clone() };
+            let label = if self.is_read { color.clone() } else { "stored".to_owned() };
+            (context.name(*replica), Item::new(label).with("color", color).tone(Tone::Solid))
+        });
+        let result = match (has_ended, self.responses.len() >= self.size) {
+            (false, _) => Item::new("waiting").tone(Tone::Dashed),
+            (true, false) => Item::new("no quorum").tone(Tone::Bad),
+            (true, true) => Item::new(if self.is_read { value.as_str() } else { "ok" }),
+        };
+        table
+            .with("note", "A request needs responses from W or R replicas.")
+            .table_row(&name, responses.chain([("result", result)]))
+            .entry("notes", &name, self.quorum())
+    }
 }
 
 #[derive(Debug, Clone)]
 struct QuorumRegister {
     entry: Value,
     pending: Vec<QuorumRequest>,
+    /// The request that ended last.
+    ended: Option<QuorumRequest>,
     last_id: u64,
 }
 
@@ -79,8 +115,9 @@ impl QuorumRegister {
             is_read,
             size,
             responses: Vec::new(),
+            value: field(&self.entry, "value"),
         });
-        self.count_response(id, context.me(), Value::Null, context);
+        self.count_response(id, context.me(), self.entry.clone(), context);
     }
 
     fn count_response(&mut self, id: u64, from: ProcessId, entry: Value, context: &mut NodeContext<'_, '_>) {
@@ -90,7 +127,11 @@ impl QuorumRegister {
             request.responses.push((from, entry));
         }
         if request.responses.len() >= request.size {
-            let request = self.pending.remove(index);
+            let mut request = self.pending.remove(index);
+            if request.is_read {
+                request.value = field(&self.entry, "value");
+            }
+            self.ended = Some(request.clone());
             self.finish(request, context);
         }
     }
@@ -148,6 +189,7 @@ impl DurableProtocol for QuorumRegister {
 
     fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) -> Option<Save> {
         let request = self.pending.remove(self.pending.iter().position(|request| request.id == token)?);
+        self.ended = Some(request.clone());
         let code = if request.is_read { UNAVAILABLE } else { OUTCOME_UNKNOWN };
         request.client.reply_error(code, "too few replicas responded", context);
         None
@@ -162,13 +204,24 @@ impl DurableProtocol for QuorumRegister {
     fn view(&self, context: &NodeContext<'_, '_>) -> Fields {
         let request = self.pending.last();
         let responses = request.map_or(&[][..], |request| &request.responses);
-        let quorum =
-            request.map(|request| format!("{} = {}", if request.is_read { "R" } else { "W" }, request.size));
+        let quorum = request.map(QuorumRequest::quorum);
         vec![
             ("value", field(&self.entry, "value")),
             ("quorum", text_or_null(quorum.as_deref())),
             ("role", Value::text(if request.is_some() { "coordinator" } else { "replica" })),
             ("votes", names(responses.iter().map(|(replica, _)| replica), context)),
         ]
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let value = value_label(&field(&self.entry, "value"));
+        let columns = context.nodes().into_iter().map(|node| context.name(node)).chain(["result"]);
+        let table = Picture::new("table", "Replicas, and the quorums of the latest requests")
+            .with("columns", columns.collect::<Vec<_>>())
+            .table_row("value now", [(context.name(context.me()), Item::new(&value).with("color", &value))]);
+        Some(match self.pending.last().or(self.ended.as_ref()) {
+            Some(request) => request.draw(table, self.pending.is_empty(), context).into_value(),
+            None => table.into_value(),
+        })
     }
 }

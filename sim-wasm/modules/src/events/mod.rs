@@ -1,12 +1,16 @@
 //! `event-store`: streams of events with optimistic concurrency, after the append and read API of `KurrentDB`.
 //! The journal holds the accepted appends, one record each, so a crash keeps all events of an append or none.
 
+mod picture;
 mod streams;
 
 use crate::kit::bodies::{int, natural, reject_unknown};
 use crate::kit::error_codes::{MALFORMED, NOT_FOUND, PRECONDITION_FAILED};
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, ModuleProcess, NodeContext, Save, list};
+use crate::kit::{
+    DurableProcess, DurableProtocol, Fields, Item, Message, ModuleProcess, NodeContext, Save, Tone, list,
+};
 use crate::{Module, ModuleRole};
+use picture::StoreRequestHistory;
 use settings::Settings;
 use streams::{AppendRequest, EventStreams};
 use trace::Value;
@@ -46,22 +50,29 @@ struct EventStore {
     streams: EventStreams,
     /// The appends that were refused since the last start.
     conflict_count: usize,
+    history: StoreRequestHistory,
+    /// Whether the next append is the one that was just saved, and so no retry.
+    is_saving: bool,
 }
 
 fn error_fields(code: i64, name: &str) -> Fields {
     vec![("code", Value::Int(code)), ("name", Value::text(name))]
 }
 
+/// Returns the number of events in the response.
 fn reply_page<'a>(
     request: &Message<'_>,
     events: impl Iterator<Item = &'a Value>,
     context: &mut NodeContext<'_, '_>,
-) {
+) -> usize {
     let count = match natural(request.body, "max_count") {
         0 => PAGE_EVENTS_DEFAULT,
         count => count.min(PAGE_EVENTS_MAX),
     };
-    context.reply(request, &format!("{}_ok", request.kind), [("events", list(events.take(count).cloned()))]);
+    let page: Vec<Value> = events.take(count).cloned().collect();
+    let count = page.len();
+    context.reply(request, &format!("{}_ok", request.kind), [("events", list(page))]);
+    count
 }
 
 /// Reads a revision or a position. A negative one lies before all events, and a huge one behind them.
@@ -81,10 +92,19 @@ impl EventStore {
         let actual = self.streams.last_revision(append.stream);
         if let Some(response) = self.streams.response(&append) {
             context.reply(request, "append_ok", response.clone());
+            let outcome = if std::mem::take(&mut self.is_saving) {
+                Item::new("stored").tone(Tone::Solid)
+            } else {
+                Item::new("already stored").with("note", "same event ID")
+            };
+            self.history.record(request, outcome, context);
         } else if append.accepts(actual) {
+            self.is_saving = true;
             return Some(Save::ThenRepeat(request.body.clone()));
         } else {
             self.conflict_count += 1;
+            let outcome = Item::new("refused").with("note", format!("stream is at {actual}"));
+            self.history.record(request, outcome.tone(Tone::Bad), context);
             let mut fields = error_fields(PRECONDITION_FAILED, "WrongExpectedVersion");
             fields.push(("actual", Value::Int(actual)));
             context.reply(request, "error", fields);
@@ -92,12 +112,15 @@ impl EventStore {
         None
     }
 
-    fn read_stream(&self, request: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn read_stream(&mut self, request: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(stream) = request.text("stream") else {
             return context.reply_error(request, MALFORMED, "`stream` must be a text");
         };
         match self.streams.read_stream(stream, events_to_skip(request, "start")) {
-            Some(events) => reply_page(request, events, context),
+            Some(events) => {
+                let count = reply_page(request, events, context);
+                self.history.record(request, Item::new(format!("events: {count}")), context);
+            }
             None => context.reply(request, "error", error_fields(NOT_FOUND, "StreamNotFound")),
         }
     }
@@ -139,5 +162,9 @@ impl DurableProtocol for EventStore {
             ("conflicts", int(self.conflict_count)),
             ("revisions", self.streams.revisions()),
         ]
+    }
+
+    fn picture(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
+        Some(self.history.draw(&self.streams))
     }
 }

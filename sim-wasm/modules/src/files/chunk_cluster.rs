@@ -3,7 +3,9 @@
 
 use crate::kit::bodies::{field, int, reject_unknown};
 use crate::kit::error_codes::{MALFORMED, UNAVAILABLE};
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, Save, list};
+use crate::kit::{
+    DurableProcess, DurableProtocol, Fields, Item, Message, NodeContext, Picture, PictureData, Save, list,
+};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
@@ -11,6 +13,7 @@ use trace::{ProcessId, Value};
 const COPIES: usize = 3;
 const HEARTBEAT_MS: u64 = 100;
 const DEAD_MS: u64 = 250;
+const DRAWN_CHUNKS_MAX: usize = 12;
 
 pub const MODULE: Module = Module {
     name: "chunk-cluster",
@@ -36,6 +39,8 @@ struct ChunkNode {
     chunks: BTreeMap<String, u64>,
     /// The master's reports of the live servers, the emptiest first.
     reports: Vec<ChunkReport>,
+    /// The server from which each repaired chunk came.
+    copied_from: BTreeMap<String, ProcessId>,
 }
 
 /// Returns `None` on the master itself.
@@ -78,6 +83,29 @@ impl ChunkNode {
         context.send(*holders.first()?, "copy", [("chunk", Value::text(chunk)), ("target", target)]);
         Some(())
     }
+
+    fn draw_locations(&self, context: &NodeContext<'_, '_>) -> Picture {
+        let mut picture = Picture::new("cells", "Copies that the master knows of").with("slots", COPIES);
+        for chunk in self.chunks.keys().take(DRAWN_CHUNKS_MAX) {
+            let mut holders = self.servers(chunk, true);
+            holders.sort_unstable();
+            let (name, count) = (format!("chunk {chunk}"), holders.len());
+            let items = holders.iter().map(|server| Item::new(context.name(*server)).with("color", chunk));
+            let warning = (count < COPIES).then(|| format!("only {count} of {COPIES}"));
+            picture = picture.row(&name, items).entry("notes", &name, warning);
+        }
+        let mut silent = context.peers();
+        silent.retain(|peer| self.reports.iter().all(|report| report.server != *peer));
+        let silent: Vec<&str> = silent.into_iter().map(|server| context.name(server)).collect();
+        let note = if context.incarnation() > 1 {
+            "The master has restarted, and rebuilds this table from heartbeats.".to_owned()
+        } else if silent.is_empty() {
+            "All servers report their chunks in heartbeats.".to_owned()
+        } else {
+            format!("The master gets no heartbeats from {}.", silent.join(", "))
+        };
+        picture.with("note", note)
+    }
 }
 
 impl DurableProtocol for ChunkNode {
@@ -100,6 +128,9 @@ impl DurableProtocol for ChunkNode {
                 context.reply_error(message, UNAVAILABLE, "this node knows fewer than three live servers");
             }
             ("create" | "store", Some(chunk)) if !self.chunks.contains_key(chunk) => {
+                if master(context).is_some_and(|master| master != message.from) {
+                    self.copied_from.insert(chunk.to_owned(), message.from);
+                }
                 return Some(Save::ThenRepeat(Value::text(chunk)));
             }
             ("create", Some(chunk)) => {
@@ -140,5 +171,20 @@ impl DurableProtocol for ChunkNode {
             ("servers", int(self.reports.len())),
             ("fewest_copies", fewest.map_or(Value::Null, int)),
         ]
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        if master(context).is_none() {
+            return (!self.chunks.is_empty()).then(|| self.draw_locations(context).into_value());
+        }
+        let chunks = self.chunks.keys().take(DRAWN_CHUNKS_MAX).map(|chunk| {
+            let source = self.copied_from.get(chunk).map(|server| format!("from {}", context.name(*server)));
+            Item::new(chunk).with("color", chunk).with("note", source)
+        });
+        Some(
+            Picture::new("cells", "Chunks on each server")
+                .row(context.name(context.me()), chunks)
+                .into_value(),
+        )
     }
 }

@@ -3,7 +3,7 @@
 use super::spans::{SpanCollector, SpanContext};
 use crate::kit::bodies::{field, reject_unknown, text_or_null};
 use crate::kit::error_codes::{CRASH, OUTCOME_UNKNOWN, UNAVAILABLE};
-use crate::kit::{Message, NodeContext, Protocol, ReplyTo, RpcTable};
+use crate::kit::{Message, NodeContext, PictureData, Protocol, ReplyTo, RpcTable};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -147,7 +147,7 @@ impl Protocol for TracedShop {
         } else if let Some(service) = SERVICES.iter().position(|(kind, _)| *kind == message.kind) {
             self.begin(service, message, context);
         } else if message.kind == "span" {
-            self.collector.add(message.body);
+            self.collector.add(message.body, context.now_ms());
         } else if message.kind == "propagate" {
             self.drops_header = message.get("enabled") == Some(&Value::Bool(false));
             context.reply(message, "propagate_ok", []);
@@ -171,5 +171,10 @@ impl Protocol for TracedShop {
         fields.extend(self.last_duration_ms.map(|ms| ("last_ms", Value::Int(ms.cast_signed()))));
         fields.push(("propagates", Value::Bool(!self.drops_header)));
         Some(Value::map(fields))
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        (context.name(context.me()) == "collector")
+            .then(|| self.collector.draw(&SERVICES.map(|(_, name)| name)).into_value())
     }
 }

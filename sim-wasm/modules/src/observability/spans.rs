@@ -1,8 +1,8 @@
 //! The `traceparent` header of W3C Trace Context (version 00), and a collector's summary of an order's spans.
 
 use super::amount;
-use crate::kit::bodies::{field, int};
-use crate::kit::{Fields, NodeContext};
+use crate::kit::bodies::{field, int, set_field, to_text};
+use crate::kit::{Fields, Item, NodeContext, Picture, Tone};
 use rand::RngCore;
 use trace::Value;
 
@@ -66,13 +66,17 @@ pub struct SpanCollector {
 }
 
 impl SpanCollector {
-    pub fn add(&mut self, span: &Value) {
+    /// A span has only a duration, so the collector takes the time of its arrival as its end.
+    pub fn add(&mut self, span: &Value, now_ms: u64) {
         let order = amount(span.get("order"));
         if order > self.order {
             *self = Self { order, spans: Vec::new() };
         }
         if order == self.order && self.spans.len() < SPANS_MAX {
-            self.spans.push(span.clone());
+            let mut span = span.clone();
+            let start_ms = now_ms.cast_signed() - amount(span.get("duration_ms"));
+            set_field(&mut span, "start_ms", Value::Int(start_ms));
+            self.spans.push(span);
         }
     }
 
@@ -90,5 +94,52 @@ impl SpanCollector {
             ("slowest", field(slowest, "service")),
             ("slowest_ms", field(slowest, "duration_ms")),
         ])
+    }
+
+    fn depth(&self, span: &Value) -> usize {
+        let parent =
+            |span: &Value| self.spans.iter().find(|other| other.get("span_id") == span.get("parent_id"));
+        std::iter::successors(parent(span), |span| parent(span)).take(SPANS_MAX).count()
+    }
+
+    fn draw_bar(&self, span: &Value, slowest: Option<&Value>) -> Item {
+        let start = |span: &Value| span.get("start_ms").and_then(Value::as_int).unwrap_or(0);
+        let (from, ms) =
+            (start(span) - self.spans.iter().map(start).min().unwrap_or(0), amount(span.get("duration_ms")));
+        let tone = match field(span, "status").as_text() {
+            Some("ERROR") => Tone::Bad,
+            _ if span.get("service") == slowest => Tone::Solid,
+            _ => Tone::Plain,
+        };
+        Item::new(format!("{ms} ms")).between(from, from + ms).tone(tone)
+    }
+
+    /// Draws one row per service, in the order of `services`.
+    pub fn draw(&self, services: &[&str]) -> Picture {
+        let mut picture =
+            Picture::new("intervals", "Spans of the latest order").with("rows", Value::Map(Vec::new()));
+        let (summary, mut traces) = (Value::map(self.summary().unwrap_or_default()), Vec::new());
+        let slowest = summary.get("slowest").filter(|_| amount(summary.get("traces")) == 1);
+        for service in services {
+            let is_own = |span: &&Value| field(span, "service").as_text() == Some(service);
+            let Some(span) = self.spans.iter().find(is_own) else { continue };
+            let (id, depth) = (span.get("trace_id"), self.depth(span));
+            if !traces.contains(&id) {
+                traces.push(id);
+            }
+            let trace = format!("trace {}", traces.iter().take_while(|known| **known != id).count() + 1);
+            picture = picture
+                .row(service, [self.draw_bar(span, slowest).with("color", &trace)])
+                .entry("depths", service, depth)
+                .entry("notes", service, (depth == 0).then_some(trace));
+        }
+        let note = match (slowest.map(to_text), traces.len()) {
+            (_, 0) => None,
+            (Some(slowest), _) => {
+                Some(format!("In this trace, the longest span without children is {slowest}."))
+            }
+            (None, count) => Some(format!("A trace ID wasn't passed on, so the spans form {count} traces.")),
+        };
+        picture.with("note", note).with("changes", false)
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::kit::bodies::reject_unknown;
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{Message, NodeContext, Protocol, ProtocolProcess, list};
+use crate::kit::{Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, list};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -56,5 +56,10 @@ impl Protocol for InstanceHost {
 
     fn view(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
         Some(Value::map([("role", Value::text("machine")), ("instances", self.running(context))]))
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let picture = Picture::new("cells", "Instances that really run").with("slots", 2);
+        Some(picture.entry("rows", context.name(context.me()), self.running(context)).into_value())
     }
 }

@@ -2,7 +2,7 @@
 //! acts on them, so no state has to survive a crash.
 
 use crate::kit::bodies::{field, int, natural, pairs, reject_unknown, to_text};
-use crate::kit::{Message, NodeContext, Protocol, ProtocolProcess};
+use crate::kit::{Item, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, Tone};
 use crate::{Module, ModuleRole};
 use settings::count;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,6 +20,7 @@ pub const MODULE: Module = Module {
 
 const WANTED_DEFAULT: usize = 3;
 const WANTED_MAX: usize = 100;
+const DRAWN_INSTANCES_MAX: usize = 12;
 const HALF_ROUND_MS: u64 = 100;
 const OBSERVE: u64 = 0;
 const RECONCILE: u64 = 1;
@@ -49,11 +50,13 @@ struct Orchestrator {
     wanted: Option<BTreeMap<String, usize>>,
     machines: Vec<MachineReport>,
     started: usize,
+    /// The latest order, such as `start web-1.4 on m2`.
+    last_order: Option<String>,
 }
 
 impl Orchestrator {
     const fn new(dead_after: u64) -> Self {
-        Self { dead_after, wanted: None, machines: Vec::new(), started: 0 }
+        Self { dead_after, wanted: None, machines: Vec::new(), started: 0, last_order: None }
     }
 
     fn counted(&self, service: &str) -> usize {
@@ -99,12 +102,16 @@ impl Orchestrator {
             let instance = format!("{service}-{}.{}", context.incarnation(), self.started);
             let machine = self.responsive().min_by_key(|machine| machine.instances.len())?;
             context.send(machine.id, "start", [("instance", Value::text(&instance))]);
+            let order = format!("start {instance} on {}", context.name(machine.id));
             machine.instances.push(instance);
+            self.last_order = Some(order);
         }
         for _ in wanted..self.counted(service) {
             let machine = self.responsive().max_by_key(|machine| machine.count(service))?;
             let at = machine.instances.iter().rposition(|instance| service_of(instance) == service)?;
-            context.send(machine.id, "stop", [("instance", Value::Text(machine.instances.remove(at)))]);
+            let instance = machine.instances.remove(at);
+            context.send(machine.id, "stop", [("instance", Value::text(&instance))]);
+            self.last_order = Some(format!("stop {instance} on {}", context.name(machine.id)));
         }
         Some(())
     }
@@ -151,5 +158,25 @@ impl Protocol for Orchestrator {
     fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         let wanted = self.wanted.iter().flat_map(BTreeMap::values).sum();
         Some(Value::map([("wanted", int(wanted)), ("counted", int(self.instances().count()))]))
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let mut picture = Picture::new("cells", "Instances that the controller counts").with("slots", 2);
+        for machine in &self.machines {
+            // Every machine has missed one round until its response arrives.
+            let (name, is_silent) = (format!("on {}", context.name(machine.id)), machine.missed > 1);
+            let tone = if is_silent { Tone::Dashed } else { Tone::Plain };
+            let instances = machine
+                .instances
+                .iter()
+                .take(DRAWN_INSTANCES_MAX)
+                .map(|instance| Item::new(instance).tone(tone));
+            picture = picture.row(&name, instances).entry("notes", &name, is_silent.then_some("unreachable"));
+        }
+        let wanted: usize = self.wanted.iter().flat_map(BTreeMap::values).sum();
+        let order =
+            self.last_order.as_ref().map(|order| format!(" Last order: {order}.")).unwrap_or_default();
+        let note = format!("The controller wants {wanted} and counts {}.{order}", self.instances().count());
+        Some(picture.with("note", note).into_value())
     }
 }

@@ -1,8 +1,10 @@
 //! `store-migration`: a proxy that moves its reads and writes from one store to another in phases.
 
-use crate::kit::bodies::{field, int, reject_unknown, set_field};
+use crate::kit::bodies::{field, int, reject_unknown, set_field, to_text};
 use crate::kit::error_codes::{MALFORMED, OUTCOME_UNKNOWN};
-use crate::kit::{Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
+use crate::kit::{
+    Item, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, ReplyTo, RpcTable, Tone,
+};
 use crate::{Module, ModuleRole};
 use trace::Value;
 
@@ -49,16 +51,21 @@ struct MigrationProxy {
     unconfirmed: Option<ReplyTo>,
     held: Vec<MigrationCall>,
     calls: RpcTable<MigrationCall>,
+    /// The end of a sentence about what the proxy did last.
+    news: Option<String>,
 }
 
 impl MigrationProxy {
     fn new() -> Self {
-        Self { phase: PHASES[0], unconfirmed: None, held: Vec::new(), calls: RpcTable::default() }
+        Self { phase: PHASES[0], unconfirmed: None, held: Vec::new(), calls: RpcTable::default(), news: None }
     }
 
     fn forward(&mut self, call: MigrationCall, context: &mut NodeContext<'_, '_>) {
         let store = match call.client {
-            Some(_) if call.is_write && self.phase.holds_writes => return self.held.push(call),
+            Some(_) if call.is_write && self.phase.holds_writes => {
+                self.news = Some(format!("holds a write of {}", to_text(&field(&call.body, "value"))));
+                return self.held.push(call);
+            }
             Some(_) => self.phase.store,
             None => NEW,
         };
@@ -68,6 +75,12 @@ impl MigrationProxy {
     fn on_response(&mut self, response: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(mut call) = self.calls.complete(response, context) else { return };
         if let Some(client) = call.client.take() {
+            let store = context.name(response.from);
+            self.news = match response.kind {
+                "write_ok" => Some(format!("wrote {} to {store}", to_text(&field(&call.body, "value")))),
+                "read_ok" => Some(format!("read {} from {store}", to_text(&field(response.body, "value")))),
+                _ => None,
+            };
             client.forward(response, context);
         }
         if response.kind == "write_ok" && context.name(response.from) == OLD {
@@ -81,6 +94,7 @@ impl MigrationProxy {
             return context.reply_error(request, MALFORMED, "`phase` must be dual, hold, hold-new or new");
         };
         self.phase = *phase;
+        self.news = Some(format!("has switched to the phase {}", phase.name));
         self.unconfirmed = Some(ReplyTo::new(request));
         for call in std::mem::take(&mut self.held) {
             self.forward(call, context);
@@ -126,5 +140,23 @@ impl Protocol for MigrationProxy {
 
     fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         Some(Value::map([("phase", Value::text(self.phase.name)), ("held", int(self.held.len()))]))
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let (me, CutoverPhase { name, store, holds_writes }) = (context.name(context.me()), self.phase);
+        let mut edges =
+            vec![Item::new(if holds_writes { "reads" } else { "reads, writes" }).between(me, store)];
+        if store == OLD && !holds_writes {
+            edges.push(Item::new("copies").between(me, NEW).tone(Tone::Dashed));
+        }
+        let tone = if self.held.is_empty() { Tone::Plain } else { Tone::Marked };
+        let proxy = Item::new(me).with("note", name).tone(tone);
+        let stores = [(OLD, "purple"), (NEW, "green")]
+            .map(|(name, color)| Item::new(name).with("color", color).with("layer", 1).tone(Tone::Solid));
+        let picture = Picture::new("graph", "The phase of each proxy, and the store that it uses")
+            .with("nodes", [proxy].into_iter().chain(stores).collect::<Vec<_>>())
+            .with("edges", edges)
+            .with("note", self.news.as_ref().map(|news| format!("{me} {news}.")));
+        Some(picture.into_value())
     }
 }

@@ -5,7 +5,7 @@ use super::checkpoints::CheckpointedCounts;
 use super::windows::EventWindows;
 use crate::kit::bodies::reject_unknown;
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{Fields, Message, NodeContext, Protocol};
+use crate::kit::{Fields, Message, NodeContext, PictureData, Protocol};
 use std::collections::VecDeque;
 use trace::{ProcessId, Value};
 
@@ -122,5 +122,9 @@ impl Protocol for StreamOperator {
         let mut fields = self.windows.view();
         fields.push(("counts", self.counts.counts()));
         fields
+    }
+
+    fn picture(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
+        Some(self.windows.draw(&self.sources).into_value())
     }
 }

@@ -1,7 +1,7 @@
 //! Tumbling windows of event time, with Flink's rules for watermarks, idle sources and allowed lateness.
 
 use crate::kit::bodies::int;
-use crate::kit::{Fields, Message, NodeContext, list};
+use crate::kit::{Fields, Item, Message, NodeContext, Picture, Recent, Tone, list};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -9,6 +9,7 @@ const WINDOW_MS: i64 = 1000;
 const OUT_OF_ORDER_MS: i64 = 2000;
 const LATENESS_MS: i64 = 5000;
 const IDLE_MS: u64 = 3000;
+const DRAWN_WINDOWS_MAX: usize = 12;
 /// Event times are limited, so that adding a window's length can't overflow.
 const EVENT_TIME_MAX: i64 = 1 << 53;
 
@@ -20,6 +21,21 @@ struct SourceProgress {
     watermark: Option<i64>,
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum EventArrival {
+    OnTime,
+    Late,
+    Dropped,
+}
+
+#[derive(Debug, Clone)]
+struct ReceivedEvent {
+    source: usize,
+    at: i64,
+    value: i64,
+    arrival: EventArrival,
+}
+
 #[derive(Debug, Clone)]
 pub struct EventWindows {
     sources: Vec<SourceProgress>,
@@ -28,6 +44,7 @@ pub struct EventWindows {
     watermark: i64,
     dropped: usize,
     last_result: Value,
+    events: Recent<ReceivedEvent, 12>,
 }
 
 fn send_result(key: &str, start: i64, sum: i64, context: &mut NodeContext<'_, '_>) -> Value {
@@ -41,7 +58,14 @@ fn send_result(key: &str, start: i64, sum: i64, context: &mut NodeContext<'_, '_
 impl EventWindows {
     pub fn new(source_count: usize) -> Self {
         let sources = vec![SourceProgress::default(); source_count];
-        Self { sources, sums: BTreeMap::new(), watermark: -1, dropped: 0, last_result: Value::Null }
+        Self {
+            sources,
+            sums: BTreeMap::new(),
+            watermark: -1,
+            dropped: 0,
+            last_result: Value::Null,
+            events: Recent::default(),
+        }
     }
 
     /// Returns `None` if the event is malformed.
@@ -57,13 +81,19 @@ impl EventWindows {
         progress.heard_at_ms = context.now_ms();
         let start = at - at % WINDOW_MS;
         let last = start + WINDOW_MS - 1;
-        if last + LATENESS_MS <= self.watermark {
+        let arrival = match self.watermark - last {
+            ..0 => EventArrival::OnTime,
+            0..LATENESS_MS => EventArrival::Late,
+            LATENESS_MS.. => EventArrival::Dropped,
+        };
+        self.events.push(ReceivedEvent { source, at, value, arrival });
+        if arrival == EventArrival::Dropped {
             self.dropped += 1;
             return Some(());
         }
         let sum = self.sums.entry(start).or_default().entry(key.to_owned()).or_default();
         *sum = sum.saturating_add(value);
-        if last <= self.watermark {
+        if arrival == EventArrival::Late {
             self.last_result = send_result(key, start, *sum, context);
         }
         Some(())
@@ -111,5 +141,52 @@ impl EventWindows {
             ("windows", list(self.sums.keys().copied().map(Value::Int))),
             ("result", self.last_result.clone()),
         ]
+    }
+
+    fn note(&self, names: &[String]) -> Option<String> {
+        let ReceivedEvent { at, arrival, .. } = self.events.last()?;
+        let (_, slowest) = self.sources.iter().map(|source| source.newest).zip(names).min()?;
+        Some(match arrival {
+            EventArrival::OnTime => {
+                format!("The watermark stays behind the slowest source, {slowest}.")
+            }
+            EventArrival::Late => format!("The event at {at} came late, so its window fired again."),
+            EventArrival::Dropped => format!("The event at {at} came too late: its window is gone."),
+        })
+    }
+
+    /// `names` are those of the sources.
+    pub fn draw(&self, names: &[String]) -> Picture {
+        let mut picture = Picture::new("intervals", "Events and windows in event time");
+        for (source, name) in names.iter().enumerate() {
+            let events =
+                self.events.numbered().filter(|(_, event)| event.source == source).map(|(number, event)| {
+                    let (note, tone) = match event.arrival {
+                        EventArrival::OnTime => (None, Tone::Plain),
+                        EventArrival::Late => (Some("late"), Tone::Marked),
+                        EventArrival::Dropped => (Some("dropped"), Tone::Bad),
+                    };
+                    Item::new(format!("{:+}", event.value))
+                        .with("id", number)
+                        .with("from", event.at)
+                        .with("note", note)
+                        .tone(tone)
+                });
+            picture = picture.row(name, events);
+        }
+        let windows = self.sums.iter().take(DRAWN_WINDOWS_MAX).map(|(start, sums)| {
+            let (sum, end) = (sums.values().copied().fold(0, i64::saturating_add), start + WINDOW_MS);
+            let (note, tone) =
+                if end - 1 <= self.watermark { ("fired", Tone::Solid) } else { ("open", Tone::Dashed) };
+            Item::new(sum)
+                .with("id", format!("window {start}"))
+                .with("note", note)
+                .between(*start, end)
+                .tone(tone)
+        });
+        picture
+            .row("window sums", windows)
+            .entry("lines", "watermark", self.watermark.max(0))
+            .with("note", self.note(names))
     }
 }

@@ -1,6 +1,7 @@
 //! The coordinating role of a node: it routes documents to their shards, and searches with query then fetch.
 
 use super::index::sort_hits;
+use super::picture::SearchProgress;
 use super::{items, texts};
 use crate::kit::bodies::{field, int, natural, set_field};
 use crate::kit::error_codes::{MALFORMED, OUTCOME_UNKNOWN, UNAVAILABLE};
@@ -39,6 +40,8 @@ pub struct SearchCoordinator {
     calls: RpcTable<CoordinatorCall>,
     searches: BTreeMap<u64, OpenSearch>,
     search_count: u64,
+    /// The progress of the newest search.
+    pub progress: Option<SearchProgress>,
 }
 
 /// Returns `from` and `size` of a query. Each is below 2^31.
@@ -154,6 +157,11 @@ impl SearchCoordinator {
             ["text", "phrase"].into_iter().filter_map(|name| Some((name, request.get(name)?.clone())));
         let body = Value::map([("type", Value::text("shard_query")), size].into_iter().chain(copied));
         self.search_count += 1;
+        self.progress = Some(SearchProgress {
+            text: request.text("text").unwrap_or_default().to_owned(),
+            waiting: shards.iter().map(|shard| self.routing_table[*shard].clone()).collect(),
+            ..SearchProgress::default()
+        });
         let search = OpenSearch {
             client: ReplyTo::new(request),
             page,
@@ -175,6 +183,23 @@ impl SearchCoordinator {
         }
     }
 
+    fn record_progress(&mut self, search: &OpenSearch, shard: usize, has_responded: bool) -> Option<()> {
+        let (progress, node) = (self.progress.as_mut()?, self.routing_table.get(shard)?);
+        progress.waiting.retain(|waiting| waiting != node);
+        if !has_responded {
+            progress.failed.push(node.clone());
+        }
+        let is_new = |hit: &&Value| {
+            natural(hit, "_shard") == shard && (!search.is_fetching || hit.get("_source").is_some())
+        };
+        let hits = search.hits.iter().filter(is_new).cloned().map(|mut hit| {
+            set_field(&mut hit, "node", Value::text(node));
+            hit
+        });
+        if search.is_fetching { &mut progress.fetched } else { &mut progress.hits }.extend(hits);
+        Some(())
+    }
+
     fn advance(
         &mut self,
         number: u64,
@@ -188,6 +213,9 @@ impl SearchCoordinator {
             None => search.failed_count += 1,
             Some(response) if search.is_fetching => search.add_sources(shard, response),
             Some(response) => search.add_hits(shard, response),
+        }
+        if number == self.search_count {
+            self.record_progress(&search, shard, response.is_some());
         }
         if search.waiting_count == 0 && !search.is_fetching {
             search.is_fetching = true;

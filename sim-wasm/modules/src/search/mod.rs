@@ -6,6 +6,7 @@ mod coordinator;
 mod copy;
 mod index;
 mod node;
+mod picture;
 mod primary;
 
 use crate::kit::DurableProcess;

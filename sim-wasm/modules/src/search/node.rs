@@ -2,9 +2,10 @@
 
 use super::coordinator::{SearchCoordinator, page_bounds};
 use super::index::InvertedIndex;
+use super::picture::draw_shard;
 use crate::kit::bodies::{field, int, reject_unknown, text_or_null};
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{DurableProtocol, Fields, Message, NodeContext, ReplyTo, Save, list};
+use crate::kit::{DurableProtocol, Fields, Message, NodeContext, PictureData, ReplyTo, Save, list};
 use trace::Value;
 
 /// This is the default of Elasticsearch's `index.max_result_window`.
@@ -17,6 +18,8 @@ pub struct SearchNode {
     initial_shard_count: usize,
     index: InvertedIndex,
     coordinator: SearchCoordinator,
+    /// The hits that this shard has returned for the latest query.
+    hits: Vec<Value>,
     /// The request whose record is being synced, and the type of its response.
     writer: Option<(ReplyTo, String)>,
 }
@@ -81,7 +84,13 @@ impl SearchNode {
             "put_settings" => &["settings"],
             _ => {
                 match self.read(kind, request) {
-                    Some(fields) => context.reply(request, &format!("{kind}_ok"), fields),
+                    Some(fields) => {
+                        if let Some((_, Value::List(hits))) = fields.iter().find(|(name, _)| *name == "hits")
+                        {
+                            self.hits.clone_from(hits);
+                        }
+                        context.reply(request, &format!("{kind}_ok"), fields);
+                    }
                     None => reject_unknown(request, "index, delete, get, query, count and analyze", context),
                 }
                 return None;
@@ -140,5 +149,16 @@ impl DurableProtocol for SearchNode {
 
     fn view(&self, _context: &NodeContext<'_, '_>) -> Fields {
         vec![("documents", int(self.index.documents.len())), ("terms", int(self.index.postings.len()))]
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let (me, shards) = (context.name(context.me()), &self.coordinator.routing_table);
+        let has_shard = shards.is_empty() || shards.iter().any(|node| node == me);
+        let shard = has_shard.then(|| draw_shard(me, &self.index, &self.hits));
+        let parts: Vec<_> = shard
+            .into_iter()
+            .chain(self.coordinator.progress.as_ref().map(|search| search.draw(me)))
+            .collect();
+        (!parts.is_empty()).then(|| parts.into_value())
     }
 }

@@ -6,13 +6,14 @@ mod certificates;
 mod channels;
 mod handshake;
 mod passwords;
+mod picture;
 mod records;
 mod request;
 mod sessions;
 mod tokens;
 
 use crate::kit::bodies::{int, reject_unknown};
-use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, RpcTable};
+use crate::kit::{Fields, Message, NodeContext, PictureData, Protocol, ProtocolProcess, RpcTable};
 use crate::{Module, ModuleRole};
 use request::{INVALID_REQUEST, OpenRequest, RequestOutcome, UNAVAILABLE};
 use std::collections::BTreeMap;
@@ -63,6 +64,7 @@ struct DocumentService {
     issued: String,
     /// How the latest request ended: `ok`, or a text such as `error 401`.
     result: String,
+    history: picture::SessionRequestLog,
 }
 
 impl DocumentService {
@@ -76,6 +78,7 @@ impl DocumentService {
 
     fn respond(&mut self, request: OpenRequest, outcome: RequestOutcome, context: &mut NodeContext<'_, '_>) {
         self.result = outcome.as_ref().map_or_else(|error| format!("error {}", error.0), |_| "ok".to_owned());
+        self.history.record(&request, &outcome, context);
         request.respond(outcome, context);
     }
 
@@ -174,5 +177,9 @@ impl Protocol for DocumentService {
             ("open", int(self.channels.len())),
             ("channels", Value::map(self.channels.iter().map(|(id, channel)| (id, channel.view())))),
         ]
+    }
+
+    fn picture(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
+        Some(self.history.draw().into_value())
     }
 }

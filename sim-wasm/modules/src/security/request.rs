@@ -2,7 +2,7 @@
 
 use crate::kit::{Fields, Message, NodeContext, ReplyTo};
 use rand::RngCore;
-use trace::Value;
+use trace::{ProcessId, Value};
 
 /// An HTTP status or the number of a TLS alert, and its name.
 #[derive(Debug, Clone, Copy)]
@@ -26,6 +26,10 @@ pub struct OpenRequest {
 impl OpenRequest {
     pub fn new(message: &Message<'_>) -> Self {
         Self { reply_to: ReplyTo::new(message), body: message.body.clone(), conflict_count: 0 }
+    }
+
+    pub const fn client(&self) -> ProcessId {
+        self.reply_to.sender
     }
 
     pub fn text(&self, name: &str) -> &str {

@@ -10,6 +10,11 @@ impl StoreKey {
     pub fn new(value: &Value) -> Self {
         Self(sorted(value).to_json())
     }
+
+    /// Returns a text without its quotes, and any other key as JSON.
+    pub fn label(&self) -> &str {
+        self.0.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(&self.0)
+    }
 }
 
 /// Sorts the keys of all nested maps, because their order must not affect equality.

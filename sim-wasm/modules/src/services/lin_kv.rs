@@ -1,13 +1,26 @@
 //! `lin-kv`: a linearizable key-value store. It applies one request at a time to a single map.
 
+use crate::kit::bodies::pairs;
+use crate::kit::{Item, Picture, PictureData, Tone};
 use crate::services::key::StoreKey;
-use crate::services::rpc::{RpcService, ServiceError, ServiceRequest, ServiceResponse};
+use crate::services::rpc::{RpcService, ServiceError, ServiceRequest, ServiceResponse, quote};
 use crate::services::store::{KvCommand, KvRules};
 use engine::Context;
 use std::collections::BTreeMap;
 use trace::Value;
 
 pub(super) const RULES: KvRules = KvRules { can_create: true, location: "" };
+
+const DRAWN_KEYS_MAX: usize = 8;
+
+/// Only the first field of a record fits into a cell.
+fn draw_value(value: &Value) -> Item {
+    match (value, pairs(value).first()) {
+        (Value::Null, _) => Item::new("null").tone(Tone::Faded),
+        (_, Some((name, first))) => Item::new(format!("{name}: {}", quote(first))),
+        (_, None) => Item::new(quote(value)),
+    }
+}
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct LinKv {
@@ -26,5 +39,12 @@ impl RpcService for LinKv {
             self.values.insert(command.key, value.clone());
         }
         Ok(response)
+    }
+
+    fn picture(&self, name: &str) -> Option<Value> {
+        let cells =
+            self.values.iter().take(DRAWN_KEYS_MAX).map(|(key, value)| (key.label(), draw_value(value)));
+        (!self.values.is_empty())
+            .then(|| Picture::new("table", "Stored values").table_row(name, cells).into_value())
     }
 }

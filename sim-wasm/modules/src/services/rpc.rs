@@ -14,6 +14,11 @@ pub(super) trait RpcService: Clone + Default + Send + 'static {
         request: &ServiceRequest<'_>,
         context: &mut Context<'_>,
     ) -> Result<ServiceResponse, ServiceError>;
+
+    /// Returns the part of a picture that the service with this name gives in live sessions.
+    fn picture(&self, _name: &str) -> Option<Value> {
+        None
+    }
 }
 
 /// Adapts an [`RpcService`] to the engine's [`Process`] trait.
@@ -40,6 +45,10 @@ impl<S: RpcService> Process for ServiceProcess<S> {
 }
 
 impl<S: RpcService> ModuleProcess for ServiceProcess<S> {
+    fn picture(&self, context: &mut Context<'_>) -> Option<Value> {
+        self.0.picture(context.directory.name(context.me))
+    }
+
     fn boxed_clone(&self) -> Box<dyn ModuleProcess> {
         Box::new(self.clone())
     }

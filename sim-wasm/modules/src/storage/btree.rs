@@ -2,7 +2,10 @@
 
 use crate::kit::bodies::{int, natural, reject_unknown};
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, ReplyTo, Save, list};
+use crate::kit::{
+    DurableProcess, DurableProtocol, Fields, Item, Message, NodeContext, Picture, PictureData, Recent,
+    ReplyTo, Save, Tone, list,
+};
 use crate::{Module, ModuleRole};
 use trace::Value;
 
@@ -60,18 +63,42 @@ impl TreePage {
     fn page_count(&self) -> usize {
         1 + self.children.iter().map(Self::page_count).sum::<usize>()
     }
+
+    /// Draws the paths to the keys of `focus`, and folds each inner page beside them into the range of its keys.
+    fn draw(&self, focus: &[usize], path_tone: Tone) -> Item {
+        let first = self.path(0).last().and_then(|leaf| leaf.keys.first()).unwrap_or(&0);
+        // Keys arrive in order, so a page keeps its height and its first key when it splits.
+        let id = format!("{}-{first}", self.path(0).count());
+        if focus.is_empty() && !self.children.is_empty() {
+            let last = self.path(usize::MAX).last().and_then(|leaf| leaf.keys.last()).unwrap_or(&0);
+            let range = Item::new(format!("{first}–{last}")).with("id", id);
+            return range.with("note", format!("{} pages", self.page_count())).tone(Tone::Faded);
+        }
+        let children = self.children.iter().enumerate().map(|(at, child)| {
+            let below: Vec<usize> = focus.iter().copied().filter(|key| self.position(*key) == at).collect();
+            child.draw(&below, path_tone)
+        });
+        Item::new("")
+            .with("id", id)
+            .with("keys", self.keys.clone())
+            .with("children", children.collect::<Vec<_>>())
+            .tone(if focus.is_empty() { Tone::Plain } else { path_tone })
+    }
 }
 
 #[derive(Debug, Clone, Default)]
 struct RowIndex {
     root: TreePage,
     last_key: usize,
+    /// The keys that clients have searched for since the last insert.
+    searches: Recent<usize, 2>,
     /// The client whose request is being synced.
     client: Option<ReplyTo>,
 }
 
 impl DurableProtocol for RowIndex {
     fn apply(&mut self, record: &Value, _context: &NodeContext<'_, '_>) {
+        self.searches.clear();
         for _ in 0..natural(record, "count") {
             self.last_key += 1;
             if let Some((separator, right)) = self.root.insert(self.last_key) {
@@ -92,6 +119,7 @@ impl DurableProtocol for RowIndex {
             "insert" => context.reply_error(request, MALFORMED, "`count` must be a number from 1 to 1,000"),
             "find" => {
                 let key = natural(request.body, "key");
+                self.searches.push(key);
                 let found = Value::Bool(self.root.path(key).last()?.keys.contains(&key));
                 let pages_read = int(self.root.path(key).count());
                 context.reply(request, "find_ok", [("found", found), ("pages_read", pages_read)]);
@@ -117,5 +145,24 @@ impl DurableProtocol for RowIndex {
             ("pages", int(self.root.page_count())),
             ("keys", int(self.last_key)),
         ]
+    }
+
+    fn picture(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
+        let (pages, levels, keys) = (self.root.page_count(), self.root.path(0).count(), self.last_key);
+        let searches: Vec<usize> = self.searches.items().copied().collect();
+        let note = match searches[..] {
+            [] if pages == 1 => "All keys fit into one page, the root.".to_owned(),
+            [] => format!("Full pages have split: {keys} keys need {pages} pages on {levels} levels."),
+            [key] => format!("The search for {key} read {levels} of {pages} pages."),
+            [key, other, ..] => {
+                format!("The searches for {key} and {other} each read {levels} of {pages} pages.")
+            }
+        };
+        let (focus, tone) =
+            if searches.is_empty() { (vec![keys], Tone::Plain) } else { (searches, Tone::Marked) };
+        let picture = Picture::new("tree", &format!("B-tree with at most {MAX_KEYS} keys per page"))
+            .with("roots", [self.root.draw(&focus, tone)])
+            .with("changes", tone == Tone::Plain);
+        Some(picture.with("note", note).into_value())
     }
 }

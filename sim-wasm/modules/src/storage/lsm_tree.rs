@@ -2,9 +2,12 @@
 
 use crate::kit::bodies::{field, int, reject_unknown};
 use crate::kit::error_codes::MALFORMED;
-use crate::kit::{DurableProcess, DurableProtocol, Fields, Message, NodeContext, ReplyTo, Save};
+use crate::kit::{
+    DurableProcess, DurableProtocol, Fields, Item, Message, NodeContext, Picture, PictureData, ReplyTo, Save,
+    Tone,
+};
 use crate::{Module, ModuleRole};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
 use trace::Value;
 
@@ -19,6 +22,7 @@ pub const MODULE: Module = Module {
 };
 
 const MEMTABLE_KEYS: usize = 2;
+const DRAWN_TABLES_MAX: usize = 12;
 
 type SortedTable = BTreeMap<String, Value>;
 
@@ -27,6 +31,10 @@ struct LsmTree {
     memtable: SortedTable,
     /// The newest table is first.
     tables: Vec<SortedTable>,
+    /// The key of the latest get, until the data changes.
+    last_get: Option<String>,
+    /// The number of entries before the latest compaction, until the next write.
+    entries_compacted: Option<usize>,
     /// The client whose request is being synced.
     client: Option<ReplyTo>,
 }
@@ -54,7 +62,12 @@ impl LsmTree {
         found.unwrap_or((Value::Null, self.tables.len()))
     }
 
+    fn entry_count(&self) -> usize {
+        self.tables.iter().map(SortedTable::len).sum()
+    }
+
     fn compact(&mut self) {
+        self.entries_compacted = Some(self.entry_count());
         let mut merged = SortedTable::new();
         for (key, value) in take(&mut self.tables).into_iter().rev().flatten() {
             match value {
@@ -66,10 +79,45 @@ impl LsmTree {
             self.tables.push(merged);
         }
     }
+
+    /// `newer` has the keys of the newer tables, which hide their entries in this one.
+    fn draw_table(&self, table: &SortedTable, newer: &BTreeSet<&String>) -> Vec<(String, Item)> {
+        let wanted = self.last_get.as_ref().filter(|key| !newer.contains(key));
+        let entries = table.iter().map(|(key, value)| {
+            let item =
+                if *value == Value::Null { Item::new("tombstone") } else { Item::new(value.to_json()) };
+            let item = item.with("color", if *value == Value::Null { "orange" } else { "blue" });
+            let item = if newer.contains(key) { item.with("note", "old").tone(Tone::Faded) } else { item };
+            (key.clone(), item.tone(if wanted == Some(key) { Tone::Solid } else { Tone::Plain }))
+        });
+        let missing = wanted.filter(|key| !table.contains_key(*key));
+        entries.chain(missing.map(|key| (key.clone(), Item::new("not here").tone(Tone::Dashed)))).collect()
+    }
+
+    fn note(&self) -> String {
+        let compaction = self
+            .entries_compacted
+            .map(|before| format!("A compaction kept {} of {before} entries.", self.entry_count()));
+        let get = self.last_get.as_ref().map(|key| {
+            let (value, searched) = self.get(key);
+            let value = if value == Value::Null { "no value".to_owned() } else { value.to_json() };
+            format!(
+                "Reading key {key} searched {searched} of {} tables and found {value}.",
+                self.tables.len()
+            )
+        });
+        let news: Vec<String> = compaction.into_iter().chain(get).collect();
+        if news.is_empty() {
+            "A full memtable becomes a new table on disk.".to_owned()
+        } else {
+            news.join(" ")
+        }
+    }
 }
 
 impl DurableProtocol for LsmTree {
     fn apply(&mut self, record: &Value, _context: &NodeContext<'_, '_>) {
+        (self.last_get, self.entries_compacted) = (None, None);
         match (field(record, "type").as_text(), field(record, "key").as_text()) {
             (Some("put"), Some(key)) => self.write(key, field(record, "value")),
             (Some("delete"), Some(key)) => self.write(key, Value::Null),
@@ -86,6 +134,7 @@ impl DurableProtocol for LsmTree {
                 return Some(Save::ThenContinue(request.body.clone()));
             }
             ("get", Some(key)) => {
+                self.last_get = Some(key.to_owned());
                 let (value, searched) = self.get(key);
                 context.reply(request, "get_ok", [("value", value), ("tables_read", int(searched))]);
             }
@@ -110,8 +159,32 @@ impl DurableProtocol for LsmTree {
         vec![
             ("memtable", Value::text(describe(&self.memtable))),
             ("tables", int(self.tables.len())),
-            ("entries", int(self.tables.iter().map(SortedTable::len).sum())),
+            ("entries", int(self.entry_count())),
             ("contents", Value::text(self.tables.iter().map(describe).collect::<Vec<_>>().join(" "))),
         ]
+    }
+
+    fn picture(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
+        let mut picture = Picture::new("table", "LSM tree: entries by key, the newest on top");
+        let mut keys = BTreeSet::new();
+        for (age, table) in
+            [&self.memtable].into_iter().chain(self.tables.iter().take(DRAWN_TABLES_MAX)).enumerate()
+        {
+            let name = if age == 0 {
+                "memtable".to_owned()
+            } else {
+                format!("table {}", self.tables.len() + 1 - age)
+            };
+            picture = picture.table_row(&name, self.draw_table(table, &keys));
+            keys.extend(table.keys());
+        }
+        keys.extend(&self.last_get);
+        Some(
+            picture
+                .with("columns", Vec::from_iter(keys))
+                .with("note", self.note())
+                .with("changes", self.last_get.is_none())
+                .into_value(),
+        )
     }
 }

@@ -7,7 +7,10 @@ use super::config::ProxyConfig;
 use super::per_server::PerServer;
 use crate::kit::bodies::{field, int, names, reject_unknown};
 use crate::kit::error_codes::{OUTCOME_UNKNOWN, UNAVAILABLE};
-use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
+use crate::kit::{
+    Fields, Item, Message, NodeContext, Picture, PictureData, Protocol, ProtocolProcess, Recent, ReplyTo,
+    RpcTable, Tone,
+};
 use crate::{Module, ModuleRole};
 use settings::{Setting, SettingType};
 use trace::{ProcessId, Value};
@@ -58,14 +61,18 @@ struct BalancedServer {
     overdue: usize,
     health: health::ServerHealth,
     breaker: breaker::CircuitBreaker,
+    /// Whether each of the latest probes succeeded.
+    probes: Recent<bool, 4>,
 }
 
 #[derive(Debug, Clone, Default)]
 struct LoadBalancer {
     config: ProxyConfig,
     servers: PerServer<BalancedServer>,
-    /// The server and the client of each call. A probe has no client.
-    calls: RpcTable<(ProcessId, Option<ReplyTo>)>,
+    /// The server of each call, and its client with the request's number. A probe has no client.
+    calls: RpcTable<(ProcessId, Option<(ReplyTo, usize)>)>,
+    /// The server of each request since the last `configure`, and whether it succeeded.
+    requests: Recent<(ProcessId, Option<bool>), 12>,
     turn: usize,
     timeouts: usize,
 }
@@ -108,12 +115,13 @@ impl LoadBalancer {
             return context.reply_error(request, UNAVAILABLE, "try again later");
         };
         self.servers.get_mut(server).awaited += 1;
+        let number = self.requests.push((server, None));
         let work = Value::map([("type", Value::text("work")), ("id", field(request.body, "id"))]);
         self.calls.send_with_timeout(
             TIMEOUT_MS,
             server,
             &work,
-            (server, Some(ReplyTo::new(request))),
+            (server, Some((ReplyTo::new(request), number))),
             context,
         );
     }
@@ -121,14 +129,20 @@ impl LoadBalancer {
     /// `response` is `None` after a timeout.
     fn finish(
         &mut self,
-        (server, client): (ProcessId, Option<ReplyTo>),
+        (server, client): (ProcessId, Option<(ReplyTo, usize)>),
         response: Option<&Message<'_>>,
         context: &mut NodeContext<'_, '_>,
     ) {
         let ok = response.is_some_and(|response| response.kind != "error");
         let is_limited = self.uses(CONCURRENCY_LIMIT);
         let state = self.servers.get_mut(server);
-        let Some(client) = client else { return state.health.record(ok) };
+        let Some((client, number)) = client else {
+            state.probes.push(ok);
+            return state.health.record(ok);
+        };
+        if let Some((_, outcome)) = self.requests.get_mut(number) {
+            *outcome = Some(ok);
+        }
         state.awaited -= 1;
         state.breaker.record(ok, context.now_ms());
         match response {
@@ -142,6 +156,19 @@ impl LoadBalancer {
                 client.reply_error(OUTCOME_UNKNOWN, "the server is silent", context);
             }
         }
+    }
+
+    fn draw_requests(&self, server: ProcessId) -> impl Iterator<Item = Item> {
+        self.requests.numbered().filter(move |(_, (chosen, _))| *chosen == server).map(
+            |(number, (_, outcome))| {
+                let (note, tone) = match outcome {
+                    None => ("waits", Tone::Dashed),
+                    Some(true) => ("ok", Tone::Plain),
+                    Some(false) => ("failed", Tone::Bad),
+                };
+                Item::new(number).with("note", note).tone(tone)
+            },
+        )
     }
 
     fn schedule_probes(&self, context: &mut NodeContext<'_, '_>) {
@@ -170,6 +197,7 @@ impl Protocol for LoadBalancer {
             }
             (None, "configure") => {
                 self.config.on_configure(message, context);
+                self.requests.clear();
                 self.schedule_probes(context);
             }
             (None, _) => reject_unknown(message, "request and configure", context),
@@ -210,5 +238,29 @@ impl Protocol for LoadBalancer {
 
     fn variables(&self) -> Fields {
         vec![("waiting", self.calls.count()), ("timeouts", int(self.timeouts))]
+    }
+
+    fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        let mut requests =
+            Picture::new("cells", "Requests that the balancer sent to each server").with("slots", 3);
+        let mut probes = Picture::new("cells", "Latest health probes");
+        for server in self.config.processes("servers", context) {
+            let (name, down) = (context.name(server), self.is_down(server).then_some("down"));
+            let results = self.servers.get(server).probes.items();
+            probes = probes.row(
+                name,
+                results.map(|ok| if *ok { Item::new("ok") } else { Item::new("failed").tone(Tone::Bad) }),
+            );
+            requests = requests.row(name, self.draw_requests(server)).entry("notes", name, down);
+        }
+        let failed = self.requests.items().filter(|(_, outcome)| *outcome == Some(false)).count();
+        let (policy, count) =
+            (self.config.get("policy").as_text()?.replace('-', " "), self.requests.items().count());
+        let note = match count {
+            0 => format!("The policy is {policy}."),
+            _ => format!("With {policy}, {failed} of {count} requests have failed."),
+        };
+        let requests = requests.with("note", note);
+        Some(if self.uses(HEALTH_CHECKS) { [requests, probes].into_value() } else { requests.into_value() })
     }
 }

@@ -43,6 +43,11 @@ impl HttpCache {
         Some(response)
     }
 
+    /// Returns the request of each stored response, with the times between which the response is fresh.
+    pub fn lifetimes(&self) -> impl Iterator<Item = (&Value, u64, u64)> {
+        self.0.iter().map(|entry| (&entry.request, entry.stored_at, entry.expires_at))
+    }
+
     pub fn store(&mut self, request: Value, response: &Value, now: u64) {
         let directives = || header_items(response, "cache-control");
         let Some(max_age) = directives().find_map(|item| seconds(item.strip_prefix("max-age=")?)) else {

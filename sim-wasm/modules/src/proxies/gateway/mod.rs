@@ -3,6 +3,7 @@
 
 mod cache;
 mod outliers;
+mod picture;
 mod registry;
 mod routing;
 mod tokens;
@@ -63,6 +64,7 @@ struct ProxiedRequest {
     backend: ProcessId,
     /// All instances of the request's service, including ejected ones.
     instances: Vec<ProcessId>,
+    log_number: usize,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -75,6 +77,7 @@ struct ApiGateway {
     turn: usize,
     hits: usize,
     timeouts: usize,
+    log: picture::GatewayLog,
 }
 
 impl ApiGateway {
@@ -91,6 +94,8 @@ impl ApiGateway {
         }
         if let Some(response) = self.cache.lookup(&request, context.now_ms()) {
             self.hits += 1;
+            let number = self.log_request(message, None, context);
+            self.log.finish(number, &response, context.now_ms());
             context.reply(message, "request_ok", response_fields(&response));
             return Ok(());
         }
@@ -98,10 +103,30 @@ impl ApiGateway {
         let in_use = self.outliers.available(&instances, context.now_ms());
         let backend = in_use[self.turn.checked_rem(in_use.len()).ok_or(http::NO_INSTANCE)?];
         self.turn += 1;
-        let call =
-            ProxiedRequest { client: ReplyTo::new(message), request: request.clone(), backend, instances };
+        let log_number = self.log_request(message, Some(backend), context);
+        let call = ProxiedRequest {
+            client: ReplyTo::new(message),
+            request: request.clone(),
+            backend,
+            instances,
+            log_number,
+        };
         self.calls.send_with_timeout(TIMEOUT_MS, backend, &request, call, context);
         Ok(())
+    }
+
+    fn log_request(
+        &mut self,
+        request: &Message<'_>,
+        backend: Option<ProcessId>,
+        context: &NodeContext<'_, '_>,
+    ) -> usize {
+        self.log.0.push(picture::LoggedGatewayRequest {
+            path: text(request.body, "path").to_owned(),
+            at_ms: context.now_ms(),
+            backend: backend.map(|backend| context.name(backend).to_owned()),
+            response: None,
+        })
     }
 
     /// Returns `None` if the path has no route.
@@ -124,6 +149,7 @@ impl ApiGateway {
                 .is_some_and(|status| status < http::SERVER_ERROR);
             self.outliers.record(call.backend, ok, &call.instances, context.now_ms());
         }
+        self.log.finish(call.log_number, response, context.now_ms());
         self.cache.store(call.request, response, context.now_ms());
         call.client.reply("request_ok", response_fields(response), context);
     }
@@ -162,5 +188,9 @@ impl Protocol for ApiGateway {
 
     fn variables(&self) -> Fields {
         vec![("waiting", self.calls.count()), ("hits", int(self.hits)), ("timeouts", int(self.timeouts))]
+    }
+
+    fn picture(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
+        Some(self.log.draw(&self.cache))
     }
 }

@@ -1,0 +1,63 @@
+//! Draws the streams of an event store, and how it responded to the latest requests.
+
+use super::streams::EventStreams;
+use crate::kit::bodies::{field, pairs, to_text};
+use crate::kit::{Item, Message, NodeContext, Picture, PictureData, Recent};
+use trace::Value;
+
+const STREAMS_MAX: usize = 6;
+const EVENTS_MAX: usize = 8;
+
+#[derive(Debug, Clone)]
+struct ServedStoreRequest {
+    client: String,
+    action: String,
+    expected: Option<i64>,
+    response: Item,
+}
+
+#[derive(Debug, Clone, Default)]
+pub struct StoreRequestHistory(Recent<ServedStoreRequest, 4>);
+
+/// Returns the type and the first field of the data, such as `Deposited 100`.
+fn describe(event: &Value) -> String {
+    let kind = to_text(&field(event, "type"));
+    match event.get("data").and_then(|data| pairs(data).first()) {
+        Some((_, value)) => format!("{kind} {}", to_text(value)),
+        None => kind,
+    }
+}
+
+impl StoreRequestHistory {
+    pub fn record(&mut self, request: &Message<'_>, response: Item, context: &NodeContext<'_, '_>) {
+        self.0.push(ServedStoreRequest {
+            client: context.name(request.from).to_owned(),
+            action: request.list("events").first().map_or_else(|| "read".to_owned(), describe),
+            expected: request.int("expected").filter(|revision| *revision >= 0),
+            response,
+        });
+    }
+
+    pub fn draw(&self, streams: &EventStreams) -> Value {
+        let mut logs = Picture::new("logs", "Streams of events")
+            .with("unit", "revision")
+            .with("rows", Value::Map(Vec::new()));
+        for (name, last) in pairs(&streams.revisions()).iter().take(STREAMS_MAX) {
+            let count = last.as_int().and_then(|last| usize::try_from(last + 1).ok()).unwrap_or(0);
+            let first = count.saturating_sub(EVENTS_MAX);
+            let events = streams.read_stream(name, first).into_iter().flatten();
+            logs = logs.row(name, events.map(describe)).entry("first", name, first);
+        }
+        let mut requests = Picture::new("table", "Requests to the store")
+            .with("columns", ["request", "expects", "response"]);
+        for (number, served) in self.0.numbered() {
+            let cells = [
+                ("request", Some(Item::new(&served.action))),
+                ("expects", served.expected.map(|revision| Item::new(format!("revision {revision}")))),
+                ("response", Some(served.response.clone())),
+            ];
+            requests = requests.table_row(&format!("#{number} from {}", served.client), cells);
+        }
+        if self.0.last().is_some() { [logs, requests].into_value() } else { logs.into_value() }
+    }
+}
