@@ -1,0 +1,119 @@
+"""Pictures of locks and of sagas."""
+import json
+
+from lib.drawing import Run, bars
+from lib.run_queries import delivered, last_body, lines_of, of_type, response_to, variables
+
+UNDONE_BY = {"reserve": "release", "charge": "refund"}
+SERVICES = {"n2": "stock", "n3": "payments", "n4": "shipping"}
+
+
+def owner(txn: str) -> str:
+    """Shortens the name of an attempt to the name of its client."""
+    return txn.split("/")[0].split("-")[-1]
+
+
+def lock_table(run: Run) -> dict:
+    """Draws who holds the lock of each key, and who waits for it."""
+    rows: dict = {0: [], 1: []}
+    notes = {}
+    for shard in run.nodes.values():
+        for key, locks in shard.get("holders", {}).items():
+            rows[key] = [{"id": f"{key} {txn}", "label": f"{owner(txn)} {mode}", "color": owner(txn), "tone": "solid"} for txn, mode in locks.items()]
+        for txn, request in sorted(shard.get("waiting", {}).items()):
+            key, mode = request["body"]["key"], request["body"]["mode"]
+            item = {"id": f"{key} {txn} waits", "label": f"{owner(txn)} {mode}", "color": owner(txn), "tone": "dashed"}
+            rows.setdefault(key, []).append(item)
+        notes.update({f"key {key}": str(values[-3:]) for key, values in shard.get("lists", {}).items() if values})
+    rows = {f"key {key}": rows[key] for key in sorted(rows)}
+    return {"kind": "cells", "title": "Locks, and each key's list", "rows": rows, "slots": 3, "notes": notes, "note": "Solid: holds the lock. Dashed: waits for it."}
+
+
+def reads_and_appends(operation: dict) -> str:
+    """Returns the first steps of a transaction, with the results of its reads."""
+    words = []
+    for kind, key, value in (operation["response"] or {}).get("txn") or operation["request"]["txn"]:
+        result = f": {value[-3:]}" if isinstance(value, list) else ""
+        words.append(f"read {key}{result}" if kind == "r" else f"append to {key}")
+    return ", ".join(words[:2] + ["…"] * (len(words) > 2))
+
+
+def transactions(run: Run) -> dict:
+    """Draws the latest transactions with what they have read, and names the locks that they hold."""
+    started = [operation for operation in run.operations[-4:] if operation["start"] < run.now][-3:]
+    locks = [f"{item['label']}s {key}" for key, row in lock_table(run)["rows"].items() for item in row if item["tone"] == "solid"]
+    picture = bars(run, started, reads_and_appends, "Transactions and their keys")
+    return {**picture, "note": f"Locks: {', '.join(locks[:4]) or 'none'}", "changes": False}
+
+
+def result_of(request: dict) -> str:
+    """Returns how a service has responded to a command."""
+    response = response_to(request)
+    return {None: "ok", 14: "refused"}.get(response.get("code"), "unavailable") if response else "pending"
+
+
+def command_rows(requests: list[dict], count: int) -> dict:
+    """Returns the commands of the latest orders, in which a retry replaces the attempt before it."""
+    rows: dict = {}
+    for request in requests:
+        name, command, result = f"order {request['body']['order']}", request["body"]["type"], result_of(request)
+        row = rows.setdefault(name, [])
+        if row and row[-1]["label"] == command:
+            row.pop()
+        tone = {"ok": "solid", "refused": "faded"}.get(result, "dashed")
+        item = {"label": command, "note": result, "color": "orange" if command in UNDONE_BY.values() else "blue", "tone": tone}
+        row.append({**item, "id": f"{name} {len(row)}"})
+    return dict(list(rows.items())[-count:])
+
+
+def sagas(run: Run, count: int = 4) -> dict:
+    """Draws the commands of each order, with a step that stays in effect after a cancellation in red."""
+    rows, notes = command_rows(of_type(run, "reserve", "charge", "ship", "refund", "release"), count), {}
+    for request in of_type(run, "order"):
+        name, response = f"order {request['body']['order']}", response_to(request)
+        if name in rows and "completed" in response:
+            notes[name] = "completed" if response["completed"] else "cancelled"
+            done = [item["label"] for item in rows[name] if item["note"] == "ok"]
+            for item in [] if response["completed"] else rows[name]:
+                if item["label"] in UNDONE_BY and item["label"] in done and UNDONE_BY[item["label"]] not in done:
+                    item["tone"] = "bad"
+    return {"kind": "cells", "title": "Steps and compensations", "rows": rows, "notes": notes}
+
+
+def saga_log(run: Run) -> list[dict]:
+    """Draws the commands of the latest orders, above the end of the saga log."""
+    lines, items = lines_of(run, "n1", "log"), []
+    for line in lines[-5:]:
+        saga = json.loads(line)
+        note = "undoing" if saga.get("undoing") else None
+        items.append({"label": f"done {saga.get('done')}", "note": note, "color": "orange" if note else "blue"})
+    return [sagas(run, 2), {"kind": "logs", "title": "Saga log", "rows": {"n1": items}, "first": len(lines) - len(items) + 1, "unit": "record"}]
+
+
+def reservations(run: Run) -> dict:
+    """Draws each order's requests in the order of handling, with a reserve that succeeds after an empty compensation in red."""
+    handled = sorted([request for request in of_type(run, "reserve", "release") if request["reply"]], key=lambda request: request["reply"]["sent"])
+    rows = command_rows(handled, 5)
+    for row in rows.values():
+        for item in row if row[0]["label"] == "release" else []:
+            if (item["label"], item["note"]) == ("reserve", "ok"):
+                item["tone"] = "bad"
+    free = ", ".join(f"{item} {count}" for item, count in variables(run).get("stock", {}).items())
+    return {"kind": "cells", "title": "Requests in the order of arrival", "rows": rows, "note": f"Free pieces: {free}"}
+
+
+def choreography(run: Run) -> dict:
+    """Draws the state of each service's step in the latest order, and the events that led to it."""
+    order = last_body(run, "event").get("order", 1)
+    states = {name: variables(run, name).get("state", {}).get(order, "waiting") for name in SERVICES}
+    rows: dict = {}
+    for name, service in SERVICES.items():
+        is_wrong = service == "shipping" and states[name] == "done" and [states["n2"], states["n3"]] != ["done", "done"]
+        tone = "bad" if is_wrong else "dashed" if states[name] == "waiting" else "solid"
+        rows[service] = {"its step": {"label": states[name], "tone": tone}}
+    for message in delivered(run, "event"):
+        source, result = message["body"]["event"].split(".")
+        if message["body"]["order"] == order and message["dest"] in SERVICES and source != SERVICES[message["dest"]]:
+            rows[SERVICES[message["dest"]]][source] = result
+    columns = ["orders", *SERVICES.values(), "its step"]
+    return {"kind": "table", "title": f"Order {order}: what each service has heard from the others", "rows": rows, "columns": columns}
