@@ -19,8 +19,8 @@ pub fn cells(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String>
         let slots = number(per_row(data, "slots", row.key)).unwrap_or(0.0).min(SLOTS_MAX) as usize;
         *length = slots.max(list(per_row(data, "rows", row.key)).len());
         for item in &mut row.items {
-            item.is_named |=
-                heads.get(item.place).is_some_and(|head| canvas.reader.names(&item.label, &text_of(head)));
+            let head = heads.get(item.place).map(text_of);
+            item.is_named = item.is_named || canvas.reader.names_item(&item.label, head.as_deref());
             *grid.ids.entry(item.id()).or_default() += 1;
         }
     }
@@ -74,7 +74,7 @@ pub fn table(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String>
         let mut items = Vec::new();
         for (head, cell) in cells {
             let mut item = canvas.reader.item(cell);
-            item.is_named |= canvas.reader.names(&item.label, &head);
+            item.is_named = item.is_named || canvas.reader.names_item(&item.label, Some(&head));
             item.place = *places.entry(head.clone()).or_insert(heads.len());
             heads.extend((item.place == heads.len()).then_some(head));
             items.extend((*cell != Value::Null).then_some(item));

@@ -1,9 +1,11 @@
 //! Reads items and rows from plain data, chooses their colours, and finds those that a failure message names.
 
 use super::text::{Font, printable, spaced, text_of};
+use std::collections::BTreeMap;
 use trace::Value;
 
 pub const COLORS: usize = 6;
+const NAMED_MAX: usize = 3;
 /// Red is given only to those who ask for it, because it also means `bad`.
 const COLOR_NAMES: [&str; COLORS + 1] = ["blue", "green", "purple", "orange", "teal", "pink", "red"];
 
@@ -172,6 +174,11 @@ impl PictureRow<'_> {
 pub struct PictureReader {
     pub failure: String,
     pub unit: String,
+    /// How many items with each label the failure message has named, and whether some item is `bad`.
+    named: BTreeMap<String, usize>,
+    has_bad: bool,
+    /// Labels that aren't marked although the message has them.
+    ignored: Vec<String>,
     /// The value that each colour stands for.
     owners: [Option<String>; COLORS],
 }
@@ -202,6 +209,8 @@ impl PictureReader {
             None => text_of(value),
         };
         let (tone, color) = (field(value, "tone").as_text(), field(value, "color"));
+        // A `bad` arrow of a timeline is a lost message, which is no mistake.
+        self.has_bad |= tone == Some("bad") && !matches!(field(value, "from"), Value::List(_));
         PictureItem {
             value,
             note: text_of(field(value, "note")),
@@ -213,7 +222,7 @@ impl PictureReader {
             place: 0,
             is_changed: is_set(value, "changed"),
             is_down: is_set(value, "down"),
-            is_named: self.names(&label, &self.unit),
+            is_named: self.names_item(&label, None),
             label,
         }
     }
@@ -229,7 +238,7 @@ impl PictureReader {
         let mut nodes = self.items(value);
         for node in nodes.iter_mut().filter(|node| node.value.get("label").is_none()) {
             node.label = node.id();
-            node.is_named = self.names(&node.label, &self.unit);
+            node.is_named = self.names_item(&node.label, None);
         }
         nodes
     }
@@ -252,6 +261,33 @@ impl PictureReader {
             .into_iter()
             .map(|(key, row)| PictureRow { items: self.items(row), ..self.row(data, key) })
             .collect())
+    }
+
+    /// A number follows the `head` of its column, or else the picture's unit.
+    pub fn names_item(&mut self, label: &str, head: Option<&str>) -> bool {
+        let is_named = self.names(label, head.unwrap_or(&self.unit))
+            && !self.ignored.iter().any(|ignored| ignored == label);
+        if is_named {
+            *self.named.entry(label.to_owned()).or_default() += 1;
+        }
+        is_named
+    }
+
+    /// Stops marking the labels that too many items have, because such marks point at nothing. A picture with a `bad`
+    /// item already shows what is wrong, so there all labels are ignored. Returns whether to draw the picture again.
+    pub fn ignore_vague_names(&mut self) -> bool {
+        let (named, has_bad) = (std::mem::take(&mut self.named), self.has_bad);
+        self.ignored = named
+            .into_iter()
+            .filter(|(_, count)| has_bad || *count > NAMED_MAX)
+            .map(|(label, _)| label)
+            .collect();
+        !self.ignored.is_empty()
+    }
+
+    /// Forgets the names of the previous picture, and keeps its colours.
+    pub fn start_picture(&mut self) {
+        (self.has_bad, self.named, self.ignored) = (false, BTreeMap::new(), Vec::new());
     }
 
     /// Whether the failure message has the label as whole words. A number must follow its unit, as in "index 3",

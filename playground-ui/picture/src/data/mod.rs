@@ -139,7 +139,15 @@ fn draw_one(data: &Value, reader: &mut PictureReader, width: f64, height_max: f6
     let name = field(data, "kind").as_text();
     let drawn = match (data, KINDS.iter().find(|kind| Some(kind.name) == name)) {
         (Value::Text(text), _) => draw_framed(&sentence(text), None, reader, (width, height_max)),
-        (_, Some(kind)) => draw_framed(data, Some(kind), reader, (width, height_max)),
+        (_, Some(kind)) => {
+            reader.start_picture();
+            let first = draw_framed(data, Some(kind), reader, (width, height_max));
+            if reader.ignore_vague_names() {
+                draw_framed(data, Some(kind), reader, (width, height_max))
+            } else {
+                first
+            }
+        }
         _ => Err(format!(
             "it must be a dict whose \"kind\" is one of {}",
             KINDS.map(|kind| kind.name).join(", ")
@@ -160,8 +168,11 @@ fn draw_framed(
     (width, height_max): (f64, f64),
 ) -> Result<Drawing, String> {
     reader.unit = text_of(field(data, "unit"));
-    let (title, note, room) =
-        (text_of(field(data, "title")), reader.item(field(data, "note")), width - 2.0 * MARGIN);
+    let (title, note, room) = (
+        text_of(field(data, "title")),
+        PictureReader::default().item(field(data, "note")),
+        width - 2.0 * MARGIN,
+    );
     let titles = Font::TITLE.wrap(&title, room, if height_max < 240.0 { 1 } else { 2 });
     let top = MARGIN + if titles.is_empty() { 0.0 } else { 18.0 * titles.len() as f64 + 8.0 };
     let body = kind.map_or(0.0, |kind| kind.height_min);

@@ -15,7 +15,8 @@ const ELLIPSIS: f64 = 20.0;
 #[derive(Default)]
 pub struct TimelineMoment {
     pub at: f64,
-    step: usize,
+    /// Moments of the same time are numbered from 0.
+    pub step: usize,
     /// The row and the index of each point.
     pub points: Vec<(usize, usize)>,
     /// The index of each arrow that starts (0) or ends (1) here.

@@ -56,7 +56,9 @@ fn draw_points(
 fn draw_times(canvas: &mut PictureCanvas<'_>, moments: &[TimelineMoment], mut unit: &str) {
     let (mut free, mut last) = (f64::MAX, String::new());
     canvas.background("times");
-    for (moment, x) in moments.iter().rev().filter_map(|moment| Some((moment, moment.x?))) {
+    for (moment, x) in
+        moments.iter().rev().filter(|moment| moment.step == 0).filter_map(|moment| Some((moment, moment.x?)))
+    {
         let time = number_text(if moment.at < 100.0 {
             (moment.at * 10.0).round() / 10.0
         } else {

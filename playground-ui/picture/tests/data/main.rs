@@ -114,6 +114,16 @@ fn a_failure_marks_whole_words_and_numbers_with_their_unit() {
 }
 
 #[test]
+fn a_failure_marks_no_common_label_and_none_beside_a_bad_item() {
+    let named = |items| {
+        let data = format!(r#"{{"kind": "cells", "rows": {{"n1": {items}}}}}"#);
+        with_class(&draw_failed(&data, Some("n1 gave tea to g1.")), "d-named").join(" ")
+    };
+    assert_eq!(named(r#"["g1", "g1", "g1", "g1", "tea"]"#), "n1 tea");
+    assert_eq!(named(r#"[{"label": "rice", "tone": "bad"}, "tea"]"#), "n1");
+}
+
+#[test]
 fn a_note_wraps_without_losing_words() {
     let note =
         "The leader has appended an entry, but only one of its four followers has stored that entry so far.";

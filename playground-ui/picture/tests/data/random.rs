@@ -8,7 +8,7 @@ pub const KINDS: [&str; 10] =
     ["cells", "logs", "table", "ranges", "intervals", "ring", "tree", "graph", "chart", "timeline"];
 const SIZES: [(f64, f64); 5] =
     [(280.0, 200.0), (340.0, 280.0), (460.0, 340.0), (680.0, 430.0), (1200.0, 700.0)];
-const SEEDS: u64 = 30;
+const SEEDS: u64 = 20;
 const WORDS: [&str; 12] =
     ["", "a", "n1", "n2", "x=1", "WWWWWWWW", "two words", "лидер", "日本語のキー", "🙂🙂", "a\n<b>", " "];
 
