@@ -1,0 +1,72 @@
+"""Pictures of the protocols for replication, consensus and rescaling in this track."""
+from lib.drawing import Run
+
+
+def chain_versions(run: Run) -> dict:
+    """Draws the clean and the dirty versions of the latest key along the chain."""
+    key = ([operation["request"]["key"] for operation in run.operations[-10:] if "key" in operation["request"]] or ["a key"])[-1]
+    rows = {}
+    for name, state in run.nodes.items():
+        version, value = state.get("clean", {}).get(key, (0, None))
+        rows[name] = [{"label": value, "note": f"version {version}", "tone": "solid"}] if version else []
+        dirty = sorted(state.get("dirty", {}).get(key, {}).items())
+        rows[name] += [{"label": value, "note": f"version {version}", "tone": "dashed"} for version, value in dirty]
+    notes = {name: role for name, role in zip(list(rows)[:1] + list(rows)[-1:], ["head", "tail"])}
+    return {"kind": "cells", "title": f"The versions of {key}", "rows": rows, "notes": notes, "slots": 3, "note": "Solid is clean, and dashed is dirty."}
+
+
+def dependencies(run: Run) -> dict:
+    """Draws the latest commands that n1 knows, with an arrow to each of their dependencies."""
+    instances = dict(list(run.nodes.get("n1", {}).get("instances", {}).items())[-6:])
+    tones = {"executed": "solid", "committed": None}
+    nodes = [{"label": id, "note": f"seq {instance['seq']}", "tone": tones.get(instance["status"], "dashed")} for id, instance in instances.items()]
+    edges = [[id, other] for id, instance in instances.items() for other in sorted(instance["deps"]) if other in instances]
+    note = "Solid commands are executed, and dashed ones aren't committed yet."
+    return {"kind": "graph", "title": "n1's commands and their dependencies", "nodes": nodes, "edges": edges, "note": note}
+
+
+def block_tree(run: Run) -> dict:
+    """Draws the latest certified blocks that n1 knows, each with an arrow from its parent."""
+    state = run.nodes.get("n1", {})
+    blocks, nodes = dict(list(state.get("blocks", {}).items())[-5:]), []
+    for id, block in blocks.items():
+        is_committed = block["command"] in state["committed"] or id == "genesis"
+        role = "locked" if block == state["locked"] else "highest" if block == state["highest"] else ""
+        note = "committed" if is_committed else role
+        nodes.append({"label": f"view {block['view']}", "note": note, "tone": "solid" if is_committed else None})
+    edges = [
+        [f"view {blocks[block['parent']]['view']}", f"view {block['view']}"]
+        for id, block in blocks.items()
+        if block["parent"] in blocks and id != "genesis"
+    ]
+    return {"kind": "graph", "title": "The certified blocks that n1 knows", "nodes": nodes, "edges": edges}
+
+
+def spanning_tree(run: Run) -> dict:
+    """Draws an arrow from each node to its parent, and the root that it believes in."""
+    numbers = [int(name[1:]) for name in run.nodes]
+    nodes = [
+        {"label": name, "note": f"root {state.get('root')}, distance {state.get('distance')}", "tone": None if state.get("root") in numbers else "bad"}
+        for name, state in run.nodes.items()
+    ]
+    edges = [[name, state["parent"]] for name, state in run.nodes.items() if state.get("parent") in run.nodes]
+    return {"kind": "graph", "title": "Each node points to its parent", "nodes": nodes, "edges": edges, "layout": "circle"}
+
+
+def key_groups(run: Run) -> dict:
+    """Draws which worker holds each key group, and where events wait for one."""
+    rows = {}
+    for name, worker in run.nodes.items():
+        rows[name] = [{"id": f"group {group}", "label": group, "color": name} for group in sorted(worker.get("state", {}))]
+        waiting = sorted((group, len(events)) for group, events in worker.get("waiting", {}).items() if events)
+        rows[name] += [{"label": group, "note": f"{count} waiting", "tone": "dashed"} for group, count in waiting]
+    return {"kind": "cells", "title": "The key groups of each worker", "rows": rows}
+
+
+def counterexample(run: Run) -> dict | str:
+    """Draws the actions of the latest counterexample."""
+    results = [operation["response"] for operation in run.operations[-2:] if "states" in (operation["response"] or {})]
+    if not results or not isinstance(results[-1]["path"], list):
+        return f"The search has visited {results[-1]['states']} states, and found no counterexample." if results else "No search has ended yet."
+    rows = {f"action {number}": {"": action} for number, action in enumerate(results[-1]["path"], 1)}
+    return {"kind": "table", "title": "A counterexample", "rows": rows, "changes": False}

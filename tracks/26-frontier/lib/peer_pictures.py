@@ -1,0 +1,116 @@
+"""Pictures of peer-to-peer rings, and of stores without a leader."""
+import hashlib
+
+from lib.drawing import Run, sequence
+
+RING_SIZE = 2**16
+
+
+def position(name: str) -> int:
+    """Returns the position of a node on the ring, as the given code computes it."""
+    return int(hashlib.sha256(name.encode()).hexdigest()[:4], 16)
+
+
+def recent(run: Run, *types: str) -> list[dict]:
+    """Returns the latest messages of these types."""
+    return [message for message in run.messages[-120:] if message["body"].get("type") in types]
+
+
+def ring_nodes(run: Run) -> list[dict]:
+    """Returns the running nodes at their positions, and the crashed ones faded."""
+    running = [{"label": name, "at": state["here"]} for name, state in run.nodes.items() if "here" in state]
+    return running + [{"label": name, "at": state["here"], "tone": "faded"} for name, state in run.crashed.items() if "here" in state]
+
+
+def chord_lookup(run: Run) -> dict:
+    """Draws the hops of the latest lookup."""
+    bodies = [message["body"].get("lookup", message["body"]) for message in recent(run, "lookup", "forward", "found")]
+    lookup = bodies[-1] if bodies else {}
+    path = lookup.get("path", [])[-12:]
+    nodes = [{**node, "tone": "solid"} if node["label"] == lookup.get("owner") else node for node in ring_nodes(run)]
+    keys = [{"label": "target", "at": lookup["target"], "tone": "marked"}] if "target" in lookup else []
+    arrows = [[one, other] for one, other in zip(path, path[1:])]
+    return {"kind": "ring", "title": "The hops of a lookup", "size": RING_SIZE, "nodes": nodes, "keys": keys, "arrows": arrows}
+
+
+def chord_successors(run: Run) -> dict:
+    """Draws an arrow from each node to its successor. It is wrong if it skips a member or ends at a crashed node."""
+    members = sorted([name for name, state in run.nodes.items() if state.get("successors")], key=lambda name: run.nodes[name]["here"])
+    arrows = []
+    for name, expected in zip(members, members[1:] + members[:1]):
+        successor = run.nodes[name]["successors"][0]
+        if successor != name and (successor in run.nodes or successor in run.crashed):
+            arrows.append({"label": "", "from": name, "to": successor, "tone": None if successor == expected else "bad"})
+    nodes = [{"tone": None if node["label"] in members else "dashed", **node} for node in ring_nodes(run)]
+    return {"kind": "ring", "title": "Each node points to its successor", "size": RING_SIZE, "nodes": nodes, "arrows": arrows}
+
+
+def kademlia_lookup(run: Run) -> dict:
+    """Draws how close each node that the latest lookup has asked is to the target."""
+    lookups = [operation for operation in run.operations[-8:] if operation["request"].get("type") == "lookup"]
+    # A client sends its next request at once, which would hide the result.
+    lookups = [operation for operation in lookups if operation["start"] < run.now]
+    if not lookups:
+        buckets = run.nodes.get("n1", {}).get("buckets", [])
+        rows = {f"bucket {index}": list(bucket) for index, bucket in enumerate(buckets) if bucket}
+        return {"kind": "cells", "title": "The contacts of n1", "rows": rows, "slots": 4, "ends": ["seen long ago", "just seen"]}
+    lookup = lookups[-1]
+    target, found = lookup["request"]["target"], (lookup["response"] or {}).get("nodes") or []
+    asked = [message["dest"] for message in recent(run, "find_node") if message["sent"] >= lookup["start"] and message["src"] == lookup["node"]]
+    bars = {}
+    for name in ([lookup["node"]] + asked + list(found))[:12]:
+        tone = "faded" if name in run.crashed else "solid" if name in found else None
+        bars[name] = {"value": position(name) ^ target, "tone": tone}
+    title = f"{lookup['node']}, and the nodes that it asks: XOR distance to the target"
+    return {"kind": "chart", "title": title, "bars": bars, "note": "Solid bars are the result." if found else None}
+
+
+def entry_text(entry: dict) -> str:
+    """Returns the current values of an entry."""
+    return ", ".join(sorted(str(value) for value in entry["values"].values()))
+
+
+def replicas(run: Run) -> dict:
+    """Draws what each node stores for the latest keys, and the hints that it keeps for others."""
+    keys = list({operation["request"]["key"]: None for operation in run.operations[-30:] if "key" in operation["request"]})[-2:]
+    rows = {}
+    for name, state in sorted({**run.crashed, **run.nodes}.items()):
+        tone, entries = "faded" if name in run.crashed else None, state.get("entries", {})
+        rows[name] = {key: {"label": entry_text(entries[key]), "tone": tone} for key in keys if key in entries}
+        for (primary, key), entry in state.get("hints", {}).items():
+            if key in keys:
+                rows[name][key] = {"label": entry_text(entry), "note": f"hint for {primary}", "tone": "dashed"}
+    notes = {name: "down" for name in run.crashed}
+    return {"kind": "table", "title": "What each node stores", "rows": rows, "columns": keys, "notes": notes}
+
+
+def quorum_messages(run: Run) -> dict:
+    """Draws a coordinator's first write to the replicas."""
+    return sequence(run, recent(run, "put", "put_ok", "write", "write_ok")[:8], title="A write with W = 2")
+
+
+def merkle_comparison(run: Run) -> dict:
+    """Draws the hashes that the latest repair has compared, and marks those that differ."""
+    requests = recent(run, "hashes")
+    starts = [index for index, message in enumerate(requests) if message["body"]["indexes"] == [0]]
+    requests = requests[starts[-1] :] if starts else []
+    asked = {index for message in requests for index in message["body"]["indexes"]}
+    trees = [run.nodes.get(requests[0][end], {}).get("cached_tree") for end in ("src", "dest")] if requests else []
+
+    def subtree(index: int) -> dict:
+        hashes = {tree[index] for tree in trees if tree and index < len(tree)}
+        item = {"id": index, "label": "differs" if len(hashes) > 1 else "equal", "tone": "marked" if len(hashes) > 1 else None}
+        item["children"] = [subtree(child) for child in (2 * index + 1, 2 * index + 2) if child in asked and child < 127]
+        return {**item, "label": f"leaf {index - 63}"} if index >= 63 else item
+
+    title = "The hashes that two replicas compare, from the root"
+    return {"kind": "tree", "title": title, "roots": [subtree(0)] if asked else [], "changes": False}
+
+
+def fragments(run: Run) -> dict:
+    """Draws which node has a fragment of which object."""
+    rows = {}
+    for number in range(1, 7):
+        for file in list(run.files(f"n{number}"))[-4:]:
+            rows.setdefault(file, {})[f"n{number}"] = {"label": "data" if number <= 4 else "parity", "color": "blue" if number <= 4 else "purple"}
+    return {"kind": "table", "title": "The fragments on the disks", "rows": rows, "columns": [f"n{number}" for number in range(1, 7)]}
