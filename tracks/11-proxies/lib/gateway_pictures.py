@@ -24,9 +24,9 @@ def exchanges(run: Run, count: int) -> list[tuple]:
     return [(name, op, forwarded.get(name)) for name, op in names]
 
 
-def status(call: dict) -> dict:
-    """The status of a response as an item."""
-    code = result(call, "status")
+def status(run: Run, call: dict) -> dict:
+    """The status of a response as an item. After 500 ms without one, the gateway uses 504."""
+    code = result(call, "status", 504 if run.now - call["start"] >= 500 else None)
     return {"label": code or "…", "tone": "dashed" if code is None else "bad" if code >= 500 else None}
 
 
@@ -77,7 +77,7 @@ def instances(run: Run) -> list[dict]:
             row.append({"label": "leave" if call["request"]["type"] == "leave" else "", "from": at})
     requests = []
     for name, op, call in exchanges(run, 7):
-        requests.append({**status(op), "id": name, "label": call["node"] if call else "none", "note": result(op, "status", "…")})
+        requests.append({**status(run, op), "id": name, "label": call["node"] if call else "none", "note": result(op, "status", "…")})
     title = "Heartbeats at n1, and the TTL of the latest one"
     listed = {"kind": "intervals", "title": title, "rows": rows, "notes": notes, "lines": {"now": run.now}}
     return [listed, strip("Instances of the last requests", requests)]
@@ -89,7 +89,7 @@ def outliers(run: Run) -> list:
     results, times, notes = {}, {}, {}
     for name in state.get("backends", []):
         own = [call for call in sent if call["node"] == name]
-        results[name] = [{**status(call), "id": header(call["request"], "request-id")} for call in own[-8:]]
+        results[name] = [{**status(run, call), "id": header(call["request"], "request-id")} for call in own[-8:]]
         until, count = state.get("ejected_until", {}).get(name, 0), state.get("ejections", {}).get(name, 0)
         notes[name] = "ejected" if run.now < until else "in use"
         if run.now < until:
@@ -211,15 +211,18 @@ def attempts(run: Run) -> dict:
 
 
 def fan_out(run: Run) -> dict:
-    """Draws the requests that the gateway sends for the latest page."""
-    rows, depths = {}, {}
-    for op in operations(run, "request", 1):
-        rows["page"] = [bar(run, op, f"history of {header(op['request'], 'x-user')}", "solid")]
-        for number, call in enumerate([call for call in upstream(run, 60) if call["start"] >= op["start"]], 1):
-            name, ids = f"{number}. {call['node']}", str(call["request"].get("path")).partition("=")[2]
-            tone = "bad" if result(call, "status", 200) != 200 else None
-            rows[name], depths[name] = [bar(run, call, ids.replace(",", ", "), tone)], 1
-    return waterfall("Requests for one page, with their IDs", rows, depths=depths)
+    """Draws the latest page, the pages that overlap it, and the requests that the gateway sends for them."""
+    ops, rows, depths = operations(run, "request", 3), {}, {}
+    pages = [op for op in ops[:-1] if end_of(run, op) > ops[-1]["start"]] + ops[-1:]
+    for number, op in enumerate(pages, 1):
+        name = f"page {number}" if len(pages) > 1 else "page"
+        rows[name] = [bar(run, op, f"history of {header(op['request'], 'x-user')}", "solid")]
+    for number, call in enumerate([call for call in upstream(run, 60) if call["start"] >= pages[0]["start"]], 1):
+        name, ids = f"{number}. {call['node']}", str(call["request"].get("path")).partition("=")[2]
+        tone = "bad" if result(call, "status", 200) != 200 else None
+        rows[name], depths[name] = [bar(run, call, ids.replace(",", ", "), tone)], 1
+    subject = f"{len(pages)} pages" if len(pages) > 1 else "one page"
+    return waterfall(f"Requests for {subject}, with their IDs", rows, depths=depths)
 
 
 def windows(run: Run) -> dict | str:

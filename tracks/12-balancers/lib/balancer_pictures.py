@@ -224,7 +224,10 @@ def received_lines(run: Run) -> dict:
     items = []
     for number, line in enumerate(data.decode("utf-8", "replace").split("\r\n")[:7] if data else []):
         word, _, rest = line.removesuffix(" HTTP/1.1").partition(" ")
-        item = {"id": number, "label": word.rstrip(":"), "note": rest}
+        if len(word) > 12 and "-" in word:
+            first, _, second = word.rpartition("-")
+            word, rest = f"{first}-", f"{second} {rest}"
+        item = {"id": number, "label": word.rstrip(":") or "(space)", "note": rest}
         items.append(item if line else {"id": number, "label": "empty line", "tone": "faded"})
     return {"kind": "cells", "title": "First lines from the client", "rows": {"": items}, "changes": False}
 

@@ -120,7 +120,8 @@ def partitions(run: Run) -> dict:
         for key, batch in result(op, "msgs", {}).items():
             name = f"{op['client']} polled {key}"
             rows[name], first[name] = [value for _, value in batch], batch[0][0] if batch else 0
-    return {**offset_logs("Logs, and each consumer's last poll", rows), "first": first}
+    notes = {key: "log" for key in state.get("logs", {})}
+    return {**offset_logs("Logs, and each consumer's last poll", rows), "first": first, "notes": notes}
 
 
 def committed_offset(run: Run) -> int:
@@ -203,6 +204,7 @@ def workers(run: Run) -> list[dict]:
     for offset, key in enumerate(keys):
         state = states.get(offset, "queued")
         tone = "solid" if offset <= committed else None if state == "finished" else "dashed"
+        tone = "marked" if offset == committed + 1 and state == "running" else tone
         log.append({"label": key, "note": state, "tone": "bad" if offset <= committed and state != "finished" else tone})
     updates = waterfall("Updates by key, with their offsets", {key: row[-6:] for key, row in rows.items()})
     return [{**offset_logs("Messages of the partition", {"p0": log}), "note": commit_note(committed)}, updates]

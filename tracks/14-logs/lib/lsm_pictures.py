@@ -1,7 +1,7 @@
 # Pictures of a store on disk: its write-ahead log, and the tables of an LSM tree.
 import hashlib
 
-from lib.call_pictures import bar, from_json, is_ok, lines_of, numbered, operations, records_of, state_of, waterfall
+from lib.call_pictures import bar, from_json, is_ok, lines_of, numbered, operations, records_of, result, state_of, waterfall
 from lib.drawing import Run
 
 
@@ -169,7 +169,14 @@ def next_compaction(run: Run) -> dict:
 
 
 def page_costs(run: Run) -> dict | str:
-    """Draws the measured cost of each operation in both stores."""
+    """Draws the measured cost of each operation in both stores, or the cost of the workload that n1 last chose for."""
+    for op in [op for op in operations(run, "choose", 2) if is_ok(op)][-1:]:
+        mix, bars = op["request"]["mix"], {}
+        for store, costs in op["request"]["costs"].items():
+            pages = round(sum([share * costs[kind] for kind, share in mix.items()]), 2)
+            bars[store] = {"value": pages, "tone": "solid" if store == result(op, "store") else None}
+        note = f"n1 chose {result(op, 'store')}."
+        return {"kind": "chart", "title": "Pages per operation of this workload", "bars": bars, "note": note}
     costs, bars = state_of(run, "n1").get("costs", {}), {}
     for kind in ["put", "get", "scan"]:
         for store in costs:
