@@ -68,7 +68,7 @@ def describe_leader(is_repeat: bool) -> str | None:
         return f"{node.id} has {share} that its entry {last} needs."
     if is_repeat:
         return f"Entry {last} repeats a client's request, so it changes nothing."
-    if term_at(last) < current_term:
+    if term_at(last) != current_term:
         return None
     return f"A majority has stored entry {last} of {node.id}, so it's committed."
 

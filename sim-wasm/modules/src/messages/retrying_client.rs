@@ -45,12 +45,12 @@ enum RetryState {
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-struct RetryPolicy {
+struct RetryLimits {
     has_backoff: bool,
     has_budget: bool,
 }
 
-impl RetryPolicy {
+impl RetryLimits {
     const fn name(self) -> &'static str {
         match (self.has_backoff, self.has_budget) {
             (false, false) => "retry at once",
@@ -73,7 +73,7 @@ impl RetryPolicy {
 struct RetryingClient {
     server: Option<ProcessId>,
     is_running: bool,
-    policy: RetryPolicy,
+    policy: RetryLimits,
     budget: RetryBudget,
     calls: RpcTable<RetryState>,
     last_sent: i64,
@@ -81,7 +81,7 @@ struct RetryingClient {
     /// Whether each of the last attempts succeeded.
     outcomes: VecDeque<bool>,
     /// This policy names the client's line in the chart.
-    first_policy: Option<RetryPolicy>,
+    first_policy: Option<RetryLimits>,
     /// When the policy changed, until the queue is short.
     changed_at_ms: Option<u64>,
     /// When the last response arrived, or when the server got work again.
@@ -101,7 +101,7 @@ impl RetryingClient {
             return context.reply_error(request, MALFORMED, "`server` must name a service");
         };
         let flag = |name| request.get(name) == Some(&Value::Bool(true));
-        let policy = RetryPolicy { has_backoff: flag("backoff"), has_budget: flag("budget") };
+        let policy = RetryLimits { has_backoff: flag("backoff"), has_budget: flag("budget") };
         if self.first_policy.is_some() && policy != self.policy {
             self.changed_at_ms = Some(context.day_ms());
         }
