@@ -17,13 +17,17 @@ fn a_module_that_reports_only_changes_keeps_its_picture_up_to_date() {
     viewer.act(400, LiveAction::Request { client: ProcessId(1), node: N1, body });
     viewer.watch(500);
     let picture = picture_of(&viewer, N1);
-    assert_eq!(picture.get("rows").unwrap().to_json(), r#"{"n1":[{"label":"x=7","note":1,"color":1}]}"#);
-    assert_eq!(picture.get("commit").unwrap().to_json(), r#"{"n1":1}"#);
+    assert_eq!(
+        picture.get("rows").unwrap().to_json(),
+        r#"{"n1": [{"label": "x=7", "note": "term 1", "color": 1}]}"#
+    );
+    assert_eq!(picture.get("commit").unwrap().to_json(), r#"{"n1": 1}"#);
 }
 
 #[test]
 fn a_sentence_replaces_a_picture_that_has_changed_too_often_and_the_run_goes_on() {
-    let mut viewer = TestViewer::new(LiveSetup::new("push-gossip", 50));
+    // With a fixed latency the rumors arrive in order, so each one changes the picture.
+    let mut viewer = TestViewer::new(LiveSetup { latency_ms: (10, 10), ..LiveSetup::new("push-gossip", 50) });
     for rumor in 1..=900 {
         let body = format!(r#"{{"type": "spread", "rumor": {rumor}}}"#);
         let action = LiveAction::Request { client: ProcessId(50), node: N1, body };
