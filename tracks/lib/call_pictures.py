@@ -2,7 +2,7 @@
 import json
 from typing import Any
 
-from lib.drawing import Run, sequence
+from lib.drawing import Run, message_type, sequence
 
 
 def calls(run: Run, kinds: list[str], recent: int = 150) -> list[dict]:
@@ -42,6 +42,20 @@ def result(call: dict, field: str, default: Any = None) -> Any:
     return (call["response"] or {}).get(field, default)
 
 
+def full_response(run: Run, op: dict) -> dict | None:
+    """The response to an operation, which itself lacks it after an error that leaves the outcome unknown."""
+    if op["end"] is not None and op["response"] is None:
+        for message in run.messages[-200:]:
+            if message["dest"] == op["client"] and message["arrived"] == op["end"] and message["body"].get("type") == "error":
+                return message["body"]
+    return op["response"]
+
+
+def response_type(body: dict | None) -> str:
+    """The type of a response, with the code if it is an error."""
+    return "no response" if body is None else message_type({"body": body})
+
+
 def end_of(run: Run, call: dict) -> float:
     """When the call ended, or the current time while it runs."""
     return run.now if call["end"] is None else call["end"]
@@ -51,6 +65,11 @@ def bar(run: Run, call: dict, label: Any, tone: str | None = None) -> dict:
     """An interval from a request to its response, which is dashed while the response is missing."""
     tone = "dashed" if call["response"] is None and tone != "bad" else tone
     return {"label": label, "from": call["start"], "to": end_of(run, call), "tone": tone}
+
+
+def request_bar(run: Run, op: dict, label: str, tone: str | None = None) -> dict:
+    """A `bar` that gets its label and tone once the client has stopped waiting."""
+    return bar(run, op, "waits") if op["end"] is None else {**bar(run, op, label), "tone": tone}
 
 
 def strip(title: str, items: list, count: int = 7) -> dict:
@@ -69,6 +88,13 @@ def arrows(run: Run, title: str, names: list[str], label_of: Any, count: int = 1
     chosen = [message for message in between if label_of(message["body"])][-count:]
     picture = sequence(run, chosen, lambda message: label_of(message["body"]), title)
     return {**picture, "rows": {name: [] for name in names if name in picture["rows"] or name in (names[0], names[-1])}}
+
+
+def timeline(run: Run, title: str, messages: list[dict], label: Any, names: list[str]) -> dict:
+    """A `sequence` of the messages that have arrived or are lost, whose first rows are `names`."""
+    over = [message for message in messages if message["lost"] or message["arrived"] is not None]
+    picture = sequence(run, over, label, title)
+    return {**picture, "rows": {name: [] for name in names + list(picture["rows"])}, "changes": False}
 
 
 def state_of(run: Run, name: str) -> dict:

@@ -11,6 +11,16 @@ def variables(run: Run, name: str = "n1") -> dict:
     return run.nodes.get(name) or run.crashed.get(name) or {}
 
 
+def running_and_crashed(run: Run) -> dict:
+    """Returns the variables of every node, with n2 before n10."""
+    return {name: variables(run, name) for name in sorted({**run.crashed, **run.nodes}, key=lambda name: (len(name), name))}
+
+
+def recent_operations(run: Run, types: list[str], count: int = 100) -> list[dict]:
+    """Returns the operations of these types among the last `count`."""
+    return [operation for operation in run.operations[-count:] if operation["request"].get("type") in types]
+
+
 def of_type(run: Run, *types: str) -> list[dict]:
     """Returns the messages of these types. Each has the field `reply`: the message with its first response, or None."""
     count, found = scanned.get(types, (0, []))
@@ -26,6 +36,11 @@ def of_type(run: Run, *types: str) -> list[dict]:
                 unanswered[types, message["src"], message["dest"], str(body["msg_id"])] = message
     scanned[types] = (len(run.messages), found)
     return found
+
+
+def with_replies(requests: list[dict]) -> list[dict]:
+    """Returns messages from `of_type`, each followed by its response if it has one."""
+    return [message for request in requests for message in (request, request["reply"]) if message]
 
 
 def delivered(run: Run, *types: str) -> list[dict]:
