@@ -60,6 +60,12 @@ def response_to(message: dict) -> dict:
     return message["reply"]["body"] if message["reply"] else {}
 
 
+def last_exchange(run: Run, *types: str) -> tuple[dict, dict]:
+    """Returns the bodies of the latest message of these types that has a response, and of that response."""
+    found = [message for message in of_type(run, *types)[-20:] if message["reply"]]
+    return (found[-1]["body"], response_to(found[-1])) if found else ({}, {})
+
+
 def last_answered(run: Run) -> dict:
     """Returns the latest operation that has a response, because a client often sends the next one at once."""
     answered = [operation for operation in run.operations[-2:] if operation["response"]]
