@@ -1,0 +1,274 @@
+# Pictures of elections: timers, terms, votes, leases and failure detectors.
+from lib.drawing import Run
+from lib.replica_pictures import having, newest_leader, recent, role_of, run_time, term_of
+from lib.run_queries import of_type
+
+RING = ["n1", "n4", "n2", "n3", "n5"]
+PHI_MAX, TIMEOUT_MAX_MS = 12, 300
+
+
+def voters(run: Run) -> dict:
+    """The state of each Raft node."""
+    states = having(run, "role")
+    return {name: states[name] for name in states if name != "storage"}
+
+
+def roles(run: Run) -> dict:
+    """Each Raft node's role and term, as the notes of rows."""
+    return {name: f"{role_of(run, name)}, term {term_of(state)}" for name, state in voters(run).items()}
+
+
+def timers(run: Run) -> dict:
+    """Draws the recent heartbeats and elections of each node, and its running election timeout."""
+    since = max(0, int(run.now) // 100 * 100 - 200)
+    labels = {name: {} for name in voters(run)}
+    for message in recent(run, ["append_entries", "request_vote", "request_vote_response"], 120):
+        if message["body"]["type"] == "request_vote":
+            labels.get(message["src"], {})[message["sent"]] = "election"
+        elif message["body"].get("granted"):
+            labels.get(message["src"], {})[message["sent"]] = "vote"
+        elif message["body"]["type"] == "append_entries":
+            labels.get(message["src"], {})[message["sent"]] = ""
+            if message["arrived"] is not None:
+                labels.get(message["dest"], {})[message["arrived"]] = ""
+    rows = {}
+    for name, found in labels.items():
+        rows[name] = [{"label": found[at], "from": at, "id": f"{name} {at}"} for at in sorted(found) if at >= since]
+        state = run.nodes.get(name, {})
+        if state.get("deadline") and state["role"] != "leader":
+            start, end = max(list(found) + [0]), run_time(run, name, state["deadline"])
+            # A restart or the end of a leadership also resets the timer, at a time that no message shows.
+            start = max(start, since) if end - start <= TIMEOUT_MAX_MS else int(run.now)
+            rows[name] = [dot for dot in rows[name] if dot["from"] != start]
+            rows[name].append(
+                {"label": f"until {end}", "from": min(start, end), "to": end, "tone": "dashed", "id": name}
+            )
+    has_dots = any(["" in found.values() for found in labels.values()])
+    note = "A bar is the running timeout." + (" A plain dot is a heartbeat." if has_dots else "")
+    picture = {"kind": "intervals", "title": "Election timeouts", "rows": rows, "notes": roles(run), "note": note}
+    return {**picture, "span": [since, since + 600], "lines": {"now": int(run.now)}, "changes": False}
+
+
+def terms(run: Run) -> dict:
+    """Draws each node's term over time."""
+    values = {name: term_of(state) for name, state in voters(run).items()}
+    return {"kind": "chart", "title": "Terms", "values": values, "steps": True}
+
+
+def leaders(run: Run) -> dict:
+    """Draws each node's role, term and vote, and marks two leaders of one term."""
+    rows, newest = {}, newest_leader(run)
+    leading = [term_of(state) for state in run.nodes.values() if state.get("role") == "leader"]
+    for name, state in voters(run).items():
+        role, term = role_of(run, name), term_of(state)
+        tone = None if role != "leader" else "solid" if name == newest else "dashed"
+        if role == "leader" and leading.count(term) > 1:
+            tone = "bad"
+        rows[name] = {
+            "role": {"label": role, "tone": tone},
+            "term": {"label": term, "color": term},
+            "voted for": state.get("voted_for", state.get("vote")),
+            "follows": None if role == "leader" else state.get("leader_id", state.get("leader")),
+        }
+    return {"kind": "table", "title": "Who leads?", "rows": rows, "columns": ["role", "term", "voted for", "follows"]}
+
+
+def ballots(run: Run) -> tuple[int, dict]:
+    """The newest term, and the candidates that each node has voted for in it, according to its messages."""
+    messages, chosen = of_type(run, "request_vote", "request_vote_response")[-100:], {}
+    term = max([message["body"].get("term", 0) for message in messages] + [0])
+    for message in messages:
+        body = message["body"]
+        if body.get("term") == term and (body.get("granted") or body["type"] == "request_vote"):
+            chosen.setdefault(message["src"], set()).add(message["dest"] if body.get("granted") else message["src"])
+    return term, chosen
+
+
+def votes(run: Run) -> dict:
+    """Draws the votes of the newest term as arrows, and marks a second vote or a second winner."""
+    (term, chosen), states = ballots(run), voters(run)
+    names, nodes, edges = sorted(set(run.nodes) | set(states)), [], []
+    winners = [name for name in states if role_of(run, name) == "leader" and term_of(states[name]) == term]
+    for name in names:
+        role, count = role_of(run, name), len([voter for voter in chosen if name in chosen[voter]])
+        tone = None if name not in winners else "solid" if len(winners) == 1 else "bad"
+        is_running = role in ["candidate", "leader"] and term_of(states[name]) == term
+        note = f"{role}, {count} of {len(names)}" if is_running else role
+        nodes.append({"label": name, "note": note, "tone": "bad" if len(chosen.get(name, [])) > 1 else tone})
+        for candidate in [other for other in names if other != name and other in chosen.get(name, [])]:
+            edges.append(
+                {"from": name, "to": candidate, "label": "vote", "color": "red" if len(chosen[name]) > 1 else None}
+            )
+    picture = {"kind": "graph", "title": f"Votes in term {term}", "nodes": nodes, "edges": edges, "layout": "circle"}
+    return {**picture, "note": "A candidate's count includes its own vote."}
+
+
+def pre_votes(run: Run) -> dict:
+    """Draws each node's role and term, and the pre-votes that a pre-candidate has counted."""
+    picture = leaders(run)
+    for name, state in voters(run).items():
+        if role_of(run, name) == "pre-candidate":
+            picture["rows"][name]["pre-votes"] = {
+                "label": " ".join(sorted(state.get("pre_votes", []))),
+                "tone": "dashed",
+            }
+        del picture["rows"][name]["voted for"]
+    return {**picture, "columns": ["role", "term", "follows", "pre-votes"]}
+
+
+def saved_votes(run: Run) -> dict:
+    """Draws each node's term and vote in memory and in its two files, and the votes that it has sent."""
+    (term, chosen), rows = ballots(run), {}
+    for name, state in voters(run).items():
+        files = run.files(name)
+        memory = (
+            f"{term_of(state)}, {state.get('voted_for', state.get('vote')) or 'null'}"
+            if name in run.nodes
+            else {"label": "down", "tone": "faded"}
+        )
+        rows[name] = {"memory": memory}
+        for file, tone in [("vote.new", "dashed"), ("vote", "solid")]:
+            if file in files:
+                text = "".join(
+                    [chr(byte) for byte in list(files[file])[:16] if 32 <= byte < 127 and chr(byte) not in '[]"']
+                )
+                rows[name][f"file {file}"] = {"label": text, "tone": tone}
+        if name in chosen:
+            tone = "bad" if len(chosen[name]) > 1 else None
+            rows[name][f"voted in term {term}"] = {"label": " and ".join(sorted(chosen[name])), "tone": tone}
+    columns = ["memory", "file vote.new", "file vote", f"voted in term {term}"]
+    note = '"2, n1" means term 2 and a vote for n1.'
+    return {"kind": "table", "title": "Each node's term and vote", "rows": rows, "columns": columns, "note": note}
+
+
+def fenced_writes(run: Run) -> dict:
+    """Draws the writes in the order in which they reached the storage server."""
+    writes = [message for message in recent(run, ["write"], 600) if message["arrived"] is not None]
+    writes.sort(key=lambda message: message["arrived"])
+    responses = recent(run, ["write_response"], 600)
+    outcomes, highest = {}, None
+    for position, write in enumerate(writes):
+        token, until = (
+            write["body"]["token"],
+            writes[position + 1]["arrived"] + 3 if position + 1 < len(writes) else run.now,
+        )
+        found = [m for m in responses if m["dest"] == write["src"] and write["arrived"] <= m["sent"] <= until]
+        accepted = found[0]["body"]["accepted"] if found else None
+        is_old = accepted and highest is not None and token < highest
+        tone = "dashed" if accepted is None else "bad" if is_old else "solid" if accepted else "faded"
+        result = "" if accepted is None else "accepted" if accepted else "refused"
+        outcomes[f"write {position + 1}"] = {
+            "from": write["src"],
+            "value": write["body"]["value"],
+            "token": {"label": token, "color": token},
+            "result": {"label": result, "tone": tone},
+        }
+        if accepted and not is_old:
+            highest = token
+    rows = {name: outcomes[name] for name in list(outcomes)[-6:]}
+    value = having(run, "value").get("storage", {}).get("value")
+    note = "" if value is None else f"The storage server holds the value {value}."
+    columns = ["from", "value", "token", "result"]
+    return {
+        "kind": "table",
+        "title": "Writes that have reached storage",
+        "rows": rows,
+        "columns": columns,
+        "note": note,
+    }
+
+
+def active_peers(run: Run) -> dict:
+    """Draws how long each peer counts as active for the node that has led last."""
+    beats = recent(run, ["append_entries"], 300)
+    name = newest_leader(run) or (beats[-1]["src"] if beats else "")
+    rows, active = {peer: [] for peer in voters(run) if peer != name}, 1
+    for peer, at in sorted(run.nodes.get(name, {}).get("responded_at", {}).items()):
+        start = run_time(run, name, at)
+        is_active = run.now < start + TIMEOUT_MAX_MS
+        active += 1 if is_active else 0
+        label, tone = ("active", "solid") if is_active else ("was active", "faded")
+        rows[peer] = [{"label": label, "from": start, "to": start + TIMEOUT_MAX_MS, "tone": tone, "id": peer}]
+    picture = {
+        "kind": "intervals",
+        "title": "300 ms from each peer's last response",
+        "rows": rows,
+        "lines": {"now": int(run.now)},
+    }
+    if not name:
+        return picture
+    total = len(run.nodes) + len(run.crashed)
+    note = f"{name} ({role_of(run, name)}) counts {active} of {total} nodes as active, including itself."
+    return {**picture, "note": note}
+
+
+def lease(run: Run) -> dict:
+    """Draws each follower's promise, and the lease that follows from a leader's confirmed heartbeats."""
+    states, needed = voters(run), (len(run.nodes) + len(run.crashed)) // 2
+    rows = {name: [] for name in states}
+    for name in [name for name in states if name in run.nodes]:
+        state = states[name]
+        if state["role"] == "leader":
+            confirmed = sorted(state.get("confirmed", {}).values(), reverse=True)
+            if len(confirmed) >= needed > 0:
+                start = run_time(run, name, confirmed[needed - 1])
+                tone = "solid" if run.now < start + 130 else "faded"
+                rows[name].append({"label": "lease", "from": start, "to": start + 130, "tone": tone, "id": name})
+        elif state.get("promised_until"):
+            end = run_time(run, name, state["promised_until"])
+            tone = None if run.now < end else "faded"
+            rows[name].append({"label": "promise", "from": end - 150, "to": end, "tone": tone, "id": name})
+    return {
+        "kind": "intervals",
+        "title": "Lease and promises",
+        "rows": rows,
+        "notes": roles(run),
+        "lines": {"now": int(run.now)},
+        "changes": False,
+    }
+
+
+def followers(run: Run) -> dict:
+    """Draws an arrow from each node to the node that it takes for the leader."""
+    states, nodes, edges = having(run, "leader_id"), [], []
+    leading = [name for name, state in run.nodes.items() if state.get("leader_id") == name]
+    for name, state in states.items():
+        leader = state["leader_id"]
+        if name not in run.nodes:
+            nodes.append({"label": name, "note": "down", "tone": "faded"})
+        elif leader == name:
+            nodes.append({"label": name, "note": "leader", "tone": "solid" if len(leading) == 1 else "bad"})
+        else:
+            nodes.append({"label": name, "note": "electing", "tone": "dashed"} if state.get("electing") else name)
+            if leader in states:
+                edges.append({"from": name, "to": leader, "tone": None if leader in leading else "dashed"})
+    return {"kind": "graph", "title": "Who follows whom?", "nodes": nodes, "edges": edges, "layout": "circle"}
+
+
+def ring(run: Run) -> dict:
+    """Draws the ring, with the last candidate or winner that each node has passed on."""
+    last = {message["src"]: message for message in recent(run, ["election", "elected"], 80)}
+    nodes, arrows = [], []
+    for name in RING:
+        is_leader = run.nodes.get(name, {}).get("leader_id") == name
+        nodes.append({"label": name, "tone": "solid" if is_leader else None if name in run.nodes else "faded"})
+        if name in last and name in run.nodes and last[name]["dest"] != name:
+            body = last[name]["body"]
+            arrows.append(
+                {
+                    "from": name,
+                    "to": last[name]["dest"],
+                    "label": f"{body['type']} {body['name']}",
+                    "color": body["name"],
+                }
+            )
+    return {"kind": "graph", "title": "Each node's last message", "nodes": nodes, "edges": arrows, "layout": "circle"}
+
+
+def suspicion(run: Run) -> dict:
+    """Draws each peer's phi over time, as n1 has reported it."""
+    reports = recent(run, ["status_ok"], 40)
+    body = reports[-1]["body"] if reports else {"phi": {}, "suspected": []}
+    values = {peer: min(phi, PHI_MAX) for peer, phi in body["phi"].items()}
+    note = f"n1 suspects {', '.join(body['suspected']) or 'nobody'}. Values above {PHI_MAX} are drawn as {PHI_MAX}."
+    return {"kind": "chart", "title": "Phi of each peer", "values": values, "lines": {"threshold": 8}, "note": note}
