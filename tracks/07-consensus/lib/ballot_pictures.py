@@ -1,0 +1,199 @@
+# Pictures of Paxos and of the Byzantine protocols: promises, slots, quorums and votes.
+from lib.call_pictures import timeline
+from lib.drawing import Run
+from lib.replica_pictures import having, recent, role_of
+
+ZONES = {"east": ["n1", "n2", "n3"], "west": ["n4", "n5", "n6", "n7"]}
+
+
+def ballot_text(ballot: list) -> str:
+    """Writes a ballot as its round and its proposer."""
+    return f"{ballot[0]}, {ballot[1]}" if ballot[0] else ""
+
+
+def acceptors(run: Run) -> dict:
+    """Draws each node's promise, its accepted proposal, and the value that it knows to be chosen."""
+    states, rows = having(run, "promised"), {}
+    decisions = {str(state["chosen"]) for state in states.values() if state.get("chosen") is not None}
+    for name, state in states.items():
+        rows[name] = {"promised": ballot_text(state["promised"])}
+        if state.get("accepted"):
+            value = str(state["accepted"]["value"])
+            rows[name]["accepted"] = {"label": value, "color": value}
+            rows[name]["in ballot"] = ballot_text(state["accepted"]["ballot"])
+        if state.get("chosen") is not None:
+            value = str(state["chosen"])
+            rows[name]["chosen"] = {"label": value, "color": value, "tone": "solid" if len(decisions) == 1 else "bad"}
+    return {
+        "kind": "table",
+        "title": "Acceptors",
+        "rows": rows,
+        "columns": ["promised", "accepted", "in ballot", "chosen"],
+    }
+
+
+def phase_label(message: dict) -> dict:
+    """Labels a message of Paxos with the value that it carries."""
+    body = message["body"]
+    value = body.get("value") if body["type"] == "accept" else (body.get("accepted") or {}).get("value")
+    kind = body["type"]
+    return {"label": kind if value is None or kind == "accepted" else f"{kind}: {value}"}
+
+
+def phases(run: Run) -> dict:
+    """Draws the messages of the newest ballot."""
+    messages = recent(run, ["prepare", "promise", "accept", "accepted"], 40)
+    ballot = max([message["body"]["ballot"] for message in messages] + [[0, ""]])
+    messages = [m for m in messages if m["body"]["ballot"] == ballot and m["src"] != m["dest"]]
+    return timeline(run, f"Ballot [{ballot_text(ballot)}]", messages, phase_label, list(having(run, "promised")))
+
+
+def slots(run: Run) -> dict:
+    """Draws each node's slots, and marks a slot for which different commands were chosen."""
+    states, rows, notes, decisions = having(run, "promised"), {}, {}, {}
+    for state in states.values():
+        for slot, command in state["chosen"].items():
+            decisions.setdefault(slot, set()).add(command)
+    for name, state in states.items():
+        accepted, chosen, rows[name] = state["accepted"], state["chosen"], []
+        for slot in range(1, max(list(accepted) + list(chosen) + [0]) + 1):
+            item = {}
+            if slot in chosen:
+                item = {"label": command_text(chosen[slot]), "tone": "solid" if len(decisions[slot]) == 1 else "bad"}
+            elif slot in accepted:
+                item = {"label": command_text(accepted[slot]["command"]), "tone": "dashed"}
+            if slot in accepted and chosen.get(slot, accepted[slot]["command"]) == accepted[slot]["command"]:
+                ballot = accepted[slot]["ballot"]
+                item.update({"note": ballot_text(ballot), "color": ballot_text(ballot)})
+            rows[name].append(item or None)
+        notes[name] = "" if state["role"] == "follower" else role_of(run, name)
+    note = "The small text is the ballot. Solid commands are chosen."
+    return {"kind": "logs", "title": "Accepted commands", "rows": rows, "notes": notes, "unit": "slot", "note": note}
+
+
+def command_text(command: object) -> str:
+    """Labels a command of Multi-Paxos."""
+    return "no-op" if command is None else str(command)
+
+
+def quorums(run: Run) -> dict:
+    """Draws whose promises and whose votes for the last command each leader or candidate has counted."""
+    rows = {}
+    for name, state in having(run, "promised").items():
+        if state["role"] != "follower":
+            votes = state["votes"][max(state["votes"])] if state["votes"] and state["role"] == "leader" else []
+            is_chosen = bool(votes) and max(state["votes"]) in state["chosen"]
+            for what, names, is_done in [
+                ("election", state["promises"], state["role"] == "leader"),
+                ("write", votes, is_chosen),
+            ]:
+                tone = "solid" if is_done else "dashed"
+                rows[f"{name}'s {what}"] = {
+                    voter: {"label": zone, "color": zone, "tone": tone}
+                    for zone in ZONES
+                    for voter in ZONES[zone]
+                    if voter in names
+                }
+    note = "A row turns solid when its nodes are a quorum."
+    return {
+        "kind": "table",
+        "title": "Who has responded?",
+        "rows": rows,
+        "columns": ZONES["east"] + ZONES["west"],
+        "note": note,
+    }
+
+
+def broadcast_steps(run: Run) -> dict:
+    """Draws the texts that each node got, sent and delivered in the newest broadcast."""
+    messages = recent(run, ["initial", "echo", "ready"], 200)
+    honest, texts = having(run, "delivered"), {}
+    keys = [[m["body"]["origin"], m["body"]["number"]] for m in messages if m["body"]["type"] == "initial"]
+    key = (keys or [[m["body"]["origin"], m["body"]["number"]] for m in messages[-1:]] or [None])[-1]
+    for message in messages:
+        body = message["body"]
+        if [body["origin"], body["number"]] == key and (body["type"] != "initial" or message["arrived"] is not None):
+            name, column = (
+                (message["dest"], "got initial")
+                if body["type"] == "initial"
+                else (message["src"], f"sent {body['type']}")
+            )
+            texts.setdefault(name, {}).setdefault(column, set()).add(body["text"])
+    delivered = {name: {row[2] for row in state["delivered"] if row[:2] == key} for name, state in honest.items()}
+    agree = len({text for found in delivered.values() for text in found}) < 2
+    rows = {}
+    for name in sorted(set(run.nodes) | set(honest)):
+        rows[name] = {column: text_item(found) for column, found in texts.get(name, {}).items()}
+        if delivered.get(name):
+            rows[name]["delivered"] = {**text_item(delivered[name]), "tone": "solid" if agree else "bad"}
+    title = f"Broadcast {key[1]} of {key[0]}" if key else "Broadcast"
+    columns = ["got initial", "sent echo", "sent ready", "delivered"]
+    return {"kind": "table", "title": title, "rows": rows, "columns": columns, "notes": byzantine(run, honest)}
+
+
+def text_item(texts: set) -> dict:
+    """Draws one text in its colour, or else says how many there are."""
+    text = str(list(texts)[0])
+    return {"label": text, "color": text} if len(texts) == 1 else {"label": f"{len(texts)} texts", "tone": "bad"}
+
+
+def byzantine(run: Run, honest: dict) -> dict:
+    """The notes for the rows of the nodes that the scenario controls."""
+    return {name: "Byzantine" for name in run.nodes if name not in honest}
+
+
+def certificates(run: Run) -> dict:
+    """Draws the request that each node has prepared or run for each number."""
+    states, rows = having(run, "executed"), {name: [] for name in sorted(run.nodes)}
+    notes = byzantine(run, states)
+    for name, state in states.items():
+        executed, prepared, rows[name] = state["executed"], state["certificates"], []
+        for number in range(1, max(list(prepared) + [len(executed)]) + 1):
+            first = prepared[number]["pre_prepare"] if number in prepared else {}
+            request = executed[number - 1] if number <= len(executed) else first.get("request")
+            differs = any([other["executed"][number - 1 : number] not in [[], [request]] for other in states.values()])
+            first = first if first.get("request") == request else {}
+            tone = "dashed" if number > len(executed) else "bad" if differs else "solid"
+            label = str(request) if request is not None else "null" if first or number <= len(executed) else ""
+            rows[name].append(
+                {"label": label, "note": f"view {first['view']}" if first else None, "color": label, "tone": tone}
+            )
+        notes[name] = (
+            f"view {state['current_view']}" if state["active"] else f"changing to view {state['current_view']}"
+        )
+    note = "A dashed request is prepared, and a solid one has run."
+    return {"kind": "logs", "title": "Requests", "rows": rows, "notes": notes, "unit": "number", "note": note}
+
+
+def locks(run: Run) -> dict:
+    """Draws each validator's votes in the last two rounds, its lock and its decision."""
+    honest, messages = having(run, "locked_block"), recent(run, ["prevote", "precommit"], 120)
+    rounds = sorted({message["body"]["round"] for message in messages if message["src"] in honest})[-2:]
+    names, votes = sorted(run.nodes), {}
+    for message in messages:
+        body = message["body"]
+        if body["round"] in rounds:
+            votes.setdefault((body["round"], body["type"]), {}).setdefault(message["src"], set()).add(
+                block_text(body["block"])
+            )
+    rows = {}
+    for number in rounds:
+        for kind in ["prevote", "precommit"]:
+            found = votes.get((number, kind), {})
+            rows[f"round {number}, {kind}"] = {
+                name: "nil" if found[name] == {"nil"} else text_item(found[name]) for name in found
+            }
+    decisions = {state["decided"] for state in honest.values() if state["decided"]}
+    for row, variable, tone in [
+        ("locked", "locked_block", "dashed"),
+        ("decided", "decided", "solid" if len(decisions) < 2 else "bad"),
+    ]:
+        blocks = {name: block_text(state[variable]) for name, state in honest.items() if state[variable]}
+        rows[row] = {name: {"label": block, "color": block, "tone": tone} for name, block in blocks.items()}
+    note = f"Byzantine: {', '.join(sorted(byzantine(run, honest))) or 'none'}."
+    return {"kind": "table", "title": "Votes and locks", "rows": rows, "columns": names, "note": note}
+
+
+def block_text(block: str | None) -> str:
+    """Shortens "block of n1" to "n1's block"."""
+    return "nil" if block is None else block[9:] + "'s block" if block.startswith("block of ") else block
