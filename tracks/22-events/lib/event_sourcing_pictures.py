@@ -65,7 +65,17 @@ def account(run: Run) -> dict:
     events = stream_of(run, name)
     balances = [{"label": balance, "tone": "bad" if balance < 0 else None} for balance in balances_after(events)]
     request, response = last_exchange(run, "append")
-    return {**stream_with_totals(name, events, "balance", balances), "note": conflict_note(request, response)}
+    return {**stream_with_totals(name, events, "balance", balances), "note": pending_note(run) or conflict_note(request, response)}
+
+
+def pending_note(run: Run) -> str | None:
+    """Describes the nodes' latest appends that have no response yet."""
+    pending = [message for message in of_type(run, "append")[-2:] if message["src"][0] == "n" and not message["reply"] and not message["lost"]]
+    parts = []
+    for message in pending:
+        body, expected = message["body"], message["body"].get("expected", -2)
+        parts += [f"{message['src']} appends {event['type']}, expected {EXPECTED_NAMES.get(expected, expected)}." for event in body["events"][:1]]
+    return " ".join(parts) or None
 
 
 def conflict_note(request: dict, response: dict) -> str | None:
@@ -175,7 +185,7 @@ def sagas(run: Run) -> dict:
             row[message["dest"]] = {"label": "done", "color": "green", "tone": "bad" if is_left else None}
         else:
             row[message["dest"]] = {"label": "undone", "color": "purple"} if result == "undo_ok" else {"label": "refused", "color": "orange"}
-    return {"kind": "table", "title": "Orders and their steps", "rows": rows, "columns": ["last event"] + SERVICES}
+    return {"kind": "table", "title": "Orders and their steps", "rows": rows, "columns": ["last event"] + SERVICES, "note": pending_note(run)}
 
 
 def saga_messages(run: Run) -> dict:
@@ -201,7 +211,7 @@ def shop(run: Run) -> dict:
         totals.append({"label": free, "tone": "bad" if free < 0 else None})
     available = run.nodes.get("n3", {}).get("available", {}).get(name)
     note = f"The read side on n3 shows {'nothing' if available is None else counted(available, 'free piece')}."
-    return {**stream_with_totals(name, events, "free", totals), "note": note}
+    return {**stream_with_totals(name, events, "free", totals), "note": pending_note(run) or note}
 
 
 def snapshots(run: Run) -> dict:
