@@ -1,0 +1,230 @@
+# Pictures of the replicated store: its logs, values, sessions, reads and regions.
+from typing import Any
+
+from lib.drawing import Run, sequence
+from lib.replica_pictures import having, newest_leader, raft_logs, role_of, run_time, term_of
+from lib.run_queries import down
+
+KEYS_MAX = 6
+ERRORS = {11: "unavailable", 13: "unknown", 14: "abort", 20: "no key", 22: "mismatch"}
+
+
+def short(value: Any) -> str:
+    """Cuts a value to what fits into a cell."""
+    text = ",".join([str(element) for element in value]) if isinstance(value, list) else str(value)
+    return text if len(text) <= 12 else "…" + text[-11:]
+
+
+def describe(command: dict) -> str:
+    """Labels a command or a request."""
+    kind, key = command.get("type"), command.get("key")
+    if kind == "write":
+        return f"{key}={short(command.get('value'))}"
+    if kind == "append":
+        return f"{key}+{short(command.get('value'))}"
+    if kind == "cas":
+        return f"{key} {command.get('from')}→{command.get('to')}"
+    return str(kind) if key is None else f"{kind} {key}"
+
+
+def response_text(body: dict) -> str:
+    """Labels a response with its error code or its value."""
+    if body.get("type") == "error":
+        return f"error {body.get('code')} ({ERRORS.get(body['code'], 'other')})"
+    return short(body["value"]) if "value" in body else "ok"
+
+
+def summary(state: dict) -> str:
+    """The first two values of a node's store."""
+    store = state.get("store", {})
+    text = " ".join([f"{key}={short(store[key])}" for key in sorted(store, key=str)[:2]])
+    return text + " …" if len(store) > 2 else text or "no keys"
+
+
+def values(run: Run) -> dict:
+    """Draws the first keys of each node's store."""
+    states = having(run, "store")
+    keys = sorted({key for state in states.values() for key in state["store"]}, key=str)[:KEYS_MAX]
+    rows = {
+        name: {str(key): short(state["store"][key]) for key in keys if key in state["store"]}
+        for name, state in states.items()
+    }
+    notes = down(run)
+    return {
+        "kind": "table",
+        "title": "Stores",
+        "rows": rows,
+        "columns": [str(key) for key in keys],
+        "notes": notes,
+        "differences": True,
+    }
+
+
+def logs(run: Run) -> dict:
+    """Draws the logs, and the store that each node has reached by applying its entries."""
+    return {**raft_logs(run, describe, summary), "title": "Each node's store and log"}
+
+
+def pending(run: Run) -> dict:
+    """Draws the logs, and names the entries for which requests wait."""
+    sentences = []
+    for name, state in run.nodes.items():
+        if isinstance(state.get("waiting"), dict) and state["waiting"]:
+            sentences.append(
+                f"Requests at {name} wait under {', '.join([str(key) for key in list(state['waiting'])[:4]])}."
+            )
+    return {**raft_logs(run, describe), "note": " ".join(sentences) or "No request is pending."}
+
+
+def message_label(message: dict) -> dict:
+    """Labels a request, a response, or a message that confirms the leader."""
+    body = message["body"]
+    kind = body.get("type")
+    if kind == "append_entries":
+        return {"label": "entry" if body.get("entries") else "heartbeat"}
+    if kind == "append_entries_response":
+        return {"label": f"term {body.get('term')}"}
+    if kind == "error":
+        return {"label": response_text(body), "color": "orange"}
+    if "in_reply_to" in body:
+        return {"label": f"{kind} {short(body['value'])}" if "value" in body else kind}
+    return {"label": "forward" if body.get("forwarded") else describe(body)}
+
+
+def last_request(run: Run, title: str, has_heartbeats: bool) -> dict:
+    """Draws the messages of the newest request. Only heartbeats that expect a response of their own belong to it."""
+    names = list(having(run, "log"))
+    operations = [op for op in run.operations[-3:] if "key" in op["request"]]
+    if not operations:
+        return {"kind": "timeline", "title": title, "rows": {name: [] for name in names}}
+    # A client often sends its next request in the moment of a response, which should still be seen.
+    is_new = operations[-1]["end"] is None and operations[-1]["start"] == run.now and len(operations) > 1
+    op, found = operations[-2 if is_new else -1], []
+    for message in run.messages[-80:]:
+        body, source, dest = message["body"], message["src"], message["dest"]
+        if (source, dest, message["sent"]) == (op["client"], op["node"], op["start"]):
+            found = [message]
+        elif found and found[-1]["dest"] != op["client"]:
+            is_rpc = source in names and dest in names and ("msg_id" in body or "in_reply_to" in body)
+            if dest == op["client"] or is_rpc and has_heartbeats == body["type"].startswith("append_entries"):
+                found.append(message)
+    picture = sequence(run, found, message_label, title)
+    return {
+        **picture,
+        "rows": {name: [] for name in [op["client"]] + names + list(picture["rows"])},
+        "notes": {name: f"leader, term {term_of(run.nodes[name])}" for name in names if role_of(run, name) == "leader"},
+    }
+
+
+def forwarding(run: Run) -> dict:
+    """Draws the path of the newest request, without Raft's messages."""
+    return last_request(run, "The path of the newest request", False)
+
+
+def confirmation(run: Run) -> dict:
+    """Draws the newest request, and the heartbeats that confirm the leader for it."""
+    return last_request(run, "The newest request", True)
+
+
+def numbered(command: dict) -> str:
+    """Labels a command with its client and its sequence number, if it has them."""
+    return f"{command['client']} seq {command.get('seq')}" if "client" in command else describe(command)
+
+
+def sessions(run: Run) -> dict:
+    """Draws the logs with each entry's client and number, the stores, and the leader's sessions."""
+    leader = newest_leader(run)
+    found = run.nodes[leader].get("sessions", {}) if leader else {}
+    texts = [
+        f"{client} at seq {found[client].get('seq')}" for client in sorted(found)[:4] if isinstance(found[client], dict)
+    ]
+    note = f"{leader}'s sessions: {', '.join(texts) or 'none'}." if leader else "No node leads."
+    return {**raft_logs(run, numbered, summary), "title": "Each node's store and log", "note": note}
+
+
+def snapshots(run: Run) -> dict:
+    """Draws what each node's snapshot holds, and how many entries follow it."""
+    rows = {}
+    for name, state in having(run, "log").items():
+        data, index = state.get("snapshot_data") or {}, state.get("snapshot_index", 0)
+        rows[name] = {"entries after it": len(state["log"])}
+        if index:
+            rows[name]["up to index"] = index
+        if index and "snapshot_data" in state:
+            for column, part in [("keys", "store"), ("sessions", "sessions")]:
+                rows[name][column] = len(data[part]) if part in data else {"label": "missing", "tone": "bad"}
+    notes = down(run)
+    columns = ["up to index", "keys", "sessions", "entries after it"]
+    return {"kind": "table", "title": "Each node's snapshot", "rows": rows, "columns": columns, "notes": notes}
+
+
+def reads(run: Run, since: int) -> dict:
+    """The reads and writes since this time, as one row for each node that got them."""
+    rows = {}
+    for op in run.operations[-12:]:
+        if op["start"] >= since and op["request"].get("type") in ["read", "write"] and op["end"] is not None:
+            kind, response = op["request"]["type"], op["response"]
+            label = (
+                describe(op["request"])
+                if kind == "write"
+                else "read"
+                if response is None
+                else f"got {response_text(response)}"
+            )
+            item = {"label": label, "from": op["start"], "id": f"{op['client']} {op['start']}"}
+            # A request that needs no other node takes less than one trip between nodes.
+            rows.setdefault(f"{kind}s at {op['node']}", []).append(
+                item if op["end"] - op["start"] < 5 else {**item, "to": op["end"]}
+            )
+    return {name: rows[name] for name in sorted(rows)}
+
+
+def leases(run: Run) -> dict:
+    """Draws each leader's lease above the recent reads."""
+    since, rows = max(0, int(run.now) - 250), {}
+    for name, state in run.nodes.items():
+        if state.get("lease_end") and state.get("role") == "leader":
+            end, is_void = run_time(run, name, state["lease_end"]), state.get("transfer_term") == term_of(state)
+            tone = "faded" if is_void or end <= run.now else "solid"
+            rows[f"{name}'s lease"] = [
+                {"label": "transferred" if is_void else "lease", "from": end - 130, "to": end, "tone": tone, "id": name}
+            ]
+    note = "A dot is a read that was served at once."
+    return {"kind": "intervals", "title": "Lease and reads", "rows": {**rows, **reads(run, since)}, "note": note}
+
+
+def staleness(run: Run) -> dict:
+    """Draws each node's values, and how old they may be. An age that the last read doesn't allow is marked."""
+    table = values(run)
+    limits = [op["request"]["max_staleness"] for op in run.operations[-10:] if "max_staleness" in op["request"]]
+    for name, row in table["rows"].items():
+        fresh_at = run.nodes.get(name, {}).get("fresh_at")
+        row["time since fresh_at"] = {"label": "unknown", "tone": "faded"}
+        if fresh_at is not None:
+            age = int(run.clock(name) - fresh_at)
+            row["time since fresh_at"] = {
+                "label": f"{age} ms",
+                "tone": "marked" if limits and age >= limits[-1] else "solid",
+            }
+    note = f"The last read allows {limits[-1]:,} ms." if limits else ""
+    return {
+        **table,
+        "columns": table["columns"] + ["time since fresh_at"],
+        "note": note,
+        "differences": False,
+        "changes": False,
+    }
+
+
+def regions(run: Run) -> dict:
+    """Draws each node's regions with their epochs, and its values."""
+    rows = {}
+    for name, state in having(run, "regions").items():
+        rows[name] = []
+        for region in state["regions"].values():
+            item = {"label": f"region {region['id']}", "note": f"epoch {region['epoch']}", "color": region["id"]}
+            rows[name].append(
+                {**item, "from": region["start"] or None, "to": region["end"] or None, "id": f"{name} {region['id']}"}
+            )
+    notes = {name: summary(state) for name, state in having(run, "regions").items()}
+    return {"kind": "ranges", "title": "Each node's store and regions", "rows": rows, "notes": notes}

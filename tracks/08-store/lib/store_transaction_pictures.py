@@ -1,0 +1,88 @@
+# Pictures of transactions in the replicated store: their steps, read sets, versions and stamps.
+from lib.call_pictures import is_ok, result
+from lib.drawing import Run
+from lib.replica_pictures import commit_of, having, newest_leader
+from lib.run_queries import recent_operations
+from lib.store_pictures import KEYS_MAX, response_text, short, values
+
+
+def step_text(step: list) -> str:
+    """Labels one step of a transaction, and a finished read with its value."""
+    kind, key, argument = step
+    if kind == "r":
+        return f"read {key}" if argument is None else f"{key} is {short(argument)}"
+    return f"{key}{argument}" if kind == "add" and argument < 0 else f"{key}+{argument}"
+
+
+def transactions(run: Run) -> list:
+    """Draws the steps of the last transactions with their outcomes, above the stores."""
+    rows, notes = {}, {}
+    for op in recent_operations(run, ["txn"], 4):
+        name = f"{op['client']} at {op['start']:,.0f} ms"
+        tone = "solid" if is_ok(op) else "dashed" if op["response"] is None else "faded"
+        steps, results = op["request"]["txn"], result(op, "txn", [])
+        if len(results) == len(steps):
+            steps = [done if step[0] == "r" else step for step, done in zip(steps, results)]
+        rows[name] = [{"label": step_text(step), "tone": tone} for step in steps]
+        notes[name] = "no response" if op["response"] is None else response_text(op["response"])
+    return [{"kind": "cells", "title": "The last transactions", "rows": rows, "notes": notes}, values(run)]
+
+
+def validation(run: Run) -> dict:
+    """Draws the last commits with their read sets, and marks each version that was out of date."""
+    states = having(run, "log")
+    state = states.get(newest_leader(run) or "n1", {"log": []})
+    versions, rows = {}, {}
+    for index, entry in enumerate(state["log"][: commit_of(state)], 1):
+        command = entry["command"]
+        if command is not None:
+            old = [key for key, seen in command["reads"].items() if versions.get(key, 0) != seen]
+            # The versions that a node stores are the evidence that it has applied a write.
+            is_applied = not old or any([state["versions"].get(key) == index for key in command["writes"]])
+            tone = "bad" if is_applied else "marked"
+            items = [
+                {"label": f"{key} v{seen}", "tone": tone if key in old else None}
+                for key, seen in command["reads"].items()
+            ]
+            for key, value in command["writes"].items():
+                items.append({"label": f"{key}={short(value)}", "tone": "solid" if is_applied else "faded"})
+                if is_applied:
+                    versions[key] = index
+            rows[f"index {index}"] = items
+    rows = {name: rows[name] for name in list(rows)[-5:]}
+    note = "v2 is the version written at index 2. Solid writes took effect."
+    return {"kind": "cells", "title": "Commits: first the read set, then the writes", "rows": rows, "note": note}
+
+
+def versions(run: Run) -> dict:
+    """Draws the indexes at which each version is visible, and the starts of the open transactions."""
+    state = having(run, "open_txns").get(newest_leader(run) or "n1", {})
+    end, rows = state.get("last_applied", 0) + 2, {}
+    for key in sorted(state.get("versions", {}))[:KEYS_MAX]:
+        history = state["versions"][key][-8:]
+        rows[key] = []
+        for (index, value), until in zip(history, [version[0] for version in history[1:]] + [end]):
+            label, tone = ("deleted", "faded") if value is None else (short(value), "solid" if until == end else None)
+            rows[key].append({"label": label, "from": index, "to": until, "tone": tone, "id": f"{key} {index}"})
+    lines = {f"start {start}": start for start in sorted(state.get("open_txns", []))[:4]}
+    note = "An open transaction reads the versions that its line crosses."
+    return {
+        "kind": "intervals",
+        "title": "Versions by log index",
+        "rows": rows,
+        "unit": "",
+        "lines": lines,
+        "note": note,
+        "changes": False,
+    }
+
+
+def stamped_values(run: Run) -> dict:
+    """Draws each node's values with their stamps. The writes of one transaction share a colour."""
+    table = values(run)
+    for name, state in having(run, "stamps").items():
+        for key, stamp in state["stamps"].items():
+            if key in table["rows"][name]:
+                text = f"{stamp[0]}, {stamp[1]}"
+                table["rows"][name][key] = {"label": table["rows"][name][key], "note": text, "color": text}
+    return {**table, "title": "Values and their stamps", "differences": False, "note": "The small text is the stamp."}
