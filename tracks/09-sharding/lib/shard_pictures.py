@@ -1,0 +1,276 @@
+# Pictures of where keys live: owners, rings, shard maps and ranges.
+import hashlib
+
+from lib.call_pictures import timeline
+from lib.drawing import Run
+from lib.replica_pictures import having, recent
+from lib.run_queries import delivered, variables
+
+SHARDS, RING_SIZE = 12, 2**32
+
+
+def stable_hash(text: str) -> int:
+    """The hash that the given code uses."""
+    return int(hashlib.sha256(text.encode()).hexdigest()[:8], 16)
+
+
+def lookups(run: Run, field: str) -> list[dict]:
+    """The last `locate` requests whose responses have this field."""
+    return [
+        op for op in run.operations[-20:] if op["request"].get("type") == "locate" and field in (op["response"] or {})
+    ]
+
+
+def shares(owners: list, names: list[str], title: str) -> dict:
+    """Draws the percentage of the keys that each node owns."""
+    bars = {
+        name: {"value": round(100 * owners.count(name) / max(1, len(owners)), 1), "color": name}
+        for name in sorted(names)
+    }
+    return {"kind": "chart", "title": title, "bars": bars, "unit": "%"}
+
+
+def owners(run: Run) -> dict:
+    """Draws the keys that each node stores, or the shares of the keys that a client has asked about."""
+    found = lookups(run, "owners")
+    if found:
+        names = found[-1]["response"]["owners"]
+        return shares(names, found[-1]["request"]["nodes"], f"Owners of {len(names):,} keys")
+    rows = {
+        name: [{"label": key, "color": name} for key in state["data"]] for name, state in having(run, "data").items()
+    }
+    return {"kind": "cells", "title": "The keys that each node stores", "rows": rows, "slots": 3}
+
+
+def ring_of(points: list, keys: list[str], found: list[str], title: str) -> dict:
+    """Draws points and keys on a ring. Each key has the colour of the owner that the program has named."""
+    nodes = [{"label": name, "at": point, "color": name, "id": f"{name} {point}"} for point, name in points]
+    items = [
+        {"label": key.split(":")[-1], "at": stable_hash(key), "color": owner, "id": key}
+        for key, owner in zip(keys, found)
+    ]
+    return {
+        "kind": "ring",
+        "title": title,
+        "size": RING_SIZE,
+        "nodes": nodes,
+        "keys": items,
+        "note": "Each number is a photo, in its owner's colour.",
+    }
+
+
+def ring(run: Run) -> dict:
+    """Draws n1's ring and the keys that were looked up last, or the ring that a request has brought."""
+    found = lookups(run, "owners")
+    if found and "ring" in found[-1]["request"]:
+        keys = [key for op in found for key in op["request"]["keys"]]
+        return ring_of(
+            found[-1]["request"]["ring"],
+            keys,
+            [name for op in found for name in op["response"]["owners"]],
+            "Photos on the ring",
+        )
+    name = found[-1]["node"] if found else "n1"
+    points = variables(run, name).get("current_ring", [])
+    keys, names = (found[-1]["request"]["keys"][:20], found[-1]["response"]["owners"]) if found else ([], [])
+    return ring_of(points, keys, names, f"{name}'s ring has {len(points)} points")
+
+
+def rankings(run: Run) -> dict | str:
+    """Draws each node's share of the keys beside its weight, or the first rankings if keys have several replicas."""
+    found = lookups(run, "replicas")
+    if not found:
+        return "No keys have been looked up yet."
+    keys, replicas = found[-1]["request"]["keys"], found[-1]["response"]["replicas"]
+    weights = variables(run, found[-1]["node"]).get("weights", {})
+    chart = shares([names[0] for names in replicas if names], list(weights), "Share of the keys")
+    chart["bars"] = {f"{name}, weight {weights[name]}": bar for name, bar in chart["bars"].items()}
+    rows = {
+        key: [{"label": name, "color": name, "id": f"{key} {name}"} for name in names]
+        for key, names in zip(keys[:4], replicas)
+    }
+    has_rankings = found[-1]["request"]["count"] > 1
+    return {"kind": "cells", "title": "The first keys' replicas, best first", "rows": rows} if has_rankings else chart
+
+
+def stored_maps(run: Run) -> list[dict]:
+    """The shard maps that lin-kv has stored recently, oldest first."""
+    requests, maps = {}, []
+    for message in run.messages[-400:]:
+        body = message["body"]
+        if message["dest"] == "lin-kv":
+            requests[(message["src"], body.get("msg_id"))] = body
+        elif message["src"] == "lin-kv":
+            request = requests.get((message["dest"], body.get("in_reply_to")), {})
+            if body["type"] in ["cas_ok", "write_ok"] and request:
+                maps.append(request.get("to", request.get("value")))
+            elif body["type"] == "read_ok" and not maps:
+                maps.append(body["value"])
+    return maps
+
+
+def owner_items(names: list, tone: str | None = None) -> list:
+    """Draws the owners of all shards, each in its colour."""
+    return [{"label": name or "–", "color": name, "tone": tone} for name in names]
+
+
+def by_shard(title: str, rows: dict) -> dict:
+    """Draws rows with one position per shard."""
+    return {"kind": "logs", "title": title, "rows": rows, "first": 0, "unit": "shard"}
+
+
+def maps(run: Run) -> dict:
+    """Draws the last shard maps. A shard that has moved is solid, and a map that repeats a number is wrong."""
+    history = stored_maps(run)
+    if not history or history[0]["number"] == 2:
+        history = [{"number": 1, "owners": ["n1", "n2", "n3"] * 4}] + history
+    rows = {}
+    for before, after in list(zip(history[:1] + history, history))[-5:]:
+        items, name = owner_items(after["owners"]), f"map {after['number']}"
+        for item, old, new in zip(items, before["owners"], after["owners"]):
+            if old != new:
+                item["tone"] = "bad" if name in rows else "solid"
+        rows[f"{name} again" if name in rows else name] = items
+    return {
+        **by_shard("The maps that lin-kv has stored", rows),
+        "note": "A solid shard has a new owner.",
+        "changes": False,
+    }
+
+
+def holders(run: Run) -> list:
+    """Draws the node that serves each shard, and marks a shard that several nodes serve."""
+    items = []
+    states = {**having(run, "stored"), **having(run, "shards")}
+    for shard in range(SHARDS):
+        serving, frozen = [], []
+        for name, state in states.items():
+            record = state["shards"][shard] if len(state.get("shards", [])) == SHARDS else {}
+            if record.get("state") is not None or shard in state.get("stored", []):
+                (frozen if record.get("frozen") else serving).append(name)
+        names = serving or frozen
+        tone = "bad" if len(serving) > 1 else "solid" if serving else "dashed"
+        items.append({"label": "+".join(names), "color": names[0] if names else None, "tone": tone})
+    return items
+
+
+def cached_maps(run: Run) -> dict:
+    """Draws where the shards are above each node's cached map, and fades what is stale."""
+    rows, notes = {"served by": holders(run)}, {}
+    for name, state in having(run, "shard_map").items():
+        rows[name], notes[name] = owner_items(state["shard_map"]["owners"]), f"map {state['shard_map']['number']}"
+        for item, holder in zip(rows[name], rows["served by"]):
+            if holder["tone"] == "solid" and holder["label"] != item["label"]:
+                item["tone"] = "faded"
+    return {
+        **by_shard("Shards and cached maps", rows),
+        "notes": notes,
+        "note": "A dashed shard is frozen. A faded owner is stale.",
+    }
+
+
+def move(run: Run) -> dict:
+    """Draws each node's record of the shard that has moved last."""
+    requests = recent(run, ["freeze", "install", "drop"], 150)
+    shard, rows = requests[-1]["body"]["shard"] if requests else 0, {}
+    records = {
+        name: state["shards"][shard] for name, state in having(run, "shards").items() if len(state["shards"]) == SHARDS
+    }
+    serving = [name for name, record in records.items() if record["state"] is not None and not record["frozen"]]
+    for name, record in records.items():
+        rows[name] = {"number": record["number"]}
+        if record["state"] is not None:
+            tone = "dashed" if record["frozen"] else "solid" if len(serving) == 1 else "bad"
+            rows[name]["shard"] = {"label": "frozen" if record["frozen"] else "serving", "tone": tone}
+            rows[name]["data"] = " ".join([value[-12:] for value in record["state"].get("data", {}).values()])
+    return {
+        "kind": "table",
+        "title": f"Each node's record of shard {shard}",
+        "rows": rows,
+        "columns": ["number", "shard", "data"],
+    }
+
+
+def move_messages(run: Run) -> dict:
+    """Draws the controller's requests for a move, and their responses."""
+    messages = recent(run, ["freeze", "freeze_ok", "install", "install_ok", "drop", "drop_ok"], 60)[-6:]
+    return timeline(run, "Shard 0 moves", messages, move_label, ["n1", "controller", "n2"])
+
+
+def move_label(message: dict) -> dict:
+    """Labels a request of a move with its number."""
+    body = message["body"]
+    return {"label": f"{body['type']} {body['number']}" if "number" in body else "state" if "state" in body else "ok"}
+
+
+def plan(run: Run) -> dict:
+    """Draws the stored map with its plan, and where the shards really are."""
+    current = (stored_maps(run) or [{"number": 1, "owners": ["n1", "n2", "n3"] * 4}])[-1]
+    rows = {
+        "owners": owner_items(current["owners"]),
+        "next": owner_items(current.get("next") or []),
+        "served by": holders(run),
+    }
+    return {**by_shard(f"Map {current['number']} and the shards", rows), "note": "A dashed shard is frozen."}
+
+
+def scan(run: Run) -> dict:
+    """Draws the router's ranges with their keys, and the fetches of the newest scan."""
+    states = having(run, "bounds")
+    bounds, names = states.get("n1", {}).get("bounds", []), states.get("n1", {}).get("owners", [])
+    rows = {name: [] for name in sorted(set(names))}
+    for start, end, name in zip(bounds, bounds[1:], names):
+        keys = sorted([key for key in states.get(name, {}).get("data", []) if start <= key < end])
+        rows[name].append(
+            {
+                "label": " ".join(keys) if len(keys) < 4 else f"{len(keys)} keys",
+                "from": start,
+                "to": end,
+                "color": name,
+                "id": start,
+            }
+        )
+    scans = [op for op in run.operations[-5:] if op["request"].get("type") == "scan"]
+    for message in recent(run, ["fetch"], 30) if scans else []:
+        body = message["body"]
+        if message["sent"] >= scans[-1]["start"]:
+            item = {
+                "label": f"limit {body['limit']}",
+                "from": body["start"],
+                "to": body["end"],
+                "color": message["dest"],
+                "tone": "dashed",
+            }
+            rows.setdefault(f"fetch from {message['dest']}", []).append(item)
+    return {"kind": "ranges", "title": "Ranges, and the fetches of the newest scan", "rows": rows}
+
+
+def range_cache(run: Run) -> dict:
+    """Draws n1's range cache, and the last descriptors that n1 has received."""
+    cached = variables(run).get("cached", [])
+    received = [message["body"]["range"] for message in delivered(run, "locate_ok", "range_changed")]
+    rows = {}
+    for number, descriptor in list(enumerate(received, 1))[-3:]:
+        rows[f"received {number}"] = [descriptor_item(descriptor, "dashed")]
+    rows["cache"] = []
+    for old in cached:
+        is_stale = any(
+            [
+                new["generation"] > old["generation"] and new["start"] < old["end"] and old["start"] < new["end"]
+                for new in cached
+            ]
+        )
+        rows["cache"].append(descriptor_item(old, "bad" if is_stale else "solid"))
+    return {"kind": "ranges", "title": "n1's range cache", "rows": rows}
+
+
+def descriptor_item(descriptor: dict, tone: str) -> dict:
+    """Draws a range descriptor in the colour of its server."""
+    label = f"{descriptor['server']}, gen. {descriptor['generation']}"
+    return {
+        "label": label,
+        "from": descriptor["start"],
+        "to": descriptor["end"],
+        "color": descriptor["server"],
+        "tone": tone,
+    }
