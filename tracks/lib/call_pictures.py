@@ -43,8 +43,8 @@ def result(call: dict, field: str, default: Any = None) -> Any:
 
 
 def full_response(run: Run, op: dict) -> dict | None:
-    """The response to an operation, which itself lacks it after an error that leaves the outcome unknown."""
-    if op["end"] is not None and op["response"] is None:
+    """The response to an operation, which itself keeps at most the code of an error that leaves the outcome unknown."""
+    if op["end"] is not None and not is_ok(op):
         for message in run.messages[-200:]:
             if message["dest"] == op["client"] and message["arrived"] == op["end"] and message["body"].get("type") == "error":
                 return message["body"]
