@@ -197,6 +197,8 @@ def active_peers(run: Run) -> dict:
     }
     if not name:
         return picture
+    if name in run.nodes and not any(rows.values()):
+        return {**picture, "note": f"{name} has no times in responded_at."}
     total = len(run.nodes) + len(run.crashed)
     note = f"{name} ({role_of(run, name)}) counts {active} of {total} nodes as active, including itself."
     return {**picture, "note": note}
@@ -224,6 +226,7 @@ def lease(run: Run) -> dict:
         "rows": rows,
         "notes": roles(run),
         "lines": {"now": int(run.now)},
+        "note": "" if any(rows.values()) else "No node has made a promise.",
         "changes": False,
     }
 
@@ -249,9 +252,10 @@ def ring(run: Run) -> dict:
     """Draws the ring, with the last candidate or winner that each node has passed on."""
     last = {message["src"]: message for message in recent(run, ["election", "elected"], 80)}
     nodes, arrows = [], []
+    leading = [name for name, state in run.nodes.items() if state.get("leader_id") == name]
     for name in RING:
-        is_leader = run.nodes.get(name, {}).get("leader_id") == name
-        nodes.append({"label": name, "tone": "solid" if is_leader else None if name in run.nodes else "faded"})
+        tone = None if name not in leading else "solid" if len(leading) == 1 else "bad"
+        nodes.append({"label": name, "tone": tone if name in run.nodes else "faded"})
         if name in last and name in run.nodes and last[name]["dest"] != name:
             body = last[name]["body"]
             arrows.append(

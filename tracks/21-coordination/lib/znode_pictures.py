@@ -63,8 +63,8 @@ def ephemerals(run: Run) -> dict:
         if owner is not None:
             tone = "dashed" if owner in state.get("sessions", []) else "bad"
             items[path].update({"note": f"session {owner}", "color": owner, "tone": tone})
-    names = ", ".join([str(session) for session in sorted(state.get("sessions", []))])
-    return {**tree_of(items, "Znodes"), "note": f"Open sessions: {names or 'none'}."}
+    names = ", ".join([f"session {session}" for session in sorted(state.get("sessions", []))])
+    return {**tree_of(items, "Znodes"), "note": f"Still open: {names or 'no session'}."}
 
 
 def version_label(message: dict) -> dict:
