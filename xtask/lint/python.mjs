@@ -10,7 +10,7 @@ import ruff from "@astral-sh/ruff-wasm-nodejs";
 import { libraryOwners, programs } from "./programs.mjs";
 
 // These files have no annotations. Learners' saved drafts and older scenarios build on them as they are.
-const UNTYPED = /^tracks\/(01-messages|03-gossip|lib\/(evidence|faults|requests)\.py)/;
+const UNTYPED = /^tracks\/((01-messages|03-gossip)\/(?!lib\/\w+_pictures\.py)|lib\/(evidence|faults|requests)\.py)/;
 
 const ANNOTATIONS = ["ANN001", "ANN201", "ANN202", "ANN204"];
 // Given code imports names for the learner (F401), and later files replace functions (F811).

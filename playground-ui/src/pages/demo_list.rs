@@ -5,14 +5,12 @@ use crate::components::{DataDrawing, Header, Notice, NoticeLevel, load_failure};
 use crate::hooks::{FetchState, use_demo_list, use_page};
 use crate::route::Route;
 use crate::strings::session::{demos as texts, sandbox};
+use picture::DrawingOptions;
 use std::rc::Rc;
 use trace::Value;
 use tracks::demo::DemoCard;
 use yew::prelude::*;
 use yew_router::prelude::Link;
-
-/// A thumbnail is drawn at this size, and then scaled to its card. `front.css` has the same proportions.
-const THUMBNAIL_SIZE: (f64, f64) = (420.0, 260.0);
 
 #[derive(Properties, PartialEq)]
 pub struct DemoListProps {
@@ -69,13 +67,14 @@ fn group(heading: &str, cards: Html) -> Html {
 }
 
 fn card(to: Route, title: &str, summary: &str, thumbnail: Option<&Value>) -> Html {
-    let (width, height_max) = THUMBNAIL_SIZE;
+    // A thumbnail is the whole picture, scaled to its card. Drawn at the card's size, it would be folded.
+    let DrawingOptions { width, height_max, .. } = DrawingOptions::default();
     html! {
         <li>
             <Link<Route> {to} classes="demo-card">
                 if let Some(data) = thumbnail {
                     <div class="demo-thumbnail" aria-hidden="true">
-                        <DataDrawing data={Rc::new(data.clone())} {width} {height_max} is_centred=true />
+                        <DataDrawing data={Rc::new(data.clone())} {width} {height_max} />
                     </div>
                 }
                 <h3>{ title }</h3><p>{ summary }</p>

@@ -39,11 +39,12 @@ test("the snippets open a step, or the author's own session", async ({ page, ope
   assert.equal(await digest(await demoFrame(page, 1)), expected);
 }, { ...CLIPBOARD, ...ARTICLE });
 
+/** Looks at the left half, which has the cluster. */
 async function shareOfAccent(source) {
   const image = Object.assign(new Image(), { src: source });
   await image.decode();
   const canvas = new OffscreenCanvas(400, 250).getContext("2d");
-  canvas.drawImage(image, 0, 0, 400, 250);
+  canvas.drawImage(image, 0, 0, 800, 250);
   const pixels = new Uint32Array(canvas.getImageData(0, 0, 400, 250).data.buffer);
   return pixels.filter((pixel) => pixel === 0xff944f1b).length / pixels.length;
 }
@@ -52,7 +53,7 @@ test("both pictures show the leader without the site's styles", async ({ page, o
   await openSession({ page, open }, `${RAFT}?step=4`);
   await button(page, "Embed").click();
   const [svg, png] = [await savePicture(page, "SVG"), await savePicture(page, "PNG")];
-  for (const text of [">leader<", ">partition<", "font/woff2"]) assert.ok(svg.includes(text), text);
+  for (const text of [">leader<", ">partition<", ">x=2<", "font/woff2"]) assert.ok(svg.includes(text), text);
   assert.equal(png.readUInt32BE(16), 1600);
   for (const [type, bytes] of [["svg+xml", svg], ["png", png]]) {
     const share = await page.evaluate(shareOfAccent, `data:image/${type};base64,${bytes.toString("base64")}`);
@@ -90,7 +91,11 @@ test("a demo fits frames of any size, and stays readable with any accent", async
       await painted(page);
       await expect(async () => {
         expect(await page.locator("html").evaluate((root) => [root.scrollWidth, root.scrollHeight])).toEqual([width, height]);
-        expect((await part(page, "stage").boundingBox()).height).toBeGreaterThan(height * 0.3);
+        // The cluster and the picture of its data share their room, side by side or one above the other.
+        for (const name of ["stage", "run-picture"]) {
+          const box = await part(page, name).boundingBox();
+          expect(box.width * box.height).toBeGreaterThan(width * height * 0.15);
+        }
       }, `${query} at ${width} px`).toPass();
     }
     await assertAccessible(page);
