@@ -11,13 +11,14 @@ pub const EXIT: &str = "Leave presenter mode (Escape)";
 pub const BLACK: &str = "The screen is black. Press any key to continue.";
 pub const NO_QUESTIONS: &str = ", no questions";
 pub const AT_START: &str = "Page Down plays to the next key moment.";
-pub const KEYS: [(&str, &str); 9] = [
+pub const KEYS: [(&str, &str); 10] = [
     ("Page Down, →", "Next"),
     ("Page Up, ←", "Back"),
     (". or Space", "Play or pause"),
     ("Shift ← →", "Previous or next event"),
     ("+ −", "Faster or slower"),
     ("Home", "Start again"),
+    ("V", "Cluster or data, on a 4:3 screen"),
     ("B", "Black screen"),
     ("F", "Full screen"),
     ("Escape", "Leave presenter mode"),

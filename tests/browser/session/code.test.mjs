@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { CLIPBOARD, RAFT, SANDBOX, button, configure, copyLink, digest, keys, node, openSession } from "../support/session.mjs";
+import { CLIPBOARD, LAPTOP, RAFT, SANDBOX, button, configure, copyLink, digest, keys, node, openSession } from "../support/session.mjs";
 import { part, phase, playStep, replayWith, says } from "../support/session.mjs";
 
 const withRole = (role) => `from sim import node\n@node.view\ndef view():\n    return {"role": "${role}"}\n`;
@@ -73,7 +73,7 @@ test("each choice of the sandbox changes the cluster, and a link carries them", 
   await openSession({ page, open }, await copyLink(page));
   assert.equal(await digest(page), digests.at(-1));
   await expect(page.locator("[name=Topology]")).toHaveValue("line");
-}, CLIPBOARD);
+}, { ...CLIPBOARD, ...LAPTOP });
 
 test("the guide can return to its script from code that never elects a leader", async ({ page, open }) => {
   await openSession({ page, open }, RAFT);

@@ -24,6 +24,7 @@ function measure(presenter) {
   return {
     text: size(presenter.querySelector(".cluster-caption")),
     labels: Math.min(...[...presenter.querySelectorAll(".glyph-row")].map(size)),
+    data: Math.min(...[...presenter.querySelectorAll(".d-name")].map(size)),
     overflow: presenter.scrollHeight - innerHeight + presenter.scrollWidth - innerWidth,
   };
 }
@@ -32,6 +33,7 @@ const assertReadable = (page) =>
   expect(async () => {
     const sizes = await part(page, "presenter").evaluate(measure);
     assert.ok(sizes.text >= 26.6 && sizes.labels >= 16 && sizes.labels < Infinity && sizes.overflow === 0, JSON.stringify(sizes));
+    assert.ok(sizes.data >= 16, JSON.stringify(sizes));
   }).toPass();
 
 for (const slug of sample(demos, 4, "demos/")) {
@@ -45,6 +47,15 @@ for (const slug of sample(demos, 4, "demos/")) {
     }
   }, SVGA);
 }
+
+test("a 4:3 screen shows the picture, and V changes to the cluster", async ({ page, open }) => {
+  await openSession({ page, open }, `${RAFT}${SLOWLY}&step=2`);
+  await expect(part(page, "drawing")).toBeVisible();
+  await expect(part(page, "stage")).toHaveCSS("opacity", "0");
+  await press(page, "v");
+  await expect(part(page, "drawing")).toBeHidden();
+  await expect(part(page, "stage")).toHaveCSS("opacity", "1");
+}, SVGA);
 
 test("the room predicts before the answer appears, unless questions are off", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}${SLOWLY}&step=2`);

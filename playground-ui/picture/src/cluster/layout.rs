@@ -48,7 +48,7 @@ impl StageSize {
         let (width, height) = (self.width * self.scale, self.height * self.scale);
         let fit = |needed: (f64, f64)| (width / needed.0).min(height / needed.1);
         let scale = if is_one_node {
-            fit((WIDE_MIN, 150.0)).max(fit((230.0, 330.0)))
+            fit((WIDE_MIN, 150.0)).max(fit((230.0, HEIGHT_MIN)))
         } else {
             fit((480.0, HEIGHT_MIN))
         };

@@ -10,6 +10,8 @@ pub enum ClusterTarget {
     Message(Flight),
 }
 
+const DOT_RADIUS: f64 = 4.0;
+
 impl ClusterTarget {
     #[must_use]
     pub const fn process(self) -> Option<ProcessId> {
@@ -51,7 +53,9 @@ impl ClusterLayout {
                 ClusterTarget::Link(from, to),
             )
         });
-        nearest(processes.clone(), 0.0)
+        // A message is drawn on top of the nodes that it passes.
+        nearest(messages.clone(), DOT_RADIUS)
+            .or_else(|| nearest(processes.clone(), 0.0))
             .or_else(|| nearest(messages, reach))
             .or_else(|| nearest(processes, reach / 2.0))
             .or_else(|| nearest(links, reach / 2.0))

@@ -12,7 +12,8 @@ use yew::prelude::*;
 
 /// A larger box magnifies the picture, as the stage does with the cluster.
 const PICTURE_SIZE: (f64, f64) = (520.0, 320.0);
-const PROJECTED_SIZE: (f64, f64) = (400.0, 250.0);
+/// A projector magnifies as far as one of these sizes allows: that beside the cluster, or that of a picture alone.
+const PROJECTED_SIZES: [(f64, f64); 2] = [(375.0, 295.0), (640.0, 250.0)];
 /// A smaller box shrinks the picture a little, because folding would leave too little of it.
 const PICTURE_SIZE_MIN: (f64, f64) = (340.0, 220.0);
 const SCALE_MIN: f64 = 0.75;
@@ -49,7 +50,11 @@ fn RunPicture(RunPictureProps { player, is_projected }: &RunPictureProps) -> Htm
     let (width, height) = use_size(&node, (0.0, 0.0));
     let (data, failure) = use_player(player, |player| (player.picture(), player.failure()));
     let fit = |size: (f64, f64)| (width / size.0).min(height / size.1);
-    let scale = fit(if *is_projected { PROJECTED_SIZE } else { PICTURE_SIZE });
+    let scale = if *is_projected {
+        PROJECTED_SIZES.map(fit).into_iter().fold(0.0, f64::max)
+    } else {
+        fit(PICTURE_SIZE)
+    };
     let scale = scale.max(fit(PICTURE_SIZE_MIN).clamp(SCALE_MIN, 1.0));
     html! {
         <div ref={node} class="cluster-picture" data-test="run-picture">

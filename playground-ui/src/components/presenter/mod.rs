@@ -42,7 +42,7 @@ pub fn Presenter(props: &PresenterProps) -> Html {
         <dialog ref={&controls.dialog} class="presenter" aria-label={&props.title} data-test="presenter"
             onclose={props.on_exit.reform(|_| ())}>
             // A dialog itself can't enter full screen.
-            <div class="presenter-screen">
+            <div class="presenter-screen" data-prefers={if controls.prefers_cluster.get() { "cluster" } else { "picture" }}>
                 <ClusterView is_projected=true actions={footer(props, &controls)} ..props.cluster.clone() />
                 { cover.unwrap_or_default() }
             </div>
