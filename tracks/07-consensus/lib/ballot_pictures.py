@@ -67,7 +67,7 @@ def slots(run: Run) -> dict:
                 item.update({"note": ballot_text(ballot), "color": ballot_text(ballot)})
             rows[name].append(item or None)
         notes[name] = "" if state["role"] == "follower" else role_of(run, name)
-    note = "The small text is the ballot. Solid commands are chosen."
+    note = "Each slot has a command, and below it its ballot. Solid ones are chosen."
     return {"kind": "logs", "title": "Accepted commands", "rows": rows, "notes": notes, "unit": "slot", "note": note}
 
 

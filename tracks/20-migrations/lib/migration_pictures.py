@@ -211,7 +211,8 @@ def shadow_calls(run: Run) -> list[dict]:
     state = variables(run)
     keys = list({**state.get("noise", {}), **state.get("raw", {})})[-3:]
     counts = {row: {" ".join(key): state[name].get(key, 0) for key in keys} for row, name in [("candidate", "raw"), ("secondary", "noise")]}
-    pictures = [{"kind": "intervals", "title": "The latest request", "rows": rows, "changes": False}]
+    notes = {name: "not asked" for name, row in rows.items() if calls and not row}
+    pictures = [{"kind": "intervals", "title": "The latest request", "rows": rows, "notes": notes, "changes": False}]
     return pictures + ([{"kind": "table", "title": "Differences from the primary", "rows": counts}] if keys else [])
 
 

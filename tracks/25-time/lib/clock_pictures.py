@@ -104,10 +104,12 @@ def time_samples(run: Run) -> dict:
     return {"kind": "intervals", "title": f"The time by each sample of {name}", "rows": rows, "lines": {"true time": 0}}
 
 
-def server_intervals(run: Run) -> dict:
+def server_intervals(run: Run) -> dict | str:
     """Draws the intervals of the time servers in the last response, and the result."""
     bodies = [message["body"] for message in run.messages[-60:] if "intervals" in message["body"]]
-    body = bodies[-1] if bodies else {"intervals": {}}
+    if not bodies:
+        return "n1 hasn't reported the intervals of its time servers yet."
+    body = bodies[-1]
     start = min([low for low, _ in body["intervals"].values()], default=0)
     rows = {server: [{"label": "", "from": low - start, "to": high - start}] for server, (low, high) in sorted(body["intervals"].items())}
     notes = {server: "falseticker" for server in rows if server in (body.get("falsetickers") or [])}

@@ -143,6 +143,7 @@ def picture(name: str) -> dict:
         "title": "Requests in the queue of each client's server",
         "values": {f"{node.id}: {name}": point},
         "lines": {"timeout": QUEUE_IN_TIME},
+        "unit": "requests",
         "steps": False,
     }
     if node.id != node.ids[0]:

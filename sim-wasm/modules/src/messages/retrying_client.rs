@@ -220,6 +220,7 @@ impl Protocol for RetryingClient {
         let chart = Picture::new("chart", "Requests in the queue of each client's server")
             .entry("values", &format!("{me}: {}", first.name()), line)
             .entry("lines", "timeout", QUEUE_IN_TIME)
+            .with("unit", "requests")
             .with("steps", false);
         // All clients see an outage at nearly the same time, so only the first one describes it.
         if context.nodes().first() != Some(&context.me()) {
