@@ -10,6 +10,7 @@
 mod badges;
 mod debug;
 mod disk_crashes;
+mod external;
 mod inspector;
 mod list;
 mod live_programs;
@@ -32,6 +33,7 @@ mod trial;
 
 pub use badges::badges;
 pub use debug::{debug, debugged_report};
+pub use external::{ExternalProgram, register_program};
 pub use inspector::{NodeVariables, RunInspector};
 pub use list::{list, list_searches};
 pub use live_programs::live_simulator;
@@ -40,7 +42,7 @@ pub use mixing::can_mix;
 pub use orders::{next_moves, search_orders, suggest_move};
 pub use pictures::{PictureOptions, RunPictures, pictures};
 pub use recording::{RecordedRun, record, replay};
-pub use run::{run, run_for_verdict, run_plan};
+pub use run::{run, run_for_verdict, run_paced, run_plan};
 pub use seeds::SeedRunner;
 pub use shrink::shrink;
 pub use story::{compare, explain};

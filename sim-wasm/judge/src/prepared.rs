@@ -1,11 +1,13 @@
 //! A parsed program and its task's parsed scenarios, from which any number of runs can start.
 
+use crate::external::find_program;
 use crate::parsing::{parse_program, parse_scenarios};
-use crate::programs::TaskPrograms;
+use crate::programs::{SubmittedProgram, TaskPrograms};
 use engine::{Chooser, Engine, Limits, World};
 use protocol::failure::TaskProgram;
 use protocol::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 use python::{NodeProgram, PythonScript, ScenarioDeclaration, Scenarios, ScriptDirector, ScriptNodes};
+use std::sync::Arc;
 use trace::Diagnostic;
 
 pub struct PreparedTask {
@@ -34,11 +36,14 @@ impl PreparedTask {
         let (scenarios, nodes) = match spec.submission {
             // No node runs the learner's program, so its errors don't matter.
             Submission::Node if matches!(spec.node_programs, NodePrograms::Module(_)) => (scenarios, None),
+            Submission::Node if let Some(external) = find_program(program) => {
+                (scenarios, Some(SubmittedProgram::External(external)))
+            }
             Submission::Node => {
                 let (mut program, program_notes) = parse_program(spec, program).map_err(single_error)?;
                 notes = program_notes;
                 edit(&mut program);
-                (scenarios, Some(ScriptNodes::new(program)))
+                (scenarios, Some(SubmittedProgram::Python(Arc::new(ScriptNodes::new(program)))))
             }
             Submission::FaultSchedule => (
                 scenarios.with_fault_schedule(PythonScript::fault_schedule(program).map_err(single_error)?),

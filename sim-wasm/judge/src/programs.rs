@@ -1,6 +1,7 @@
 //! Selects the program of each process: the submission, the reference solution, a prebuilt module, or a Python program
 //! from `tracks/lib`.
 
+use crate::external::ExternalProgram;
 use engine::Process;
 use modules::{ModuleRole, module, modules};
 use protocol::{NodePrograms, SOLUTION_FILE, TaskSpec};
@@ -12,11 +13,18 @@ use trace::{Diagnostic, Origin, Severity, Value};
 /// An error lists the available modules up to this count. Above it, the error suggests the most similar name.
 const LISTED_NAMES_MAX: usize = 12;
 
+/// The learner's program.
+#[derive(Clone)]
+pub enum SubmittedProgram {
+    Python(Arc<ScriptNodes>),
+    External(ExternalProgram),
+}
+
 /// The programs that the processes of one task can run.
 #[derive(Clone)]
 pub struct TaskPrograms {
     /// This is `None` if the learner submits a fault schedule, or lets all nodes run a module.
-    submission: Option<Arc<ScriptNodes>>,
+    submission: Option<SubmittedProgram>,
     /// This is `None` unless the learner lets nodes run the reference solution.
     solution: Option<Arc<ScriptNodes>>,
     node_programs: NodePrograms,
@@ -28,9 +36,9 @@ pub struct TaskPrograms {
 
 impl TaskPrograms {
     /// Creates a provider that runs the submission on every node that has no other program.
-    pub fn new(submission: Option<ScriptNodes>, solution: Option<ScriptNodes>, spec: &TaskSpec) -> Self {
+    pub fn new(submission: Option<SubmittedProgram>, solution: Option<ScriptNodes>, spec: &TaskSpec) -> Self {
         Self {
-            submission: submission.map(Arc::new),
+            submission,
             solution: solution.map(Arc::new),
             node_programs: spec.node_programs.clone(),
             library: spec.library.clone().into(),
@@ -69,10 +77,11 @@ impl ProgramProvider for TaskPrograms {
                 _ => module_process("program", ModuleRole::Node, program, &[]),
             };
         }
-        let Some(submission) = &self.submission else {
-            return rejection("learners submit a fault schedule in this task, so name a module for each node: `cluster(program=...)`".to_owned());
-        };
-        Ok(Box::new(submission.node(rules)?))
+        match &self.submission {
+            Some(SubmittedProgram::Python(nodes)) => Ok(Box::new(nodes.node(rules)?)),
+            Some(SubmittedProgram::External(create_node)) => Ok(create_node()),
+            None => rejection("learners submit a fault schedule in this task, so name a module for each node: `cluster(program=...)`".to_owned()),
+        }
     }
 
     fn service(&mut self, name: &str, options: &[(String, Value)]) -> ProvidedProgram {

@@ -3,11 +3,11 @@
 use crate::outcomes::check_reports;
 use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
-use engine::{Engine, Limits, Random, StopReason};
+use engine::{Engine, Limits, Random, StopReason, World};
 use protocol::TaskSpec;
 use protocol::failure::{RunPlan, TaskProgram};
 use python::ScriptDirector;
-use trace::{Diagnostic, Digest, Origin, ScenarioReport, Severity};
+use trace::{Diagnostic, Digest, Origin, ScenarioReport, Severity, Time};
 
 /// Runs a program in a scenario and evaluates the checks.
 ///
@@ -40,6 +40,26 @@ fn run_prepared(task: &PreparedTask, scenario: &str, seed: u64) -> ScenarioRepor
     let mut engine = task.engine(scenario, Box::new(Random { seed }), Limits::default());
     let stop_reason = engine.run();
     build_report(engine, &stop_reason, scenario, seed)
+}
+
+/// Like [`run`], but `pace` decides how time passes. It returns the time up to which the run may continue.
+///
+/// # Errors
+/// Fails like [`run`].
+pub fn run_paced(
+    program: &TaskProgram,
+    scenario: &str,
+    seed: u64,
+    mut pace: impl FnMut(&mut World) -> Time,
+) -> Result<ScenarioReport, Vec<Diagnostic>> {
+    let mut engine =
+        PreparedTask::of(program)?.engine(scenario, Box::new(Random { seed }), Limits::default());
+    let mut stop_reason = engine.run_until(Time::ZERO, u64::MAX);
+    while stop_reason == StopReason::Idle && engine.world.now() <= engine.world.limits().time_max {
+        let until = pace(&mut engine.world);
+        stop_reason = engine.run_until(until, u64::MAX);
+    }
+    Ok(build_report(engine, &stop_reason, scenario, seed))
 }
 
 /// Carries out a plan to its end.

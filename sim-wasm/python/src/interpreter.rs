@@ -25,6 +25,13 @@ pub fn set_parallel_runs(runs: usize) -> usize {
     PARALLEL_RUNS.swap(runs.max(1), Ordering::Relaxed)
 }
 
+static OTHER_MEMORY: AtomicUsize = AtomicUsize::new(0);
+
+/// Raises the memory limit by the bytes that the programs in other languages may use in one run.
+pub fn allow_other_memory(bytes: usize) {
+    OTHER_MEMORY.store(bytes, Ordering::Relaxed);
+}
+
 /// Tracebacks name each source with this prefix and a number.
 const SCRIPT_NAME: &str = "netsplit";
 
@@ -154,8 +161,9 @@ impl Interpreter {
                 ResourceLimits::default().max_feed_duration(scale_time_limit(limit))
             }
         };
+        let bytes_per_run = MEMORY_MAX.saturating_add(OTHER_MEMORY.load(Ordering::Relaxed));
         let limits = limits
-            .max_memory(MEMORY_MAX.saturating_mul(PARALLEL_RUNS.load(Ordering::Relaxed)))
+            .max_memory(bytes_per_run.saturating_mul(PARALLEL_RUNS.load(Ordering::Relaxed)))
             .max_recursion_depth(RECURSION_MAX);
         let options = CompileOptions { source_scan_threshold: 0, ..CompileOptions::default() };
         let repl = MontyRepl::new(SCRIPT_NAME, ResourceTracker::new(limits), options).with_os_policy(policy);

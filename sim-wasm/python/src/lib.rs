@@ -46,7 +46,7 @@ pub use director::{
     LibraryNodes, PictureFunction, ProgramProvider, ProvidedProgram, ScenarioDeclaration, Scenarios,
     ScriptDirector, outcome_of,
 };
-pub use interpreter::set_parallel_runs;
+pub use interpreter::{allow_other_memory, set_parallel_runs};
 pub use mutants::{Mutant, mutants};
 pub use node::{NodeRules, ScriptNodes, ScriptProcess};
 pub use own_files::join_imported_files;

@@ -73,6 +73,13 @@ impl World {
 
     // ---- timers --------------------------------------------------------------------------------
 
+    /// Fires a timer of a running process now. A process that acts outside the simulation gets its turn in this way.
+    pub fn wake(&mut self, process: ProcessId, token: u64) {
+        if self.processes[process.index()].is_alive() {
+            self.set_timer(process, token, self.now, self.recorder.last_event());
+        }
+    }
+
     fn set_timer(&mut self, process: ProcessId, token: u64, at: Time, set_by: EventId) {
         self.cancel_timer(process, token);
         let incarnation = self.processes[process.index()].incarnation;

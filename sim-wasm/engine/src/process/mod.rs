@@ -2,11 +2,13 @@
 //! and the [`crate::World`] applies them.
 //!
 //! The `table` holds the state of each process, with its `clock`, its `cores` and its `inbox`. `effect` applies
-//! the effects, `views` records the state that checks see, and `signer` provides signatures.
+//! the effects, `views` records the state that checks see, `signer` provides signatures, and `envelope` reads a message
+//! that a program wrote as text.
 
 pub mod clock;
 pub mod cores;
 pub mod effect;
+mod envelope;
 pub mod inbox;
 pub mod signer;
 pub mod table;

@@ -54,12 +54,12 @@ pub fn shrink(
     let size = RunSize::of(&parts);
     let progress =
         ShrinkProgress { smallest: failing.clone(), original_size: size, size, runs: 1, is_minimal: false };
-    let (reference, words) = (ReferenceTrials::new(reference, &trial), words_of(reason));
+    let reference = (!programs.reference.source.is_empty()).then(|| ReferenceTrials::new(reference, &trial));
     let mut shrinker = Shrinker {
         own,
         reference,
         trial,
-        words,
+        words: words_of(reason),
         parts,
         origins,
         tried: BTreeSet::new(),
@@ -73,7 +73,8 @@ pub fn shrink(
 
 struct Shrinker<'a> {
     own: PreparedTask,
-    reference: ReferenceTrials,
+    /// Scenarios need no reference solution if their checks hold with any parts left out.
+    reference: Option<ReferenceTrials>,
     trial: Trial,
     /// The words of the original failure message.
     words: BTreeSet<String>,
@@ -127,9 +128,10 @@ impl Shrinker<'_> {
         removable.filter(|part| selects(part)).cloned().collect()
     }
 
-    const fn has_budget(&self) -> bool {
+    fn has_budget(&self) -> bool {
         self.progress.runs < RUNS_MAX
-            && (!self.own.is_project || self.work + self.reference.work < PROJECT_WORK_MAX)
+            && (!self.own.is_project
+                || self.work + self.reference.as_ref().map_or(0, |runs| runs.work) < PROJECT_WORK_MAX)
     }
 
     fn minimise(&mut self, order: [PartFilter; 5], pieces_max: usize) {
@@ -177,7 +179,7 @@ impl Shrinker<'_> {
         self.work += own.work();
         let is_better = own.failure(check).is_some_and(|reason| is_similar(&self.words, &words_of(reason)))
             && included.len() < self.parts.len()
-            && self.reference.confirms(&trial, check, &own);
+            && self.reference.as_mut().is_none_or(|reference| reference.confirms(&trial, check, &own));
         if is_better && included.len() < self.progress.size.total() {
             let parts = PartSelection::Only(included.clone());
             self.progress.smallest.plan =

@@ -85,8 +85,12 @@ impl DirectorHost<'_> {
         if let Some(latency) = clients {
             self.world.set_client_latency(latency);
         }
-        for _ in 0..nodes {
-            let name = next_name("n", &mut self.state.participants.node_count, self.world);
+        for index in 0..nodes {
+            let name = if index == 0 && arguments.flag("from_zero", false)? {
+                "n0".to_owned()
+            } else {
+                next_name("n", &mut self.state.participants.node_count, self.world)
+            };
             if !self.world.includes(RunPart::Node { name: name.clone() }) {
                 continue;
             }

@@ -8,10 +8,7 @@ use crate::values::{describe_value, from_python, unwrapped, view_from_python};
 use engine::Effect;
 use monty_types::{CallArgs, ExcType};
 use std::sync::Arc;
-use trace::{Payload, ProcessId, Severity, Time, Value};
-
-/// Error messages truncate names to this length.
-const NAME_CHARS_MAX: usize = 80;
+use trace::{Payload, ProcessId, Time, Value};
 
 /// Converting one byte of a message takes as much real time as processing this many bytes of a file.
 const MESSAGE_COST_FACTOR: usize = 4;
@@ -35,7 +32,9 @@ impl NodeHost<'_> {
             return Ok(self.me);
         }
         let name = arguments.labelled_text("src", "src, a sender's name,")?;
-        self.directory.address(name).ok_or_else(|| (ExcType::ValueError, self.unknown_process(name)))
+        self.directory
+            .address(name)
+            .ok_or_else(|| (ExcType::ValueError, self.directory.unknown_process(name)))
     }
 
     fn read_envelope(&mut self, arguments: &Arguments<'_>) -> Result<(ProcessId, Value), PyError> {
@@ -59,14 +58,11 @@ impl NodeHost<'_> {
         let body = from_python(body, self.limits)
             .map_err(|reason| (ExcType::TypeError, format!("a message cannot hold {reason}")))?;
         self.charge_bytes(MESSAGE_COST_FACTOR * body.footprint());
-        let to =
-            self.directory.address(name).ok_or_else(|| (ExcType::ValueError, self.unknown_process(name)))?;
+        let to = self
+            .directory
+            .address(name)
+            .ok_or_else(|| (ExcType::ValueError, self.directory.unknown_process(name)))?;
         Ok((to, body))
-    }
-
-    pub(super) fn unknown_process(&self, name: &str) -> String {
-        let name: String = name.chars().take(NAME_CHARS_MAX).collect();
-        format!("there is no process {name:?}; the processes are {}", self.directory.names().join(", "))
     }
 
     /// Sends a line of JSON if it is a valid envelope from this node.
@@ -75,7 +71,7 @@ impl NodeHost<'_> {
             return Err((ExcType::TypeError, "emit takes one line of JSON, a str".to_owned()));
         };
         self.check_effect_limit(1)?;
-        match self.parse_envelope(line) {
+        match self.directory.parse_line(self.me, line, self.limits) {
             Ok((to, body)) => self.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(body)) }),
             Err((severity, reason)) => {
                 let message = format!("a line was not sent: {reason}");
@@ -84,33 +80,6 @@ impl NodeHost<'_> {
             }
         }
         Ok(HostResponse::none())
-    }
-
-    /// Returns the receiver and the body. An unknown receiver is only a note, because its name may come from
-    /// a corrupted message.
-    fn parse_envelope(&self, line: &str) -> Result<(ProcessId, Value), (Severity, String)> {
-        let error = |reason: String| (Severity::Error, reason);
-        let bytes_max = self.limits.message_bytes_max;
-        if line.len() > bytes_max {
-            return Err(error(format!("it is longer than {} kB", bytes_max / 1024)));
-        }
-        let envelope =
-            Value::from_json(line).map_err(|reason| error(format!("it is not JSON ({reason})")))?;
-        let field = |key: &str| envelope.get(key).and_then(Value::as_text);
-        let me = self.directory.name(self.me);
-        match field("src") {
-            Some(src) if src == me => {}
-            Some(src) => return Err(error(format!("its \"src\" is {src:?}, but this node is {me:?}"))),
-            None => return Err(error("it has no \"src\", which is the sender's own name".to_owned())),
-        }
-        let no_dest = || error("it has no \"dest\", the name of the receiver".to_owned());
-        let dest = field("dest").ok_or_else(no_dest)?;
-        let body = envelope.get("body").ok_or_else(|| error("it has no \"body\"".to_owned()))?;
-        if !matches!(body, Value::Map(_)) {
-            return Err(error("its \"body\" is no object".to_owned()));
-        }
-        let to = self.directory.address(dest).ok_or_else(|| (Severity::Note, self.unknown_process(dest)))?;
-        Ok((to, body.clone()))
     }
 
     pub(super) fn rpc(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {

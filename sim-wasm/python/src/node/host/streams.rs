@@ -16,8 +16,10 @@ const CONNECTS_PER_INCARNATION_MAX: u32 = 50_000;
 impl NodeHost<'_> {
     pub(super) fn connect(&mut self, id: u32, arguments: &Arguments<'_>) -> HostResult {
         let name = arguments.labelled_text("dest", "dest, a node's name,")?;
-        let to =
-            self.directory.address(name).ok_or_else(|| (ExcType::ValueError, self.unknown_process(name)))?;
+        let to = self
+            .directory
+            .address(name)
+            .ok_or_else(|| (ExcType::ValueError, self.directory.unknown_process(name)))?;
         self.check_wait_limit(1)?;
         self.state.connect_count += 1;
         if self.state.connect_count > CONNECTS_PER_INCARNATION_MAX {
