@@ -190,6 +190,16 @@ need_python() {
   apt_install python3
 }
 
+# The tests build nodes in Go and Rust as WASI modules. Go has that target since 1.21, and the programs need 1.22.
+need_wasi_compilers() {
+  rustup target list --installed | grep -qx wasm32-wasip1 || rustup target add wasm32-wasip1
+  if go version 2>/dev/null | grep -Eq ' go1\.(2[2-9]|[3-9][0-9])'; then return; fi
+  command -v micromamba >/dev/null || die "the tests need Go 1.22 or later: install it from https://go.dev/dl"
+  info "installing Go for the tests"
+  micromamba create --quiet --yes --prefix "$tools/go" --channel conda-forge 'go-nocgo>=1.22'
+  mkdir -p "$tools/bin" && ln -sf "$tools/go/bin/go" "$tools/go/bin/gofmt" "$tools/bin/"
+}
+
 find_chromium() {
   local name
   for name in chromium chromium-browser google-chrome \

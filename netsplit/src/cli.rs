@@ -1,6 +1,6 @@
 //! The commands of `netsplit`, their help texts, and the exit codes.
 
-use crate::{check, draw, init, list, mutate, new, run, site, terminal, verify};
+use crate::{check, draw, init, list, maelstrom, mutate, new, run, site, terminal, verify};
 use clap::{CommandFactory as _, Parser, Subcommand};
 use std::process::ExitCode;
 
@@ -40,6 +40,9 @@ pub enum CliCommand {
     /// Run your program in the scenarios of a task, as the page does
     #[command(after_help = run::EXAMPLES)]
     Run(run::RunOptions),
+    /// Test a program in any language, with the flags of Maelstrom
+    #[command(after_help = maelstrom::EXAMPLES)]
+    Test(Box<maelstrom::TestOptions>),
     /// Print the picture of a run as text, or write it as SVG
     #[command(after_help = draw::EXAMPLES)]
     Draw(draw::DrawOptions),
@@ -80,6 +83,7 @@ impl Cli {
             CliCommand::List(options) => list::command(&options),
             CliCommand::Init(options) => init::command(&options),
             CliCommand::Run(options) => run::command(&options),
+            CliCommand::Test(options) => maelstrom::command(&options),
             CliCommand::Draw(options) => draw::command(&options),
             CliCommand::Check(options) => check::command(options),
             CliCommand::Site(options) => site::export::command(&options),

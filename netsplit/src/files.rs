@@ -5,12 +5,16 @@ use trace::{EncodingError, decode_text};
 
 /// Reads a text file in UTF-8 or UTF-16.
 pub fn read(path: &Path) -> Result<String, String> {
-    let name = path.display();
-    let bytes = std::fs::read(path).map_err(|error| match error.kind() {
-        std::io::ErrorKind::NotFound => format!("{name}: there is no such file."),
-        _ => format!("{name}: cannot be read: {error}"),
-    })?;
-    decode(&name.to_string(), &bytes)
+    let bytes = std::fs::read(path).map_err(|error| read_error(path, &error))?;
+    decode(&path.display().to_string(), &bytes)
+}
+
+#[must_use]
+pub fn read_error(path: &Path, error: &std::io::Error) -> String {
+    match error.kind() {
+        std::io::ErrorKind::NotFound => format!("{}: there is no such file.", path.display()),
+        _ => format!("{}: cannot be read: {error}", path.display()),
+    }
 }
 
 /// Decodes the content of the file `name`.

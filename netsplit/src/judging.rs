@@ -135,6 +135,10 @@ fn panic_diagnostic(panic: &Box<dyn std::any::Any + Send>) -> Diagnostic {
 
 /// Runs the jobs on all cores and returns the results in job order.
 pub fn in_parallel<J: Sync, R: Send>(jobs: &[J], work: impl Fn(&J) -> R + Sync) -> Vec<R> {
+    on_threads(cores(), jobs, work)
+}
+
+fn on_threads<J: Sync, R: Send>(threads: usize, jobs: &[J], work: impl Fn(&J) -> R + Sync) -> Vec<R> {
     let next = AtomicUsize::new(0);
     let results: Mutex<Vec<(usize, R)>> = Mutex::new(Vec::with_capacity(jobs.len()));
     let worker = || {
@@ -145,7 +149,7 @@ pub fn in_parallel<J: Sync, R: Send>(jobs: &[J], work: impl Fn(&J) -> R + Sync) 
             results.lock().expect("no worker panics with the lock").push((index, result));
         }
     };
-    let threads = cores().min(jobs.len());
+    let threads = threads.min(jobs.len());
     python::set_parallel_runs(threads);
     std::thread::scope(|scope| {
         for _ in 0..threads {
@@ -160,8 +164,17 @@ pub fn in_parallel<J: Sync, R: Send>(jobs: &[J], work: impl Fn(&J) -> R + Sync) 
 
 /// Works like [`in_parallel`], with a progress bar that counts the jobs in `unit`.
 pub fn with_progress<J: Sync, R: Send>(unit: &str, jobs: &[J], work: impl Fn(&J) -> R + Sync) -> Vec<R> {
+    with_progress_on(cores(), unit, jobs, work)
+}
+
+pub fn with_progress_on<J: Sync, R: Send>(
+    threads: usize,
+    unit: &str,
+    jobs: &[J],
+    work: impl Fn(&J) -> R + Sync,
+) -> Vec<R> {
     let progress = crate::terminal::progress(unit, jobs.len());
-    in_parallel(jobs, |job| {
+    on_threads(threads, jobs, |job| {
         let result = work(job);
         progress.inc(1);
         result

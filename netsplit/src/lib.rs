@@ -4,17 +4,19 @@
 //! its checks passed, or a message if it couldn't run.
 //!
 //! Architecture Invariant: only `judge` runs programs, so a task behaves the same here and on the page. Wall
-//! time is reported but never decides a result.
+//! time is reported but never decides a result, except for a program that runs as child processes.
 
 mod built_in;
 mod check;
 pub mod cli;
 pub mod course;
 pub mod draw;
+mod external;
 pub mod files;
 mod init;
 pub mod judging;
 mod list;
+mod maelstrom;
 pub mod mutate;
 pub mod new;
 mod operation_chart;

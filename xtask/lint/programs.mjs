@@ -80,12 +80,13 @@ function libraryFile(path) {
   return { kind: "library", paths: [path], text: [...header, body].join("\n"), places: [...header.map(() => places[0]), ...places] };
 }
 
-/** Returns the files of the library and the generators of tests. The prefix `library` chooses them. */
+/** Returns the files of the library, the scenario of `netsplit test`, and the programs of tests. The prefix `library` chooses them. */
 function libraryPrograms(prefixes) {
   if (prefixes.length > 0 && !prefixes.includes("library")) return [];
   const paths = LIBRARY.flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`));
-  const generators = pythonIn("tests/cpython").map((path) => program("generator", [path]));
-  return [...paths.filter((path) => path.endsWith(".py")).sort().map(libraryFile), ...generators];
+  const generators = ["tests/cpython", "tests/guests"].flatMap(pythonIn).map((path) => program("generator", [path]));
+  const maelstromTest = program("module", ["netsplit/src/maelstrom/maelstrom_test.py"]);
+  return [...paths.filter((path) => path.endsWith(".py")).sort().map(libraryFile), maelstromTest, ...generators];
 }
 
 const tracks = namesIn("tracks").filter((name) => existsSync(`tracks/${name}/track.toml`));

@@ -1,17 +1,20 @@
 //! `netsplit init`: writes a task into a folder, for learners who prefer their own editor.
 
+mod languages;
 mod project;
 mod stubs;
 
 use crate::course::CourseOption;
-use crate::{files, terminal};
+use crate::{external, files, terminal};
+use languages::{LanguageStart, StartLanguage};
 use std::path::{Path, PathBuf};
 use tracks::{PROJECTS, Task};
 
 pub const EXAMPLES: &str = "\
 Examples:
-  netsplit init 01-messages/echo    writes the folder echo
-  netsplit init echo week-1         writes the folder week-1
+  netsplit init 01-messages/echo                    writes the folder echo
+  netsplit init echo week-1                         writes the folder week-1
+  netsplit init projects/broadcast --language go    starts a project in Go
 
 It never replaces a file.";
 
@@ -25,6 +28,9 @@ pub struct InitOptions {
     /// The folder to write [default: the task's name]
     #[arg(value_name = "DIR")]
     folder: Option<PathBuf>,
+    /// The language of a project
+    #[arg(long, default_value = "python")]
+    language: StartLanguage,
     #[command(flatten)]
     course: CourseOption,
 }
@@ -32,8 +38,12 @@ pub struct InitOptions {
 pub fn command(options: &InitOptions) -> Result<bool, String> {
     let task = options.course.find_task(&options.task)?;
     let folder = options.folder.clone().unwrap_or_else(|| task.card.slug.clone().into());
-    let mut contents = files_of(&task);
-    if let Some(base) = task.project.as_ref().and_then(|project| project.starts_from.as_ref()) {
+    let start = options.language.start();
+    let mut contents =
+        start.as_ref().map_or_else(|| Ok(files_of(&task)), |start| files_of_start(&task, start))?;
+    if let Some(base) =
+        task.project.as_ref().and_then(|project| project.starts_from.as_ref()).filter(|_| start.is_none())
+    {
         contents
             .extend(project::files_to_build_on(&options.course.find_task(&format!("{PROJECTS}/{base}"))?));
     }
@@ -46,7 +56,9 @@ pub fn command(options: &InitOptions) -> Result<bool, String> {
     for (name, text) in &contents {
         files::write(&folder.join(name), text)?;
     }
-    terminal::print(&next_steps(&task, &folder));
+    terminal::print(
+        &start.map_or_else(|| next_steps(&task, &folder), |start| start.next_steps(&task, &folder)),
+    );
     Ok(true)
 }
 
@@ -62,10 +74,17 @@ fn next_steps(task: &Task, folder: &Path) -> String {
     )
 }
 
+fn files_of_start(task: &Task, start: &LanguageStart) -> Result<Vec<(String, String)>, String> {
+    external::expect_project(task)?;
+    let files = start.files.iter().map(|(name, text)| ((*name).to_owned(), (*text).to_owned()));
+    Ok(files.chain([("lesson.md".to_owned(), lesson(task, &start.usage(task)))]).collect())
+}
+
 fn files_of(task: &Task) -> Vec<(String, String)> {
+    let usage = if task.project.is_some() { project::usage(task) } else { usage(task) };
     let fixed = [
         (PROGRAM_FILE, task.starter.clone()),
-        ("lesson.md", lesson(task)),
+        ("lesson.md", lesson(task, &usage)),
         ("sim.pyi", stubs::sim_module(task.submission)),
         ("__builtins__.pyi", stubs::given_names(&task.given)),
         // `sim` exists only in the simulator.
@@ -76,12 +95,12 @@ fn files_of(task: &Task) -> Vec<(String, String)> {
 }
 
 /// Adds what the page shows around a lesson.
-fn lesson(task: &Task) -> String {
+fn lesson(task: &Task, usage: &str) -> String {
     let checks = task.checks.iter().map(|(name, sentence)| format!("- `{name}`: {sentence}\n"));
     let sources = task.citations.iter().map(|source| format!("- {} {}", source.title, source.url));
-    let (usage, hints) = match task.project {
-        Some(_) => (project::usage(task), project::stages(task)),
-        None => (usage(task), format!("## Hints\n\n{}", fold_outs(&task.hints))),
+    let hints = match task.project {
+        Some(_) => project::stages(task),
+        None => format!("## Hints\n\n{}", fold_outs(&task.hints)),
     };
     format!(
         "{}\n\n## Run your program\n\n{usage}\n\n## Checks\n\n{}\n{hints}\n## Sources\n\n{}",

@@ -164,7 +164,24 @@ fn add_story(
     failing: &FailingRun,
     result: &mut RunResult,
 ) -> Result<Json, RunError> {
-    let counter = terminal::counter("runs while shrinking");
+    let ToldStory { text, json, smallest } = tell_story(programs, failing, job.file)?;
+    result.text += &text;
+    result.shown.get_or_insert(smallest);
+    Ok(json)
+}
+
+pub(crate) struct ToldStory {
+    pub text: String,
+    pub json: Json,
+    pub smallest: FailingRun,
+}
+
+pub(crate) fn tell_story(
+    programs: &ProgramPair,
+    failing: &FailingRun,
+    file: &ProgramPaths,
+) -> Result<ToldStory, Vec<Diagnostic>> {
+    let (counter, mut text) = (terminal::counter("runs while shrinking"), String::new());
     let shrunk =
         judged(|| judge::shrink(programs, failing, &mut |shrunk| counter.set_position(shrunk.runs.into())))?;
     drop(counter);
@@ -174,18 +191,18 @@ fn add_story(
         };
         let (before, after) = (size(shrunk.original_size), size(shrunk.size));
         let limit = if shrunk.is_minimal { "" } else { " (stopped at the limit)" };
-        result.text += &format!("  shrunk from {before} to {after} in {} runs{limit}\n", shrunk.runs);
+        text += &format!("  shrunk from {before} to {after} in {} runs{limit}\n", shrunk.runs);
     }
     let smallest = shrunk.as_ref().map_or(failing, |shrunk| &shrunk.smallest);
     let (report, story) = judged(|| judge::explain(programs, smallest))?;
-    result.text += &(format_story(&story, &failing.check, &programs.own.source, job.file) + "\n");
+    text += &(format_story(&story, &failing.check, &programs.own.source, file) + "\n");
     if let Some(Outcome::Fail { witness, .. }) = report.checks.first().map(|check| &check.outcome) {
         let lines = format_operations(&report.trace, witness).unwrap_or_default();
-        result.text.extend(lines.iter().map(|line| format!("    {line}\n")));
+        text.extend(lines.iter().map(|line| format!("    {line}\n")));
     }
-    result.shown.get_or_insert_with(|| smallest.clone());
     let steps = story.steps.iter().map(|step| json!({"at_us": step.at.0, "text": step.text}));
-    Ok(json!({"check": failing.check, "reason": story.reason, "steps": steps.collect::<Json>()}))
+    let json = json!({"check": failing.check, "reason": story.reason, "steps": steps.collect::<Json>()});
+    Ok(ToldStory { text, json, smallest: smallest.clone() })
 }
 
 #[must_use]

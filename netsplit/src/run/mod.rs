@@ -14,15 +14,17 @@ mod swapping;
 mod watch;
 
 pub use options::{EXAMPLES, RunOptions};
+pub(crate) use scenarios::run_of;
 
 use crate::init::PROGRAM_FILE;
 use crate::program_paths::ProgramPaths;
 use crate::report::{diagnostics_as_json, format_diagnostics_in};
-use crate::terminal;
+use crate::{external, terminal};
 use program::LocalProgram;
 use protocol::TaskSpec;
 use protocol::failure::{FailingRun, ProgramPair};
 use serde_json::{Value as Json, json};
+use std::path::Path;
 use trace::Diagnostic;
 use tracks::Task;
 
@@ -82,9 +84,26 @@ pub fn command(options: &RunOptions) -> Result<bool, String> {
     let path = program::find_main(&task, options.program.as_deref())?;
     let spec = if program::is_mistake(&path) { task.spec_for_mistakes() } else { task.spec() };
     let spec = task.with_node_programs(spec, &node_programs);
-    let read = || program::read(&task, &path);
+    let read = || read_external(&task, &path, options)?.map_or_else(|| program::read(&task, &path), Ok);
     let run = |program: &LocalProgram, is_first| run_once(&task, spec.clone(), program, options, is_first);
     if options.watch { watch::on_every_change(read, run) } else { run(&read()?, true) }
+}
+
+/// Returns `None` for a program in Python.
+fn read_external(task: &Task, path: &Path, options: &RunOptions) -> Result<Option<LocalProgram>, String> {
+    let program = if options.real_time {
+        Some(LocalProgram { text: String::new(), paths: ProgramPaths::single(&path.display().to_string()) })
+    } else {
+        external::read_module(path, &options.arguments)?
+    };
+    match program {
+        Some(_) if options.open => {
+            Err("--open needs a program in Python, because the page can't run a module.".to_owned())
+        }
+        Some(_) => external::expect_project(task).map(|()| program),
+        None if options.arguments.is_empty() => Ok(None),
+        None => Err(external::NO_ARGUMENTS.to_owned()),
+    }
 }
 
 fn run_once(

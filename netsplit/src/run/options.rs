@@ -10,6 +10,7 @@ Examples:
   netsplit run echo --watch                       run the program of `netsplit init` whenever you save it
   netsplit run echo --open                        show the first failure in the page
   netsplit run projects/broadcast --stage 2       run the first two stages of a project
+  netsplit run projects/broadcast node.wasm       run a program in Go, Rust or C
   netsplit run flood mine.py --mix solution       run the reference solution on every second node
   netsplit run persistent-vote mine.py --story    shrink the first failure, and tell it step by step
   netsplit run call mine.py --scenario slow_network --record run.json
@@ -21,8 +22,15 @@ const SEEDS_MAX: i64 = 1_000_000;
 pub struct RunOptions {
     /// The task or project, such as 01-messages/echo, echo or projects/broadcast
     pub task: String,
-    /// Your main Python file, or a folder with main.py [default: the program.py that `netsplit init` wrote]
+    /// Your main Python file, a folder with main.py, or for a project a WASI module [default: the program.py that `netsplit init` wrote]
     pub program: Option<PathBuf>,
+    /// The arguments of a module or an executable
+    #[arg(last = true)]
+    pub arguments: Vec<String>,
+    /// In a project, run any executable as child processes. Such a run can't be replayed
+    #[arg(long, requires = "program", help_heading = "Other programs")]
+    #[arg(conflicts_with_all = ["watch", "open", "swap", "story", "seeds", "search", "record", "replay"])]
+    pub real_time: bool,
     /// Run stages 1 to N of a project [default: all stages]
     #[arg(long, value_name = "N")]
     pub stage: Option<usize>,
@@ -82,6 +90,7 @@ impl RunOptions {
     }
 
     pub(super) fn seeds_per_scenario(&self) -> Vec<u64> {
-        self.seed.map_or_else(|| (FIRST_SEED..).take(SEEDS_PER_RUN as usize).collect(), |seed| vec![seed])
+        let count = if self.real_time { 1 } else { SEEDS_PER_RUN as usize };
+        self.seed.map_or_else(|| (FIRST_SEED..).take(count).collect(), |seed| vec![seed])
     }
 }

@@ -43,9 +43,15 @@ pub fn read(task: &Task, main: &Path) -> Result<LocalProgram, String> {
     if let Some(program) = project_program(task, main)? {
         return Ok(program);
     }
-    let may_import = task.spec().submission == Submission::Node && !is_mistake(main);
-    let joined = if may_import { on_judge_thread(|| join(main, &text))? } else { None };
-    Ok(match joined {
+    if task.spec().submission == Submission::Node && !is_mistake(main) {
+        return read_with_imports(main);
+    }
+    Ok(LocalProgram { paths: ProgramPaths::single(&main.display().to_string()), text })
+}
+
+pub fn read_with_imports(main: &Path) -> Result<LocalProgram, String> {
+    let text = files::read(main)?;
+    Ok(match on_judge_thread(|| join(main, &text))? {
         Some(text) => LocalProgram { paths: ProgramPaths::joined(main, &text), text },
         None => LocalProgram { paths: ProgramPaths::single(&main.display().to_string()), text },
     })

@@ -2,7 +2,8 @@
 
 use super::{RunError, RunJob, RunResult, stages};
 use crate::course::did_you_mean;
-use crate::judging::{self, with_progress};
+use crate::external::{self, ChildCommand};
+use crate::judging::{self, with_progress_on};
 use crate::report::{self, format_diagnostics, format_diagnostics_in, program_errors};
 use crate::{release1, terminal};
 use protocol::TaskSpec;
@@ -31,8 +32,14 @@ pub(super) fn run_all(
     names: &[String],
 ) -> Result<Vec<ScenarioVerdict>, RunError> {
     let seeds = job.options.seeds_per_scenario();
+    let executable = job.options.program.as_deref().filter(|_| job.options.real_time);
+    let children = executable.map(|path| ChildCommand::find(path, &job.options.arguments)).transpose()?;
+    children.iter().for_each(|_| terminal::note(external::REAL_TIME));
     let run_scenario = |name: &String| -> Result<ScenarioVerdict, Vec<Diagnostic>> {
-        let run = |seed: u64| judging::run(spec, &job.programs.own.source, name, seed);
+        let run = |seed: u64| match &children {
+            Some(command) => external::run_children(command, spec, name, seed),
+            None => judging::run(spec, &job.programs.own.source, name, seed),
+        };
         let mut result = ScenarioVerdict { report: run(seeds[0])?, other_passing_seeds: Vec::new() };
         for &seed in &seeds[1..] {
             if !result.report.passed() || spec.single_seed.contains(name) {
@@ -45,7 +52,8 @@ pub(super) fn run_all(
         }
         Ok(result)
     };
-    Ok(with_progress("scenarios", names, run_scenario).into_iter().collect::<Result<_, _>>()?)
+    let threads = if children.is_some() { external::RUNS_AT_ONCE } else { judging::cores() };
+    Ok(with_progress_on(threads, "scenarios", names, run_scenario).into_iter().collect::<Result<_, _>>()?)
 }
 
 /// Puts the errors of the program first, because they are the likely cause of every failed check in their run.
@@ -100,7 +108,7 @@ fn format_result(
 }
 
 /// Names a run and its first failed check, if any.
-pub(super) fn run_of(report: &ScenarioReport) -> FailingRun {
+pub fn run_of(report: &ScenarioReport) -> FailingRun {
     let check = report.checks.iter().find(|check| matches!(check.outcome, Outcome::Fail { .. }));
     let check = check.map(|check| check.name.clone()).unwrap_or_default();
     FailingRun { plan: RunPlan::whole(&report.scenario, report.seed), check }

@@ -8,6 +8,8 @@ mod course_notes;
 mod debugged_course;
 mod earlier_code;
 mod init;
+mod maelstrom;
+mod modules;
 mod pictures;
 mod projects;
 mod run;

@@ -1,0 +1,149 @@
+//! A child process whose streams never block its parent, and which can't outlive it.
+
+use std::io::{self, Read, Write as _};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, ExitStatus, Stdio};
+use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
+
+const CHUNK_BYTES: usize = 32 * 1024;
+/// A child that is this far ahead of its reader waits, as it does on any full pipe.
+const CHUNKS_MAX: usize = 64;
+
+#[derive(Debug, Clone)]
+pub struct ChildCommand {
+    program: PathBuf,
+    arguments: Vec<String>,
+}
+
+impl ChildCommand {
+    /// Looks for a file of that name first, and then in the folders of `PATH`.
+    pub fn find(program: &Path, arguments: &[String]) -> Result<Self, String> {
+        let folders =
+            std::env::var_os("PATH").filter(|_| program.components().count() == 1).unwrap_or_default();
+        let mut installed = program.as_os_str().to_owned();
+        installed.push(std::env::consts::EXE_SUFFIX);
+        let mut places = [Path::new(".").join(program)]
+            .into_iter()
+            .chain(std::env::split_paths(&folders).map(|folder| folder.join(&installed)));
+        let name = program.display();
+        let found =
+            places.find(|path| path.is_file()).ok_or_else(|| format!("{name}: there is no such file."))?;
+        #[cfg(unix)]
+        if found.metadata().is_ok_and(|file| std::os::unix::fs::MetadataExt::mode(&file) & 0o111 == 0) {
+            return Err(format!(
+                "{name} isn't executable. Run `chmod +x` on it, or name its interpreter: --bin node -- FILE"
+            ));
+        }
+        Ok(Self { program: found, arguments: arguments.to_vec() })
+    }
+}
+
+pub enum ChildOutput {
+    Stdout(Vec<u8>),
+    Stderr(Vec<u8>),
+    /// Stdout has ended.
+    Closed,
+}
+
+pub struct ChildProcess {
+    child: Child,
+    pub group: ProcessGroup,
+    pub input: SyncSender<Vec<u8>>,
+    pub output: Receiver<ChildOutput>,
+}
+
+impl ChildProcess {
+    /// Another thread calls `on_output` whenever `output` has something new.
+    pub fn spawn(command: &ChildCommand, on_output: impl Fn() + Clone + Send + 'static) -> io::Result<Self> {
+        let mut starter = Command::new(&command.program);
+        starter.args(&command.arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        let group = ProcessGroup::for_command(&mut starter)?;
+        let mut child = starter.spawn()?;
+        let (Some(mut stdin), Some(stdout), Some(stderr)) =
+            (child.stdin.take(), child.stdout.take(), child.stderr.take())
+        else {
+            unreachable!("all three streams are piped");
+        };
+        let ((input, pending), (sender, output)) =
+            (sync_channel::<Vec<u8>>(CHUNKS_MAX), sync_channel(CHUNKS_MAX));
+        let process = Self { child, group, input, output };
+        let send = move |output| sender.send(output).map(|()| on_output()).is_ok();
+        let send_log = send.clone();
+        let thread = std::thread::Builder::new;
+        thread().spawn(move || pending.iter().try_for_each(|bytes| stdin.write_all(&bytes)))?;
+        thread().spawn(move || copy(stderr, |bytes| send_log(ChildOutput::Stderr(bytes))))?;
+        thread().spawn(move || {
+            copy(stdout, |bytes| send(ChildOutput::Stdout(bytes)));
+            send(ChildOutput::Closed)
+        })?;
+        Ok(process)
+    }
+
+    /// Returns `None` while it runs.
+    pub fn exit_status(&mut self) -> Option<ExitStatus> {
+        self.child.try_wait().ok().flatten()
+    }
+}
+
+impl Drop for ChildProcess {
+    fn drop(&mut self) {
+        // Both calls fail only if the child is gone already.
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+}
+
+fn copy(mut stream: impl Read, send: impl Fn(Vec<u8>) -> bool) {
+    let mut buffer = vec![0; CHUNK_BYTES];
+    while let Ok(length @ 1..) = stream.read(&mut buffer)
+        && send(buffer[..length].to_vec())
+    {}
+}
+
+/// A child and all processes that it starts. The group's leader is a shell that kills it when its stdin ends. That also happens
+/// if Netsplit itself is killed.
+#[cfg(unix)]
+pub struct ProcessGroup(Child);
+
+#[cfg(unix)]
+impl ProcessGroup {
+    fn for_command(command: &mut Command) -> io::Result<Self> {
+        use std::os::unix::process::CommandExt as _;
+        let mut shell = Command::new("/bin/sh");
+        // The system sends a paused group SIGHUP when its parent dies.
+        shell.args(["-c", "trap '' HUP; read line; kill -s KILL 0"]).process_group(0);
+        let leader = shell.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn()?;
+        command.process_group(leader.id().cast_signed());
+        Ok(Self(leader))
+    }
+
+    pub fn set_paused(&self, is_paused: bool) {
+        self.signal(if is_paused { rustix::process::Signal::STOP } else { rustix::process::Signal::CONT });
+    }
+
+    /// The leader is never reaped before the end, so its ID can't name another group.
+    fn signal(&self, signal: rustix::process::Signal) {
+        let _ = rustix::process::kill_process_group(rustix::process::Pid::from_child(&self.0), signal);
+    }
+}
+
+#[cfg(unix)]
+impl Drop for ProcessGroup {
+    fn drop(&mut self) {
+        self.signal(rustix::process::Signal::KILL);
+        let _ = self.0.wait();
+    }
+}
+
+/// On Windows, only the child itself is ended, and a pause only holds back its messages.
+#[cfg(not(unix))]
+pub struct ProcessGroup;
+
+#[cfg(not(unix))]
+impl ProcessGroup {
+    fn for_command(_: &mut Command) -> io::Result<Self> {
+        Ok(Self)
+    }
+
+    pub fn set_paused(&self, _: bool) {}
+}

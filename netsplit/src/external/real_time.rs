@@ -1,0 +1,218 @@
+//! Runs child processes as the nodes of a scenario. The simulation follows the real clock, and a child's output wakes its node.
+
+use super::child::{ChildCommand, ChildOutput, ChildProcess};
+use crate::judging::guarded;
+use crate::stopwatch::Stopwatch;
+use engine::{Context, Effect, Input, Process, ProcessState, World};
+use protocol::TaskSpec;
+use protocol::failure::TaskProgram;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::mpsc::{Sender, TrySendError, channel};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+use trace::{Diagnostic, ProcessId, ScenarioReport, Time};
+use wasi::{INIT_TIME_MAX, StdioProtocol};
+
+const TICK: Duration = Duration::from_millis(1);
+/// If the simulation itself was held up for longer, that time doesn't count against the nodes.
+const STEP_MAX: Duration = Duration::from_millis(20);
+/// A child that has closed stdout gets this long to finish its log and to exit.
+const EXIT_TIME_MAX: Duration = Duration::from_millis(500);
+const CHUNKS_PER_TURN_MAX: usize = 64;
+const EFFECTS_PER_TURN_MAX: usize = 1_000;
+const WAKE_TOKEN: u64 = 0;
+const INIT_TOKEN: u64 = 1;
+
+/// What the nodes of a run share.
+struct ChildCluster {
+    command: ChildCommand,
+    /// Gets the nodes that have new output.
+    has_output: Sender<ProcessId>,
+    children: Mutex<BTreeMap<ProcessId, RunningChild>>,
+}
+
+struct RunningChild {
+    process: ChildProcess,
+    stdio: StdioProtocol,
+    is_paused: bool,
+}
+
+impl ChildCluster {
+    fn children(&self) -> MutexGuard<'_, BTreeMap<ProcessId, RunningChild>> {
+        self.children.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn follow_pauses(&self, world: &World) {
+        for (node, child) in self.children().iter_mut() {
+            let is_paused = world.state(*node) == Some(ProcessState::Paused);
+            if std::mem::replace(&mut child.is_paused, is_paused) != is_paused {
+                child.process.group.set_paused(is_paused);
+            }
+        }
+    }
+}
+
+/// All children have ended when this returns.
+pub fn run_children(
+    command: &ChildCommand,
+    spec: &TaskSpec,
+    scenario: &str,
+    seed: u64,
+) -> Result<ScenarioReport, Vec<Diagnostic>> {
+    guarded(|| {
+        let (has_output, with_output) = channel();
+        let cluster =
+            Arc::new(ChildCluster { command: command.clone(), has_output, children: Mutex::default() });
+        let shared = Arc::clone(&cluster);
+        let create_node =
+            move || Box::new(ChildNode { cluster: Arc::clone(&shared), me: None }) as Box<dyn Process>;
+        let program = TaskProgram {
+            spec: spec.clone(),
+            source: judge::register_program("children", Arc::new(create_node)),
+        };
+        let (stopwatch, mut passed) = (Stopwatch::start(), 0);
+        judge::run_paced(&program, scenario, seed, |world| {
+            cluster.follow_pauses(world);
+            let nodes: BTreeSet<ProcessId> =
+                with_output.recv_timeout(TICK).into_iter().chain(with_output.try_iter()).collect();
+            nodes.into_iter().for_each(|node| world.wake(node, WAKE_TOKEN));
+            let now = stopwatch.elapsed().as_micros();
+            world.now() + Time((now - std::mem::replace(&mut passed, now)).min(STEP_MAX.as_micros()) as u64)
+        })
+    })
+}
+
+struct ChildNode {
+    cluster: Arc<ChildCluster>,
+    me: Option<ProcessId>,
+}
+
+impl ChildNode {
+    fn start(&mut self, context: &mut Context<'_>) {
+        let (me, has_output, mut stdio) =
+            (context.me, self.cluster.has_output.clone(), StdioProtocol::new(context));
+        self.me = Some(me);
+        let process = match ChildProcess::spawn(&self.cluster.command, move || _ = has_output.send(me)) {
+            Ok(process) => process,
+            Err(error) => {
+                let advice = "Check that it was built for this computer, or that its first line names an installed interpreter.";
+                return stdio.abort(format!("the program can't be started: {error}"), advice, context);
+            }
+        };
+        let mut child = RunningChild { process, stdio, is_paused: false };
+        if context.incarnation == 1 {
+            child.wait_for_init(context);
+        } else {
+            context.effects.push(Effect::SetTimer { token: INIT_TOKEN, after: INIT_TIME_MAX });
+        }
+        self.cluster.children().insert(me, child);
+    }
+}
+
+impl Process for ChildNode {
+    fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
+        if matches!(input, Input::Start) {
+            self.start(context);
+        }
+        let mut children = self.cluster.children();
+        let Some(child) = children.get_mut(&context.me) else { return };
+        match input {
+            Input::Message(delivery) => child.stdio.deliver(delivery, context),
+            Input::Timer { token: INIT_TOKEN } if !child.stdio.is_initialised() => {
+                child.stdio.fail_to_initialise(context)
+            }
+            _ => {}
+        }
+        // Output during a delivery may be older than the message, so it would get the wrong cause.
+        let has_more = !matches!(input, Input::Message(_)) && child.read(context);
+        if child.write() || has_more {
+            context.effects.push(Effect::SetTimer { token: WAKE_TOKEN, after: Time::from_ms(1) });
+        }
+    }
+
+    fn on_crash(&mut self) {
+        self.me.and_then(|me| self.cluster.children().remove(&me));
+    }
+
+    fn fork(&self) -> Option<Box<dyn Process>> {
+        None
+    }
+
+    fn reads_text(&self) -> bool {
+        true
+    }
+}
+
+impl Drop for ChildNode {
+    fn drop(&mut self) {
+        self.on_crash();
+    }
+}
+
+impl RunningChild {
+    /// As in Maelstrom, the test begins when all nodes are ready. Simulated time stands still until then.
+    fn wait_for_init(&mut self, context: &mut Context<'_>) {
+        self.write();
+        let stopwatch = Stopwatch::start();
+        while !self.stdio.is_initialised() && !self.stdio.has_failed() {
+            let left = Duration::from_micros(INIT_TIME_MAX.0).checked_sub(stopwatch.elapsed());
+            match left.and_then(|left| self.process.output.recv_timeout(left).ok()) {
+                Some(ChildOutput::Closed) => return self.finish(context),
+                Some(output) => self.accept(output, context),
+                None => self.stdio.fail_to_initialise(context),
+            }
+        }
+    }
+
+    /// Returns whether some input must wait.
+    fn write(&mut self) -> bool {
+        if !self.stdio.stdin.is_empty()
+            && let Err(TrySendError::Full(bytes)) =
+                self.process.input.try_send(std::mem::take(&mut self.stdio.stdin).into())
+        {
+            self.stdio.stdin = bytes.into();
+        }
+        !self.stdio.stdin.is_empty()
+    }
+
+    /// Returns whether more output may wait.
+    fn read(&mut self, context: &mut Context<'_>) -> bool {
+        for _ in 0..CHUNKS_PER_TURN_MAX {
+            if context.effects.len() > EFFECTS_PER_TURN_MAX {
+                break;
+            }
+            let Ok(output) = self.process.output.try_recv() else { return false };
+            self.accept(output, context);
+        }
+        true
+    }
+
+    fn accept(&mut self, output: ChildOutput, context: &mut Context<'_>) {
+        match output {
+            ChildOutput::Stdout(bytes) => self.stdio.write_stdout(&bytes, context),
+            ChildOutput::Stderr(bytes) => self.stdio.write_stderr(&bytes, context),
+            ChildOutput::Closed => self.finish(context),
+        }
+    }
+
+    fn finish(&mut self, context: &mut Context<'_>) {
+        let stopwatch = Stopwatch::start();
+        while stopwatch.elapsed() < EXIT_TIME_MAX {
+            match self.process.output.recv_timeout(TICK) {
+                Ok(output) => self.accept(output, context),
+                Err(std::sync::mpsc::RecvTimeoutError::Disconnected)
+                    if self.process.exit_status().is_some() =>
+                {
+                    break;
+                }
+                Err(_) => std::thread::sleep(TICK),
+            }
+        }
+        let what = match self.process.exit_status().map(|status| status.code().ok_or(status)) {
+            Some(Ok(code)) => format!("exited with code {code}"),
+            Some(Err(status)) => format!("was ended ({status})"),
+            None => "closed stdout".to_owned(),
+        };
+        self.stdio.crash(&what, context);
+    }
+}

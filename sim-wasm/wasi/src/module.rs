@@ -1,0 +1,109 @@
+//! Checks that a file is a WASI program that can be a node, before any runtime sees it.
+
+use crate::runtime::ARGUMENTS_MAX;
+use wasmparser::{Encoding, ExternalKind, FuncType, Import, Parser, Payload, TypeRef, ValType};
+
+pub const MODULE_BYTES_MAX: usize = 64 * 1024 * 1024;
+
+pub const IMPORT_MODULE: &str = "wasi_snapshot_preview1";
+pub const START: &str = "_start";
+pub const MEMORY: &str = "memory";
+
+const TARGETS: &str =
+    "Build it for WASI preview 1: GOOS=wasip1 GOARCH=wasm in Go, or --target wasm32-wasip1 in Rust and C.";
+const THREADS: &str = "it uses threads, and a simulated node has only one. Build it for wasm32-wasip1, or test it as a native program.";
+
+/// Returns whether a file begins like WebAssembly.
+#[must_use]
+pub fn is_module(bytes: &[u8]) -> bool {
+    bytes.starts_with(b"\0asm")
+}
+
+/// Returns the names of the imported functions in order, or why the module can't run.
+pub fn inspect(bytes: &[u8]) -> Result<Vec<String>, String> {
+    if bytes.len() > MODULE_BYTES_MAX {
+        return Err(format!(
+            "it is larger than {} MB. Build it without debug information.",
+            MODULE_BYTES_MAX >> 20
+        ));
+    }
+    if !is_module(bytes) {
+        return Err(format!("it isn't WebAssembly. {TARGETS}"));
+    }
+    let mut outline = ModuleOutline::default();
+    for payload in Parser::new(0).parse_all(bytes) {
+        match payload.map_err(damaged)? {
+            Payload::Version { encoding: Encoding::Component, .. } => {
+                return Err(format!("it is a component for WASI preview 2. {TARGETS}"));
+            }
+            payload => outline.add(payload).map_err(damaged)?,
+        }
+    }
+    outline.function_names()
+}
+
+pub fn damaged(error: impl std::fmt::Display) -> String {
+    format!("it is damaged, or needs a feature of WebAssembly that Netsplit lacks ({error}).")
+}
+
+#[derive(Default)]
+struct ModuleOutline<'a> {
+    types: Vec<FuncType>,
+    imports: Vec<Import<'a>>,
+    exports: Vec<(&'a str, ExternalKind)>,
+    shares_memory: bool,
+    runs_at_load: bool,
+}
+
+impl<'a> ModuleOutline<'a> {
+    fn add(&mut self, payload: Payload<'a>) -> wasmparser::Result<()> {
+        match payload {
+            Payload::TypeSection(types) => {
+                self.types = types.into_iter_err_on_gc_types().collect::<Result<_, _>>()?
+            }
+            Payload::ImportSection(imports) => {
+                self.imports = imports.into_iter().collect::<Result<_, _>>()?
+            }
+            Payload::ExportSection(exports) => {
+                for export in exports {
+                    self.exports.push(export.map(|export| (export.name, export.kind))?);
+                }
+            }
+            Payload::MemorySection(memories) => {
+                for memory in memories {
+                    self.shares_memory |= memory?.shared;
+                }
+            }
+            Payload::StartSection { .. } => self.runs_at_load = true,
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn function_names(&self) -> Result<Vec<String>, String> {
+        let is_shared = |import: &Import<'_>| matches!(import.ty, TypeRef::Memory(memory) if memory.shared);
+        if self.shares_memory || self.imports.iter().any(is_shared) {
+            return Err(THREADS.to_owned());
+        }
+        if let Some(Import { module, name, .. }) = self.imports.iter().find(|import| !self.is_wasi(import)) {
+            let name: String = format!("{module}.{name}").chars().take(80).collect();
+            return Err(format!("it imports {name:?}, which is no function of WASI. {TARGETS}"));
+        }
+        let needed = [(START, ExternalKind::Func), (MEMORY, ExternalKind::Memory)];
+        if self.runs_at_load || !needed.iter().all(|export| self.exports.contains(export)) {
+            return Err(format!("it is a library, or has no main function for WASI. {TARGETS}"));
+        }
+        Ok(self.imports.iter().map(|import| import.name.to_owned()).collect())
+    }
+
+    /// Every function of WASI takes integers, and returns an error number or nothing.
+    fn is_wasi(&self, import: &Import<'_>) -> bool {
+        let TypeRef::Func(index) = import.ty else { return false };
+        import.module == IMPORT_MODULE
+            && self.types.get(index as usize).is_some_and(|signature| {
+                signature.params().len() <= ARGUMENTS_MAX
+                    && signature.params().iter().all(|kind| matches!(kind, ValType::I32 | ValType::I64))
+                    && matches!(signature.results(), [] | [ValType::I32])
+            })
+    }
+}
