@@ -122,7 +122,7 @@ test("the element takes heights only from its own frame, and clamps them", async
   const expectHeight = (height) => expect(page.locator("netsplit-demo iframe")).toHaveAttribute("height", height);
   await page.setViewportSize({ width: 390, height: 2000 });
   await page.locator("iframe[height='900']").waitFor();
-  const cases = [[stranger, 400, "770"], [page, 400, "770"], [frame, "400", "770"], [frame, NaN, "770"], [frame, 1e9, "1200"], [frame, -5, "320"]];
+  const cases = [[stranger, 400, "900"], [page, 400, "900"], [frame, "400", "900"], [frame, NaN, "900"], [frame, 1e9, "1200"], [frame, -5, "320"]];
   for (const [sender, wanted, expected] of cases) {
     await post(sender, () => ({ to: top }), page, { subject: "lti.frameResize", height: wanted });
     await expectHeight(expected);
