@@ -102,8 +102,10 @@ fn copy(mut stream: impl Read, send: impl Fn(Vec<u8>) -> bool) {
 
 /// A child and all processes that it starts. The group's leader is a shell that kills it when its stdin ends. That also happens
 /// if Netsplit itself is killed.
-#[cfg(unix)]
-pub struct ProcessGroup(Child);
+pub struct ProcessGroup {
+    #[cfg(unix)]
+    leader: Child,
+}
 
 #[cfg(unix)]
 impl ProcessGroup {
@@ -114,7 +116,7 @@ impl ProcessGroup {
         shell.args(["-c", "trap '' HUP; read line; kill -s KILL 0"]).process_group(0);
         let leader = shell.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn()?;
         command.process_group(leader.id().cast_signed());
-        Ok(Self(leader))
+        Ok(Self { leader })
     }
 
     pub fn set_paused(&self, is_paused: bool) {
@@ -123,7 +125,7 @@ impl ProcessGroup {
 
     /// The leader is never reaped before the end, so its ID can't name another group.
     fn signal(&self, signal: rustix::process::Signal) {
-        let _ = rustix::process::kill_process_group(rustix::process::Pid::from_child(&self.0), signal);
+        let _ = rustix::process::kill_process_group(rustix::process::Pid::from_child(&self.leader), signal);
     }
 }
 
@@ -131,18 +133,15 @@ impl ProcessGroup {
 impl Drop for ProcessGroup {
     fn drop(&mut self) {
         self.signal(rustix::process::Signal::KILL);
-        let _ = self.0.wait();
+        let _ = self.leader.wait();
     }
 }
 
 /// On Windows, only the child itself is ended, and a pause only holds back its messages.
 #[cfg(not(unix))]
-pub struct ProcessGroup;
-
-#[cfg(not(unix))]
 impl ProcessGroup {
     fn for_command(_: &mut Command) -> io::Result<Self> {
-        Ok(Self)
+        Ok(Self {})
     }
 
     pub fn set_paused(&self, _: bool) {}

@@ -102,15 +102,19 @@ const MISBEHAVIOURS: &[(&str, &str)] = &[
     ),
     (
         "(loop (call $print (i32.const 2) (i32.const 300) (i32.const 60000)) (br 0))",
-        "the program writes to stderr without end",
+        "the program writes without end",
     ),
     (
         "(call $init) (loop (call $print (i32.const 1) (i32.const 200) (i32.const 51)) (br 0))",
-        "doesn't read its messages",
+        "50000 messages and timers under way",
     ),
     (
         "(loop (call $print (i32.const 1) (i32.const 1000) (i32.const 60000)) (br 0))",
         "it is longer than 256 kB",
+    ),
+    (
+        "(memory.fill (i32.const 0) (i32.const 10) (i32.const 65536)) (loop (call $print (i32.const 1) (i32.const 300) (i32.const 60000)) (br 0))",
+        "the program writes without end",
     ),
     ("(drop (memory.grow (i32.const 5000)))", "needs more than 256 MB of memory"),
     ("(call $recurse)", "the program overflowed its stack"),

@@ -15,7 +15,7 @@ const NODE_MEMORY_MAX: usize = 256 * 1024 * 1024;
 
 /// A guest that exceeds one of these without waiting is in an endless loop.
 const CALLS_PER_INPUT_MAX: u32 = 1_000_000;
-const LOG_BYTES_PER_INPUT_MAX: usize = 32 * 1024 * 1024;
+const OUTPUT_BYTES_PER_INPUT_MAX: usize = 32 * 1024 * 1024;
 
 /// Time is frozen while a guest computes, so a loop that watches the clock would never end. A guest therefore rests after
 /// this many calls that achieve nothing. Ordinary Go makes several hundred in a row.
@@ -157,7 +157,7 @@ impl RunningGuest {
     fn run(&mut self, functions: &[SystemFunction], context: &mut Context<'_>) -> Result<(), GuestEnd> {
         let (was_initialised, unread) = (self.system.stdio.is_initialised(), self.system.stdio.stdin.len());
         self.guest.refuel();
-        (self.system.idle_calls, self.system.log_bytes) = (0, 0);
+        (self.system.idle_calls, self.system.output_bytes) = (0, 0);
         let wakes_at = self.run_until_it_waits(functions, context)?;
         if self.system.stdio.stdin.len() != unread {
             self.read_at = context.now;
@@ -189,9 +189,9 @@ impl RunningGuest {
                 return Ok(None);
             } else if self.is_resting || context.effects.len() > EFFECTS_PER_INPUT_MAX {
                 return Ok(Some(context.now + REST));
-            } else if self.system.log_bytes > LOG_BYTES_PER_INPUT_MAX {
-                let message = "the program writes to stderr without end".to_owned();
-                self.system.stdio.abort(message, "Look for a loop that logs and never waits.", context);
+            } else if self.system.output_bytes > OUTPUT_BYTES_PER_INPUT_MAX {
+                let message = "the program writes without end".to_owned();
+                self.system.stdio.abort(message, "Look for a loop that prints and never waits.", context);
                 return Ok(None);
             }
             let result = match self.system.call(functions[call.import], &call, &mut *self.guest, context) {

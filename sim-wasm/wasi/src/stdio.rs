@@ -192,10 +192,13 @@ fn quote(line: &str) -> String {
     line.chars().take(QUOTED_CHARS_MAX).map(|next| if next.is_control() { ' ' } else { next }).collect()
 }
 
-/// Adds bytes to a buffer, and removes its complete lines. A line also ends when it exceeds `bytes_max`.
+/// Adds bytes to a buffer, and removes its complete lines, except empty ones. A line also ends when it exceeds `bytes_max`.
 fn take_lines(buffer: &mut Vec<u8>, bytes: &[u8], bytes_max: usize) -> Vec<String> {
     let mut lines = Vec::new();
     for part in bytes.split_inclusive(|byte| *byte == b'\n') {
+        if buffer.is_empty() && part == b"\n" {
+            continue;
+        }
         buffer.extend_from_slice(part);
         if part.ends_with(b"\n") || buffer.len() > bytes_max {
             lines.push(String::from_utf8_lossy(buffer).trim_end_matches(['\n', '\r']).to_owned());

@@ -136,12 +136,10 @@ impl CallInProgress<'_, '_> {
         }
         match self.descriptor()?.kind {
             DescriptorKind::Stdout => self.state.stdio.write_stdout(&bytes, self.context),
-            DescriptorKind::Stderr => {
-                self.state.log_bytes += bytes.len();
-                self.state.stdio.write_stderr(&bytes, self.context);
-            }
+            DescriptorKind::Stderr => self.state.stdio.write_stderr(&bytes, self.context),
             _ => self.write_file(&bytes, offset)?,
         }
+        self.state.output_bytes += bytes.len();
         self.report_transfer(offset, bytes.len())
     }
 

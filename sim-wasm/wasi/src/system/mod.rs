@@ -79,7 +79,7 @@ pub struct SystemState {
     pub stdio: StdioProtocol,
     /// The calls since the last input or output that achieved nothing.
     pub idle_calls: u32,
-    pub log_bytes: usize,
+    pub output_bytes: usize,
     arguments: Arc<[String]>,
     random: u64,
     descriptors: BTreeMap<u32, Descriptor>,
@@ -95,7 +95,7 @@ impl SystemState {
         Self {
             stdio: StdioProtocol::new(context),
             idle_calls: 0,
-            log_bytes: 0,
+            output_bytes: 0,
             arguments,
             random: context.seed,
             descriptors: descriptors::at_start(),
