@@ -161,6 +161,7 @@ impl Player {
 
     /// Handles one frame. If `in_steps`, the cursor jumps from event to event instead of gliding.
     pub fn tick(&self, elapsed_ms: f64, in_steps: bool) {
+        self.playback().latest_picture.borrow_mut().stays_ms -= elapsed_ms;
         if self.change(|playback| playback.tick(elapsed_ms, in_steps)) {
             self.pause();
         }

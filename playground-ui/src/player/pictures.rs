@@ -15,12 +15,17 @@ pub enum PictureBox {
     Hidden,
 }
 
+/// While the run plays, a picture stays at least this long. Nobody can follow faster changes, and painting them costs frames.
+const SHOWN_MS_MIN: f64 = 200.0;
+
 /// Several components ask for the picture in every frame, but it is merged only once per change.
 #[derive(Default)]
 pub(super) struct LatestPicture {
     /// The revision of the run, and the version of its picture.
     key: Option<(u32, usize)>,
     data: Option<Rc<Value>>,
+    /// The real time until it may change again.
+    pub stays_ms: f64,
 }
 
 impl Player {
@@ -50,10 +55,12 @@ impl Player {
         let (playback, events) = (self.playback(), self.cursor().events);
         let (history, mut latest) = (&playback.index.pictures, playback.latest_picture.borrow_mut());
         let key = Some((playback.revision, history.version(events)));
-        if latest.key != key && self.has_picture_box() {
+        let is_due = latest.stays_ms <= 0.0 || !self.is_playing();
+        if latest.key != key && is_due && self.has_picture_box() {
             let data = history.data(playback.trace(), events);
             if data.as_ref() != latest.data.as_deref() {
                 latest.data = data.map(Rc::new);
+                latest.stays_ms = SHOWN_MS_MIN;
             }
             latest.key = key;
         }

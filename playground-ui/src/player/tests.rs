@@ -69,3 +69,29 @@ fn the_clock_of_a_silent_live_cluster_does_not_race() {
     player.seek(Time::from_ms(100));
     assert_eq!(play_on(&player), (2_500, true));
 }
+
+#[test]
+fn a_playing_picture_stays_for_a_moment_and_a_paused_one_is_exact() {
+    let player = crashing_cluster();
+    let frame = |(event, ms, text)| protocol::PictureFrame {
+        event: EventId(event),
+        at: Time::from_ms(ms),
+        source: None,
+        part: Some(trace::Value::text(text)),
+    };
+    player.add_pictures([(0, 10, "first"), (2, 50, "second")].map(frame).into());
+    let shows = |text| player.picture().is_some_and(|data| data.to_json().contains(text));
+    let play_from = |ms| {
+        player.seek(Time::from_ms(ms));
+        player.play();
+    };
+    play_from(20);
+    assert!(shows("first"));
+    play_from(60);
+    assert!(shows("first"));
+    player.tick(250.0, false);
+    assert!(shows("second"));
+    player.seek(Time::from_ms(20));
+    player.pause();
+    assert!(shows("first"));
+}

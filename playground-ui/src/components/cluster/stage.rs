@@ -68,7 +68,7 @@ pub fn ClusterStage(props: &ClusterViewProps) -> Html {
     if props.on_split.is_some() {
         state.show_all_links();
     }
-    let ring = player.picture().map(|data| ring_order(&data)).unwrap_or_default();
+    let ring = use_player(player, Player::picture).map(|data| ring_order(&data)).unwrap_or_default();
     let layout = use_memo(
         (player.clone(), revision, state.groups.clone(), size, ring),
         |(player, _, groups, size, ring)| {
