@@ -24,7 +24,8 @@ def start_fault(kind: str, nodes: list) -> Any:
     """Starts one fault, and returns a function that ends it."""
     node = random.choice(nodes)
     if kind == "partition":
-        shapes = ["one", "minority-third", "majority", "ring"] if len(nodes) > 2 else ["one"]
+        # In a small cluster, the later shapes would cut no link.
+        shapes = ["one"] + ["minority-third", "majority"] * (len(nodes) > 2) + ["ring"] * (len(nodes) > 3)
         cut = net.partition(random.choice(shapes))
         return lambda: net.heal(cut)
     if kind == "kill":
@@ -54,7 +55,11 @@ async def nemesis(kind: str, nodes: list, interval: int, until: int) -> None:
     while now() < until and (len(nodes) > 1 or kind != "partition"):
         end_fault = start_fault(kind, nodes)
         await sleep(min(random.randint(1, 2 * interval), until - now()))
-        end_fault()
+        try:
+            end_fault()
+        except ValueError:
+            # The workload ends all faults after its last request, which can be just before `until`.
+            return
         await sleep(random.randint(1, 2 * interval))
 
 

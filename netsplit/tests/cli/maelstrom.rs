@@ -98,6 +98,19 @@ fn the_figures_are_those_of_maelstrom_and_every_fault_happens() {
 }
 
 #[test]
+fn all_faults_together_work_in_clusters_of_any_size() {
+    let folder = UserFolder::empty("all-faults");
+    folder.write("node.py", SINGLE_NODE);
+    let faults = "--nemesis partition,kill,pause,clock,loss,duplicate,reorder --nemesis-interval 0.2";
+    for nodes in 1..=6 {
+        let test = format!(
+            "test -w echo --bin node.py --node-count {nodes} --time-limit 4 --rate 20 {faults} --seeds 8"
+        );
+        folder.expect(&test, 0, "The test passed with all 8 seeds.");
+    }
+}
+
+#[test]
 fn options_that_make_no_sense_are_refused() {
     let folder = UserFolder::empty("test-options");
     folder.write("node.py", "");
