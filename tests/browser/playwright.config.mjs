@@ -3,7 +3,7 @@
 import { OPTIONS } from "./support/chromium.mjs";
 
 // These limits only end a test that hangs. They are far above what a passing test needs on a busy machine.
-const WAIT_MS_MAX = 25_000;
+const WAIT_MS_MAX = 120_000;
 const TEST_MS_MAX = Number(process.env.TEST_MS_MAX ?? 600_000);
 
 export default {

@@ -24,7 +24,7 @@ function measure(presenter) {
   return {
     text: size(presenter.querySelector(".cluster-caption")),
     labels: Math.min(...[...presenter.querySelectorAll(".glyph-row")].map(size)),
-    data: Math.min(...[...presenter.querySelectorAll(".d-name")].map(size)),
+    data: Math.min(...[...presenter.querySelectorAll(".d-label")].map(size)),
     overflow: presenter.scrollHeight - innerHeight + presenter.scrollWidth - innerWidth,
   };
 }
@@ -33,6 +33,7 @@ const assertReadable = (page) =>
   expect(async () => {
     const sizes = await part(page, "presenter").evaluate(measure);
     assert.ok(sizes.text >= 26.6 && sizes.labels >= 16 && sizes.labels < Infinity && sizes.overflow === 0, JSON.stringify(sizes));
+    // A picture may have no labels yet.
     assert.ok(sizes.data >= 16, JSON.stringify(sizes));
   }).toPass();
 
@@ -50,7 +51,8 @@ for (const slug of sample(demos, 4, "demos/")) {
 
 test("a 4:3 screen shows the picture, and V changes to the cluster", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}${SLOWLY}&step=2`);
-  await expect(part(page, "drawing")).toBeVisible();
+  await expect(part(page, "drawing").locator(".d-label").first()).toBeVisible();
+  await assertReadable(page);
   await expect(part(page, "stage")).toHaveCSS("opacity", "0");
   await press(page, "v");
   await expect(part(page, "drawing")).toBeHidden();
