@@ -23,7 +23,7 @@ const EFFECTS_PER_TURN_MAX: usize = 1_000;
 const WAKE_TOKEN: u64 = 0;
 const INIT_TOKEN: u64 = 1;
 
-/// What the nodes of a run share.
+/// The nodes of a run share this state.
 struct ChildCluster {
     command: ChildCommand,
     /// Gets the nodes that have new output.
@@ -150,7 +150,7 @@ impl Drop for ChildNode {
 }
 
 impl RunningChild {
-    /// As in Maelstrom, the test begins when all nodes are ready. Simulated time stands still until then.
+    /// As in Maelstrom, the test begins when all nodes are ready. Simulated time is paused until then.
     fn wait_for_init(&mut self, context: &mut Context<'_>) {
         self.write();
         let stopwatch = Stopwatch::start();

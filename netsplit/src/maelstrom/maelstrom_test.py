@@ -99,5 +99,6 @@ def show_figures(stats: dict, count: int, latencies: dict) -> None:
     for quantile, name in QUANTILES.items():
         if quantile in latencies:
             figure(f"stable latency, {name}", latencies[quantile], "ms")
-    for name, field in [("succeeded", "ok_count"), ("failed", "fail_count"), ("with an unknown outcome", "info_count")]:
-        figure(f"operations {name}" if field == "info_count" else f"operations that {name}", stats[field])
+    figure("operations that succeeded", stats["ok_count"])
+    figure("operations that failed", stats["fail_count"])
+    figure("operations with an unknown outcome", stats["info_count"])

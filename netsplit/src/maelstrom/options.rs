@@ -22,7 +22,7 @@ const RATE_MAX: f64 = 100_000.0;
 
 #[derive(Debug, clap::Args)]
 pub struct TestOptions {
-    /// What the clients do, and how the result is checked
+    /// The requests of the clients, with their check
     #[arg(short, long, default_value = "lin-kv")]
     pub workload: MaelstromWorkload,
     /// Your program: a WASI module, a Python file, or any executable

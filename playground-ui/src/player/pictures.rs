@@ -15,7 +15,7 @@ pub enum PictureBox {
     Hidden,
 }
 
-/// While the run plays, a picture stays at least this long. Nobody can follow faster changes, and painting them costs frames.
+/// While the run plays, a picture stays at least this long. Faster changes are hard to read, and cost frames.
 const SHOWN_MS_MIN: f64 = 200.0;
 
 /// Several components ask for the picture in every frame, but it is merged only once per change.

@@ -1,4 +1,4 @@
-//! What the rest of the crate needs from a WebAssembly runtime.
+//! The interface of a WebAssembly runtime.
 
 use crate::errno::Errno;
 use std::ops::Range;
