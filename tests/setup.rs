@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const UTILITIES: &str = "awk basename bash cat chmod cmp cp dirname find grep gzip head mkdir mktemp mv rm sed sh sha256sum tail tar tee tr";
+const UTILITIES: &str = "awk basename bash cat chmod cmp cp dirname find grep gzip head mkdir mktemp mv rm sed sh sha256sum tail tar tee touch tr";
 
 struct FakeMachine {
     root: PathBuf,
@@ -34,6 +34,8 @@ impl FakeMachine {
             machine.install(program, &format!("echo {program} $*"));
         }
         machine.install("node", "echo v20.1.0; echo $CHROMIUM");
+        machine.install("go", "echo go version go1.22.0");
+        machine.shell("mkdir -p tests/guests; touch tests/guests/build.sh");
         machine.install("trunk", "echo trunk 1.2.3");
         machine.install("wasm-bindgen", "echo wasm-bindgen 4.5.6");
         machine
@@ -155,5 +157,16 @@ fn a_failed_installation_of_npm_packages_stops_every_command() {
 #[test]
 fn all_stages_run_and_a_failed_one_fails_the_command() {
     let machine = FakeMachine::equipped("stages", "ID=fedora");
-    machine.expect("test", 1, &["--- fmt", "--- lint", "--- unit", "--- browser", "5 passed, 6 failed"]);
+    machine.expect("test", 1, &["--- fmt", "--- lint", "--- unit", "--- browser", "5 passed, 7 failed"]);
+}
+
+#[test]
+fn sources_count_as_new_only_after_another_checkout_has_used_the_cache() {
+    let machine = FakeMachine::equipped("checkouts", "ID=fedora");
+    machine.expect("clippy", 0, &[]);
+    machine.shell("touch -t 200001010000 lib.rs old");
+    machine.expect("clippy", 0, &[]);
+    machine.shell("[ ! lib.rs -nt old ]; echo elsewhere >.cache/netsplit/last-checkout");
+    machine.expect("clippy", 0, &[]);
+    machine.shell("[ lib.rs -nt old ]");
 }

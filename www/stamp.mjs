@@ -8,10 +8,12 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { fileHash } from "./browser/file-hash.js";
 import { singleFileTemplate } from "./single/template.mjs";
+import { bundleWorker } from "./worker/bundle.mjs";
 
 const staging = process.env.TRUNK_STAGING_DIR;
 if (!staging) throw new Error("www/stamp.mjs is run by Trunk, see Trunk.toml");
 
+bundleWorker(staging);
 const files = readdirSync(staging, { recursive: true })
   .filter((name) => statSync(join(staging, name)).isFile())
   .map((name) => name.replaceAll(sep, "/"))

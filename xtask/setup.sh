@@ -86,8 +86,19 @@ has_rust() {
   done
 }
 
+# Cargo takes a file that is older than a build as unchanged, even if another checkout made that build. So a checkout
+# that takes over the cache marks its sources as new.
+claim_cache() {
+  local stamp="$cache/last-checkout"
+  [ "$(cat "$stamp" 2>/dev/null)" != "$PWD" ] || return 0
+  mkdir -p "$cache"
+  find . -name node_modules -prune -o -name '*.rs' -exec touch {} +
+  echo "$PWD" >"$stamp"
+}
+
 need_rust() {
   need_programs rustup cc
+  claim_cache
   local channel part flags=()
   channel=$(read_pin rust-toolchain.toml '^channel = "\(.*\)"')
   if has_rust "$channel"; then return; fi

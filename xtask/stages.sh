@@ -2,7 +2,7 @@
 # `./dev test`. Every stage is a `./dev` command of its own, so that each can be run alone. Stages run in two lanes,
 # because linking and browsers often leave a core idle.
 
-STAGES="fmt clippy tidy unit verify clippy-wasm lint build browser journeys archive"
+STAGES="fmt clippy tidy unit verify clippy-wasm compiler lint build browser journeys archive"
 
 elapsed() { printf '%dm%02ds' $(($1 / 60)) $(($1 % 60)); }
 
@@ -10,7 +10,7 @@ elapsed() { printf '%dm%02ds' $(($1 / 60)) $(($1 % 60)); }
 count_results() {
   local name=$1 log=$2 code=$3
   case "$name" in
-    unit) awk '/^test result:/ { p += $4; f += $6; s += $8 } END { print p + 0, f + 0, s + 0 }' "$log" ;;
+    unit | compiler) awk '/^test result:/ { p += $4; f += $6; s += $8 } END { print p + 0, f + 0, s + 0 }' "$log" ;;
     archive | verify | browser | journeys)
       awk '/^[0-9]+ passed, [0-9]+ failed/ { p = $1; f = $3; s = $5 } END { print p + 0, f + 0, s + 0 }' "$log"
       ;;
@@ -53,6 +53,7 @@ native_lane() {
   unit_stage
   stage verify --cache "$cache/verified"
   stage clippy-wasm
+  stage compiler
 }
 
 site_lane() {
@@ -74,8 +75,9 @@ print_summary() {
 
 test_all() {
   need_programs rustup cc node npm
-  # Both lanes need Rust, and only one may install it.
+  # Both lanes need these, and only one may install them.
   need_rust
+  need_wasi_compilers
   logs=$(mktemp -d)
   trap 'rm -rf "$logs"' EXIT
   # A lane in the background ignores Ctrl-C.

@@ -4,6 +4,7 @@
 mod browser;
 mod engine;
 mod histories;
+mod modules;
 mod peers;
 mod programs;
 mod python;
@@ -42,6 +43,7 @@ enum BenchmarkName {
     Search,
     Histories,
     Peers,
+    Modules,
     Browser,
 }
 
@@ -53,6 +55,7 @@ impl BenchmarkName {
             Self::Search => search::row().map(|row| vec![row]),
             Self::Histories => histories::rows(),
             Self::Peers => peers::rows(),
+            Self::Modules => modules::rows(),
             Self::Browser => browser::rows(),
         }
     }

@@ -16,7 +16,7 @@ pub mod files;
 mod init;
 pub mod judging;
 mod list;
-mod maelstrom;
+pub mod maelstrom;
 pub mod mutate;
 pub mod new;
 mod operation_chart;

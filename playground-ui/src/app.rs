@@ -3,7 +3,8 @@
 use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_theme_root, use_unload_warning};
 use crate::pages::{
-    CoursePage, DemoList, DemoPage, Home, NotFound, ProjectsPage, SandboxPage, TaskPage, TrackPage,
+    CoursePage, DemoList, DemoPage, FinishedRunPage, Home, NotFound, ProjectsPage, SandboxPage, TaskPage,
+    TrackPage,
 };
 use crate::route::Route;
 use crate::services::AppServices;
@@ -38,6 +39,7 @@ fn render_route(route: Route) -> Html {
         Route::Demos => html! { <DemoList key="demos" /> },
         Route::Demo { slug } => html! { <DemoPage key={slug.clone()} slug={slug.clone()} /> },
         Route::Sandbox => html! { <SandboxPage key="sandbox" /> },
+        Route::FinishedRun => html! { <FinishedRunPage key="finished-run" /> },
         Route::Track { track } => {
             let key = track.clone();
             html! { <TrackPage {key} {track} /> }

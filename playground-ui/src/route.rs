@@ -21,6 +21,8 @@ pub enum Route {
     Demo { slug: String },
     #[at("/sandbox")]
     Sandbox,
+    #[at("/run")]
+    FinishedRun,
     #[at("/:track")]
     Track { track: String },
     #[at("/:track/:task")]

@@ -1,5 +1,4 @@
 // A broadcast for the start of `netsplit init --language go`. It resends until a peer confirms.
-// With the argument "gives-up", it has a bug: it stops after three attempts.
 package main
 
 import (
@@ -9,28 +8,46 @@ import (
 	"time"
 )
 
+// The linker or an argument can plant a bug. With "gives-up", a node stops after three attempts.
+// With "trusts", it stops after six attempts during which it heard from the peer. Few runs show that.
+var bug string
+
 func main() {
-	node, givesUp := NewNode(), slices.Contains(os.Args, "gives-up")
+	if len(os.Args) > 1 {
+		bug = os.Args[1]
+	}
+	node := NewNode()
+	attemptsMax := 3
+	if bug == "trusts" {
+		attemptsMax = 6
+	}
 	var lock sync.Mutex
 	values := []any{}
 	confirmed := map[[2]any]bool{}
+	heard := map[string]int{}
 	locked := func(kind string, handler func(Message)) {
 		node.Handle(kind, func(msg Message) {
 			lock.Lock()
 			defer lock.Unlock()
+			heard[msg.Src]++
 			handler(msg)
 		})
 	}
 	spread := func(peer string, value any) {
-		for attempt := 0; attempt < 3 || !givesUp; attempt++ {
+		for attempts := 0; attempts < attemptsMax; {
 			lock.Lock()
-			isDone := confirmed[[2]any{peer, value}]
+			isDone, heardBefore := confirmed[[2]any{peer, value}], heard[peer]
 			lock.Unlock()
 			if isDone {
 				return
 			}
 			node.Send(peer, Body{"type": "copy", "value": value})
 			time.Sleep(400 * time.Millisecond)
+			lock.Lock()
+			if bug == "gives-up" || bug == "trusts" && heard[peer] > heardBefore {
+				attempts++
+			}
+			lock.Unlock()
 		}
 	}
 

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { nativeDigests, program } from "../browser/support/course.mjs";
 import { temporaryFolder } from "../browser/support/folders.mjs";
+import { BROADCAST, dropFiles, guest, guestPath, nativeRuns } from "../browser/support/guests.mjs";
 import { dist, executable } from "../browser/support/paths.mjs";
 import { CODE, ECHO, ELECTION, electLeader, pressRun, setProgram, solveEcho } from "./steps.mjs";
 
@@ -42,9 +43,8 @@ async function hasOfflineCopy() {
 }
 
 // The page shows the digest of each scenario's first seed.
-async function compareDigests(tab, source, rows) {
+async function compareDigests(tab, rows) {
   assert.notEqual(rows.length, 0);
-  await setProgram(tab, source);
   await pressRun(tab);
   for (const { scenario, seed, digest } of rows) {
     const row = `[data-scenario="${scenario}"][data-seed="${seed}"]`;
@@ -85,7 +85,8 @@ export const site = {
     const output = execFileSync(executable("NETSPLIT_BIN"), ["run", ECHO, file, "--seed", "1", "--json", "--trace"], { encoding: "utf8" });
     assert.match(output, /hashes \[512, /);
     await tab.open(`${site.url}#/${ECHO}`);
-    await compareDigests(tab, source, JSON.parse(output).runs);
+    await setProgram(tab, source);
+    await compareDigests(tab, JSON.parse(output).runs);
   },
 
   async "a single file keeps the draft and runs a task"({ tab }) {
@@ -102,6 +103,17 @@ for (const task of DIGEST_TASKS) {
   site[`${task} has the digests of the native runner`] = async ({ tab, site }) => {
     await tab.open(`${site.url}#/${task}`);
     const rows = nativeDigests(task, DIGESTS_PER_TASK).filter(({ seed }) => seed === 1);
-    await compareDigests(tab, program(task, "solution"), rows);
+    await setProgram(tab, program(task, "solution"));
+    await compareDigests(tab, rows);
+  };
+}
+
+for (const [name, stage] of [["go.wasm", 2], ["rust.wasm", 3]]) {
+  site[`the module ${name} has the digests of the native runner`] = async ({ tab, site }) => {
+    await tab.open(`${site.url}#/${BROADCAST}?stage=${stage}`);
+    await tab.see(CODE);
+    await tab.evaluate(dropFiles, [guest(name)]);
+    await tab.see("[data-test=module-card]", name);
+    await compareDigests(tab, nativeRuns(guestPath(name), stage));
   };
 }

@@ -14,8 +14,8 @@ const SIMULATOR = "netsplit-worker_bg.wasm";
 // These files grow with the course, and tasks can't run without the simulator. So they are saved together with it.
 const COURSE_FILE = /^generated\/packs\/(\d\d-|search\.)/;
 const LAST_COURSE_FILE = "generated/packs/search.pack";
-// Only someone who edits code needs Ruff, so it is saved only if the editor has loaded it.
-const RUFF_FILE = /^generated\/ruff\./;
+// Few visitors need Ruff or the runtime for WASI modules, so each is saved only if the page has loaded it.
+const OPTIONAL_FILE = /^(generated\/ruff\.|netsplit-runtime)/;
 
 const root = new URL("./", location.href).href;
 const build = document.querySelector("meta[name=netsplit-build]").content;
@@ -93,7 +93,7 @@ async function saveFiles() {
   const hasSimulator = await caches.match(root + SIMULATOR, { ignoreVary: true });
   for (const [path, hash] of Object.entries(manifest.files)) {
     const isWanted = hasSimulator || (path !== SIMULATOR && !COURSE_FILE.test(path));
-    if (isWanted && !RUFF_FILE.test(path) && !(await isSaved(path))) await fetchAndSave(cache, path, hash);
+    if (isWanted && !OPTIONAL_FILE.test(path) && !(await isSaved(path))) await fetchAndSave(cache, path, hash);
   }
   if (await isSaved("")) return;
   await saveStartPage(cache);

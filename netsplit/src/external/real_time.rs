@@ -66,10 +66,9 @@ pub fn run_children(
         let shared = Arc::clone(&cluster);
         let create_node =
             move || Box::new(ChildNode { cluster: Arc::clone(&shared), me: None }) as Box<dyn Process>;
-        let program = TaskProgram {
-            spec: spec.clone(),
-            source: judge::register_program("children", Arc::new(create_node)),
-        };
+        let file = protocol::ExternalFile::new("children", &[], &[]);
+        judge::register_program(&file, Ok(Arc::new(create_node)));
+        let program = TaskProgram { spec: spec.clone(), source: file.text() };
         let (stopwatch, mut passed) = (Stopwatch::start(), 0);
         judge::run_paced(&program, scenario, seed, |world| {
             cluster.follow_pauses(world);

@@ -4,16 +4,18 @@ mod options;
 mod scenario;
 
 pub use options::{EXAMPLES, TestOptions};
+pub use scenario::spec;
 
 use crate::external::{self, ChildCommand};
 use crate::judging::{self, with_progress_on};
 use crate::program_paths::ProgramPaths;
 use crate::report::{self, format_diagnostics_in};
+use crate::run::failures::{self, ToldStory};
 use crate::run::program::{self, LocalProgram};
-use crate::run::{failures, run_of};
+use crate::run::{page, run_of};
 use crate::terminal;
-use protocol::TaskSpec;
 use protocol::failure::{ProgramPair, TaskProgram};
+use protocol::{FinishedRun, TaskSpec};
 use scenario::SCENARIO;
 use serde_json::json;
 use std::sync::{Mutex, PoisonError};
@@ -26,11 +28,12 @@ const SEEDS_LISTED_MAX: usize = 10;
 struct SeedsOutcome {
     report: ScenarioReport,
     failed_seeds: Vec<u64>,
+    is_real_time: bool,
 }
 
 /// Returns whether the program passed. Fails if it can't be started, or the options don't fit the workload.
 pub fn command(options: &TestOptions) -> Result<bool, String> {
-    let spec = scenario::spec(options)?;
+    let spec = spec(options)?;
     let (program, outcome) = match read_simulated(options)? {
         Some(program) => {
             let run = |seed| judging::run(&spec, &program.text, SCENARIO, seed);
@@ -56,7 +59,11 @@ pub fn command(options: &TestOptions) -> Result<bool, String> {
         // The error says why no check has a verdict.
         outcome.report.checks.retain(|check| !matches!(check.outcome, Outcome::Unknown { .. }));
     }
-    print(options, &spec, &program, &outcome)?;
+    if !options.trace && !options.open {
+        // Maelstrom's libraries log every message, and nobody sees the logs of this run.
+        outcome.report.diagnostics.retain(|found| !found.message.contains("lines were printed"));
+    }
+    present(options, &spec, &program, &outcome)?;
     Ok(outcome.failed_seeds.is_empty())
 }
 
@@ -90,7 +97,8 @@ fn run_in_real_time(options: &TestOptions, spec: &TaskSpec) -> Result<(LocalProg
     }
     terminal::note(external::REAL_TIME);
     let run = |seed| external::run_children(&command, spec, SCENARIO, seed);
-    let outcome = try_seeds(options, external::RUNS_AT_ONCE, run);
+    let outcome = try_seeds(options, external::RUNS_AT_ONCE, run)
+        .map(|outcome| SeedsOutcome { is_real_time: true, ..outcome });
     let paths = ProgramPaths::single(&options.bin.display().to_string());
     Ok((LocalProgram { text: String::new(), paths }, outcome))
 }
@@ -115,36 +123,45 @@ fn try_seeds(
         seeds.iter().zip(verdicts).filter(|(_, passed)| !passed).map(|(seed, _)| *seed).collect();
     let report =
         kept.into_inner().unwrap_or_else(PoisonError::into_inner).expect("a test has at least one seed");
-    Ok(SeedsOutcome { report, failed_seeds })
+    Ok(SeedsOutcome { report, failed_seeds, is_real_time: false })
 }
 
-fn print(
+fn present(
     options: &TestOptions,
     spec: &TaskSpec,
     program: &LocalProgram,
     outcome: &SeedsOutcome,
 ) -> Result<(), String> {
-    let SeedsOutcome { report, failed_seeds } = outcome;
-    let failing = run_of(report);
-    let story = (options.story && !failing.check.is_empty()).then(|| {
+    let failing = run_of(&outcome.report);
+    let told = (options.story && !failing.check.is_empty()).then(|| {
         let with_source = |source: &str| TaskProgram { spec: spec.clone(), source: source.to_owned() };
         let programs = ProgramPair { own: with_source(&program.text), reference: with_source("") };
         failures::tell_story(&programs, &failing, &program.paths)
     });
-    let story = story.transpose().map_err(|errors| format_diagnostics_in(&program.paths, &errors, None))?;
-    if options.json {
-        let run = report::report_as_json(&program.paths, report, options.trace);
-        let story = story.map(|story| story.json);
-        terminal::print_json(
-            &json!({"passed": report.passed(), "failed_seeds": failed_seeds, "run": run, "story": story}),
-        );
+    let told = told.transpose().map_err(|errors| format_diagnostics_in(&program.paths, &errors, None))?;
+    print(options, &program.paths, outcome, told.as_ref());
+    if !options.open {
         return Ok(());
     }
+    let (report, story) =
+        told.map_or_else(|| (outcome.report.clone(), None), |told| (told.report, Some(told.story)));
+    let program = program.paths.main().to_owned();
+    page::show_finished(&FinishedRun { program, is_real_time: outcome.is_real_time, report, story })
+}
+
+fn print(options: &TestOptions, paths: &ProgramPaths, outcome: &SeedsOutcome, told: Option<&ToldStory>) {
+    let SeedsOutcome { report, failed_seeds, .. } = outcome;
+    if options.json {
+        let (run, story) =
+            (report::report_as_json(paths, report, options.trace), told.map(|told| &told.json));
+        return terminal::print_json(
+            &json!({"passed": report.passed(), "failed_seeds": failed_seeds, "run": run, "story": story}),
+        );
+    }
     let events = if options.trace { report::transcript(&report.trace) } else { String::new() };
-    let story = story.map(|story| format!("\n{}", story.text)).unwrap_or_default();
+    let story = told.map(|told| format!("\n{}", told.text)).unwrap_or_default();
     let verdict = verdict(options.seeds, failed_seeds);
-    terminal::print(&format!("{events}{}{story}\n{verdict}", report::format_report(&program.paths, report)));
-    Ok(())
+    terminal::print(&format!("{events}{}{story}\n{verdict}", report::format_report(paths, report)));
 }
 
 fn verdict(seeds: u32, failed: &[u64]) -> String {

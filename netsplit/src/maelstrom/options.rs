@@ -93,6 +93,9 @@ pub struct TestOptions {
     /// Shrink the failure, and tell it step by step
     #[arg(long, help_heading = "Finding failures")]
     pub story: bool,
+    /// Show the run in the page: write netsplit-run.html, and open it in your browser
+    #[arg(long)]
+    pub open: bool,
     /// Run a Python file as an executable, in real time
     #[arg(long)]
     pub real_time: bool,

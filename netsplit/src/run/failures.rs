@@ -16,7 +16,7 @@ use protocol::{ScenarioInfo, TaskSpec};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use trace::{Diagnostic, Outcome};
+use trace::{Diagnostic, Outcome, ScenarioReport};
 
 fn judged<T: Send>(work: impl Fn() -> Result<T, Vec<Diagnostic>> + Sync) -> Result<T, Vec<Diagnostic>> {
     on_judge_thread(|| guarded(&work))
@@ -164,7 +164,7 @@ fn add_story(
     failing: &FailingRun,
     result: &mut RunResult,
 ) -> Result<Json, RunError> {
-    let ToldStory { text, json, smallest } = tell_story(programs, failing, job.file)?;
+    let ToldStory { text, json, smallest, .. } = tell_story(programs, failing, job.file)?;
     result.text += &text;
     result.shown.get_or_insert(smallest);
     Ok(json)
@@ -174,6 +174,9 @@ pub(crate) struct ToldStory {
     pub text: String,
     pub json: Json,
     pub smallest: FailingRun,
+    /// The report of the smallest run.
+    pub report: ScenarioReport,
+    pub story: Story,
 }
 
 pub(crate) fn tell_story(
@@ -202,7 +205,7 @@ pub(crate) fn tell_story(
     }
     let steps = story.steps.iter().map(|step| json!({"at_us": step.at.0, "text": step.text}));
     let json = json!({"check": failing.check, "reason": story.reason, "steps": steps.collect::<Json>()});
-    Ok(ToldStory { text, json, smallest: smallest.clone() })
+    Ok(ToldStory { text, json, smallest: smallest.clone(), report, story })
 }
 
 #[must_use]

@@ -5,7 +5,7 @@
 
 pub mod failures;
 mod options;
-mod page;
+pub(crate) mod page;
 pub(crate) mod program;
 mod recording;
 mod scenarios;
@@ -21,11 +21,11 @@ use crate::program_paths::ProgramPaths;
 use crate::report::{diagnostics_as_json, format_diagnostics_in};
 use crate::{external, terminal};
 use program::LocalProgram;
-use protocol::TaskSpec;
 use protocol::failure::{FailingRun, ProgramPair};
+use protocol::{FinishedRun, TaskSpec};
 use serde_json::{Value as Json, json};
 use std::path::Path;
-use trace::Diagnostic;
+use trace::{Diagnostic, ScenarioReport};
 use tracks::Task;
 
 /// A program with its task and the options of the command.
@@ -45,6 +45,8 @@ struct RunResult {
     details: Vec<(&'static str, Json)>,
     /// The run that `--open` shows. Its check is empty if none fails.
     shown: Option<FailingRun>,
+    /// The report of that run, if it ran in real time.
+    unrepeatable: Option<ScenarioReport>,
 }
 
 enum RunError {
@@ -97,9 +99,6 @@ fn read_external(task: &Task, path: &Path, options: &RunOptions) -> Result<Optio
         external::read_module(path, &options.arguments)?
     };
     match program {
-        Some(_) if options.open => {
-            Err("--open needs a program in Python, because the page can't run a module.".to_owned())
-        }
         Some(_) => external::expect_project(task).map(|()| program),
         None if options.arguments.is_empty() => Ok(None),
         None => Err(external::NO_ARGUMENTS.to_owned()),
@@ -136,9 +135,24 @@ fn run_once(
         terminal::note(swapping::NOT_SOLVED);
     }
     if let Some(run) = result.shown.filter(|_| options.open) {
-        page::show(task, &job, run, is_first)?;
+        open(&job, run, result.unrepeatable, is_first)?;
     }
     Ok(result.passed)
+}
+
+fn open(
+    job: &RunJob<'_>,
+    run: FailingRun,
+    unrepeatable: Option<ScenarioReport>,
+    is_first: bool,
+) -> Result<(), String> {
+    let Some(report) = unrepeatable else { return page::show(job.task, job, run, is_first) };
+    page::show_finished(&FinishedRun {
+        program: job.file.main().to_owned(),
+        is_real_time: true,
+        report,
+        story: None,
+    })
 }
 
 fn judge(job: &RunJob<'_>) -> Result<RunResult, RunError> {

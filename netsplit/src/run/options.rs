@@ -29,7 +29,7 @@ pub struct RunOptions {
     pub arguments: Vec<String>,
     /// In a project, run any executable as child processes. Such a run can't be replayed
     #[arg(long, requires = "program", help_heading = "Other programs")]
-    #[arg(conflicts_with_all = ["watch", "open", "swap", "story", "seeds", "search", "record", "replay"])]
+    #[arg(conflicts_with_all = ["watch", "swap", "story", "seeds", "search", "record", "replay"])]
     pub real_time: bool,
     /// Run stages 1 to N of a project [default: all stages]
     #[arg(long, value_name = "N")]

@@ -4,9 +4,10 @@
 use super::RunJob;
 use crate::program_paths::ProgramPaths;
 use crate::site::{SiteOption, open_in_browser, single};
-use crate::{course, files, terminal};
+use crate::{course, external, files, terminal};
 use links::FailureLink;
 use protocol::failure::FailingRun;
+use protocol::{ExternalFile, FinishedRun};
 use std::path::Path;
 use tracks::Task;
 
@@ -39,8 +40,19 @@ pub(super) fn show(
         reference: Vec::new(),
     };
     let link = link.encode().ok_or_else(|| too_long(job.file))?;
-    let html =
-        single::html(&SiteOption::default().open()?, &format!("{}?storage=tab&failure={link}", task.id))?;
+    let module = ExternalFile::parse(&own.source).zip(job.options.program.as_deref());
+    let module = module.map(|(file, path)| external::module_bytes(path).map(|bytes| (file.digest, bytes)));
+    write(&format!("{}?storage=tab&failure={link}", task.id), module.transpose()?.as_slice(), starts_browser)
+}
+
+/// Shows a run that the page can't repeat, because it belongs to no task or ran in real time.
+pub fn show_finished(run: &FinishedRun) -> Result<(), String> {
+    let bytes = postcard::to_allocvec(run).map_err(|error| error.to_string())?;
+    write("run?storage=tab", &[(FinishedRun::FILE.to_owned(), bytes)], true)
+}
+
+fn write(route: &str, extras: &[(String, Vec<u8>)], starts_browser: bool) -> Result<(), String> {
+    let html = single::html(&SiteOption::default().open()?, route, extras)?;
     files::write(Path::new(PAGE_FILE), html)?;
     terminal::note(&format!(
         "{PAGE_FILE} shows this run.{}",

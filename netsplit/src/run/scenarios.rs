@@ -73,11 +73,13 @@ pub(super) fn summarize(job: &RunJob<'_>, results: &[ScenarioVerdict]) -> RunRes
     }
     text.extend(results.iter().map(|result| format_result(job, result)));
     let runs = reports().map(|report| report::report_as_json(job.file, report, job.options.trace));
+    let shown = failed().chain(reports()).next();
     RunResult {
         passed: failed().next().is_none(),
         text,
         details: vec![("runs", runs.collect())],
-        shown: failed().chain(reports()).next().map(run_of),
+        shown: shown.map(run_of),
+        unrepeatable: shown.filter(|_| job.options.real_time).cloned(),
     }
 }
 

@@ -42,7 +42,7 @@ pub fn command(options: &SingleOptions) -> Result<bool, String> {
     if let Some(folder) = file.parent().filter(|folder| *folder != "" && !folder.is_dir()) {
         return Err(format!("There is no folder {}.", folder.display()));
     }
-    let html = html(&options.site.open()?, &format!("{page}{query}"))?;
+    let html = html(&options.site.open()?, &format!("{page}{query}"), &[])?;
     files::write(&file, &html)?;
     let megabytes = html.len() as f64 / 1e6;
     terminal::print(&format!("Wrote {} ({megabytes:.1} MB), which opens at {page}.", file.display()));
@@ -64,13 +64,16 @@ fn find_page(name: &str) -> Result<String, String> {
     course::resolve("demo, task or track", &name, &pages).map(str::to_owned)
 }
 
-/// Returns a page that opens at `route`, such as `demo/gossip?step=2`.
-pub fn html(site: &FileTree, route: &str) -> Result<String, String> {
+/// Returns a page that opens at `route`, such as `demo/gossip?step=2`. `extras` are further files for the page, with their paths.
+pub fn html(site: &FileTree, route: &str, extras: &[(String, Vec<u8>)]) -> Result<String, String> {
     let route = route.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
     let template = String::from_utf8_lossy(&read(site, TEMPLATE)?).into_owned();
     let template = template.replacen(ROUTE_SLOT, &format!("data-route=\"#/{route}\""), 1);
     let mut parts = template.split(FILE_SLOT);
     let mut html = parts.next().unwrap_or_default().to_owned();
+    for (path, bytes) in extras {
+        html += &format!("{FILE_SLOT}{path}\">{}</script>\n", Base64::encode_string(&gzip(bytes)?));
+    }
     for part in parts {
         let (path, rest) =
             part.split_once("\">").ok_or_else(|| format!("The site's {TEMPLATE} is damaged."))?;
@@ -83,6 +86,10 @@ fn gzipped(site: &FileTree, path: &str) -> Result<Vec<u8>, String> {
     if let Ok(precompressed) = site.read(&format!("{path}.gz")) {
         return Ok(precompressed.into_owned());
     }
+    gzip(&read(site, path)?)
+}
+
+fn gzip(bytes: &[u8]) -> Result<Vec<u8>, String> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
-    encoder.write_all(&read(site, path)?).and_then(|()| encoder.finish()).map_err(|error| error.to_string())
+    encoder.write_all(bytes).and_then(|()| encoder.finish()).map_err(|error| error.to_string())
 }

@@ -17,8 +17,9 @@ mod several_files;
 mod shell;
 mod site;
 
+use std::io::{BufRead as _, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Child, Command, Stdio};
 
 struct UserFolder(PathBuf);
 
@@ -42,6 +43,16 @@ impl UserFolder {
         let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
         command.args(line.split_whitespace()).current_dir(&self.0).env_clear();
         command
+    }
+
+    /// Starts a command with `--watch`. The function waits for the output of its next run.
+    fn watch(&self, line: &str) -> (Child, impl FnMut() -> String) {
+        let (reader, writer) = std::io::pipe().unwrap();
+        let mut command = self.command(&format!("{line} --watch"));
+        let child =
+            command.stdin(Stdio::null()).stdout(writer.try_clone().unwrap()).stderr(writer).spawn().unwrap();
+        let mut lines = BufReader::new(reader).lines().map(Result::unwrap);
+        (child, move || lines.by_ref().take_while(|line| !line.starts_with("Waiting")).collect())
     }
 
     /// Checks the exit code, and returns standard output followed by standard error.

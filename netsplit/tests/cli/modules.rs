@@ -167,3 +167,43 @@ fn a_file_that_is_no_wasi_program_is_refused_with_advice() {
     folder.expect("run 01-messages/echo node.wasm", 2, "Only projects take");
     folder.expect("init 01-messages/echo --language go", 2, "Only projects take");
 }
+
+#[test]
+fn watch_runs_each_new_build_of_a_module() {
+    let folder = UserFolder::empty("watched-module");
+    let build = |code: u8| {
+        folder.write("new.wasm", module(&format!("(call $exit (i32.const {code}))")));
+        std::fs::rename(folder.0.join("new.wasm"), folder.0.join("node.wasm")).unwrap();
+    };
+    build(3);
+    let (mut child, mut next_output) = folder.watch("run projects/broadcast node.wasm --stage 1");
+    let mut outputs = vec![(3, next_output())];
+    for code in [4, 3, 5, 3] {
+        build(code);
+        outputs.push((code, next_output()));
+    }
+    child.kill().unwrap();
+    child.wait().unwrap();
+    for (code, output) in outputs {
+        assert!(output.contains(&format!("exited with code {code}")), "{output}");
+    }
+}
+
+#[test]
+fn an_unsigned_id_of_64_bits_works_in_init_and_with_a_service() {
+    let folder = UserFolder::empty("large-ids");
+    let send = |to: &str, fields: &str| {
+        let line =
+            format!(r#"{{"src":"n0","dest":"{to}","body":{{{fields},"msg_id":{}}}}}"#, u64::MAX) + "\n";
+        let store = |(at, byte)| format!("(i32.store8 (i32.const {at}) (i32.const {byte}))");
+        (3000..).zip(line.bytes()).map(store).collect::<String>()
+            + &format!("(call $print (i32.const 1) (i32.const 3000) (i32.const {}))", line.len())
+    };
+    let log_input =
+        "(loop (call $receive) (call $print (i32.const 2) (i32.const 1000) (i32.load (i32.const 8))) (br 0))";
+    folder.write(
+        "node.wasm",
+        module(&(send("c0", r#""type":"init_ok""#) + &send("lin-tso", r#""type":"ts""#) + log_input)),
+    );
+    folder.expect(&format!("{ECHO} --trace"), 1, &format!(": {}", u64::MAX));
+}

@@ -1,8 +1,6 @@
 //! Tests `netsplit run`.
 
 use crate::{UserFolder, checkout_file, echo_solution};
-use std::io::{BufRead as _, BufReader};
-use std::process::Stdio;
 
 #[test]
 fn a_program_runs_on_the_seeds_of_the_page_unless_one_is_named() {
@@ -117,14 +115,7 @@ fn a_wrong_name_gets_a_suggestion() {
 fn watch_runs_again_after_a_save_and_survives_a_missing_file() {
     let folder = UserFolder::empty("watch");
     folder.write("mine.py", "pass\n");
-    let (reader, writer) = std::io::pipe().unwrap();
-    let mut command = folder.command("run echo mine.py --watch");
-    let mut child =
-        command.stdin(Stdio::null()).stdout(writer.try_clone().unwrap()).stderr(writer).spawn().unwrap();
-    drop(command);
-    let mut lines = BufReader::new(reader).lines().map(Result::unwrap);
-    let mut next_output =
-        || lines.by_ref().take_while(|line| !line.starts_with("Waiting")).collect::<String>();
+    let (mut child, mut next_output) = folder.watch("run echo mine.py");
     let first = next_output();
     std::fs::remove_file(folder.0.join("mine.py")).unwrap();
     let second = next_output();

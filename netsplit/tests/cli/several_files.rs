@@ -1,7 +1,6 @@
 //! `netsplit run` with a program of several files.
 
 use crate::{UserFolder, checkout_file, echo_solution};
-use std::io::{BufRead as _, BufReader};
 
 #[test]
 fn imports_are_followed_into_files_and_packages() {
@@ -63,14 +62,10 @@ fn a_story_shows_the_lines_of_an_imported_file() {
 fn watch_runs_again_when_an_imported_file_appears_or_changes() {
     let folder = UserFolder::empty("watch-imports");
     folder.write("main.py", format!("import limits\n{}", echo_solution()));
-    let (reader, writer) = std::io::pipe().unwrap();
-    let mut command = folder.command("run echo --watch");
-    let mut child = command.stdout(writer.try_clone().unwrap()).stderr(writer).spawn().unwrap();
-    drop(command);
-    let mut lines = BufReader::new(reader).lines().map(Result::unwrap);
+    let (mut child, mut next_output) = folder.watch("run echo");
     let mut outputs = Vec::new();
     for text in ["1 / 0\n", "size = 1\n", ""] {
-        outputs.push(lines.by_ref().take_while(|line| !line.starts_with("Waiting")).collect::<String>());
+        outputs.push(next_output());
         folder.write("limits.py~", text);
         std::fs::rename(folder.0.join("limits.py~"), folder.0.join("limits.py")).unwrap();
     }

@@ -1,7 +1,7 @@
 //! Saves the program of an open editor, without overwriting what other tabs have saved.
 
 use super::use_storage_revision;
-use crate::store::{Draft, DraftVersions};
+use crate::store::{self, Draft, DraftVersions};
 use std::rc::Rc;
 use tracks::demo::{DEMOS_FOLDER, Demo};
 use yew::prelude::*;
@@ -30,6 +30,11 @@ impl ProgramSlot {
     /// Returns the saved program, or else the starter.
     pub fn text(&self) -> String {
         Draft::load(&self.id).map_or_else(|| self.starter.clone(), |draft| draft.text)
+    }
+
+    /// Returns the program for the nodes, which is a WASI module if the learner has chosen one.
+    pub fn program(&self) -> String {
+        store::module::chosen(&self.id).map_or_else(|| self.text(), |file| file.text())
     }
 }
 

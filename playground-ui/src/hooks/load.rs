@@ -2,9 +2,11 @@
 
 use super::use_storage_revision;
 use crate::content::{self, ContentError};
+use crate::fetch;
 use crate::services::AppServices;
 use crate::state::CourseProgress;
 use crate::store::TaskProgress;
+use protocol::FinishedRun;
 use std::future::Future;
 use std::rc::Rc;
 use tracks::demo::{Demo, DemoCard};
@@ -126,4 +128,14 @@ pub fn use_demo(slug: &str) -> (FetchState<Demo>, Callback<()>) {
 #[hook]
 pub fn use_demo_list() -> (FetchState<Vec<DemoCard>>, Callback<()>) {
     use_load(String::new(), |_| content::demo_list())
+}
+
+/// Only a page that `--open` has written has such a run.
+#[hook]
+pub fn use_finished_run() -> FetchState<FinishedRun> {
+    let (run, _) = use_load(FinishedRun::FILE.to_owned(), |path| async move {
+        let bytes = fetch::bytes(&path).await.map_err(ContentError::FetchFailed)?;
+        postcard::from_bytes(&bytes).map(Rc::new).map_err(|_| ContentError::NotFound)
+    });
+    run
 }

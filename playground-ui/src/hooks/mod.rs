@@ -3,6 +3,7 @@
 mod autosave;
 mod job;
 mod load;
+mod module;
 mod page;
 mod player;
 mod session;
@@ -14,7 +15,10 @@ mod visibility;
 
 pub use autosave::{ProgramSlot, use_autosave};
 pub use job::{ExtraWorker, use_job};
-pub use load::{FetchState, use_course_progress, use_demo, use_demo_list, use_search_index, use_track};
+pub use load::{
+    FetchState, use_course_progress, use_demo, use_demo_list, use_finished_run, use_search_index, use_track,
+};
+pub use module::{ModuleInput, ModuleStatus, use_module_check, use_module_drops};
 pub use page::{HEADING_ID, use_page};
 pub use player::{prefers_reduced_motion, use_clock, use_frames, use_player};
 pub use session::{use_new_session, use_session};

@@ -3,6 +3,7 @@
 mod course;
 mod demo;
 mod demo_list;
+mod finished_run;
 mod home;
 mod inline_demo;
 mod not_found;
@@ -14,6 +15,7 @@ pub use course::CoursePage;
 pub use course::projects::ProjectsPage;
 pub use demo::DemoPage;
 pub use demo_list::DemoList;
+pub use finished_run::FinishedRunPage;
 pub use home::Home;
 pub use not_found::NotFound;
 pub use sandbox::SandboxPage;

@@ -4,7 +4,7 @@
 use super::report::SharedReport;
 use crate::supervisor::{JobOutcome, JobUpdate};
 use protocol::failure::ProgramPair;
-use protocol::{NodePrograms, Response, ScenarioInfo, TaskSpec};
+use protocol::{ExternalFile, NodePrograms, Response, ScenarioInfo, TaskSpec};
 use std::rc::Rc;
 use trace::{Diagnostic, Figure, Origin, Outcome, ScenarioReport, Severity};
 use tracks::{EarlierSolution, Task};
@@ -60,6 +60,10 @@ impl RunConfig {
     /// Returns whether all nodes run only the learner's code, which is required to solve a task.
     pub fn is_unassisted(&self) -> bool {
         self.node_programs == NodePrograms::Learner && self.reference.is_empty()
+    }
+
+    pub fn is_external(&self) -> bool {
+        ExternalFile::parse(&self.program).is_some()
     }
 
     pub fn programs(&self, task: &Task) -> ProgramPair {

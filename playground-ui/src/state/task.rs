@@ -12,7 +12,7 @@ use crate::supervisor::JobUpdate;
 use protocol::SEEDS_PER_RUN;
 use protocol::debug::{CodeLine, DebugQuery};
 use protocol::failure::{FailingRun, RunPlan};
-use protocol::{NodePrograms, Response};
+use protocol::{ExternalFile, NodePrograms, Response};
 use std::rc::Rc;
 use trace::EventId;
 use tracks::EarlierSolution;
@@ -21,6 +21,8 @@ use yew::Reducible;
 #[derive(Debug, Clone, PartialEq)]
 pub struct TaskState {
     pub draft: Draft,
+    /// In a project, this runs in place of the draft.
+    pub module: Option<ExternalFile>,
     /// Whether the last attempt to save the draft succeeded.
     pub saved: bool,
     /// The content of the seed field, which may not be a valid number.
@@ -85,6 +87,7 @@ pub enum EditorNotice {
 #[derive(Debug, Clone, PartialEq)]
 pub enum TaskAction {
     Edited(String),
+    SetModule(Option<ExternalFile>),
     /// Reports whether saving the draft succeeded.
     Saved(bool),
     ShowFile(Option<usize>),
@@ -132,6 +135,7 @@ impl TaskState {
     pub fn new(draft: Draft, seed: u64, progress: TaskProgress) -> Self {
         Self {
             draft,
+            module: None,
             saved: true,
             seed_text: seed.to_string(),
             node_programs: NodePrograms::Learner,
@@ -169,11 +173,14 @@ impl TaskState {
         })
     }
 
+    fn program(&self) -> String {
+        self.module.as_ref().map_or_else(|| self.draft.text.clone(), ExternalFile::text)
+    }
+
     /// Returns the inputs for the next run, or `None` if the seed field is invalid.
     pub fn run_config(&self) -> Option<RunConfig> {
-        let program = self.draft.text.as_str().into();
         Some(RunConfig {
-            program,
+            program: self.program().into(),
             seed: self.seed()?,
             node_programs: self.node_programs.clone(),
             reference: self.reference.clone(),
@@ -184,6 +191,7 @@ impl TaskState {
     fn apply(&mut self, action: TaskAction) {
         match action {
             TaskAction::Edited(text) => self.draft.text = text,
+            TaskAction::SetModule(module) => self.module = module,
             TaskAction::Saved(saved) => self.saved = saved,
             TaskAction::ShowFile(file) => self.show_file(file, None),
             TaskAction::FollowFile(file) => (self.file, self.jump) = (file, None),
@@ -219,9 +227,13 @@ impl TaskState {
         self.update_debugger();
     }
 
-    /// The debugger would show the code of the solution in a figure's run.
+    /// The debugger would show the code of the solution in a figure's run, and a WASI module has no lines.
+    pub fn can_debug(&self) -> bool {
+        self.shown_figure().is_none() && self.shown_run().is_none_or(|(config, _)| !config.is_external())
+    }
+
     fn update_debugger(&mut self) {
-        if self.debugger.is_open && self.shown_figure().is_some() {
+        if self.debugger.is_open && !self.can_debug() {
             self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
         }
         self.debugger.follow(&self.run_view);
@@ -302,7 +314,7 @@ impl TaskState {
 
     /// Returns whether the editor no longer has the program of the run view's run.
     pub fn is_shown_run_edited(&self) -> bool {
-        self.shown_run().is_some_and(|(config, _)| *config.program != self.draft.text)
+        self.shown_run().is_some_and(|(config, _)| *config.program != self.program())
     }
 
     /// Returns the plan of the run view's run, if a figure or one of the failure tools has opened it.
@@ -348,7 +360,8 @@ impl TaskState {
     }
 
     fn forget_failures_of_other_programs(&mut self) {
-        let is_other = |config: &RunConfig| *config.program != self.draft.text;
+        let program = self.program();
+        let is_other = |config: &RunConfig| *config.program != program;
         self.failures.sweep.take_if(|sweep| is_other(&sweep.config));
         self.failures.search.take_if(|search| is_other(&search.config));
     }

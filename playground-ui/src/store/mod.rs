@@ -7,6 +7,7 @@ mod backup;
 mod best;
 mod earlier;
 mod local;
+pub mod module;
 mod path;
 mod record;
 mod versions;

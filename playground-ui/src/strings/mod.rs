@@ -8,6 +8,7 @@ pub mod disk;
 pub mod earlier;
 pub mod embed;
 pub mod events;
+pub mod external;
 pub mod failures;
 pub mod figures;
 pub mod presenter;

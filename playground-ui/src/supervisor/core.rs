@@ -34,6 +34,8 @@ pub enum SupervisorInput {
     /// A worker has sent all responses to its request. The number is its memory size in bytes.
     Finished(Generation, f64),
     Crashed(Generation, String),
+    /// A worker is in a long run of WASI modules, and is getting further.
+    Working(Generation),
     /// Triggers the timeout checks.
     Tick,
 }
@@ -145,6 +147,7 @@ impl SupervisorCore {
             SupervisorInput::Response(generation, response) => self.on_response(now_ms, generation, response),
             SupervisorInput::Finished(generation, memory_bytes) => self.on_finished(generation, memory_bytes),
             SupervisorInput::Crashed(generation, message) => self.on_crash(generation, &message),
+            SupervisorInput::Working(generation) => self.note_activity(now_ms, generation),
             SupervisorInput::Tick => self.on_tick(now_ms),
         }
         self.schedule(now_ms);
@@ -213,11 +216,17 @@ impl SupervisorCore {
             self.finish_job(JobOutcome::InternalError(message.clone()));
             return self.kill_active();
         }
-        if let Some(running) = &mut self.running {
-            running.last_activity_ms = now_ms;
-            running.reported_slow = false;
-            let job = running.job;
-            self.notify(job, JobUpdate::Response(response));
+        self.note_activity(now_ms, generation);
+        if let Some(running) = self.running {
+            self.notify(running.job, JobUpdate::Response(response));
+        }
+    }
+
+    fn note_activity(&mut self, now_ms: f64, generation: Generation) {
+        if self.is_active(generation)
+            && let Some(running) = &mut self.running
+        {
+            (running.last_activity_ms, running.reported_slow) = (now_ms, false);
         }
     }
 

@@ -163,3 +163,13 @@ fn a_worker_of_another_release_is_refused() {
     let effects = core.handle(0.0, SupervisorInput::Response(Generation(1), Box::new(other)));
     assert_eq!(effects, [SupervisorEffect::Kill(Generation(1)), finished(ONE, JobOutcome::Outdated)]);
 }
+
+#[test]
+fn only_reports_of_the_active_worker_postpone_the_timeout() {
+    let mut core = busy_core();
+    core.handle(SILENCE_MS_MAX, SupervisorInput::Working(Generation(1)));
+    assert_eq!(core.handle(SILENCE_MS_MAX + 1.0, SupervisorInput::Tick), []);
+    core.handle(2.0 * SILENCE_MS_MAX, SupervisorInput::Working(Generation(2)));
+    let effects = core.handle(2.0 * SILENCE_MS_MAX + 1.0, SupervisorInput::Tick);
+    assert_eq!(effects[0], finished(ONE, JobOutcome::TimedOut));
+}

@@ -4,6 +4,7 @@
 //! `core` is a pure state machine. This module applies its effects, and `worker` wraps the browser's API.
 
 mod core;
+mod modules;
 mod worker;
 
 pub use self::core::{JobId, JobOutcome, JobUpdate};
@@ -11,7 +12,7 @@ pub use self::core::{JobId, JobOutcome, JobUpdate};
 use self::core::{Generation, SupervisorCore, SupervisorEffect, SupervisorInput};
 use crate::fetch;
 use gloo::timers::callback::Interval;
-use protocol::Request;
+use protocol::{ExternalFile, Request};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -49,6 +50,7 @@ struct SupervisorState {
 
 struct PendingJob {
     request: Vec<u8>,
+    modules: Vec<ExternalFile>,
     on_update: Callback<JobUpdate>,
 }
 
@@ -139,9 +141,10 @@ impl Supervisor {
         let mut state = self.state.borrow_mut();
         state.last_job_id += 1;
         let job = JobId(state.last_job_id);
+        let modules = request.external_files();
         // Encoding plain data can't fail. If it did, the worker would report the empty request as a bug.
         let request = postcard::to_allocvec(request).unwrap_or_default();
-        state.jobs.insert(job.0, PendingJob { request, on_update });
+        state.jobs.insert(job.0, PendingJob { request, modules, on_update });
         drop(state);
         self.preload();
         self.handle(SupervisorInput::Submit(job));
@@ -176,7 +179,7 @@ impl Supervisor {
                 let state = self.state.borrow();
                 if let (Some(worker), Some(job)) = (state.workers.get(&generation.0), state.jobs.get(&job.0))
                 {
-                    worker.post(&job.request);
+                    worker.post(&job.request, &job.modules);
                 }
             }
             SupervisorEffect::Notify(job, update) => self.notify(job, update),

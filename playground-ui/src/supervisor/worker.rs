@@ -2,12 +2,14 @@
 //! URL, and posts the module to it. This works both over HTTP and in sandboxed frames.
 
 use super::core::{Generation, SupervisorInput};
+use super::modules::SentModules;
 use crate::fetch::{self, error_message};
 use js_sys::{Array, Uint8Array};
-use protocol::Response;
+use protocol::{ExternalFile, Response};
 use serde::Deserialize;
+use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::{JsFuture, future_to_promise};
+use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 use web_sys::{Blob, BlobPropertyBag, ErrorEvent, MessageEvent, Url, Worker};
 use yew::Callback;
 
@@ -17,11 +19,12 @@ const BOOTSTRAP: &str = r#"
 self.onmessage = async ({ data: module }) => {
   const reportCrash = (error) => self.postMessage({ crashed: String(error) });
   try {
-    const { memory } = await wasm_bindgen({ module_or_path: module });
-    self.onmessage = ({ data }) => {
+    const exports = await wasm_bindgen({ module_or_path: module });
+    self.onmessage = async ({ data }) => {
       try {
-        wasm_bindgen.handleRequest(data);
-        self.postMessage({ finished: memory.buffer.byteLength });
+        if (Array.isArray(data)) await netsplitModules.handleRequest(exports, data);
+        else wasm_bindgen.handleRequest(data);
+        self.postMessage({ finished: exports.memory.buffer.byteLength });
       } catch (error) {
         reportCrash(error);
       }
@@ -38,6 +41,7 @@ enum WorkerStatus {
     /// Holds the size of the worker's memory, in bytes.
     Finished(f64),
     Crashed(String),
+    Working,
 }
 
 /// The script and the compiled module that all workers share.
@@ -67,6 +71,7 @@ impl WorkerCode {
 
 pub struct WorkerHandle {
     worker: Worker,
+    modules: Rc<SentModules>,
     _on_message: Closure<dyn Fn(MessageEvent)>,
     _on_error: Closure<dyn Fn(ErrorEvent)>,
 }
@@ -92,12 +97,19 @@ impl WorkerHandle {
         worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
         worker.post_message(&code.module).map_err(|error| error_message(&error))?;
-        Ok(Self { worker, _on_message: on_message, _on_error: on_error })
+        Ok(Self { worker, modules: Rc::default(), _on_message: on_message, _on_error: on_error })
     }
 
     /// Transfers the request's buffer to the worker.
-    pub fn post(&self, request: &[u8]) {
+    pub fn post(&self, request: &[u8], modules: &[ExternalFile]) {
         let bytes = Uint8Array::from(request);
+        if !modules.is_empty() {
+            let (worker, sent, modules) = (self.worker.clone(), Rc::clone(&self.modules), modules.to_vec());
+            // A worker that is terminated in the meantime ignores the message.
+            return spawn_local(async move {
+                _ = worker.post_message(&sent.message(&bytes, modules).await.into())
+            });
+        }
         let result = self.worker.post_message_with_transfer(&bytes, &Array::of1(&bytes.buffer()));
         // A new buffer can always be transferred. If posting failed anyway, the job would time out.
         debug_assert!(result.is_ok());
@@ -121,6 +133,7 @@ fn decode_message(generation: Generation, data: JsValue) -> SupervisorInput {
     }
     match serde_wasm_bindgen::from_value(data) {
         Ok(WorkerStatus::Finished(memory_bytes)) => SupervisorInput::Finished(generation, memory_bytes),
+        Ok(WorkerStatus::Working) => SupervisorInput::Working(generation),
         Ok(WorkerStatus::Crashed(message)) => SupervisorInput::Crashed(generation, message),
         Err(error) => SupervisorInput::Crashed(generation, error.to_string()),
     }

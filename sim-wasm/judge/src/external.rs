@@ -1,27 +1,38 @@
-//! Programs that aren't Python, such as WASI modules. Requests and plans name a program by its text, so such a program is
-//! registered once, and a line of text then stands for it.
+//! Programs that aren't Python, such as WASI modules. Such a program is registered once, and the text of its
+//! [`ExternalFile`] then stands for it in all functions of this crate.
 
+use crate::programs::scenario_error;
 use engine::Process;
+use protocol::ExternalFile;
 use std::sync::{Arc, PoisonError, RwLock};
+use trace::{Diagnostic, Origin};
 
 /// Creates the process of one node.
 pub type ExternalProgram = Arc<dyn Fn() -> Box<dyn Process> + Send + Sync>;
 
-const PREFIX: &str = "#!external ";
+/// A comparison needs two programs. Earlier ones are forgotten, because each build of a module takes megabytes.
+const PROGRAMS_MAX: usize = 2;
 
-static PROGRAMS: RwLock<Vec<(String, ExternalProgram)>> = RwLock::new(Vec::new());
+/// The latest comes first.
+static PROGRAMS: RwLock<Vec<(ExternalFile, Result<ExternalProgram, String>)>> = RwLock::new(Vec::new());
 
-/// Returns the text that stands for the program in all functions of this crate. It replaces an earlier program of
-/// the same name.
-pub fn register_program(name: &str, program: ExternalProgram) -> String {
+/// Registers a file's program, or the message that says why it has none.
+pub fn register_program(file: &ExternalFile, program: Result<ExternalProgram, String>) {
     let mut programs = PROGRAMS.write().unwrap_or_else(PoisonError::into_inner);
-    programs.retain(|(known, _)| known != name);
-    programs.push((name.to_owned(), program));
-    format!("{PREFIX}{name}")
+    programs.insert(0, (file.clone(), program));
+    programs.truncate(PROGRAMS_MAX);
 }
 
-pub fn find_program(text: &str) -> Option<ExternalProgram> {
-    let name = text.strip_prefix(PREFIX)?;
+/// Returns `None` for a program in Python.
+///
+/// # Errors
+/// Fails if the text names a file that has no program.
+pub fn find_program(text: &str) -> Result<Option<ExternalProgram>, Diagnostic> {
+    let Some(file) = ExternalFile::parse(text) else { return Ok(None) };
     let programs = PROGRAMS.read().unwrap_or_else(PoisonError::into_inner);
-    programs.iter().find(|(known, _)| known == name).map(|(_, program)| Arc::clone(program))
+    let found = programs.iter().find(|(known, _)| *known == file).map(|(_, program)| program.clone());
+    let found = found.unwrap_or_else(|| {
+        Err(format!("This program only names the file {}. Run that file instead.", file.name))
+    });
+    found.map(Some).map_err(|message| Diagnostic { origin: Origin::Program, ..scenario_error(message) })
 }

@@ -33,7 +33,7 @@ mod trial;
 
 pub use badges::badges;
 pub use debug::{debug, debugged_report};
-pub use external::{ExternalProgram, register_program};
+pub use external::{ExternalProgram, find_program, register_program};
 pub use inspector::{NodeVariables, RunInspector};
 pub use list::{list, list_searches};
 pub use live_programs::live_simulator;

@@ -1,5 +1,6 @@
-//! Lets live sessions run a learner's Python.
+//! Lets live sessions run a learner's program.
 
+use crate::external::find_program;
 use engine::Process;
 use live::LiveSimulator;
 use python::{NodeProgram, NodeRules, ScriptNodes};
@@ -12,6 +13,9 @@ pub const fn live_simulator() -> LiveSimulator {
 }
 
 fn load_nodes(source: &str, count: usize) -> Result<Vec<Box<dyn Process>>, Diagnostic> {
+    if let Some(create_node) = find_program(source)? {
+        return Ok((0..count).map(|_| create_node()).collect());
+    }
     let nodes = ScriptNodes::new(NodeProgram::new(&[], &[], source)?);
     (0..count).map(|_| Ok(Box::new(nodes.node(&NodeRules::default())?) as Box<dyn Process>)).collect()
 }

@@ -36,7 +36,7 @@ impl PreparedTask {
         let (scenarios, nodes) = match spec.submission {
             // No node runs the learner's program, so its errors don't matter.
             Submission::Node if matches!(spec.node_programs, NodePrograms::Module(_)) => (scenarios, None),
-            Submission::Node if let Some(external) = find_program(program) => {
+            Submission::Node if let Some(external) = find_program(program).map_err(single_error)? => {
                 (scenarios, Some(SubmittedProgram::External(external)))
             }
             Submission::Node => {

@@ -7,12 +7,14 @@
 //! tests share it.
 
 pub mod debug;
+mod external;
 pub mod failure;
 pub mod live;
 mod picture;
 mod program_files;
 mod task;
 
+pub use external::{ExternalFile, FinishedRun, MODULE_BYTES_MAX};
 pub use picture::{PICTURE_FIELD, PictureFrame, PictureSpec};
 pub use program_files::{ProgramFile, join_files, split_files};
 pub use task::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
@@ -94,6 +96,10 @@ pub enum Request {
     Debug(Box<DebugRequest>),
     /// Asks whether the task has nodes for two programs. The response is [`Response::CanMix`].
     CanMix(Box<TaskSpec>),
+    /// Loads an [`ExternalFile`]. The only response is [`Response::LoadFailed`], if it can't be a node.
+    CheckFile {
+        program: String,
+    },
 }
 
 /// A request that helps to find or understand a failure.

@@ -31,7 +31,8 @@ impl Digest {
         Self::of_bytes(&bytes.expect("events are plain data, which postcard always encodes"))
     }
 
-    fn of_bytes(bytes: &[u8]) -> Self {
+    #[must_use]
+    pub fn of_bytes(bytes: &[u8]) -> Self {
         let hash = Sha256::digest(bytes);
         let mut truncated = [0; 16];
         truncated.copy_from_slice(&hash[..16]);

@@ -1,19 +1,17 @@
 //! Runs a WASI module (preview 1) as a node that speaks Maelstrom's protocol.
 //!
-//! `module` checks a file. A `runtime` executes it, and stops at every call to the outside. `system` answers those calls with the
+//! A `runtime` executes the module, and stops at every call to the outside. `system` answers those calls with the
 //! simulator's clocks, random numbers and disk, and `stdio` turns the standard streams into messages. `node` joins them.
 //!
 //! Architecture Invariant: a runtime only computes. No time, order or result depends on its speed or its fuel, so all runtimes give the
 //! same trace. A module can reach nothing but its own process in the simulation.
 
 mod errno;
-mod interpreter;
-mod module;
 mod node;
-mod runtime;
+pub mod runtime;
 mod stdio;
 mod system;
 
-pub use module::{MODULE_BYTES_MAX, is_module};
+pub use errno::Errno;
 pub use node::{RUN_MEMORY_MAX, WasiProgram};
 pub use stdio::{INIT_TIME_MAX, StdioProtocol};

@@ -1,8 +1,6 @@
 //! A WASI module as a process. Each input resumes the guest until it waits. Computing takes no simulated time.
 
-use crate::interpreter::InterpretedModule;
-use crate::module::inspect;
-use crate::runtime::{Guest, GuestEnd, Runtime, SystemCall};
+use crate::runtime::{Guest, GuestEnd, PAGE_BYTES, Runtime, SystemCall};
 use crate::stdio::{INIT_TIME_MAX, StdioProtocol};
 use crate::system::{Interruption, SystemFunction, SystemState};
 use engine::{Context, Effect, Input, Process};
@@ -43,15 +41,13 @@ pub struct WasiProgram {
 
 impl WasiProgram {
     /// `arguments` are those after the program's name.
-    ///
-    /// # Errors
-    /// Says why the module can't be a node, in a sentence that begins with "it".
-    pub fn new(bytes: &[u8], arguments: &[String]) -> Result<Self, String> {
-        Ok(Self {
-            functions: inspect(bytes)?.iter().map(|name| SystemFunction::named(name)).collect(),
-            runtime: Arc::new(InterpretedModule::new(bytes)?),
+    #[must_use]
+    pub fn new(runtime: Arc<dyn Runtime>, arguments: &[String]) -> Self {
+        Self {
+            functions: runtime.needs().functions.iter().map(|name| SystemFunction::named(name)).collect(),
+            runtime,
             arguments: ["node".to_owned()].into_iter().chain(arguments.iter().cloned()).collect(),
-        })
+        }
     }
 
     #[must_use]
@@ -128,7 +124,9 @@ struct RunningGuest {
 impl RunningGuest {
     fn start(program: &WasiProgram, context: &mut Context<'_>) -> Option<Self> {
         let mut system = SystemState::new(Arc::clone(&program.arguments), context);
-        let guest = program.runtime.instantiate(memory_bytes_max(context));
+        let pages_max = (memory_bytes_max(context) / PAGE_BYTES) as u32;
+        let fits = program.runtime.needs().pages <= pages_max;
+        let guest = if fits { program.runtime.instantiate(pages_max) } else { Err(GuestEnd::OutOfMemory) };
         let guest = guest.map_err(|end| report_end(end, &mut system.stdio, context)).ok()?;
         context.effects.push(Effect::SetTimer { token: INIT_TOKEN, after: INIT_TIME_MAX });
         Some(Self { guest, system, pending: None, wakes_at: None, is_resting: false, read_at: context.now })

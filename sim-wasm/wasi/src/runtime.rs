@@ -6,13 +6,24 @@ use std::ops::Range;
 /// `path_open` has the most arguments.
 pub const ARGUMENTS_MAX: usize = 9;
 
-/// The stack of a guest ends at this depth of calls.
-pub const CALL_DEPTH_MAX: usize = 20_000;
+/// The memory of a module grows in steps of this size.
+pub const PAGE_BYTES: usize = 64 * 1024;
+
+/// What a module needs from the outside.
+#[derive(Debug, Clone)]
+pub struct ModuleNeeds {
+    /// The names of the imported functions, in order.
+    pub functions: Vec<String>,
+    /// The size of the memory at the start.
+    pub pages: u32,
+}
 
 /// A module that is ready to run.
 pub trait Runtime: Send + Sync {
-    /// Returns an instance that stands before `_start`.
-    fn instantiate(&self, memory_bytes_max: usize) -> Result<Box<dyn Guest>, GuestEnd>;
+    fn needs(&self) -> &ModuleNeeds;
+
+    /// Returns an instance that stands before `_start`. `pages_max` is at least the size that the module needs.
+    fn instantiate(&self, pages_max: u32) -> Result<Box<dyn Guest>, GuestEnd>;
 }
 
 /// A running instance of a module.
@@ -33,6 +44,14 @@ pub struct SystemCall {
     /// The position of the function among the module's imports.
     pub import: usize,
     pub arguments: [u64; ARGUMENTS_MAX],
+}
+
+impl SystemCall {
+    pub fn new(import: usize, arguments: impl Iterator<Item = u64>) -> Self {
+        let mut call = Self { import, ..Self::default() };
+        call.arguments.iter_mut().zip(arguments).for_each(|(slot, argument)| *slot = argument);
+        call
+    }
 }
 
 /// Why a guest can't continue. Runtimes word their traps differently, so a trap has no text.

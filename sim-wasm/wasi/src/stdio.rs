@@ -29,6 +29,8 @@ pub struct StdioProtocol {
     last_lines: VecDeque<String>,
     line_count: u32,
     has_failed: bool,
+    /// Whether [`quote_large_integers`] has changed a message.
+    has_quoted: bool,
 }
 
 impl StdioProtocol {
@@ -56,7 +58,12 @@ impl StdioProtocol {
 
     pub fn deliver(&mut self, delivery: Delivery<'_>, context: &mut Context<'_>) {
         let mut line = context.directory.line(delivery.from, context.me, delivery.payload) + "\n";
-        if matches!(**delivery.payload, Payload::Body(_)) {
+        if let Payload::Body(body) = &**delivery.payload {
+            if let Some(id) =
+                body.get("in_reply_to").and_then(Value::as_text).filter(|id| self.is_quoted_id(id))
+            {
+                line = line.replace(&format!(r#""in_reply_to": "{id}""#), &format!(r#""in_reply_to": {id}"#));
+            }
             line.insert_str(1, &format!("\"id\": {}, ", delivery.message.0));
         }
         match &mut self.early {
@@ -66,6 +73,11 @@ impl StdioProtocol {
         if self.stdin.len() + self.early.as_ref().map_or(0, Vec::len) > UNREAD_BYTES_MAX {
             self.fail_to_read(context);
         }
+    }
+
+    /// A service returns a large `msg_id` as the text that it got, but the program expects its number.
+    fn is_quoted_id(&self, id: &str) -> bool {
+        self.has_quoted && id.parse::<u128>().is_ok() && id.parse::<i64>().is_err()
     }
 
     pub fn write_stdout(&mut self, bytes: &[u8], context: &mut Context<'_>) {
@@ -91,13 +103,14 @@ impl StdioProtocol {
     }
 
     fn send(&mut self, line: &str, context: &mut Context<'_>) {
-        if self.early.is_some() && is_init_response(line) {
+        let quoted = quote_large_integers(line);
+        if self.early.is_some() && is_init_response(quoted.as_deref().unwrap_or(line)) {
             self.stdin.extend(self.early.take().unwrap_or_default());
             return;
         }
-        let quoted = quote_large_integers(line);
         match context.directory.parse_line(context.me, quoted.as_deref().unwrap_or(line), context.limits) {
             Ok((to, body)) => {
+                self.has_quoted |= quoted.is_some();
                 let is_verbatim = quoted.is_some() && context.directory.nodes.contains(&to);
                 let payload = if is_verbatim { Payload::Text(line.to_owned()) } else { Payload::Body(body) };
                 context.effects.push(Effect::Send { to, payload: Arc::new(payload) });

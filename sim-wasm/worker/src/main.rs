@@ -6,6 +6,8 @@
 
 mod channel;
 mod failures;
+mod guest_ends;
+mod modules;
 mod session;
 
 use session::WorkerSession;

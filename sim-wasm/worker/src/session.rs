@@ -39,6 +39,8 @@ impl WorkerSession {
             Request::JudgeLoad(record) => post(Response::LoadJudged(judge::judge_load(&record))),
             Request::CanMix(spec) => post(Response::CanMix(judge::can_mix(&spec)?)),
             Request::Judge { spec, program, scenarios, seed, seeds } => {
+                // The learner has left the live session, whose nodes would keep their memory.
+                self.simulator = None;
                 judge_all(&JudgeJob { spec, program, seed, seeds }, &scenarios, post);
             }
             Request::Record { spec, program, scenario, seed } => {
@@ -57,6 +59,9 @@ impl WorkerSession {
                 let inspector =
                     self.inspector.insert(known.map_or_else(|| RunInspector::new(program, plan), Ok)?);
                 post(Response::Inspected { nodes: inspector.variables(event)? });
+            }
+            Request::CheckFile { program } => {
+                _ = judge::find_program(&program).map_err(|error| vec![error])?
             }
             Request::Debug(request) => post(Response::Debugged(judge::debug(&request)?)),
             Request::Failure(request) => self.failures.handle(*request, post)?,

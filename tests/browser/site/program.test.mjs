@@ -1,4 +1,4 @@
-// Tests the parts of the program `netsplit` that need a browser or an editor: `serve`, `run --open` and `init`.
+// Tests the parts of the program `netsplit` that need a browser or an editor: `serve`, `--open` and `init`.
 
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -6,11 +6,13 @@ import { appendFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { assertAccessible } from "../support/accessibility.mjs";
 import { program, run, setProgram } from "../support/course.mjs";
 import { temporaryFolder } from "../support/folders.mjs";
+import { BROADCAST, guestPath } from "../support/guests.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { dist, executable } from "../support/paths.mjs";
-import { part } from "../support/session.mjs";
+import { dist, executable, root } from "../support/paths.mjs";
+import { clock, part } from "../support/session.mjs";
 
 const ECHO = "01-messages/echo";
 
@@ -52,6 +54,44 @@ for (const [name, testId] of [["starter", "story-reason"], ["solution", "story-p
     expect(await page.evaluate(() => localStorage.length), "the work in the browser is untouched").toBe(0);
   });
 }
+
+// Returns the JSON of the command.
+async function openResult({ page, allowOrigin }, line, ...words) {
+  const folder = temporaryFolder();
+  const { stdout } = netsplit(folder, ...line.split(" "), "--open", "--json", ...words);
+  const url = pathToFileURL(join(folder, "netsplit-run.html")).href;
+  allowOrigin(url);
+  await page.goto(url);
+  return JSON.parse(stdout);
+}
+
+test("run --open brings a module and its arguments along", async ({ page, allowOrigin }) => {
+  const line = `run ${BROADCAST} --stage 3 --scenario cut_off`;
+  const { runs } = await openResult({ page, allowOrigin }, line, guestPath("go.wasm"), "--", "gives-up");
+  await expect(part(page, "story-reason")).toContainText(runs[0].checks.find(({ verdict }) => verdict === "fail").reason);
+  await expect(part(page, "module-card")).toContainText("go.wasm gives-up");
+});
+
+test("test --open shows the story of a module", async ({ page, allowOrigin }) => {
+  const line = "test -w broadcast --node-count 3 --time-limit 6 --nemesis partition --nemesis-interval 3 --seeds 4 --story";
+  const { story } = await openResult({ page, allowOrigin }, line, "--bin", guestPath("go.wasm"), "--", "gives-up");
+  await expect(part(page, "reason")).toHaveText(story.reason);
+  const steps = part(page, "story").getByRole("button");
+  await expect(steps).toHaveCount(story.steps.length);
+  await steps.nth(1).click();
+  await expect.poll(() => clock(page)).toBeCloseTo(story.steps[1].at_us / 1000, -1);
+  await assertAccessible(page);
+});
+
+test("--open shows the trace of a program that ran in real time", async ({ page, allowOrigin }) => {
+  const program = [process.execPath, "--", `${root}netsplit/starts/javascript/main.mjs`];
+  for (const [line, flag] of [["test -w echo --node-count 1 --time-limit 1", "--bin"], [`run ${BROADCAST} --stage 1`, "--real-time"]]) {
+    const { run, runs } = await openResult({ page, allowOrigin }, line, flag, ...program);
+    await expect(page.locator("[data-scenario]")).toHaveAttribute("data-digest", (run ?? runs[0]).digest);
+    await expect(part(page, "results")).toContainText("can't be replayed");
+    await expect(part(page, "stage")).toBeVisible();
+  }
+});
 
 test("an editor knows sim and the given code after init", () => {
   const folder = temporaryFolder();

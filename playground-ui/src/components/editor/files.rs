@@ -4,6 +4,7 @@
 use super::Editor;
 use super::empty::empty_program;
 use super::file_dialog::FileButtons;
+use super::module::module_card;
 use super::pane::{EditorFooter, EditorPaneProps};
 use crate::components::controls::dom::reveal;
 use crate::editor::{EditorCommand, EditorEvent, EditorHandle, EditorMark, TracedLine};
@@ -149,7 +150,7 @@ pub fn FilesPane(props: &FilesPaneProps) -> Html {
         }
     };
     html! {
-        <section class="pane editor-pane" aria-label={editor_texts::TITLE}>
+        <section class={classes!("pane", "editor-pane", pane.module.is_some().then_some("has-module"))} aria-label={editor_texts::TITLE}>
             <header class="pane-head has-tabs">
                 <div ref={tabs} class="pane-tabs own-files" role="group" aria-label={editor_texts::FILES}>
                     { for files.list().iter().map(|file| tab(props, &editors, file)) }
@@ -161,7 +162,7 @@ pub fn FilesPane(props: &FilesPaneProps) -> Html {
                 <>{ for files.list().iter().map(editor) }</>
                 if pane.program.trim().is_empty() { { empty_program(props.base.as_ref(), &pane.editor) } }
             </div>
-            <EditorFooter ..pane.clone() />
+            { module_card(pane.module.as_ref()) }<EditorFooter ..pane.clone() />
         </section>
     }
 }

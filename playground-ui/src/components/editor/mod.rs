@@ -5,6 +5,7 @@ mod empty;
 mod file_dialog;
 pub mod files;
 pub mod functions;
+pub mod module;
 pub mod pane;
 pub mod versions;
 pub mod widgets;

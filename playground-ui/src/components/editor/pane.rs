@@ -1,16 +1,18 @@
 //! The editor pane, with a tab for the learner's program and one for each given file.
 
 use super::Editor;
+use super::module::ModuleButtons;
 use super::versions::SavedVersions;
 use crate::components::controls::dom::reveal;
 use crate::components::header::backup::BackupLink;
 use crate::editor::{EditorEvent, EditorHandle, EditorMark, TracedLine};
 use crate::hooks::{ProgramSlot, Theme};
 use crate::state::{EditorNotice, LineJump, TaskAction};
+use crate::strings::external;
 use crate::strings::task::editor as texts;
 use crate::view::{PageView, has_tab_storage};
-use protocol::GivenFile;
 use protocol::debug::CodeLine;
+use protocol::{ExternalFile, GivenFile};
 use std::rc::Rc;
 use tracks::{Task, source};
 use yew::prelude::*;
@@ -19,6 +21,8 @@ use yew::prelude::*;
 pub struct EditorPaneProps {
     pub task: Rc<Task>,
     pub program: AttrValue,
+    /// In a project, this runs in place of the program.
+    pub module: Option<ExternalFile>,
     /// The index of the given file to show, or `None` for the learner's program.
     pub file: Option<usize>,
     pub jump: Option<LineJump>,
@@ -149,6 +153,7 @@ pub fn EditorFooter(props: &EditorPaneProps) -> Html {
     });
     let message = match props.notice {
         _ if !props.saved => texts::NOT_SAVED,
+        _ if props.module.is_some() => external::PRIVATE,
         _ if props.file.is_some() => texts::GIVEN_TITLE,
         Some(EditorNotice::Reset) => texts::RESET_DONE,
         None if has_tab_storage() => texts::SAVED_IN_TAB,
@@ -161,6 +166,7 @@ pub fn EditorFooter(props: &EditorPaneProps) -> Html {
             <div class={classes!("editor-status", (!props.saved).then_some("is-unsaved"))}>
                 <span role="status" data-test="editor-remark">{ message }</span>
                 if task.project.is_none() { <ResetButton ..props.clone() /> }
+                <ModuleButtons has_module={props.module.is_some()} />
                 <BackupLink />
             </div>
             // The editor renders only the visible lines, so the print styles show this copy instead.

@@ -9,6 +9,7 @@ mod story;
 
 pub use operations::OperationBars;
 pub use rare::RareFailures;
+pub use story::story_steps;
 
 use super::controls::dom::scroll_to_top;
 use super::controls::icon::{Icon, IconKind};
@@ -17,10 +18,11 @@ use super::results::diagnostics::Diagnostics;
 use super::results::notices::OutcomeNotice;
 use crate::editor::EditorHandle;
 use crate::route::Route;
-use crate::state::{FailureAction, FailureFocus, RunConfig, StoryPhase, ToolProblem};
+use crate::state::{FailureAction, FailureFocus, RunConfig, StoryAction, StoryPhase, ToolProblem};
 use crate::strings::{common, failures as texts};
 use play::PlayView;
 use story::StoryView;
+use trace::EventId;
 use yew::prelude::*;
 
 /// What all tools need from the page.
@@ -47,6 +49,10 @@ impl ToolContext {
             <button type="button" class={classes!("button", "is-small", class)} aria-disabled={action.is_none().to_string()}
                 onclick={on_click}>{ label }</button>
         }
+    }
+
+    fn on_step(&self, show: fn(EventId) -> StoryAction) -> Callback<EventId> {
+        self.on_action.reform(move |event| FailureAction::Story(show(event)))
     }
 
     fn problem(&self, problem: Option<&ToolProblem>, seed: u64) -> Html {

@@ -7,6 +7,7 @@ use crate::components::controls::markdown::render_code_spans;
 use crate::state::{FailureAction, FileLines, StoryAction, StoryPhase, StoryState};
 use crate::strings::failures::{comparison as comparison_texts, story as texts};
 use protocol::failure::{Story, StoryStep};
+use trace::EventId;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -43,7 +44,7 @@ pub fn StoryView(props: &StoryViewProps) -> Html {
             if let Some((story, planned)) = &state.story {
                 { story_view(story, props) }
                 <OperationBars report={planned.report.clone()} check={state.run.check.clone()}
-                    on_select={context.on_action.reform(|event| FailureAction::Story(StoryAction::ShowOriginal(event)))} />
+                    on_select={context.on_step(StoryAction::ShowOriginal)} />
                 { repeat_row(props) }
             }
             { context.problem(state.problem.as_ref(), state.config.seed) }
@@ -58,35 +59,45 @@ fn story_view(story: &Story, props: &StoryViewProps) -> Html {
         let text = if props.state.run.check.is_empty() { texts::NO_FAILURE } else { texts::PASSES };
         return html! { <p data-test="story-passes">{ text }</p> };
     };
-    let item = |(index, step): (usize, &StoryStep)| {
-        let is_suspect = story.suspect == Some(index);
-        html! {
-            <li class={classes!(is_suspect.then_some("is-suspect"))}>
-                if step.untold_before > 0 { <p class="story-gap">{ texts::untold(step.untold_before) }</p> }
-                { step_button(step, &props.context, StoryAction::ShowOriginal(step.event)) }
-                if is_suspect && !step.lines.is_empty() {
-                    <p class="story-note">{ texts::LINES }</p>
-                    <StoryLines step={step.clone()} state={props.state.clone()} context={props.context.clone()} />
-                }
-                if let Some(reference) = story.reference.as_ref().filter(|_| is_suspect) {
-                    <p class="story-note" data-test="story-reference">{ render_code_spans(reference) }</p>
-                }
-            </li>
-        }
+    let notes = html! {
+        <>
+            if let Some(step) = story.suspect.and_then(|index| story.steps.get(index)).filter(|step| !step.lines.is_empty()) {
+                <p class="story-note">{ texts::LINES }</p>
+                <StoryLines step={step.clone()} state={props.state.clone()} context={props.context.clone()} />
+            }
+            if let Some(reference) = &story.reference {
+                <p class="story-note" data-test="story-reference">{ render_code_spans(reference) }</p>
+            }
+        </>
     };
     html! {
         <>
-            <ol class="story" aria-label={texts::STEPS} data-test="story">{ for story.steps.iter().enumerate().map(item) }</ol>
+            { story_steps(story, &notes, &props.context.on_step(StoryAction::ShowOriginal)) }
             <p class="check-reason" data-test="story-reason">{ render_code_spans(&texts::fails(&props.state.run.check)) }{ " " }{ reason }</p>
         </>
     }
 }
 
+/// `notes` stand under the step in which the fault most likely is.
+pub fn story_steps(story: &Story, notes: &Html, on_select: &Callback<EventId>) -> Html {
+    let item = |(index, step): (usize, &StoryStep)| {
+        let is_suspect = story.suspect == Some(index);
+        html! {
+            <li class={classes!(is_suspect.then_some("is-suspect"))}>
+                if step.untold_before > 0 { <p class="story-gap">{ texts::untold(step.untold_before) }</p> }
+                { step_button(step, on_select) }
+                if is_suspect { { notes.clone() } }
+            </li>
+        }
+    };
+    html! { <ol class="story" aria-label={texts::STEPS} data-test="story">{ for story.steps.iter().enumerate().map(item) }</ol> }
+}
+
 /// A click shows the step in the run view.
-pub fn step_button(step: &StoryStep, context: &ToolContext, action: StoryAction) -> Html {
-    let on_click = context.on_action.reform(move |_| FailureAction::Story(action.clone()));
+pub fn step_button(step: &StoryStep, on_select: &Callback<EventId>) -> Html {
+    let event = step.event;
     html! {
-        <button type="button" class="story-step" onclick={on_click}>
+        <button type="button" class="story-step" onclick={on_select.reform(move |_| event)}>
             <span class="story-time">{ step.at.to_string() }</span><span>{ render_code_spans(&step.text) }</span>
         </button>
     }

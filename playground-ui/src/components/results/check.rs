@@ -23,7 +23,7 @@ pub struct CheckRowProps {
     /// Receives the name of the check.
     pub on_show_witness: Callback<String>,
     /// Receives the name of the check.
-    pub on_explain: Callback<String>,
+    pub on_explain: Option<Callback<String>>,
     /// The run that the check belongs to.
     pub report: SharedReport,
     pub on_select: Callback<EventId>,
@@ -97,7 +97,7 @@ fn reason(props: &CheckRowProps) -> Html {
                     <span data-test="reason">{ reason.clone() }</span>{ " " }
                     <span class="check-buttons">
                         if !witness.is_empty() { { button(texts::SHOW, None, &props.on_show_witness) } }
-                        if has_story { { button(EXPLAIN, Some(EXPLAIN_TITLE), &props.on_explain) } }
+                        { props.on_explain.as_ref().filter(|_| has_story).map(|explain| button(EXPLAIN, Some(EXPLAIN_TITLE), explain)) }
                     </span>
                 </p>
             }

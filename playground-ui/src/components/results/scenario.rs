@@ -29,6 +29,9 @@ pub struct ScenarioRowProps {
     pub on_frame: Callback<TracebackFrame>,
     /// Receives the actions that open this scenario in the run view.
     pub on_show: Callback<TaskAction>,
+    /// A story needs a run that the page can repeat.
+    #[prop_or(true)]
+    pub is_repeatable: bool,
 }
 
 #[component]
@@ -81,8 +84,8 @@ fn check_list(props: &ScenarioRowProps, report: &SharedReport) -> Html {
         let on_show_witness = props.on_show.reform(move |name| TaskAction::ShowWitness(shown.clone(), name));
         let on_explain = props.on_show.reform(move |name| TaskAction::Explain(explained.clone(), name));
         html! {
-            <CheckRow key={check.name.clone()} task={&props.task} check={check.clone()} {on_show_witness} {on_explain}
-                report={report.clone()} {on_select} />
+            <CheckRow key={check.name.clone()} task={&props.task} check={check.clone()} {on_show_witness}
+                on_explain={props.is_repeatable.then_some(on_explain)} report={report.clone()} {on_select} />
         }
     };
     html! {

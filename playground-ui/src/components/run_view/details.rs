@@ -3,6 +3,7 @@
 use crate::components::controls::code::CodeBlock;
 use crate::describe::{format_bytes, pretty};
 use crate::state::{IndexedRun, Inspection};
+use crate::strings::external;
 use crate::strings::task::view as texts;
 use trace::{EventId, EventKind, Payload, ProcessId, StreamEvent, Value, Variable};
 use yew::prelude::*;
@@ -19,7 +20,7 @@ pub struct EventDetailsProps {
     pub node: Option<ProcessId>,
     pub inspection: Inspection,
     pub on_select: Callback<EventId>,
-    pub on_inspect: Callback<EventId>,
+    pub on_inspect: Option<Callback<EventId>>,
 }
 
 #[component]
@@ -119,6 +120,9 @@ fn Variables(props: &EventDetailsProps) -> Html {
         .node
         .or_else(|| props.run.trace_index.process_of(&props.run.report.trace, id))
         .map(|process| props.run.describer().name(process).to_owned());
+    let Some(on_inspect) = &props.on_inspect else {
+        return html! { if props.node.is_some() { <p class="quiet">{ external::NO_VARIABLES }</p> } };
+    };
     match &props.inspection {
         Inspection::Pending(at) if *at == id => {
             html! { <p class="quiet" role="status">{ texts::VARIABLES_LOADING }</p> }
@@ -140,7 +144,7 @@ fn Variables(props: &EventDetailsProps) -> Html {
         | Inspection::Pending(_)
         | Inspection::Failed(_)
         | Inspection::Loaded(..) => {
-            let on_click = props.on_inspect.reform(move |_: MouseEvent| id);
+            let on_click = on_inspect.reform(move |_: MouseEvent| id);
             html! {
                 <button type="button" class="button is-small" data-test="variables-button" onclick={on_click}>
                     { texts::VARIABLES_SHOW }

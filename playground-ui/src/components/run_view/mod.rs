@@ -38,7 +38,8 @@ pub struct RunViewProps {
     /// Whether a picture is going to arrive with the badges.
     pub has_picture: bool,
     pub on_action: Callback<RunViewAction>,
-    pub on_inspect: Callback<EventId>,
+    /// This is `None` if the variables of the program can't be read.
+    pub on_inspect: Option<Callback<EventId>>,
     /// The controls at the end of the head.
     pub tools: Html,
     /// A panel at the bottom, which takes its room from the view above it.
@@ -96,7 +97,7 @@ fn OpenRun(props: &OpenRunProps) -> Html {
                     { witness_bar }{ tab_content(props) }
                 }
                 if run_view.tab != RunViewTab::Disk && (!is_cluster || picked.is_some()) {
-                    <EventDetails run={run.clone()} selected={run_view.selected} {on_inspect}
+                    <EventDetails run={run.clone()} selected={run_view.selected} on_inspect={on_inspect.clone()}
                         inspection={run_view.inspection.clone()} on_select={on_action.reform(RunViewAction::Select)}
                         node={picked.filter(|_| is_cluster).and_then(ClusterTarget::process)} />
                 }
@@ -173,7 +174,7 @@ fn use_picked(player: &Player, view: &RunViewProps) -> (Option<ClusterTarget>, C
         player.pause();
         match target {
             ClusterTarget::Message(flight) => on_action.emit(RunViewAction::Follow(flight.content)),
-            _ => on_inspect.emit(event),
+            _ => on_inspect.iter().for_each(|inspect| inspect.emit(event)),
         }
     });
     (*picked, on_pick)

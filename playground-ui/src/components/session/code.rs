@@ -8,6 +8,7 @@ use crate::components::controls::form::{labelled, select_option};
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::notice::{Notice, NoticeLevel};
 use crate::components::editor::Editor;
+use crate::components::editor::module::{ModuleButtons, module_card};
 use crate::components::editor::versions::SavedVersions;
 use crate::components::results::diagnostics::Diagnostics;
 use crate::describe::actions::action_phrase;
@@ -16,9 +17,11 @@ use crate::editor::{EditorEvent, EditorHandle, EditorMark};
 use crate::hooks::{ProgramSlot, Theme, use_session};
 use crate::services::AppServices;
 use crate::session::{LiveSession, SessionCommand};
+use crate::strings::external;
 use crate::strings::session::code as texts;
 use crate::strings::task::editor as editor_texts;
 use crate::view::PageView;
+use protocol::ExternalFile;
 use protocol::live::{LiveRun, LiveSetup};
 use std::rc::Rc;
 use trace::EventKind;
@@ -51,15 +54,15 @@ pub fn CodePanel(props: &CodePanelProps) -> Html {
     let editor = (*use_memo((), |()| EditorHandle::default())).clone();
     let slot = ProgramSlot::of_demo(&session.demo);
     let (program, is_saved) = (use_state(|| first_text(session, &slot)), use_state_eq(|| true));
-    let (state, replay) = (session.state(), replay_intent(props, &program));
+    let (state, replay, module) = (session.state(), replay_intent(props, &program), running_module(session));
     let on_event = on_editor_event(controls, program.setter(), replay.clone());
     // After an edit, the line numbers of the last run may be wrong.
     let diagnostics =
         state.run.diagnostics.iter().filter(|_| state.setup().program.as_deref() == Some(&program));
     let (marks, set_saved) = (diagnostics.filter_map(EditorMark::from_diagnostic), is_saved.setter());
     html! {
-        <section class="session-code" aria-label={editor_texts::TITLE} hidden={!props.editor.is_open}>
-            { head(props, &editor) }
+        <section class={classes!("session-code", module.is_some().then_some("has-module"))} aria-label={editor_texts::TITLE} hidden={!props.editor.is_open}>
+            { head(props, &editor) }{ module_card(module.as_ref()) }
             <Editor text={&*program} label={editor_texts::LABEL} {dark} marks={marks.collect::<Vec<_>>()}
                 editor={editor.clone()} on_event={&on_event} />
             <div class="printed-program" data-title={editor_texts::TITLE} data-text={&*program} />
@@ -74,10 +77,23 @@ pub fn CodePanel(props: &CodePanelProps) -> Html {
                 { controls.button("is-primary", texts::RUN, Some(replay)) }
                 if !session.demo.starter.is_empty() { { controls.button("is-quiet", texts::BUILT_IN, built_in_intent(state.setup())) } }
             </div>
-            <p class={classes!("editor-status", (!*is_saved).then_some("is-unsaved"))} role="status">
-                { if *is_saved { editor_texts::saved(PageView::current().is_embed()) } else { editor_texts::NOT_SAVED } }
-            </p>
+            { status_line(*is_saved, module.is_some()) }
         </section>
+    }
+}
+
+fn running_module(session: &LiveSession) -> Option<ExternalFile> {
+    ExternalFile::parse(session.state().setup().program.as_ref()?)
+}
+
+fn status_line(is_saved: bool, has_module: bool) -> Html {
+    let saved =
+        if has_module { external::PRIVATE } else { editor_texts::saved(PageView::current().is_embed()) };
+    html! {
+        <p class={classes!("editor-status", (!is_saved).then_some("is-unsaved"))}>
+            <span role="status">{ if is_saved { saved } else { editor_texts::NOT_SAVED } }</span>
+            <ModuleButtons {has_module} />
+        </p>
     }
 }
 
@@ -92,7 +108,7 @@ fn use_opening(props: &CodePanelProps) {
 }
 
 fn first_text(session: &LiveSession, slot: &ProgramSlot) -> AttrValue {
-    let running = session.state().setup().program.clone();
+    let running = session.state().setup().program.clone().filter(|_| running_module(session).is_none());
     running.unwrap_or_else(|| slot.text()).into()
 }
 
@@ -123,6 +139,8 @@ fn candidates(props: &CodePanelProps) -> (Vec<String>, Option<&str>) {
 
 fn replay_intent(props: &CodePanelProps, program: &str) -> ViewerIntent {
     let (names, chosen) = candidates(props);
+    let module = running_module(&props.controls.session).map(|file| file.text());
+    let program = module.as_deref().unwrap_or(program);
     let is_edited =
         |name: &str| chosen.map_or(names.iter().any(|other| other == name), |chosen| chosen == name);
     SessionCommand::Replay(Box::new(props.controls.session.state().setup().with_program(program, is_edited)))
@@ -152,7 +170,8 @@ fn head(props: &CodePanelProps, editor: &EditorHandle) -> Html {
         <div class="session-code-bar">
             { labelled(texts::RUN_ON, select) }
             <button type="button" class="button is-quiet is-small" title={editor_texts::RESET_TITLE}
-                hidden={controls.session.demo.starter.is_empty()} onclick={move |_| editor.replace(&demo.starter)}>{ editor_texts::RESET }</button>
+                hidden={demo.starter.is_empty() || running_module(&controls.session).is_some()}
+                onclick={move |_| editor.replace(&demo.starter)}>{ editor_texts::RESET }</button>
             <button type="button" class="button is-quiet is-square" aria-label={texts::CLOSE} title={texts::CLOSE}
                 onclick={controls.on_click(Some(ViewerIntent::CloseEditor))}><Icon icon={IconKind::Close} /></button>
         </div>

@@ -7,6 +7,7 @@ use crate::session::{SessionCommand, SessionState};
 use crate::strings::common;
 use crate::strings::session::{code, problems, status as texts};
 use crate::supervisor::JobOutcome;
+use protocol::ExternalFile;
 use protocol::live::LiveSetup;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -47,7 +48,7 @@ pub fn stage_notes(state: &SessionState) -> Html {
 /// Returns a notice about the most urgent problem, with a button that leads out of it.
 pub fn problem(controls: &Rc<SessionControls>) -> Option<Html> {
     let (state, has_ended) = (controls.session.state(), controls.session.player.playback().has_ended());
-    let (title, label, intent) = match (&state.worker.failure, &state.warning, &state.run.end) {
+    let (title, label, intent) = match (&state.worker.failure, &state.warning, end_text(&state)) {
         (Some(JobOutcome::Outdated), ..) => {
             (problems::OUTDATED.to_owned(), common::RELOAD, ViewerIntent::Reload)
         }
@@ -68,6 +69,13 @@ pub fn problem(controls: &Rc<SessionControls>) -> Option<Html> {
     Some(html! {
         <Notice {level} {title} test_id="session-problem">{ controls.button("is-small", label, Some(intent)) }</Notice>
     })
+}
+
+/// The errors of Python stand under the editor. Nobody would look there for those of a WASI module.
+fn end_text(state: &SessionState) -> Option<&String> {
+    let is_module = state.setup().program.as_deref().and_then(ExternalFile::parse).is_some();
+    let cause = state.run.diagnostics.first().filter(|_| is_module && state.run.trace.events.is_empty());
+    state.run.end.as_ref().map(|end| cause.map_or(end, |cause| &cause.message))
 }
 
 fn failure_text(outcome: &JobOutcome) -> String {

@@ -5,7 +5,9 @@ use super::fields::entry_options;
 use super::setup::entry;
 use super::start::{self, SandboxStart};
 use crate::components::form::{labelled, select_option};
-use crate::components::{Header, Notice, NoticeLevel, load_failure, render_code_spans};
+use crate::components::{
+    Header, ModuleButtons, ModuleDrop, Notice, NoticeLevel, load_failure, render_code_spans,
+};
 use crate::hooks::{FetchState, ProgramSlot, use_demo_list, use_page, use_storage_revision};
 use crate::pages::demo::{loading, session_heading};
 use crate::strings::session::{choice as texts, demos, problems, sandbox};
@@ -24,10 +26,12 @@ pub fn SandboxChoice(props: &SandboxChoiceProps) -> Html {
     use_page(sandbox::TITLE);
     use_storage_revision();
     let slot = ProgramSlot::of_demo(&start::with_module(""));
-    let label = if slot.text() == slot.starter { texts::WRITE } else { texts::CONTINUE };
-    let own = html! { <><p class="quiet">{ texts::OWN_DETAILS }</p>{ link(label, &SandboxStart::OwnCode, true) }</> };
+    let label = if slot.program() == slot.starter { texts::WRITE } else { texts::CONTINUE };
+    let own = html! { <><p class="quiet">{ texts::OWN_DETAILS }{ " " }<ModuleButtons has_module=false /></p>{ link(label, &SandboxStart::OwnCode, true) }</> };
+    let on_change =
+        |_| _ = web_sys::window().map(|window| window.location().set_hash(&SandboxStart::OwnCode.href()));
     html! {
-        <>
+        <ModuleDrop slot={slot.id.clone()} {on_change}>
             <Header />
             <main class="home is-wide" id="content">
                 <div class="page-head">{ session_heading(sandbox::TITLE) }<p class="lead">{ texts::LEAD }</p></div>
@@ -38,7 +42,7 @@ pub fn SandboxChoice(props: &SandboxChoiceProps) -> Html {
                     { card(texts::MODULE_TITLE, texts::MODULE_TEXT, html! { <ModuleChoice /> }) }
                 </ul>
             </main>
-        </>
+        </ModuleDrop>
     }
 }
 

@@ -10,7 +10,7 @@ mod verdict;
 
 use super::demo::{loading, session_heading, session_page, use_session_options};
 use crate::components::form::{FormValues, labelled};
-use crate::components::{SessionProps, SessionView, load_failure};
+use crate::components::{ModuleDrop, SessionProps, SessionView, load_failure};
 use crate::hooks::{FetchState, ProgramSlot, use_demo, use_new_session, use_page, use_session, use_view};
 use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand};
@@ -18,6 +18,7 @@ use crate::strings::session::{demos, sandbox as texts};
 use catalog::use_catalog;
 use choice::SandboxChoice;
 use project::ProjectSandbox;
+use protocol::ExternalFile;
 use protocol::live::Catalog;
 use start::SandboxStart;
 use std::rc::Rc;
@@ -78,13 +79,24 @@ fn Sandbox(SandboxProps { demo, project_note }: &SandboxProps) -> Html {
     session_page(session.map_or_else(loading, |session| {
         let workload = view.has_tools().then(|| html! { <WorkloadSelect session={&session} /> });
         let panel = html! { <>{ project_note.clone() }<SetupForm session={&session} /></> };
-        html! {
+        let content = html! {
             <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::Sandbox} {view}
                 heading={session_heading(title)} {panel}
                 opens_editor={demo.setup.program.is_some() && view.has_tools() && project_note.is_none()}
                 footer={html! { <LoadVerdictPanel session={&session} {workload} {view} /> }} />
-        }
+        };
+        let (slot, on_change) =
+            (ProgramSlot::of_demo(demo).id.clone(), move |module| run_module(&session, module));
+        html! { <ModuleDrop {slot} {on_change}>{ content }</ModuleDrop> }
     }))
+}
+
+/// Replays the viewer's actions with a WASI module, or else with the saved program.
+fn run_module(session: &Rc<LiveSession>, module: Option<ExternalFile>) {
+    let program = module.map_or_else(|| ProgramSlot::of_demo(&session.demo).text(), |file| file.text());
+    let is_editable = |name: &str| session.demo.editable.iter().any(|editable| editable == name);
+    let setup = session.state().setup().with_program(&program, is_editable);
+    session.send(SessionCommand::Replay(Box::new(setup)));
 }
 
 /// Asks only when a worker is known to work. So the session's "Try again" covers this request too.
@@ -108,7 +120,7 @@ fn SetupForm(SessionProps { session }: &SessionProps) -> Html {
     let fields = fields::setup_fields(&catalog, &current);
     let (session, node) = (Rc::clone(session), form.clone());
     let on_change = move |_| {
-        let saved = ProgramSlot::of_demo(&session.demo).text();
+        let saved = ProgramSlot::of_demo(&session.demo).program();
         if let Some(setup) =
             FormValues::read(&node).and_then(|values| setup::read(&values, &catalog, &current, saved))
         {

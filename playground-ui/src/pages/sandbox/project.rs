@@ -5,10 +5,9 @@ use super::choice::SandboxChoice;
 use super::setup::with_workload;
 use super::start::{DEFAULT_MODULE, with_module};
 use crate::components::{Notice, NoticeLevel, load_failure};
-use crate::hooks::{FetchState, use_track};
+use crate::hooks::{FetchState, ProgramSlot, use_track};
 use crate::pages::demo::{loading, session_heading, session_page, use_session_options};
 use crate::route::Route;
-use crate::store::Draft;
 use crate::strings::project::session as texts;
 use crate::strings::task;
 use protocol::live::{LiveSetup, ProcessSetup};
@@ -66,7 +65,8 @@ fn demo(project: &Task, is_shared: bool) -> Option<Rc<Demo>> {
     demo.card.summary = if is_shared { texts::SHARED_SUMMARY } else { texts::SUMMARY }.to_owned();
     demo.starter.clear();
     if !is_shared {
-        let program = Draft::load(&project.id).filter(|draft| !draft.text.trim().is_empty())?.text;
+        let program =
+            Some(ProgramSlot::new(&project.id, "").program()).filter(|text| !text.trim().is_empty())?;
         demo.setup = demo.setup.with_program(&program, |_| true);
         demo.card.slug.clone_from(&project.id);
     }

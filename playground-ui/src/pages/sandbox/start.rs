@@ -90,7 +90,7 @@ pub fn with_demo_code(demo: &Demo) -> Demo {
 
 fn running_saved_code(demo: Demo) -> Demo {
     let is_editable = |name: &str| demo.editable.iter().any(|editable| editable == name);
-    Demo { setup: demo.setup.with_program(&ProgramSlot::of_demo(&demo).text(), is_editable), ..demo }
+    Demo { setup: demo.setup.with_program(&ProgramSlot::of_demo(&demo).program(), is_editable), ..demo }
 }
 
 fn numbered_nodes() -> impl Iterator<Item = String> {

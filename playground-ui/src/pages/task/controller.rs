@@ -13,7 +13,7 @@ use crate::store::{self, BestResults, Draft};
 use crate::supervisor::{JobId, JobUpdate, Supervisor};
 use crate::view::{PageView, fragment, has_tab_storage, parameter};
 use links::FailureLink;
-use protocol::{FIRST_SEED, Request, SEEDS_PER_RUN, TaskSpec};
+use protocol::{ExternalFile, FIRST_SEED, Request, SEEDS_PER_RUN, TaskSpec};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::EventId;
@@ -99,12 +99,16 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
 }
 
 fn initial_state(task: &Task) -> TaskState {
-    let starter = || Draft { text: copied_program().unwrap_or_else(|| task.starter.clone()) };
+    let copied = copied_program();
+    let copied_module = copied.as_deref().and_then(ExternalFile::parse);
+    let starter =
+        || Draft { text: copied.filter(|_| copied_module.is_none()).unwrap_or_else(|| task.starter.clone()) };
     let draft = Draft::load(&task.id).unwrap_or_else(starter);
     let seed = SessionOptions::current().seed.unwrap_or(FIRST_SEED);
     let stage = addressed_stage(task);
     let mut state = TaskState::new(draft, seed, load_progress(task, stage));
     state.stage = stage;
+    state.module = store::module::chosen(&task.id).or(copied_module).filter(|_| stage.is_some());
     if store::uses_earlier_code() {
         state.earlier = store::earlier_solutions(task);
     }

@@ -15,6 +15,8 @@ use yew_router::hooks::use_location;
 
 /// Each worker needs about 50 MB.
 const WORKERS_MAX: usize = 16;
+/// With more, Chromium would have no room for the memories of their WASI modules.
+const MODULE_WORKERS_MAX: usize = 2;
 
 #[hook]
 pub fn use_failure_jobs(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
@@ -96,7 +98,8 @@ fn use_sweep(task: &Rc<Task>, sweep: Option<Rc<SeedSweep>>, job: u32, dispatch: 
                 (sweep.config.programs(&task), sweep.config.seed, js_sys::Date::now());
             let queue =
                 Rc::new(SeedQueue { programs, first_seed, next: Cell::new(0), job, started_ms, dispatch });
-            let cores = (window.navigator().hardware_concurrency() as usize).clamp(1, WORKERS_MAX);
+            let most = if sweep.config.is_external() { MODULE_WORKERS_MAX } else { WORKERS_MAX };
+            let cores = (window.navigator().hardware_concurrency() as usize).clamp(1, most);
             workers.extend((0..cores).map(|_| ExtraWorker(services.supervisor.sibling())));
             workers.iter().for_each(|worker| Rc::clone(&queue).feed(worker.0.clone()));
         }

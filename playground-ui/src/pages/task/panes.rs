@@ -5,9 +5,9 @@ use super::figures::ProjectFigures;
 use super::navigation::{Itinerary, next_links};
 use crate::components::{
     ApiReference, Debugger, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart,
-    FigureContext, FilesPane, FocusPane, FunctionList, Hints, Icon, IconKind, Lesson, NodeProgramsSelect,
-    Output, RareFailures, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView, SeedField,
-    SolutionDialogs, ToolContext, debug_button, maximize_button, pane_tab, traced_lines,
+    FigureContext, FilesPane, FocusPane, FunctionList, Hints, Icon, IconKind, Lesson, ModuleDrop,
+    NodeProgramsSelect, Output, RareFailures, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView,
+    SeedField, SolutionDialogs, ToolContext, debug_button, maximize_button, pane_tab, traced_lines,
 };
 use crate::editor::{EditorHandle, EditorMark};
 use crate::route::Route;
@@ -179,6 +179,7 @@ impl Panes<'_> {
         let pane = yew::props!(EditorPaneProps {
             task: self.task,
             program: state.draft.text.clone(),
+            module: state.module.clone(),
             file: state.file,
             jump: state.jump,
             marks,
@@ -194,7 +195,9 @@ impl Panes<'_> {
             return html! { <EditorPane ..pane /> };
         }
         html! {
-            <FilesPane {pane} run_lines={self.file_lines(state.runs.config.as_ref())} base={self.base.cloned()} />
+            <ModuleDrop slot={self.task.id.clone()} on_change={on_action.reform(TaskAction::SetModule)}>
+                <FilesPane {pane} run_lines={self.file_lines(state.runs.config.as_ref())} base={self.base.cloned()} />
+            </ModuleDrop>
         }
     }
 
@@ -261,8 +264,10 @@ impl Panes<'_> {
             .run_view
             .run
             .as_ref()
-            .filter(|_| figure.is_none())
+            .filter(|_| state.can_debug())
             .map(|_| debug_button(is_open, &on_action));
+        let on_inspect =
+            state.shown_run().filter(|(config, _)| !config.is_external()).map(|_| inspect.clone());
         let debugger = html! {
             if is_open {
                 { self.with_lines(state.shown_run().map(|(config, _)| config).as_ref(), html! {
@@ -272,7 +277,7 @@ impl Panes<'_> {
             }
         };
         html! {
-            <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} on_inspect={inspect}
+            <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} {on_inspect}
                 {origin} {has_picture} {debugger} tools={html! { <>{ button }{ self.maximize(Pane::Run, texts::RUN) }</> }} />
         }
     }

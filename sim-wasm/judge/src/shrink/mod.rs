@@ -67,6 +67,8 @@ pub fn shrink(
         progress,
         on_progress,
     };
+    // A browser has room for only so many running modules.
+    drop(original);
     shrinker.run();
     Ok(Some(shrinker.progress))
 }

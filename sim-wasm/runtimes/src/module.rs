@@ -1,11 +1,17 @@
 //! Checks that a file is a WASI program that can be a node, before any runtime sees it.
 
-use crate::runtime::ARGUMENTS_MAX;
-use wasmparser::{Encoding, ExternalKind, FuncType, Import, Parser, Payload, TypeRef, ValType};
+use wasi::runtime::{ARGUMENTS_MAX, ModuleNeeds};
+use wasmparser::types::Types;
+use wasmparser::{
+    Encoding, ExternalKind, FuncType, Import, Parser, Payload, TypeRef, ValType, Validator, WasmFeatures,
+};
 
-pub const MODULE_BYTES_MAX: usize = 64 * 1024 * 1024;
+/// Every runtime has these features.
+const FEATURES: WasmFeatures =
+    WasmFeatures::WASM2.union(WasmFeatures::EXTENDED_CONST).difference(WasmFeatures::GC_TYPES);
+const TABLE_ELEMENTS_MAX: u64 = 1_000_000;
 
-pub const IMPORT_MODULE: &str = "wasi_snapshot_preview1";
+const IMPORT_MODULE: &str = "wasi_snapshot_preview1";
 pub const START: &str = "_start";
 pub const MEMORY: &str = "memory";
 
@@ -19,14 +25,8 @@ pub fn is_module(bytes: &[u8]) -> bool {
     bytes.starts_with(b"\0asm")
 }
 
-/// Returns the names of the imported functions in order, or why the module can't run.
-pub fn inspect(bytes: &[u8]) -> Result<Vec<String>, String> {
-    if bytes.len() > MODULE_BYTES_MAX {
-        return Err(format!(
-            "it is larger than {} MB. Build it without debug information.",
-            MODULE_BYTES_MAX >> 20
-        ));
-    }
+/// The error says why the module can't run, in a sentence that begins with "it".
+pub fn inspect(bytes: &[u8]) -> Result<(ModuleNeeds, Types), String> {
     if !is_module(bytes) {
         return Err(format!("it isn't WebAssembly. {TARGETS}"));
     }
@@ -39,7 +39,13 @@ pub fn inspect(bytes: &[u8]) -> Result<Vec<String>, String> {
             payload => outline.add(payload).map_err(damaged)?,
         }
     }
-    outline.function_names()
+    let functions = outline.function_names()?;
+    let types = Validator::new_with_features(FEATURES).validate_all(bytes).map_err(damaged)?;
+    let known = types.as_ref();
+    if (0..known.table_count()).map(|index| known.table_at(index).initial).sum::<u64>() > TABLE_ELEMENTS_MAX {
+        return Err(format!("its tables have more than {TABLE_ELEMENTS_MAX} functions."));
+    }
+    Ok((ModuleNeeds { functions, pages: known.memory_at(0).initial as u32 }, types))
 }
 
 pub fn damaged(error: impl std::fmt::Display) -> String {
@@ -90,7 +96,10 @@ impl<'a> ModuleOutline<'a> {
             return Err(format!("it imports {name:?}, which is no function of WASI. {TARGETS}"));
         }
         let needed = [(START, ExternalKind::Func), (MEMORY, ExternalKind::Memory)];
-        if self.runs_at_load || !needed.iter().all(|export| self.exports.contains(export)) {
+        if self.runs_at_load
+            || self.imports.is_empty()
+            || !needed.iter().all(|export| self.exports.contains(export))
+        {
             return Err(format!("it is a library, or has no main function for WASI. {TARGETS}"));
         }
         Ok(self.imports.iter().map(|import| import.name.to_owned()).collect())

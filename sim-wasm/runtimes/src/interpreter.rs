@@ -1,72 +1,52 @@
 //! The runtime that works everywhere: the interpreter wasmi.
 
-use crate::errno::Errno;
+use crate::metering::{FUEL, FUEL_PER_INPUT, MemoryOwner, MeteredModule, PAGES_MAX, end_of_trap};
 use crate::module::{MEMORY, START, damaged};
-use crate::runtime::{CALL_DEPTH_MAX, Guest, GuestEnd, Runtime, SystemCall, memory_range};
-use wasmi::errors::LimiterError;
+use wasi::Errno;
+use wasi::runtime::{Guest, GuestEnd, ModuleNeeds, Runtime, SystemCall, memory_range};
 use wasmi::{
-    Caller, CompilationMode, Config, Engine, Error, Extern, Func, Instance, Memory, Module, ResourceLimiter,
+    Caller, CompilationMode, Config, Engine, Error, Extern, Func, Global, Instance, Memory, Module,
     ResumableCall, ResumableCallHostTrap, Store, TrapCode, Val,
 };
 
-/// One unit is about one instruction. The longest honest handler that we know needs a ninth of this.
-const FUEL_PER_INPUT: u64 = 4_000_000_000;
-/// wasmi relies on the compiler to turn its calls into jumps, and some builds miss a few. Each portion of fuel starts with an empty
+/// wasmi relies on the compiler to turn its calls into jumps, and some builds miss a few. Each portion of its own fuel starts with an empty
 /// native stack, so a long loop can't overflow it.
 const FUEL_PORTION: u64 = 100_000;
 const STACK_BYTES_MAX: usize = 16 * 1024 * 1024;
-const TABLE_ELEMENTS_MAX: usize = 1_000_000;
+const CALL_DEPTH_MAX: usize = 20_000;
 
-pub struct InterpretedModule(Module);
+pub struct InterpretedModule {
+    module: Module,
+    needs: ModuleNeeds,
+}
 
 impl InterpretedModule {
+    /// # Errors
+    /// Fails like [`MeteredModule::new`].
     pub fn new(bytes: &[u8]) -> Result<Self, String> {
+        let MeteredModule { bytes, needs } = MeteredModule::new(bytes, MemoryOwner::Module)?;
         let mut config = Config::default();
-        // Lazy translation would cost the fuel of whichever node calls a function first.
-        config.compilation_mode(CompilationMode::Eager).consume_fuel(true).ignore_custom_sections(true);
+        // A lazy translation would fail if it needed more than the rest of a portion.
+        config.compilation_mode(CompilationMode::Eager).consume_fuel(true);
         config.set_max_recursion_depth(CALL_DEPTH_MAX).set_max_stack_height(STACK_BYTES_MAX);
-        config.wasm_multi_memory(false).wasm_relaxed_simd(false);
-        Module::new(&Engine::new(&config), bytes).map(Self).map_err(damaged)
+        Ok(Self { module: Module::new(&Engine::new(&config), bytes).map_err(damaged)?, needs })
     }
 }
 
+#[derive(Default)]
 struct InterpreterData {
-    memory_bytes_max: usize,
     call: SystemCall,
     has_result: bool,
 }
 
-/// wasmi's own limiter would also trap if a growth has merely used up its portion of fuel.
-impl ResourceLimiter for InterpreterData {
-    fn memory_growing(&mut self, _: usize, desired: usize, _: Option<usize>) -> Result<bool, LimiterError> {
-        (desired <= self.memory_bytes_max)
-            .then_some(true)
-            .ok_or(LimiterError::ResourceLimiterDeniedAllocation)
-    }
-
-    fn table_growing(&mut self, _: usize, desired: usize, _: Option<usize>) -> Result<bool, LimiterError> {
-        Ok(desired <= TABLE_ELEMENTS_MAX)
-    }
-
-    fn instances(&self) -> usize {
-        1
-    }
-
-    fn tables(&self) -> usize {
-        4
-    }
-
-    fn memories(&self) -> usize {
-        1
-    }
-}
-
 impl Runtime for InterpretedModule {
-    fn instantiate(&self, memory_bytes_max: usize) -> Result<Box<dyn Guest>, GuestEnd> {
-        let data = InterpreterData { memory_bytes_max, call: SystemCall::default(), has_result: false };
-        let mut store = Store::new(self.0.engine(), data);
-        store.limiter(|data| data);
-        let signatures = self.0.imports().filter_map(|import| import.ty().func().cloned());
+    fn needs(&self) -> &ModuleNeeds {
+        &self.needs
+    }
+
+    fn instantiate(&self, pages_max: u32) -> Result<Box<dyn Guest>, GuestEnd> {
+        let mut store = Store::new(self.module.engine(), InterpreterData::default());
+        let signatures = self.module.imports().filter_map(|import| import.ty().func().cloned());
         let imports: Vec<Extern> = (signatures.enumerate())
             .map(|(import, signature)| {
                 let function = move |caller: Caller<'_, _>, arguments: &[Val], results: &mut [Val]| {
@@ -75,14 +55,13 @@ impl Runtime for InterpretedModule {
                 Func::new(&mut store, signature, function).into()
             })
             .collect();
-        let instance =
-            Instance::new(&mut store, &self.0, &imports).map_err(|error| match error.as_trap_code() {
-                Some(_) => end_of(&error),
-                None => GuestEnd::OutOfMemory,
-            })?;
+        let instance = Instance::new(&mut store, &self.module, &imports).map_err(|_| GuestEnd::Trap)?;
         let start = instance.get_func(&store, START).ok_or(GuestEnd::Trap)?;
         let memory = instance.get_memory(&store, MEMORY).ok_or(GuestEnd::Trap)?;
-        Ok(Box::new(InterpretedGuest { store, memory, start, suspended: None, fuel: 0 }))
+        let [fuel, limit] =
+            [FUEL, PAGES_MAX].map(|name| instance.get_global(&store, name).expect("metering exports it"));
+        limit.set(&mut store, pages_max.cast_signed().into()).expect("the global is a mutable i32");
+        Ok(Box::new(InterpretedGuest { store, memory, start, suspended: None, fuel, pages_max: limit }))
     }
 }
 
@@ -93,22 +72,12 @@ fn suspend(
     arguments: &[Val],
     has_result: bool,
 ) -> Error {
-    let mut call = SystemCall { import, ..SystemCall::default() };
-    for (slot, argument) in call.arguments.iter_mut().zip(arguments) {
-        let narrow = || argument.i32().unwrap_or_default().cast_unsigned().into();
-        *slot = argument.i64().map_or_else(narrow, i64::cast_unsigned);
-    }
+    let widen =
+        |argument: &Val| argument.i64().or(argument.i32().map(i64::from)).unwrap_or_default().cast_unsigned();
+    let call = SystemCall::new(import, arguments.iter().map(widen));
     let data = caller.data_mut();
     (data.call, data.has_result) = (call, has_result);
     Error::i32_exit(0)
-}
-
-fn end_of(error: &Error) -> GuestEnd {
-    match error.as_trap_code() {
-        Some(TrapCode::StackOverflow) => GuestEnd::StackOverflow,
-        Some(TrapCode::GrowthOperationLimited) => GuestEnd::OutOfMemory,
-        _ => GuestEnd::Trap,
-    }
 }
 
 struct InterpretedGuest {
@@ -116,8 +85,18 @@ struct InterpretedGuest {
     memory: Memory,
     start: Func,
     suspended: Option<ResumableCallHostTrap>,
-    /// The fuel that the store hasn't got yet.
-    fuel: u64,
+    fuel: Global,
+    pages_max: Global,
+}
+
+impl InterpretedGuest {
+    fn end_of(&self, error: &Error) -> GuestEnd {
+        let value = |global: Global| global.get(&self.store).i32().unwrap_or_default();
+        match error.as_trap_code() {
+            Some(TrapCode::StackOverflow) => GuestEnd::StackOverflow,
+            _ => end_of_trap(value(self.fuel), value(self.pages_max)),
+        }
+    }
 }
 
 impl Guest for InterpretedGuest {
@@ -128,7 +107,7 @@ impl Guest for InterpretedGuest {
             None => self.start.call_resumable(&mut self.store, &[], &mut []),
         };
         loop {
-            match outcome.map_err(|error| end_of(&error))? {
+            match outcome.map_err(|error| self.end_of(&error))? {
                 ResumableCall::Finished => return Err(GuestEnd::Exit(0)),
                 ResumableCall::HostTrap(call) => {
                     self.suspended = Some(call);
@@ -136,7 +115,6 @@ impl Guest for InterpretedGuest {
                 }
                 ResumableCall::OutOfFuel(call) => {
                     let portion = call.required_fuel().max(FUEL_PORTION);
-                    self.fuel = self.fuel.checked_sub(portion).ok_or(GuestEnd::EndlessLoop)?;
                     self.store.set_fuel(portion).expect("the configuration turns fuel on");
                     outcome = call.resume(&mut self.store, &mut []);
                 }
@@ -145,7 +123,7 @@ impl Guest for InterpretedGuest {
     }
 
     fn refuel(&mut self) {
-        self.fuel = FUEL_PER_INPUT;
+        self.fuel.set(&mut self.store, FUEL_PER_INPUT.into()).expect("the global is a mutable i32");
     }
 
     fn read(&mut self, at: u32, buffer: &mut [u8]) -> Result<(), Errno> {

@@ -1,0 +1,121 @@
+//! Takes a file that the learner drops or picks as their WASI module. It replaces the program only after a worker has checked it.
+
+use super::use_job;
+use crate::store;
+use crate::strings::external as texts;
+use crate::supervisor::{JobOutcome, JobUpdate};
+use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
+use js_sys::Uint8Array;
+use protocol::{ExternalFile, Request, Response};
+use std::cell::Cell;
+use wasm_bindgen::JsCast as _;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{File, FileList};
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Default)]
+pub enum ModuleStatus {
+    #[default]
+    Idle,
+    Checking(ExternalFile),
+    Refused(String),
+    NotStored,
+}
+
+#[derive(Clone, PartialEq)]
+pub struct ModuleInput {
+    /// The ID under which the program in Python is saved.
+    pub slot: AttrValue,
+    pub status: UseStateSetter<ModuleStatus>,
+    pub on_change: Callback<Option<ExternalFile>>,
+}
+
+impl ModuleInput {
+    pub fn offer(&self, files: &FileList) {
+        let (status, Some(file)) = (self.status.clone(), files.get(0)) else { return };
+        if files.length() > 1 {
+            return status.set(ModuleStatus::Refused(texts::ONE_FILE.to_owned()));
+        }
+        spawn_local(async move {
+            status.set(read(&file).await.map_or_else(ModuleStatus::Refused, ModuleStatus::Checking))
+        });
+    }
+
+    /// `None` goes back to Python.
+    pub fn choose(&self, file: Option<ExternalFile>) {
+        let Self { slot, status, on_change } = self.clone();
+        spawn_local(async move {
+            let is_stored = store::module::choose(&slot, file.as_ref()).await;
+            status.set(if is_stored || file.is_none() {
+                ModuleStatus::Idle
+            } else {
+                ModuleStatus::NotStored
+            });
+            on_change.emit(file);
+        });
+    }
+}
+
+async fn read(file: &File) -> Result<ExternalFile, String> {
+    let name = file.name();
+    ExternalFile::check_size(&name, file.size() as usize)?;
+    let buffer = JsFuture::from(file.array_buffer()).await.ok();
+    buffer
+        .and_then(|buffer| store::module::add(&name, &Uint8Array::new(&buffer)))
+        .ok_or_else(|| texts::unreadable(&name))
+}
+
+#[hook]
+pub fn use_module_check(input: &ModuleInput, status: &ModuleStatus) {
+    let file = if let ModuleStatus::Checking(file) = status { Some(file.clone()) } else { None };
+    let (input, program, refusal) = (input.clone(), file.as_ref().map(ExternalFile::text), Cell::new(None));
+    let on_update = Callback::from(move |update| match update {
+        JobUpdate::Response(response) => {
+            if let Response::LoadFailed { mut diagnostics } = *response {
+                refusal.set(diagnostics.pop().map(|error| error.message));
+            }
+        }
+        JobUpdate::Slow | JobUpdate::Finished(JobOutcome::Cancelled) => {}
+        JobUpdate::Finished(outcome) => match refusal.take() {
+            None if outcome == JobOutcome::Completed => input.choose(file.clone()),
+            message => input
+                .status
+                .set(ModuleStatus::Refused(message.unwrap_or_else(|| texts::NO_RUNTIME.to_owned()))),
+        },
+    });
+    use_job(program.clone(), on_update, move || Some(Request::CheckFile { program: program? }));
+}
+
+/// Listens on the whole window, and returns whether files are being dragged over it.
+#[hook]
+pub fn use_module_drops(input: &ModuleInput) -> bool {
+    let (depth, is_dragging) = (use_memo((), |()| Cell::new(0_u32)), use_state_eq(|| false));
+    use_effect_with((input.clone(), is_dragging.setter()), move |dependencies| {
+        let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+        // The browser reports each element that the pointer enters or leaves.
+        let changes = [("dragenter", 1), ("dragover", 0), ("dragleave", -1), ("drop", i32::MIN)];
+        let listeners = changes.map(|(kind, change)| {
+            let ((input, is_dragging), depth, window) =
+                (dependencies.clone(), depth.clone(), web_sys::window()?);
+            Some(EventListener::new_with_options(&window, kind, options, move |event| {
+                let Some(files) = dragged_files(event) else { return };
+                depth.set(depth.get().saturating_add_signed(change));
+                is_dragging.set(depth.get() > 0);
+                // The editor inserts the text of a Python file.
+                if files.get(0).is_none_or(|file| !file.name().to_ascii_lowercase().ends_with(".py")) {
+                    event.prevent_default();
+                    event.stop_propagation();
+                    (kind == "drop").then(|| input.offer(&files));
+                }
+            }))
+        });
+        move || drop(listeners)
+    });
+    *is_dragging
+}
+
+/// The list is empty until the files are dropped.
+fn dragged_files(event: &Event) -> Option<FileList> {
+    let transfer = event.dyn_ref::<DragEvent>()?.data_transfer()?;
+    transfer.files().filter(|_| transfer.types().includes(&"Files".into(), 0))
+}
