@@ -32,6 +32,7 @@ pub enum FieldType {
     Text,
     List,
     Map,
+    MapOfLists,
 }
 
 /// Declares a required field.
@@ -59,7 +60,7 @@ impl FieldType {
             Self::Bool => matches!(value, Value::Bool(_)),
             Self::Text => matches!(value, Value::Text(_)),
             Self::List => matches!(value, Value::List(_)),
-            Self::Map => matches!(value, Value::Map(_)),
+            Self::Map | Self::MapOfLists => matches!(value, Value::Map(_)),
         }
     }
 
@@ -72,12 +73,36 @@ impl FieldType {
             Self::Bool => "true or false",
             Self::Text => "text",
             Self::List => "a list",
-            Self::Map => "a map",
+            Self::Map | Self::MapOfLists => "a map",
         }
     }
 }
 
 impl Rpc {
+    /// Go writes an empty slice as `null`, and Maelstrom accepts that. Returns the response with `[]` in those places, if it has any.
+    #[must_use]
+    pub fn with_empty_lists(&self, response: &Value) -> Option<Value> {
+        let Value::Map(pairs) = response else { return None };
+        let or_empty =
+            |value: &Value| if *value == Value::Null { Value::List(Vec::new()) } else { value.clone() };
+        let mut changed: Option<Vec<(String, Value)>> = None;
+        for (index, (key, value)) in pairs.iter().enumerate() {
+            let field_type =
+                self.response.iter().find(|field| field.name == key).map(|field| field.field_type);
+            let replacement = match (field_type, value) {
+                (Some(FieldType::List), Value::Null) => or_empty(value),
+                (Some(FieldType::MapOfLists), Value::Map(lists))
+                    if lists.iter().any(|(_, list)| *list == Value::Null) =>
+                {
+                    Value::map(lists.iter().map(|(key, list)| (key, or_empty(list))))
+                }
+                _ => continue,
+            };
+            changed.get_or_insert_with(|| pairs.clone())[index].1 = replacement;
+        }
+        changed.map(Value::Map)
+    }
+
     /// Checks a success response against the schema. Returns the violation as the end of a sentence, if there
     /// is one.
     #[must_use]

@@ -160,6 +160,10 @@ impl Load {
     ) {
         let request_type = type_of(&self.operation(request).request).to_owned();
         let rpc = self.workload.rpcs().iter().find(|rpc| rpc.name == request_type);
+        if let Some(response) = rpc.and_then(|rpc| rpc.with_empty_lists(response)) {
+            let payload = Arc::new(Payload::Body(response.clone()));
+            return self.on_response(client, request, &response, &payload, world);
+        }
         let code = response.get("code").and_then(Value::as_int);
         let violation = match (type_of(response), code) {
             ("error", Some(code)) => {

@@ -72,7 +72,11 @@ const RPCS: &[Rpc] = &[
         description: "Requests messages of some keys, starting at the given offsets. The node decides how many it \
                returns.",
         request: &[field("offsets", FieldType::Map, "for each key, the first offset to return")],
-        response: &[field("msgs", FieldType::Map, "for each key, a list of [offset, message], in order")],
+        response: &[field(
+            "msgs",
+            FieldType::MapOfLists,
+            "for each key, a list of [offset, message], in order",
+        )],
     },
     Rpc {
         name: "commit_offsets",

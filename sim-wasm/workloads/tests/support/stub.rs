@@ -53,7 +53,7 @@ fn placeholder(field: &RpcField, request: &Value) -> Value {
         FieldType::Bool => Value::Bool(false),
         FieldType::Text => Value::text(""),
         FieldType::List => Value::List(Vec::new()),
-        FieldType::Map => Value::Map(Vec::new()),
+        FieldType::Map | FieldType::MapOfLists => Value::Map(Vec::new()),
     };
     request.get(field.name).cloned().unwrap_or(empty)
 }
