@@ -101,7 +101,8 @@ impl ChildNode {
         let mut child = RunningChild { process, stdio, is_paused: false };
         if context.incarnation == 1 {
             child.wait_for_init(context);
-        } else {
+        }
+        if !child.stdio.is_initialised() {
             context.effects.push(Effect::SetTimer { token: INIT_TOKEN, after: INIT_TIME_MAX });
         }
         self.cluster.children().insert(me, child);
@@ -149,11 +150,14 @@ impl Drop for ChildNode {
 }
 
 impl RunningChild {
-    /// As in Maelstrom, the test begins when all nodes are ready. Simulated time is paused until then.
+    /// As in Maelstrom, the test begins when all nodes are ready. Simulated time is paused until then, or until this node
+    /// sends a message, whose response it may need.
     fn wait_for_init(&mut self, context: &mut Context<'_>) {
         self.write();
         let stopwatch = Stopwatch::start();
-        while !self.stdio.is_initialised() && !self.stdio.has_failed() {
+        let is_send = |effect: &Effect| matches!(effect, Effect::Send { .. });
+        while !self.stdio.is_initialised() && !self.stdio.has_failed() && !context.effects.iter().any(is_send)
+        {
             let left = Duration::from_micros(INIT_TIME_MAX.0).checked_sub(stopwatch.elapsed());
             match left.and_then(|left| self.process.output.recv_timeout(left).ok()) {
                 Some(ChildOutput::Closed) => return self.finish(context),

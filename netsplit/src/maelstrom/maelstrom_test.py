@@ -77,7 +77,7 @@ def judge(load: Any, result: dict, availability: float | None) -> None:
     ops = load.ops()
     for op in ops:
         if op["malformed"]:
-            check("responses", False, f"{op['node']} sent a malformed response to {op['request']}: {op['malformed']}", op["events"])
+            check("responses", False, op["malformed"], op["events"])
             break
     check("responses", True)
     errors = trace.errors()

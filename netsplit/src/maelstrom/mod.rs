@@ -34,7 +34,9 @@ struct SeedsOutcome {
 /// Returns whether the program passed. Fails if it can't be started, or the options don't fit the workload.
 pub fn command(options: &TestOptions) -> Result<bool, String> {
     let spec = spec(options)?;
-    let (program, outcome) = match read_simulated(options)? {
+    let simulated = read_simulated(options)?;
+    python::allow_other_memory(wasi::RUN_MEMORY_MAX + judge::MAELSTROM_RETAINED_BYTES_MAX);
+    let (program, outcome) = match simulated {
         Some(program) => {
             let run = |seed| judging::run(&spec, &program.text, SCENARIO, seed);
             let outcome = try_seeds(options, judging::cores(), run);
@@ -146,7 +148,7 @@ fn present(
     let (report, story) =
         told.map_or_else(|| (outcome.report.clone(), None), |told| (told.report, Some(told.story)));
     let program = program.paths.main().to_owned();
-    page::show_finished(&FinishedRun { program, is_real_time: outcome.is_real_time, report, story })
+    page::show_finished(FinishedRun { program, is_real_time: outcome.is_real_time, report, story })
 }
 
 fn print(options: &TestOptions, paths: &ProgramPaths, outcome: &SeedsOutcome, told: Option<&ToldStory>) {

@@ -8,14 +8,13 @@ pub const SCENARIO: &str = "test";
 
 const LIBRARY: &str = include_str!("maelstrom_test.py");
 
-/// The task counts as a project, because the program has a design of its own.
 pub fn spec(options: &TestOptions) -> Result<TaskSpec, String> {
     let name = options.workload.name();
     let availability = options.availability.map(|_| "availability");
     let checks = ["no-errors", "responses", &name, "stats"].into_iter().chain(availability);
     let checks: Vec<String> = checks.map(str::to_owned).collect();
     Ok(TaskSpec {
-        task: format!("{}/{name}", tracks::PROJECTS),
+        task: judge::MAELSTROM_TASK.to_owned(),
         scenarios: source(options, &checks)?,
         library: vec![("maelstrom_test".to_owned(), LIBRARY.to_owned())],
         checks,

@@ -147,7 +147,7 @@ fn open(
     is_first: bool,
 ) -> Result<(), String> {
     let Some(report) = unrepeatable else { return page::show(job.task, job, run, is_first) };
-    page::show_finished(&FinishedRun {
+    page::show_finished(FinishedRun {
         program: job.file.main().to_owned(),
         is_real_time: true,
         report,

@@ -46,8 +46,10 @@ pub(super) fn show(
 }
 
 /// Shows a run that the page can't repeat, because it belongs to no task or ran in real time.
-pub fn show_finished(run: &FinishedRun) -> Result<(), String> {
-    let bytes = postcard::to_allocvec(run).map_err(|error| error.to_string())?;
+pub fn show_finished(mut run: FinishedRun) -> Result<(), String> {
+    // People pass this page on, so it names none of their folders.
+    run.program = Path::new(&run.program).file_name().unwrap_or_default().to_string_lossy().into_owned();
+    let bytes = postcard::to_allocvec(&run).map_err(|error| error.to_string())?;
     write("run?storage=tab", &[(FinishedRun::FILE.to_owned(), bytes)], true)
 }
 

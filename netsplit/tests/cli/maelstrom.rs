@@ -69,6 +69,30 @@ fn every_workload_passes_a_right_program_and_fails_it_on_two_nodes() {
 }
 
 #[test]
+fn null_counts_as_an_empty_list() {
+    let folder = UserFolder::empty("nil-slices");
+    let program = SINGLE_NODE.replace("[at:]", "[at:] or None");
+    let test = "test --bin node.py --time-limit 2 --rate 50 --node-count 1 --seeds 6 -w";
+    folder.write("node.py", format!("READ = lambda key: {{'messages': values or None}}\n{program}"));
+    folder.run(&format!("{test} kafka"), 0);
+    folder.run(&format!("{test} broadcast"), 0);
+    folder.write("node.py", format!("READ = lambda key: {{'messages': None}}\n{program}"));
+    folder.expect(&format!("{test} broadcast"), 1, "pass  responses\n  FAIL  broadcast");
+}
+
+#[test]
+fn a_test_allows_larger_messages_than_a_task() {
+    let folder = UserFolder::empty("large-messages");
+    let gossip = r#"
+from sim import send
+node.on("all")(lambda msg: None)
+READ = lambda key: send(node.id, {"type": "all", "values": [0] * 100_000}) or {"value": values}
+"#;
+    folder.write("node.py", [SINGLE_NODE, gossip].concat());
+    folder.run("test -w g-set --bin node.py --time-limit 1 --rate 60 --node-count 1", 0);
+}
+
+#[test]
 fn the_figures_are_those_of_maelstrom_and_every_fault_happens() {
     let folder = UserFolder::empty("figures");
     folder.write("node.py", checkout_file("tests/guests/flood.py"));
@@ -154,11 +178,28 @@ fn the_start_in_javascript_runs_in_real_time() {
 }
 
 #[test]
+fn a_program_can_call_a_service_before_it_responds_to_init() {
+    let folder = UserFolder::empty("service-in-init");
+    folder.run("init projects/counter . --language javascript", 0);
+    let call = r#"echo '{"src": "n0", "dest": "lin-tso", "body": {"type": "ts", "msg_id": 1}}'"#;
+    folder.write(
+        "node.sh",
+        format!(r#"read init; {call}; read response; (echo "$init"; cat) | node main.mjs"#),
+    );
+    let test = "test -w echo --bin sh --node-count 1 --time-limit 1 -- node.sh";
+    expect_in_real_time(&folder, test, 0, "pass  echo");
+}
+
+#[test]
 fn an_executable_that_misbehaves_fails_with_its_cause() {
     let folder = UserFolder::empty("executables");
     let cases = [
         ("echo broken >&2; exit 7", "exited with code 7"),
         ("yes", "it is not JSON"),
+        (
+            r#"echo '{"dest": "c0", "body": {"type": "error"}}'; sleep 9"#,
+            r#"responded to `init` with {"type": "error"}"#,
+        ),
         ("kill -s SEGV $$", "SIGSEGV"),
     ];
     for (script, cause) in cases {

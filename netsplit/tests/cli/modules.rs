@@ -110,7 +110,7 @@ const MISBEHAVIOURS: &[(&str, &str)] = &[
     ),
     (
         "(loop (call $print (i32.const 1) (i32.const 1000) (i32.const 60000)) (br 0))",
-        "it is longer than 256 kB",
+        "it is longer than 2048 kB",
     ),
     (
         "(memory.fill (i32.const 0) (i32.const 10) (i32.const 65536)) (loop (call $print (i32.const 1) (i32.const 300) (i32.const 60000)) (br 0))",

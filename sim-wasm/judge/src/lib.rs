@@ -41,6 +41,7 @@ pub use live_verdict::judge_load;
 pub use mixing::can_mix;
 pub use orders::{next_moves, search_orders, suggest_move};
 pub use pictures::{PictureOptions, RunPictures, pictures};
+pub use prepared::{MAELSTROM_RETAINED_BYTES_MAX, MAELSTROM_TASK};
 pub use recording::{RecordedRun, record, replay};
 pub use run::{run, run_for_verdict, run_paced, run_plan};
 pub use seeds::SeedRunner;

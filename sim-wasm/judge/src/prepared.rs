@@ -10,6 +10,13 @@ use python::{NodeProgram, PythonScript, ScenarioDeclaration, Scenarios, ScriptDi
 use std::sync::Arc;
 use trace::Diagnostic;
 
+/// The path of the task that `netsplit test` makes up. It counts as a project, because the program has a design of its own.
+pub const MAELSTROM_TASK: &str = "projects/maelstrom";
+
+/// Maelstrom has no limits, so its programs send whole logs and sets. These runs needn't fit into a browser's tab.
+pub const MAELSTROM_RETAINED_BYTES_MAX: usize = 1024 * 1024 * 1024;
+const MAELSTROM_MESSAGE_BYTES_MAX: usize = 2 * 1024 * 1024;
+
 pub struct PreparedTask {
     scenarios: Scenarios,
     programs: TaskPrograms,
@@ -17,6 +24,7 @@ pub struct PreparedTask {
     notes: Vec<Diagnostic>,
     /// The program of a project has a design of its own, so it shares no message or variable with the reference.
     pub is_project: bool,
+    is_maelstrom: bool,
 }
 
 impl PreparedTask {
@@ -52,7 +60,8 @@ impl PreparedTask {
         };
         let solution = spec.node_programs.uses_solution().then(|| solution_nodes(spec));
         let programs = TaskPrograms::new(nodes, solution.transpose().map_err(single_error)?, spec);
-        Ok(Self { scenarios, programs, notes, is_project: spec.task.starts_with("projects/") })
+        let (is_project, is_maelstrom) = (spec.task.starts_with("projects/"), spec.task == MAELSTROM_TASK);
+        Ok(Self { scenarios, programs, notes, is_project, is_maelstrom })
     }
 
     pub fn of(program: &TaskProgram) -> Result<Self, Vec<Diagnostic>> {
@@ -67,8 +76,13 @@ impl PreparedTask {
         &self,
         scenario: &str,
         chooser: Box<dyn Chooser>,
-        limits: Limits,
+        mut limits: Limits,
     ) -> Engine<ScriptDirector> {
+        if self.is_maelstrom {
+            limits.retained_bytes_max = MAELSTROM_RETAINED_BYTES_MAX;
+            limits.message_bytes_max = MAELSTROM_MESSAGE_BYTES_MAX;
+            limits.message_values_max = MAELSTROM_MESSAGE_BYTES_MAX / "0,".len();
+        }
         let mut world = World::new(chooser, limits);
         self.notes.iter().for_each(|note| world.diagnose(note.clone()));
         let director = ScriptDirector::new(self.scenarios.clone(), scenario, Box::new(self.programs.clone()));

@@ -22,7 +22,7 @@ const QUOTED_CHARS_MAX: usize = 200;
 pub struct StdioProtocol {
     /// The bytes that the program can read.
     pub stdin: VecDeque<u8>,
-    /// Messages wait here until the program has responded to `init`.
+    /// Requests wait here until the program has responded to `init`. Responses don't, because that handler may call a service.
     early: Option<Vec<u8>>,
     stdout: Vec<u8>,
     stderr: Vec<u8>,
@@ -66,7 +66,9 @@ impl StdioProtocol {
             }
             line.insert_str(1, &format!("\"id\": {}, ", delivery.message.0));
         }
-        match &mut self.early {
+        let is_response =
+            matches!(&**delivery.payload, Payload::Body(body) if body.get("in_reply_to").is_some());
+        match self.early.as_mut().filter(|_| !is_response) {
             Some(early) => early.extend(line.bytes()),
             None => self.stdin.extend(line.bytes()),
         }
@@ -104,7 +106,13 @@ impl StdioProtocol {
 
     fn send(&mut self, line: &str, context: &mut Context<'_>) {
         let quoted = quote_large_integers(line);
-        if self.early.is_some() && is_init_response(quoted.as_deref().unwrap_or(line)) {
+        if self.early.is_some()
+            && let Some(body) = response_to_init(quoted.as_deref().unwrap_or(line))
+        {
+            if body.get("type").and_then(Value::as_text) != Some("init_ok") {
+                let message = format!("the program responded to `init` with {}", quote(&body.to_json()));
+                return self.abort(message, "The response must have the type `init_ok`.", context);
+            }
             self.stdin.extend(self.early.take().unwrap_or_default());
             return;
         }
@@ -221,12 +229,9 @@ fn take_lines(buffer: &mut Vec<u8>, bytes: &[u8], bytes_max: usize) -> Vec<Strin
     lines
 }
 
-fn is_init_response(line: &str) -> bool {
-    Value::from_json(line).is_ok_and(|envelope| {
-        envelope.get("dest").and_then(Value::as_text) == Some(STARTER)
-            && envelope.get("body").and_then(|body| body.get("type")).and_then(Value::as_text)
-                == Some("init_ok")
-    })
+fn response_to_init(line: &str) -> Option<Value> {
+    let envelope = Value::from_json(line).ok()?;
+    envelope.get("body").filter(|_| envelope.get("dest").and_then(Value::as_text) == Some(STARTER)).cloned()
 }
 
 /// A [`Value`] has only signed 64-bit integers, but IDs are often larger. Returns the line with those as texts, if it has any.
