@@ -4,7 +4,7 @@
 // before it replaces dist/.
 
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { fileHash } from "./browser/file-hash.js";
 import { singleFileTemplate } from "./single/template.mjs";
@@ -13,7 +13,8 @@ import { bundleWorker } from "./worker/bundle.mjs";
 const staging = process.env.TRUNK_STAGING_DIR;
 if (!staging) throw new Error("www/stamp.mjs is run by Trunk, see Trunk.toml");
 
-bundleWorker(staging);
+// A site that is stamped again has its bundle already.
+if (existsSync(join(staging, "netsplit-runtime.js"))) bundleWorker(staging);
 const files = readdirSync(staging, { recursive: true })
   .filter((name) => statSync(join(staging, name)).isFile())
   .map((name) => name.replaceAll(sep, "/"))

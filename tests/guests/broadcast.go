@@ -9,7 +9,7 @@ import (
 )
 
 // The linker or an argument can plant a bug. With "gives-up", a node stops after three attempts.
-// With "trusts", it stops after six attempts during which it heard from the peer. Few runs show that.
+// With "trusts", it stops after seven attempts during which it heard from the peer. Few runs show that.
 var bug string
 
 func main() {
@@ -19,7 +19,7 @@ func main() {
 	node := NewNode()
 	attemptsMax := 3
 	if bug == "trusts" {
-		attemptsMax = 6
+		attemptsMax = 7
 	}
 	var lock sync.Mutex
 	values := []any{}

@@ -7,6 +7,7 @@ use crate::player::{KeyMoment, MomentTone, PictureBox, Player};
 use crate::strings::session::problems;
 use links::SessionLink;
 use picture::RunCursor;
+use protocol::ExternalFile;
 use protocol::live::{LiveRun, LiveSetup, LiveSlice, Place, SessionRecord, TIME_MAX};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -177,10 +178,21 @@ impl SessionState {
         place.filter(|place| place.at <= known.at).or(self.run.end.is_some().then_some(known))
     }
 
+    pub fn module(&self) -> Option<ExternalFile> {
+        ExternalFile::parse(self.setup().program.as_ref()?)
+    }
+
+    /// Returns why the WASI module couldn't be loaded.
+    pub fn module_error(&self) -> Option<&String> {
+        let has_failed = self.module().is_some() && self.run.trace.events.is_empty();
+        self.run.diagnostics.first().filter(|_| has_failed).map(|cause| &cause.message)
+    }
+
     fn arrive(&mut self, place: Place) {
         let is_action = matches!(self.destination, Some(SeekGoal::AfterLastAction));
         if let Some(SeekGoal::Link(_, digest)) = self.destination.take()
             && digest != Some(self.run.digest(place))
+            && self.module_error().is_none()
         {
             let warning = if digest.is_some() { problems::OTHER_VERSION } else { problems::PROGRAM_OMITTED };
             self.warning = Some(warning.to_owned());

@@ -179,8 +179,8 @@ pub mod code {
     pub const CLOSE: &str = "Close the editor";
     pub const SKIPPED: &str = "These actions were skipped, because they are impossible in this run:";
 
-    pub fn runs_on(nodes: &str) -> String {
-        format!("Edited code runs on {nodes}")
+    pub fn runs_on(file: Option<&str>, nodes: &str) -> String {
+        format!("{} runs on {nodes}", file.unwrap_or("Edited code"))
     }
 
     pub fn skipped(ms: u64, phrase: &str) -> String {

@@ -125,11 +125,16 @@ test("without a database, a module still runs and can be broken by hand", async 
   await expect(part(page, "module-status")).toContainText("Drop it again after a reload");
   await open("#/sandbox?project=broadcast");
   await settled(page);
+  await expect(part(page, "edited-nodes")).toHaveText("go.wasm runs on all nodes");
+  const verdict = page.locator("[aria-busy=false] [data-check=broadcast]");
+  await expect(verdict).toHaveAttribute("data-outcome", "pass");
+  // The guest keeps its values only in memory, so a late crash loses some.
+  await keys(page, "End");
+  await settled(page);
   await button(page, "Crash a node").click();
-  await expect(node(page, "n1")).toContainText(/crashed|down/);
+  await expect(node(page, "n1")).toContainText("crashed");
   await button(page, "Repair everything").click();
-  await expect(part(page, "edited-nodes")).toBeVisible();
-  await expect(page.locator("[aria-busy=false] [data-check=broadcast]")).toHaveAttribute("data-outcome", /pass|fail/);
+  await expect(verdict).toHaveAttribute("data-outcome", "fail");
 });
 
 test("a link to a session with a module needs the same file", async ({ page, open }) => {
@@ -144,7 +149,7 @@ test("a link to a session with a module needs the same file", async ({ page, ope
   await expect(part(page, "editor")).toBeVisible();
   await page.goto("about:blank");
   await open(link);
-  await expect(part(page, "session")).toContainText("doesn't have this build of rust.wasm");
+  await expect(part(page, "session-problem")).toContainText("doesn't have this build of rust.wasm");
   await page.evaluate(dropFiles, [guest("rust.wasm")]);
   await expect.poll(() => page.evaluate(() => Object.values(localStorage).join())).toContain("rust.wasm");
   await page.reload();

@@ -75,6 +75,7 @@ test("run --open brings a module and its arguments along", async ({ page, allowO
 test("test --open shows the story of a module", async ({ page, allowOrigin }) => {
   const line = "test -w broadcast --node-count 3 --time-limit 6 --nemesis partition --nemesis-interval 3 --seeds 4 --story";
   const { story } = await openResult({ page, allowOrigin }, line, "--bin", guestPath("go.wasm"), "--", "gives-up");
+  await expect(page.locator("h1")).toHaveText("A run of go.wasm");
   await expect(part(page, "reason")).toHaveText(story.reason);
   const steps = part(page, "story").getByRole("button");
   await expect(steps).toHaveCount(story.steps.length);

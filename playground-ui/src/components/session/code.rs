@@ -21,7 +21,6 @@ use crate::strings::external;
 use crate::strings::session::code as texts;
 use crate::strings::task::editor as editor_texts;
 use crate::view::PageView;
-use protocol::ExternalFile;
 use protocol::live::{LiveRun, LiveSetup};
 use std::rc::Rc;
 use trace::EventKind;
@@ -54,7 +53,7 @@ pub fn CodePanel(props: &CodePanelProps) -> Html {
     let editor = (*use_memo((), |()| EditorHandle::default())).clone();
     let slot = ProgramSlot::of_demo(&session.demo);
     let (program, is_saved) = (use_state(|| first_text(session, &slot)), use_state_eq(|| true));
-    let (state, replay, module) = (session.state(), replay_intent(props, &program), running_module(session));
+    let (state, replay, module) = (session.state(), replay_intent(props, &program), session.state().module());
     let on_event = on_editor_event(controls, program.setter(), replay.clone());
     // After an edit, the line numbers of the last run may be wrong.
     let diagnostics =
@@ -82,10 +81,6 @@ pub fn CodePanel(props: &CodePanelProps) -> Html {
     }
 }
 
-fn running_module(session: &LiveSession) -> Option<ExternalFile> {
-    ExternalFile::parse(session.state().setup().program.as_ref()?)
-}
-
 fn status_line(is_saved: bool, has_module: bool) -> Html {
     let saved =
         if has_module { external::PRIVATE } else { editor_texts::saved(PageView::current().is_embed()) };
@@ -108,7 +103,7 @@ fn use_opening(props: &CodePanelProps) {
 }
 
 fn first_text(session: &LiveSession, slot: &ProgramSlot) -> AttrValue {
-    let running = session.state().setup().program.clone().filter(|_| running_module(session).is_none());
+    let running = session.state().setup().program.clone().filter(|_| session.state().module().is_none());
     running.unwrap_or_else(|| slot.text()).into()
 }
 
@@ -139,7 +134,7 @@ fn candidates(props: &CodePanelProps) -> (Vec<String>, Option<&str>) {
 
 fn replay_intent(props: &CodePanelProps, program: &str) -> ViewerIntent {
     let (names, chosen) = candidates(props);
-    let module = running_module(&props.controls.session).map(|file| file.text());
+    let module = props.controls.session.state().module().map(|file| file.text());
     let program = module.as_deref().unwrap_or(program);
     let is_edited =
         |name: &str| chosen.map_or(names.iter().any(|other| other == name), |chosen| chosen == name);
@@ -170,7 +165,7 @@ fn head(props: &CodePanelProps, editor: &EditorHandle) -> Html {
         <div class="session-code-bar">
             { labelled(texts::RUN_ON, select) }
             <button type="button" class="button is-quiet is-small" title={editor_texts::RESET_TITLE}
-                hidden={demo.starter.is_empty() || running_module(&controls.session).is_some()}
+                hidden={demo.starter.is_empty() || controls.session.state().module().is_some()}
                 onclick={move |_| editor.replace(&demo.starter)}>{ editor_texts::RESET }</button>
             <button type="button" class="button is-quiet is-square" aria-label={texts::CLOSE} title={texts::CLOSE}
                 onclick={controls.on_click(Some(ViewerIntent::CloseEditor))}><Icon icon={IconKind::Close} /></button>

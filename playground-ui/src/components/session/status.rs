@@ -7,7 +7,6 @@ use crate::session::{SessionCommand, SessionState};
 use crate::strings::common;
 use crate::strings::session::{code, problems, status as texts};
 use crate::supervisor::JobOutcome;
-use protocol::ExternalFile;
 use protocol::live::LiveSetup;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -40,7 +39,7 @@ pub fn stage_notes(state: &SessionState) -> Html {
     html! {
         <p class="session-notes">
             if is_busy { <span class="session-busy">{ texts::BUSY }</span> }
-            if setup.program.is_some() { <span data-test="edited-nodes">{ code::runs_on(&nodes) }</span> }
+            if setup.program.is_some() { <span data-test="edited-nodes">{ code::runs_on(state.module().map(|file| file.name).as_deref(), &nodes) }</span> }
         </p>
     }
 }
@@ -73,9 +72,7 @@ pub fn problem(controls: &Rc<SessionControls>) -> Option<Html> {
 
 /// The errors of Python stand under the editor. Nobody would look there for those of a WASI module.
 fn end_text(state: &SessionState) -> Option<&String> {
-    let is_module = state.setup().program.as_deref().and_then(ExternalFile::parse).is_some();
-    let cause = state.run.diagnostics.first().filter(|_| is_module && state.run.trace.events.is_empty());
-    state.run.end.as_ref().map(|end| cause.map_or(end, |cause| &cause.message))
+    state.run.end.as_ref().map(|end| state.module_error().unwrap_or(end))
 }
 
 fn failure_text(outcome: &JobOutcome) -> String {
