@@ -6,7 +6,7 @@ import { openTask, run, setProgram } from "../support/course.mjs";
 import { temporaryFolder } from "../support/folders.mjs";
 import { BROADCAST, dropFiles, guest, guestPath, nativeRuns, tinyModule } from "../support/guests.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { CLIPBOARD, button, copyLink, digest, keys, node, part, settled } from "../support/session.mjs";
+import { CLIPBOARD, button, configure, copyLink, digest, keys, node, part, settled } from "../support/session.mjs";
 import { addWorkerScript } from "../support/workers.mjs";
 
 async function drop(page, file) {
@@ -125,6 +125,7 @@ test("without a database, a module still runs and can be broken by hand", async 
   await expect(part(page, "module-status")).toContainText("Drop it again after a reload");
   await open("#/sandbox?project=broadcast");
   await settled(page);
+  await configure(page, { Nodes: 1 });
   await expect(part(page, "edited-nodes")).toHaveText("go.wasm runs on all nodes");
   const verdict = page.locator("[aria-busy=false] [data-check=broadcast]");
   await expect(verdict).toHaveAttribute("data-outcome", "pass");
