@@ -9,7 +9,7 @@ pub const ARGUMENTS_MAX: usize = 9;
 /// The memory of a module grows in steps of this size.
 pub const PAGE_BYTES: usize = 64 * 1024;
 
-/// What a module needs from the outside.
+/// A host must provide these before the module can start.
 #[derive(Debug, Clone)]
 pub struct ModuleNeeds {
     /// The names of the imported functions, in order.

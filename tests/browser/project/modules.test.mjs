@@ -125,6 +125,7 @@ test("without a database, a module still runs and can be broken by hand", async 
   await expect(part(page, "module-status")).toContainText("Drop it again after a reload");
   await open("#/sandbox?project=broadcast");
   await settled(page);
+  // The check judges only the last read, which must therefore go to the node that crashes.
   await configure(page, { Nodes: 1 });
   await expect(part(page, "edited-nodes")).toHaveText("go.wasm runs on all nodes");
   const verdict = page.locator("[aria-busy=false] [data-check=broadcast]");

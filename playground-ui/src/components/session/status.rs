@@ -70,7 +70,7 @@ pub fn problem(controls: &Rc<SessionControls>) -> Option<Html> {
     })
 }
 
-/// The errors of Python stand under the editor. Nobody would look there for those of a WASI module.
+/// The editor's panel is often closed while a WASI module runs, so the stage shows why the module couldn't be loaded.
 fn end_text(state: &SessionState) -> Option<&String> {
     state.run.end.as_ref().map(|end| state.module_error().unwrap_or(end))
 }
