@@ -27,7 +27,7 @@ test("edited code replays the session, with error marks and skipped actions", as
   await replayWith(page);
   await says(page, "skipped", /At \d+ ms, you dropped a message from n\d to n\d/);
   await button(page, "Use the built-in code").click();
-  await node(page, "n2", "[data-role=follower]").waitFor();
+  await node(page, "n2", "[data-role=leader]").waitFor();
   await expect(part(page, "skipped")).toHaveCount(0);
 });
 
