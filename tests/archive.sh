@@ -47,6 +47,10 @@ expect 0 "caught" netsplit mutate echo
 expect 2 "needs a course in a folder" netsplit verify echo --bless
 expect 0 "Created" netsplit new 01-mine/double
 expect 0 "1 passed, 0 failed" netsplit run 01-mine/double tracks/01-mine/double/solution.py
+expect 0 "1 of 1 hand-ins" netsplit grade tracks/01-mine/double/solution.py --task double
+expect 2 "task.toml:1: " netsplit site mine --alone
+expect 0 "Created" netsplit new demos/push-sum
+expect 0 '<netsplit-demo src="push-sum.toml">' netsplit site player --demo tracks/demos/push-sum.toml
 
 echo "$passed passed, $failed failed"
 [ "$failed" = 0 ]

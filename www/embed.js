@@ -6,9 +6,10 @@
 // Every snippet includes this script, so it can run more than once. The block also keeps its names private.
 if (!customElements.get("netsplit-demo")) {
   const SITE = new URL("./", document.currentScript.src).href;
-  const PARAMETERS = ["project", "stage", "step", "seed", "speed", "accent", "controls", "session"];
+  const PARAMETERS = ["file", "project", "stage", "step", "seed", "speed", "accent", "controls", "session"];
   const SANDBOX = "allow-scripts allow-same-origin allow-downloads allow-popups allow-popups-to-escape-sandbox";
   const [HEIGHT_MIN, HEIGHT_DEFAULT, HEIGHT_MAX] = [320, 600, 1200];
+  const FILE_BYTES_MAX = 65536;
 
   // Unlike a <style> element, a constructed sheet needs no permission from the host's Content-Security-Policy.
   const sheet = new CSSStyleSheet();
@@ -21,8 +22,28 @@ if (!customElements.get("netsplit-demo")) {
   const isPlainEmbed = (source) =>
     [...document.querySelectorAll("iframe")].some((frame) => frame.contentWindow === source && frame.src.startsWith(SITE));
 
+  /**
+   * Returns a demo's file in the encoding of a link. The host page fetches it, because the frame may only reach its own site.
+   * @param {string} url
+   * @returns {Promise<string>}
+   */
+  async function fetchAsLink(url) {
+    if (location.protocol === "file:") throw new Error("open this page from a web server, and not as a file");
+    const response = await fetch(url, { cache: "no-cache" });
+    if (!response.ok) throw new Error(`the server responded with status ${response.status}`);
+    if (response.headers.get("Content-Type")?.includes("html")) throw new Error("the server sent a web page instead");
+    let size = 0;
+    const limit = new TransformStream({
+      transform: (chunk, stream) => ((size += chunk.length) > FILE_BYTES_MAX ? stream.terminate() : stream.enqueue(chunk)),
+    });
+    const packed = await new Response(response.body.pipeThrough(limit).pipeThrough(new CompressionStream("deflate"))).arrayBuffer();
+    if (size > FILE_BYTES_MAX) throw new Error(`the file is larger than the limit of ${FILE_BYTES_MAX} bytes`);
+    const base64 = btoa(Array.from(new Uint8Array(packed), (byte) => String.fromCharCode(byte)).join(""));
+    return `1${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
+  }
+
   class NetsplitDemo extends HTMLElement {
-    static observedAttributes = ["demo", "task", "sandbox", "theme", "title", "height", ...PARAMETERS];
+    static observedAttributes = ["demo", "task", "src", "sandbox", "theme", "title", "height", ...PARAMETERS];
     static #connected = new Set();
 
     #fallback = document.createElement("slot");
@@ -62,24 +83,37 @@ if (!customElements.get("netsplit-demo")) {
 
     #path() {
       const [demo, task] = [this.getAttribute("demo") ?? "", this.getAttribute("task")];
+      if (this.hasAttribute("src") || this.hasAttribute("file")) return "demo";
       if (task) return task.split("/").map(encodeURIComponent).join("/");
       return demo === "sandbox" ? demo : `demo/${encodeURIComponent(demo)}`;
     }
 
     // Changing the address of an existing frame would add an entry to the host's history.
-    #load() {
+    async #load() {
       const given = [...PARAMETERS, "theme"].filter((name) => this.hasAttribute(name));
       const query = new URLSearchParams([["view", "embed"], ...given.map((name) => [name, this.getAttribute(name)])]);
-      this.#frame = Object.assign(document.createElement("iframe"), {
+      const frame = Object.assign(document.createElement("iframe"), {
         loading: "lazy",
         allow: "fullscreen *; clipboard-write *",
         sandbox: this.getAttribute("sandbox") ?? SANDBOX,
         inert: true,
-        src: `${SITE}#/${this.#path()}?${query}`,
       });
+      this.#frame = frame;
       this.#fallback.hidden = false;
       this.#update();
-      this.shadowRoot.replaceChildren(this.#frame, this.#fallback);
+      const src = this.getAttribute("src");
+      let content = frame;
+      if (src !== null) {
+        this.shadowRoot.replaceChildren(this.#fallback);
+        try {
+          query.set("file", await fetchAsLink(src));
+        } catch (error) {
+          content = Object.assign(document.createElement("p"), { role: "alert", textContent: `Netsplit couldn't load ${src}: ${error.message}.` });
+        }
+      }
+      frame.src = `${SITE}#/${this.#path()}?${query}`;
+      // An attribute may have changed during the download.
+      if (this.#frame === frame) this.shadowRoot.replaceChildren(content, this.#fallback);
     }
 
     #show(height) {
@@ -92,7 +126,7 @@ if (!customElements.get("netsplit-demo")) {
     #update() {
       const height = Number.parseInt(this.getAttribute("height"), 10) || this.#preferredHeight;
       this.#frame.height = Math.round(Math.min(Math.max(height, HEIGHT_MIN), HEIGHT_MAX));
-      this.#frame.title = this.title || `Netsplit: ${this.getAttribute("task") ?? this.getAttribute("demo")}`;
+      this.#frame.title = this.title || `Netsplit: ${this.getAttribute("task") ?? this.getAttribute("demo") ?? this.getAttribute("src") ?? "a demo"}`;
       this.#post({ type: "netsplit:theme", theme: this.getAttribute("theme") ?? "auto" });
     }
 

@@ -9,6 +9,7 @@ import { launch } from "../../tests/browser/support/chromium.mjs";
 import { run } from "../../tests/browser/support/course.mjs";
 import { stepTimes } from "./debugger.mjs";
 import { measureVisits } from "./first-run.mjs";
+import { gradingTime } from "./grading.mjs";
 import { longestTask } from "./main-thread.mjs";
 import { stageTimes } from "./projects.mjs";
 import { dist } from "../../tests/browser/support/paths.mjs";
@@ -158,6 +159,11 @@ async function measureProject(slug) {
   return { ...atMost(`slowest stage of ${slug}`, seconds, "s", 10), beside: { name: "first result", value: firstSeconds } };
 }
 
+async function measureGrading(week) {
+  const seconds = (students) => inNewPage((page, open) => gradingTime(page, open, week, students));
+  return { ...atMost(`grading 80 students, week ${week}`, await seconds(80), "s", 300), beside: { name: "4 students", value: await seconds(4) } };
+}
+
 async function measureSessions() {
   const seconds = [];
   for (let round = 0; round < ROUNDS; round += 1) seconds.push(await inNewPage(firstFrame));
@@ -189,6 +195,7 @@ rows.push(await measureLongestTask(browser, site));
 rows.push(await measureDebugger());
 for (const slug of projects) rows.push(await measureProject(slug));
 rows.push(...(await measureCluster()), ...(await measureSessions()), ...(await measureEmbed()));
+rows.push(await measureGrading(1), await measureGrading(7));
 await browser.close();
 await site.close();
 writeFileSync(`${folder}/rows.json`, JSON.stringify(rows));

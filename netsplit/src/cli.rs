@@ -1,6 +1,6 @@
 //! The commands of `netsplit`, their help texts, and the exit codes.
 
-use crate::{check, draw, init, list, maelstrom, mutate, new, run, site, terminal, verify};
+use crate::{check, draw, grade, init, list, maelstrom, mutate, new, run, site, terminal, verify};
 use clap::{CommandFactory as _, Parser, Subcommand};
 use std::process::ExitCode;
 
@@ -49,13 +49,16 @@ pub enum CliCommand {
     /// Check histories that another tool has recorded
     #[command(after_help = check::after_help())]
     Check(check::CheckOptions),
+    /// Run the hand-ins of a class again, and write their grades
+    #[command(after_help = grade::EXAMPLES)]
+    Grade(grade::GradeOptions),
     /// Write the site as static files, for any web server
     #[command(after_help = site::export::EXAMPLES)]
     Site(site::export::ExportOptions),
     /// Write the site as one HTML file that needs no server
     #[command(after_help = site::single::EXAMPLES)]
     Single(site::single::SingleOptions),
-    /// Create the files of a new task
+    /// Create the files of a new task or demo
     #[command(after_help = new::EXAMPLES)]
     New(new::NewOptions),
     /// Prove tasks: the starter fails, the solution passes, and every mistake fails its check
@@ -86,6 +89,7 @@ impl Cli {
             CliCommand::Test(options) => maelstrom::command(&options),
             CliCommand::Draw(options) => draw::command(&options),
             CliCommand::Check(options) => check::command(options),
+            CliCommand::Grade(options) => grade::command(&options),
             CliCommand::Site(options) => site::export::command(&options),
             CliCommand::Single(options) => site::single::command(&options),
             CliCommand::New(options) => new::command(&options.root, &options.task),

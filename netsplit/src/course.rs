@@ -1,7 +1,8 @@
 //! Finds the course that a command works on, and tasks by the names that people type.
 
-use crate::built_in;
+use crate::{built_in, files};
 use std::path::{Path, PathBuf};
+use tracks::demo::{DEMOS_FOLDER, Demo, DemoError, DemoText};
 use tracks::{CourseScan, CourseSource, FileTree, PROJECTS, Task};
 
 /// An author's own course is in this folder, unless `--root` names another.
@@ -11,7 +12,7 @@ const SUGGESTIONS_MAX: usize = 5;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, clap::Args)]
 pub struct CourseOption {
-    /// The folder of your own course [default: ./tracks if it has a track, or else the built-in course]
+    /// The folder of your own course [default: ./tracks if it has a track or demos, or else the built-in course]
     #[arg(long, value_name = "DIR")]
     pub root: Option<PathBuf>,
 }
@@ -39,10 +40,12 @@ impl CourseOption {
         self.own_folder().ok_or_else(|| format!("{option} needs a course in a folder. Name it with --root."))
     }
 
-    fn own_folder(&self) -> Option<PathBuf> {
+    #[must_use]
+    pub fn own_folder(&self) -> Option<PathBuf> {
         let has_track = || {
             let mut entries = Path::new(DEFAULT_ROOT).read_dir().into_iter().flatten().flatten();
-            entries.any(|entry| entry.path().join("track.toml").is_file())
+            entries
+                .any(|entry| entry.path().join("track.toml").is_file() || entry.file_name() == DEMOS_FOLDER)
         };
         self.root.clone().or_else(|| has_track().then(|| DEFAULT_ROOT.into()))
     }
@@ -69,6 +72,25 @@ impl CourseOption {
 #[must_use]
 pub fn built_in_course() -> CourseSource {
     CourseSource { files: built_in::course(), base: None }
+}
+
+/// Returns whether a user has named the file of a demo that stands alone.
+#[must_use]
+pub fn is_demo_file(name: &str) -> bool {
+    let id = normalize(name);
+    let is_in_course = id.starts_with("demos/") && !Path::new(&id).is_file();
+    id.to_ascii_lowercase().contains(".toml") && !is_in_course
+}
+
+/// Returns a demo that stands alone, and its text.
+pub fn read_demo_file(path: &Path) -> Result<(Demo, String), String> {
+    let located = |DemoError { line, message }| {
+        format!("{}{}: {message}", path.display(), line.map(|line| format!(":{line}")).unwrap_or_default())
+    };
+    let unreadable = |error| files::read_error(path, &error);
+    DemoText::check_size(path.metadata().map_err(unreadable)?.len() as usize).map_err(located)?;
+    let text = DemoText::decode(&std::fs::read(path).map_err(unreadable)?).map_err(located)?;
+    Ok((Demo::from_text(&text).map_err(located)?, text))
 }
 
 pub fn tasks(scan: &CourseScan) -> impl Iterator<Item = &Task> {

@@ -13,6 +13,7 @@ pub mod course;
 pub mod draw;
 mod external;
 pub mod files;
+mod grade;
 mod init;
 pub mod judging;
 mod list;

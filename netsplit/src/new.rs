@@ -3,15 +3,17 @@
 
 use crate::{course, files, terminal};
 use std::path::{Path, PathBuf};
+use tracks::demo::NEW_DEMO;
 use tracks::{PLACEHOLDER, is_slug, is_track_slug};
 
 pub const EXAMPLES: &str = "\
 Examples:
-  netsplit new 01-mine/double    writes tracks/01-mine/double, and the track if it is new";
+  netsplit new 01-mine/double    writes tracks/01-mine/double, and the track if it is new
+  netsplit new demos/push-sum    writes tracks/demos/push-sum.toml, a whole demo in one file";
 
 #[derive(Debug, clap::Args)]
 pub struct NewOptions {
-    /// The name of the new task
+    /// The name of the new task, or demos/NAME
     #[arg(value_name = "TRACK/TASK")]
     pub task: String,
     /// The folder of your course
@@ -107,14 +109,22 @@ const MISTAKES: [(&str, &str); 4] = [
 /// Creates the files, adds the task to its track, and prints the next steps. Fails if the ID is invalid or
 /// taken.
 pub fn command(root: &Path, id: &str) -> Result<bool, String> {
+    let option =
+        if root == course::DEFAULT_ROOT { String::new() } else { format!(" --root {}", root.display()) };
+    if id.strip_prefix("demos/").is_some_and(is_slug) {
+        let file = unused(root.join(format!("{id}.toml")))?;
+        files::write(&file, NEW_DEMO)?;
+        terminal::print(&format!(
+            "Created {}.\nEdit it, then run: netsplit verify {id}{option}",
+            file.display()
+        ));
+        return Ok(true);
+    }
     let (track, task) =
         id.split_once('/').filter(|(track, task)| is_track_slug(track) && is_slug(task)).ok_or_else(
             || format!("{id:?} can't be the name of a task. Write <track>/<task>, like 01-messages/echo."),
         )?;
-    let folder = root.join(track).join(task);
-    if folder.exists() {
-        return Err(format!("{} exists already. Choose another name.", folder.display()));
-    }
+    let folder = unused(root.join(track).join(task))?;
     let track_file = root.join(track).join("track.toml");
     let track_text = if track_file.exists() { files::read(&track_file)? } else { TRACK.to_owned() };
     let updated = append_task(&track_text, task).ok_or_else(|| {
@@ -124,14 +134,21 @@ pub fn command(root: &Path, id: &str) -> Result<bool, String> {
         files::write(&folder.join(name), text)?;
     }
     files::write(&track_file, updated)?;
-    let option =
-        if root == course::DEFAULT_ROOT { String::new() } else { format!(" --root {}", root.display()) };
     let (folder, track_file) = (folder.display(), track_file.display());
     terminal::print(&format!(
         "Created {folder}, and listed it in {track_file}.\n\
-         Replace every {PLACEHOLDER:?}, then run: netsplit verify {id} --bless{option}"
+         Replace every {PLACEHOLDER:?}, then run: netsplit verify {id} --bless{option}\n\
+         To see the task in the page: netsplit serve --open{option}"
     ));
     Ok(true)
+}
+
+fn unused(path: PathBuf) -> Result<PathBuf, String> {
+    if path.exists() {
+        Err(format!("{} exists already. Choose another name.", path.display()))
+    } else {
+        Ok(path)
+    }
 }
 
 fn files_of_task(task: &str) -> Vec<(String, String)> {

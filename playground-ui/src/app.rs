@@ -3,12 +3,14 @@
 use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_theme_root, use_unload_warning};
 use crate::pages::{
-    CoursePage, DemoList, DemoPage, FinishedRunPage, Home, NotFound, ProjectsPage, SandboxPage, TaskPage,
+    AssignPage, AssignmentPage, CoursePage, DemoList, DemoPage, FinishedRunPage, GradePage, Home,
+    MakeDemoPage, ManualPage, NotFound, ProjectsPage, SandboxPage, SharedDemoPage, TaskPage, TeachPage,
     TrackPage,
 };
 use crate::route::Route;
 use crate::services::AppServices;
 use crate::supervisor::Supervisor;
+use crate::{strings, view};
 use yew::prelude::*;
 use yew_router::prelude::{HashRouter, Switch};
 
@@ -33,13 +35,24 @@ pub fn App() -> Html {
 
 fn render_route(route: Route) -> Html {
     match route {
+        Route::Demo { slug } => html! { <DemoPage key={slug.clone()} slug={slug.clone()} /> },
+        Route::SharedDemo => html! { <SharedDemoPage key="shared-demo" /> },
+        _ if view::is_player() => {
+            html! { <NotFound key="not-found" message={strings::not_found::IN_PLAYER} /> }
+        }
         Route::Home => html! { <Home key="home" /> },
         Route::Course => html! { <CoursePage key="course" /> },
         Route::Projects => html! { <ProjectsPage key="projects" /> },
         Route::Demos => html! { <DemoList key="demos" /> },
-        Route::Demo { slug } => html! { <DemoPage key={slug.clone()} slug={slug.clone()} /> },
         Route::Sandbox => html! { <SandboxPage key="sandbox" /> },
         Route::FinishedRun => html! { <FinishedRunPage key="finished-run" /> },
+        Route::MakeDemo => html! { <MakeDemoPage key="make-demo" /> },
+        Route::Teach => html! { <TeachPage key="teach" /> },
+        Route::Assign => html! { <AssignPage key="assign" /> },
+        Route::Assignment => html! { <AssignmentPage key="assignment" /> },
+        Route::Grade => html! { <GradePage key="grade" /> },
+        Route::Manual => html! { <ManualPage key="manual" slug={String::new()} /> },
+        Route::Chapter { slug } => html! { <ManualPage key="manual" {slug} /> },
         Route::Track { track } => {
             let key = track.clone();
             html! { <TrackPage {key} {track} /> }

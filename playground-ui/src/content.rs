@@ -8,10 +8,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, demo_pack_name};
 use tracks::search::{SEARCH_INDEX_NAME, SearchIndex};
-use tracks::{Course, Track, TrackPack};
-
-/// This path is relative to the page.
-const PACKS_PATH: &str = "generated/packs";
+use tracks::{Course, PACKS_FOLDER, Track, TrackPack};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ContentError {
@@ -93,7 +90,7 @@ pub async fn demo(slug: String) -> Result<Rc<Demo>, ContentError> {
     demo.map(Rc::new)
 }
 
-async fn fetch_pack<T: DeserializeOwned>(name: &str) -> Result<T, ContentError> {
-    let bytes = fetch::bytes(&format!("{PACKS_PATH}/{name}")).await.map_err(ContentError::FetchFailed)?;
+pub async fn fetch_pack<T: DeserializeOwned>(name: &str) -> Result<T, ContentError> {
+    let bytes = fetch::bytes(&format!("{PACKS_FOLDER}/{name}")).await.map_err(ContentError::FetchFailed)?;
     tracks::decode(&bytes).map_err(|error| ContentError::FetchFailed(error.to_string()))
 }

@@ -65,6 +65,8 @@ pub struct EditorConfig<'a> {
     pub text: &'a str,
     /// Given code is read-only.
     pub read_only: bool,
+    /// The text is the settings of a demo, and not Python.
+    pub is_toml: bool,
     pub dark: bool,
     /// The accessible name, for screen readers.
     pub label: &'a str,

@@ -3,6 +3,7 @@
 
 #![expect(clippy::disallowed_types, reason = "the code that Routable derives uses a HashMap")]
 
+use links::Assignment;
 use yew::AttrValue;
 use yew_router::Routable;
 
@@ -23,6 +24,22 @@ pub enum Route {
     Sandbox,
     #[at("/run")]
     FinishedRun,
+    #[at("/demo")]
+    SharedDemo,
+    #[at("/make")]
+    MakeDemo,
+    #[at("/teach")]
+    Teach,
+    #[at("/assign")]
+    Assign,
+    #[at("/assignment")]
+    Assignment,
+    #[at("/grade")]
+    Grade,
+    #[at("/manual")]
+    Manual,
+    #[at("/manual/:slug")]
+    Chapter { slug: String },
     #[at("/:track")]
     Track { track: String },
     #[at("/:track/:task")]
@@ -55,6 +72,12 @@ impl Route {
     pub fn url(&self) -> String {
         let current = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
         format!("{}#{}", current.split(['?', '#']).next().unwrap_or_default(), self.to_path())
+    }
+
+    /// Returns the address of this page for an assignment, or without one if the assignment is incomplete.
+    pub fn with_assignment(&self, assignment: &Assignment) -> String {
+        let query = assignment.encode().map(|link| format!("?{}={link}", Assignment::PARAMETER));
+        self.url() + &query.unwrap_or_default()
     }
 
     pub fn demo(slug: &str) -> Self {

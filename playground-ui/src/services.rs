@@ -3,6 +3,7 @@
 use crate::content::CourseLoader;
 use crate::supervisor::Supervisor;
 use protocol::live::LiveSetup;
+use tracks::demo::HOME_DEMO;
 
 /// Pages and hooks get these through a Yew context.
 #[derive(Clone, PartialEq)]
@@ -13,9 +14,6 @@ pub struct AppServices {
     pub home_supervisor: Supervisor,
     pub content: CourseLoader,
 }
-
-/// `www/start.js` preloads this demo and its worker.
-pub const HOME_DEMO: &str = "raft-election";
 
 impl AppServices {
     /// Returns the supervisor of the smallest worker that can run a setup. Other demos that the home page's worker could

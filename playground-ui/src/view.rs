@@ -63,15 +63,30 @@ pub fn parameter<'a>(query: &'a str, name: &str) -> Option<&'a str> {
     query.split(['?', '&']).find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 
-/// Returns `&name=value` if the current address has this parameter, so that a link can keep it.
-pub fn kept_parameter(name: &str) -> String {
-    parameter(&fragment(), name).map(|value| format!("&{name}={value}")).unwrap_or_default()
+/// Returns the parameters of the current address that say whose session it is, each as `&name=value`.
+pub fn kept_parameters() -> String {
+    let fragment = fragment();
+    ["project", "file"]
+        .iter()
+        .filter_map(|name| Some(format!("&{name}={}", parameter(&fragment, name)?)))
+        .collect()
+}
+
+/// Returns whether this copy of the site was published for a demo, and has no other pages.
+pub fn is_player() -> bool {
+    let root = web_sys::window().and_then(|window| window.document()?.document_element());
+    root.is_some_and(|root| root.has_attribute(publish::PLAYER_MARK))
+}
+
+pub fn go_to(fragment: &str) {
+    // This fails only in a frame that may not navigate, where links don't work either.
+    _ = web_sys::window().map(|window| window.location().set_hash(fragment));
 }
 
 /// Returns the fragment that opens the content of an embed on the site.
 pub fn on_site(fragment: &str) -> String {
     let mut address = fragment.split('?').next().unwrap_or_default().to_owned();
-    for name in ["start", "project", "stage", "step", "seed", "speed", "session", "failure"] {
+    for name in ["start", "file", "project", "stage", "step", "seed", "speed", "session", "failure"] {
         if let Some(value) = parameter(fragment, name) {
             address.extend([if address.contains('?') { "&" } else { "?" }, name, "=", value]);
         }

@@ -132,3 +132,35 @@ fn a_starter_shows_the_captions_of_its_module_and_fits_into_a_link() {
     assert!(missing.is_empty(), "these captions don't appear: {missing:#?}");
     assert!(too_long.is_empty(), "these starters don't fit into a link: {too_long:?}");
 }
+
+#[test]
+fn a_copy_of_each_demo_stands_alone_and_fits_into_a_link() {
+    for demo in tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks")).0 {
+        let (copy, slug) = (Demo::from_text(&demo.to_text()).unwrap(), &demo.card.slug);
+        let mut expected =
+            demo.setup.with_program(&demo.starter, |name| demo.editable.iter().any(|node| node == name));
+        for node in expected.nodes.iter_mut().filter(|node| node.is_edited) {
+            (node.module, node.options) = Default::default();
+        }
+        assert!(links::encode_bytes(demo.to_text().as_bytes()).len() <= links::LINK_BYTES_MAX, "{slug}");
+        assert_eq!((copy.setup, copy.steps, copy.buttons), (expected, demo.steps, demo.buttons), "{slug}");
+    }
+}
+
+#[test]
+fn recorded_steps_repeat_every_kind_of_action() {
+    let play = |steps: &str| {
+        let demo = Rc::new(Demo::from_text(&format!("{HEADER}{steps}")).unwrap());
+        let (viewer, end, _) = follow_steps(&demo, demo.setup.clone());
+        (viewer.run, end.at)
+    };
+    let requests = "do = [{ request = { to = 'all', body = { type = 'x', 'a b' = [1.5, true, { c = 'é\"' }] } } }]\nfor_ms = 5";
+    let faults = "do = [{ drop = { messages = 'all', to = 'n2' } }, { delay = [{ messages = 'all', to = 'n3' }, 9] }, \
+        { crash = 'n1' }, { pause = 'n2' }, { wait_ms = 7 }, { restart = 'n1' }, { resume = 'n2' }, { split = 'n1' }, \
+        { heal_link = ['n1', 'n2'] }, 'heal', { loss_percent = 9 }, { latency_ms = [1, 2] }, { clock_skew_ms = ['n3', -4] }]\nfor_ms = 30";
+    let (original, end) = play(&(step(requests) + &step(faults)));
+    let actions = &original.record().actions;
+    let (repeated, repeated_end) =
+        play(&tracks::demo::record_steps(&original.trace, actions, Time::ZERO, end).unwrap());
+    assert_eq!((actions.len(), &repeated.record().actions, repeated_end), (15, actions, end));
+}

@@ -1,12 +1,13 @@
 // Builds a post from each recipe of docs/embedding.md with the real generator, and plays its demo from another origin.
 
-import { symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import { download, unzip } from "../browser/support/files.mjs";
 import { temporaryFolder } from "../browser/support/folders.mjs";
 import { expect, test } from "../browser/support/harness.mjs";
 import { demoFrame } from "../browser/support/host.mjs";
-import { RAFT, leader, phase, playStep } from "../browser/support/session.mjs";
+import { RAFT, button, leader, node, phase, playStep } from "../browser/support/session.mjs";
 import { codeBlocks, npmPackages, runIn } from "./tools.mjs";
 import { withWordPress } from "./wordpress.mjs";
 
@@ -103,3 +104,47 @@ test("WordPress keeps an editor's embeds, and only the links of an author's", ({
     await expect(page.locator("iframe, netsplit-demo")).toHaveCount(0);
     await expect(page.getByRole("link", { name: "Open the demo" })).toHaveCount(2);
   }));
+
+test("Hugo plays an author's own demo under a sub-path", async ({ page, open, serveSite }) => {
+  await open("#/make");
+  await button(page, "Publish").click();
+  const [published, [shortcode, embed]] = [unzip(await download(page, "Save as zip")), codeBlocks("own-demos.md", "In Hugo")];
+  const folder = temporaryFolder({
+    "config.toml": 'baseURL = "https://example.org/blog/"',
+    "layouts/_default/single.html": htmlPage("{{ .Content }}"),
+    "layouts/shortcodes/demo.html": shortcode,
+    "content/average/index.md": `---\n---\n${post(embed)}`,
+    "content/average/push-sum.toml": readFileSync(join(published, "push-sum-finds-an-average.toml")),
+  });
+  cpSync(join(published, "netsplit"), join(folder, "static/netsplit"), { recursive: true });
+  await runIn(folder, "hugo", "--minify");
+  const blog = await serveSite({ root: join(folder, "public"), base: "/blog/", pages: new Map([["/favicon.ico", ""]]) });
+  await page.goto(`${blog.url}average/`);
+  const frame = await demoFrame(page);
+  await button(frame, "Add 100 to n1").click();
+  await playStep(frame);
+  await expect(node(frame, "n2")).toContainText("estimate 50");
+});
+
+test("reveal.js loads a demo with its slide, and gets the keys back", async ({ page, site, serveSite }) => {
+  const slides = `<link rel="stylesheet" href="dist/reveal.css"><div class="reveal"><div class="slides">
+    <section>First</section>${recipe(site, "reveal.js")[0]}<section>Last</section></div></div>
+    <script src="dist/reveal.js"></script><script>Reveal.initialize()</script>`;
+  const root = temporaryFolder({ "index.html": htmlPage(slides), "favicon.ico": "" });
+  symlinkSync(join(await npmPackages("reveal", "reveal.js"), "reveal.js/dist"), join(root, "dist"));
+  await page.goto((await serveSite({ root })).url);
+  await page.locator(".reveal.ready").waitFor();
+  expect(site.requests).toEqual([]);
+  await page.keyboard.press("ArrowRight");
+  await playEmbeds(page, site, 1);
+  await page.mouse.click(5, 300);
+  await page.keyboard.press("ArrowRight");
+  await expect(page.locator("section.present")).toHaveText("Last");
+  await expect.poll(() => page.frames().filter((frame) => frame.url().startsWith(site.url))).toEqual([]);
+});
+
+testGenerator("a learning platform without scripts", 1, (site) => {
+  const content = recipe(site, "A learning platform")[0].replace("<iframe", '<iframe sandbox="allow-scripts"');
+  const policy = `<meta http-equiv="Content-Security-Policy" content="script-src 'none'; frame-src ${site.origin}">`;
+  return temporaryFolder({ "index.html": htmlPage(content).replace("<body>", `${policy}<body>`) });
+});

@@ -54,6 +54,8 @@ pub struct TaskCard {
     /// A sentence about the milestone that a learner reaches by solving the task.
     pub achievement: Option<String>,
     pub project: Option<ProjectCard>,
+    /// The task is from an author's own course, and not from Netsplit's.
+    pub is_third_party: bool,
 }
 
 /// The categories of the curriculum.

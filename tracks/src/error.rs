@@ -30,6 +30,23 @@ impl AuthorError {
         self.line = Some(line);
         self
     }
+
+    /// Most rules check values that have lost their place in the file. This returns the line with the first text or
+    /// field that the message quotes, or else with the field that the rule is about.
+    pub(crate) fn find_line(&self, text: &str) -> Option<u32> {
+        let field = self.message.split('`').nth(1).or(match self.rule {
+            LintRule::Hints => Some("hints"),
+            LintRule::TaskList => Some("tasks"),
+            LintRule::Checks => Some("[checks]"),
+            _ => None,
+        });
+        let lines = || (1..).zip(text.lines());
+        let quoted =
+            self.message.split('"').nth(1).and_then(|part| lines().find(|(_, line)| line.contains(part)));
+        let found = quoted
+            .or_else(|| field.and_then(|name| lines().find(|(_, line)| line.trim_start().starts_with(name))));
+        found.map(|(number, _)| number)
+    }
 }
 
 impl fmt::Display for AuthorError {

@@ -1,8 +1,9 @@
 //! The schemas of `track.toml`, `task.toml` and the files of a project. Unknown fields are rejected.
 
-use crate::course::{Category, Citation, InterviewQuestion};
+use crate::course::{Category, Citation, InterviewQuestion, TaskCard};
 use crate::error::{AuthorError, LintRule};
 use crate::project::ProjectSession;
+use crate::source::line_of;
 use indexmap::IndexMap;
 use protocol::Submission;
 use serde::{Deserialize, de::DeserializeOwned};
@@ -59,6 +60,19 @@ pub struct TaskFile {
     pub checks: IndexMap<String, String>,
     #[serde(default)]
     pub cites: Vec<Citation>,
+}
+
+impl TaskFile {
+    pub fn card(&self, slug: &str) -> TaskCard {
+        TaskCard {
+            slug: slug.to_owned(),
+            title: self.title.clone(),
+            level: self.level,
+            minutes: self.minutes,
+            achievement: self.achievement.clone(),
+            ..TaskCard::default()
+        }
+    }
 }
 
 /// [`crate::LessonFigure`] documents the fields.
@@ -133,11 +147,6 @@ pub fn parse<T: DeserializeOwned>(path: &str, text: &str) -> Result<T, AuthorErr
         let fix = "the fields and their types are listed in tracks/README.md";
         AuthorError::new(LintRule::Fields, path, message, fix).at_line(line_of(text, offset))
     })
-}
-
-fn line_of(text: &str, offset: usize) -> u32 {
-    let newlines = text.as_bytes().iter().take(offset).filter(|byte| **byte == b'\n').count();
-    u32::try_from(newlines + 1).unwrap_or(u32::MAX)
 }
 
 #[cfg(test)]

@@ -10,11 +10,14 @@ mod course;
 pub mod demo;
 mod earlier;
 mod figure;
+pub mod manual;
 mod pack;
 mod project;
 pub mod search;
 mod signature;
 pub mod source;
+pub mod syllabus;
+mod text_file;
 mod track_pack;
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -44,9 +47,10 @@ pub use folder::{
 };
 #[cfg(not(target_arch = "wasm32"))]
 pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug, is_track_slug};
-pub use pack::{INDEX_NAME, PackError, decode, encode, pack_name};
-pub use project::{PROJECTS, Project, ProjectCard, ProjectSession, Stage};
+pub use pack::{INDEX_NAME, PACKS_FOLDER, PackError, decode, encode, pack_name};
+pub use project::{PROJECTS, Project, ProjectCard, ProjectSession, Stage, split_stage, stage_id};
 pub use signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE, likely_mistakes};
 #[cfg(not(target_arch = "wasm32"))]
-pub use site::write_packs;
+pub use site::{CourseContent, write_packs};
+pub use text_file::{TextFileError, is_clutter, read_text_file};
 pub use track_pack::TrackPack;

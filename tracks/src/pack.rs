@@ -4,11 +4,14 @@
 use serde::{Serialize, de::DeserializeOwned};
 use std::fmt;
 
+/// The folder of the packs in a built site.
+pub const PACKS_FOLDER: &str = "generated/packs";
+
 /// The file name of the pack that holds the [`crate::Course`].
 pub const INDEX_NAME: &str = "course.pack";
 
 /// Increase this number whenever the layout of a packed type changes.
-const FORMAT_VERSION: u8 = 5;
+const FORMAT_VERSION: u8 = 6;
 
 #[must_use]
 pub fn pack_name(track: &str) -> String {

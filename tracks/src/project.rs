@@ -1,11 +1,12 @@
 //! A project is a task that starts with an empty editor and grows through stages. The projects form one more track.
 
-use crate::course::Task;
+use crate::course::{Task, TaskCard};
 use crate::demo::Selector;
 use serde::{Deserialize, Serialize};
 
 /// The slug of the track that holds the projects.
 pub const PROJECTS: &str = "projects";
+const STAGE_INFIX: &str = "?stage=";
 
 /// A project without its texts.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -56,6 +57,16 @@ pub struct ProjectSession {
     pub requests: Vec<String>,
 }
 
+impl TaskCard {
+    /// Returns the title of the task or of one of its stages, or `None` if it has no such stage.
+    #[must_use]
+    pub fn title_at(&self, stage: Option<usize>) -> Option<String> {
+        let Some(number) = stage else { return Some(self.title.clone()) };
+        let title = self.project.as_ref()?.stages.get(number.checked_sub(1)?)?;
+        Some(format!("{}, stage {number}: {title}", self.title))
+    }
+}
+
 impl Task {
     /// Returns the stages of a project, and none for other tasks.
     #[must_use]
@@ -88,4 +99,18 @@ impl Task {
         let adds = |stage: &Stage| stage.scenarios.iter().any(|name| name == scenario);
         self.stages().iter().position(adds).map(|index| index + 1)
     }
+}
+
+/// Returns the ID of one stage of a project. Like the ID of a task, it is an address and a key of saved progress.
+#[must_use]
+pub fn stage_id(project: &str, number: usize) -> String {
+    format!("{project}{STAGE_INFIX}{number}")
+}
+
+/// Takes the ID of a stage apart, and returns any other ID as it is.
+#[must_use]
+pub fn split_stage(id: &str) -> (&str, Option<usize>) {
+    let parts =
+        id.split_once(STAGE_INFIX).and_then(|(project, number)| Some((project, Some(number.parse().ok()?))));
+    parts.unwrap_or((id, None))
 }

@@ -1,13 +1,92 @@
-//! Writes the files that the page fetches: one pack per track and per demo, an index of each kind, and the
-//! search index.
+//! Makes the files that the page fetches: one pack per track and per demo, an index of each kind, the search index,
+//! and the syllabi.
 //!
-//! Errors in the course don't stop packing, so an author can preview incomplete work. Only `verify` rejects
-//! it.
+//! Errors in the course don't stop packing, so an author can preview incomplete work.
 
 use crate::demo::{DEMO_INDEX_NAME, Demo, demo_pack_name};
 use crate::search::{SEARCH_INDEX_NAME, SearchIndex};
-use crate::{Course, INDEX_NAME, Track, TrackPack, encode, pack_name, scan_course, scan_demos};
+use crate::syllabus::SYLLABI_NAME;
+use crate::{Course, CourseScan, CourseSource, INDEX_NAME, Track, TrackPack, encode, pack_name};
 use std::path::Path;
+
+/// Everything of a course that its site shows.
+#[derive(Debug, Clone, Default)]
+pub struct CourseContent {
+    /// Its errors include those of the demos.
+    pub scan: CourseScan,
+    pub demos: Vec<Demo>,
+}
+
+impl CourseContent {
+    #[must_use]
+    pub fn read(source: &CourseSource) -> Self {
+        let (mut scan, (demos, errors)) = (source.scan(), source.scan_demos());
+        scan.errors.extend(errors);
+        Self { scan, demos }
+    }
+
+    /// Adds an author's course, and marks its tasks and demos. They replace those of the same name.
+    #[must_use]
+    pub fn with(mut self, Self { mut scan, demos }: Self) -> Self {
+        for mut demo in demos {
+            demo.card.is_third_party = true;
+            replace_or_add(&mut self.demos, demo, |demo| &demo.card.slug);
+        }
+        for mut track in scan.tracks {
+            let known = self.scan.tracks.iter().find(|known| known.card.slug == track.card.slug);
+            for mut task in std::mem::replace(
+                &mut track.tasks,
+                known.map(|known| known.tasks.clone()).unwrap_or_default(),
+            ) {
+                task.card.is_third_party = true;
+                replace_or_add(&mut track.tasks, task, |task| &task.id);
+            }
+            track.card.tasks = track.tasks.iter().map(|task| task.card.clone()).collect();
+            replace_or_add(&mut self.scan.tracks, track, |track| &track.card.slug);
+        }
+        // The search counts on the projects being last.
+        self.scan.tracks.sort_by_key(|track| (track.card.slug == crate::PROJECTS, track.card.slug.clone()));
+        scan.syllabi.extend(self.scan.syllabi);
+        Self {
+            scan: CourseScan { tracks: self.scan.tracks, path: scan.path.or(self.scan.path), ..scan },
+            demos: self.demos,
+        }
+    }
+
+    /// Returns the file name and the content of each pack.
+    #[must_use]
+    pub fn into_packs(self) -> Vec<(String, Vec<u8>)> {
+        let Self { scan, mut demos } = self;
+        let list = encode(&demos.iter().map(|demo| &demo.card).collect::<Vec<_>>());
+        demos.iter_mut().for_each(|demo| demo.card.thumbnail = None);
+        let course = Course {
+            tracks: scan.tracks.iter().map(|track| track.card.clone()).collect(),
+            path: scan.path,
+            demos: demos.iter().map(|demo| demo.card.clone()).collect(),
+        };
+        let mut packs = vec![
+            (INDEX_NAME.to_owned(), encode(&course)),
+            (SEARCH_INDEX_NAME.to_owned(), encode(&SearchIndex::new(&scan.tracks))),
+            (SYLLABI_NAME.to_owned(), encode(&scan.syllabi)),
+            (DEMO_INDEX_NAME.to_owned(), list),
+        ];
+        for mut track in scan.tracks {
+            let is_in_track =
+                |demo: &&Demo| track.tasks.iter().any(|task| demo.task.as_ref() == Some(&task.id));
+            track.demos = demos.iter().filter(is_in_track).map(|demo| demo.card.slug.clone()).collect();
+            packs.push((pack_name(&track.card.slug), encode(&TrackPack::new(without_test_programs(track)))));
+        }
+        packs.extend(demos.iter().map(|demo| (demo_pack_name(&demo.card.slug), encode(demo))));
+        packs
+    }
+}
+
+fn replace_or_add<T>(list: &mut Vec<T>, item: T, key: fn(&T) -> &String) {
+    match list.iter_mut().find(|known| key(known) == key(&item)) {
+        Some(known) => *known = item,
+        None => list.push(item),
+    }
+}
 
 /// Packs the course, and returns a report with its errors and the total size. Fails if there is no course or
 /// a pack can't be written.
@@ -15,29 +94,15 @@ pub fn write_packs(root: &Path, output_folder: &Path) -> Result<String, String> 
     if !root.is_dir() {
         return Err(format!("{}: there is no such folder", root.display()));
     }
-    let scan = scan_course(root);
-    let (mut demos, demo_errors) = scan_demos(root);
-    let list = encode(&demos.iter().map(|demo| &demo.card).collect::<Vec<_>>());
-    demos.iter_mut().for_each(|demo| demo.card.thumbnail = None);
-    let course = Course {
-        tracks: scan.tracks.iter().map(|track| track.card.clone()).collect(),
-        path: scan.path,
-        demos: demos.iter().map(|demo| demo.card.clone()).collect(),
-    };
-    let mut bytes = write(output_folder, INDEX_NAME, &encode(&course))?;
-    bytes += write(output_folder, SEARCH_INDEX_NAME, &encode(&SearchIndex::new(&scan.tracks)))?;
-    for mut track in scan.tracks {
-        let is_in_track = |demo: &&Demo| track.tasks.iter().any(|task| demo.task.as_ref() == Some(&task.id));
-        track.demos = demos.iter().filter(is_in_track).map(|demo| demo.card.slug.clone()).collect();
-        let name = pack_name(&track.card.slug);
-        bytes += write(output_folder, &name, &encode(&TrackPack::new(without_test_programs(track))))?;
-    }
-    bytes += write(output_folder, DEMO_INDEX_NAME, &list)?;
-    for demo in &demos {
-        bytes += write(output_folder, &demo_pack_name(&demo.card.slug), &encode(demo))?;
-    }
-    let mut report: Vec<String> = scan.errors.iter().chain(&demo_errors).map(ToString::to_string).collect();
-    report.push(format!("packed {} tracks and {} demos, {bytes} bytes", course.tracks.len(), demos.len()));
+    let content = CourseContent::read(&CourseSource::folder(root));
+    let mut report: Vec<String> = content.scan.errors.iter().map(ToString::to_string).collect();
+    let (tracks, demos) = (content.scan.tracks.len(), content.demos.len());
+    let bytes: usize = content
+        .into_packs()
+        .iter()
+        .map(|(name, pack)| write(output_folder, name, pack))
+        .sum::<Result<_, _>>()?;
+    report.push(format!("packed {tracks} tracks and {demos} demos, {bytes} bytes"));
     Ok(report.join("\n"))
 }
 

@@ -198,6 +198,12 @@ pub fn handled_types(source: &str) -> Vec<&str> {
     types
 }
 
+/// Returns the number of the line that has the byte at `offset`, from 1.
+pub(crate) fn line_of(text: &str, offset: usize) -> u32 {
+    let newlines = text.bytes().take(offset).filter(|byte| *byte == b'\n').count();
+    u32::try_from(newlines + 1).unwrap_or(u32::MAX)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

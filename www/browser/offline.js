@@ -12,7 +12,7 @@ const QUIET_MS = 1_500;
 // The simulator is large, so it is saved only when a task loads it.
 const SIMULATOR = "netsplit-worker_bg.wasm";
 // These files grow with the course, and tasks can't run without the simulator. So they are saved together with it.
-const COURSE_FILE = /^generated\/packs\/(\d\d-|search\.)/;
+const COURSE_FILE = /^generated\/packs\/(\d\d-|manual\.|search\.)/;
 const LAST_COURSE_FILE = "generated/packs/search.pack";
 // Few visitors need Ruff or the runtime for WASI modules, so each is saved only if the page has loaded it.
 const OPTIONAL_FILE = /^(generated\/ruff\.|netsplit-runtime)/;
@@ -119,8 +119,8 @@ function scheduleSave() {
 
 // Both APIs are missing on plain HTTP. In a sandboxed frame, reading them throws.
 function isSupported() {
-  // A single file has no other files to save.
-  if (!document.getElementById("boot").src) return false;
+  // A single file has no other files to save, and the player beside a blog has no course.
+  if (!document.getElementById("boot").src || "player" in document.documentElement.dataset) return false;
   try {
     return Boolean(navigator.serviceWorker && globalThis.caches);
   } catch {

@@ -14,6 +14,7 @@ const KEY_F = 70;
 function unavailable() {
   const isSingleFile = !document.getElementById("boot").src;
   if (isSingleFile) return "This single-file copy of Netsplit can't format code. The website can.";
+  if ("player" in document.documentElement.dataset) return "This copy of Netsplit only plays demos, and can't format code.";
   return "Couldn't load the formatter. Check your connection and try again.";
 }
 

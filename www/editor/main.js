@@ -5,7 +5,8 @@
 import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { pythonLanguage } from "@codemirror/lang-python";
-import { bracketMatching, codeFolding, foldGutter, foldKeymap, indentOnInput, indentUnit } from "@codemirror/language";
+import { StreamLanguage, bracketMatching, codeFolding, foldGutter, foldKeymap, indentOnInput, indentUnit } from "@codemirror/language";
+import { toml } from "@codemirror/legacy-modes/mode/toml";
 import { lintKeymap } from "@codemirror/lint";
 import { highlightSelectionMatches, search, searchKeymap } from "@codemirror/search";
 import { Compartment, EditorState, Prec } from "@codemirror/state";
@@ -16,7 +17,7 @@ import {
   highlightActiveLine,
   highlightActiveLineGutter,
   highlightSpecialChars,
-  keymap,
+  keymap, lineNumbers,
 } from "@codemirror/view";
 import { apiFor } from "./api.js";
 import { checking } from "./checking.js";
@@ -82,19 +83,24 @@ function keyBindings(onEvent) {
 const readOnly = (options) => [EditorState.readOnly.of(true), functionButtons(options), tools()];
 const writable = [history(), signatureHelp, checking, tools(formatCommand)];
 
+const forPython = (options) => [
+  options.readOnly ? readOnly(options) : writable,
+  projectFacet.of(new Project({ ...options, ownText })),
+  navigation(options.onEvent),
+  keyBindings(options.onEvent),
+  codeFolding(),
+  foldGutter(),
+  language,
+  debugging(options.onEvent),
+];
+const forToml = (options) => [history(), keyBindings(options.onEvent), StreamLanguage.define(toml), bracketMatching(), lineNumbers()];
+
 function extensions(options, dark) {
   const changeListener = EditorView.updateListener.of((update) => {
     if (update.docChanged) options.onEvent({ edited: update.state.doc.toString() });
   });
   return [
-    options.readOnly ? readOnly(options) : writable,
-    projectFacet.of(new Project({ ...options, ownText })),
-    navigation(options.onEvent),
-    keyBindings(options.onEvent),
-    codeFolding(),
-    foldGutter(),
-    language,
-    debugging(options.onEvent),
+    options.isToml ? forToml(options) : forPython(options),
     display,
     errorMarks,
     dark.of(EditorView.darkTheme.of(options.dark)),

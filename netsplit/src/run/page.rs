@@ -4,7 +4,7 @@
 use super::RunJob;
 use crate::program_paths::ProgramPaths;
 use crate::site::{SiteOption, open_in_browser, single};
-use crate::{course, external, files, terminal};
+use crate::{external, files, terminal};
 use links::FailureLink;
 use protocol::failure::FailingRun;
 use protocol::{ExternalFile, FinishedRun};
@@ -20,12 +20,7 @@ pub(super) fn show(
     run: FailingRun,
     starts_browser: bool,
 ) -> Result<(), String> {
-    let built_in = course::built_in_course().scan_track(task.id.split('/').next().unwrap_or_default());
-    let is_same =
-        |known: &Task| (0..=known.stages().len()).any(|stage| known.at_stage(stage).spec() == task.spec());
-    if !course::tasks(&built_in).any(is_same) {
-        return Err(format!("--open can't show {}, because the page has only the built-in tasks.", task.id));
-    }
+    let (site, _) = SiteOption::from(job.options.course.clone()).preview()?;
     let own = &job.programs.own;
     // A mistake builds on the solution.
     let program = if own.spec.given == task.given {
@@ -42,7 +37,8 @@ pub(super) fn show(
     let link = link.encode().ok_or_else(|| too_long(job.file))?;
     let module = ExternalFile::parse(&own.source).zip(job.options.program.as_deref());
     let module = module.map(|(file, path)| external::module_bytes(path).map(|bytes| (file.digest, bytes)));
-    write(&format!("{}?storage=tab&failure={link}", task.id), module.transpose()?.as_slice(), starts_browser)
+    let route = format!("{}?storage=tab&failure={link}", task.id);
+    write(&single::html(&site, &route, module.transpose()?.as_slice())?, starts_browser)
 }
 
 /// Shows a run that the page can't repeat, because it belongs to no task or ran in real time.
@@ -50,11 +46,11 @@ pub fn show_finished(mut run: FinishedRun) -> Result<(), String> {
     // People pass this page on, so it names none of their folders.
     run.program = Path::new(&run.program).file_name().unwrap_or_default().to_string_lossy().into_owned();
     let bytes = postcard::to_allocvec(&run).map_err(|error| error.to_string())?;
-    write("run?storage=tab", &[(FinishedRun::FILE.to_owned(), bytes)], true)
+    let site = SiteOption::default().built_site()?;
+    write(&single::html(&site, "run?storage=tab", &[(FinishedRun::FILE.to_owned(), bytes)])?, true)
 }
 
-fn write(route: &str, extras: &[(String, Vec<u8>)], starts_browser: bool) -> Result<(), String> {
-    let html = single::html(&SiteOption::default().open()?, route, extras)?;
+fn write(html: &str, starts_browser: bool) -> Result<(), String> {
     files::write(Path::new(PAGE_FILE), html)?;
     terminal::note(&format!(
         "{PAGE_FILE} shows this run.{}",

@@ -1,62 +1,101 @@
-//! `netsplit site`: writes the site into a folder or a zip file.
+//! `netsplit site`: writes the site, or the player for a demo's file, into a folder or a zip file.
 
-use super::{MANIFEST, SiteOption, read};
-use crate::{files, terminal};
-use std::error::Error;
-use std::io::{Cursor, Write as _};
+use super::files::COMPRESSED;
+use super::{SiteFiles, SiteOption};
+use crate::{course, files, terminal};
+use publish::{MANIFEST, PLAYER_MARK, START_PAGE, SiteFile};
 use std::path::{Path, PathBuf};
 use tracks::FileTree;
-use zip::write::SimpleFileOptions;
-use zip::{CompressionMethod, ZipWriter};
 
 pub const EXAMPLES: &str = "\
 Examples:
-  netsplit site public/netsplit    a folder for any web server
-  netsplit site netsplit.zip       the same files in a zip file
+  netsplit site public/netsplit                         a folder for any web server
+  netsplit site netsplit.zip                            the same files in a zip file
+  netsplit site public --root my-course --alone         only your own tracks
+  netsplit site static/netsplit --demo push-sum.toml    only what plays this demo in a blog
 
 It replaces an earlier copy of the site, but no other files.";
+
+const ZIP_LEVEL: i64 = 6;
 
 #[derive(Debug, clap::Args)]
 pub struct ExportOptions {
     /// The folder to write, or a file whose name ends in .zip
     #[arg(value_name = "DIR")]
     destination: PathBuf,
+    /// Write only the files that <netsplit-demo src="FILE"> needs
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["root", "alone"])]
+    demo: Option<PathBuf>,
     #[command(flatten)]
     site: SiteOption,
 }
 
-pub fn command(ExportOptions { destination, site }: &ExportOptions) -> Result<bool, String> {
-    let site = site.open()?;
-    let paths = site.paths();
+pub fn command(ExportOptions { destination, demo, site }: &ExportOptions) -> Result<bool, String> {
+    let content = match demo {
+        Some(_) if destination.join(MANIFEST).is_file() => {
+            return Err(format!(
+                "{} has the whole site, which plays any demo already.",
+                destination.display()
+            ));
+        }
+        Some(file) => player(&site.built_site()?, file)?,
+        None => site.open().and_then(|site| read_all(&site, site.paths()))?,
+    };
     if destination.extension().is_some_and(|extension| extension == "zip") {
-        files::write(destination, zip(&site, &paths).map_err(|error| error.to_string())?)?;
+        files::write(destination, publish::zip(&content, ZIP_LEVEL).map_err(|error| error.to_string())?)?;
     } else {
-        write_folder(&site, &paths, destination)?;
+        write_folder(&content, destination)?;
     }
-    terminal::print(&format!("Wrote the site's {} files to {}.", paths.len(), destination.display()));
+    terminal::print(&format!("Wrote the site's {} files to {}.", content.len(), destination.display()));
+    if let Some(file) = demo {
+        let [folder, file] = [destination.file_stem(), file.file_name()]
+            .map(|name| name.unwrap_or_default().to_string_lossy());
+        terminal::print(&format!(
+            "Put that folder and {file} beside your page, and add:\n\n{}",
+            publish::element(&folder, &file)
+        ));
+    } else if let Some(folder) = site.own_folder()? {
+        terminal::print(&format!("The site has your course from {}.", folder.display()));
+    }
     Ok(true)
 }
 
-fn write_folder(site: &FileTree, paths: &[String], folder: &Path) -> Result<(), String> {
-    let is_earlier_copy = [MANIFEST, "netsplit-worker.js"].iter().all(|name| folder.join(name).is_file());
-    if let Some(taken) =
-        paths.iter().map(|path| folder.join(path)).find(|file| !is_earlier_copy && file.exists())
-    {
+fn player(site: &SiteFiles, file: &Path) -> Result<Vec<SiteFile>, String> {
+    let (demo, _) = course::read_demo_file(file)?;
+    let mut content = read_all(site, publish::player_paths(&site.text(MANIFEST)?, &demo)?)?;
+    content.push((START_PAGE.to_owned(), publish::as_player(&site.text(START_PAGE)?).into_bytes()));
+    Ok(content)
+}
+
+fn read_all(site: &SiteFiles, paths: impl IntoIterator<Item = String>) -> Result<Vec<SiteFile>, String> {
+    paths.into_iter().map(|path| site.read(&path).map(|bytes| (path, bytes.into_owned()))).collect()
+}
+
+fn write_folder(content: &[SiteFile], folder: &Path) -> Result<(), String> {
+    let is_player = files::read(&folder.join(START_PAGE))
+        .is_ok_and(|page| page.contains(&format!("<html {PLAYER_MARK} ")));
+    let is_earlier_copy =
+        is_player || [MANIFEST, "netsplit-worker.js"].iter().all(|name| folder.join(name).is_file());
+    if is_earlier_copy {
+        remove_outdated(content, folder)?;
+    } else if let Some(taken) = content.iter().map(|(path, _)| folder.join(path)).find(|file| file.exists()) {
         return Err(format!(
             "{} exists already, and is no part of Netsplit. Name a new folder.",
             taken.display()
         ));
     }
-    paths.iter().try_for_each(|path| files::write(&folder.join(path), read(site, path)?))
+    content.iter().try_for_each(|(path, bytes)| files::write(&folder.join(path), bytes))
 }
 
-fn zip(site: &FileTree, paths: &[String]) -> Result<Vec<u8>, Box<dyn Error>> {
-    let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
-    for path in paths {
-        let is_compressed = [".br", ".gz"].iter().any(|suffix| path.ends_with(suffix));
-        let method = if is_compressed { CompressionMethod::Stored } else { CompressionMethod::Deflated };
-        archive.start_file(path, SimpleFileOptions::default().compression_method(method))?;
-        archive.write_all(&read(site, path)?)?;
+/// Removes the packs of tracks that are gone, and compressed copies that a server would send in place of a new file.
+fn remove_outdated(content: &[SiteFile], folder: &Path) -> Result<(), String> {
+    let packs = SiteFiles::new(FileTree::Folder(folder.to_owned())).packs();
+    let originals = content.iter().map(|(path, _)| path).chain(&packs);
+    let copies = originals.flat_map(|path| COMPRESSED.map(|suffix| format!("{path}{suffix}")));
+    let outdated = copies.chain(packs.clone()).filter(|path| content.iter().all(|(kept, _)| kept != path));
+    for file in outdated.map(|path| folder.join(path)).filter(|file| file.is_file()) {
+        std::fs::remove_file(&file)
+            .map_err(|error| format!("{}: cannot be removed: {error}", file.display()))?;
     }
-    Ok(archive.finish()?.into_inner())
+    Ok(())
 }

@@ -1,39 +1,82 @@
 //! The commands that hand out the built site: [`serve`], [`export`] and [`single`].
 
 pub mod export;
+mod files;
+mod own_course;
 pub mod serve;
 pub mod single;
 
+use crate::course::{CourseOption, built_in_course};
 use crate::{built_in, terminal};
-use std::borrow::Cow;
+use files::SiteFiles;
+use publish::MANIFEST;
 use std::ffi::OsStr;
 use std::path::PathBuf;
-use tracks::FileTree;
+use std::sync::LazyLock;
+use tracks::{CourseContent, FileTree};
 
-/// Every built site has this list of its files.
-const MANIFEST: &str = "files.json";
-
-#[derive(Debug, Default, clap::Args)]
+#[derive(Debug, Clone, Default, clap::Args)]
 pub struct SiteOption {
     /// Use the site in this folder instead of the built-in one
     #[arg(long, value_name = "DIR")]
     from: Option<PathBuf>,
+    #[command(flatten)]
+    course: CourseOption,
+    /// Show only your own course, without Netsplit's tracks and demos
+    #[arg(long)]
+    alone: bool,
+}
+
+impl From<CourseOption> for SiteOption {
+    fn from(course: CourseOption) -> Self {
+        Self { course, ..Self::default() }
+    }
 }
 
 impl SiteOption {
-    pub fn open(&self) -> Result<FileTree, String> {
+    /// Returns the site with the author's course, if there is one. Fails if that course has errors.
+    pub fn open(&self) -> Result<SiteFiles, String> {
+        match self.preview()? {
+            (site, errors) if errors.is_empty() => Ok(site),
+            (_, errors) => {
+                Err(format!("Your course has errors, so nothing was written:\n{}", errors.join("\n")))
+            }
+        }
+    }
+
+    /// Returns the site with the readable parts of the author's course, and the errors of that course.
+    pub fn preview(&self) -> Result<(SiteFiles, Vec<String>), String> {
+        static BUILT_IN: LazyLock<CourseContent> = LazyLock::new(|| CourseContent::read(&built_in_course()));
+        let site = self.built_site()?;
+        if self.own_folder()?.is_none() {
+            return Ok((site, Vec::new()));
+        }
+        let own = CourseContent::read(&self.course.open()?);
+        let errors = own.scan.errors.iter().map(ToString::to_string).collect();
+        let base = if self.alone { CourseContent::default() } else { BUILT_IN.clone() };
+        Ok((own_course::with_course(site, base.with(own))?, errors))
+    }
+
+    /// In a checkout of Netsplit, `./tracks` is the course that the site already has.
+    fn own_folder(&self) -> Result<Option<PathBuf>, String> {
+        if self.alone {
+            return self.course.folder("--alone").map(Some);
+        }
+        Ok(self
+            .course
+            .own_folder()
+            .filter(|folder| self.course.root.is_some() || !folder.join("Cargo.toml").is_file()))
+    }
+
+    pub fn built_site(&self) -> Result<SiteFiles, String> {
         match self.from.clone().map_or_else(built_in::site, FileTree::Folder) {
             FileTree::Folder(folder) if !folder.join(MANIFEST).is_file() => Err(format!(
                 "There is no built site in {}. `netsplit site` writes one, and so does `./dev build` in a checkout.",
                 folder.display()
             )),
-            site => Ok(site),
+            site => Ok(SiteFiles::new(site)),
         }
     }
-}
-
-fn read(site: &FileTree, path: &str) -> Result<Cow<'static, [u8]>, String> {
-    site.read(path).map_err(|error| format!("The site's file {path} can't be read: {error}"))
 }
 
 /// Opens an address or a file in the program that `BROWSER` names, or else in the default browser.

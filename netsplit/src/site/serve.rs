@@ -1,6 +1,6 @@
 //! `netsplit serve`: a web server for the site alone, with the headers that `docs/hosting.md` recommends.
 
-use super::{SiteOption, open_in_browser};
+use super::{SiteFiles, SiteOption, open_in_browser};
 use crate::terminal;
 use http_body_util::Full;
 use hyper::body::{Bytes, Incoming};
@@ -11,12 +11,14 @@ use std::convert::Infallible;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::io::ErrorKind;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::sync::{Arc, Mutex};
 use tokio::net::TcpListener;
 use tracks::FileTree;
 
 pub const EXAMPLES: &str = "\
 Examples:
   netsplit serve --open
+  netsplit serve --root my-course     with your own tracks; a reload shows your changes
   netsplit serve --address 0.0.0.0    also for other computers, such as those of a classroom
 
 The browser keeps your work per address, so use the same port every time.";
@@ -41,7 +43,7 @@ pub struct ServeOptions {
 
 /// Serves until the process is ended.
 pub fn command(options: &ServeOptions) -> Result<bool, String> {
-    let site = options.site.open()?;
+    let site = ServedSite::open(options.site.clone())?;
     let address = SocketAddr::new(options.address, options.port);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build();
     runtime.and_then(|runtime| runtime.block_on(serve(site, address, options.open))).map_err(|error| {
@@ -54,7 +56,49 @@ pub fn command(options: &ServeOptions) -> Result<bool, String> {
     })
 }
 
-async fn serve(site: FileTree, address: SocketAddr, opens_browser: bool) -> std::io::Result<bool> {
+struct ServedSite {
+    option: SiteOption,
+    files: SiteFiles,
+    course_hash: u64,
+}
+
+impl ServedSite {
+    fn open(option: SiteOption) -> Result<Self, String> {
+        let (course_hash, (files, errors)) = (course_hash(&option), option.preview()?);
+        if let Some(folder) = option.own_folder()? {
+            errors.iter().for_each(|error| terminal::print_error(error));
+            terminal::note(&format!(
+                "Read your course from {}. Reload the page after each change.",
+                folder.display()
+            ));
+        }
+        Ok(Self { option, files, course_hash })
+    }
+
+    /// The author's course is read again only when a page starts, so that all files of one visit fit together.
+    fn files_for(&mut self, path: &str) -> &SiteFiles {
+        if file_path(path).as_deref() == Some(publish::START_PAGE)
+            && course_hash(&self.option) != self.course_hash
+        {
+            match Self::open(self.option.clone()) {
+                Ok(site) => *self = site,
+                Err(message) => terminal::print_error(&message),
+            }
+        }
+        &self.files
+    }
+}
+
+fn course_hash(option: &SiteOption) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    if let Some(course) = option.own_folder().ok().flatten().map(FileTree::Folder) {
+        course.paths().iter().for_each(|path| (path, course.read(path).ok()).hash(&mut hasher));
+    }
+    hasher.finish()
+}
+
+async fn serve(site: ServedSite, address: SocketAddr, opens_browser: bool) -> std::io::Result<bool> {
+    let site = Arc::new(Mutex::new(site));
     let listener = TcpListener::bind(address).await?;
     let mut local = listener.local_addr()?;
     let others = if local.ip().is_unspecified() { " and on this computer's other addresses" } else { "" };
@@ -73,14 +117,15 @@ async fn serve(site: FileTree, address: SocketAddr, opens_browser: bool) -> std:
             continue;
         };
         let site = site.clone();
-        let service = hyper::service::service_fn(move |request| {
-            std::future::ready(Ok::<_, Infallible>(respond(&site, &request)))
+        let service = hyper::service::service_fn(move |request: Request<Incoming>| {
+            let mut site = site.lock().expect("no response panics");
+            std::future::ready(Ok::<_, Infallible>(respond(site.files_for(request.uri().path()), &request)))
         });
         tokio::spawn(http1::Builder::new().serve_connection(TokioIo::new(stream), service));
     }
 }
 
-fn respond(site: &FileTree, request: &Request<Incoming>) -> Response<Full<Bytes>> {
+fn respond(site: &SiteFiles, request: &Request<Incoming>) -> Response<Full<Bytes>> {
     let plain = |status: StatusCode| Response::builder().status(status).body(format!("{status}\n").into());
     let response = match file_path(request.uri().path()) {
         _ if ![Method::GET, Method::HEAD].contains(request.method()) => plain(StatusCode::METHOD_NOT_ALLOWED),
@@ -91,7 +136,7 @@ fn respond(site: &FileTree, request: &Request<Incoming>) -> Response<Full<Bytes>
 }
 
 fn file_response(
-    site: &FileTree,
+    site: &SiteFiles,
     path: &str,
     request: &Request<Incoming>,
 ) -> hyper::http::Result<Response<Full<Bytes>>> {

@@ -1,32 +1,29 @@
-//! `netsplit single`: writes the site as one HTML file.
-//!
-//! The site brings a template with all scripts and styles inline (`www/single/template.mjs`). This module fills in
-//! the route and the other files.
+//! `netsplit single`: writes the site, or one demo, as one HTML file.
 
-use super::{SiteOption, read};
+use super::{SiteFiles, SiteOption};
 use crate::{course, files, terminal};
-use base64ct::{Base64, Encoding as _};
-use flate2::{Compression, write::GzEncoder};
-use std::io::Write as _;
-use std::path::PathBuf;
-use tracks::FileTree;
+use publish::{SiteFile, TEMPLATE};
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use tracks::PACKS_FOLDER;
+use tracks::demo::{Demo, demo_pack_name};
 
 pub const EXAMPLES: &str = "\
 Examples:
   netsplit single raft-election                  a demo: netsplit-raft-election.html
+  netsplit single raft-election --only           that demo alone, in a much smaller file
+  netsplit single push-sum.toml                  your own demo alone
   netsplit single 01-messages/echo               a task
   netsplit single 03-gossip --out week-3.html    a track
   netsplit single 'paxos?view=present&step=2'    with the parameters of an address";
 
-const TEMPLATE: &str = "single.template";
-const ROUTE_SLOT: &str = "data-route=\"{route}\"";
-/// The template has an empty element for each file. The file's path follows this text.
-const FILE_SLOT: &str = "<script type=\"text/plain\" data-file=\"";
-
 #[derive(Debug, clap::Args)]
 pub struct SingleOptions {
-    /// The demo, task or track at which the file opens
+    /// The demo, task or track at which the file opens, or the file of your own demo
     name: String,
+    /// Leave out everything but this demo, even Python if the demo runs a module
+    #[arg(long)]
+    only: bool,
     /// The file to write [default: netsplit-NAME.html]
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
@@ -36,13 +33,21 @@ pub struct SingleOptions {
 
 pub fn command(options: &SingleOptions) -> Result<bool, String> {
     let (name, query) = options.name.split_at(options.name.find('?').unwrap_or(options.name.len()));
-    let page = find_page(name)?;
-    let slug = page.rsplit('/').next().unwrap_or_default();
+    let page = if course::is_demo_file(name) { name.to_owned() } else { find_page(name, &options.site)? };
+    let slug = Path::new(&page).file_prefix().unwrap_or_default().display();
     let file = options.out.clone().unwrap_or_else(|| format!("netsplit-{slug}.html").into());
     if let Some(folder) = file.parent().filter(|folder| *folder != "" && !folder.is_dir()) {
         return Err(format!("There is no folder {}.", folder.display()));
     }
-    let html = html(&options.site.open()?, &format!("{page}{query}"), &[])?;
+    let html = if course::is_demo_file(name) {
+        let (demo, text) = course::read_demo_file(Path::new(name))?;
+        let route = format!("demo?file={}{}", links::encode_bytes(text.as_bytes()), query.replace('?', "&"));
+        player(&options.site.built_site()?, &demo, &route, &[])?
+    } else if options.only {
+        only_demo(&options.site.open()?, &page, query)?
+    } else {
+        html(&options.site.open()?, &format!("{page}{query}"), &[])?
+    };
     files::write(&file, &html)?;
     let megabytes = html.len() as f64 / 1e6;
     terminal::print(&format!("Wrote {} ({megabytes:.1} MB), which opens at {page}.", file.display()));
@@ -51,45 +56,59 @@ pub fn command(options: &SingleOptions) -> Result<bool, String> {
 
 /// Returns the route of a page. A demo wins over a task of the same name, because the task can also be named with
 /// its track.
-fn find_page(name: &str) -> Result<String, String> {
-    let source = course::built_in_course();
-    let demos = source.scan_demos().0.into_iter().map(|demo| format!("demo/{}", demo.card.slug));
-    let pages: Vec<String> = demos.chain(course::track_and_task_ids(&source.files)).collect();
+fn find_page(name: &str, site: &SiteOption) -> Result<String, String> {
+    let own = site.own_folder()?.map(|_| site.course.open()).transpose()?;
+    let mut pages = BTreeSet::new();
+    for source in own.into_iter().chain((!site.alone).then(course::built_in_course)) {
+        pages.extend(source.scan_demos().0.into_iter().map(|demo| format!("demo/{}", demo.card.slug)));
+        pages.extend(course::track_and_task_ids(&source.files));
+    }
     let name = course::normalize(name);
     let slug = if name.starts_with("demos/") { name.rsplit('/').next().unwrap_or_default() } else { &name };
     let demo = format!("demo/{}", slug.trim_end_matches(".toml"));
     if pages.contains(&demo) {
         return Ok(demo);
     }
-    course::resolve("demo, task or track", &name, &pages).map(str::to_owned)
+    course::resolve("demo, task or track", &name, &Vec::from_iter(pages)).map(str::to_owned)
 }
 
-/// Returns a page that opens at `route`, such as `demo/gossip?step=2`. `extras` are further files for the page, with their paths.
-pub fn html(site: &FileTree, route: &str, extras: &[(String, Vec<u8>)]) -> Result<String, String> {
-    let route = route.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
-    let template = String::from_utf8_lossy(&read(site, TEMPLATE)?).into_owned();
-    let template = template.replacen(ROUTE_SLOT, &format!("data-route=\"#/{route}\""), 1);
-    let mut parts = template.split(FILE_SLOT);
-    let mut html = parts.next().unwrap_or_default().to_owned();
-    for (path, bytes) in extras {
-        html += &format!("{FILE_SLOT}{path}\">{}</script>\n", Base64::encode_string(&gzip(bytes)?));
-    }
-    for part in parts {
-        let (path, rest) =
-            part.split_once("\">").ok_or_else(|| format!("The site's {TEMPLATE} is damaged."))?;
-        html += &format!("{FILE_SLOT}{path}\">{}{rest}", Base64::encode_string(&gzipped(site, path)?));
-    }
-    Ok(html)
+/// Returns the whole site as a page that opens at `route`. `extras` are further files for the page.
+pub fn html(site: &SiteFiles, route: &str, extras: &[SiteFile]) -> Result<String, String> {
+    let (template, packs) = (site.text(TEMPLATE)?, site.packs());
+    let others = publish::template_paths(&template).filter(|path| !path.starts_with(PACKS_FOLDER));
+    let content = gzipped(site, others.chain(packs.iter().map(String::as_str)), extras)?;
+    Ok(publish::single_page(&template, route, &content))
 }
 
-fn gzipped(site: &FileTree, path: &str) -> Result<Vec<u8>, String> {
-    if let Ok(precompressed) = site.read(&format!("{path}.gz")) {
-        return Ok(precompressed.into_owned());
+fn only_demo(site: &SiteFiles, page: &str, query: &str) -> Result<String, String> {
+    let slug =
+        page.strip_prefix("demo/").ok_or_else(|| format!("--only needs a demo, and {page} is none."))?;
+    let path = format!("{PACKS_FOLDER}/{}", demo_pack_name(slug));
+    let mut demo: Demo = tracks::decode(&site.read(&path)?).map_err(|error| error.to_string())?;
+    if demo.own_program().is_none() {
+        demo.editable.clear();
     }
-    gzip(&read(site, path)?)
+    player(site, &demo, &format!("{page}{query}"), &[(path, tracks::encode(&demo))])
 }
 
-fn gzip(bytes: &[u8]) -> Result<Vec<u8>, String> {
-    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
-    encoder.write_all(bytes).and_then(|()| encoder.finish()).map_err(|error| error.to_string())
+fn player(site: &SiteFiles, demo: &Demo, route: &str, extras: &[SiteFile]) -> Result<String, String> {
+    let template = publish::as_player(&site.text(TEMPLATE)?);
+    let paths = publish::template_paths(&template).filter(|path| publish::is_needed_by(demo, path));
+    Ok(publish::single_page(&template, route, &gzipped(site, paths, extras)?))
+}
+
+fn gzipped<'a>(
+    site: &SiteFiles,
+    paths: impl Iterator<Item = &'a str>,
+    extras: &[SiteFile],
+) -> Result<Vec<SiteFile>, String> {
+    let read = |path: &str| match site.read(&format!("{path}.gz")) {
+        Ok(precompressed) => Ok((path.to_owned(), precompressed.into_owned())),
+        Err(_) => Ok((path.to_owned(), publish::gzip(&site.read(path)?))),
+    };
+    extras
+        .iter()
+        .map(|(path, bytes)| Ok((path.clone(), publish::gzip(bytes))))
+        .chain(paths.map(read))
+        .collect()
 }

@@ -67,6 +67,10 @@ pub fn command(options: &VerifyOptions) -> Result<bool, String> {
 
 /// Verifies the selected tasks. Fails if the course or task doesn't exist, or if git can't list the changes.
 pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
+    if let Some(file) = options.filter.as_ref().filter(|name| crate::course::is_demo_file(name)) {
+        let demos = vec![demos::verify_file(file, options.seeds.unwrap_or(1))];
+        return Ok(CourseReport { course_errors: Vec::new(), tasks: Vec::new(), demos, proved_before: 0 });
+    }
     let source = options.course.open()?;
     let options = &options.with_full_id(&source)?;
     let (scan, demos) = (source.scan(), demos::verify(&source, options)?);

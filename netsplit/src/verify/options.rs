@@ -12,6 +12,7 @@ Examples:
   netsplit verify 01-mine/double --bless      after a change to its mistakes or messages
   netsplit verify 03-gossip --seeds 20        a track, on more seeds
   netsplit verify demos/gossip                prints the texts and views of each step
+  netsplit verify push-sum.toml               the same for a demo that is one file
   netsplit verify --shard 1/4 --json          a quarter of the course";
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, clap::Args)]

@@ -29,7 +29,8 @@ impl Shard {
         }
     }
 
-    const fn contains(self, position: usize) -> bool {
+    #[must_use]
+    pub const fn contains(self, position: usize) -> bool {
         position % self.count == self.index - 1
     }
 }

@@ -22,7 +22,7 @@ fn a_new_course_uses_the_built_in_library_and_keeps_the_built_in_tasks_in_reach(
     assert_eq!(folder.json("verify --json 01-mine/double", 0)["tasks"][0]["caught"], 4);
     assert_eq!(folder.json("mutate double --json", 0)[0]["survived"], 0);
     folder.expect("new 01-mine/double", 2, "exists already");
-    folder.expect(&format!("run double {SOLUTION} --open"), 2, "only the built-in tasks");
+    folder.expect(&format!("grade {SOLUTION} --task double"), 0, "1 of 1 hand-ins passed");
     folder.expect("init echo", 0, "01-messages/echo");
 }
 
@@ -38,4 +38,45 @@ fn the_cache_skips_only_what_has_passed_unchanged() {
     std::fs::remove_file(folder.0.join("tracks/01-mine/double/stray.txt")).unwrap();
     folder.write(SOLUTION, folder.read(SOLUTION).replace("2 *", "3 *"));
     assert_eq!([is_skipped("", 1), is_skipped("", 1)], [false, false]);
+}
+
+#[test]
+fn a_course_survives_windows_and_macos_and_its_errors_have_lines() {
+    let folder = with_finished_task("saved");
+    folder.expect("new demos/push-sum", 0, "netsplit verify demos/push-sum");
+    let (task, clean) = ("tracks/01-mine/double/task.toml", folder.run("verify demos/push-sum", 0));
+    let fields = folder.read(task);
+    for (index, path) in FileTree::Folder(folder.0.clone()).paths().iter().enumerate() {
+        let text = format!("\u{feff}{}", folder.read(path).replace('\n', "\r\n"));
+        folder.write(path, if index % 2 == 0 { crate::utf16(&text) } else { text.into_bytes() });
+    }
+    for name in ["Thumbs.db", "desktop.ini", ".DS_Store", "._task.toml", "lesson.md~"] {
+        folder.write(&format!("tracks/01-mine/double/{name}"), [0, 5, 22, 7]);
+    }
+    folder.run("verify", 0);
+    assert_eq!(folder.run("verify demos/push-sum", 0), clean);
+    folder.write(task, fields.replace("level = 1", "level = 7"));
+    folder.expect("verify", 1, "task.toml:2: `level` is not 1, 2 or 3");
+    let syllabus = crate::code_blocks("own-course.md", "toml").remove(0);
+    folder.write(task, fields);
+    folder.write("tracks/syllabi.toml", &syllabus);
+    folder.run("verify", 0);
+    folder.write("tracks/syllabi.toml", syllabus.replace("double", "triple"));
+    folder.expect("verify", 1, "syllabi.toml:9: there is no task");
+}
+
+#[test]
+fn a_demo_in_one_file_is_played_and_its_errors_have_lines() {
+    let (folder, demo) =
+        (UserFolder::empty("demo-file"), crate::code_blocks("own-demos.md", "toml").remove(0));
+    for (content, code, expected) in [
+        (demo.clone(), 0, " 0 failed"),
+        (demo.replace("\"count\"] +=", "\"cuont\"] +="), 1, "line 16: KeyError"),
+        (demo.replace("\"n1\"", "\"n2\""), 1, "counter.toml.txt:6: button 1: the name n2"),
+        (format!("{{\\rtf1 {demo}}}"), 1, "rich text"),
+        (demo.repeat(300), 1, "the limit is 65536"),
+    ] {
+        folder.write("counter.toml.txt", content);
+        folder.expect("verify counter.toml.txt", code, expected);
+    }
 }

@@ -7,6 +7,7 @@ mod check;
 mod course_notes;
 mod debugged_course;
 mod earlier_code;
+mod grade;
 mod init;
 mod maelstrom;
 mod modules;
@@ -82,4 +83,13 @@ fn checkout_file(path: &str) -> String {
 
 fn echo_solution() -> String {
     checkout_file("tracks/01-messages/echo/solution.py")
+}
+
+fn code_blocks(page: &str, language: &str) -> Vec<String> {
+    let (text, fence) = (checkout_file(&format!("docs/{page}")), format!("```{language}\n"));
+    text.split(&fence).skip(1).map(|rest| rest.split("```").next().unwrap().to_owned()).collect()
+}
+
+fn utf16(text: &str) -> Vec<u8> {
+    text.encode_utf16().flat_map(u16::to_le_bytes).collect()
 }

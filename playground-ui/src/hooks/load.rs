@@ -6,7 +6,9 @@ use crate::fetch;
 use crate::services::AppServices;
 use crate::state::CourseProgress;
 use crate::store::TaskProgress;
+use grading::GradedTask;
 use protocol::FinishedRun;
+use serde::de::DeserializeOwned;
 use std::future::Future;
 use std::rc::Rc;
 use tracks::demo::{Demo, DemoCard};
@@ -128,6 +130,31 @@ pub fn use_demo(slug: &str) -> (FetchState<Demo>, Callback<()>) {
 #[hook]
 pub fn use_demo_list() -> (FetchState<Vec<DemoCard>>, Callback<()>) {
     use_load(String::new(), |_| content::demo_list())
+}
+
+#[hook]
+pub fn use_pack<T: DeserializeOwned + PartialEq + 'static>(name: &str) -> (FetchState<T>, Callback<()>) {
+    use_load(name.to_owned(), |name| async move { content::fetch_pack(&name).await.map(Rc::new) })
+}
+
+/// The result is `NotFound` if the course lacks one of the tasks or stages.
+#[hook]
+pub fn use_graded_tasks(ids: Vec<String>) -> (FetchState<Vec<GradedTask>>, Callback<()>) {
+    let content = use_context::<AppServices>().map(|services| services.content).unwrap_or_default();
+    use_load(ids.join(" "), move |_| {
+        let (content, ids) = (content.clone(), ids.clone());
+        async move {
+            let mut tasks = Vec::new();
+            for (id, stage) in ids.iter().map(|id| tracks::split_stage(id)) {
+                let track = content.track(id.split('/').next().unwrap_or_default()).await?;
+                let task = track.tasks.iter().find(|task| task.id == id);
+                tasks.push(
+                    task.and_then(|task| GradedTask::new(task, stage).ok()).ok_or(ContentError::NotFound)?,
+                );
+            }
+            Ok(Rc::new(tasks))
+        }
+    })
 }
 
 /// Only a page that `--open` has written has such a run.

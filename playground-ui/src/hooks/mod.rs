@@ -1,6 +1,7 @@
 //! Hooks that pages and components share: the theme, loading, saving, the page title and element sizes.
 
 mod autosave;
+mod drops;
 mod job;
 mod load;
 mod module;
@@ -14,11 +15,13 @@ mod view;
 mod visibility;
 
 pub use autosave::{ProgramSlot, use_autosave};
+pub use drops::{read_file, use_file_drops};
 pub use job::{ExtraWorker, use_job};
 pub use load::{
-    FetchState, use_course_progress, use_demo, use_demo_list, use_finished_run, use_search_index, use_track,
+    FetchState, use_course_progress, use_demo, use_demo_list, use_finished_run, use_graded_tasks, use_pack,
+    use_search_index, use_track,
 };
-pub use module::{ModuleInput, ModuleStatus, use_module_check, use_module_drops};
+pub use module::{ModuleInput, ModuleStatus, use_module_check};
 pub use page::{HEADING_ID, use_page};
 pub use player::{prefers_reduced_motion, use_clock, use_frames, use_player};
 pub use session::{use_new_session, use_session};

@@ -4,11 +4,9 @@ use super::use_job;
 use crate::store;
 use crate::strings::external as texts;
 use crate::supervisor::{JobOutcome, JobUpdate};
-use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use js_sys::Uint8Array;
 use protocol::{ExternalFile, Request, Response};
 use std::cell::Cell;
-use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, FileList};
 use yew::prelude::*;
@@ -84,38 +82,4 @@ pub fn use_module_check(input: &ModuleInput, status: &ModuleStatus) {
         },
     });
     use_job(program.clone(), on_update, move || Some(Request::CheckFile { program: program? }));
-}
-
-/// Listens on the whole window, and returns whether files are being dragged over it.
-#[hook]
-pub fn use_module_drops(input: &ModuleInput) -> bool {
-    let (depth, is_dragging) = (use_memo((), |()| Cell::new(0_u32)), use_state_eq(|| false));
-    use_effect_with((input.clone(), is_dragging.setter()), move |dependencies| {
-        let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
-        // The browser reports each element that the pointer enters or leaves.
-        let changes = [("dragenter", 1), ("dragover", 0), ("dragleave", -1), ("drop", i32::MIN)];
-        let listeners = changes.map(|(kind, change)| {
-            let ((input, is_dragging), depth, window) =
-                (dependencies.clone(), depth.clone(), web_sys::window()?);
-            Some(EventListener::new_with_options(&window, kind, options, move |event| {
-                let Some(files) = dragged_files(event) else { return };
-                depth.set(depth.get().saturating_add_signed(change));
-                is_dragging.set(depth.get() > 0);
-                // The editor inserts the text of a Python file.
-                if files.get(0).is_none_or(|file| !file.name().to_ascii_lowercase().ends_with(".py")) {
-                    event.prevent_default();
-                    event.stop_propagation();
-                    (kind == "drop").then(|| input.offer(&files));
-                }
-            }))
-        });
-        move || drop(listeners)
-    });
-    *is_dragging
-}
-
-/// The list is empty until the files are dropped.
-fn dragged_files(event: &Event) -> Option<FileList> {
-    let transfer = event.dyn_ref::<DragEvent>()?.data_transfer()?;
-    transfer.files().filter(|_| transfer.types().includes(&"Files".into(), 0))
 }

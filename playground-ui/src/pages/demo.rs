@@ -1,12 +1,18 @@
-//! The page of one demo.
+//! The page of one demo, which is either in the course or in the address.
 
 use super::DemoList;
-use crate::components::{GuidePanel, Header, SessionView, load_failure};
+use crate::components::{
+    GuidePanel, Header, Notice, NoticeLevel, SessionView, load_failure, third_party_tag,
+};
 use crate::hooks::{FetchState, HEADING_ID, use_demo, use_new_session, use_page, use_view};
 use crate::route::Route;
-use crate::session::SessionOptions;
+use crate::session::{LiveSession, SessionOptions};
+use crate::store;
 use crate::strings::session::demos as texts;
+use crate::strings::{authoring, common};
+use crate::view::{PageView, go_to, is_player, parameter};
 use std::rc::Rc;
+use tracks::demo::{Demo, DemoText};
 use yew::prelude::*;
 use yew_router::prelude::use_location;
 
@@ -22,14 +28,51 @@ pub fn DemoPage(DemoPageProps { slug }: &DemoPageProps) -> Html {
     let session = use_new_session(demo.ready(), options);
     use_page(session.as_ref().map_or(texts::TITLE, |session| &session.demo.card.title));
     session_page(match (session, demo) {
-        (Some(session), _) => html! {
-            <SessionView key={Rc::as_ptr(&session).addr()} session={&session} route={Route::demo(slug)} {view}
-                heading={session_heading(&session.demo.card.title)} panel={html! { <GuidePanel session={&session} /> }} />
-        },
+        (Some(session), _) => demo_view(&session, Route::demo(slug), view, Html::default()),
         (_, FetchState::NotFound) => return html! { <DemoList is_fallback=true /> },
         (_, FetchState::Failed(reason)) => load_failure(texts::FAILED, &reason, &retry),
         _ => loading(),
     })
+}
+
+#[component]
+pub fn SharedDemoPage() -> Html {
+    let link = use_location().and_then(|location| parameter(location.query_str(), "file").map(str::to_owned));
+    let file = use_memo(link, |link| read_link(link.as_deref().unwrap_or_default()));
+    let (options, view) = (use_session_options(), use_view());
+    let session = use_new_session((*file).as_ref().ok().map(|(demo, _)| Rc::clone(demo)), options);
+    use_page(session.as_ref().map_or(texts::TITLE, |session| &session.demo.card.title));
+    session_page(match (session, (*file).clone()) {
+        (_, Err(reason)) => html! {
+            <Notice level={NoticeLevel::Error} title={authoring::UNREADABLE} test_id="bad-demo"><p>{ reason }</p></Notice>
+        },
+        (Some(session), Ok((_, text))) => {
+            let onclick = move |_| go_to(&store::demos::add(&text));
+            let copy = html! {
+                if !is_player() && !view.is_embed() {
+                    <p class="session-verdict">{ common::THIRD_PARTY_TITLE }{ " " }<button type="button" class="link" {onclick}>{ authoring::COPY }</button></p>
+                }
+            };
+            demo_view(&session, Route::SharedDemo, view, copy)
+        }
+        (None, _) => loading(),
+    })
+}
+
+/// Returns the demo and its text.
+fn read_link(link: &str) -> Result<(Rc<Demo>, String), String> {
+    let bytes = links::decode_bytes(link).map_err(|error| error.to_string())?;
+    let file = DemoText::decode(&bytes).and_then(|text| Ok((Rc::new(Demo::from_text(&text)?), text)));
+    file.map_err(|error| error.to_string())
+}
+
+fn demo_view(session: &Rc<LiveSession>, route: Route, view: PageView, footer: Html) -> Html {
+    let card = &session.demo.card;
+    let heading = html! { <h1 id={HEADING_ID} tabindex="-1"><span>{ &card.title }</span>{ third_party_tag(card.is_third_party) }</h1> };
+    html! {
+        <SessionView key={Rc::as_ptr(session).addr()} {session} {route} {view} {heading} {footer}
+            panel={html! { <GuidePanel {session} /> }} />
+    }
 }
 
 #[hook]

@@ -1,13 +1,13 @@
 //! The list of all demos, by topic. Its thumbnails are stored with the list, so it simulates nothing.
 
 use super::demo::{loading, session_heading};
-use crate::components::{DataDrawing, Header, Notice, NoticeLevel, load_failure};
+use crate::components::{DataDrawing, Footer, Header, Notice, NoticeLevel, load_failure, third_party_tag};
 use crate::hooks::{FetchState, use_demo_list, use_page};
 use crate::route::Route;
+use crate::strings::authoring;
 use crate::strings::session::{demos as texts, sandbox};
 use picture::DrawingOptions;
 use std::rc::Rc;
-use trace::Value;
 use tracks::demo::DemoCard;
 use yew::prelude::*;
 use yew_router::prelude::Link;
@@ -32,10 +32,12 @@ pub fn DemoList(props: &DemoListProps) -> Html {
         <>
             <Header />
             <main class="home is-wide" id="content">
-                <div class="page-head">{ session_heading(texts::TITLE) }<p class="lead">{ texts::LEAD }</p></div>
+                <div class="page-head">{ session_heading(texts::TITLE) }<p class="lead">{ texts::LEAD }{ " " }
+                    <Link<Route> to={Route::MakeDemo}>{ authoring::INVITATION }</Link<Route>></p></div>
                 if props.is_fallback { <Notice level={NoticeLevel::Warning} title={texts::MISSING} test_id="missing" /> }
                 { list }
             </main>
+            <Footer />
         </>
     }
 }
@@ -50,8 +52,7 @@ fn groups(demos: &[DemoCard]) -> Html {
     }
     let of_topic = |topic: &String| {
         let cards = demos.iter().filter(|demo| demo.topic == *topic);
-        let cards = cards
-            .map(|demo| card(Route::demo(&demo.slug), &demo.title, &demo.summary, demo.thumbnail.as_ref()));
+        let cards = cards.map(|demo| card(Route::demo(&demo.slug), &demo.title, &demo.summary, Some(demo)));
         group(&texts::topic(topic), cards.collect())
     };
     html! {
@@ -66,18 +67,18 @@ fn group(heading: &str, cards: Html) -> Html {
     html! { <section><h2>{ heading }</h2><ul class="demo-cards">{ cards }</ul></section> }
 }
 
-fn card(to: Route, title: &str, summary: &str, thumbnail: Option<&Value>) -> Html {
+fn card(to: Route, title: &str, summary: &str, demo: Option<&DemoCard>) -> Html {
     // A thumbnail is the whole picture, scaled to its card. Drawn at the card's size, it would be folded.
     let DrawingOptions { width, height_max, .. } = DrawingOptions::default();
     html! {
         <li>
             <Link<Route> {to} classes="demo-card">
-                if let Some(data) = thumbnail {
+                if let Some(data) = demo.and_then(|demo| demo.thumbnail.as_ref()) {
                     <div class="demo-thumbnail" aria-hidden="true">
                         <DataDrawing data={Rc::new(data.clone())} {width} {height_max} />
                     </div>
                 }
-                <h3>{ title }</h3><p>{ summary }</p>
+                <h3>{ title }{ third_party_tag(demo.is_some_and(|demo| demo.is_third_party)) }</h3><p>{ summary }</p>
             </Link<Route>>
         </li>
     }

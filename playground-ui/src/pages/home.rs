@@ -3,13 +3,13 @@
 use super::course::course_overview;
 use super::course::tasks::task_route;
 use super::inline_demo::InlineDemo;
-use crate::components::{Header, Notice, NoticeLevel};
+use crate::components::{Footer, Header, Notice, NoticeLevel};
 use crate::hooks::{HEADING_ID, use_course_progress, use_page};
 use crate::route::Route;
-use crate::services::HOME_DEMO;
 use crate::state::CourseProgress;
 use crate::store;
 use crate::strings::{self, common, home as texts};
+use tracks::demo::HOME_DEMO;
 use yew::prelude::*;
 use yew_router::prelude::Link;
 
@@ -37,6 +37,7 @@ pub fn Home() -> Html {
                 <h2 class="course-title">{ strings::course::TITLE }</h2>
                 { course_overview(&progress, &retry) }
             </main>
+            <Footer key="footer" />
         </>
     }
 }

@@ -1,22 +1,29 @@
 //! The pages, one for each route.
 
+mod classroom;
 mod course;
 mod demo;
 mod demo_list;
 mod finished_run;
+mod frame;
 mod home;
 mod inline_demo;
+mod make_demo;
+mod manual;
 mod not_found;
 mod sandbox;
 pub mod task;
 mod track;
 
+pub use classroom::{AssignPage, AssignmentPage, GradePage, TeachPage};
 pub use course::CoursePage;
 pub use course::projects::ProjectsPage;
-pub use demo::DemoPage;
+pub use demo::{DemoPage, SharedDemoPage};
 pub use demo_list::DemoList;
 pub use finished_run::FinishedRunPage;
 pub use home::Home;
+pub use make_demo::MakeDemoPage;
+pub use manual::ManualPage;
 pub use not_found::NotFound;
 pub use sandbox::SandboxPage;
 pub use task::TaskPage;

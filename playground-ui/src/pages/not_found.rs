@@ -22,7 +22,7 @@ pub fn NotFound(props: &NotFoundProps) -> Html {
             <main class="status-page" id="content" data-test="missing">
                 <h1 id={HEADING_ID} tabindex="-1">{ texts::TITLE }</h1>
                 <p>{ props.message.clone() }</p>
-                <p><Link<Route> to={Route::Course} classes="button is-primary">{ texts::HOME }</Link<Route>></p>
+                <p hidden={crate::view::is_player()}><Link<Route> to={Route::Course} classes="button is-primary">{ texts::HOME }</Link<Route>></p>
             </main>
         </>
     }

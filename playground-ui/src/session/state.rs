@@ -94,7 +94,11 @@ impl SessionState {
     /// Returns whether the viewer has yet to act, start a step or run their own code.
     pub fn is_untouched(&self) -> bool {
         let record = self.run.record();
-        record.actions.is_empty() && record.steps.is_empty() && record.setup.program.is_none()
+        record.actions.is_empty() && record.steps.is_empty() && !self.runs_edited_code()
+    }
+
+    pub fn runs_edited_code(&self) -> bool {
+        self.setup().program.as_ref() != self.demo.own_program()
     }
 
     /// Returns the label of a demo's button, and whether pressing it would do something.

@@ -4,7 +4,7 @@
 use super::state::{SeekGoal, SessionState};
 use crate::strings::session::status;
 use picture::RunCursor;
-use protocol::live::{Place, StepStart, TooManyActions};
+use protocol::live::{Place, PlacedAction, StepStart, TooManyActions};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::Time;
@@ -111,6 +111,15 @@ impl SessionState {
             Some((_, StepOutcome::Reached { result, .. })) if self.is_settled() => Some(result),
             _ => None,
         }
+    }
+
+    /// Returns the time at which the last started step ended, and the actions from that step up to the cursor.
+    pub fn actions_by_hand(&self) -> (Time, &[PlacedAction]) {
+        let (record, end) =
+            (self.run.record(), self.steps.outcome.as_ref().and_then(|(_, outcome)| end_of(outcome)));
+        let first = record.steps.last().map_or(0, |step| step.actions.end);
+        let last = record.actions.partition_point(|action| action.place <= self.place());
+        (end.unwrap_or(self.place()).at, record.actions.get(first..last).unwrap_or_default())
     }
 
     pub(super) fn predict(&mut self, choice: usize) {

@@ -1,8 +1,8 @@
 //! The course together with the learner's progress, which decides what to offer next.
 
-use crate::store::{TaskProgress, stage_id};
+use crate::store::TaskProgress;
 use std::rc::Rc;
-use tracks::{Course, PROJECTS, TaskCard, TrackCard};
+use tracks::{Course, PROJECTS, TaskCard, TrackCard, split_stage, stage_id};
 
 #[derive(Debug, PartialEq)]
 pub struct CourseProgress {
@@ -12,7 +12,7 @@ pub struct CourseProgress {
     pub projects: Vec<CourseTask>,
 }
 
-#[derive(Debug, PartialEq)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct CourseTask {
     pub id: String,
     /// The slug of the track.
@@ -90,6 +90,23 @@ impl CourseProgress {
 
     pub fn of_track(&self, slug: &str) -> Vec<&CourseTask> {
         self.tasks.iter().filter(|task| task.track == slug).collect()
+    }
+
+    /// Returns a task, a project or a stage by its ID. A stage takes an equal share of its project's time.
+    pub fn find(&self, id: &str) -> Option<CourseTask> {
+        let (whole, stage) = split_stage(id);
+        let mut task = self.tasks.iter().chain(&self.projects).find(|task| task.id == whole)?.clone();
+        (task.id, task.card.title) = (id.to_owned(), task.card.title_at(stage)?);
+        if let (Some(number), Some(project)) = (stage, &task.card.project) {
+            task.card.minutes /= project.stages.len() as u16;
+            task.progress.seeds = if number <= task.stages_passed { protocol::SEEDS_PER_RUN } else { 0 };
+        }
+        Some(task)
+    }
+
+    /// Leaves out the IDs that this course doesn't have.
+    pub fn find_all(&self, ids: &[String]) -> Vec<CourseTask> {
+        ids.iter().filter_map(|id| self.find(id)).collect()
     }
 
     pub fn on_path(&self) -> Vec<&CourseTask> {

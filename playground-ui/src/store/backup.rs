@@ -1,13 +1,11 @@
 //! A JSON file with all programs and progress. Importing it only adds to what the browser has.
 
-use super::record::without_stage;
 use super::{BestResults, DraftVersions, TaskProgress, local};
+use grading::{BACKUP_FORMAT as FORMAT, BACKUP_VERSION as VERSION};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use tracks::split_stage;
 
-const FORMAT: &str = "netsplit-backup";
-/// Increase this if an older page would lose something when it reads the new format.
-const VERSION: u32 = 2;
 /// A file without best results keeps this version, so that older copies of Netsplit can still load it.
 const VERSION_WITHOUT_BEST: u32 = 1;
 
@@ -15,6 +13,9 @@ const VERSION_WITHOUT_BEST: u32 = 1;
 pub struct Backup {
     format: String,
     version: u32,
+    /// A hand-in is a backup with its student's name.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    student: String,
     /// Tasks that this site doesn't have are kept too, because another copy of Netsplit may have them.
     tasks: BTreeMap<String, TaskBackup>,
 }
@@ -69,7 +70,19 @@ impl Backup {
         local::mark_backed_up();
         let version =
             if tasks.values().all(|task| task.best.is_empty()) { VERSION_WITHOUT_BEST } else { VERSION };
-        let backup = Self { format: FORMAT.to_owned(), version, tasks };
+        Self::to_json(version, String::new(), tasks)
+    }
+
+    /// Returns the text of a file that has only the current programs of these tasks and stages.
+    pub fn hand_in(student: String, ids: &[String]) -> String {
+        let program = |task: &str| DraftVersions { others: Vec::new(), ..DraftVersions::load(task) };
+        let entry =
+            |task: &str| (task.to_owned(), TaskBackup { program: program(task), ..TaskBackup::default() });
+        Self::to_json(VERSION_WITHOUT_BEST, student, ids.iter().map(|id| entry(split_stage(id).0)).collect())
+    }
+
+    fn to_json(version: u32, student: String, tasks: BTreeMap<String, TaskBackup>) -> String {
+        let backup = Self { format: FORMAT.to_owned(), version, student, tasks };
         serde_json::to_string_pretty(&backup).unwrap_or_default() + "\n"
     }
 
@@ -95,7 +108,7 @@ impl Backup {
             backup.progress.save(task);
             backup.best.save(task);
             let after = TaskBackup::load(task);
-            changed.extend((after != before).then(|| without_stage(task)));
+            changed.extend((after != before).then(|| split_stage(task).0));
             if after.program.others != before.program.others {
                 conflicts.push(task.clone());
             }

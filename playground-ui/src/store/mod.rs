@@ -3,8 +3,10 @@
 //! Architecture Invariant: a program is only ever replaced by an edit of that same program. If two tabs or a
 //! backup disagree, all versions are kept until the learner deletes one.
 
+pub mod assignment;
 mod backup;
 mod best;
+pub mod demos;
 mod earlier;
 mod local;
 pub mod module;
@@ -17,7 +19,7 @@ pub use best::{BestResult, BestResults};
 pub use earlier::{earlier_solutions, set_uses_earlier_code, uses_earlier_code};
 pub use local::{has_unsaved_work, is_available, read_text, write_text};
 pub use path::{follows_path, set_follows_path};
-pub use record::{Draft, TaskProgress, stage_id};
+pub use record::{Draft, TaskProgress};
 pub use versions::DraftVersions;
 
 /// The key of the text that holds the ID of the last opened task.

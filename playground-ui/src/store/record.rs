@@ -3,8 +3,6 @@
 use super::local;
 use serde::{Deserialize, Serialize};
 
-const STAGE_INFIX: &str = "?stage=";
-
 /// A learner's program for a task.
 ///
 /// Format 1 also stored the editable parts of the text (`ranges`, `unlocked`). These fields are accepted and
@@ -63,16 +61,6 @@ impl TaskProgress {
     pub fn with_run(self, seeds_passed: u32) -> Self {
         Self { seeds: self.seeds.max(seeds_passed), tried: true }
     }
-}
-
-/// Returns the ID under which the progress of one stage of a project is stored, like that of a task.
-pub fn stage_id(project: &str, number: usize) -> String {
-    format!("{project}{STAGE_INFIX}{number}")
-}
-
-/// Returns the ID of the project for that of a stage, and any other ID as it is.
-pub(super) fn without_stage(id: &str) -> &str {
-    id.split_once(STAGE_INFIX).map_or(id, |(project, _)| project)
 }
 
 #[cfg(test)]

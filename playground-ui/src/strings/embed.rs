@@ -19,8 +19,9 @@ pub const FORMAT: &str = "Format";
 pub const FORMATS: [(&str, &str); 3] =
     [("", "Plain iframe"), ("script", "Script, with automatic height"), ("address", "Only the address")];
 pub const COPY: &str = "Copy the snippet";
+pub const COPY_LINK: &str = "Copy the link";
 pub const PREVIEW: &str = "Preview in a new tab";
-pub const IS_LOCAL: &str = "This address works only on your computer. Publish the site before you embed it.";
+pub const IS_LOCAL: &str = "This address works only on your computer. Publish the site before you share it.";
 pub const PICTURE: &str = "If a site refuses frames, use a picture of this moment and a link.";
 pub const PICTURE_FORMATS: [(&str, &str); 2] = [("svg", "Save as SVG"), ("png", "Save as PNG")];
 pub const NO_CLUSTER: &str = "There is no cluster to draw yet. Press Run, and open the Cluster tab.";

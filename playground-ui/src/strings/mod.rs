@@ -1,6 +1,8 @@
 //! All texts of the page, in one place, so that they can be read together and translated. They use one word for each
 //! thing: node, client, message, request, response, function, scenario, check, seed, run.
 
+pub mod authoring;
+pub mod classroom;
 pub mod cluster;
 pub mod course;
 pub mod debugger;
@@ -28,6 +30,17 @@ fn count(number: usize, noun: &str) -> String {
 pub mod common {
     pub const SECTIONS: &str = "Sections";
     pub const COURSE: &str = "Course";
+    pub const TEACH: &str = "Teach";
+    pub const SITE_LINKS: [(&str, &str); 4] = [
+        ("#/manual", "Read the manual"),
+        ("#/teach", "For teachers"),
+        ("#/make", "Make a demo"),
+        ("#/manual?at=licence", "Licence"),
+    ];
+    pub const THIRD_PARTY: &str = "Third-party";
+    pub const THIRD_PARTY_TITLE: &str =
+        "Netsplit's authors didn't write or check this. Its code runs only in the simulator.";
+    pub const LOAD_FAILED: &str = "Couldn't load this page. Check your connection and try again.";
     pub const THEME: &str = "Colour theme";
     pub const THEME_AUTO: &str = "Use the colours of your system";
     pub const THEME_LIGHT: &str = "Light colours";
@@ -105,6 +118,7 @@ pub mod not_found {
     pub const TITLE: &str = "Page not found";
     pub const MESSAGE: &str =
         "There is no page at this address. Check the link, or choose a task from the list.";
+    pub const IN_PLAYER: &str = "This copy of Netsplit only plays the demo that it was published for.";
     pub const HOME: &str = "Show all tasks";
 
     pub fn track(track: &str) -> String {
@@ -131,11 +145,26 @@ pub mod track {
     pub const READING: &str = "Further reading";
 
     pub fn size(tasks: usize, minutes: u32) -> String {
-        let hours = (minutes + 30) / 60;
+        let (tasks, hours) = (super::count(tasks, "task"), (minutes + 30) / 60);
         match hours {
-            0 => format!("{tasks} tasks, about {minutes} minutes"),
-            1 => format!("{tasks} tasks, about an hour"),
-            _ => format!("{tasks} tasks, about {hours} hours"),
+            0 => format!("{tasks}, about {minutes} minutes"),
+            1 => format!("{tasks}, about an hour"),
+            _ => format!("{tasks}, about {hours} hours"),
+        }
+    }
+}
+
+pub mod manual {
+    pub const TITLE: &str = "Manual";
+    pub const SEARCH: &str = "Search the manual";
+    pub const CONTENTS: &str = "All pages";
+    pub const MISSING: &str = "The manual has no page of this name.";
+
+    pub fn found(count: usize, shown_max: usize) -> String {
+        match count {
+            0 => "No section has all of these words".to_owned(),
+            _ if count > shown_max => format!("The first {shown_max} of {count} sections"),
+            _ => super::count(count, "section"),
         }
     }
 }

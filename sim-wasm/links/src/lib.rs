@@ -1,12 +1,14 @@
-//! Shared links: a failing run or a live session as text for an address.
+//! Shared links: a failing run, a live session, an assignment or a demo's file as text for an address.
 //!
 //! Architecture Invariant: every link that a release has written still opens. Decoding is bounded, because
 //! anyone can write a link.
 
+mod assignment;
 mod failure;
 mod session;
 mod text;
 
+pub use assignment::Assignment;
 pub use failure::FailureLink;
 pub use session::SessionLink;
-pub use text::{LINK_BYTES_MAX, LinkError};
+pub use text::{LINK_BYTES_MAX, LinkError, decode_bytes, encode_bytes};

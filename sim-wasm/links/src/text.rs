@@ -37,15 +37,28 @@ impl std::error::Error for LinkError {}
 /// Returns `None` if the text would be too long.
 pub fn encode(data: &impl Serialize) -> Option<String> {
     let bytes = postcard::to_allocvec(data).ok().filter(|bytes| bytes.len() < DECOMPRESSED_BYTES_MAX)?;
-    let text = Base64UrlUnpadded::encode_string(&compress_to_vec_zlib(&bytes, COMPRESSION_LEVEL));
-    (text.len() < LINK_BYTES_MAX).then(|| format!("{VERSION}{text}"))
+    Some(encode_bytes(&bytes)).filter(|text| text.len() <= LINK_BYTES_MAX)
 }
 
 pub fn decode<T: DeserializeOwned>(text: &str) -> Result<T, LinkError> {
+    let data = postcard::from_bytes(&decode_bytes(text)?).ok();
+    data.filter(|_| text.len() <= LINK_BYTES_MAX).ok_or(LinkError::Malformed)
+}
+
+/// A file is encoded as it is, so that `www/embed.js` can do the same. The text can be longer than a link that
+/// people pass on.
+#[must_use]
+pub fn encode_bytes(bytes: &[u8]) -> String {
+    format!("{VERSION}{}", Base64UrlUnpadded::encode_string(&compress_to_vec_zlib(bytes, COMPRESSION_LEVEL)))
+}
+
+/// # Errors
+/// Fails unless the text is whole, and of this version.
+pub fn decode_bytes(text: &str) -> Result<Vec<u8>, LinkError> {
     match text.strip_prefix(VERSION) {
-        Some(content) if text.len() <= LINK_BYTES_MAX => decompress(content)
-            .and_then(|bytes| postcard::from_bytes(&bytes).ok())
-            .ok_or(LinkError::Malformed),
+        Some(content) if text.len() <= DECOMPRESSED_BYTES_MAX => {
+            decompress(content).ok_or(LinkError::Malformed)
+        }
         None if text.starts_with(|first: char| first.is_ascii_digit()) => Err(LinkError::OtherVersion),
         _ => Err(LinkError::Malformed),
     }

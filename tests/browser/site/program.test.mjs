@@ -12,15 +12,10 @@ import { temporaryFolder } from "../support/folders.mjs";
 import { BROADCAST, guestPath } from "../support/guests.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { dist, executable, root } from "../support/paths.mjs";
+import { netsplit } from "../support/program.mjs";
 import { clock, part } from "../support/session.mjs";
 
 const ECHO = "01-messages/echo";
-
-// `true` stands in for the user's browser.
-function netsplit(cwd, ...words) {
-  const env = { ...process.env, BROWSER: "true", NETSPLIT_DIST: dist };
-  return spawnSync(executable("NETSPLIT_BIN"), words, { cwd, env, encoding: "utf8" });
-}
 
 test("a task is solved on the program's own server", async ({ page, allowOrigin }) => {
   const server = spawn(executable("NETSPLIT_BIN"), ["serve", "--port", "0", "--from", dist], { cwd: temporaryFolder() });

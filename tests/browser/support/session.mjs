@@ -100,3 +100,5 @@ export async function replayWith(page, text) {
   await button(page, "Replay with this code").click();
   await settled(page);
 }
+
+export const link = (page, name) => page.getByRole("link", { name }).first();

@@ -7,24 +7,32 @@ mod action;
 mod caption;
 mod condition;
 mod facts;
+pub(crate) mod file;
 mod guide;
+mod recording;
 mod scope;
 mod selector;
-pub(crate) mod tables;
+mod tables;
 mod template;
+mod text;
 
 pub use action::{DemoAction, MessageSelector};
 pub use caption::DemoCaption;
 pub use condition::StepCondition;
+pub use file::DemoError;
 pub use guide::{Guide, StepOutcome};
+pub use recording::{record_button, record_steps};
 pub use selector::Selector;
 pub use template::UNKNOWN_VALUE;
+pub use text::{DemoText, FILE_BYTES_MAX, NEW_DEMO};
 
 use protocol::live::LiveSetup;
 use serde::{Deserialize, Serialize};
 
 /// The folder of the demos, inside the course's folder.
 pub const DEMOS_FOLDER: &str = "demos";
+/// The demo on the home page. `www/start.js` preloads it and its worker.
+pub const HOME_DEMO: &str = "raft-election";
 /// The file name of the pack that lists all [`DemoCard`]s.
 pub const DEMO_INDEX_NAME: &str = "demos.pack";
 
@@ -43,6 +51,8 @@ pub struct DemoCard {
     pub topic: String,
     /// The picture after the step [`Demo::thumbnail_step`]. Of the packs, only the list of demos has it.
     pub thumbnail: Option<trace::Value>,
+    /// The demo is not one of Netsplit's own.
+    pub is_third_party: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -54,8 +64,12 @@ pub struct Demo {
     /// The demo plays this many times slower than real time.
     pub slowdown: u32,
     pub badges: Vec<String>,
-    /// The Python program that behaves like the demo's module.
+    /// The Python program that behaves like the demo's module. Without a module, the nodes run it from the start.
     pub starter: String,
+    /// If the starter is inside the demo's file, this many lines come before it.
+    pub starter_offset: u32,
+    /// The [`DemoText::settings`] of a copy that runs the starter.
+    pub settings: String,
     /// The names of the nodes on which the starter can run.
     pub editable: Vec<String>,
     pub names: Vec<(String, Selector)>,
@@ -77,6 +91,12 @@ pub struct DemoPicture {
 }
 
 impl Demo {
+    /// Returns the program that the nodes run until the viewer edits it, or `None` if they run a module.
+    #[must_use]
+    pub fn own_program(&self) -> Option<&String> {
+        self.setup.nodes.iter().any(|node| node.module.is_empty()).then_some(&self.starter)
+    }
+
     /// Returns a demo of the same cluster whose steps are the frames of the picture. It has clients only if
     /// a frame sends a request.
     #[must_use]

@@ -1,14 +1,17 @@
 //! Reads the demos of a course. They lie in `demos/`, or in its folders for topics.
 
-use super::demo_file::DemoFile;
 use super::{CourseReader, CourseSource, FolderEntry, file_name};
-use crate::demo::{DEMOS_FOLDER, Demo, DemoCard};
+use crate::demo::file::DemoFile;
+use crate::demo::{DEMOS_FOLDER, Demo, DemoCard, DemoError, DemoText};
 use crate::error::{AuthorError, LintRule};
-use crate::{format, is_slug};
+use crate::is_slug;
 use std::collections::BTreeMap;
 use std::path::Path;
 
 const FIX: &str = "tracks/demos/README.md describes the format";
+/// These fields refer to the module or to the course, so a copy that stands alone has no use for them.
+const COURSE_FIELDS: [&str; 8] =
+    ["module", "options", "given", "starter", "constants", "order", "task", "thumbnail"];
 
 /// Returns [`CourseSource::scan_demos`] for the course in a folder.
 #[must_use]
@@ -25,7 +28,7 @@ impl CourseSource {
         let read = |(name, folder): (&String, &String)| reader.read_demo(folder, name.strip_suffix(".toml")?);
         let mut demos: Vec<_> = folders.iter().filter_map(read).collect();
         demos.sort_by_key(|(order, _)| *order);
-        (demos.into_iter().map(|(_, demo)| demo).collect(), reader.errors)
+        (demos.into_iter().map(|(_, demo)| demo).collect(), reader.located_errors())
     }
 }
 
@@ -52,11 +55,17 @@ impl CourseReader {
 
     fn read_demo(&mut self, folder: &str, slug: &str) -> Option<(i32, Demo)> {
         let path = format!("{folder}/{slug}.toml");
-        let parsed = format::parse::<DemoFile>(&path, &self.read_text(&path)?);
-        let file = parsed.map_err(|error| self.report(AuthorError { fix: FIX.to_owned(), ..error })).ok()?;
-        let starter = self.read_starter(folder, slug, &file);
-        let report = |problem| self.report(AuthorError::new(LintRule::Fields, &path, problem, FIX));
-        let (order, starter) = (file.order, starter.map_err(report).ok()?);
+        let text = self.read_text(&path)?;
+        let error = |DemoError { line, message }| AuthorError {
+            line,
+            ..AuthorError::new(LintRule::Fields, &path, message, FIX)
+        };
+        self.parse_demo(folder, slug, &text).map_err(|problem| self.report(error(problem))).ok()
+    }
+
+    fn parse_demo(&mut self, folder: &str, slug: &str, text: &str) -> Result<(i32, Demo), DemoError> {
+        let (file, error) = (DemoFile::parse(text)?, |message| DemoError { line: None, message });
+        let (order, starter) = (file.order, self.read_starter(folder, slug, &file).map_err(error)?);
         let card = DemoCard {
             slug: slug.to_owned(),
             topic: Some(file_name(folder))
@@ -66,14 +75,27 @@ impl CourseReader {
             thumbnail: self.read_picture_data(&format!("{folder}/{slug}.json")),
             ..DemoCard::default()
         };
-        let is_task = |task: &str| self.is_file(&format!("{}/{task}/task.toml", self.course_name));
-        let problem = match file.into_demo(card, starter) {
-            Err(problem) => problem,
-            Ok(Demo { task: Some(task), .. }) if !is_task(&task) => format!("there is no task {task}"),
-            Ok(demo) if is_slug(slug) => return Some((order, demo)),
-            Ok(_) => "the name of a demo must be lower-case words joined by hyphens".to_owned(),
-        };
-        self.report(AuthorError::new(LintRule::Fields, path, problem.trim_end_matches('.'), FIX));
-        None
+        let is_task = |task: &str| self.is_file(&self.own_or_base(&format!("{task}/task.toml")));
+        match file.into_demo(text, card, starter)? {
+            Demo { task: Some(task), .. } if !is_task(&task) => {
+                Err(error(format!("there is no task {task} for `task`")))
+            }
+            demo if is_slug(slug) => Ok((order, Demo { settings: settings_of_copy(text), ..demo })),
+            _ => Err(error("the name of a demo must be lower-case words joined by hyphens".to_owned())),
+        }
     }
+}
+
+/// Keeps the comments and the layout of the file.
+fn settings_of_copy(text: &str) -> String {
+    let settings = DemoText::split(text).settings;
+    let table = toml::de::DeTable::parse(&settings).map(toml::Spanned::into_inner).unwrap_or_default();
+    let unused = table.iter().filter(|(key, _)| COURSE_FIELDS.contains(&&**key.get_ref()));
+    let unused: Vec<_> = unused.map(|(key, value)| key.span().start..value.span().end).collect();
+    let mut end = 0;
+    let is_kept = |line: &&str| {
+        end += line.len();
+        !unused.iter().any(|span| span.contains(&(end - line.len())))
+    };
+    settings.split_inclusive('\n').filter(is_kept).collect()
 }

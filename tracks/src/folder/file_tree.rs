@@ -1,4 +1,4 @@
-//! The files of a course, in a folder or inside the program.
+//! The files of a course or a site, in a folder or inside the program.
 
 use std::borrow::Cow;
 use std::io;
@@ -30,8 +30,8 @@ impl FileTree {
         }
     }
 
-    /// Returns the entries of a folder, sorted by name. It omits what editors and tools leave behind: hidden
-    /// entries and `__pycache__`. Fails if the folder can't be read.
+    /// Returns the entries of a folder, sorted by name. It omits what editors and tools leave behind.
+    /// Fails if the folder can't be read.
     pub fn list(&self, path: &str) -> io::Result<Vec<FolderEntry>> {
         let mut entries: Vec<FolderEntry> = match self {
             Self::Folder(root) => std::fs::read_dir(root.join(path))?
@@ -44,7 +44,7 @@ impl FileTree {
             Self::Embedded(_) if !self.is_folder(path) => return Err(io::ErrorKind::NotFound.into()),
             Self::Embedded(files) => files.iter().filter_map(|(file, _)| entry_for(path, file)).collect(),
         };
-        entries.retain(|entry| !entry.name.starts_with('.') && entry.name != "__pycache__");
+        entries.retain(|entry| !crate::is_clutter(&entry.name));
         entries.sort();
         entries.dedup();
         Ok(entries)

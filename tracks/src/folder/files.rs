@@ -2,10 +2,9 @@
 
 use super::file_tree::{FileTree, FolderEntry, below};
 use super::{CourseReader, file_name};
+use crate::demo::FILE_BYTES_MAX;
 use crate::error::{AuthorError, LintRule};
-use crate::format;
-
-const FILE_BYTES_MAX: usize = 64 * 1024;
+use crate::{TextFileError, format, read_text_file};
 
 /// The first part of each path in the base course.
 pub(super) const BASE_NAME: &str = "<built-in course>";
@@ -48,7 +47,7 @@ impl CourseReader {
         format::parse(path, &text).map_err(|error| self.report(error)).ok()
     }
 
-    /// Reports an error and returns `None` if the file is missing, empty, too large or not UTF-8.
+    /// Reports an error and returns `None` if the file is missing, empty, too large or not text.
     pub(super) fn read_text(&mut self, path: &str) -> Option<String> {
         let (tree, inside) = self.locate(path);
         let error = match tree.read(inside) {
@@ -67,19 +66,26 @@ impl CourseReader {
                     format!("this file has {} bytes, but the limit is {FILE_BYTES_MAX}", bytes.len());
                 AuthorError::new(LintRule::FileSize, path, message, "shorten it")
             }
-            Ok(bytes) => match str::from_utf8(&bytes) {
-                Ok(text) if !text.trim().is_empty() => return Some(text.replace("\r\n", "\n")),
+            Ok(bytes) => match read_text_file(&bytes) {
+                Ok(text) if !text.trim().is_empty() => return Some(text),
                 Ok(_) => AuthorError::new(LintRule::FileSize, path, "this file is empty", "write it"),
-                Err(_) => AuthorError::new(
-                    LintRule::UnreadableFile,
-                    path,
-                    "this is not UTF-8 text",
-                    "save it as UTF-8",
-                ),
+                Err(TextFileError { line, message, fix }) => {
+                    AuthorError { line, ..AuthorError::new(LintRule::UnreadableFile, path, message, fix) }
+                }
             },
         };
         self.report(error);
         None
+    }
+
+    /// Returns the errors, each with the line that it is about if its file has one.
+    pub(super) fn located_errors(&self) -> Vec<AuthorError> {
+        let with_line = |error: &AuthorError| {
+            let (tree, path) = self.locate(&error.path);
+            let find = || error.find_line(&read_text_file(&tree.read(path).ok()?).ok()?);
+            AuthorError { line: error.line.or_else(find), ..error.clone() }
+        };
+        self.errors.iter().map(with_line).collect()
     }
 
     pub(super) fn read_folder(&mut self, path: &str) -> Vec<FolderEntry> {

@@ -2,7 +2,6 @@
 //!
 //! Reading continues after an error, so an author can work on one task while another is incomplete.
 
-mod demo_file;
 mod demos;
 mod figures;
 mod file_tree;
@@ -12,6 +11,7 @@ mod path;
 mod project;
 mod project_programs;
 mod starter;
+mod syllabi;
 mod task;
 
 pub use demos::scan_demos;
@@ -23,11 +23,13 @@ use crate::error::{AuthorError, LintRule};
 use crate::format::TrackFile;
 use crate::lint;
 use crate::project::PROJECTS;
+use crate::syllabus::Syllabus;
 use library::ModuleFiles;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-const NON_TRACK_ENTRIES: [&str; 6] = [path::PATH_FILE, "Cargo.toml", "README.md", "demos", "lib", "src"];
+const NON_TRACK_ENTRIES: [&str; 7] =
+    [path::PATH_FILE, syllabi::SYLLABI_FILE, "Cargo.toml", "README.md", "demos", "lib", "src"];
 
 /// The folder of a track or a task with the code that learners read and do not write.
 const GIVEN_FOLDER: &str = "given";
@@ -38,6 +40,7 @@ pub struct CourseScan {
     /// Tracks and tasks that couldn't be read are omitted.
     pub tracks: Vec<Track>,
     pub path: Option<LearningPath>,
+    pub syllabi: Vec<Syllabus>,
     pub errors: Vec<AuthorError>,
 }
 
@@ -51,7 +54,7 @@ pub struct CourseSource {
 }
 
 impl CourseSource {
-    fn folder(root: &Path) -> Self {
+    pub(crate) fn folder(root: &Path) -> Self {
         Self { files: FileTree::Folder(root.to_owned()), base: None }
     }
 
@@ -63,7 +66,8 @@ impl CourseSource {
         let mut tracks = reader.read_tracks();
         crate::earlier::link_tasks(&mut tracks);
         let path = reader.read_path(&tracks);
-        reader.into_scan(tracks, path)
+        let syllabi = reader.read_syllabi(&tracks);
+        CourseScan { path, syllabi, ..reader.into_scan(tracks) }
     }
 
     /// Reads and lints one track by its folder name. The scan is empty if there is no such track.
@@ -76,7 +80,7 @@ impl CourseSource {
         }
         let mut reader = CourseReader::new(self);
         let track = reader.read_only_track(slug);
-        reader.into_scan(track.into_iter().collect(), None)
+        reader.into_scan(track.into_iter().collect())
     }
 }
 
@@ -131,11 +135,12 @@ impl CourseReader {
         }
     }
 
-    fn into_scan(mut self, tracks: Vec<Track>, path: Option<LearningPath>) -> CourseScan {
-        self.errors.sort();
+    fn into_scan(self, tracks: Vec<Track>) -> CourseScan {
+        let mut errors = self.located_errors();
+        errors.sort();
         // Several tasks can run into the same error in a shared file.
-        self.errors.dedup();
-        CourseScan { tracks, path, errors: self.errors }
+        errors.dedup();
+        CourseScan { tracks, errors, ..CourseScan::default() }
     }
 
     fn report(&mut self, error: AuthorError) {
@@ -154,7 +159,7 @@ impl CourseReader {
             } else {
                 self.report_unexpected_file(
                     &format!("{course}/{name}"),
-                    "a course's folder may contain only tracks, demos, lib, path.toml and README.md",
+                    "a course's folder may contain only tracks, demos, lib, path.toml, syllabi.toml and README.md",
                 );
             }
         }

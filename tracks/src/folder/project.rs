@@ -76,7 +76,15 @@ fn described_task(slug: &str, file: ProjectFile, stages: Vec<Stage>, solutions: 
     let project = Some(ProjectCard { summary, stages: titles, tracks });
     let [solution, second_solution] = solutions;
     Task {
-        card: TaskCard { slug: slug.to_owned(), title, level, minutes, achievement, project },
+        card: TaskCard {
+            slug: slug.to_owned(),
+            title,
+            level,
+            minutes,
+            achievement,
+            project,
+            is_third_party: false,
+        },
         concepts: file.concepts,
         citations: file.cites,
         checks: file.checks.into_iter().collect(),

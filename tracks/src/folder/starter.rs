@@ -1,7 +1,7 @@
 //! Builds a demo's starter: one program from the course's given code and the demo's own file.
 
-use super::demo_file::DemoFile;
 use super::{CourseReader, GIVEN_FOLDER};
+use crate::demo::file::DemoFile;
 use crate::source;
 use indexmap::IndexSet;
 
@@ -13,6 +13,9 @@ impl CourseReader {
         slug: &str,
         file: &DemoFile,
     ) -> Result<String, String> {
+        if let Some(program) = &file.program {
+            return Ok(program.code.get_ref().clone());
+        }
         // Two tasks often share a file, and its second copy would replace the functions of the first task.
         let mut paths = IndexSet::new();
         for name in &file.given {

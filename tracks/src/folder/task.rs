@@ -1,7 +1,7 @@
 //! Reads the folder of one task: its texts, given code, solution and mistakes.
 
 use super::{CourseReader, FolderEntry, GIVEN_FOLDER, file_name};
-use crate::course::{Mistake, Task, TaskCard};
+use crate::course::{Mistake, Task};
 use crate::error::{AuthorError, LintRule};
 use crate::format::TaskFile;
 use crate::signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE};
@@ -30,10 +30,9 @@ impl CourseReader {
             self.read_library(&format!("{path}/scenarios.py"), scenarios.as_deref().unwrap_or_default());
         let (mistakes, file) = (self.read_mistakes(&path), file?);
         let (given, solution) = self.read_given_and_solution(&path, &file);
-        let TaskFile { title, level, minutes, achievement, .. } = file;
         let mut task = Task {
             id: format!("{track}/{slug}"),
-            card: TaskCard { slug: slug.to_owned(), title, level, minutes, achievement, project: None },
+            card: file.card(slug),
             concepts: file.concepts,
             hints: file.hints,
             citations: file.cites,

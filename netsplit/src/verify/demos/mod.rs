@@ -63,6 +63,15 @@ pub fn verify(source: &tracks::CourseSource, options: &VerifyOptions) -> Result<
     Ok(reports)
 }
 
+/// Plays a demo that stands alone.
+pub fn verify_file(path: &str, seeds: u32) -> DemoReport {
+    let (problems, transcript) = match crate::course::read_demo_file(Path::new(path)) {
+        Ok((demo, _)) => play(&Rc::new(demo), seeds),
+        Err(problem) => (vec![problem], String::new()),
+    };
+    DemoReport { id: path.to_owned(), problems, transcript }
+}
+
 /// Returns the demo's setup with the starter on its first `count` nodes.
 fn with_starter(demo: &Demo, count: usize) -> LiveSetup {
     demo.setup.with_program(&demo.starter, |name| demo.editable.iter().take(count).any(|node| node == name))
@@ -111,11 +120,12 @@ fn picture_problem(demo: &Demo, setup: &LiveSetup, pictures: &[Option<Value>]) -
 
 /// Returns the problems and the transcript.
 fn play(demo: &Rc<Demo>, seeds: u32) -> (Vec<String>, String) {
-    let mut variants = vec![
-        ("the module".to_owned(), demo.setup.clone()),
-        ("the starter on all nodes".to_owned(), with_starter(demo, usize::MAX)),
-        ("the starter on the first node".to_owned(), with_starter(demo, 1)),
-    ];
+    let code = if demo.own_program().is_some() { "the program" } else { "the module" };
+    let mut variants = vec![(code.to_owned(), demo.setup.clone())];
+    if demo.own_program().is_none() && !demo.editable.is_empty() {
+        variants.push(("the starter on all nodes".to_owned(), with_starter(demo, usize::MAX)));
+        variants.push(("the starter on the first node".to_owned(), with_starter(demo, 1)));
+    }
     let other_seeds = (1..seeds).map(|offset| demo.setup.seed.wrapping_add(offset.into()));
     variants
         .extend(other_seeds.map(|seed| (format!("seed {seed}"), LiveSetup { seed, ..demo.setup.clone() })));

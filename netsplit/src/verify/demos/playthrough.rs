@@ -50,6 +50,8 @@ impl Playthrough {
             demo.buttons.iter().for_each(|button| this.press(button));
             this.report_unused();
         }
+        let frames = this.run.diagnostics.iter_mut().flat_map(|diagnostic| &mut diagnostic.frames);
+        frames.for_each(|frame| frame.line += demo.starter_offset);
         let errors = this.run.diagnostics.iter().filter(|diagnostic| diagnostic.severity != Severity::Note);
         this.problems.extend(errors.map(diagnostic_line).chain(this.run.end.clone()));
         this.problems.extend(this.run.skipped().map(|skipped| format!("{:?} is impossible", skipped.action)));

@@ -15,6 +15,21 @@ pub fn render(text: &str) -> Html {
     renderer.finish()
 }
 
+/// Returns one line for each paragraph, item and row, without any markup.
+pub fn plain_text(text: &str) -> String {
+    let mut plain = String::new();
+    for event in Parser::new_ext(text, Options::ENABLE_TABLES) {
+        plain += match &event {
+            Event::Text(text) | Event::Code(text) => text,
+            Event::SoftBreak => " ",
+            Event::Start(Tag::TableCell) => " · ",
+            Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::TableHead | TagEnd::TableRow) => "\n",
+            _ => "",
+        };
+    }
+    plain
+}
+
 /// Renders plain text in which only `backticks` have a meaning, such as the description of a check.
 pub fn render_code_spans(text: &str) -> Html {
     let span = |(index, part): (usize, &str)| {
@@ -133,7 +148,7 @@ impl MarkdownRenderer {
             Tag::Strong => html! { <strong>{ content }</strong> },
             Tag::Strikethrough => html! { <del>{ content }</del> },
             Tag::Link { dest_url, .. } => link(&dest_url, content),
-            Tag::Table(_) => html! { <div class="table-frame"><table>{ content }</table></div> },
+            Tag::Table(_) => html! { <div class="table-frame" tabindex="0"><table>{ content }</table></div> },
             Tag::TableHead => html! { <thead><tr>{ content }</tr></thead> },
             Tag::TableRow => html! { <tr>{ content }</tr> },
             Tag::TableCell => self.cell(content),

@@ -5,6 +5,7 @@ pub mod copy;
 pub mod dialog;
 pub mod dom;
 pub mod download;
+pub mod file_button;
 pub mod form;
 pub mod icon;
 pub mod markdown;

@@ -45,3 +45,8 @@ pub fn load_failure(title: &'static str, reason: &str, retry: &Callback<()>) -> 
         </Notice>
     }
 }
+
+/// Marks a task or a demo that isn't one of Netsplit's own.
+pub fn third_party_tag(is_third_party: bool) -> Option<Html> {
+    is_third_party.then(|| html! { <>{ " " }<span class="origin-tag" title={common::THIRD_PARTY_TITLE}>{ common::THIRD_PARTY }</span></> })
+}

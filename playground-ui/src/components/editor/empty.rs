@@ -2,7 +2,7 @@
 
 use crate::editor::EditorHandle;
 use crate::hooks::use_storage_revision;
-use crate::store::Draft;
+use crate::store::{Draft, assignment};
 use crate::strings::project::empty as texts;
 use std::rc::Rc;
 use tracks::Task;
@@ -39,7 +39,8 @@ pub fn CopyButtons(CopyButtonsProps { base, on_copy }: &CopyButtonsProps) -> Htm
     };
     html! {
         <p class="notice-buttons">
-            { own.map(|draft| button(texts::OWN, draft.text)) }{ button(texts::REFERENCE, base.solution.clone()) }
+            { own.map(|draft| button(texts::OWN, draft.text)) }
+            if assignment::offers_solution(&base.id) { { button(texts::REFERENCE, base.solution.clone()) } }
         </p>
     }
 }

@@ -1,6 +1,7 @@
 //! Lists the functions that the learner writes. Each can be switched to the reference solution, so that the
 //! learner can work on the others first.
 
+use crate::store::assignment;
 use crate::strings::task::editor as texts;
 use protocol::Submission;
 use std::rc::Rc;
@@ -18,10 +19,13 @@ pub struct FunctionListProps {
     pub on_toggle: Callback<String>,
 }
 
-/// The switches appear only for node programs with more than one function.
+fn has_switches(task: &Task) -> bool {
+    task.submission == Submission::Node && task.functions.len() > 1 && assignment::offers_solution(&task.id)
+}
+
 #[component]
 pub fn FunctionList(props: &FunctionListProps) -> Html {
-    let can_use_reference = props.task.submission == Submission::Node && props.task.functions.len() > 1;
+    let can_use_reference = has_switches(&props.task);
     let function = |name: &String| {
         let is_reference = props.reference.contains(name);
         let on_switch = {

@@ -27,6 +27,8 @@ pub struct EditorProps {
     /// Given code is read-only.
     #[prop_or_default]
     pub read_only: bool,
+    #[prop_or_default]
+    pub is_toml: bool,
     /// Another of the learner's files is shown instead of this one.
     #[prop_or_default]
     pub is_covered: bool,
@@ -132,6 +134,7 @@ fn editor_config(props: &EditorProps, on_event: Callback<EditorEvent>) -> Editor
     EditorConfig {
         text: &props.text,
         read_only: props.read_only,
+        is_toml: props.is_toml,
         dark: props.dark,
         label: &props.label,
         edit_label: texts::EDIT_FUNCTION,

@@ -1,12 +1,11 @@
 //! A WASI module in place of the program: the page takes the file, and a card stands where the editor was.
 
+use crate::components::FileButton;
 use crate::components::controls::dom::{find, focus};
 use crate::components::{Notice, NoticeLevel};
-use crate::hooks::{ModuleInput, ModuleStatus, use_module_check, use_module_drops};
+use crate::hooks::{ModuleInput, ModuleStatus, use_file_drops, use_module_check};
 use crate::strings::{common, external as texts};
 use protocol::ExternalFile;
-use wasm_bindgen::JsCast as _;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -23,7 +22,8 @@ pub fn ModuleDrop(ModuleDropProps { slot, on_change, children }: &ModuleDropProp
     let status = use_state(ModuleStatus::default);
     let input = ModuleInput { slot: slot.clone(), status: status.setter(), on_change: on_change.clone() };
     use_module_check(&input, &status);
-    let is_dragging = use_module_drops(&input);
+    let on_drop = use_callback(input.clone(), |files, input| input.offer(&files));
+    let is_dragging = use_file_drops(on_drop, true);
     let notice = match &*status {
         ModuleStatus::Idle => None,
         ModuleStatus::Checking(file) => Some((NoticeLevel::Info, texts::checking(&file.name), texts::CANCEL)),
@@ -54,26 +54,15 @@ pub struct ModuleButtonsProps {
 pub fn ModuleButtons(&ModuleButtonsProps { has_module }: &ModuleButtonsProps) -> Html {
     let (input, node) = (use_context::<ModuleInput>(), use_node_ref());
     let Some(input) = input else { return Html::default() };
-    let (picked, for_pick, for_remove) = (input.clone(), node.clone(), node.clone());
-    let on_change = move |event: Event| {
-        let field = event.target_unchecked_into::<HtmlInputElement>();
-        field.files().inspect(|files| picked.offer(files));
-        // Otherwise, picking a new build of the same file would fire no event.
-        field.set_value("");
-    };
-    let on_pick = move |_| {
-        find(&for_pick, "input").iter().for_each(|field| field.unchecked_ref::<HtmlInputElement>().click())
-    };
+    let (picked, for_remove) = (input.clone(), node.clone());
     let on_remove = move |_| {
         focus(find(&for_remove, "button"));
         input.choose(None);
     };
     html! {
         <span ref={node} class="module-buttons">
-            <input type="file" accept=".wasm" hidden=true onchange={on_change} />
-            <button type="button" class="link" title={texts::CHOOSE_TITLE} onclick={on_pick}>
-                { if has_module { texts::REPLACE } else { texts::CHOOSE } }
-            </button>
+            <FileButton class="link" accept=".wasm" title={texts::CHOOSE_TITLE} on_files={move |files| picked.offer(&files)}
+                label={if has_module { texts::REPLACE } else { texts::CHOOSE }} />
             <button type="button" class="link" hidden={!has_module} onclick={on_remove}>{ texts::REMOVE }</button>
         </span>
     }

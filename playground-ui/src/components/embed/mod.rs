@@ -103,12 +103,21 @@ fn result(page: &str, title: &str, starts: &[EmbedStart], values: Option<&FormVa
         Some(_) => snippet.address(),
         None => snippet.iframe(),
     });
-    let is_local = matches!(page.split(['/', ':']).nth(3), Some("localhost" | "127.0.0.1"));
+    snippet_box(text, texts::COPY, &snippet.address())
+}
+
+/// Shows a link that the user will pass on.
+pub fn link_box(link: &str, preview: &str) -> Html {
+    snippet_box(link.to_owned().into(), texts::COPY_LINK, preview)
+}
+
+fn snippet_box(text: AttrValue, label: &'static str, preview: &str) -> Html {
+    let is_local = matches!(preview.split(['/', ':']).nth(3), Some("localhost" | "127.0.0.1" | ""));
     html! {
         <div class="embed-snippet">
             <code tabindex="0" data-test="snippet">{ &text }</code>
-            <CopyButton {text} label={texts::COPY} />
-            <a href={snippet.address()} target="_blank">{ texts::PREVIEW }</a>
+            <CopyButton {text} {label} />
+            <a href={preview.to_owned()} target="_blank">{ texts::PREVIEW }</a>
             if is_local { <p class="quiet">{ texts::IS_LOCAL }</p> }
         </div>
     }

@@ -19,7 +19,9 @@ impl EmbedSnippet<'_> {
 
     pub fn iframe(&self) -> String {
         let (address, title, link) = (escape(&self.address()), escape(self.title), self.link());
-        let height = if parameter(self.parameters, "controls") == Some("full") { 780 } else { 600 };
+        let is_tall = parameter(self.parameters, "controls") == Some("full")
+            || parameter(self.parameters, "file").is_some();
+        let height = if is_tall { 780 } else { 600 };
         format!(
             "<iframe src=\"{address}\" title=\"{NAME}: {title}\" width=\"100%\" height=\"{height}\" loading=\"lazy\" \
             allow=\"fullscreen; clipboard-write\" frameborder=\"0\"></iframe>\n<p>{link}</p>"
@@ -30,9 +32,10 @@ impl EmbedSnippet<'_> {
         let (start_page, path) = self.page.split_once("#/").unwrap_or_default();
         let site = escape(start_page.trim_end_matches(|letter| letter != '/'));
         let slug = path.strip_prefix("demo/").unwrap_or(path);
-        let content = (if slug.contains('/') { "task" } else { "demo" }, slug);
+        // A demo that stands alone has no name, only the parameter `file`.
+        let content = (path != "demo").then(|| (if slug.contains('/') { "task" } else { "demo" }, slug));
         let pairs = self.parameters.split('&').filter_map(|pair| pair.split_once('='));
-        let attributes: String = [content]
+        let attributes: String = content
             .into_iter()
             .chain(pairs)
             .map(|(name, value)| format!(" {name}=\"{}\"", escape(value)))

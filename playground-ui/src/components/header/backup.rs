@@ -1,15 +1,15 @@
 //! The buttons that save all programs and progress to a file, and load them again.
 
 use crate::components::controls::dialog::Dialog;
-use crate::components::controls::download::save_file;
+use crate::components::controls::download::save_bytes;
+use crate::components::controls::file_button::FileButton;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::notice::{Notice, NoticeLevel};
 use crate::hooks::announce_import;
 use crate::store::{self, Backup, BackupError, ImportSummary};
 use crate::strings::saving::backup as texts;
-use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Blob, BlobPropertyBag, File, HtmlElement, HtmlInputElement};
+use web_sys::{File, FileList};
 use yew::prelude::*;
 
 /// This is far more than browsers store for a site. Reading a video that was picked by mistake would freeze
@@ -47,17 +47,9 @@ pub fn BackupLink() -> Html {
 
 #[component]
 fn BackupForm() -> Html {
-    let (input, result) = (use_node_ref(), use_state(|| None));
-    let on_pick = use_callback(input.clone(), |_: MouseEvent, input| {
-        if let Some(input) = input.cast::<HtmlElement>() {
-            input.click();
-        }
-    });
-    let on_change = use_callback(result.setter(), |event: Event, result| {
-        let (input, result) = (event.target_unchecked_into::<HtmlInputElement>(), result.clone());
-        let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
-        // Otherwise, picking the same file again would fire no event.
-        input.set_value("");
+    let result = use_state(|| None);
+    let on_files = use_callback(result.setter(), |files: FileList, result| {
+        let (Some(file), result) = (files.get(0), result.clone()) else { return };
         spawn_local(async move { result.set(Some(import(&file).await)) });
     });
     html! {
@@ -66,8 +58,7 @@ fn BackupForm() -> Html {
             <p>{ texts::HOW }</p>
             <p class="saving-buttons">
                 <button type="button" class="button is-primary" onclick={|_| _ = download()}>{ texts::SAVE }</button>
-                <button type="button" class="button" onclick={on_pick}>{ texts::LOAD }</button>
-                <input ref={input} type="file" accept=".json,application/json" hidden=true onchange={on_change} />
+                <FileButton label={texts::LOAD} accept=".json,application/json" {on_files} />
             </p>
             { for result.iter().map(result_notice) }
         </>
@@ -75,14 +66,10 @@ fn BackupForm() -> Html {
 }
 
 fn download() -> Option<()> {
-    let options = BlobPropertyBag::new();
-    options.set_type("application/json");
-    let parts = js_sys::Array::of1(&JsValue::from_str(&Backup::export()));
-    let blob = Blob::new_with_str_sequence_and_options(&parts, &options).ok()?;
     let now = js_sys::Date::new_0();
     let name =
         format!("netsplit-{}-{:02}-{:02}.json", now.get_full_year(), now.get_month() + 1, now.get_date());
-    save_file(&name, &blob)
+    save_bytes(&name, Backup::export().as_bytes())
 }
 
 async fn import(file: &File) -> ImportResult {

@@ -16,6 +16,7 @@ pub fn Help(props: &HelpProps) -> Html {
         <Dialog title={help::TITLE} open={props.open} on_close={props.on_close.clone()} test_id="help">
             <h3>{ help::HOW_IT_WORKS }</h3>
             <ol class="help-steps">{ for help::STEPS.iter().map(|step| html! { <li key={*step}>{ *step }</li> }) }</ol>
+            <div onclick={props.on_close.reform(|_| ())}>if props.open { { super::footer::site_links() } }</div>
             <h3>{ help::SHORTCUTS }</h3>
             { shortcut_list(&help::KEYS) }
         </Dialog>

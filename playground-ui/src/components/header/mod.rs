@@ -1,6 +1,7 @@
 //! The header of every page, with navigation, the theme switch, backups and help.
 
 pub mod backup;
+pub mod footer;
 pub mod help;
 
 use super::controls::icon::{Icon, IconKind};
@@ -8,7 +9,7 @@ use crate::hooks::{Theme, ThemeChoice, use_view};
 use crate::route::Route;
 use crate::strings::session::{demos, sandbox};
 use crate::strings::{self, common};
-use crate::view::{fragment, on_site};
+use crate::view::{fragment, is_player, on_site};
 use backup::BackupMenu;
 use gloo::events::EventListener;
 use help::Help;
@@ -39,6 +40,8 @@ pub fn Header(props: &HeaderProps) -> Html {
     let view = use_view();
     if view.is_embed() {
         return embed_bar(props);
+    } else if is_player() {
+        return html! { <header class="bar"><span class="bar-home"><Logo />{ strings::NAME }</span><div class="bar-middle" /><ThemeSwitch /></header> };
     }
     html! {
         <header class="bar">
@@ -72,7 +75,9 @@ fn embed_bar(props: &HeaderProps) -> Html {
 #[component]
 fn SectionLinks() -> Html {
     let section = match use_route() {
-        Some(Route::Demo { .. }) => Some(Route::Demos),
+        Some(Route::Demo { .. } | Route::MakeDemo) => Some(Route::Demos),
+        Some(Route::Assign | Route::Grade) => Some(Route::Teach),
+        Some(Route::Chapter { .. }) => Some(Route::Manual),
         Some(Route::Track { .. } | Route::Task { .. }) => Some(Route::Course),
         other => other,
     };
@@ -85,6 +90,8 @@ fn SectionLinks() -> Html {
         (Route::Projects, strings::project::TITLE),
         (Route::Demos, demos::TITLE),
         (Route::Sandbox, sandbox::TITLE),
+        (Route::Teach, common::TEACH),
+        (Route::Manual, strings::manual::TITLE),
     ];
     html! { <nav class="bar-links" aria-label={common::SECTIONS}>{ for sections.map(link) }</nav> }
 }

@@ -3,6 +3,8 @@
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::markdown;
 use crate::state::{SolutionVisibility, TaskAction};
+use crate::store::assignment;
+use crate::strings::classroom::assignment::NO_HINTS;
 use crate::strings::project;
 use crate::strings::task::lesson as texts;
 use std::rc::Rc;
@@ -34,7 +36,7 @@ pub fn Hints(props: &HintsProps) -> Html {
             </li>
         }
     };
-    let is_project = props.task.project.is_some();
+    let (is_project, has_hints) = (props.task.project.is_some(), assignment::offers_hints(&props.task.id));
     let introduction = if is_project { project::hints_intro } else { texts::hints_intro };
     let (label, solution) = if props.is_solved {
         (if is_project { project::SOLUTION_READ } else { texts::SOLUTION_COMPARE }, SolutionVisibility::Shown)
@@ -43,14 +45,14 @@ pub fn Hints(props: &HintsProps) -> Html {
     };
     html! {
         <div ref={body} class="results-body" hidden={!props.is_shown}>
-            <p class="quiet" hidden={revealed > 0}>{ introduction(hints.len()) }</p>
+            <p class="quiet" hidden={revealed > 0}>{ if has_hints { introduction(hints.len()) } else { NO_HINTS.to_owned() } }</p>
             <ol class="hints" aria-live="polite">{ for hints.iter().enumerate().take(revealed).map(hint) }</ol>
             <p class="tool-row">
-                <button type="button" class="button" data-test="hint-button" aria-disabled={(revealed >= hints.len()).to_string()}
+                <button type="button" class="button" data-test="hint-button" hidden={!has_hints} aria-disabled={(revealed >= hints.len()).to_string()}
                     onclick={props.on_action.reform(|_| TaskAction::RevealHint)}>
                     { if revealed == 0 { texts::HINT_FIRST } else { texts::HINT_NEXT } }
                 </button>
-                <button type="button" class="button is-quiet" data-test="solution-button"
+                <button type="button" class="button is-quiet" data-test="solution-button" hidden={!assignment::offers_solution(&props.task.id)}
                     onclick={props.on_action.reform(move |_| TaskAction::SetSolution(solution))}>
                     <Icon icon={IconKind::Eye} /><span>{ label }</span>
                 </button>

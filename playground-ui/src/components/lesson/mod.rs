@@ -40,7 +40,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
         <article class="lesson" data-test="lesson">
             <p key="meta" class="lesson-meta">
                 <span>{ home::level_short(task.card.level) }</span>
-                <span>{ duration(task.card.minutes) }</span>
+                <span>{ duration(task.card.minutes) }</span>{ super::third_party_tag(task.card.is_third_party) }
                 if is_solved && props.stage.is_none() {
                     <span class="state is-solved"><Icon icon={IconKind::Pass} />
                         { home::solved_with(props.progress.seeds) }</span>

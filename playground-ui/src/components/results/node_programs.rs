@@ -2,6 +2,7 @@
 
 use crate::hooks::use_is_on_screen;
 use crate::services::AppServices;
+use crate::store::assignment;
 use crate::strings::task::node_programs as texts;
 use crate::supervisor::JobUpdate;
 use protocol::{NodePrograms, Request, Response};
@@ -20,7 +21,8 @@ pub struct NodeProgramsSelectProps {
 /// Renders nothing if no other program can take the learner's place.
 #[component]
 pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
-    let (programs, node) = (props.task.other_programs(), use_node_ref());
+    let (mut programs, node) = (props.task.other_programs(), use_node_ref());
+    programs.retain(|name| *name != protocol::SOLUTION_FILE || assignment::offers_solution(&props.task.id));
     let can_mix = use_can_mix(&props.task, &node);
     if programs.is_empty() {
         return Html::default();

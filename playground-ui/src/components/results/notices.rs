@@ -10,6 +10,7 @@ use crate::components::achievement;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::notice::{Notice, NoticeLevel};
 use crate::state::{OutputLine, RunConfig, RunStatus, RunViewAction, SolutionVisibility, TaskAction};
+use crate::store::assignment;
 use crate::strings::task::{NEXT, lesson, node_programs, outcomes, results as texts, run};
 use crate::strings::{common, project};
 use crate::supervisor::JobOutcome;
@@ -106,7 +107,8 @@ fn solved_notice(props: &ResultsProps) -> Html {
                 { for props.projects.iter().map(|next| html! {
                     <a href={&next.href} class="button">{ format!("{}: {}", project::PROJECT, next.title) }</a>
                 }) }
-                <button type="button" class="button" onclick={on_compare}>{ lesson::SOLUTION_COMPARE }</button>
+                <button type="button" class="button" hidden={!assignment::offers_solution(&props.task.id)}
+                    onclick={on_compare}>{ lesson::SOLUTION_COMPARE }</button>
             </p>
         </div>
     }

@@ -3,6 +3,7 @@
 
 use crate::components::controls::markdown::render_code_spans;
 use crate::state::{RunResults, RunStatus, SharedReport};
+use crate::store::assignment;
 use crate::strings::task::similar_mistakes as texts;
 use std::rc::Rc;
 use tracks::{FailureSignature, Task, likely_mistakes};
@@ -25,7 +26,7 @@ pub fn SimilarMistakes(props: &SimilarMistakesProps) -> Html {
             .map(|mistake| mistake.explanation.clone())
             .collect::<Vec<String>>()
     });
-    if explanations.is_empty() {
+    if explanations.is_empty() || !assignment::offers_hints(&props.task.id) {
         return Html::default();
     }
     let item = |explanation: &String| html! { <li key={explanation.clone()}>{ render_code_spans(explanation) }</li> };

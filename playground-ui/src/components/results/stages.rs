@@ -3,7 +3,9 @@
 use super::ResultsProps;
 use crate::components::lesson::stages::break_link;
 use crate::components::{Icon, IconKind, achievement};
+use crate::route::Destination;
 use crate::state::{RunStatus, ScenarioResult, ScenarioStatus, SolutionVisibility, TaskAction};
+use crate::store::assignment;
 use crate::strings::project as texts;
 use std::cmp::Reverse;
 use yew::prelude::*;
@@ -64,13 +66,24 @@ pub fn passed_notice(props: &ResultsProps, number: usize) -> Html {
             <p class="notice-buttons">
                 if is_last {
                     { break_link(&props.task, "button is-primary") }
-                    <button type="button" class="button" onclick={on_read}>{ texts::SOLUTION_READ }</button>
-                } else if let Some(next) = &props.next {
+                    <button type="button" class="button" hidden={!assignment::offers_solution(&props.task.id)}
+                        onclick={on_read}>{ texts::SOLUTION_READ }</button>
+                }
+                if let Some(next) = &props.next {
                     <a href={&next.href} class="button is-primary">
-                        { format!("{}: {}", texts::NEXT_STAGE, next.title) }<Icon icon={IconKind::Right} />
+                        { format!("{}: {}", label_of(next), next.title) }<Icon icon={IconKind::Right} />
                     </a>
                 }
             </p>
         </div>
+    }
+}
+
+/// In an assignment, something else than a stage can come next.
+fn label_of(next: &Destination) -> &'static str {
+    if tracks::split_stage(&next.href).1.is_some() {
+        texts::NEXT_STAGE
+    } else {
+        crate::strings::task::UP_NEXT
     }
 }

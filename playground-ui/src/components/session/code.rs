@@ -74,7 +74,7 @@ pub fn CodePanel(props: &CodePanelProps) -> Html {
                 on_saved={move |is_saved| set_saved.set(is_saved)} />
             <div class="session-code-bar">
                 { controls.button("is-primary", texts::RUN, Some(replay)) }
-                if !session.demo.starter.is_empty() { { controls.button("is-quiet", texts::BUILT_IN, built_in_intent(state.setup())) } }
+                if !session.demo.starter.is_empty() { { controls.button("is-quiet", texts::BUILT_IN, built_in_intent(session)) } }
             </div>
             { status_line(*is_saved, module.is_some()) }
         </section>
@@ -128,7 +128,7 @@ fn candidates(props: &CodePanelProps) -> (Vec<String>, Option<&str>) {
     let session = &props.controls.session;
     let mut names = session.demo.editable.clone();
     names.retain(|name| session.state().setup().nodes.iter().any(|node| node.name == *name));
-    let chosen = props.editor.node.as_ref().filter(|name| names.contains(name));
+    let chosen = props.editor.node.as_ref().filter(|name| names.contains(name) && has_module(props));
     (names, chosen.map(String::as_str))
 }
 
@@ -142,9 +142,15 @@ fn replay_intent(props: &CodePanelProps, program: &str) -> ViewerIntent {
         .into()
 }
 
-fn built_in_intent(setup: &LiveSetup) -> Option<ViewerIntent> {
-    let replay = || SessionCommand::Replay(Box::new(LiveSetup { program: None, ..setup.clone() })).into();
-    setup.program.is_some().then(replay)
+/// Without a module for the other nodes, an edit must run on all of them.
+fn has_module(props: &CodePanelProps) -> bool {
+    props.controls.session.demo.own_program().is_none()
+}
+
+fn built_in_intent(session: &LiveSession) -> Option<ViewerIntent> {
+    let original =
+        || LiveSetup { program: session.demo.own_program().cloned(), ..session.state().setup().clone() };
+    session.state().runs_edited_code().then(|| SessionCommand::Replay(Box::new(original())).into())
 }
 
 fn head(props: &CodePanelProps, editor: &EditorHandle) -> Html {
@@ -157,7 +163,7 @@ fn head(props: &CodePanelProps, editor: &EditorHandle) -> Html {
     let select = html! {
         <select class="field" onchange={on_change} ~value={chosen.unwrap_or_default()}>
             { select_option("", &all, chosen.is_none()) }
-            { for names.iter().map(|name| select_option(name, name, chosen == Some(name))) }
+            { for names.iter().filter(|_| has_module(props)).map(|name| select_option(name, name, chosen == Some(name))) }
         </select>
     };
     let (editor, demo) = (editor.clone(), Rc::clone(&controls.session.demo));
@@ -188,7 +194,7 @@ fn skipped_actions(run: &LiveRun) -> Html {
 
 /// Shows what the nodes have printed last before the cursor.
 #[component]
-fn PrintedLines(SessionProps { session }: &SessionProps) -> Html {
+pub fn PrintedLines(SessionProps { session }: &SessionProps) -> Html {
     use_session(session, true);
     let state = session.state();
     let trace = &state.run.trace;

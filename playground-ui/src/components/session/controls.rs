@@ -193,16 +193,17 @@ impl SessionControls {
             return self.session.send(SessionCommand::Confirm(status::NOT_COPIED));
         }
         let (link, omits_program) = match encoded {
-            // A project has no built-in code that could run in the program's place.
-            Ok((_, true)) if self.session.demo.starter.is_empty() => {
+            // A project and an author's demo have no module that could run in the program's place.
+            Ok((_, true))
+                if self.session.demo.starter.is_empty() || self.session.demo.own_program().is_some() =>
+            {
                 return self.session.send(SessionCommand::Warn(Some(problems::PROGRAM_TOO_LONG.to_owned())));
             }
             Ok(encoded) => encoded,
             Err(error) => return self.session.send(SessionCommand::Warn(Some(error.to_string()))),
         };
         self.session.send(SessionCommand::Warn(omits_program.then(|| problems::PROGRAM_OMITTED.to_owned())));
-        let query =
-            SessionOptions::link_query(player.slowdown(), &link) + &crate::view::kept_parameter("project");
+        let query = SessionOptions::link_query(player.slowdown(), &link) + &crate::view::kept_parameters();
         let (address, controls) = (self.route.url() + &query, Rc::clone(self));
         wasm_bindgen_futures::spawn_local(async move {
             if copy(&address, None).await {

@@ -5,7 +5,7 @@ use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand, SessionOptions, StepPhase};
 use crate::strings::embed as texts;
 use crate::strings::session::guide;
-use crate::view::kept_parameter;
+use crate::view::kept_parameters;
 use links::SessionLink;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -48,15 +48,16 @@ fn starts(session: &LiveSession) -> Vec<EmbedStart> {
     let seed = unless_default("seed", state.setup().seed, demo.setup.seed);
     let at_step = |index: usize| EmbedStart {
         label: if index == 0 { texts::AT_START.to_owned() } else { guide::step(index, demo.steps.len()) },
-        parameters: unless_default("step", index as u64 + 1, 1) + &seed + &speed,
+        parameters: kept_parameters() + &unless_default("step", index as u64 + 1, 1) + &seed + &speed,
     };
-    let mut starts: Vec<_> = (0..demo.steps.len()).map(at_step).collect();
+    let mut starts: Vec<_> =
+        (0..demo.steps.len().max(demo.card.is_third_party.into())).map(at_step).collect();
     if let Ok((link, false)) = SessionLink::new(&state.run, state.place()).encode()
         && state.is_settled()
     {
         starts.push(EmbedStart {
             label: texts::AT_MOMENT.to_owned(),
-            parameters: format!("{}{speed}&session={link}", kept_parameter("project")),
+            parameters: format!("{}{speed}&session={link}", kept_parameters()),
         });
     }
     starts

@@ -27,6 +27,9 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
     if session.state().is_settled() {
         shown.replace(Some(session.state().step_card()));
     }
+    if session.demo.steps.is_empty() {
+        return html! { <section class="guide"><div class="guide-body">{ ending(session) }</div></section> };
+    }
     let Some(card) = &*shown.borrow() else { return html! { <section class="guide" /> } };
     let (phase, label, command) = main_button(card, session.demo.steps.len());
     let is_primary = !matches!(card.phase, StepPhase::Running | StepPhase::Finished);
@@ -144,12 +147,16 @@ fn choice(session: &Rc<LiveSession>, card: &StepCard, index: usize) -> Html {
 fn ending(session: &LiveSession) -> Html {
     let link = |to: Route, label: &str| html! { <Link<Route> {to}>{ label }</Link<Route>> };
     let task = session.demo.task.as_ref().and_then(|id| id.split_once('/'));
-    Html::from_iter([
-        paragraph("guide-result", &session.demo.card.summary),
-        paragraph("", texts::YOUR_TURN),
-        task.map(|(track, task)| link(Route::task(track, task), texts::BUILD)).unwrap_or_default(),
-        link(Route::Demos, texts::MORE),
-    ])
+    let card = &session.demo.card;
+    html! {
+        <>
+            if !card.summary.is_empty() { { paragraph("guide-result", &card.summary) } }
+            { paragraph("", texts::YOUR_TURN) }
+            if !crate::view::is_player() {
+                { task.map(|(track, task)| link(Route::task(track, task), texts::BUILD)) }{ link(Route::Demos, texts::MORE) }
+            }
+        </>
+    }
 }
 
 fn paragraph(class: &'static str, text: &str) -> Html {

@@ -11,6 +11,7 @@ mod menu;
 mod slides;
 mod status;
 
+pub use code::PrintedLines;
 pub use dialogs::latency_fields;
 pub use guide::GuidePanel;
 
@@ -82,7 +83,8 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
     let shows_panel = !view.is_embed() || !(view.is_bare() || session.demo.steps.is_empty());
     let on_key = (!view.is_bare()).then(|| controls.callback(SessionControls::handle_key));
     html! {
-        <div ref={&controls.root} {class} data-test="session" data-settled={state.is_settled().to_string()}
+        <div ref={&controls.root} {class} data-test="session" data-third-party={session.demo.card.is_third_party.then_some("")}
+            data-settled={state.is_settled().to_string()}
             data-digest={digest} data-events={session.player.cursor().events.to_string()}
             onkeydown={on_key} ontouchend={controls::prevent_ghost_click}>
             { props.heading.clone() }
@@ -145,7 +147,7 @@ fn with_actions(controls: &Rc<SessionControls>, cluster: ClusterViewProps) -> Cl
     }
 }
 
-/// Returns the demo's own buttons, or the most common actions if it has none.
+/// Returns the demo's own buttons, or the most common actions if it has none and no author has chosen that.
 fn buttons(controls: &Rc<SessionControls>) -> Html {
     let session = &controls.session;
     let mut buttons = Vec::new();
@@ -154,7 +156,7 @@ fn buttons(controls: &Rc<SessionControls>) -> Html {
         let intent = is_enabled.then(|| SessionCommand::Press(index).into());
         buttons.push(controls.button(if button.is_fault() { "is-stop" } else { "" }, &label, intent));
     }
-    if buttons.is_empty() {
+    if buttons.is_empty() && !session.demo.card.is_third_party {
         for item in items::cluster_items(session) {
             buttons.push(controls.button("", &item.label, item.intent));
         }

@@ -39,7 +39,7 @@ pub fn stage_notes(state: &SessionState) -> Html {
     html! {
         <p class="session-notes">
             if is_busy { <span class="session-busy">{ texts::BUSY }</span> }
-            if setup.program.is_some() { <span data-test="edited-nodes">{ code::runs_on(state.module().map(|file| file.name).as_deref(), &nodes) }</span> }
+            if state.runs_edited_code() { <span data-test="edited-nodes">{ code::runs_on(state.module().map(|file| file.name).as_deref(), &nodes) }</span> }
         </p>
     }
 }
@@ -58,7 +58,8 @@ pub fn problem(controls: &Rc<SessionControls>) -> Option<Html> {
         }
         (.., Some(end)) if state.run.trace.events.is_empty() => {
             // The sandbox can begin with a saved program, which may be the problem.
-            let original = Box::new(LiveSetup { program: None, ..controls.session.demo.setup.clone() });
+            let demo = &controls.session.demo;
+            let original = Box::new(LiveSetup { program: demo.own_program().cloned(), ..demo.setup.clone() });
             (end.clone(), texts::RESTART, SessionCommand::Rebuild(original).into())
         }
         (.., Some(end)) if has_ended => (end.clone(), texts::RESTART, SessionCommand::GoToStep(0).into()),

@@ -6,7 +6,7 @@ pub mod tasks;
 
 use super::demo::session_heading;
 use crate::components::achievement;
-use crate::components::{Header, load_failure};
+use crate::components::{Footer, Header, load_failure};
 use crate::hooks::{FetchState, use_course_progress, use_page};
 use crate::route::Route;
 use crate::state::{CourseProgress, CourseTask};
@@ -30,6 +30,7 @@ pub fn CoursePage() -> Html {
                 <div class="page-head">{ session_heading(common::COURSE) }<p class="lead">{ home::LEAD }</p></div>
                 { course_overview(&progress, &retry) }
             </main>
+            <Footer />
         </>
     }
 }
@@ -41,6 +42,7 @@ pub fn course_overview(progress: &FetchState<CourseProgress>, retry: &Callback<(
         FetchState::Ready(progress) if !progress.tasks.is_empty() => html! {
             <section class="course" aria-label={texts::TITLE}>
                 <TaskSearch {progress} />
+                { super::classroom::current_assignment(progress) }
                 { for progress.tasks.iter().chain(&progress.projects).filter(|task| task.progress.is_solved())
                     .filter_map(|task| achievement(&task.card, true)) }
                 { path(progress) }

@@ -1,7 +1,7 @@
 //! The parts of a list of tasks, which the search, the path and the track pages share.
 
 use crate::components::dom::targets;
-use crate::components::{Icon, IconKind, render_code_spans};
+use crate::components::{Icon, IconKind, render_code_spans, third_party_tag};
 use crate::route::Route;
 use crate::state::CourseTask;
 use crate::store;
@@ -59,8 +59,8 @@ pub fn task_row(task: &CourseTask, detail: &str) -> Html {
     let CourseTask { id, card, progress, .. } = task;
     html! {
         <li class="task" data-task={id.clone()} data-solved={progress.is_solved().to_string()}>
-            <Link<Route> to={task_route(task)} classes="task-link">
-                <span class="task-title">{ &card.title }<small>{ render_code_spans(detail) }</small></span>
+            <a href={format!("#/{id}")} class="task-link">
+                <span class="task-title">{ &card.title }{ third_party_tag(card.is_third_party) }<small>{ render_code_spans(detail) }</small></span>
                 if progress.is_solved() {
                     <span class="state is-solved"><Icon icon={IconKind::Pass} />{ texts::solved_with(progress.seeds) }</span>
                 } else if progress.tried {
@@ -69,7 +69,7 @@ pub fn task_row(task: &CourseTask, detail: &str) -> Html {
                 <span class="task-meta">
                     { level(card.level) }<span class="numeric">{ texts::minutes(card.minutes) }</span>
                 </span>
-            </Link<Route>>
+            </a>
         </li>
     }
 }

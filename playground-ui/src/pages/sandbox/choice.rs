@@ -28,13 +28,13 @@ pub fn SandboxChoice(props: &SandboxChoiceProps) -> Html {
     let slot = ProgramSlot::of_demo(&start::with_module(""));
     let label = if slot.program() == slot.starter { texts::WRITE } else { texts::CONTINUE };
     let own = html! { <><p class="quiet">{ texts::OWN_DETAILS }{ " " }<ModuleButtons has_module=false /></p>{ link(label, &SandboxStart::OwnCode, true) }</> };
-    let on_change =
-        |_| _ = web_sys::window().map(|window| window.location().set_hash(&SandboxStart::OwnCode.href()));
+    let on_change = |_| crate::view::go_to(&SandboxStart::OwnCode.href());
     html! {
         <ModuleDrop slot={slot.id.clone()} {on_change}>
             <Header />
             <main class="home is-wide" id="content">
-                <div class="page-head">{ session_heading(sandbox::TITLE) }<p class="lead">{ texts::LEAD }</p></div>
+                <div class="page-head">{ session_heading(sandbox::TITLE) }<p class="lead">{ texts::LEAD }{ " " }
+                    <a href="#/make">{ crate::strings::authoring::INVITATION }</a></p></div>
                 if props.is_fallback { <Notice level={NoticeLevel::Warning} title={demos::MISSING} test_id="missing" /> }
                 <ul class="sandbox-choices" data-test="sandbox-choice">
                     { card(sandbox::OWN_CODE, texts::OWN_TEXT, own) }

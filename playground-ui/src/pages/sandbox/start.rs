@@ -65,6 +65,8 @@ pub fn with_module(module: &str) -> Demo {
         slowdown: 50,
         badges: Vec::new(),
         starter: include_str!("starter.py").to_owned(),
+        starter_offset: 0,
+        settings: String::new(),
         editable: numbered_nodes().collect(),
         names: Vec::new(),
         buttons: Vec::new(),

@@ -6,14 +6,15 @@ use crate::pages::course::tasks::task_route;
 use crate::route::{Destination, Route};
 use crate::state::{CourseProgress, CourseTask, Panel};
 use crate::store;
-use crate::strings::{course, project, task as texts};
-use tracks::{Task, TrackCard};
+use crate::strings::{classroom, course, project, task as texts};
+use links::Assignment;
+use tracks::{Task, TrackCard, stage_id};
 use yew::prelude::*;
 
 /// The place of a task in the list that the learner follows, or of a stage in its project. All links to other tasks
 /// and stages come from here.
 pub struct Itinerary {
-    /// The track, the short path, or the projects.
+    /// The track, the short path, the projects, or an assignment.
     list: Destination,
     pub title: String,
     position: usize,
@@ -29,7 +30,49 @@ pub struct Itinerary {
 #[hook]
 pub fn use_itinerary(track: &TrackCard, task: &Task, stage: Option<usize>) -> Itinerary {
     let progress = use_course_progress().0.ready();
-    stage.map_or_else(|| along_tasks(track, task, progress.as_deref()), |number| along_stages(task, number))
+    let usual = stage
+        .map_or_else(|| along_tasks(track, task, progress.as_deref()), |number| along_stages(task, number));
+    match store::assignment::with_task(&task.id).zip(progress) {
+        Some((assignment, progress)) => {
+            let id = stage.map_or_else(|| task.id.clone(), |number| stage_id(&task.id, number));
+            along_assignment(&assignment, &progress, &id, usual)
+        }
+        None => usual,
+    }
+}
+
+/// A stage that the assignment doesn't list keeps its neighbours, because it leads up to one that is listed.
+fn along_assignment(
+    assignment: &Assignment,
+    progress: &CourseProgress,
+    id: &str,
+    usual: Itinerary,
+) -> Itinerary {
+    let list = Destination {
+        href: Route::Assignment.with_assignment(assignment).into(),
+        title: assignment.title.clone().into(),
+    };
+    let tasks = progress.find_all(&assignment.tasks);
+    let Some(position) = tasks.iter().position(|task| task.id == id) else {
+        return Itinerary { list, ..usual };
+    };
+    let destination = |index: usize| {
+        tasks.get(index).map(|task| Destination {
+            href: format!("#/{}", task.id).into(),
+            title: task.card.title.clone().into(),
+        })
+    };
+    let hand_in = Destination { title: classroom::assignment::HAND_IN.into(), ..list.clone() };
+    Itinerary {
+        list,
+        title: usual.title,
+        position,
+        count: tasks.len(),
+        previous: position.checked_sub(1).and_then(destination),
+        next: destination(position + 1).or(Some(hand_in)),
+        next_label: texts::UP_NEXT,
+        projects: Vec::new(),
+    }
 }
 
 fn along_tasks(track: &TrackCard, task: &Task, progress: Option<&CourseProgress>) -> Itinerary {

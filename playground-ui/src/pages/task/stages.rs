@@ -2,11 +2,11 @@
 
 use crate::hooks::use_storage_revision;
 use crate::state::{StageProgress, TaskState, stages_passed};
-use crate::store::{TaskProgress, stage_id};
+use crate::store::TaskProgress;
 use crate::view::{fragment, parameter};
 use links::FailureLink;
 use protocol::failure::RunPlan;
-use tracks::Task;
+use tracks::{Task, stage_id};
 use yew::prelude::*;
 
 /// Returns the stage that the address asks for, or else the first one that the learner hasn't passed. A link to a

@@ -1,0 +1,19 @@
+//! Grades a class. [`Upload`] unpacks what a teacher has collected, [`Gradebook`] sorts it into students and tasks,
+//! and a [`Grade`] sums up the runs of one program.
+//!
+//! Architecture Invariant: only programs and names are read from a hand-in, never its progress. This crate runs
+//! nothing and does no I/O, so the page and the command line give the same table.
+
+mod export;
+mod grade;
+mod gradebook;
+mod hand_in;
+mod names;
+mod saved_work;
+mod upload;
+
+pub use grade::{Grade, GradeFailure};
+pub use gradebook::{CommonFailure, Gradebook, GradedTask, SEEDS_MAX, StudentRow};
+pub use hand_in::HandIn;
+pub use saved_work::{BACKUP_FORMAT, BACKUP_VERSION, NAME_CHARS_MAX};
+pub use upload::Upload;

@@ -1,0 +1,101 @@
+//! Puts the files of a built site into one HTML file or a zip file, and selects those that one demo needs.
+//!
+//! Architecture Invariant: this crate does no I/O, so the page and the command line publish the same files.
+
+use base64ct::{Base64, Encoding as _};
+use flate2::{Compression, write::GzEncoder};
+use std::error::Error;
+use std::io::{Cursor, Write as _};
+use tracks::demo::{Demo, HOME_DEMO};
+use zip::write::SimpleFileOptions;
+use zip::{CompressionMethod, ZipWriter};
+
+pub const START_PAGE: &str = "index.html";
+/// Every whole site has this list of its files.
+pub const MANIFEST: &str = "files.json";
+/// This page has all scripts and styles inline. `www/single/template.mjs` writes it.
+pub const TEMPLATE: &str = "single.template";
+/// The root element has this attribute if the page can only play demos.
+pub const PLAYER_MARK: &str = "data-player";
+
+const ROUTE_SLOT: &str = "data-route=\"{route}\"";
+/// The template has an empty element for each file. The file's path follows this text.
+const FILE_SLOT: &str = "<script type=\"text/plain\" data-file=\"";
+
+/// The path and the content of a file.
+pub type SiteFile = (String, Vec<u8>);
+
+/// Returns whether playing and editing a demo needs this file of the site, apart from the demo itself.
+#[must_use]
+pub fn is_needed_by(demo: &Demo, path: &str) -> bool {
+    let is_home = demo.card.slug == HOME_DEMO && demo.setup.is_like_home_page();
+    let optional = [
+        ("netsplit-worker", !demo.editable.is_empty()),
+        ("generated/editor.", !demo.editable.is_empty()),
+        ("netsplit-live-worker", demo.setup.program.is_none() && !is_home),
+        ("netsplit-home-worker", is_home),
+        ("netsplit-runtime", false),
+        ("generated/ruff.", false),
+        (tracks::PACKS_FOLDER, false),
+    ];
+    optional.iter().all(|(prefix, is_needed)| *is_needed || !path.starts_with(prefix))
+}
+
+/// Returns the files of a folder that plays this demo, apart from its start page.
+pub fn player_paths(manifest: &str, demo: &Demo) -> Result<Vec<String>, String> {
+    let manifest: serde_json::Value = serde_json::from_str(manifest).unwrap_or_default();
+    let files = manifest["files"].as_object().ok_or_else(|| format!("The site's {MANIFEST} is damaged."))?;
+    Ok(files.keys().filter(|path| is_needed_by(demo, path)).cloned().collect())
+}
+
+/// Marks the start page or the template, so that the app offers nothing that is left out.
+#[must_use]
+pub fn as_player(page: &str) -> String {
+    page.replacen("<html", &format!("<html {PLAYER_MARK}"), 1)
+}
+
+/// Returns the files of the site that the template doesn't have inline.
+pub fn template_paths(template: &str) -> impl Iterator<Item = &str> {
+    template.split(FILE_SLOT).skip(1).filter_map(|rest| rest.split('"').next())
+}
+
+/// Returns a page that opens at `route`, such as `demo/gossip?step=2`. Each file must be compressed with [`gzip`].
+#[must_use]
+pub fn single_page(template: &str, route: &str, files: &[SiteFile]) -> String {
+    let route = route.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
+    let mut parts = template.split(FILE_SLOT);
+    let mut html =
+        parts.next().unwrap_or_default().replacen(ROUTE_SLOT, &format!("data-route=\"#/{route}\""), 1);
+    for (path, bytes) in files {
+        html.extend([FILE_SLOT, path, "\">", &Base64::encode_string(bytes), "</script>\n"]);
+    }
+    html + parts.last().and_then(|last| last.split_once("</script>")).map_or("", |(_, end)| end)
+}
+
+#[must_use]
+pub fn gzip(bytes: &[u8]) -> Vec<u8> {
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("writing to memory can't fail")
+}
+
+/// `level` goes from 1, the fastest, to 9.
+pub fn zip(files: &[SiteFile], level: i64) -> Result<Vec<u8>, Box<dyn Error>> {
+    let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+    let stored = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
+    let deflated = stored.compression_method(CompressionMethod::Deflated).compression_level(Some(level));
+    for (path, bytes) in files {
+        let is_compressed = [".br", ".gz"].iter().any(|suffix| path.ends_with(suffix));
+        archive.start_file(path, if is_compressed { stored } else { deflated })?;
+        archive.write_all(bytes)?;
+    }
+    Ok(archive.finish()?.into_inner())
+}
+
+/// Returns the HTML that shows a demo's file with the player in `folder`.
+#[must_use]
+pub fn element(folder: &str, file: &str) -> String {
+    let [folder, file] = [folder, file].map(|name| name.replace('"', "%22").replace('#', "%23"));
+    format!(
+        "<script src=\"{folder}/embed.js\" async></script>\n<netsplit-demo src=\"{file}\"></netsplit-demo>"
+    )
+}

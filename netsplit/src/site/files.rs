@@ -1,0 +1,61 @@
+//! A built site in which files can be replaced and removed, without a change to the original.
+
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+use tracks::{FileTree, PACKS_FOLDER};
+
+/// The build writes compressed copies with these suffixes.
+pub const COMPRESSED: [&str; 2] = [".br", ".gz"];
+
+pub struct SiteFiles {
+    built: FileTree,
+    /// `None` stands for a file that was removed.
+    changes: BTreeMap<String, Option<Vec<u8>>>,
+}
+
+impl SiteFiles {
+    pub const fn new(built: FileTree) -> Self {
+        Self { built, changes: BTreeMap::new() }
+    }
+
+    pub fn is_file(&self, path: &str) -> bool {
+        self.changes.get(path).map_or_else(|| self.built.is_file(path), Option::is_some)
+    }
+
+    pub fn read(&self, path: &str) -> Result<Cow<'static, [u8]>, String> {
+        let content = match self.changes.get(path) {
+            Some(content) => content.clone().map(Cow::Owned).ok_or(std::io::ErrorKind::NotFound.into()),
+            None => self.built.read(path),
+        };
+        content.map_err(|error| format!("The site's file {path} can't be read: {error}"))
+    }
+
+    pub fn text(&self, path: &str) -> Result<String, String> {
+        Ok(String::from_utf8_lossy(&self.read(path)?).into_owned())
+    }
+
+    pub fn paths(&self) -> BTreeSet<String> {
+        self.built
+            .paths()
+            .into_iter()
+            .chain(self.changes.keys().cloned())
+            .filter(|path| self.is_file(path))
+            .collect()
+    }
+
+    pub fn packs(&self) -> Vec<String> {
+        self.paths()
+            .into_iter()
+            .filter(|path| path.starts_with(PACKS_FOLDER) && path.ends_with(".pack"))
+            .collect()
+    }
+
+    /// Also renews or removes the compressed copies, which a server would otherwise prefer.
+    pub fn set(&mut self, path: &str, content: Option<Vec<u8>>) {
+        if self.read(path).ok().as_deref() != content.as_deref() {
+            self.changes.insert(format!("{path}.br"), None);
+            self.changes.insert(format!("{path}.gz"), content.as_deref().map(publish::gzip));
+            self.changes.insert(path.to_owned(), content);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! Puts another course into a built site.
+
+use super::SiteFiles;
+use base64ct::{Base64, Encoding as _};
+use publish::{MANIFEST, START_PAGE, TEMPLATE};
+use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
+use std::collections::BTreeMap;
+use tracks::demo::{Demo, HOME_DEMO, demo_pack_name};
+use tracks::manual::MANUAL_NAME;
+use tracks::{CourseContent, PACKS_FOLDER};
+
+/// `www/stamp.mjs` writes the build ID into these scripts, and into the two pages.
+const WORKER_SCRIPTS: [&str; 3] =
+    ["netsplit-worker.js", "netsplit-live-worker.js", "netsplit-home-worker.js"];
+
+#[derive(Serialize, Deserialize)]
+struct SiteManifest {
+    build: String,
+    files: BTreeMap<String, String>,
+}
+
+pub fn with_course(mut site: SiteFiles, course: CourseContent) -> Result<SiteFiles, String> {
+    let path_of = |name: &str| format!("{PACKS_FOLDER}/{name}");
+    let mut packs: BTreeMap<_, _> =
+        course.into_packs().into_iter().map(|(name, pack)| (path_of(&name), pack)).collect();
+    // Every home page runs this demo, even if the course doesn't have its task.
+    let home = path_of(&demo_pack_name(HOME_DEMO));
+    let demo: Demo =
+        tracks::decode(&site.read(&home)?).or(Err("The site is from another version of Netsplit."))?;
+    packs.entry(home).or_insert_with(|| tracks::encode(&Demo { task: None, ..demo }));
+    for path in
+        site.packs().iter().filter(|path| !packs.contains_key(*path) && **path != path_of(MANUAL_NAME))
+    {
+        site.set(path, None);
+    }
+    packs.into_iter().for_each(|(path, pack)| site.set(&path, Some(pack)));
+    stamp(&mut site)?;
+    Ok(site)
+}
+
+/// Gives the site a new build ID. Browsers keep their offline copy for as long as that ID stays the same.
+fn stamp(site: &mut SiteFiles) -> Result<(), String> {
+    let SiteManifest { build: old, mut files } = serde_json::from_str(&site.text(MANIFEST)?)
+        .map_err(|_| format!("The site's {MANIFEST} is damaged."))?;
+    files.retain(|path, _| site.is_file(path));
+    for path in site.packs() {
+        files.insert(path.clone(), file_hash(&site.read(&path)?));
+    }
+    let build = trace::Digest::of_text(&format!("{old}{files:?}")).to_string()[..12].to_owned();
+    for path in WORKER_SCRIPTS.into_iter().chain([START_PAGE, TEMPLATE]) {
+        let content = site.text(path)?.replace(&old, &build).into_bytes();
+        files.entry(path.to_owned()).and_modify(|hash| *hash = file_hash(&content));
+        site.set(path, Some(content));
+    }
+    site.set(MANIFEST, serde_json::to_vec(&SiteManifest { build, files }).ok());
+    Ok(())
+}
+
+/// This must agree with `www/browser/file-hash.js`.
+fn file_hash(bytes: &[u8]) -> String {
+    let digests: Vec<u8> = bytes.chunks(500_000).flat_map(Sha256::digest).collect();
+    Base64::encode_string(&Sha256::digest(digests))
+}

@@ -1,0 +1,188 @@
+//! Tests `grade` on hand-ins as students save them and as learning platforms rename them.
+
+use crate::{UserFolder, checkout_file, code_blocks, echo_solution, utf16};
+use serde_json::json;
+
+/// An assignment of `echo` and `init`. Links must keep opening, so this text never changes.
+const LINK: &str =
+    "https://example.org/#/assignment?assignment=1eNpj9UlMUjBkYGASMDDUzU0tLk5MTy3WT03OyEcRyMzLLGFkAAARQg0G";
+
+/// The file claims that the task is solved, whatever the program is.
+fn saved(student: &str, program: &str) -> Vec<u8> {
+    let task =
+        json!({ "program": { "current": program, "others": [echo_solution()] }, "progress": { "seeds": 3 } });
+    format!("{:#}", json!({ "format": "netsplit-backup", "version": 2, "student": student, "tasks": { "01-messages/echo": task } })).into()
+}
+
+fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
+    publish::zip(&Vec::from_iter(files.iter().map(|(name, bytes)| ((*name).to_owned(), bytes.to_vec()))), 1)
+        .unwrap()
+}
+
+/// Each expected row has the start of its line, and a part of the rest.
+#[track_caller]
+fn assert_rows(csv: &str, expected: &[(&str, &str)]) {
+    assert!(csv.starts_with("\u{feff}student,") && csv.lines().count() == expected.len() + 1, "{csv}");
+    for (line, (start, part)) in csv.lines().skip(1).zip(expected) {
+        assert!(line.starts_with(start) && line.contains(part), "{start} {part}:\n{csv}");
+    }
+}
+
+#[test]
+fn a_bad_hand_in_costs_only_its_own_row() {
+    let (folder, right) = (UserFolder::empty("grade-bad"), saved("", &echo_solution()));
+    let filler = vec![b'#'; 11_000_000];
+    let files: [(&str, &[u8]); 12] = [
+        ("a.json", &right),
+        ("b.json", &saved("", "pass")),
+        ("c.json", &right[..100]),
+        ("d.py", &filler),
+        ("e.py", b"while True:\n    pass\n"),
+        ("f.py", b"x = 1\n# caf\xe9\n"),
+        ("g.py", b"def broken(:\n"),
+        ("h.zip", &zip(&[("1.bin", &filler[..6_000_000]), ("2.bin", &filler[..6_000_000])])),
+        ("i.zip", b"PK"),
+        ("j.pdf", b"%PDF"),
+        ("k.json", &saved("k", &echo_solution())),
+        ("k (1).json", &saved("k", &echo_solution())),
+    ];
+    folder.write("class.zip", zip(&files));
+    folder.expect("grade class.zip --task echo --csv out.csv", 1, "3 of 12 hand-ins passed");
+    let expected = [
+        ("a,pass,1", ""),
+        ("b,fail,0", "fails with seed 1"),
+        ("c,missing", "incomplete at line"),
+        ("d,missing", "11 MB, but the limit is 10 MB"),
+        ("e,fail", "computed for too long"),
+        ("f,missing", "not UTF-8 text (line 2)"),
+        ("g,fail", "Line 1: "),
+        ("h,missing", "unpacks to more than 10 MB"),
+        ("i,missing", "damaged"),
+        ("j.pdf,missing", "neither a .py file"),
+        ("k,pass", "Duplicate"),
+        ("k,pass", "the same programs"),
+    ];
+    assert_rows(&folder.read("out.csv"), &expected);
+}
+
+#[test]
+fn every_way_of_naming_and_saving_gives_the_same_grades() {
+    let folder = UserFolder::empty("grade-names");
+    let (echo, init) = (echo_solution(), checkout_file("tracks/01-messages/init/solution.py"));
+    let (from_windows, from_old_mac) =
+        (utf16(&format!("\u{feff}{}", echo.replace('\n', "\r\n"))), init.replace('\n', "\r"));
+    for pattern in [
+        "WHO-TASK.py",
+        "lab/TASK_WHO (1).PY.txt",
+        "lab\\WHO\\TASK\\program.py",
+        "WHO/01-messages-TASK - Copy.py",
+        "WHO_LATE_123_4567_TASK-1.py",
+        "WHO_123_assignsubmission_file/TASK.py",
+        "WHO_123_assignsubmission_file_TASK.py",
+        "Lab 1_WHO_attempt_2026-01-31-12-00-00_TASK.py",
+        "123-456 - WHO - Jan 31, 2026 1200 PM/TASK.py",
+    ] {
+        let name = |who, task| pattern.replace("WHO", who).replace("TASK", task);
+        let files: [(&str, &[u8]); 5] = [
+            (&name("学生", "echo"), &from_windows),
+            (&name("学生", "init"), from_old_mac.as_bytes()),
+            (&name("élève 2", "echo"), b"pass"),
+            ("__MACOSX/._echo.py", &[0, 5, 22, 7]),
+            ("index.html", b"<html>"),
+        ];
+        folder.write("class.zip", zip(&files));
+        let csv = folder.run(&format!("grade class.zip --assignment {LINK} --seed 77 --seeds 1 --csv -"), 1);
+        assert_rows(&csv, &[("élève 2,fail,missing,0", "seed 77"), ("学生,pass,pass,2", "")]);
+    }
+}
+
+#[test]
+fn names_stay_text_in_a_spreadsheet() {
+    let folder = UserFolder::empty("grade-csv");
+    for (index, name) in ["007", "=1+1", "a;@b", "c, \"d\"\n-e", "طالب"].iter().enumerate() {
+        folder.write(&format!("class/{index}.json.txt"), saved(name, &echo_solution()));
+    }
+    let starts = ["'007,pass", "'=1+1,pass", "\"a;'@b\",pass", "\"c, \"\"d\"\" -e\",pass", "طالب,pass"];
+    assert_rows(&folder.run("grade class --task echo --csv -", 0), &starts.map(|start| (start, "")));
+    folder.expect("grade class --task echo --csv class/0.json.txt", 2, "wasn't overwritten");
+    folder.expect(
+        &format!("grade class --assignment {}", &LINK[..LINK.len() - 4]),
+        2,
+        "incomplete or damaged",
+    );
+    folder.expect("grade class --task broadcast:9", 2, "has no stage 9");
+}
+
+#[test]
+fn a_project_of_several_files_is_graded_stage_by_stage() {
+    let folder = UserFolder::empty("grade-project");
+    let main = "from sim import node, reply\nfrom ids import fresh\n@node.on('generate')\ndef generate(msg):\n    \
+                reply(msg, {'type': 'generate_ok', 'id': fresh()})\n";
+    let ids = "used = []\ndef fresh():\n    used.append(0)\n    return len(used)\n";
+    let own =
+        zip(&[("work/main.py", main.as_bytes()), ("work/ids.py", ids.as_bytes()), ("report.pdf", b"%PDF")]);
+    folder.write("class.zip", zip(&[("one_12_345_work.zip", &own)]));
+    folder.write("two.zip", own);
+    let csv = folder.run(
+        "grade class.zip two.zip --task projects/unique-ids:1,projects/unique-ids:2 --seeds 1 --csv -",
+        1,
+    );
+    assert_rows(&csv, &[("one,pass,fail,1", ""), ("two,pass,fail,1", "")]);
+}
+
+#[cfg(unix)]
+mod recipes {
+    use super::*;
+
+    fn install(folder: &UserFolder, place: &str) {
+        folder.write(&format!("{place}/link.txt"), format!("\u{feff}{LINK}\r\n"));
+        folder.write(
+            &format!("{place}/netsplit"),
+            format!("#!/bin/sh\nexec '{}' \"$@\"\n", env!("CARGO_BIN_EXE_netsplit")),
+        );
+    }
+
+    fn shell(folder: &UserFolder, script: &str) {
+        let output =
+            std::process::Command::new("sh").args(["-ec", script]).current_dir(&folder.0).output().unwrap();
+        assert!(output.status.success(), "{script}: {output:?}");
+    }
+
+    #[test]
+    fn the_scripts_for_gradescope_write_its_results() {
+        let folder = UserFolder::empty("gradescope");
+        install(&folder, "source");
+        folder.write("submission/work.json", saved("a", &echo_solution()));
+        folder.write("submission/init.py", "pass");
+        for script in &code_blocks("grading.md", "sh")[1..] {
+            shell(&folder, &script.replace("/autograder", "."));
+        }
+        let tests = &serde_json::from_str::<serde_json::Value>(&folder.read("results/results.json")).unwrap()
+            ["tests"];
+        assert_eq!([&tests[0]["score"], &tests[1]["score"], &tests[1]["max_score"]], [1, 0, 1]);
+        assert!(tests[1]["output"].as_str().unwrap().contains("seed 4711"));
+    }
+
+    #[test]
+    fn the_workflow_for_github_grades_everyone_once() {
+        let folder = UserFolder::empty("github");
+        install(&folder, ".");
+        folder.write("org/lab1-a/echo.py", echo_solution());
+        folder.write("org/lab2-a/echo.py", "pass");
+        ["a", "b", "c"].iter().for_each(|name| folder.write(&format!("org/lab1-{name}/README.md"), "# Lab"));
+        std::os::unix::fs::symlink("../a/echo.py", folder.0.join("org/lab1-b/echo.py")).unwrap();
+        let workflow = code_blocks("grading.md", "yaml").remove(0).replace("${{ strategy.job-total }}", "4");
+        let steps: Vec<_> =
+            workflow.split("run: |").skip(1).map(|rest| rest.split("- uses").next().unwrap()).collect();
+        let stand_in = "PREFIX=lab1- GITHUB_REPOSITORY_OWNER=org; gh() { [ $2 = list ] && ls $3 || { mkdir -p $4; cp -RP $3/. $4; }; }";
+        shell(&folder, &[stand_in, steps[0]].concat());
+        ["1", "2", "3", "4"]
+            .iter()
+            .for_each(|part| shell(&folder, &steps[1].replace("${{ matrix.part }}", part)));
+        shell(&folder, steps[2]);
+        assert_rows(
+            &folder.read("grades.csv"),
+            &[("a,pass,missing", ""), ("b,missing", "symbolic link"), ("c,missing", "")],
+        );
+    }
+}

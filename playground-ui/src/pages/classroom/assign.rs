@@ -1,0 +1,89 @@
+//! The form in which a teacher makes an assignment. The address follows the form, so a reload keeps it.
+
+use super::picker::TaskPicker;
+use super::{bad_link, unknown_tasks, use_addressed_assignment};
+use crate::components::form::{FormValues, checkbox, labelled};
+use crate::components::link_box;
+use crate::hooks::{use_course_progress, use_page};
+use crate::pages::frame::{page_frame, when_loaded};
+use crate::route::Route;
+use crate::state::CourseProgress;
+use crate::strings::classroom::{assign as texts, grade};
+use crate::strings::track;
+use links::Assignment;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[component]
+pub fn AssignPage() -> Html {
+    let (progress, addressed) = (use_course_progress(), use_addressed_assignment());
+    let empty = || Rc::new(Assignment { offers_hints: true, ..Assignment::default() });
+    use_page(texts::TITLE);
+    let content = match addressed.transpose().map(|start| start.unwrap_or_else(empty)) {
+        Ok(start) => when_loaded(
+            &progress,
+            |progress| html! { <AssignForm key={start.encode().unwrap_or_default()} {progress} start={&start} /> },
+        ),
+        Err(error) => bad_link(error),
+    };
+    page_frame(texts::TITLE, texts::LEAD, content)
+}
+
+#[derive(Properties, PartialEq)]
+struct AssignFormProps {
+    progress: Rc<CourseProgress>,
+    start: Rc<Assignment>,
+}
+
+#[component]
+fn AssignForm(AssignFormProps { progress, start }: &AssignFormProps) -> Html {
+    let (assignment, form) = (use_state(|| (**start).clone()), use_node_ref());
+    use_effect_with((*assignment).clone(), |assignment| _ = keep_in_address(assignment));
+    let oninput = use_callback((assignment.clone(), form.clone()), |_: InputEvent, (assignment, form)| {
+        let value = |name| FormValues::read(form)?.text(name);
+        assignment.set(Assignment {
+            title: value(texts::NAME).unwrap_or_default(),
+            note: value(texts::NOTE).unwrap_or_default(),
+            offers_hints: value(texts::HINTS).is_some(),
+            offers_solutions: value(texts::SOLUTIONS).is_some(),
+            ..(**assignment).clone()
+        });
+    });
+    html! {
+        <>
+            <form ref={form} class="form" {oninput} onsubmit={|event: SubmitEvent| event.prevent_default()}>
+                { labelled(texts::NAME, html! { <input class="field" name={texts::NAME} dir="auto" ~defaultValue={start.title.clone()} /> }) }
+                { labelled(texts::NOTE, html! { <textarea class="field" name={texts::NOTE} dir="auto" rows="4" defaultvalue={start.note.clone()} /> }) }
+                <fieldset>{ checkbox(texts::HINTS, start.offers_hints) }{ checkbox(texts::SOLUTIONS, start.offers_solutions) }</fieldset>
+                <small class="quiet">{ texts::NO_SECRET }</small>
+            </form>
+            <TaskPicker {progress} assignment={assignment.clone()} offers_demos=true />
+            { unknown_tasks(progress, &assignment.tasks) }
+            <section class="card" data-test="assignment-link"><h2>{ texts::LINK }</h2>{ result(progress, &assignment) }</section>
+        </>
+    }
+}
+
+/// The router doesn't notice this change, so the form stays as it is.
+fn keep_in_address(assignment: &Assignment) -> Option<()> {
+    let history = assignment.encode().ok().and(web_sys::window())?.history().ok()?;
+    history
+        .replace_state_with_url(&history.state().ok()?, "", Some(&Route::Assign.with_assignment(assignment)))
+        .ok()
+}
+
+fn result(progress: &CourseProgress, assignment: &Assignment) -> Html {
+    if let Err(reason) = assignment.encode() {
+        return html! { <p role="status">{ reason }</p> };
+    }
+    let minutes = progress.find_all(&assignment.tasks).iter().map(|task| u32::from(task.card.minutes)).sum();
+    let link = Route::Assignment.with_assignment(assignment);
+    html! {
+        <>
+            <p>{ track::size(assignment.tasks.len(), minutes) }{ ". " }{ texts::KEEP }</p>
+            // The preview has a storage of its own, so it starts without progress and hides nothing from the teacher afterwards.
+            { link_box(&link, &format!("{link}&storage=tab")) }
+            <p><a href={Route::Grade.with_assignment(assignment)}>{ grade::TITLE }</a></p>
+        </>
+    }
+}

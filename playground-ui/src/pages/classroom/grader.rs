@@ -1,0 +1,126 @@
+//! Runs the programs of a gradebook, in one worker per core. It never touches the browser's storage.
+
+use crate::hooks::ExtraWorker;
+use crate::strings::classroom::grade as texts;
+use crate::supervisor::{JobOutcome, JobUpdate, Supervisor};
+use grading::{Grade, GradeFailure, Gradebook};
+use protocol::{Request, Response};
+use std::cell::{Cell, RefCell};
+use std::collections::VecDeque;
+use std::rc::Rc;
+use yew::Callback;
+
+/// Each worker can take some hundred megabytes.
+const WORKERS_MAX: usize = 8;
+/// Drawing a large table after every result would take a core from the workers.
+const REDRAW_MS: f64 = 500.0;
+
+#[derive(Clone, Copy)]
+struct GradingJob {
+    cell: (usize, usize),
+    is_retry: bool,
+}
+
+/// Dropping it ends its workers.
+pub struct Grader {
+    pub book: RefCell<Gradebook>,
+    /// The reason why the simulator can't run any program. It is no student's fault, so their cells keep waiting.
+    pub outage: RefCell<Option<JobOutcome>>,
+    /// The first seed, and the number of seeds.
+    seeds: (u64, u32),
+    queue: RefCell<VecDeque<GradingJob>>,
+    workers: Vec<ExtraWorker>,
+    redraw: Callback<()>,
+    redrawn_at: Cell<f64>,
+}
+
+impl Grader {
+    pub fn start(
+        book: Gradebook,
+        seeds: (u64, u32),
+        supervisor: &Supervisor,
+        redraw: Callback<()>,
+    ) -> Rc<Self> {
+        let cores = web_sys::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
+        let grader = Rc::new(Self {
+            queue: RefCell::new(
+                book.waiting().into_iter().map(|cell| GradingJob { cell, is_retry: false }).collect(),
+            ),
+            book: RefCell::new(book),
+            outage: RefCell::default(),
+            seeds,
+            workers: (0..cores.clamp(1, WORKERS_MAX)).map(|_| ExtraWorker(supervisor.sibling())).collect(),
+            redraw,
+            redrawn_at: Cell::default(),
+        });
+        (0..grader.workers.len()).for_each(|worker| grader.run_next(worker));
+        grader
+    }
+
+    fn run_next(self: &Rc<Self>, worker: usize) {
+        let (ExtraWorker(supervisor), next) = (&self.workers[worker], self.queue.borrow_mut().pop_front());
+        let Some(job) = next else { return supervisor.close() };
+        let (grader, failures, id) =
+            (Rc::downgrade(self), RefCell::new(Vec::new()), Rc::new(Cell::new(None)));
+        let submitted = Rc::clone(&id);
+        let on_update = Callback::from(move |update| match (grader.upgrade(), update) {
+            (Some(grader), JobUpdate::Finished(outcome)) => {
+                grader.finish(worker, job, failures.take(), outcome)
+            }
+            (Some(grader), JobUpdate::Response(response)) => {
+                let failure = match *response {
+                    Response::Report(report) => GradeFailure::of_report(&report),
+                    Response::LoadFailed { diagnostics } => Some(GradeFailure::of_load(&diagnostics)),
+                    _ => None,
+                };
+                let hit_limit =
+                    failure.as_ref().is_some_and(|failure| failure.is_final && failure.run.is_some());
+                failures.borrow_mut().extend(failure);
+                id.get().filter(|_| hit_limit).into_iter().for_each(|id| grader.workers[worker].0.cancel(id));
+            }
+            _ => {}
+        });
+        submitted.set(Some(supervisor.submit(&self.request(job), on_update)));
+    }
+
+    fn request(&self, GradingJob { cell, .. }: GradingJob) -> Request {
+        let (book, (seed, seeds)) = (self.book.borrow(), self.seeds);
+        let (spec, program) = (book.tasks[cell.1].task.spec(), book.program(cell).to_owned());
+        Request::Judge { spec, program, scenarios: Vec::new(), seed, seeds }
+    }
+
+    fn finish(
+        self: &Rc<Self>,
+        worker: usize,
+        job: GradingJob,
+        mut failures: Vec<GradeFailure>,
+        outcome: JobOutcome,
+    ) {
+        let crash = match &outcome {
+            JobOutcome::Completed | JobOutcome::Cancelled => None,
+            JobOutcome::TimedOut => Some(texts::TIMED_OUT.to_owned()),
+            JobOutcome::OutOfMemory => Some(texts::OUT_OF_MEMORY.to_owned()),
+            JobOutcome::StackOverflow => Some(texts::TOO_DEEP.to_owned()),
+            JobOutcome::InternalError(message) => Some(crate::strings::session::problems::bug(message)),
+            JobOutcome::LoadFailed(_) | JobOutcome::Outdated => {
+                self.outage.replace(Some(outcome));
+                return self.redraw.emit(());
+            }
+        };
+        failures.extend(crash.as_deref().map(GradeFailure::without_run));
+        // The limits count real time, so a busy or sleeping computer can stop a right program.
+        if outcome != JobOutcome::Completed && !job.is_retry {
+            self.queue.borrow_mut().push_back(GradingJob { is_retry: true, ..job });
+        } else {
+            self.book.borrow_mut().rows[job.cell.0].grades[job.cell.1] = Grade::Judged(failures);
+        }
+        // The supervisor may be in the middle of replacing its worker.
+        let grader = Rc::clone(self);
+        wasm_bindgen_futures::spawn_local(async move { grader.run_next(worker) });
+        let now = js_sys::Date::now();
+        if self.queue.borrow().is_empty() || now - self.redrawn_at.get() > REDRAW_MS {
+            self.redrawn_at.set(now);
+            self.redraw.emit(());
+        }
+    }
+}

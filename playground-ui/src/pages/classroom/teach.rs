@@ -1,0 +1,74 @@
+//! The page for teachers: how a class works, and the syllabi.
+
+use super::demo_links;
+use crate::hooks::{use_course_progress, use_pack, use_page};
+use crate::pages::course::tasks::link_row;
+use crate::pages::frame::{page_frame, when_loaded};
+use crate::route::Route;
+use crate::state::CourseProgress;
+use crate::strings::classroom::teach as texts;
+use crate::strings::track;
+use links::Assignment;
+use tracks::syllabus::{SYLLABI_NAME, Syllabus, TeachingUnit};
+use yew::prelude::*;
+
+#[component]
+pub fn TeachPage() -> Html {
+    let (progress, syllabi) = (use_course_progress(), use_pack::<Vec<Syllabus>>(SYLLABI_NAME));
+    use_page(texts::TITLE);
+    let card = |[title, text, href, label]: [&'static str; 4]| {
+        html! { <li><h2>{ title }</h2><p>{ text }</p><a class="button" {href}>{ label }</a></li> }
+    };
+    let plans = when_loaded(&progress, |progress| {
+        when_loaded(&syllabi, |syllabi| {
+            html! { if !syllabi.is_empty() { <h2>{ texts::SYLLABI }</h2>{ for syllabi.iter().map(|plan| syllabus(progress, plan)) } } }
+        })
+    });
+    page_frame(
+        texts::TITLE,
+        texts::LEAD,
+        html! { <><ul class="sandbox-choices">{ for texts::CARDS.map(card) }</ul>{ plans }</> },
+    )
+}
+
+fn syllabus(progress: &CourseProgress, plan: &Syllabus) -> Html {
+    html! {
+        <details class="syllabus" open={plan.units.len() == 1}>
+            <summary><strong>{ &plan.title }</strong>{ " " }<span>{ &plan.summary }</span></summary>
+            <ol>{ for plan.units.iter().map(|part| unit(progress, part)) }</ol>
+        </details>
+    }
+}
+
+fn unit(progress: &CourseProgress, unit: &TeachingUnit) -> Html {
+    let assignment = Assignment {
+        title: unit.title.clone(),
+        note: unit
+            .reading
+            .iter()
+            .fold(unit.goal.clone(), |note, source| format!("{note}\n{} {source}", texts::READ)),
+        demos: unit.demos.clone(),
+        tasks: unit.tasks.clone(),
+        offers_hints: true,
+        offers_solutions: false,
+    };
+    let tasks = progress.find_all(&unit.tasks);
+    let links =
+        tasks.iter().map(|task| html! { <a href={format!("#/{}", task.id)}>{ &task.card.title }</a> });
+    let minutes = tasks.iter().map(|task| u32::from(task.card.minutes)).sum();
+    html! {
+        <li>
+            <h3>{ &unit.title }</h3>
+            <p>{ &unit.goal }</p>
+            { demo_links(progress, &unit.demos) }
+            { link_row(texts::BUILD, links.collect()) }
+            { link_row(texts::READ, unit.reading.iter().map(|source| html! { <cite>{ source }</cite> }).collect()) }
+            <p class="tool-row">
+                <a class="button is-small" href={Route::Assign.with_assignment(&assignment)}>
+                    { texts::ASSIGN }<span class="visually-hidden">{ " " }{ &unit.title }</span>
+                </a>
+                <span class="quiet">{ track::size(tasks.len(), minutes) }</span>
+            </p>
+        </li>
+    }
+}

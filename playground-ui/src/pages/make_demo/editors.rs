@@ -1,0 +1,124 @@
+//! The two editors of a demo's file, one for the settings and one for the program, with their errors.
+
+use super::recording::AddButtons;
+use super::state::{DemoDraft, DraftEdit};
+use crate::components::{
+    ApiReference, Diagnostics, Editor, PrintedLines, SavedVersions, pane_tab, render_code_spans,
+};
+use crate::editor::{EditorEvent, EditorHandle, EditorMark};
+use crate::hooks::{ProgramSlot, Theme, use_session};
+use crate::session::LiveSession;
+use crate::strings::authoring as texts;
+use crate::strings::task::editor as editor_texts;
+use std::rc::Rc;
+use tracks::demo::DemoError;
+use yew::prelude::*;
+
+#[derive(Clone, Copy, PartialEq)]
+enum MakerTab {
+    Settings,
+    Program,
+    Reference,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct DemoEditorsProps {
+    pub slot: Rc<ProgramSlot>,
+    pub draft: UseReducerHandle<DemoDraft>,
+    pub session: Option<Rc<LiveSession>>,
+}
+
+#[component]
+pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps) -> Html {
+    let (tab, is_saved, version) =
+        (use_state_eq(|| MakerTab::Settings), use_state_eq(|| true), use_state(|| 0));
+    let (settings, program) =
+        (*use_memo(*version, |_| (EditorHandle::default(), EditorHandle::default()))).clone();
+    let (dark, set_saved) = (use_context::<Theme>().is_some_and(|theme| theme.dark), is_saved.setter());
+    let on_switch = use_callback((draft.dispatcher(), version.clone()), |text, (draft, version)| {
+        draft.dispatch(DraftEdit::File(text));
+        version.set(**version + 1);
+    });
+    html! {
+        <section class="session-code" aria-label={texts::FILE}>
+            { tabs(&tab) }
+            <div key={*version} class="maker-editors" data-tab={(*tab as u8).to_string()}>
+                <Editor text={draft.parts.settings.clone()} is_toml=true is_covered={*tab != MakerTab::Settings} label={texts::SETTINGS_LABEL} {dark}
+                    marks={Vec::from_iter(draft.error.as_ref().and_then(mark))} editor={settings.clone()}
+                    on_event={on_event(draft, &tab, MakerTab::Settings)} />
+                <Editor text={draft.parts.program.clone()} is_covered={*tab != MakerTab::Program} label={editor_texts::LABEL} {dark}
+                    marks={Vec::new()} editor={program.clone()} on_event={on_event(draft, &tab, MakerTab::Program)} />
+                if *tab == MakerTab::Reference { <ApiReference submission={protocol::Submission::Node} /> }
+            </div>
+            <div class="session-findings">
+                { draft.error.as_ref().map(|error| error_notice(error, settings.clone())) }
+                if let Some(session) = session { <RunFindings key={Rc::as_ptr(session).addr()} {session} editor={program} /> }
+            </div>
+            <AddButtons draft={draft.clone()} session={session.clone()} editor={settings} />
+            <SavedVersions {slot} program={&draft.file} editor={EditorHandle::default()} {on_switch} on_saved={move |is_saved| set_saved.set(is_saved)} />
+            <p class={classes!("editor-status", (!*is_saved).then_some("is-unsaved"))}>
+                <span role="status">{ if *is_saved { editor_texts::saved(false) } else { editor_texts::NOT_SAVED } }</span>
+                <span>{ for texts::HELP.map(|(href, label)| html! { <>{ " " }<a {href} target="_blank">{ label }</a></> }) }</span>
+            </p>
+        </section>
+    }
+}
+
+fn tabs(selected: &UseStateHandle<MakerTab>) -> Html {
+    let tab = |(tab, label)| {
+        let setter = selected.setter();
+        pane_tab(label, Html::default(), **selected == tab, Callback::from(move |_| setter.set(tab)))
+    };
+    let all = [MakerTab::Settings, MakerTab::Program, MakerTab::Reference].into_iter().zip(texts::TABS);
+    html! { <div class="pane-head has-tabs"><div class="pane-tabs">{ for all.map(tab) }</div></div> }
+}
+
+fn on_event(
+    draft: &UseReducerHandle<DemoDraft>,
+    selected: &UseStateHandle<MakerTab>,
+    tab: MakerTab,
+) -> Callback<EditorEvent> {
+    let (draft, selected) = (draft.dispatcher(), selected.setter());
+    Callback::from(move |event| match event {
+        EditorEvent::Edited(text) if tab == MakerTab::Settings => draft.dispatch(DraftEdit::Settings(text)),
+        EditorEvent::Edited(text) => draft.dispatch(DraftEdit::Program(text)),
+        EditorEvent::GoTo => selected.set(tab),
+        _ => {}
+    })
+}
+
+fn mark(error: &DemoError) -> Option<EditorMark> {
+    Some(EditorMark {
+        line: error.line?,
+        column: 0,
+        column_end: 0,
+        severity: "error",
+        message: error.message.clone(),
+    })
+}
+
+fn error_notice(error: &DemoError, editor: EditorHandle) -> Html {
+    html! {
+        <p class="form-error" role="alert" data-test="demo-error">
+            if let Some(line) = error.line {
+                <button type="button" class="link" onclick={move |_| editor.go_to(line)}>{ crate::strings::task::results::line(line) }</button>{ ": " }
+            }
+            { render_code_spans(&error.message) }
+        </p>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct RunFindingsProps {
+    session: Rc<LiveSession>,
+    editor: EditorHandle,
+}
+
+#[component]
+fn RunFindings(RunFindingsProps { session, editor }: &RunFindingsProps) -> Html {
+    use_session(session, false);
+    let list = session.state().run.diagnostics.clone();
+    let marks: Vec<_> = list.iter().filter_map(EditorMark::from_diagnostic).collect();
+    use_effect_with((editor.clone(), marks), |(editor, marks)| editor.set_marks(marks));
+    html! { <><Diagnostics {list} editor={editor.clone()} /><PrintedLines {session} /></> }
+}

@@ -1,0 +1,84 @@
+//! The page on which an author writes a demo, with the result running beside it.
+
+mod editors;
+mod origin;
+mod publishing;
+mod recording;
+mod state;
+
+use super::DemoList;
+use super::demo::{session_heading, session_page};
+use super::frame::when_loaded;
+use crate::components::{GuidePanel, SessionView};
+use crate::hooks::{FetchState, ProgramSlot, use_demo, use_page};
+use crate::route::Route;
+use crate::store::{self, Draft};
+use crate::strings::authoring as texts;
+use crate::view::parameter;
+use editors::DemoEditors;
+use origin::{EXAMPLE, OriginMenu, original};
+use publishing::PublishMenu;
+use state::use_demo_draft;
+use std::rc::Rc;
+use tracks::demo::NEW_DEMO;
+use yew::prelude::*;
+use yew_router::prelude::use_location;
+
+#[component]
+pub fn MakeDemoPage() -> Html {
+    let origin =
+        use_location().and_then(|location| parameter(location.query_str(), "from").map(str::to_owned));
+    let origin = origin.unwrap_or_else(|| EXAMPLE.to_owned());
+    // Opening the same file again changes the draft, but not the address.
+    let opened = use_state(|| 0);
+    let (key, on_open) = (format!("{origin} {}", *opened), Callback::from(move |()| opened.set(*opened + 1)));
+    use_page(texts::TITLE);
+    if original(&origin) == EXAMPLE || Draft::load(&store::demos::draft_id(&origin)).is_some() {
+        session_page(html! { <DemoMaker {key} {origin} {on_open} starter={NEW_DEMO} /> })
+    } else {
+        html! { <DemoCopy {key} {origin} {on_open} /> }
+    }
+}
+
+#[derive(Properties, PartialEq, Clone)]
+struct DemoMakerProps {
+    origin: String,
+    on_open: Callback<()>,
+    /// The text of the file, unless there is a draft.
+    #[prop_or_default]
+    starter: AttrValue,
+}
+
+#[component]
+fn DemoCopy(props: &DemoMakerProps) -> Html {
+    let demo = use_demo(original(&props.origin));
+    if demo.0 == FetchState::NotFound {
+        return html! { <DemoList is_fallback=true /> };
+    }
+    session_page(when_loaded(&demo, |demo| html! { <DemoMaker starter={demo.to_text()} ..props.clone() /> }))
+}
+
+#[component]
+fn DemoMaker(DemoMakerProps { origin, on_open, starter }: &DemoMakerProps) -> Html {
+    let slot = ProgramSlot::new(&store::demos::draft_id(origin), starter);
+    let (draft, session) = use_demo_draft(&slot);
+    let preview = session.as_ref().map(|session| {
+        html! {
+            <div key={Rc::as_ptr(session).addr()} class="maker-preview">
+                <SessionView {session} route={Route::MakeDemo} heading={html! { <h2>{ &session.demo.card.title }</h2> }} />
+                if !session.demo.steps.is_empty() { <div class="is-embedded"><GuidePanel {session} /></div> }
+            </div>
+        }
+    });
+    html! {
+        <div class="maker" data-test="maker" data-current={draft.is_current().to_string()}>
+            <div class="maker-bar">
+                { session_heading(texts::TITLE) }
+                <OriginMenu {on_open} />
+                <PublishMenu text={draft.file.clone()} />
+            </div>
+            <DemoEditors {slot} {draft} {session} />
+            { preview.unwrap_or_else(|| html! { <p class="quiet">{ texts::NO_PREVIEW }</p> }) }
+        </div>
+    }
+}

@@ -1,0 +1,128 @@
+//! Publishes a demo as a link, as one HTML file, or as a folder for a blog. The files come from this site itself.
+
+use crate::components::{CodeBlock, Dialog, file_stem, link_box, save_bytes};
+use crate::fetch;
+use crate::route::Route;
+use crate::strings::authoring::publishing as texts;
+use publish::{MANIFEST, START_PAGE, TEMPLATE};
+use tracks::demo::Demo;
+use yew::prelude::*;
+
+const PLAYER_FOLDER: &str = "netsplit";
+/// The page stands still while it compresses.
+const ZIP_LEVEL: i64 = 1;
+
+#[derive(Clone, Copy)]
+enum PublishedForm {
+    Page,
+    Folder,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct PublishProps {
+    pub text: AttrValue,
+}
+
+#[component]
+pub fn PublishMenu(PublishProps { text }: &PublishProps) -> Html {
+    let is_open = use_state(|| false);
+    let set_open = use_callback(is_open.setter(), |open, setter| setter.set(open));
+    let save = use_callback(text.clone(), |_: MouseEvent, text| {
+        let title = Demo::from_text(text).map(|demo| demo.card.title).unwrap_or_default();
+        save_bytes(&(file_stem(&title) + ".toml"), text.as_bytes());
+    });
+    html! {
+        <>
+            <button type="button" class="button" onclick={save}>{ texts::SAVE }</button>
+            <button type="button" class="button is-primary" onclick={set_open.reform(|_| true)}>{ texts::BUTTON }</button>
+            <Dialog title={texts::TITLE} open={*is_open} on_close={set_open.reform(|()| false)} test_id="publish">
+                if *is_open { <PublishForms {text} /> }
+            </Dialog>
+        </>
+    }
+}
+
+#[component]
+fn PublishForms(PublishProps { text }: &PublishProps) -> Html {
+    let status = use_state(String::new);
+    let demo = match Demo::from_text(text) {
+        Ok(demo) => demo,
+        Err(error) => {
+            return html! { <p class="form-error">{ texts::INVALID }{ " " }{ error.to_string() }</p> };
+        }
+    };
+    let button = |label: &str, form: PublishedForm| {
+        let (disabled, inputs) = (*status == texts::BUSY, (demo.clone(), text.clone(), status.setter()));
+        let onclick = move |_| {
+            let (demo, text, status) = inputs.clone();
+            status.set(texts::BUSY.to_owned());
+            wasm_bindgen_futures::spawn_local(async move {
+                status.set(save(form, &demo, &text).await.unwrap_or_else(|reason| texts::failed(&reason)));
+            });
+        };
+        html! { <button type="button" class="button" {disabled} {onclick}>{ label }</button> }
+    };
+    let encoded = links::encode_bytes(text.as_bytes());
+    let link = format!("{}?file={encoded}", Route::SharedDemo.url());
+    html! {
+        <>
+            <h3>{ texts::LINK }</h3>
+            if encoded.len() <= links::LINK_BYTES_MAX { { link_box(&link, &link) } } else { <p>{ texts::TOO_LONG }</p> }
+            <div class="publish-form"><h3>{ texts::PAGE }</h3><p>{ texts::PAGE_TEXT }</p>{ button(texts::SAVE_PAGE, PublishedForm::Page) }</div>
+            <div class="publish-form"><h3>{ texts::FOLDER }</h3><p>{ texts::FOLDER_TEXT }</p>{ button(texts::SAVE_FOLDER, PublishedForm::Folder) }</div>
+            <CodeBlock text={publish::element(PLAYER_FOLDER, &(file_stem(&demo.card.title) + ".toml"))} />
+            <p role="status">{ &*status }</p>
+        </>
+    }
+}
+
+/// Returns a sentence about the saved file.
+async fn save(form: PublishedForm, demo: &Demo, text: &str) -> Result<String, String> {
+    let stem = file_stem(&demo.card.title);
+    let (name, bytes) = match form {
+        PublishedForm::Page => (format!("{stem}.html"), page(demo, text).await?),
+        PublishedForm::Folder => (format!("{stem}.zip"), folder(demo, text, format!("{stem}.toml")).await?),
+    };
+    save_bytes(&name, &bytes);
+    Ok(texts::saved(&name, bytes.len()))
+}
+
+/// Fails if the site has been updated since the page was loaded, because files of two builds don't work together.
+async fn of_this_build(path: &str) -> Result<String, String> {
+    let text = fetch::text(path).await?;
+    text.contains(&fetch::build_id()).then_some(text).ok_or_else(|| texts::OUTDATED.to_owned())
+}
+
+async fn page(demo: &Demo, text: &str) -> Result<Vec<u8>, String> {
+    let (template, mut files) = (publish::as_player(&of_this_build(TEMPLATE).await?), Vec::new());
+    for path in publish::template_paths(&template).filter(|path| publish::is_needed_by(demo, path)) {
+        // Some hosts lack the compressed copies, or unpack them on the way.
+        let packed = match fetch::bytes(&format!("{path}.gz")).await {
+            Ok(bytes) if bytes.starts_with(b"\x1f\x8b") => bytes,
+            _ => publish::gzip(&fetch::bytes(path).await?),
+        };
+        files.push((path.to_owned(), packed));
+    }
+    Ok(publish::single_page(
+        &template,
+        &format!("demo?file={}", links::encode_bytes(text.as_bytes())),
+        &files,
+    )
+    .into_bytes())
+}
+
+async fn folder(demo: &Demo, text: &str, name: String) -> Result<Vec<u8>, String> {
+    let example = format!("{}\n{}\n", texts::EXAMPLE_HEAD, publish::element(PLAYER_FOLDER, &name));
+    let mut files = vec![
+        ("example.html".to_owned(), example.into_bytes()),
+        (name, text.into()),
+        (
+            format!("{PLAYER_FOLDER}/{START_PAGE}"),
+            publish::as_player(&of_this_build(START_PAGE).await?).into_bytes(),
+        ),
+    ];
+    for path in publish::player_paths(&of_this_build(MANIFEST).await?, demo)? {
+        files.push((format!("{PLAYER_FOLDER}/{path}"), fetch::bytes(&path).await?));
+    }
+    publish::zip(&files, ZIP_LEVEL).map_err(|error| error.to_string())
+}

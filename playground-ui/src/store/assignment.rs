@@ -1,0 +1,39 @@
+//! Remembers the assignment that the learner opened last. Its tasks offer only the help that it allows.
+
+use super::local;
+use links::Assignment;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+const KEY: &str = "assignment";
+
+thread_local! {
+    /// This copy also holds if the storage is blocked.
+    static CURRENT: RefCell<Option<Rc<Assignment>>> =
+        RefCell::new(local::read_text(KEY).and_then(|link| Assignment::decode(&link).ok()).map(Rc::new));
+}
+
+pub fn current() -> Option<Rc<Assignment>> {
+    CURRENT.with_borrow(Clone::clone)
+}
+
+pub fn follow(assignment: Option<Rc<Assignment>>) {
+    local::write_text(
+        KEY,
+        &assignment.as_ref().and_then(|assignment| assignment.encode().ok()).unwrap_or_default(),
+    );
+    CURRENT.set(assignment);
+}
+
+/// Returns the current assignment if it has this task, or a stage of this project.
+pub fn with_task(task: &str) -> Option<Rc<Assignment>> {
+    current().filter(|assignment| assignment.tasks.iter().any(|id| tracks::split_stage(id).0 == task))
+}
+
+pub fn offers_hints(task: &str) -> bool {
+    with_task(task).is_none_or(|assignment| assignment.offers_hints)
+}
+
+pub fn offers_solution(task: &str) -> bool {
+    with_task(task).is_none_or(|assignment| assignment.offers_solutions)
+}

@@ -1,0 +1,26 @@
+//! The demos that the user is writing. Each is saved like the program of a task, under the name of what it started from.
+
+use super::{Draft, DraftVersions, local};
+use tracks::demo::DemoText;
+
+const PREFIX: &str = "make?from=";
+
+/// Like the ID of a task, the result is also the address of the draft.
+pub fn draft_id(origin: &str) -> String {
+    format!("{PREFIX}{origin}")
+}
+
+/// Returns the origin and the text of each draft.
+pub fn drafts() -> Vec<(String, String)> {
+    local::tasks()
+        .iter()
+        .filter_map(|id| Some((id.strip_prefix(PREFIX)?.to_owned(), Draft::load(id)?.text)))
+        .collect()
+}
+
+/// Saves a file as a draft of its own, and returns that draft's address. Earlier edits of the same file become another version.
+pub fn add(text: &str) -> String {
+    let id = draft_id(&DemoText::slug(text));
+    DraftVersions::update(&id, |versions| versions.select(text));
+    format!("#/{id}")
+}

@@ -1,0 +1,55 @@
+//! The texts about making, publishing and opening a demo of one's own.
+
+pub const TITLE: &str = "Make a demo";
+pub const INVITATION: &str = "Make your own demo.";
+pub const UNREADABLE: &str = "Couldn't read this demo's file.";
+pub const COPY: &str = "Edit a copy";
+pub const FILE: &str = "The demo's file";
+pub const SETTINGS_LABEL: &str =
+    "The demo's settings, in TOML. Press Escape and then Tab to leave the editor.";
+pub const NO_PREVIEW: &str = "The preview appears when the file has no error.";
+pub const OPEN: &str = "Open";
+pub const OPEN_TITLE: &str = "Open a demo";
+pub const OPEN_FILE: &str = "Choose a file";
+pub const DRAFTS: &str = "Your drafts in this browser";
+pub const COPIES: &str = "Start from a copy";
+pub const EXAMPLE: &str = "Push-sum, a short example";
+pub const RECORD_STEP: &str = "Record as a step";
+pub const RECORD_BUTTON: &str = "Record as a button";
+pub const RECORD_ADVICE: &str = "Act in the preview, then record it.";
+pub const RECORDED: &str = "Added at the end. Now write its texts.";
+pub const NOTHING_DONE: &str = "First act in the preview: click a node, link or message.";
+pub const TABS: [&str; 3] = ["Buttons and steps", "Program", "Reference"];
+pub const HELP: [(&str, &str); 3] = [
+    ("#/manual/own-demos", "Guide"),
+    ("#/manual/demo-format", "All fields"),
+    ("#/manual/drawing", "Pictures"),
+];
+
+pub mod publishing {
+    pub const SAVE: &str = "Save the file";
+    pub const BUTTON: &str = "Publish";
+    pub const TITLE: &str = "Publish your demo";
+    pub const INVALID: &str = "Fix this error first:";
+    pub const LINK: &str = "A link";
+    pub const TOO_LONG: &str = "This demo is too long for a link. Publish it as a file or a folder.";
+    pub const PAGE: &str = "One HTML file";
+    pub const PAGE_TEXT: &str = "Mail it or upload it. It opens with a double click, and needs no network.";
+    pub const SAVE_PAGE: &str = "Save as HTML";
+    pub const FOLDER: &str = "A folder for your blog";
+    pub const FOLDER_TEXT: &str = "Unpack it beside your post, and add these two lines. To change the demo later, replace only the .toml \
+        file.";
+    pub const SAVE_FOLDER: &str = "Save as zip";
+    pub const BUSY: &str = "Collecting the files…";
+    pub const OUTDATED: &str = "the site has been updated, so reload the page";
+    pub const EXAMPLE_HEAD: &str = "<!doctype html>\n<meta charset=\"utf-8\">\n\
+        <meta name=\"viewport\" content=\"width=device-width\">\n<title>A post with a demo</title>";
+
+    pub fn saved(name: &str, bytes: usize) -> String {
+        format!("Saved {name} ({:.1} MB).", bytes as f64 / 1e6)
+    }
+
+    pub fn failed(reason: &str) -> String {
+        format!("Couldn't collect the files ({reason}). Publishing needs a connection to the whole site.")
+    }
+}

@@ -1,0 +1,152 @@
+//! The texts about syllabi, assignments and grading.
+
+pub const WATCH: &str = "Watch:";
+
+pub fn unknown(ids: &[&str]) -> String {
+    format!("This site doesn't have {}. Open the assignment on the site where it was made.", ids.join(", "))
+}
+
+pub mod teach {
+    pub const TITLE: &str = "For teachers";
+    pub const LEAD: &str = "Assign tasks with a link, and grade the whole class in this page. Nobody needs an account, and no program \
+        leaves a computer until its student hands it in.";
+    pub const SYLLABI: &str = "Syllabi";
+    pub const BUILD: &str = "Build:";
+    pub const READ: &str = "Read:";
+    pub const ASSIGN: &str = "Assign";
+    /// Each card has a heading, a text, and the address and the label of its button.
+    pub const CARDS: [[&str; 4]; 3] = [
+        [
+            "1. Assign",
+            "Choose tasks and stages of projects, or take a week from a syllabus below.",
+            "#/assign",
+            "Make an assignment",
+        ],
+        [
+            "2. Collect",
+            "Each student saves one file with their name, and uploads it where you like.",
+            "#/manual/teaching",
+            "Read the guide",
+        ],
+        [
+            "3. Grade",
+            "Drop the files on the page. Every program runs again, on seeds that you choose.",
+            "#/grade",
+            "Grade hand-ins",
+        ],
+    ];
+}
+
+pub mod picker {
+    pub const LIST: &str = "Track or project";
+    pub const SEARCH: &str = "Or search all";
+    pub const NO_MATCH: &str = "No title has these words.";
+    pub const CHOSEN: &str = "Your choice";
+    pub const NONE_CHOSEN: &str = "Tick tasks in the order in which students should solve them.";
+
+    pub fn project(title: &str) -> String {
+        format!("Project: {title}")
+    }
+
+    pub fn demo(title: &str) -> String {
+        format!("Demo: {title}")
+    }
+
+    pub fn remove(title: &str) -> String {
+        format!("Remove {title}")
+    }
+}
+
+pub mod assign {
+    pub const TITLE: &str = "Make an assignment";
+    pub const LEAD: &str =
+        "An assignment is a link. Students see its tasks and their progress, and hand in one file.";
+    pub const NAME: &str = "Title";
+    pub const NOTE: &str = "Note for your students";
+    pub const HINTS: &str = "Offer hints";
+    pub const SOLUTIONS: &str = "Offer solutions";
+    pub const NO_SECRET: &str = "This only hides the buttons. A static page can't keep a solution secret: a student who leaves the \
+        assignment or opens a private window can read it.";
+    pub const LINK: &str = "The link for your students";
+    pub const KEEP: &str = "Keep this link, because it is the only copy. Each change makes a new link.";
+}
+
+pub mod assignment {
+    pub const TITLE: &str = "Assignment";
+    pub const YOURS: &str = "Your assignment";
+    pub const LEAD: &str = "This assignment is from the person who sent you the link, and not from Netsplit.";
+    pub const PROGRESS: &str = "Your progress";
+    pub const HAND_IN: &str = "Hand in your work";
+    pub const HOW: &str = "Save one file with your name and your current programs, and give it to your teacher. Your teacher runs \
+        the programs again, perhaps on other seeds.";
+    pub const NAME: &str = "Your name";
+    pub const SAVE: &str = "Save the hand-in";
+    pub const NO_MODULE: &str =
+        "The file holds only Python. Ask your teacher how to hand in your .wasm file.";
+    pub const NO_HINTS: &str = "Your assignment offers no hints for this task.";
+    pub const LEAVE: &str = "Leave this assignment";
+    pub const FOR_TEACHERS: &str = "For teachers:";
+    pub const EDIT: &str = "Edit a copy";
+
+    pub const fn help(offers_hints: bool, offers_solutions: bool) -> &'static str {
+        match (offers_hints, offers_solutions) {
+            (true, true) => "These tasks offer hints and solutions.",
+            (true, false) => "These tasks offer hints, but no solutions.",
+            (false, true) => "These tasks offer solutions, but no hints.",
+            (false, false) => "These tasks offer no hints and no solutions.",
+        }
+    }
+
+    pub fn saved(file: &str, programs: usize, tasks: usize) -> String {
+        let tasks = crate::strings::count(tasks, "task");
+        format!(
+            "Saved {file}, with programs for {programs} of {tasks}. Nothing was sent: upload or mail the file yourself."
+        )
+    }
+}
+
+pub mod grade {
+    use crate::strings::count;
+
+    pub const TITLE: &str = "Grade hand-ins";
+    pub const LEAD: &str = "Every program runs again in this tab, whatever its file claims. Nothing is uploaded or stored, and your \
+        own work stays untouched.";
+    pub const SEED: &str = "First seed";
+    pub const SEEDS: &str = "Seeds per scenario";
+    pub const SEED_ADVICE: &str =
+        "Students practise on seeds 1 to 3. Other seeds catch programs that pass by luck.";
+    pub const DROP: &str = "Drop hand-ins, .py files, or the zip file from your learning platform.";
+    pub const CHOOSE: &str = "Choose files";
+    pub const CLEAR: &str = "Remove all files";
+    pub const NO_TASKS: &str = "Choose the tasks to grade, in the list above.";
+    pub const UNREADABLE: &str = "the browser can't read this; if it is a folder, drop it as a zip file";
+    pub const PROGRESS: &str = "Programs that have run";
+    pub const SAVE: &str = "Save as CSV";
+    pub const TABLE: &str = "Grades";
+    pub const STUDENT: &str = "Student";
+    pub const PASSED: &str = "Passed";
+    pub const COMMON: &str = "The checks that most students fail";
+    pub const OPEN: &str = "Open this run";
+    pub const TOO_LONG: &str =
+        "This program is too long to open in another tab. Use netsplit run with this scenario and seed.";
+    pub const TIMED_OUT: &str = "One run of the program took more than a minute.";
+    pub const OUT_OF_MEMORY: &str = "The program used too much memory.";
+    pub const TOO_DEEP: &str = "Calls or values in the program are nested too deeply.";
+
+    pub fn tasks(title: &str, number: usize) -> String {
+        format!("{}: {}", if title.is_empty() { "To grade" } else { title }, count(number, "task"))
+    }
+
+    pub fn status(rows: usize, is_done: bool) -> String {
+        let hand_ins = count(rows, "hand-in");
+        if is_done { format!("Graded {hand_ins}") } else { format!("Grading {hand_ins}…") }
+    }
+
+    pub fn share(part: usize, whole: usize) -> String {
+        format!("{part} of {whole}")
+    }
+
+    pub fn origin(files: &[String]) -> String {
+        format!("The student's program, from {}:", files.join(", "))
+    }
+}

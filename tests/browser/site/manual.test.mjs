@@ -1,0 +1,22 @@
+// Tests the manual inside the site.
+
+import { assertAccessible } from "../support/accessibility.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { link, part } from "../support/session.mjs";
+
+test("the manual is searched, and its links lead to sections and to the licence", async ({ page, open }) => {
+  await open("#/demos");
+  await link(page, "Licence").click();
+  await link(page, "MIT License").click();
+  await page.getByText("Permission is hereby granted").waitFor();
+  await page.getByLabel("Search the manual").fill("zebra crossing");
+  await expect(page.locator("h1")).toHaveText("No section has all of these words");
+  await page.getByLabel("Search the manual").fill("gradescope");
+  await part(page, "manual-hits").getByRole("link").first().click();
+  await expect(page.locator("h2:focus", { hasText: "Gradescope" })).toBeInViewport();
+  await assertAccessible(page);
+  await link(page, "your own course").click();
+  await expect(page.getByRole("heading", { name: "Your own course" })).toBeInViewport();
+  await open("#/manual/nothing");
+  await part(page, "missing").waitFor();
+});

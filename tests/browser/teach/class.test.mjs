@@ -1,0 +1,133 @@
+// Tests the way from a syllabus to an assignment, a hand-in and its grade.
+
+import { readFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { assertAccessible } from "../support/accessibility.mjs";
+import { mistakes, openTask, program, run, setProgram, showOptions } from "../support/course.mjs";
+import { choose, download, zipOf } from "../support/files.mjs";
+import { dropFiles } from "../support/guests.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { netsplit } from "../support/program.mjs";
+import { LAPTOP, button, link, part } from "../support/session.mjs";
+import { ECHO, loadBackup, saveBackup } from "../support/work.mjs";
+
+const tick = (page, id) => page.locator(`input[value="${id}"]`).check();
+const rowOf = (page, student) => page.getByRole("row").filter({ has: page.getByText(student, { exact: true }) });
+const graded = (page, count) => page.getByRole("heading", { name: `Graded ${count} hand-in` }).waitFor();
+const storage = (page) => page.evaluate(() => ({ ...localStorage }));
+
+test("an assignment is made, solved without help, handed in and graded", async ({ page, open }) => {
+  await open("#/assign");
+  await page.getByLabel("Title").fill("<b>Lab</b> 1");
+  await tick(page, ECHO);
+  await page.getByLabel("Note for").fill("x".repeat(4001));
+  await expect(part(page, "assignment-link")).toContainText("the limit is 4000");
+  await page.getByLabel("Note for").fill("<img src=x> by Friday");
+  await page.getByLabel("Offer hints").uncheck();
+  await page.getByLabel("Or search all").fill("projects broadcast");
+  await tick(page, "projects/broadcast?stage=2");
+  await assertAccessible(page);
+  const address = await part(page, "snippet").innerText();
+  await page.reload();
+  await expect(part(page, "snippet")).toHaveText(address);
+  await expect(page.getByLabel("Note for")).toHaveValue(/by Friday/);
+
+  await page.goto(address.slice(0, -9));
+  await expect(part(page, "bad-link")).toContainText("incomplete or damaged");
+  await page.goto(`${address}.`);
+  await expect(page.locator("h1, blockquote")).toHaveText(["<b>Lab</b> 1", "<img src=x> by Friday"]);
+  await page.locator(".task-link").first().click();
+  await button(page, "Hints").click();
+  await page.getByText("offers no hints").waitFor();
+  await showOptions(page);
+  await expect(page.getByRole("button", { name: /solution|a hint/ }).or(page.locator("option", { hasText: "solution" }))).toHaveCount(0);
+  await setProgram(page, program(ECHO, "solution"));
+  await run(page);
+  await expect(part(page, "solved").getByRole("link")).toHaveAttribute("href", "#/projects/broadcast?stage=2");
+  await expect(part(page, "solved").getByRole("button")).toHaveCount(0);
+  await link(page, "Lab</b> 1").click();
+  await page.locator('[data-solved-count="1"]').waitFor();
+  await page.getByLabel("Your name").fill("学生 <1>");
+  const handIn = await download(page, "Save the hand-in");
+  await expect(part(page, "hand-in")).toContainText("programs for 1 of 2 tasks");
+  await assertAccessible(page);
+  expect(await loadBackup(page, readFileSync(handIn))).toContain("already has everything");
+
+  await link(page, "Grade hand-ins").click();
+  await choose(page, "Choose files", handIn);
+  await expect(rowOf(page, "学生 <1>").getByRole("cell")).toHaveText(["pass", "missing", "1 of 2"]);
+  expect(netsplit(".", "grade", handIn, "--assignment", address, "--csv", "-").stdout).toContain("学生 <1>,pass,missing,1");
+
+  await open("#/course");
+  await part(page, "current-assignment").getByRole("link").click();
+  await link(page, "Leave this assignment").click();
+  await openTask(page, open, ECHO);
+  await button(page, "Hints").click();
+  await expect(part(page, "solution-button")).toBeVisible();
+}, LAPTOP);
+
+test("a class gets the command line's grades, and the teacher's work stays untouched", async ({ page, open, context }) => {
+  await openTask(page, open, ECHO);
+  await setProgram(page, `# the teacher's own\n${program(ECHO, "solution")}`);
+  await run(page);
+  const backup = await saveBackup(page);
+  const forged = structuredClone(backup);
+  forged.tasks[ECHO].program.current = "pass  # forged";
+  const zip = zipOf({
+    "honest_1_101_netsplit-2026-03-14.json": JSON.stringify(backup),
+    "forger_2_102_netsplit-2026-03-14.json": JSON.stringify(forged),
+    "cut_3_103_work.json": JSON.stringify(backup).slice(0, 60),
+    "=wrong_4_104_echo-1.py": mistakes(ECHO)[0].text,
+    "syntax_5_105_echo.py": "def broken(:",
+  });
+  await open("#/grade");
+  await tick(page, ECHO);
+  const before = await storage(page);
+  await page.getByLabel("First seed").fill("4711");
+  await choose(page, "Choose files", zip);
+  await graded(page, 5);
+  await expect(page.locator("[data-grade]")).toHaveText(["fail", "missing", "fail", "pass", "fail"]);
+  await expect(part(page, "common-failures")).toContainText("2 of 5");
+  const { stdout } = netsplit(dirname(zip), ..."grade class.zip --task echo --seed 4711 --csv -".split(" "));
+  expect(readFileSync(await download(page, "Save as CSV"), "utf8")).toBe(stdout);
+  await assertAccessible(page);
+
+  await rowOf(page, "forger").getByRole("button").click();
+  const [tab] = await Promise.all([context.waitForEvent("page"), link(page, "Open this run").click()]);
+  await expect(part(tab, "story-reason")).toContainText("expected: echo_ok");
+  await expect(part(tab, "editor").locator(".cm-content")).toContainText("# forged");
+  await tab.close();
+  await page.keyboard.press("Escape");
+  expect(await storage(page)).toEqual(before);
+
+  const hostile = { "endless.py": "while True:\n    pass", "greedy.py": "x = ['a' * 10**7 + str(i) for i in range(10**6)]" };
+  await page.evaluate(dropFiles, Object.entries(hostile).map(([name, text]) => ({ name, base64: btoa(text) })));
+  await graded(page, 7);
+  await expect(page.locator("[data-grade]")).toHaveText(["fail", "missing", "fail", "fail", "fail", "pass", "fail"]);
+}, LAPTOP);
+
+test("a simulator that doesn't load fails no student", async ({ page, open, expectProblem }) => {
+  expectProblem(/ERR_FAILED/);
+  await page.route(/netsplit-worker_bg/, (route) => route.abort());
+  await open("#/grade");
+  await tick(page, ECHO);
+  await choose(page, "Choose files", zipOf({ "one.py": program(ECHO, "solution") }));
+  await part(page, "load-failed").waitFor();
+  await expect(button(page, "Save as CSV")).toBeDisabled();
+  await page.unrouteAll();
+  await button(page, "Try again").click();
+  await expect(page.locator("[data-grade]")).toHaveText("pass");
+});
+
+test("each unit of the three syllabi is a ready assignment", async ({ page, open }) => {
+  await open("#/course");
+  await link(page, "For teachers").click();
+  await expect(page.locator(".syllabus a[href*='?assignment=1']")).toHaveCount(1 + 4 + 14);
+  await assertAccessible(page);
+  await page.getByText("A term of 14 weeks").click();
+  await link(page, "Assign Week 4").click();
+  await page.goto(await part(page, "snippet").innerText());
+  await expect(page.locator(".task")).toHaveCount(7);
+  await expect(page.locator("blockquote")).toContainText("Epidemic Algorithms");
+  await expect(link(page, "Gossip spreads")).toBeVisible();
+});

@@ -1,0 +1,84 @@
+// Tests an author's own course in the site that `netsplit serve`, `site` and `run --open` make of it.
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { fileHash } from "../../../www/browser/file-hash.js";
+import { run, setProgram } from "../support/course.mjs";
+import { choose } from "../support/files.mjs";
+import { temporaryFolder } from "../support/folders.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { dist, executable } from "../support/paths.mjs";
+import { netsplit } from "../support/program.mjs";
+import { link, part, playStep, says, settled } from "../support/session.mjs";
+
+const TASK = "tracks/01-mine/double";
+
+function newCourse() {
+  const folder = temporaryFolder();
+  for (const name of ["01-mine/double", "demos/push-sum"]) netsplit(folder, "new", name);
+  return folder;
+}
+
+function fillIn(folder) {
+  const paths = readdirSync(folder, { recursive: true }).filter((name) => /\.(toml|md|py)$/.test(name)).map((name) => join(folder, name));
+  for (const path of paths) writeFileSync(path, readFileSync(path, "utf8").replaceAll("WRITE ME", "Zebra"));
+}
+
+test("serve shows an unfinished task beside ours, and a reload shows each change", async ({ page, allowOrigin }) => {
+  const cwd = newCourse();
+  const server = spawn(executable("NETSPLIT_BIN"), ["serve", "--port", "0", "--from", dist], { cwd });
+  try {
+    const [url] = String(await once(server.stdout, "data")).match(/http:\S+/);
+    const build = () => page.locator("meta[name=netsplit-build]").getAttribute("content");
+    allowOrigin(url);
+    await page.goto(`${url}#/course`);
+    await expect(page.locator("[data-track^='01-']")).toContainText(["Messages", "WRITE ME"]);
+    const before = await build();
+    fillIn(cwd);
+    await page.reload();
+    expect(await build(), "an offline copy must not hide the change").not.toBe(before);
+    await page.getByRole("searchbox").fill("zebra");
+    await link(part(page, "search"), "Third-party").click();
+    await setProgram(page, readFileSync(join(cwd, TASK, "solution.py"), "utf8"));
+    await run(page);
+    await expect(part(page, "solved")).toBeVisible();
+    await page.close();
+  } finally {
+    server.kill();
+  }
+});
+
+test("a course stands alone in place of an earlier site, and is graded there", async ({ page, serveSite }) => {
+  const cwd = newCourse();
+  const root = join(cwd, "public");
+  expect(netsplit(cwd, "site", root).stderr).toContain("task.toml:1: ");
+  fillIn(cwd);
+  expect([netsplit(temporaryFolder(), "site", root).status, netsplit(cwd, "site", root, "--alone").status]).toEqual([0, 0]);
+  expect(readdirSync(join(root, "generated/packs")).join()).not.toMatch(/01-messages|course\.pack\.br/);
+  for (const [path, hash] of Object.entries(JSON.parse(readFileSync(join(root, "files.json"))).files)) {
+    expect(await fileHash(new Blob([readFileSync(join(root, path))])), path).toBe(hash);
+  }
+  const { url } = await serveSite({ root });
+  await page.goto(url);
+  await settled(page);
+  await expect(page.locator("[data-track]")).toHaveCount(1);
+  await link(page, "Push-sum").click();
+  await playStep(page);
+  await says(page, "step-result", "estimates 30");
+  await page.goto(`${url}#/grade`);
+  await page.getByRole("checkbox", { name: "Zebra" }).check();
+  await choose(page, "Choose files", ["solution.py", "starter.py"].map((name) => join(cwd, TASK, name)));
+  await expect(page.locator("[data-grade]")).toHaveText(["pass", "fail"]);
+});
+
+test("run --open shows a run of the author's own task", async ({ page, allowOrigin }) => {
+  const cwd = newCourse();
+  netsplit(cwd, "run", "double", `${TASK}/starter.py`, "--open");
+  const url = pathToFileURL(join(cwd, "netsplit-run.html")).href;
+  allowOrigin(url);
+  await page.goto(url);
+  await says(page, "story-reason", "expected: ");
+});

@@ -1,0 +1,152 @@
+// Tests making a demo in the page, and each way of publishing it.
+
+import { readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { parse } from "smol-toml";
+import { assertAccessible } from "../support/accessibility.mjs";
+import { setProgram } from "../support/course.mjs";
+import { choose, download, unzip } from "../support/files.mjs";
+import { temporaryFolder } from "../support/folders.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { ARTICLE, demoFrame, element } from "../support/host.mjs";
+import { root } from "../support/paths.mjs";
+import { netsplit } from "../support/program.mjs";
+import { CLIPBOARD, LAPTOP, button, copyLink, digest, keys, link, node, openSession } from "../support/session.mjs";
+import { part, phase, playStep, replayWith, says, settled } from "../support/session.mjs";
+
+const EXAMPLE = readFileSync(`${root}tracks/src/demo/new_demo.toml`, "utf8");
+const [SETTINGS] = EXAMPLE.split("\n[program]");
+const FILE = "push-sum-finds-an-average.toml";
+const embeddedFiles = (path) => [...readFileSync(path, "utf8").matchAll(/"text\/plain" data-file="(.+?)"/g)].map(([, name]) => name).sort();
+
+async function averageOf(scope) {
+  await settled(scope);
+  await playStep(scope);
+  return (await part(scope, "step-result").innerText()).match(/estimates (\d+)/)[1];
+}
+
+test("the preview follows the file, errors have lines, and a crash by hand becomes a step", async ({ page, open }) => {
+  await openSession({ page, open }, "#/make");
+  await setProgram(page, SETTINGS.replace("nodes = 5", "nodse = 3"));
+  await says(page, "demo-error", /line 3: unknown field nodse/i);
+  await setProgram(page, SETTINGS.replace("nodes = 5", "nodes = 3"));
+  await node(page, "n4").waitFor({ state: "detached" });
+  expect(await averageOf(page)).toBe("20");
+  await button(page, "Record as a step").click();
+  await says(page, "recording", "First act");
+  await keys(page, "2", "c");
+  await node(page, "n2", "[data-status=crashed]").waitFor();
+  await button(page, "Record as a step").click();
+  await phase(page, 2, "ready");
+  await node(page, "n2", ":not([data-status=crashed])").waitFor();
+  await playStep(page);
+  await node(page, "n2", "[data-status=crashed]").waitFor();
+  await keys(page, "3", "c");
+  await settled(page);
+  await button(page, "Record as a button").click();
+  await button(page, "My button").click();
+  await node(page, "n3", "[data-status=crashed]").waitFor();
+  await assertAccessible(page);
+
+  await button(page, "Program").click();
+  await page.locator("[data-test=editor]").getByText("import random").waitFor();
+  await setProgram(page, "x = '''a'''\ndef broken(:\n");
+  await page.locator("[data-test=diagnostic][data-line='2']").waitFor();
+  await page.reload();
+  const saved = parse(readFileSync(await download(page, "Save the file"), "utf8"));
+  expect([saved.steps[1].do, saved.program.code]).toEqual([[{ crash: "n2" }], "x = '''a'''\ndef broken(:\n"]);
+}, LAPTOP);
+
+test("one of our demos, a file and a link each start a draft of their own", async ({ page, open }) => {
+  const title = (name) => page.getByRole("heading", { name }).waitFor();
+  const stranger = `\ufeff${EXAMPLE.replace("Push-sum finds", "<img src=x>").replaceAll("\n", "\r\n")}`;
+  const folder = temporaryFolder({ "big.toml": EXAMPLE.repeat(50), "demo (1).toml.txt": Buffer.from(stranger, "utf16le") });
+  await open("#/make");
+  await setProgram(page, SETTINGS.replace("Push-sum", "My draft"));
+  await button(page, "Open").click();
+  await link(page, "Gossip spreads").click();
+  await title("Gossip spreads");
+  await playStep(page);
+  await says(page, "step-result", "know the rumor");
+  await button(page, "Open").click();
+  await choose(page, "Choose a file", join(folder, "big.toml"));
+  await says(page, "open-demo", "the limit is 65536");
+  await choose(page, "Choose a file", join(folder, "demo (1).toml.txt"));
+  await title("<img src=x> an average");
+
+  await button(page, "Publish").click();
+  const route = new URL(await part(page, "snippet").innerText()).hash;
+  await open(route.slice(0, -20));
+  await says(page, "bad-demo", "incomplete or damaged");
+  await open(route);
+  await title("<img src=x> an average Third-party");
+  await button(page, "Edit the code").click();
+  await replayWith(page, "pass");
+  await part(page, "edited-nodes").waitFor();
+  await button(page, "Use the built-in code").click();
+  await part(page, "edited-nodes").waitFor({ state: "detached" });
+  await openSession({ page, open }, `${route}&step=2`);
+  const shared = await digest(page);
+  await openSession({ page, open }, await copyLink(page));
+  expect(await digest(page)).toBe(shared);
+  await button(page, "Edit a copy").click();
+  await button(page, "Open").click();
+  await link(page, "My draft finds").click();
+  await title("My draft finds");
+}, { ...LAPTOP, ...CLIPBOARD });
+
+test("a published folder follows its file, and has only what the demo needs", async ({ page, open, serveSite, expectProblem }) => {
+  await open("#/make");
+  await button(page, "Publish").click();
+  const blog = unzip(await download(page, "Save as zip"));
+  const list = (folder) => readdirSync(join(blog, folder), { recursive: true }).sort();
+  expect(netsplit(blog, "site", "same", "--demo", FILE).stderr).toBe("");
+  expect(list("netsplit")).toEqual(list("same"));
+  expect(list("netsplit").join()).not.toMatch(/pack|ruff|runtime|live-worker|home-worker/);
+  await page.goto(`${(await serveSite({ root: blog })).url}example.html`);
+  const frame = await demoFrame(page);
+  expect(await averageOf(frame)).toBe("30");
+  await expect(frame.locator(".session-buttons button:visible")).toHaveText(["Add 100 to n1", "Lose 30% of messages"]);
+  await expect(frame.getByRole("img", { name: "estimate of the average" })).toBeVisible();
+
+  const change = (text) => (writeFileSync(join(blog, FILE), text), page.reload());
+  await change(EXAMPLE.replace("nodes = 5", "nodes = 7"));
+  expect(await averageOf(await demoFrame(page))).toBe("40");
+  await change(EXAMPLE.replace("nodes = 5", "nodes = five"));
+  await says(page.frameLocator("iframe"), "bad-demo", "line 3");
+  await change(EXAMPLE.repeat(50));
+  await page.getByText("larger than the limit").waitFor();
+  expectProblem(/404/);
+  rmSync(join(blog, FILE));
+  await page.reload();
+  await page.getByText(`couldn't load ${FILE}: the server responded with status 404`).waitFor();
+}, ARTICLE);
+
+test("a blog plays its own file with a site on another origin", async ({ page, site, serveSite }) => {
+  const blog = temporaryFolder({ "index.html": element(site, 'src="ü 1.toml"'), "ü 1.toml": EXAMPLE, "favicon.ico": "" });
+  await page.goto((await serveSite({ root: blog })).url);
+  expect(await averageOf(await demoFrame(page))).toBe("30");
+}, ARTICLE);
+
+test("one HTML file has only its demo, and plays without a network", async ({ page, context, open, allowOrigin }) => {
+  await open("#/make");
+  await button(page, "Publish").click();
+  const [fromPage, folder] = [await download(page, "Save as HTML"), temporaryFolder({ "own.toml": EXAMPLE })];
+  netsplit(folder, "single", "own.toml");
+  netsplit(folder, "single", "gossip", "--only");
+  const [own, gossip] = ["own", "gossip"].map((name) => join(folder, `netsplit-${name}.html`));
+  expect(embeddedFiles(fromPage)).toEqual(embeddedFiles(own));
+  expect(embeddedFiles(own).join()).not.toMatch(/pack|runtime|live-worker|home-worker/);
+  expect(embeddedFiles(gossip).join()).not.toMatch(/netsplit-worker|course\.pack/);
+  allowOrigin(pathToFileURL(own));
+  await page.goto("about:blank");
+  await context.setOffline(true);
+  for (const [file, result] of [[fromPage, "estimates 30"], [own, "estimates 30"], [gossip, "know the rumor"]]) {
+    await page.goto(pathToFileURL(file).href);
+    await settled(page);
+    await playStep(page);
+    await says(page, "step-result", result);
+    await expect(page.getByRole("link")).toHaveCount(0);
+  }
+}, LAPTOP);

@@ -1,0 +1,127 @@
+//! A demo as one text that needs no course around it: its settings, followed by its program.
+
+use super::file::{DemoFile, ProgramTable};
+use super::{Demo, DemoCard, DemoError};
+use crate::read_text_file;
+use serde::Deserialize;
+use trace::Digest;
+
+/// This limit applies to every file that an author writes. `www/embed.js` repeats it.
+pub const FILE_BYTES_MAX: usize = 64 * 1024;
+/// The example from which a new demo starts.
+pub const NEW_DEMO: &str = include_str!("new_demo.toml");
+const PROGRAM_HEADER: &str = "\n[program]";
+
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct DemoText {
+    pub settings: String,
+    pub program: String,
+}
+
+#[derive(Deserialize)]
+struct FileEnd {
+    program: ProgramTable,
+}
+
+impl DemoText {
+    /// Works even if the settings have errors. A program that can't be read stays in the settings.
+    #[must_use]
+    pub fn split(text: &str) -> Self {
+        let parts = text.match_indices(PROGRAM_HEADER).find_map(|(start, _)| {
+            let code = toml::from_str::<FileEnd>(&text[start..]).ok()?.program.code;
+            let rest = Some(&text[start + code.span().end..]).filter(|rest| !rest.trim().is_empty());
+            Some(Self {
+                settings: [&text[..start], rest.unwrap_or_default()].concat(),
+                program: code.into_inner(),
+            })
+        });
+        parts.unwrap_or_else(|| Self { settings: text.to_owned(), program: String::new() })
+    }
+
+    #[must_use]
+    pub fn join(&self) -> String {
+        let Self { settings, program } = self;
+        let is_control = |letter: char| letter.is_control() && !"\n\t".contains(letter);
+        let escape = |letter: char| match letter {
+            '"' | '\\' => format!("\\{letter}"),
+            _ if is_control(letter) => format!("\\u{:04x}", u32::from(letter)),
+            _ => letter.to_string(),
+        };
+        if program.is_empty() {
+            settings.clone()
+        } else if program.contains("'''") || program.contains(is_control) {
+            let code: String = program.chars().map(escape).collect();
+            format!("{settings}{PROGRAM_HEADER}\ncode = \"\"\"\n{code}\"\"\"\n")
+        } else {
+            format!("{settings}{PROGRAM_HEADER}\ncode = '''\n{program}'''\n")
+        }
+    }
+
+    /// Returns the text of a demo's file. Fails if the file is too large, or is no text.
+    pub fn decode(bytes: &[u8]) -> Result<String, DemoError> {
+        Self::check_size(bytes.len())?;
+        read_text_file(bytes).map_err(|error| DemoError {
+            line: error.line,
+            message: format!("{}; {}", error.message, error.fix),
+        })
+    }
+
+    pub fn check_size(bytes: usize) -> Result<(), DemoError> {
+        let message = format!("the file has {bytes} bytes, but the limit is {FILE_BYTES_MAX}");
+        (bytes <= FILE_BYTES_MAX).then_some(()).ok_or(DemoError { line: None, message })
+    }
+
+    /// Returns a slug that depends on the whole text. So no file can claim the place where other work is saved.
+    #[must_use]
+    pub fn slug(text: &str) -> String {
+        format!("file-{}", &Digest::of_text(text).to_string()[..16])
+    }
+}
+
+impl Demo {
+    /// Reads a demo that stands alone. The fields that refer to a course's files are ignored.
+    pub fn from_text(text: &str) -> Result<Self, DemoError> {
+        DemoText::check_size(text.len())?;
+        let file = DemoFile::parse(text)?;
+        let starter = file.program.as_ref().map(|program| program.code.get_ref().clone()).unwrap_or_default();
+        let card = DemoCard { slug: DemoText::slug(text), is_third_party: true, ..DemoCard::default() };
+        Ok(Self { task: None, thumbnail_step: None, ..file.into_demo(text, card, starter)? })
+    }
+
+    /// Returns the file of a copy of a course's demo, whose nodes run the starter.
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        DemoText { settings: self.settings.clone(), program: self.starter.clone() }.join()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn any_program_survives_beside_unfinished_settings() {
+        for program in ["", "\n\nx = 'a'", "x = ''", "s = '''\\n\n[program]\n\"\"\"'''\n", "\x0c\r\x7f é"] {
+            let text =
+                DemoText { settings: "title = \"open\n[program]".to_owned(), program: program.to_owned() };
+            assert_eq!(DemoText::split(&text.join()), text);
+        }
+        let parts = DemoText::split("nodes = 1\n[program]\ncode = 'pass'\n[[steps]]\n");
+        assert_eq!((&*parts.settings, &*parts.program), ("nodes = 1\n[[steps]]\n", "pass"));
+    }
+
+    #[test]
+    fn an_error_names_its_line() {
+        for (old, new, cause) in [
+            ("nodes = 5", "nodes = 51", "from 1 to 50"),
+            ("slowdown = 20", "slowdown = 0", "from 1 to 2000"),
+            ("label = ", "lable = ", "unknown field `lable`"),
+            ("label = \"", "label = “", "curly quotes"),
+            ("to = \"n1\"", "to = \"n9\"", "button 1: the name n9 is not defined"),
+        ] {
+            let error = Demo::from_text(&NEW_DEMO.replacen(old, new, 1)).unwrap_err();
+            let line = NEW_DEMO.lines().nth(error.line.unwrap() as usize - 1).unwrap();
+            assert!(line.contains(old) && error.message.contains(cause), "{error}");
+        }
+    }
+}

@@ -1,0 +1,53 @@
+//! Reads the syllabi of a course, and checks that their tasks and demos exist.
+
+use super::{CourseReader, FileTree};
+use crate::demo::DEMOS_FOLDER;
+use crate::syllabus::Syllabus;
+use crate::{AuthorError, LintRule, Track, split_stage};
+use serde::Deserialize;
+
+pub const SYLLABI_FILE: &str = "syllabi.toml";
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct SyllabiFile {
+    syllabi: Vec<Syllabus>,
+}
+
+impl CourseReader {
+    /// A course doesn't need to have syllabi. They may also name the tasks and demos of its base.
+    pub(super) fn read_syllabi(&mut self, tracks: &[Track]) -> Vec<Syllabus> {
+        let path = format!("{}/{SYLLABI_FILE}", self.course_name);
+        let file = self.is_file(&path).then(|| self.read_toml(&path)).flatten();
+        let Some(SyllabiFile { syllabi }) = file else { return Vec::new() };
+        let source = self.source.clone();
+        let is_task = |id: &str| {
+            let (id, stage) = split_stage(id);
+            match tracks.iter().flat_map(|track| &track.tasks).find(|task| task.id == id) {
+                Some(task) => task.card.title_at(stage).is_some(),
+                None => source.base.as_ref().is_some_and(|base| base.is_file(&format!("{id}/scenarios.py"))),
+            }
+        };
+        let is_demo =
+            |slug: &str| source.base.iter().chain([&source.files]).any(|files| has_demo(files, slug));
+        for unit in syllabi.iter().flat_map(|syllabus| &syllabus.units) {
+            let tasks = unit.tasks.iter().filter(|id| !is_task(id));
+            for name in tasks.chain(unit.demos.iter().filter(|slug| !is_demo(slug))) {
+                let message = format!("there is no task, stage or demo {name:?}");
+                self.report(AuthorError::new(
+                    LintRule::TaskList,
+                    &path,
+                    message,
+                    "correct or remove the name",
+                ));
+            }
+        }
+        syllabi
+    }
+}
+
+fn has_demo(files: &FileTree, slug: &str) -> bool {
+    let name = format!("{slug}.toml");
+    let mut entries = files.list(DEMOS_FOLDER).unwrap_or_default().into_iter();
+    entries.any(|entry| entry.name == name || files.is_file(&format!("{DEMOS_FOLDER}/{}/{name}", entry.name)))
+}

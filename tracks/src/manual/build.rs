@@ -1,0 +1,110 @@
+//! Reads the manual from a checkout. Its chapters are the files that the table of contents links to.
+
+use super::{Chapter, ChapterSection, Manual, manual_href};
+use std::path::Path;
+
+const CONTENTS: &str = "docs/README.md";
+/// Every other file has its name as its slug.
+const SLUGS: [(&str, &str); 3] =
+    [(CONTENTS, ""), ("tracks/README.md", "writing-tasks"), ("tracks/demos/README.md", "demo-format")];
+/// These files are plain text, so they need a title.
+const LICENCES: [(&str, &str); 2] =
+    [("LICENSE-MIT", "The MIT License"), ("LICENSE-APACHE", "The Apache License, Version 2.0")];
+
+impl Manual {
+    /// Fails if a chapter can't be read.
+    pub fn read(checkout: &Path) -> Result<Self, String> {
+        let read = |path: &str| {
+            std::fs::read_to_string(checkout.join(path)).map_err(|error| format!("{path}: {error}"))
+        };
+        let mut paths = vec![CONTENTS.to_owned()];
+        paths.extend(link_targets(&read(CONTENTS)?).map(|target| resolve(CONTENTS, target)));
+        let chapter = |path: &String| {
+            let text = match LICENCES.iter().find(|(file, _)| file == path) {
+                Some((_, title)) => format!("# {title}\n```\n{}\n```", read(path)?),
+                None => with_site_links(path, &read(path)?, &paths),
+            };
+            Ok(Chapter { slug: slug(path), sections: sections(&text) })
+        };
+        Ok(Self { chapters: paths.iter().map(chapter).collect::<Result<_, String>>()? })
+    }
+}
+
+fn link_targets(text: &str) -> impl Iterator<Item = &str> {
+    text.split("](").skip(1).filter_map(|rest| rest.split(')').next())
+}
+
+/// Returns the path in the checkout for a link in the file `from`.
+fn resolve(from: &str, target: &str) -> String {
+    let mut parts: Vec<&str> = from.split('/').collect();
+    for part in [".."].into_iter().chain(target.split('/')).filter(|_| !target.is_empty()) {
+        if part == ".." { _ = parts.pop() } else { parts.push(part) }
+    }
+    parts.join("/")
+}
+
+fn slug(path: &str) -> String {
+    let name = path.trim_start_matches("docs/").trim_end_matches(".md");
+    SLUGS.iter().find(|(file, _)| *file == path).map_or(name, |(_, slug)| slug).to_lowercase()
+}
+
+/// Links to other files of the checkout stay as they are, and the page shows only their text.
+fn with_site_links(path: &str, text: &str, chapters: &[String]) -> String {
+    link_targets(text).fold(text.to_owned(), |text, target| {
+        let (file, anchor) = target.split_once('#').unwrap_or((target, ""));
+        match resolve(path, file) {
+            file if chapters.contains(&file) => {
+                text.replace(&format!("]({target})"), &format!("]({})", manual_href(&slug(&file), anchor)))
+            }
+            _ => text,
+        }
+    })
+}
+
+fn sections(text: &str) -> Vec<ChapterSection> {
+    let (mut sections, mut is_code) = (Vec::<ChapterSection>::new(), false);
+    for line in text.lines() {
+        is_code ^= line.starts_with("```");
+        match (line.split_once(' '), sections.last_mut()) {
+            (Some((marks @ ("#" | "##" | "###"), heading)), _) if !is_code => {
+                // These are GitHub's anchors, so that one link works in both places.
+                let anchor = heading.to_lowercase().replace(' ', "-");
+                let anchor = anchor
+                    .replace(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter), "");
+                sections.push(ChapterSection {
+                    level: marks.len(),
+                    heading: heading.to_owned(),
+                    anchor,
+                    text: String::new(),
+                });
+            }
+            // The site has no screenshots of itself.
+            (_, Some(section)) if is_code || !line.starts_with("![") => section.text.extend([line, "\n"]),
+            _ => {}
+        }
+    }
+    sections
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_link_between_chapters_leads_to_a_heading() {
+        let manual = Manual::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("..")).unwrap();
+        let sections = || {
+            manual
+                .chapters
+                .iter()
+                .flat_map(|chapter| chapter.sections.iter().map(|section| (&chapter.slug, section)))
+        };
+        let known: Vec<String> = sections()
+            .flat_map(|(slug, section)| ["", &section.anchor].map(|at| manual_href(slug, at)))
+            .collect();
+        let links: Vec<&str> = sections().flat_map(|(_, section)| link_targets(&section.text)).collect();
+        assert!(links.contains(&"#/manual/drawing?at=a-figure-in-a-lesson"));
+        let is_broken = |link: &&str| link.starts_with('#') && !known.iter().any(|href| href == link);
+        assert_eq!(links.into_iter().filter(is_broken).collect::<Vec<_>>(), [""; 0]);
+    }
+}

@@ -1,0 +1,62 @@
+//! The manual as the site shows and searches it.
+
+#[cfg(not(target_arch = "wasm32"))]
+mod build;
+
+use crate::search::has_keywords;
+use serde::{Deserialize, Serialize};
+
+pub const MANUAL_NAME: &str = "manual.pack";
+
+/// The first chapter is the table of contents, and its slug is empty.
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Manual {
+    pub chapters: Vec<Chapter>,
+}
+
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Chapter {
+    pub slug: String,
+    /// The heading of the first section is the title.
+    pub sections: Vec<ChapterSection>,
+}
+
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChapterSection {
+    pub level: usize,
+    pub heading: String,
+    pub anchor: String,
+    /// Markdown, whose links to other chapters are addresses of the site.
+    pub text: String,
+}
+
+impl Chapter {
+    #[must_use]
+    pub fn title(&self) -> &str {
+        self.sections.first().map_or("", |section| &section.heading)
+    }
+}
+
+/// Without an anchor, the address leads to the top of the chapter.
+#[must_use]
+pub fn manual_href(slug: &str, anchor: &str) -> String {
+    format!("#/manual/{slug}{}{anchor}", if anchor.is_empty() { "" } else { "?at=" })
+}
+
+impl Manual {
+    /// Returns the sections that have all words of the query. Those with the words in their heading come first.
+    #[must_use]
+    pub fn search(&self, query: &str) -> Vec<(&Chapter, &ChapterSection)> {
+        let (mut best, mut others) = (Vec::new(), Vec::new());
+        for chapter in self.chapters.iter().skip(1) {
+            for section in &chapter.sections {
+                if has_keywords(&section.heading, query) {
+                    best.push((chapter, section));
+                } else if has_keywords(&format!("{} {}", section.heading, section.text), query) {
+                    others.push((chapter, section));
+                }
+            }
+        }
+        [best, others].concat()
+    }
+}
