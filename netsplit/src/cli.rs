@@ -52,6 +52,8 @@ pub enum CliCommand {
     /// Run the hand-ins of a class again, and write their grades
     #[command(after_help = grade::EXAMPLES)]
     Grade(grade::GradeOptions),
+    #[command(name = grade::child::COMMAND, hide = true)]
+    GradeOne,
     /// Write the site as static files, for any web server
     #[command(after_help = site::export::EXAMPLES)]
     Site(site::export::ExportOptions),
@@ -90,6 +92,7 @@ impl Cli {
             CliCommand::Draw(options) => draw::command(&options),
             CliCommand::Check(options) => check::command(options),
             CliCommand::Grade(options) => grade::command(&options),
+            CliCommand::GradeOne => grade::child::command(),
             CliCommand::Site(options) => site::export::command(&options),
             CliCommand::Single(options) => site::single::command(&options),
             CliCommand::New(options) => new::command(&options.root, &options.task),
@@ -130,7 +133,7 @@ mod tests {
     #[test]
     fn every_example_in_the_help_is_a_valid_command() {
         let cli = Cli::command();
-        for command in cli.get_subcommands().chain([&cli]) {
+        for command in cli.get_subcommands().filter(|command| !command.is_hide_set()).chain([&cli]) {
             let help = command.get_after_help().unwrap().to_string();
             assert!(help.starts_with("Examples:"), "{}", command.get_name());
             let examples = help.lines().filter(|line| line.starts_with("  netsplit "));

@@ -78,7 +78,8 @@ pub fn built_in_course() -> CourseSource {
 #[must_use]
 pub fn is_demo_file(name: &str) -> bool {
     let id = normalize(name);
-    let is_in_course = id.starts_with("demos/") && !Path::new(&id).is_file();
+    let is_in_course =
+        id.starts_with("demos/") && (built_in::course().is_file(&id) || !Path::new(name).is_file());
     id.to_ascii_lowercase().contains(".toml") && !is_in_course
 }
 

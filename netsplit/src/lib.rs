@@ -4,7 +4,8 @@
 //! its checks passed, or a message if it couldn't run.
 //!
 //! Architecture Invariant: only `judge` runs programs, so a task behaves the same here and on the page. Wall
-//! time is reported but never decides a result, except for a program that runs as child processes.
+//! time is reported but never decides a result, except for a program that runs as child processes, and the
+//! timeout of `grade`.
 
 mod built_in;
 mod check;

@@ -1,7 +1,9 @@
 // The journeys of a reader in an article on another site.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { element, iframe } from "../browser/support/host.mjs";
+import { root } from "../browser/support/paths.mjs";
 import { ECHO, ELECTION, electLeader, openEmbed, solveEcho } from "./steps.mjs";
 
 const SANDBOX = 'sandbox="allow-scripts"';
@@ -37,6 +39,12 @@ export const embeds = {
 
   "a demo plays in the element": (fixtures) =>
     playDemo(fixtures, element(fixtures.site, "demo=raft-election step=2"), "netsplit-demo >>> iframe:not([inert])"),
+
+  async "the element plays an author's file"(fixtures) {
+    const file = `data:;base64,${readFileSync(`${root}tracks/src/demo/new_demo.toml`, "base64")}`;
+    await openEmbed(fixtures, element(fixtures.site, `src="${file}" step=2`), "netsplit-demo >>> iframe:not([inert])");
+    await fixtures.tab.see(".stage [data-process=n1]", "estimate 30");
+  },
 
   async "a task is solved in a sandboxed frame"(fixtures) {
     await openEmbed(fixtures, iframe(fixtures.site, TASK, SANDBOX));

@@ -117,3 +117,12 @@ for (const [name, stage] of [["go.wasm", 2], ["rust.wasm", 3]]) {
     await compareDigests(tab, nativeRuns(guestPath(name), stage));
   };
 }
+
+site["dropped programs are graded"] = async ({ tab, site }) => {
+  await tab.open(`${site.url}#/grade`);
+  await tab.click(`input[value="${ECHO}"]`);
+  const file = (name) => ({ name: `${name}.py`, base64: Buffer.from(program(ECHO, name)).toString("base64") });
+  await tab.evaluate(dropFiles, ["solution", "starter"].map(file));
+  await tab.see("tr:has([data-grade=pass])", "solution");
+  await tab.see("tr:has([data-grade=fail])", "starter");
+};

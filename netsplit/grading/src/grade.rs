@@ -1,6 +1,7 @@
 //! The result of one program for one task.
 
 use protocol::failure::{FailingRun, RunPlan};
+use serde::{Deserialize, Serialize};
 use trace::{Diagnostic, Origin, Outcome, ScenarioReport, Severity};
 
 /// A program chooses the text of its exceptions.
@@ -15,7 +16,7 @@ pub enum Grade {
     Judged(Vec<GradeFailure>),
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GradeFailure {
     /// The scenario and the seed. This is `None` if the program didn't start.
     pub run: Option<(String, u64)>,

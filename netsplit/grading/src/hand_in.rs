@@ -5,6 +5,9 @@ use crate::saved_work::NAME_CHARS_MAX;
 use crate::upload::{Upload, UploadedContent};
 use std::collections::BTreeMap;
 
+/// A folder with more programs holds installed packages, which would fill the table.
+const OWNER_FILES_MAX: usize = 200;
+
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct HandIn {
     pub student: String,
@@ -27,28 +30,37 @@ struct StudentFile<'a> {
 pub fn read_hand_ins(upload: &Upload, tasks: &[&str]) -> Vec<HandIn> {
     let folder = common_folder(upload);
     let is_task = |name: &str| find_task(stem(name), tasks).is_some_and(|(_, rest)| rest.is_empty());
+    let (packages, shared) = (top_imports(upload, folder), folder.matches('/').count());
+    let by_folder = |path: &String| {
+        let (name, _) = path.strip_prefix(folder)?.split_once('/')?;
+        let owner = FileOwner { name: stem(name).to_owned(), id: name.to_owned() };
+        (!is_task(name) && !packages.contains(&name)).then(|| (owner, path.clone()))
+    };
     let mut groups: BTreeMap<Option<FileOwner>, Vec<StudentFile<'_>>> = BTreeMap::new();
     for (path, content) in &upload.files {
-        let in_folder = path
-            .strip_prefix(folder)
-            .and_then(|rest| rest.split_once('/'))
-            .filter(|(name, _)| !is_task(name));
-        let by_folder = || {
-            in_folder.map(|(name, _)| {
-                (FileOwner { name: stem(name).to_owned(), id: name.to_owned() }, path.clone())
-            })
-        };
-        let (owner, own_path) = platform_owner(path).or_else(by_folder).unzip();
+        let (owner, own_path) = platform_owner(path, shared).or_else(|| by_folder(path)).unzip();
         let own_path = own_path.unwrap_or_else(|| path.clone());
         groups.entry(owner).or_default().push(StudentFile { path, own_path, content });
     }
-    let mut folders = [upload.name.as_str()].into_iter().chain(folder.rsplit('/'));
-    let fallback = folders.find(|name| !name.trim_matches('.').is_empty() && !is_task(name)).map(stem);
+    let of_platform = platform_owner(folder, 0).map(|(owner, _)| owner.name).unwrap_or_default();
+    let mut names = [of_platform.as_str(), &upload.name].into_iter().chain(folder.rsplit('/'));
+    let fallback = names.find(|name| !name.trim_matches('.').is_empty() && !is_task(name)).map(stem);
     let read = |(owner, files): (&Option<FileOwner>, &Vec<StudentFile<'_>>)| {
         FileGroup { owner: owner.as_ref().map(|owner| owner.name.as_str()), fallback, files, tasks }
             .hand_ins()
     };
     groups.iter().flat_map(read).collect()
+}
+
+/// Returns what a main file directly in `folder` imports. A folder of such a name is a package, and no student.
+fn top_imports<'a>(upload: &'a Upload, folder: &str) -> Vec<&'a str> {
+    let imports = |(path, content): &'a (String, UploadedContent)| match content {
+        UploadedContent::Python(text) if is_main(path) && !path[folder.len()..].contains('/') => {
+            imported_modules(text)
+        }
+        _ => Vec::new(),
+    };
+    upload.files.iter().flat_map(imports).collect()
 }
 
 /// Returns the deepest folder that holds all files, with its last slash. Loose files beside the only folder with work
@@ -78,13 +90,20 @@ struct FileGroup<'a> {
 
 impl FileGroup<'_> {
     fn hand_ins(&self) -> Vec<HandIn> {
+        if let (Some(owner), count) =
+            (self.owner, self.files.iter().filter(|file| file.content.is_work()).count())
+            && count > OWNER_FILES_MAX
+        {
+            let note = format!("This hand-in has {count} programs, but the limit is {OWNER_FILES_MAX}.");
+            return vec![HandIn { student: owner.to_owned(), notes: vec![note], ..HandIn::default() }];
+        }
         let imported: Vec<&str> =
             self.files.iter().flat_map(|file| self.imports(file)).map(|(path, ..)| path).collect();
         let work =
             || self.files.iter().filter(|file| file.content.is_work() && !imported.contains(&file.path));
         // A report beside a program needs no note, but a student who hands in only a report needs a row.
         let is_one_student =
-            self.owner.is_some() || work().any(|file| Some(&*self.student_of(file)) == self.fallback);
+            self.owner.is_some() || work().all(|file| Some(&*self.student_of(file)) == self.fallback);
         let needs_row = |file: &&StudentFile<'_>| match is_one_student {
             true => work().next().is_none(),
             false => ![".md", ".pyi", ".csv"].iter().any(|end| file.path.ends_with(end)),
@@ -92,20 +111,24 @@ impl FileGroup<'_> {
         let parts = work().chain(self.files.iter().filter(|file| !file.content.is_work()).filter(needs_row));
         let (programs, problems): (Vec<_>, Vec<_>) =
             parts.map(|file| self.read(file)).partition(|part| !part.programs.is_empty());
-        let mut rows: Vec<HandIn> = Vec::new();
-        for part in programs.into_iter().chain(problems) {
-            let fits = |row: &&mut HandIn| {
-                (self.owner.is_some() || row.student == part.student)
-                    && part.programs.keys().all(|task| !row.programs.contains_key(task))
-            };
-            match rows.iter_mut().find(fits) {
-                Some(row) => {
-                    row.files.extend(part.files);
-                    row.programs.extend(part.programs);
-                    row.notes.extend(part.notes);
-                }
-                None => rows.push(part),
+        programs.into_iter().chain(problems).fold(Vec::new(), |rows, part| self.merge(rows, part))
+    }
+
+    /// Adds one file to its student's row. A second program for the same task starts another row.
+    fn merge(&self, mut rows: Vec<HandIn>, part: HandIn) -> Vec<HandIn> {
+        // The owner's only row may have the name that the student has typed.
+        let is_of_owner = rows.len() == 1 && part.programs.is_empty() && self.owner == Some(&part.student);
+        let fits = |row: &&mut HandIn| {
+            (is_of_owner || row.student == part.student)
+                && part.programs.keys().all(|task| !row.programs.contains_key(task))
+        };
+        match rows.iter_mut().find(fits) {
+            Some(row) => {
+                row.files.extend(part.files);
+                row.programs.extend(part.programs);
+                row.notes.extend(part.notes);
             }
+            None => rows.push(part),
         }
         rows
     }
@@ -151,11 +174,14 @@ impl FileGroup<'_> {
                 work.student.trim().to_owned()
             }
             (_, Some(owner)) => owner.to_owned(),
-            // All backups of one day have the same name, so only the browser's number tells their students apart.
-            (UploadedContent::Saved(_), _) => {
-                file.path.rsplit('/').next().unwrap_or_default().trim_end_matches(".json").to_owned()
+            (UploadedContent::Saved(_), _) if name.starts_with("netsplit-") => {
+                // All backups of one day have the same name, so only the browser's number tells several apart.
+                let numbered = file.path.rsplit('/').next().unwrap_or_default().trim_end_matches(".json");
+                self.fallback.filter(|_| self.files.len() == 1).unwrap_or(numbered).to_owned()
             }
-            _ if rest.is_empty() || is_main(name) => self.fallback.unwrap_or(name).to_owned(),
+            _ if rest.is_empty() || is_main(name) || name == "solution" => {
+                self.fallback.unwrap_or(name).to_owned()
+            }
             _ => rest,
         }
     }

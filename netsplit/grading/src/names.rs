@@ -16,13 +16,14 @@ fn is_number(text: &str) -> bool {
 }
 
 /// Returns the owner of a path that a learning platform has named, and the path as the student had named it.
-pub fn platform_owner(path: &str) -> Option<(FileOwner, String)> {
+/// The zip file of a class can look like Canvas's names, so those don't count in the first `shared` parts of the path.
+pub fn platform_owner(path: &str, shared: usize) -> Option<(FileOwner, String)> {
     let parts: Vec<&str> = path.split('/').collect();
     parts.iter().enumerate().find_map(|(index, part)| {
         let (name, id, file) = moodle(part)
             .or_else(|| blackboard(part))
             .or_else(|| brightspace(part))
-            .or_else(|| canvas(part))?;
+            .or_else(|| canvas(part).filter(|_| index >= shared))?;
         let rest = [file.as_str()].into_iter().chain(parts[index + 1..].iter().copied());
         let rest = rest.filter(|part| !part.is_empty()).collect::<Vec<_>>().join("/");
         Some((FileOwner { name: name.to_owned(), id: id.to_owned() }, rest))

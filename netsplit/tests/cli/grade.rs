@@ -90,10 +90,36 @@ fn every_way_of_naming_and_saving_gives_the_same_grades() {
             ("__MACOSX/._echo.py", &[0, 5, 22, 7]),
             ("index.html", b"<html>"),
         ];
-        folder.write("class.zip", zip(&files));
-        let csv = folder.run(&format!("grade class.zip --assignment {LINK} --seed 77 --seeds 1 --csv -"), 1);
+        folder.write("course_2026_101_lab.zip", zip(&files));
+        let csv = folder.run(
+            &format!("grade course_2026_101_lab.zip --assignment {LINK} --seed 77 --seeds 1 --csv -"),
+            1,
+        );
         assert_rows(&csv, &[("élève 2,fail,missing,0", "seed 77"), ("学生,pass,pass,2", "")]);
     }
+}
+
+#[test]
+fn an_operation_that_cannot_be_interrupted_is_stopped() {
+    let folder = UserFolder::empty("grade-stuck");
+    folder.write("stuck.py", "x = 7 ** 30_000_000");
+    assert_rows(
+        &folder.run("grade stuck.py --task echo --timeout 1 --csv -", 1),
+        &[("stuck,fail", "more than 1 s")],
+    );
+}
+
+#[test]
+fn a_folder_names_a_backup_but_never_joins_two_named_students() {
+    let folder = UserFolder::empty("grade-folders");
+    let of_init = String::from_utf8(saved("b", "pass")).unwrap().replace("messages/echo", "messages/init");
+    folder.write("class/monday/1.json", saved("a", &echo_solution()));
+    folder.write("class/monday/2.json", of_init);
+    (0..201).for_each(|number| folder.write(&format!("class/c/env/{number}.py"), ""));
+    folder.write("d/netsplit-2026-03-14.json", saved("", &echo_solution()));
+    let expected =
+        [("a,pass,missing", ""), ("b,missing,fail", ""), ("c,missing", "limit is 200"), ("d,pass", "")];
+    assert_rows(&folder.run("grade class d --task echo,init --csv -", 1), &expected);
 }
 
 #[test]
@@ -116,11 +142,14 @@ fn names_stay_text_in_a_spreadsheet() {
 #[test]
 fn a_project_of_several_files_is_graded_stage_by_stage() {
     let folder = UserFolder::empty("grade-project");
-    let main = "from sim import node, reply\nfrom ids import fresh\n@node.on('generate')\ndef generate(msg):\n    \
+    let main = "from sim import node, reply\nfrom parts.ids import fresh\n@node.on('generate')\ndef generate(msg):\n    \
                 reply(msg, {'type': 'generate_ok', 'id': fresh()})\n";
     let ids = "used = []\ndef fresh():\n    used.append(0)\n    return len(used)\n";
-    let own =
-        zip(&[("work/main.py", main.as_bytes()), ("work/ids.py", ids.as_bytes()), ("report.pdf", b"%PDF")]);
+    let own = zip(&[
+        ("work/main.py", main.as_bytes()),
+        ("work/parts/ids.py", ids.as_bytes()),
+        ("report.pdf", b"%PDF"),
+    ]);
     folder.write("class.zip", zip(&[("one_12_345_work.zip", &own)]));
     folder.write("two.zip", own);
     let csv = folder.run(

@@ -94,7 +94,7 @@ pub mod editor {
     pub const RESET_TITLE: &str = "Replace your code with the starter code. You can undo this.";
     pub const RESET_DONE: &str =
         "Your code was replaced with the starter code. Press Ctrl+Z in the editor to get it back.";
-    pub const SAVED_IN_TAB: &str = "Edits stay in this tab, and don't change your file";
+    pub const SAVED_IN_TAB: &str = "Edits stay in this tab, and don't change the original";
     pub const NOT_SAVED: &str = "Couldn't save your code, because this browser's storage is full or blocked. \
         Copy your code before you close the page.";
 

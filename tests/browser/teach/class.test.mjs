@@ -16,7 +16,8 @@ const rowOf = (page, student) => page.getByRole("row").filter({ has: page.getByT
 const graded = (page, count) => page.getByRole("heading", { name: `Graded ${count} hand-in` }).waitFor();
 const storage = (page) => page.evaluate(() => ({ ...localStorage }));
 
-test("an assignment is made, solved without help, handed in and graded", async ({ page, open }) => {
+// Returns the link.
+async function makeAssignment(page, open) {
   await open("#/assign");
   await page.getByLabel("Title").fill("<b>Lab</b> 1");
   await tick(page, ECHO);
@@ -31,7 +32,11 @@ test("an assignment is made, solved without help, handed in and graded", async (
   await page.reload();
   await expect(part(page, "snippet")).toHaveText(address);
   await expect(page.getByLabel("Note for")).toHaveValue(/by Friday/);
+  return address;
+}
 
+test("an assignment is made, solved without help, handed in and graded", async ({ page, open }) => {
+  const address = await makeAssignment(page, open);
   await page.goto(address.slice(0, -9));
   await expect(part(page, "bad-link")).toContainText("incomplete or damaged");
   await page.goto(`${address}.`);

@@ -107,8 +107,8 @@ fn result(page: &str, title: &str, starts: &[EmbedStart], values: Option<&FormVa
 }
 
 /// Shows a link that the user will pass on.
-pub fn link_box(link: &str, preview: &str) -> Html {
-    snippet_box(link.to_owned().into(), texts::COPY_LINK, preview)
+pub fn link_box(link: &str) -> Html {
+    snippet_box(link.to_owned().into(), texts::COPY_LINK, link)
 }
 
 fn snippet_box(text: AttrValue, label: &'static str, preview: &str) -> Html {

@@ -81,8 +81,7 @@ fn result(progress: &CourseProgress, assignment: &Assignment) -> Html {
     html! {
         <>
             <p>{ track::size(assignment.tasks.len(), minutes) }{ ". " }{ texts::KEEP }</p>
-            // The preview has a storage of its own, so it starts without progress and hides nothing from the teacher afterwards.
-            { link_box(&link, &format!("{link}&storage=tab")) }
+            { link_box(&link) }
             <p><a href={Route::Grade.with_assignment(assignment)}>{ grade::TITLE }</a></p>
         </>
     }

@@ -52,6 +52,7 @@ pub fn TaskPicker(TaskPickerProps { progress, assignment, offers_demos }: &TaskP
                 { labelled(texts::SEARCH, html! { <input class="field" type="search" name={texts::SEARCH} autocomplete="off" /> }) }
             </form>
             <div class="picker-offers" data-empty={texts::NO_MATCH}>{ for entries.iter().filter(is_offered).map(checkbox) }</div>
+            <p aria-hidden="true">{ texts::CHOSEN }</p>
             <ol aria-label={texts::CHOSEN} data-empty={texts::NONE_CHOSEN}>
                 { for chosen.iter().map(|id| chosen_row(assignment, &entries, id)) }
             </ol>

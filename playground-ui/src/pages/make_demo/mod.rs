@@ -14,7 +14,7 @@ use crate::hooks::{FetchState, ProgramSlot, use_demo, use_page};
 use crate::route::Route;
 use crate::store::{self, Draft};
 use crate::strings::authoring as texts;
-use crate::view::parameter;
+use crate::view::{EmbedControls, PageView, parameter};
 use editors::DemoEditors;
 use origin::{EXAMPLE, OriginMenu, original};
 use publishing::PublishMenu;
@@ -64,10 +64,8 @@ fn DemoMaker(DemoMakerProps { origin, on_open, starter }: &DemoMakerProps) -> Ht
     let (draft, session) = use_demo_draft(&slot);
     let preview = session.as_ref().map(|session| {
         html! {
-            <div key={Rc::as_ptr(session).addr()} class="maker-preview">
-                <SessionView {session} route={Route::MakeDemo} heading={html! { <h2>{ &session.demo.card.title }</h2> }} />
-                if !session.demo.steps.is_empty() { <div class="is-embedded"><GuidePanel {session} /></div> }
-            </div>
+            <SessionView key={Rc::as_ptr(session).addr()} {session} route={Route::MakeDemo} view={PageView::Embed(EmbedControls::Steps)}
+                heading={html! { <h2>{ &session.demo.card.title }</h2> }} panel={html! { <GuidePanel {session} /> }} />
         }
     });
     html! {
@@ -78,7 +76,7 @@ fn DemoMaker(DemoMakerProps { origin, on_open, starter }: &DemoMakerProps) -> Ht
                 <PublishMenu text={draft.file.clone()} />
             </div>
             <DemoEditors {slot} {draft} {session} />
-            { preview.unwrap_or_else(|| html! { <p class="quiet">{ texts::NO_PREVIEW }</p> }) }
+            <div class="maker-preview" data-empty={texts::NO_PREVIEW}>{ preview }</div>
         </div>
     }
 }

@@ -9,8 +9,8 @@ use tracks::demo::Demo;
 use yew::prelude::*;
 
 const PLAYER_FOLDER: &str = "netsplit";
-/// The page stands still while it compresses.
-const ZIP_LEVEL: i64 = 1;
+/// Compressing blocks the page, so speed matters more than size.
+const ZIP_LEVEL: i64 = 2;
 
 #[derive(Clone, Copy)]
 enum PublishedForm {
@@ -67,7 +67,7 @@ fn PublishForms(PublishProps { text }: &PublishProps) -> Html {
     html! {
         <>
             <h3>{ texts::LINK }</h3>
-            if encoded.len() <= links::LINK_BYTES_MAX { { link_box(&link, &link) } } else { <p>{ texts::TOO_LONG }</p> }
+            if encoded.len() <= links::LINK_BYTES_MAX { { link_box(&link) } } else { <p>{ texts::TOO_LONG }</p> }
             <div class="publish-form"><h3>{ texts::PAGE }</h3><p>{ texts::PAGE_TEXT }</p>{ button(texts::SAVE_PAGE, PublishedForm::Page) }</div>
             <div class="publish-form"><h3>{ texts::FOLDER }</h3><p>{ texts::FOLDER_TEXT }</p>{ button(texts::SAVE_FOLDER, PublishedForm::Folder) }</div>
             <CodeBlock text={publish::element(PLAYER_FOLDER, &(file_stem(&demo.card.title) + ".toml"))} />

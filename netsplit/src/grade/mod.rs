@@ -1,12 +1,17 @@
 //! `netsplit grade`: runs the programs of a class again, and writes the table of results.
 
+pub mod child;
+mod uploads;
+
 use crate::course::CourseOption;
 use crate::verify::Shard;
 use crate::{files, judging, report, table, terminal};
-use grading::{Grade, GradeFailure, Gradebook, GradedTask, SEEDS_MAX, Upload};
+use grading::{Gradebook, GradedTask, SEEDS_MAX};
 use links::Assignment;
-use protocol::{FIRST_SEED, SEEDS_PER_RUN, ScenarioInfo, TaskSpec};
+use protocol::{FIRST_SEED, SEEDS_PER_RUN};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
+use uploads::read_uploads;
 
 pub const EXAMPLES: &str = "\
 Examples:
@@ -33,6 +38,9 @@ pub struct GradeOptions {
     /// The number of seeds per scenario
     #[arg(long, value_name = "N", default_value_t = SEEDS_PER_RUN, value_parser = clap::value_parser!(u32).range(1..=SEEDS_MAX.into()))]
     seeds: u32,
+    /// Stop a program if one run takes longer than this
+    #[arg(long, value_name = "SECONDS", default_value_t = 60, value_parser = clap::value_parser!(u32).range(1..))]
+    timeout: u32,
     /// Write the table as CSV; - prints it
     #[arg(long, value_name = "FILE")]
     csv: Option<PathBuf>,
@@ -93,54 +101,6 @@ fn find_tasks(options: &GradeOptions) -> Result<Vec<GradedTask>, String> {
     names.iter().map(find).collect()
 }
 
-fn read_uploads(paths: &[PathBuf]) -> Result<Vec<Upload>, String> {
-    paths
-        .iter()
-        .try_for_each(|path| path.metadata().map(drop).map_err(|error| files::read_error(path, &error)))?;
-    let (folders, loose): (Vec<_>, Vec<_>) = paths.iter().partition(|path| path.is_dir());
-    let mut uploads = Upload::of_files(loose.into_iter().map(|path| (with_slashes(path), read_file(path))));
-    for folder in folders {
-        let mut upload = Upload::named(&folder.file_name().unwrap_or_default().to_string_lossy());
-        add_folder(&mut upload, folder);
-        uploads.push(upload);
-    }
-    Ok(uploads)
-}
-
-/// A symbolic link in a student's repository could lead to another student's work, so none is followed.
-fn add_folder(upload: &mut Upload, folder: &Path) {
-    let entries = match folder.read_dir() {
-        Ok(entries) => {
-            entries.flatten().filter(|entry| !Upload::ignores(&entry.file_name().to_string_lossy()))
-        }
-        Err(error) => {
-            return upload.add(&with_slashes(folder), Err(format!("this folder can't be read ({error})")));
-        }
-    };
-    let mut paths: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
-    paths.sort();
-    for path in paths {
-        if path.is_symlink() {
-            upload.add(&with_slashes(&path), Err("this is a symbolic link, which isn't followed".to_owned()));
-        } else if path.is_dir() {
-            add_folder(upload, &path);
-        } else {
-            upload.add(&with_slashes(&path), read_file(&path));
-        }
-    }
-}
-
-fn with_slashes(path: &Path) -> String {
-    path.to_string_lossy().replace('\\', "/")
-}
-
-fn read_file(path: &Path) -> Result<Vec<u8>, String> {
-    let metadata =
-        path.metadata().ok().filter(std::fs::Metadata::is_file).ok_or("this is no ordinary file")?;
-    Upload::check_size(&path.to_string_lossy(), metadata.len())?;
-    std::fs::read(path).map_err(|error| format!("this file can't be read ({error})"))
-}
-
 fn grade_all(book: &mut Gradebook, options: &GradeOptions) -> Result<(), String> {
     let load = |graded: &GradedTask| {
         let broken = |errors: Vec<_>| {
@@ -155,32 +115,20 @@ fn grade_all(book: &mut Gradebook, options: &GradeOptions) -> Result<(), String>
     let scenarios: Vec<_> = judging::in_parallel(&book.tasks, load).into_iter().collect::<Result<_, _>>()?;
     let cells = book.waiting();
     let grades = judging::with_progress("programs", &cells, |&(row, column)| {
-        grade(&book.tasks[column].task.spec(), &scenarios[column], book.program((row, column)), options)
-    });
-    cells.into_iter().zip(grades).for_each(|((row, column), grade)| book.rows[row].grades[column] = grade);
-    Ok(())
-}
-
-/// Keeps the order of the page's worker: all scenarios on the first seed, and then each one on the others.
-fn grade(spec: &TaskSpec, scenarios: &[ScenarioInfo], program: &str, options: &GradeOptions) -> Grade {
-    let names = || scenarios.iter().map(|scenario| &scenario.name);
-    let repeated = names().filter(|name| !spec.single_seed.contains(name));
-    let later = repeated.flat_map(|name| (1..options.seeds).map(move |offset| (name, offset)));
-    let mut failures: Vec<GradeFailure> = Vec::new();
-    for (name, offset) in names().map(|name| (name, 0)).chain(later) {
-        let settles = |failure: &GradeFailure| {
-            failure.is_final || failure.run.as_ref().is_some_and(|run| run.0 == *name)
+        let job = child::ProgramJob {
+            spec: book.tasks[column].task.spec(),
+            scenarios: scenarios[column].iter().map(|scenario| scenario.name.clone()).collect(),
+            program: book.program((row, column)).to_owned(),
+            seed: options.seed,
+            seeds: options.seeds,
         };
-        if !failures.iter().any(settles) {
-            failures.extend(
-                match judging::run(spec, program, name, options.seed.wrapping_add(offset.into())) {
-                    Ok(report) => GradeFailure::of_report(&report),
-                    Err(diagnostics) => Some(GradeFailure::of_load(&diagnostics)),
-                },
-            );
-        }
+        job.grade(Duration::from_secs(options.timeout.into()))
+    });
+    for ((row, column), grade) in cells.into_iter().zip(grades) {
+        book.rows[row].grades[column] =
+            grade.map_err(|error| format!("A process for grading can't be started: {error}"))?;
     }
-    Grade::Judged(failures)
+    Ok(())
 }
 
 fn summary(book: &Gradebook) -> String {

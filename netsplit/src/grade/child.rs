@@ -1,0 +1,88 @@
+//! Grades one program in a process of its own, as the page does in a worker. The interpreter can't interrupt every
+//! operation, such as the power of a huge number, and one hand-in must not hold up the class.
+
+use crate::{judging, terminal};
+use grading::{Grade, GradeFailure};
+use protocol::TaskSpec;
+use serde::{Deserialize, Serialize};
+use std::io::{self, BufReader, Write as _};
+use std::process::{Command, Stdio};
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::time::Duration;
+
+/// The hidden command with which `netsplit` starts itself.
+pub const COMMAND: &str = "grade-one";
+
+#[derive(Serialize, Deserialize)]
+pub struct ProgramJob {
+    pub spec: TaskSpec,
+    pub scenarios: Vec<String>,
+    pub program: String,
+    pub seed: u64,
+    pub seeds: u32,
+}
+
+/// Reads a job from standard input. After each run, it prints the failure or `null` as JSON.
+pub fn command() -> Result<bool, String> {
+    let job: ProgramJob = serde_json::from_reader(io::stdin().lock()).map_err(|error| error.to_string())?;
+    judging::on_judge_thread(|| job.run());
+    Ok(true)
+}
+
+impl ProgramJob {
+    /// `timeout` applies to each run.
+    pub fn grade(&self, timeout: Duration) -> io::Result<Grade> {
+        let mut child = Command::new(std::env::current_exe()?)
+            .arg(COMMAND)
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()?;
+        child.stdin.take().expect("the input is a pipe").write_all(&serde_json::to_vec(self)?)?;
+        let output = serde_json::Deserializer::from_reader(BufReader::new(
+            child.stdout.take().expect("the output is a pipe"),
+        ));
+        let ((sender, results), mut failures) = (mpsc::channel::<Option<GradeFailure>>(), Vec::new());
+        std::thread::Builder::new().spawn(move || {
+            output.into_iter().map_while(Result::ok).for_each(|result| _ = sender.send(result))
+        })?;
+        let reason = loop {
+            match results.recv_timeout(timeout) {
+                Ok(failure) => failures.extend(failure),
+                Err(RecvTimeoutError::Disconnected) => {
+                    break "The program made the simulator crash.".to_owned();
+                }
+                Err(RecvTimeoutError::Timeout) => {
+                    child.kill()?;
+                    break format!("One run of the program took more than {} s.", timeout.as_secs());
+                }
+            }
+        };
+        if !child.wait()?.success() {
+            failures.push(GradeFailure::without_run(&reason));
+        }
+        Ok(Grade::Judged(failures))
+    }
+
+    /// Keeps the order of the page's worker: all scenarios on the first seed, and then each one on the others.
+    fn run(&self) {
+        let repeated = self.scenarios.iter().filter(|name| !self.spec.single_seed.contains(name));
+        let later = repeated.flat_map(|name| (1..self.seeds).map(move |offset| (name, offset)));
+        let mut failed = Vec::new();
+        for (name, offset) in self.scenarios.iter().map(|name| (name, 0)).chain(later) {
+            if failed.contains(&name) {
+                continue;
+            }
+            let failure =
+                match judging::run(&self.spec, &self.program, name, self.seed.wrapping_add(offset.into())) {
+                    Ok(report) => GradeFailure::of_report(&report),
+                    Err(diagnostics) => Some(GradeFailure::of_load(&diagnostics)),
+                };
+            terminal::print_json(&failure);
+            match failure {
+                Some(failure) if failure.is_final => return,
+                Some(_) => failed.push(name),
+                None => {}
+            }
+        }
+    }
+}
