@@ -14,7 +14,7 @@ const EMPTY_PASSES: &str =
 
 const TOO_EASY: &str = "No scenario tests a distributed system under difficult conditions. At least one must run several \
     processes or crash one, with faults or varying latency. For example: cluster(nodes=3, \
-    latency=exponential(20)).";
+    latency=exponential(20)). If nodes talk only to clients, use clients=exponential(20).";
 
 const NEVER_RECOVERS: &str = "The scenarios have faults, but none checks that the nodes recover. End one of them with `await \
     heal(...)`, then check what must work again.";

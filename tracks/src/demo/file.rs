@@ -99,6 +99,7 @@ impl DemoFile {
             let line = line_of(text, error.span().map_or(0, |span| span.start));
             let content = text.lines().nth(line as usize - 1).unwrap_or_default();
             let cause = match content.chars().find(|letter| "\"“”„‘\u{a0}".contains(*letter)) {
+                _ if content.starts_with("```") => "this line is a fence from Markdown; delete it",
                 None | Some('"') => error.message(),
                 Some('\u{a0}') => "this line has a no-break space; type a plain space instead",
                 Some(_) => "this line has curly quotes; type straight ones (\") instead",

@@ -25,7 +25,7 @@ impl CourseReader {
             };
             if let Some(problem) = problem {
                 let fix = "list each task once, as <track>/<task>, in the order of the course";
-                self.report(AuthorError::new(LintRule::TaskList, &file, format!("{id} {problem}"), fix));
+                self.report(AuthorError::new(LintRule::TaskList, &file, format!("{id:?} {problem}"), fix));
             }
             previous = position.or(previous);
         }

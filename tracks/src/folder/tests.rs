@@ -107,8 +107,8 @@ fn folders_and_the_list_of_tasks_must_agree() {
     let toml = "tracks/01-messages/track.toml".to_owned();
     let expected = [
         (LintRule::TaskList, "tracks/01-messages/extra".to_owned(), None),
-        (LintRule::TaskList, toml.clone(), None),
-        (LintRule::TaskList, toml, None),
+        (LintRule::TaskList, toml.clone(), Some(4)),
+        (LintRule::TaskList, toml, Some(4)),
     ];
     assert_eq!(course.errors(), expected);
 }
@@ -133,10 +133,10 @@ fn each_defect_of_a_task_violates_exactly_one_rule() {
             "tracks/01-messages/echo/starter.py",
         ),
     ];
-    for (file, text, rule, path) in cases {
+    for ((file, text, rule, path), line) in cases.into_iter().zip([Some(6), Some(2), Some(1), None, None]) {
         let course = TempCourse::valid("rules");
         course.write(&format!("01-messages/echo/{file}"), &text);
-        assert_eq!(course.errors(), single_error(rule, path, None), "{text}");
+        assert_eq!(course.errors(), single_error(rule, path, line), "{text}");
     }
 }
 
@@ -238,7 +238,7 @@ fn the_path_names_existing_tasks_once() {
     assert_eq!((course.errors(), scan_course(&course.0).path.unwrap().tasks.len()), (vec![], 1));
     for more in [", '01-messages/echo'", ", '01-messages/ohce'"] {
         write(more);
-        assert_eq!(course.errors(), single_error(LintRule::TaskList, "tracks/path.toml", None));
+        assert_eq!(course.errors(), single_error(LintRule::TaskList, "tracks/path.toml", Some(3)));
     }
 }
 
@@ -247,7 +247,7 @@ fn a_track_builds_only_on_earlier_tracks() {
     let course = TempCourse::valid("builds-on");
     for other in ["00-missing", "01-messages"] {
         course.write("01-messages/track.toml", &format!("{TRACK}builds_on = ['{other}']"));
-        assert_eq!(course.errors(), single_error(LintRule::Fields, "tracks/01-messages/track.toml", None));
+        assert_eq!(course.errors(), single_error(LintRule::Fields, "tracks/01-messages/track.toml", Some(5)));
     }
 }
 

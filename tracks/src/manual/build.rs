@@ -53,7 +53,7 @@ fn with_site_links(path: &str, text: &str, chapters: &[String]) -> String {
     link_targets(text).fold(text.to_owned(), |text, target| {
         let (file, anchor) = target.split_once('#').unwrap_or((target, ""));
         match resolve(path, file) {
-            file if chapters.contains(&file) => {
+            file if chapters.contains(&file) && !anchor.starts_with('/') => {
                 text.replace(&format!("]({target})"), &format!("]({})", manual_href(&slug(&file), anchor)))
             }
             _ => text,
@@ -104,7 +104,7 @@ mod tests {
             .collect();
         let links: Vec<&str> = sections().flat_map(|(_, section)| link_targets(&section.text)).collect();
         assert!(links.contains(&"#/manual/drawing?at=a-figure-in-a-lesson"));
-        let is_broken = |link: &&str| link.starts_with('#') && !known.iter().any(|href| href == link);
+        let is_broken = |link: &&str| link.starts_with("#/manual") && !known.iter().any(|href| href == link);
         assert_eq!(links.into_iter().filter(is_broken).collect::<Vec<_>>(), [""; 0]);
     }
 }

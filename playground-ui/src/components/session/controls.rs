@@ -121,6 +121,9 @@ impl SessionControls {
             ViewerIntent::CloseEditor => {
                 self.editor.borrow_mut().iter_mut().for_each(|editor| editor.is_open = false)
             }
+            ViewerIntent::CopyLink if self.route == Route::MakeDemo => {
+                self.session.send(SessionCommand::Confirm(status::PUBLISH_FIRST))
+            }
             ViewerIntent::CopyLink => self.copy_link(),
             ViewerIntent::Present(is_presenting) => {
                 self.session.player.pause();
