@@ -2,9 +2,9 @@
 // `node bench.mjs` builds what it needs and prints a table. Every search runs in a new process, breadth first, in one
 // thread and without reductions, and all of them must report the same counts.
 //
-// Our models pack their states and cache their handlers, and Stateright's examples don't. `--same-model` adds a column
-// without that advantage: Stateright's own examples in our search. `--rounds=N` replaces the best of three.
-// One smaller difference remains: our search stops evaluating a `Sometimes` property after its first example.
+// Only Stateright's own examples in our search are compared with it. Our models pack their states and cache their
+// handlers, so their rates have no ratio. `--rounds=N` replaces the best of three.
+// One difference remains: our search stops evaluating a `Sometimes` property after its first example.
 
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -31,13 +31,10 @@ const MODELS = [
 // The first column is the baseline. `goal` is the ratio to it that a column should reach.
 const COLUMNS = [
   { name: "Stateright", command: (index) => [NATIVE, "stateright", ...MODELS[index].example] },
-  { name: "ours, native", goal: 2, command: (index) => [NATIVE, "ours", `${index}`] },
-  { name: "ours, WebAssembly", goal: 1, command: (index) => [process.execPath, SCRIPT, `--wasm=${index}`] },
+  { name: "their model, our search", goal: 1, command: (index) => [NATIVE, "adapted", ...MODELS[index].example] },
+  { name: "our model, native", command: (index) => [NATIVE, "ours", `${index}`] },
+  { name: "our model, WebAssembly", command: (index) => [process.execPath, SCRIPT, `--wasm=${index}`] },
 ];
-const SAME_MODEL = {
-  name: "their model, our search",
-  command: (index) => [NATIVE, "adapted", ...MODELS[index].example],
-};
 
 function cargo(...words) {
   // These variables would replace the WebAssembly flags in .cargo/config.toml.
@@ -101,7 +98,7 @@ function compare(columns, rounds) {
   printRow(["---", ...columns.map(() => "---")]);
   for (const [index, model] of MODELS.entries()) {
     const rates = measure(index, columns, rounds);
-    printRow([model.name, ...rates.map((rate, column) => formatRate(rate, column > 0 ? rates[0] : undefined))]);
+    printRow([model.name, ...rates.map((rate, column) => formatRate(rate, columns[column].goal ? rates[0] : undefined))]);
     for (const column of columns.filter(({ goal = 0 }, position) => rates[position] < goal * rates[0])) {
       console.error(`${model.name}: "${column.name}" misses its goal of ${column.goal} x Stateright's rate.`);
       process.exitCode = 1;
@@ -109,6 +106,7 @@ function compare(columns, rounds) {
   }
 }
 
+// Version 0.2 needed `--same-model`, so that flag is still accepted.
 const { values } = parseArgs({
   options: { "same-model": { type: "boolean" }, rounds: { type: "string", default: "3" }, wasm: { type: "string" } },
 });
@@ -116,7 +114,7 @@ if (values.wasm !== undefined) {
   console.log(JSON.stringify(await searchInWasm(Number(values.wasm))));
 } else if (/^[1-9]\d*$/.test(values.rounds)) {
   build();
-  compare(values["same-model"] ? [...COLUMNS, SAME_MODEL] : COLUMNS, Number(values.rounds));
+  compare(COLUMNS, Number(values.rounds));
 } else {
   console.error(`--rounds needs a whole number of at least 1, but got "${values.rounds}".`);
   process.exitCode = 2;

@@ -19,7 +19,8 @@ extern "C" {
     #[wasm_bindgen(js_namespace = netsplitAddress, js_name = fileUrl)]
     pub fn url(name: &str) -> String;
 
-    /// Returns what `www/start/preload.js` has loaded: the bytes of a file or a promise of them, or a promise of a module.
+    /// Returns what `www/start/preload.js` has loaded: the bytes of a file or a promise of them, a promise of a module,
+    /// or a worker.
     #[wasm_bindgen(js_name = netsplitTakePreloaded, catch)]
     fn take_preloaded(name: &str) -> Result<JsValue, JsValue>;
 }
@@ -31,6 +32,11 @@ async fn preloaded<T: JsCast>(name: &str) -> Option<T> {
         Err(value) => value,
     };
     value.dyn_into().ok()
+}
+
+/// Returns the worker that has preloaded the binary `name`, once. It reports that it is ready, as a new one does.
+pub fn started_worker(name: &str) -> Option<web_sys::Worker> {
+    take_preloaded(name).ok()?.dyn_into().ok()
 }
 
 async fn response(name: &str, cache: RequestCache) -> Result<Response, String> {

@@ -146,4 +146,17 @@ fn a_guide_can_jump_back_and_forth_in_a_long_run() {
     for index in [149, 148, 70, 3, 120, 121, 0] {
         assert_eq!(guide.text(&viewer.run, places[index], "{n1.rumor}"), index.to_string());
     }
+    // The guide must forget the future that this action replaces.
+    viewer.run.edit(places[100], |record| record.truncate(places[99])).unwrap();
+    for rumor in 101..=150 {
+        viewer.act(rumor * 200, spread(rumor + 1_000));
+    }
+    let end = viewer.watch(31_000);
+    let mut fresh = Guide::new(demo(&step("for_ms = 1")));
+    for place in places.into_iter().chain([end]) {
+        let [cached, expected] =
+            [&mut guide, &mut fresh].map(|guide| guide.text(&viewer.run, place, "{n1.rumor}"));
+        assert_eq!(cached, expected);
+    }
+    assert_eq!(guide.text(&viewer.run, end, "{n1.rumor}"), "1150");
 }

@@ -42,7 +42,8 @@ function remember(url, response) {
 // The caller gets the original response, because browsers keep compiled WebAssembly only for those.
 async function fetchAndRemember(...request) {
   const response = await nativeFetch(...request);
-  if (response.ok && (await lacks(response.url))) remember(response.url, response.clone());
+  const copy = response.ok && response.clone();
+  if (copy) lacks(copy.url).then((isMissing) => (isMissing ? remember(copy.url, copy) : copy.body?.cancel())).catch(() => {});
   return response;
 }
 

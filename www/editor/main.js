@@ -114,6 +114,12 @@ function extensions(options, dark) {
   ];
 }
 
+// The app sets every property when it opens an editor, and each update takes milliseconds.
+function onceNotEmpty(set) {
+  let isNeeded = false;
+  return (items) => (isNeeded ||= items.length > 0) && set(items);
+}
+
 // See `EditorConfig` and `EditorEvent` in playground-ui/src/editor.rs for the shapes of `config` and the events.
 function create(host, config, onEvent) {
   const options = { ...config, onEvent };
@@ -130,9 +136,11 @@ function create(host, config, onEvent) {
       const changes = { from: 0, to: view.state.doc.length, insert: text };
       view.dispatch({ changes, userEvent: "input.replace" });
     },
-    setDark: (isDark) => view.dispatch({ effects: dark.reconfigure(EditorView.darkTheme.of(isDark)) }),
-    setMarks: (marks) => view.dispatch(showMarks(view.state, marks)),
-    setTrace: (lines) => view.dispatch(showTrace(view.state, lines)),
+    setDark(isDark) {
+      if (isDark !== view.state.facet(EditorView.darkTheme)) view.dispatch({ effects: dark.reconfigure(EditorView.darkTheme.of(isDark)) });
+    },
+    setMarks: onceNotEmpty((marks) => view.dispatch(showMarks(view.state, marks))),
+    setTrace: onceNotEmpty((lines) => view.dispatch(showTrace(view.state, lines))),
     goTo(number) {
       const line = view.state.doc.line(Math.min(Math.max(number, 1), view.state.doc.lines));
       const effects = EditorView.scrollIntoView(line.from, { y: "center" });

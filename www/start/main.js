@@ -30,6 +30,12 @@ async function importGlue() {
   });
 }
 
+// The sandbox has no still that could list its files.
+function filesOfPage() {
+  if (fragment() === "#/sandbox") return ["netsplit-live-worker_bg.wasm"];
+  return document.getElementById("still")?.dataset.files.split(" ") ?? [];
+}
+
 function failureKind(error) {
   if (error instanceof FetchError) return "fetch";
   if (error instanceof WebAssembly.CompileError || error instanceof SyntaxError) return "old";
@@ -37,9 +43,7 @@ function failureKind(error) {
 }
 
 try {
-  const parts = Promise.all([importGlue(), compileInWorker(assetUrl("wasm")).catch(fetchWasm)]);
-  preload(document.getElementById("still")?.dataset.files.match(/\S+/g) ?? []);
-  const [glue, wasm] = await parts;
+  const [, glue, wasm] = await Promise.all([preload(filesOfPage()), importGlue(), compileInWorker(assetUrl("wasm")).catch(fetchWasm)]);
   await glue.default({ module_or_path: wasm });
   dispatchEvent(new CustomEvent("netsplit-started"));
 } catch (error) {

@@ -6,11 +6,11 @@ mod markup;
 
 use catalog::PageCard;
 use live::LiveSimulator;
-use markup::{escape, folder, map_attribute, map_tags};
+use markup::{folder, map_attribute, map_tags};
 use picture::{DrawingOptions, draw_picture};
 use playground_ui::{PageSource, RenderedPage, render_page};
 use protocol::{Request, Response};
-use publish::{MANIFEST, PAGE_TEMPLATE, START_PAGE, SiteFile};
+use publish::{MANIFEST, PAGE_TEMPLATE, START_PAGE, SiteFile, escape};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -2,10 +2,6 @@
 
 const DESCRIPTION_CHARS_MAX: usize = 200;
 
-pub fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
-}
-
 /// Replaces each tag, without its brackets.
 pub fn map_tags(html: &str, change: impl Fn(&str) -> String) -> String {
     let part = |part: &str| {

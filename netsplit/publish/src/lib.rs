@@ -68,7 +68,7 @@ pub fn template_paths(template: &str) -> impl Iterator<Item = &str> {
 /// Returns a page that opens at `route`, such as `demo/gossip?step=2`. Each file must be compressed with [`gzip`].
 #[must_use]
 pub fn single_page(template: &str, route: &str, files: &[SiteFile]) -> String {
-    let route = route.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
+    let route = escape(route);
     let mut parts = template.split(FILE_SLOT);
     let mut html =
         parts.next().unwrap_or_default().replacen(ROUTE_SLOT, &format!("data-route=\"#/{route}\""), 1);
@@ -76,6 +76,12 @@ pub fn single_page(template: &str, route: &str, files: &[SiteFile]) -> String {
         html.extend([FILE_SLOT, path, "\">", &Base64::encode_string(bytes), "</script>\n"]);
     }
     html + parts.last().and_then(|last| last.split_once("</script>")).map_or("", |(_, end)| end)
+}
+
+/// The result can be the text of an HTML element, or an attribute's value in double quotes.
+#[must_use]
+pub fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 #[must_use]

@@ -47,7 +47,7 @@ fn a_single_file_has_its_route_and_the_files_of_the_site() {
     folder.expect("single gossip?a=\"&b=<p> --from built", 0, "opens at demo/gossip");
     let html = folder.read("netsplit-gossip.html");
     assert!(
-        html.contains("\"#/demo/gossip?a=&quot;&amp;b=&lt;p>\"") && html.contains(">cGFja2Vk<"),
+        html.contains("\"#/demo/gossip?a=&quot;&amp;b=&lt;p&gt;\"") && html.contains(">cGFja2Vk<"),
         "{html}"
     );
     folder.expect("single tracks/03-gossip/ --from built --out week.html", 0, "opens at 03-gossip.");

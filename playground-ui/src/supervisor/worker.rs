@@ -13,27 +13,7 @@ use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 use web_sys::{Blob, BlobPropertyBag, ErrorEvent, MessageEvent, Url, Worker};
 use yew::Callback;
 
-/// This script is appended to the glue script. The first message is the module, and all later ones are
-/// requests. It posts a [`WorkerStatus`] after each request. After a crash, the instance is never used again.
-const BOOTSTRAP: &str = r#"
-self.onmessage = async ({ data: module }) => {
-  const reportCrash = (error) => self.postMessage({ crashed: String(error) });
-  try {
-    const exports = await wasm_bindgen({ module_or_path: module });
-    self.onmessage = async ({ data }) => {
-      try {
-        if (Array.isArray(data)) await netsplitModules.handleRequest(exports, data);
-        else wasm_bindgen.handleRequest(data);
-        self.postMessage({ finished: exports.memory.buffer.byteLength });
-      } catch (error) {
-        reportCrash(error);
-      }
-    };
-  } catch (error) {
-    reportCrash(error);
-  }
-};
-"#;
+const BOOTSTRAP: &str = include_str!("../../../www/worker/bootstrap.js");
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -46,13 +26,14 @@ enum WorkerStatus {
 
 /// The script and the compiled module that all workers share.
 pub struct WorkerCode {
+    name: &'static str,
     script_url: String,
     module: js_sys::WebAssembly::Module,
 }
 
 impl WorkerCode {
     /// Fetches the wasm-bindgen glue script and the module of the worker binary `name`.
-    pub async fn load(name: &str) -> Result<Self, String> {
+    pub async fn load(name: &'static str) -> Result<Self, String> {
         let (glue_path, module_path) = (format!("{name}.js"), format!("{name}_bg.wasm"));
         // A promise runs on its own, so both files download at the same time.
         let glue = future_to_promise(async move { Ok(fetch::text(&glue_path).await?.into()) });
@@ -65,7 +46,16 @@ impl WorkerCode {
         let blob = Blob::new_with_str_sequence_and_options(&parts, &options)
             .map_err(|error| error_message(&error))?;
         let script_url = Url::create_object_url_with_blob(&blob).map_err(|error| error_message(&error))?;
-        Ok(Self { script_url, module })
+        Ok(Self { name, script_url, module })
+    }
+
+    fn start(&self) -> Result<Worker, JsValue> {
+        if let Some(worker) = fetch::started_worker(self.name) {
+            return Ok(worker);
+        }
+        let worker = Worker::new(&self.script_url)?;
+        worker.post_message(&self.module)?;
+        Ok(worker)
     }
 }
 
@@ -83,7 +73,7 @@ impl WorkerHandle {
         generation: Generation,
         on_input: Callback<SupervisorInput>,
     ) -> Result<Self, String> {
-        let worker = Worker::new(&code.script_url).map_err(|error| error_message(&error))?;
+        let worker = code.start().map_err(|error| error_message(&error))?;
         let on_message = {
             let on_input = on_input.clone();
             Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
@@ -96,7 +86,6 @@ impl WorkerHandle {
         });
         worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
-        worker.post_message(&code.module).map_err(|error| error_message(&error))?;
         Ok(Self { worker, modules: Rc::default(), _on_message: on_message, _on_error: on_error })
     }
 

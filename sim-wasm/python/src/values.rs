@@ -11,30 +11,32 @@ use trace::Value;
 
 pub fn to_python(value: &Value) -> MontyObject {
     let mut graph = MontyGraph::with_capacity(value.count() * 2);
-    let root = push_value(value, &mut graph);
+    let root = push_value(value.clone(), &mut graph);
     object_from_graph(graph, root).expect("the graph has its root")
 }
 
-pub fn to_python_tuple(values: &[Value]) -> MontyObject {
+pub fn to_python_tuple<const N: usize>(values: [Value; N]) -> MontyObject {
     let mut graph = MontyGraph::with_capacity(values.iter().map(Value::count).sum::<usize>() * 2);
-    let items = values.iter().map(|value| push_value(value, &mut graph)).collect();
+    let items = values.into_iter().map(|value| push_value(value, &mut graph)).collect();
     let root = graph.push(MontyNode::Tuple(items));
     object_from_graph(graph, root).expect("the graph has its root")
 }
 
 /// The constructors of `MontyObject` would copy each value once per level of nesting.
-fn push_value(value: &Value, graph: &mut MontyGraph) -> NodeId {
+fn push_value(value: Value, graph: &mut MontyGraph) -> NodeId {
     let node = match value {
         Value::Null => MontyNode::None,
-        Value::Bool(bool) => MontyNode::Bool(*bool),
-        Value::Int(int) => MontyNode::Int(*int),
-        Value::Float(float) => MontyNode::Float(*float),
-        Value::Text(text) => MontyNode::String(text.clone()),
-        Value::List(items) => MontyNode::List(items.iter().map(|item| push_value(item, graph)).collect()),
+        Value::Bool(bool) => MontyNode::Bool(bool),
+        Value::Int(int) => MontyNode::Int(int),
+        Value::Float(float) => MontyNode::Float(float),
+        Value::Text(text) => MontyNode::String(text),
+        Value::List(items) => {
+            MontyNode::List(items.into_iter().map(|item| push_value(item, graph)).collect())
+        }
         Value::Map(pairs) => MontyNode::Dict(
             pairs
-                .iter()
-                .map(|(key, value)| (graph.push(MontyNode::String(key.clone())), push_value(value, graph)))
+                .into_iter()
+                .map(|(key, value)| (graph.push(MontyNode::String(key)), push_value(value, graph)))
                 .collect(),
         ),
     };

@@ -18,7 +18,7 @@ const CHECKPOINT_EVENTS: usize = 4_096;
 #[derive(Debug)]
 pub struct Guide {
     demo: Rc<Demo>,
-    rewinds: u32,
+    rewinds: usize,
     cursor: DemoFacts,
     /// The facts after each multiple of [`CHECKPOINT_EVENTS`], starting at 0.
     checkpoints: Vec<DemoFacts>,
@@ -193,8 +193,9 @@ impl Guide {
 
     /// Brings the cache in line with the run and its record.
     fn refresh(&mut self, run: &LiveRun) {
-        if self.rewinds != run.rewinds() {
-            *self = Self { rewinds: run.rewinds(), ..Self::new(Rc::clone(&self.demo)) };
+        if let Some(kept) = run.events_kept_since(self.rewinds) {
+            self.checkpoints.retain(|facts| facts.event_count < kept);
+            (self.rewinds, self.cursor, self.started) = (run.rewinds(), DemoFacts::default(), Vec::new());
         }
         let starts = &run.record().steps;
         let valid =

@@ -3,6 +3,7 @@
 
 use crate::strings::{NAME, embed as texts};
 use crate::view::{on_site, parameter};
+use publish::escape;
 
 pub struct EmbedSnippet<'a> {
     /// The address of the page, without parameters.
@@ -49,10 +50,6 @@ impl EmbedSnippet<'_> {
     fn link(&self) -> String {
         format!("<a href=\"{}\">{}</a>", escape(&on_site(&self.address())), escape(&texts::link(self.title)))
     }
-}
-
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
 #[cfg(test)]

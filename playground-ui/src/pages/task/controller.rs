@@ -46,10 +46,11 @@ pub struct TaskController {
 struct SubmittedJobs {
     run: Option<JobId>,
     others: Vec<JobId>,
+    is_listing: bool,
 }
 
 fn cancel_all(jobs: &RefCell<SubmittedJobs>, supervisor: Option<&Supervisor>) {
-    let SubmittedJobs { run, others } = jobs.take();
+    let SubmittedJobs { run, others, .. } = jobs.take();
     for job in run.into_iter().chain(others) {
         supervisor.inspect(|supervisor| supervisor.cancel(job));
     }
@@ -157,8 +158,7 @@ fn use_scenario_list(
     let (task, dispatch) = (Rc::clone(task), state.dispatcher());
     use_effect_with(state.stage, move |_| {
         if let Some(supervisor) = &supervisor {
-            let job = request_scenario_list(supervisor, task.spec(), dispatch);
-            jobs.borrow_mut().others.push(job);
+            request_scenario_list(supervisor, task.spec(), dispatch, &jobs);
         }
         move || cancel_all(&jobs, supervisor.as_ref())
     });
@@ -168,9 +168,16 @@ fn request_scenario_list(
     supervisor: &Supervisor,
     spec: TaskSpec,
     dispatch: UseReducerDispatcher<TaskState>,
-) -> JobId {
-    let on_update = Callback::from(move |update| dispatch.dispatch(TaskAction::ListUpdate(update)));
-    supervisor.submit(&Request::List { spec }, on_update)
+    jobs: &Rc<RefCell<SubmittedJobs>>,
+) {
+    let pending = Rc::clone(jobs);
+    let on_update = Callback::from(move |update| {
+        pending.borrow_mut().is_listing = !matches!(update, JobUpdate::Finished(_));
+        dispatch.dispatch(TaskAction::ListUpdate(update));
+    });
+    jobs.borrow_mut().is_listing = true;
+    let job = supervisor.submit(&Request::List { spec }, on_update);
+    jobs.borrow_mut().others.push(job);
 }
 
 /// Saves which task was opened last, and its best results. The editor pane saves the program. Returns the best results
@@ -198,10 +205,9 @@ fn run_callback(
         if state.runs.is_busy() {
             return;
         }
-        if state.runs.scenarios.is_empty() {
+        if state.runs.scenarios.is_empty() && !jobs.borrow().is_listing {
             // The simulator may have failed to load when the page was opened.
-            let job = request_scenario_list(supervisor, task.spec(), state.dispatcher());
-            jobs.borrow_mut().others.push(job);
+            request_scenario_list(supervisor, task.spec(), state.dispatcher(), &jobs);
         }
         let request = Request::Judge {
             spec: config.spec(&task),

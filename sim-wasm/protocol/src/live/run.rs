@@ -28,7 +28,8 @@ pub struct LiveRun {
     revision: u32,
     is_current: bool,
     known_until: Time,
-    rewinds: u32,
+    /// The number of events that each rewind has left unchanged, together with their views.
+    rewinds: Vec<usize>,
     latest_views: CurrentViews,
     chunk_digests: Vec<Digest>,
 }
@@ -78,7 +79,7 @@ impl LiveRun {
             revision: 0,
             is_current: false,
             known_until: Time::ZERO,
-            rewinds: 0,
+            rewinds: Vec::new(),
             latest_views: CurrentViews::default(),
             chunk_digests: Vec::new(),
         }
@@ -103,8 +104,14 @@ impl LiveRun {
 
     /// Counts the slices that replaced earlier events. Anything derived from the trace is stale once this grows.
     #[must_use]
-    pub const fn rewinds(&self) -> u32 {
-        self.rewinds
+    pub const fn rewinds(&self) -> usize {
+        self.rewinds.len()
+    }
+
+    /// Returns how many events have stayed the same since there were `rewinds` rewinds, or `None` if all have.
+    #[must_use]
+    pub fn events_kept_since(&self, rewinds: usize) -> Option<usize> {
+        self.rewinds.iter().skip(rewinds).copied().min()
     }
 
     /// Returns the actions that were impossible at their place.
@@ -229,7 +236,7 @@ impl LiveRun {
         if events == 0 {
             self.trace.processes = self.record.setup.processes();
         }
-        self.rewinds += 1;
+        self.rewinds.push(self.views.get(views).map_or(events, |view| view.event.index().min(events)));
         self.trace.events.truncate(events);
         self.chunk_digests.truncate(events / CHUNK_LEN);
         self.views.truncate(views);

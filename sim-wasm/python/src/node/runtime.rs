@@ -209,7 +209,7 @@ impl NodeRuntime {
 
     fn assign_job(&mut self, job: HandlerJob) -> HostResponse {
         self.job_count += 1;
-        HostResponse::Value(to_python_tuple(&[
+        HostResponse::Value(to_python_tuple([
             Value::text(job.kind),
             job.key,
             job.argument,

@@ -1,0 +1,14 @@
+// Bundles the page's scripts into www/generated.
+
+import { buildSync } from "esbuild";
+
+// With this first line, Chromium compiles a script while it downloads, instead of piece by piece on the page's thread.
+const COMPILE_HINT = { js: "//# allFunctionsCalledOnLoad" };
+
+const BUNDLES = [
+  { entryPoints: { boot: "www/boot/main.js" }, target: "es5", banner: COMPILE_HINT },
+  { entryPoints: { browser: "www/browser/main.js", start: "www/start/main.js", editor: "www/editor/main.js" }, format: "esm", banner: COMPILE_HINT },
+  { entryPoints: { ruff: "www/editor/ruff-worker.js" }, logOverride: { "empty-import-meta": "silent" } },
+];
+
+for (const options of BUNDLES) buildSync({ bundle: true, minify: true, target: "es2022", outdir: "www/generated", ...options });
