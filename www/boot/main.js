@@ -123,7 +123,10 @@ function watchForTraps() {
 function scheduleSlowNotice() {
   setTimeout(function () {
     var status = document.getElementById("boot-status");
-    if (!started && status) status.textContent = "Still loading. Your connection seems to be slow…";
+    if (started || !status) return;
+    status.textContent = "Still loading. Your connection seems to be slow…";
+    // A still hides the loading screen.
+    if (document.documentElement.hasAttribute("data-still")) document.getElementById("still").appendChild(status);
   }, SLOW_AFTER_MS);
 }
 

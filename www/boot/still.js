@@ -4,7 +4,7 @@ import { build, fileUrl, folderOf, fragment, ownRoute, parameter, root, routeOf 
 
 var PANE_SIZES = ["lesson-width", "run-width", "results-height"];
 // With these parameters, the app shows something else than the still does.
-var OTHER_CONTENT = /[?&](failure|session|stage|step|term)=|[?&](view=present|controls=none)/;
+var OTHER_CONTENT = /[?&](failure|session|term)=|[?&](view=present|controls=none)/;
 
 var html = document.documentElement;
 
@@ -21,13 +21,23 @@ export function applySettings() {
   var theme = parameter("theme") || setting("theme");
   var isDark = theme === "dark" || (theme !== "light" && matchMedia("(prefers-color-scheme: dark)").matches);
   html.setAttribute("data-theme", isDark ? "dark" : "light");
-  if (routeOf(fragment()) === ownRoute && !parameter("view")) reveal(false);
+  if (routeOf(fragment()) === ownRoute && !parameter("view")) reveal();
 }
 
-// Any embed of a demo begins with its nodes, but not always with the first step.
-function reveal(isDemoEmbed) {
-  var isExact = !OTHER_CONTENT.test(fragment());
-  if (!isExact && !isDemoEmbed) return;
+// An embed of a demo or a project has a still for each step or stage. All other addresses have one for the first.
+function embedKind() {
+  return parameter("view") === "embed" && (/^#\/(demo|projects)\//.exec(fragment()) || [])[1];
+}
+
+function stillName() {
+  var number = parameter(embedKind() === "demo" ? "step" : "stage");
+  return embedKind() ? "embed-" + (/^[1-9]\d?$/.test(number) ? number : 1) + ".html" : "index.html";
+}
+
+// Any embed of a demo shows at least its nodes.
+function reveal() {
+  var isExact = !OTHER_CONTENT.test(fragment()) && (embedKind() || !(parameter("step") || parameter("stage")));
+  if (!isExact && embedKind() !== "demo") return;
   html.setAttribute("data-still", isExact ? "exact" : "picture");
   PANE_SIZES.forEach(function (name) {
     if (setting(name)) html.style.setProperty("--" + name, setting(name) + "px");
@@ -43,9 +53,8 @@ function insert(page) {
 // Fetches the still if this document has another one. `parsed` and the result are promises.
 export function loadStill(parsed) {
   var route = routeOf(fragment());
-  var isDemoEmbed = parameter("view") === "embed" && fragment().indexOf("#/demo/") === 0;
   if (ownRoute === null || (route === ownRoute && !parameter("view"))) return parsed;
-  var download = route === undefined ? "" : fetch(fileUrl(folderOf(route) + (isDemoEmbed ? "embed.html" : "index.html")))
+  var download = route === undefined ? "" : fetch(fileUrl(folderOf(route) + stillName()))
     .then(function (response) { return response.text(); })
     .catch(function () { return ""; });
   return parsed.then(function () {
@@ -54,7 +63,7 @@ export function loadStill(parsed) {
   }).then(function (page) {
     if (!document.getElementById("boot-state") || route !== routeOf(fragment())) return;
     insert(page);
-    if (document.getElementById("still")) reveal(isDemoEmbed);
+    if (document.getElementById("still")) reveal();
     var section = document.getElementById("?at=" + parameter("at"));
     if (section) section.scrollIntoView();
     if (html.hasAttribute("data-still")) dispatchEvent(new Event("netsplit-still"));

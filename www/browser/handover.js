@@ -4,6 +4,7 @@ const html = document.documentElement;
 const app = document.getElementById("app");
 // A download that hangs must not keep the visitor from the rest of the app.
 const WAIT_MS_MAX = 5_000;
+const GLIDE = { duration: 300, easing: "ease-in-out" };
 
 const isComplete = () =>
   app.querySelector(".notice.is-error") ?? (app.querySelector("h1") && !app.querySelector(".session-busy, [data-drawn=false]"));
@@ -30,11 +31,30 @@ function copyPlace(still) {
   if (still.contains(document.activeElement)) counterpart(still, document.activeElement)?.focus({ preventScroll: true });
 }
 
+function shownParts(root) {
+  const scenes = [...root.querySelectorAll(".cluster-scene")].filter((scene) => scene.offsetWidth);
+  return scenes.flatMap((scene) => [...scene.querySelectorAll(".glyph, .drawing-content")]);
+}
+
+// The still's cluster was drawn for a likely size. At another size, its nodes glide to their places.
+function glideCluster(still) {
+  const [before, after] = [shownParts(still), shownParts(app)];
+  const moves = after.slice(0, before.length).flatMap((part, index) => {
+    const [from, to] = [before[index].getScreenCTM(), part.getScreenCTM()];
+    const hasMoved = part.dataset.process === before[index].dataset.process && Math.hypot(from.e - to.e, from.f - to.f) > 1;
+    return hasMoved ? [[part, `${(from.e - to.e) / to.a}px ${(from.f - to.f) / to.d}px`]] : [];
+  });
+  for (const [part, start] of moves) part.animate({ translate: [start, "0 0"] }, GLIDE);
+  if (!moves.some(([part]) => part.dataset.process)) return;
+  for (const lines of app.querySelectorAll(".stage > svg > path")) lines.animate([{ opacity: 0 }, { opacity: 0, offset: 0.8 }], GLIDE);
+}
+
 function handOver(deadline) {
   const still = document.getElementById("still");
   if (still && "still" in html.dataset) {
     if (!isComplete() && performance.now() < deadline) return requestAnimationFrame(() => handOver(deadline));
     copyPlace(still);
+    if (!matchMedia("(prefers-reduced-motion: reduce)").matches) glideCluster(still);
   }
   still?.remove();
   html.removeAttribute("data-still");

@@ -4,7 +4,7 @@ use playground_ui::{FIXED_ROUTES, Route};
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use trace::{Digest, Value};
-use tracks::demo::{DEMO_INDEX_NAME, DemoCard};
+use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, demo_pack_name};
 use tracks::manual::{MANUAL_NAME, Manual};
 use tracks::{Course, INDEX_NAME, PACKS_FOLDER, Task, TrackPack, pack_name};
 
@@ -16,6 +16,8 @@ pub struct PageCard {
     pub picture: Option<Value>,
     /// A tool shows only what its address or the visitor gives it, so its page is empty.
     pub is_tool: bool,
+    /// The number of a demo's steps or a project's stages. An embed can open at each of them.
+    pub embeds: usize,
 }
 
 impl PageCard {
@@ -45,9 +47,10 @@ pub fn read(files: &BTreeMap<String, Vec<u8>>) -> Result<BTreeMap<String, PageCa
         pages.insert(card.slug, PageCard { picture, ..PageCard::default() });
     }
     for DemoCard { slug, summary, thumbnail, .. } in demos {
+        let embeds = pack::<Demo>(files, &demo_pack_name(&slug))?.steps.len().max(1);
         pages.insert(
             format!("demo/{slug}"),
-            PageCard { summary: Some(summary), picture: thumbnail, is_tool: false },
+            PageCard { summary: Some(summary), picture: thumbnail, is_tool: false, embeds },
         );
     }
     for chapter in
@@ -75,5 +78,6 @@ fn task_card(task: &Task, of_track: Option<&Value>) -> PageCard {
         .case
         .as_ref()
         .map(|case| &case.summary));
-    PageCard { summary: summary.cloned(), picture: figure.or(of_track).cloned(), is_tool: false }
+    let embeds = task.card.project.as_ref().map_or(0, |project| project.stages.len());
+    PageCard { summary: summary.cloned(), picture: figure.or(of_track).cloned(), is_tool: false, embeds }
 }

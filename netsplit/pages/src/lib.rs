@@ -16,7 +16,6 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const SITEMAP: &str = "sitemap.xml";
-const EMBED_PAGE: &str = "embed.html";
 /// The preview of a page that has no picture. `www/previews.mjs` draws it.
 const SITE_PREVIEW: &str = "previews/netsplit";
 
@@ -43,13 +42,22 @@ pub fn listed_paths(manifest: &str) -> Vec<String> {
     let manifest: serde_json::Value = serde_json::from_str(manifest).unwrap_or_default();
     let routes = manifest["pages"].as_array().into_iter().flatten().filter_map(serde_json::Value::as_str);
     let is_inside = |route: &&str| !route.starts_with('/') && !route.contains(['.', '\\', ':']);
-    routes.filter(is_inside).flat_map(paths_of).collect()
+    let embeds = |route| manifest["embeds"].get(route).and_then(|count| u8::try_from(count.as_u64()?).ok());
+    routes.filter(is_inside).flat_map(|route| paths_of(route, embeds(route).map_or(0, usize::from))).collect()
 }
 
-fn paths_of(route: &str) -> impl Iterator<Item = String> {
-    let other =
-        if route.is_empty() { Some(SITEMAP) } else { route.starts_with("demo/").then_some(EMBED_PAGE) };
-    [START_PAGE].into_iter().chain(other).map(move |name| folder(route) + name)
+fn paths_of(route: &str, embeds: usize) -> impl Iterator<Item = String> {
+    let names = [START_PAGE].into_iter().chain(route.is_empty().then_some(SITEMAP)).map(str::to_owned);
+    names.chain((1..=embeds).map(embed_page)).map(move |name| folder(route) + &name)
+}
+
+/// `www/boot/still.js` fetches this file.
+fn embed_page(number: usize) -> String {
+    format!("embed-{number}.html")
+}
+
+fn is_demo(route: &str) -> bool {
+    route.starts_with("demo/")
 }
 
 struct PackedSite {
@@ -131,7 +139,11 @@ impl SitePages {
     /// Returns all pages, the sitemap and the new manifest.
     #[must_use]
     pub fn files(&self) -> Vec<SiteFile> {
-        let paths = self.cards.keys().flat_map(|route| paths_of(route)).chain([MANIFEST.to_owned()]);
+        let paths = self
+            .cards
+            .iter()
+            .flat_map(|(route, card)| paths_of(route, card.embeds))
+            .chain([MANIFEST.to_owned()]);
         paths.filter_map(|path| self.file(&path).map(|content| (path, content))).collect()
     }
 
@@ -143,12 +155,15 @@ impl SitePages {
             ("", MANIFEST) => {
                 let mut manifest = self.manifest.clone();
                 manifest["pages"] = self.cards.keys().cloned().collect();
+                let embeds = self.cards.iter().map(|(route, card)| (route, card.embeds));
+                manifest["embeds"] = embeds.filter(|(_, count)| *count > 0).collect();
                 manifest.to_string()
             }
-            (route, name @ (START_PAGE | EMBED_PAGE)) => {
-                self.page(route, self.cards.get(route)?, name == EMBED_PAGE)
+            (route, START_PAGE) => self.page(route, self.cards.get(route)?, None),
+            (route, name) => {
+                let card = self.cards.get(route)?;
+                self.page(route, card, Some((1..=card.embeds).find(|number| embed_page(*number) == name)?))
             }
-            _ => return None,
         };
         Some(text.into_bytes())
     }
@@ -164,12 +179,38 @@ impl SitePages {
         )
     }
 
-    fn page(&self, route: &str, card: &PageCard, is_embed: bool) -> String {
-        let root = if route.is_empty() { "./".to_owned() } else { "../".repeat(route.split('/').count()) };
+    /// `embed` is the step or the stage at which an embed opens.
+    fn render(&self, route: &str, embed: Option<usize>) -> RenderedPage {
         self.site.simulator.take();
-        let fragment = format!("#/{route}{}", if is_embed { "?view=embed" } else { "" });
-        let page =
-            if card.is_tool { RenderedPage::default() } else { render_page(&fragment, self.site.clone()) };
+        let part = if is_demo(route) { "step" } else { "stage" };
+        let query = embed.map(|number| format!("?view=embed&{part}={number}")).unwrap_or_default();
+        render_page(&format!("#/{route}{query}"), self.site.clone())
+    }
+
+    /// A reader without JavaScript can't play a demo, and gets its steps and its key moment instead.
+    fn demo_in_words(&self, (route, root): (&str, &str), card: &PageCard) -> String {
+        let mut steps: Vec<_> = (1..=card.embeds)
+            .filter_map(|number| markup::step_item(&self.render(route, Some(number)).html))
+            .collect();
+        steps.dedup();
+        let image = card.preview().zip(card.picture.as_ref()).map(|(path, data)| {
+            let text = escape(&draw_picture(data, &DrawingOptions::default()).to_text());
+            format!("<img src=\"{root}{path}.png\" alt=\"{text}\">")
+        });
+        let (summary, steps, image) =
+            (escape(card.summary.as_deref().unwrap_or_default()), steps.concat(), image.unwrap_or_default());
+        format!(
+            "<noscript><article class=\"prose demo-text\"><h2>{summary}</h2><ol>{steps}</ol>{image}</article></noscript>"
+        )
+    }
+
+    fn page(&self, route: &str, card: &PageCard, embed: Option<usize>) -> String {
+        let root = if route.is_empty() { "./".to_owned() } else { "../".repeat(route.split('/').count()) };
+        let mut page = if card.is_tool { RenderedPage::default() } else { self.render(route, embed) };
+        if is_demo(route) && embed.is_none() {
+            page.html =
+                page.html.replacen("</main>", &(self.demo_in_words((route, &root), card) + "</main>"), 1);
+        }
         let from_root = |path: &str| Some(root.clone() + path.trim_start_matches("./"));
         let frame = map_tags(&self.template, |tag| {
             map_attribute(&map_attribute(tag, "href", from_root), "src", from_root)
@@ -182,7 +223,7 @@ impl SitePages {
         let html = self.with_head(&frame, (route, &root), card, &page);
         let html = html.replacen("<html", &format!("<html data-page=\"{}\"", escape(route)), 1);
         let html = if card.is_tool { html } else { html.replacen("</body>", &still, 1) };
-        if card.is_tool || is_embed {
+        if card.is_tool || embed.is_some() {
             html.replacen("</head>", "<meta name=\"robots\" content=\"noindex\">\n</head>", 1)
         } else {
             html
@@ -245,7 +286,9 @@ mod tests {
 
     #[test]
     fn a_manifest_names_no_file_outside_its_site() {
-        let paths = listed_paths(r#"{"pages": ["demo/a", "../blog", "/srv", "C:"]}"#);
-        assert_eq!(paths, ["demo/a/index.html", "demo/a/embed.html"]);
+        let paths = listed_paths(
+            r#"{"pages": ["demo/a", "../blog", "/srv", "C:"], "embeds": {"demo/a": 1, "/srv": 1}}"#,
+        );
+        assert_eq!(paths, ["demo/a/index.html", "demo/a/embed-1.html"]);
     }
 }

@@ -62,6 +62,12 @@ pub fn description(html: &str) -> Option<String> {
     Some(description.trim().replace('"', "&quot;"))
 }
 
+/// Returns the text of a demo's open step as an item of a list.
+pub fn step_item(html: &str) -> Option<String> {
+    let (_, rest) = html.split_once("<p class=\"guide-text\">")?;
+    Some(format!("<li>{}</li>", rest.split_once("</p>")?.0))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

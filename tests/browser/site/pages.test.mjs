@@ -52,6 +52,9 @@ test("without JavaScript, a reader gets from a track to a lesson with its figure
   await page.goto(`${site.url}projects/broadcast/`);
   await link(page, "Partitions").click();
   await expect(page.locator("h2:has(a[name='?stage=3'])")).toBeInViewport();
+  await page.goto(`${site.url}demo/raft-election/`);
+  await expect(page.locator(".demo-text li")).toHaveCount(6);
+  await expect(page.locator(".demo-text img")).toHaveJSProperty("naturalWidth", 1200);
 }, { ...STILLS, javaScriptEnabled: false });
 
 const PLACES = [[`${LESSON}/`, ".lesson h2"], [`#/${LESSON}`, ".lesson h2"], ["manual/cluster/", "article h2"], ["16-indexes/", "main h2"], ["", "main h2"]];
@@ -123,6 +126,56 @@ test("an embed shows its cluster before any WebAssembly, and loads only its demo
   const large = site.requests.filter((path) => /\.(wasm|pack)$|editor/.test(path));
   expect(large.sort()).toEqual(["/generated/packs/demo-raft-election.pack", "/netsplit-home-worker_bg.wasm", "/netsplit-player_bg.wasm"]);
 }, { ...STILLS, ...ARTICLE });
+
+for (const [address, selector] of [["demo/raft-election?step=3", ".guide-body"], ["projects/broadcast?stage=2", ".lesson .prose"]]) {
+  test(`an embed of ${address} has the app's text before any WebAssembly`, async ({ page, open }) => {
+    const release = await holdWebAssembly(page);
+    await open(`#/${address}&view=embed`);
+    const text = page.locator(selector).first();
+    await expect(text).toBeVisible();
+    const before = await text.textContent();
+    release();
+    await handedOver(page);
+    await expect(text).toHaveText(before);
+  }, STILLS);
+}
+
+test("at an unusual size, the app's nodes start where those of the page were", async ({ page, open }) => {
+  const release = await holdWebAssembly(page);
+  await open("#/demo/raft-election?view=embed");
+  const centre = async () => {
+    const { x, y, width, height } = await page.locator(".stage [data-process=n1] .glyph-body").first().boundingBox();
+    return [x + width / 2, y + height / 2];
+  };
+  await page.locator(".guide-text").waitFor();
+  const [x, y] = await centre();
+  const distance = () => centre().then((now) => Math.hypot(now[0] - x, now[1] - y));
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Animation.setPlaybackRate", { playbackRate: 0 });
+  release();
+  await handedOver(page);
+  expect(await distance()).toBeLessThan(2);
+  await devtools.send("Animation.setPlaybackRate", { playbackRate: 1 });
+  await expect.poll(distance).toBeGreaterThan(10);
+}, { ...STILLS, viewport: { width: 900, height: 600 }, reducedMotion: "no-preference" });
+
+test("on a slow connection, a lesson says why its buttons wait", async ({ page, open }) => {
+  await page.clock.install();
+  const release = await holdWebAssembly(page);
+  await open(`${LESSON}/`);
+  await page.clock.fastForward(11_000);
+  await expect(page.locator("#still").getByText("Still loading")).toBeInViewport();
+  release();
+  await expect(page.getByText("Still loading")).toHaveCount(0);
+}, STILLS);
+
+test("the worker that has loaded the simulator also runs the first program", async ({ page, open }) => {
+  await open("01-messages/echo/");
+  await page.locator("[data-scenario]").first().waitFor();
+  await run(page);
+  // The other one is the spare.
+  await expect.poll(() => page.workers().length).toBe(2);
+}, STILLS);
 
 test("the run that warms up the simulator passes", async ({ page, open }) => {
   await open("#/course");

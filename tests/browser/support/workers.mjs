@@ -23,10 +23,3 @@ export function limitClockSteps(stepMsMax) {
     return time;
   };
 }
-
-/** Opens the course first, so that the task's page has no worker that only loads the simulator. */
-export const withoutLoader = (page, open) => async (route) => {
-  await open("#/course");
-  await page.locator("[data-track]").first().waitFor();
-  await open(route);
-};

@@ -6,7 +6,6 @@ import { mistakes, openTask, program, run, setProgram, showTab } from "../suppor
 import { rendered } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, button, part, says } from "../support/session.mjs";
-import { withoutLoader } from "../support/workers.mjs";
 
 const VOTE = "06-elections/persistent-vote";
 const COUNTER = "05-counters/lost-update";
@@ -62,7 +61,7 @@ test("a link opens the same story and leaves the visitor's program alone", async
 }, LAPTOP);
 
 test("many seeds keep the first failure, can be stopped, and end their workers", async ({ page, open }) => {
-  await runProgram(page, withoutLoader(page, open), COUNTER, mistake(COUNTER, "acknowledges-failed-cas"));
+  await runProgram(page, open, COUNTER, mistake(COUNTER, "acknowledges-failed-cas"));
   // The page keeps one worker for runs, and a spare.
   const workers = () => page.workers().length;
   await expect.poll(workers).toBe(2);

@@ -4,7 +4,6 @@
 import { openTask, program, run, setProgram, tasks, waitUntilAllPass } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { part } from "../support/session.mjs";
-import { withoutLoader } from "../support/workers.mjs";
 
 const task = tasks[0];
 
@@ -36,7 +35,7 @@ for (const [behaviour, text, message, line] of HOSTILE_PROGRAMS) {
 
 // The worker's clock stands still, so the loop never ends by itself.
 test("the page responds during an endless loop, and Stop ends the loop's worker", async ({ page, open }) => {
-  await openTask(page, withoutLoader(page, open), task);
+  await openTask(page, open, task);
   await setProgram(page, HOSTILE_PROGRAMS[0][1]);
   await part(page, "run-button").click();
   await expect(part(page, "run-progress").locator("progress")).not.toHaveAttribute("max", "1");

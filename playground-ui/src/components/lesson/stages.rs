@@ -38,7 +38,7 @@ pub fn brief(project: &Task, number: usize, common: Html) -> Html {
             <h2>{ texts::stage(number, &stage.title) }</h2><TextWithTerms markdown={stage.brief.clone()} />
         </section>
     };
-    if crate::prerender::IS_ACTIVE {
+    if crate::prerender::IS_ACTIVE && number == 1 {
         // Without JavaScript, the link to a stage leads down this page.
         let later = (1..).zip(project.stages()).skip(1).map(|(number, stage)| html! {
             <><h2><a name={format!("?stage={number}")} />{ texts::stage(number, &stage.title) }</h2>{ markdown::render(&stage.brief) }</>
