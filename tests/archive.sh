@@ -30,6 +30,13 @@ expect() {
   fi
 }
 
+# The README starts in the archive's own folder, whose `tracks` is no course.
+cd netsplit-*/
+expect 0 "2 passed, 0 failed" netsplit verify echo
+expect 0 "Created" netsplit new demos/mine
+expect 0 "01-messages/echo" netsplit list
+cd ..
+
 expect 0 "netsplit run 06-elections/persistent-vote" netsplit init persistent-vote
 expect 1 "FAIL" netsplit run persistent-vote
 expect 0 "2 passed, 0 failed" netsplit run echo "$checkout/tracks/01-messages/echo/solution.py"
@@ -42,7 +49,6 @@ expect 0 "Wrote" netsplit site public
 expect 0 "" diff -r -x .trunk-lock public "$site"
 expect 0 "opens at demo/gossip" netsplit single gossip
 
-expect 0 "2 passed, 0 failed" netsplit verify echo
 expect 0 "caught" netsplit mutate echo
 expect 2 "needs a course in a folder" netsplit verify echo --bless
 expect 0 "Created" netsplit new 01-mine/double

@@ -42,12 +42,12 @@ impl CourseOption {
 
     #[must_use]
     pub fn own_folder(&self) -> Option<PathBuf> {
-        let has_track = || {
-            let mut entries = Path::new(DEFAULT_ROOT).read_dir().into_iter().flatten().flatten();
-            entries
-                .any(|entry| entry.path().join("track.toml").is_file() || entry.file_name() == DEMOS_FOLDER)
-        };
-        self.root.clone().or_else(|| has_track().then(|| DEFAULT_ROOT.into()))
+        let files = FileTree::Folder(DEFAULT_ROOT.into());
+        let has_track = folders(&files, "").any(|name| files.is_file(&format!("{name}/track.toml")));
+        // An unpacked archive has this folder too, with nothing but a page of the manual.
+        let mut demos = files.list(DEMOS_FOLDER).unwrap_or_default().into_iter();
+        let has_demo = demos.any(|entry| entry.name != "README.md" && !entry.name.starts_with('.'));
+        self.root.clone().or_else(|| (has_track || has_demo).then(|| DEFAULT_ROOT.into()))
     }
 
     /// Finds a task in the author's course or else in the built-in one. The track can be left out of a unique
@@ -141,9 +141,16 @@ pub fn find_track_or_task(source: &CourseSource, name: &str) -> Result<String, S
 /// Removes what shell completion and the page's address add to the ID of a track or a task.
 #[must_use]
 pub fn normalize(name: &str) -> String {
-    let name = name.replace('\\', "/");
-    let name = name.rsplit_once("#/").map_or(name.as_str(), |(_, route)| route);
+    let name = name.replace('\\', "/").replace("/#?", "?");
+    let name =
+        name.rsplit_once("#/").map(|(_, route)| route).or_else(|| route_of_page(&name)).unwrap_or(&name);
     name.trim_start_matches("./").trim_start_matches("tracks/").trim_matches('/').to_owned()
+}
+
+/// Returns the last two folders of an address.
+fn route_of_page(address: &str) -> Option<&str> {
+    let path = address.split_once("://")?.1.split_once('/')?.1.trim_end_matches('/');
+    Some(path.rmatch_indices('/').nth(1).map_or(path, |(index, _)| &path[index..]))
 }
 
 /// Returns the ID that equals `name`, or the only one whose last part does. A task wins over a project of the same name.
@@ -196,7 +203,13 @@ mod tests {
             ids.into_iter().chain(["projects/echo", "projects/queue"]).map(str::to_owned).collect();
         let find =
             |name: &str| resolve("task", &normalize(name), &ids).map_or_else(|error| error, str::to_owned);
-        for name in ["echo", "tracks/01-messages/echo/", "http://127.0.0.1:8080/#/01-messages/echo"] {
+        for name in [
+            "echo",
+            "tracks/01-messages/echo/",
+            "http://127.0.0.1:8080/#/01-messages/echo",
+            "http://127.0.0.1:8080/01-messages/echo/",
+            "https://example.org/lab/01-messages/echo/",
+        ] {
             assert_eq!(find(name), "01-messages/echo");
         }
         for (name, ending) in [

@@ -21,7 +21,11 @@ pub struct ListOptions {
 }
 
 pub fn command(options: &ListOptions) -> Result<bool, String> {
-    let scan = options.course.open()?.scan();
+    let mut scan = options.course.open()?.scan();
+    // An author who has only demos still works with the built-in tasks.
+    if scan.tracks.is_empty() && options.course.root.is_none() {
+        scan = course::built_in_course().scan();
+    }
     let word = options.word.as_deref().unwrap_or_default().to_lowercase();
     let tasks = course::tasks(&scan).map(|task| (&task.id, &task.card));
     let tasks: Vec<_> =
