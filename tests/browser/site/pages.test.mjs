@@ -54,7 +54,7 @@ test("without JavaScript, a reader gets from a track to a lesson with its figure
   await expect(page.locator("h2:has(a[name='?stage=3'])")).toBeInViewport();
   await page.goto(`${site.url}demo/raft-election/`);
   await expect(page.locator(".demo-text li")).toHaveCount(6);
-  await expect(page.locator(".demo-text img")).toHaveJSProperty("naturalWidth", 1200);
+  await expect(page.locator(".demo-text img")).toHaveJSProperty("naturalWidth", 800);
 }, { ...STILLS, javaScriptEnabled: false });
 
 const PLACES = [[`${LESSON}/`, ".lesson h2"], [`#/${LESSON}`, ".lesson h2"], ["manual/cluster/", "article h2"], ["16-indexes/", "main h2"], ["", "main h2"]];
@@ -165,9 +165,11 @@ test("on a slow connection, a lesson says why its buttons wait", async ({ page, 
   await open(`${LESSON}/`);
   await page.clock.fastForward(11_000);
   await expect(page.locator("#still").getByText("Still loading")).toBeInViewport();
+  // This fails if the bar with Run covers the notice.
+  await page.getByText("Still loading").hover();
   release();
   await expect(page.getByText("Still loading")).toHaveCount(0);
-}, STILLS);
+}, { ...STILLS, ...PHONE });
 
 test("the worker that has loaded the simulator also runs the first program", async ({ page, open }) => {
   await open("01-messages/echo/");

@@ -67,9 +67,8 @@ fn AssignForm(AssignFormProps { progress, start }: &AssignFormProps) -> Html {
 /// The router doesn't notice this change, so the form stays as it is.
 fn keep_in_address(assignment: &Assignment) -> Option<()> {
     let history = assignment.encode().ok().and(crate::view::window())?.history().ok()?;
-    history
-        .replace_state_with_url(&history.state().ok()?, "", Some(&Route::Assign.with_assignment(assignment)))
-        .ok()
+    let address = crate::view::address_of(&Route::Assign.with_assignment(assignment));
+    history.replace_state_with_url(&history.state().ok()?, "", Some(&address)).ok()
 }
 
 fn result(progress: &CourseProgress, assignment: &Assignment) -> Html {
