@@ -41,7 +41,7 @@ function glideCluster(still) {
   const [before, after] = [shownParts(still), shownParts(app)];
   const moves = after.slice(0, before.length).flatMap((part, index) => {
     const [from, to] = [before[index].getScreenCTM(), part.getScreenCTM()];
-    const hasMoved = part.dataset.process === before[index].dataset.process && Math.hypot(from.e - to.e, from.f - to.f) > 1;
+    const hasMoved = from && to && part.dataset.process === before[index].dataset.process && Math.hypot(from.e - to.e, from.f - to.f) > 1;
     return hasMoved ? [[part, `${(from.e - to.e) / to.a}px ${(from.f - to.f) / to.d}px`]] : [];
   });
   for (const [part, start] of moves) part.animate({ translate: [start, "0 0"] }, GLIDE);
