@@ -171,12 +171,14 @@ test("on a slow connection, a lesson says why its buttons wait", async ({ page, 
   await expect(page.getByText("Still loading")).toHaveCount(0);
 }, { ...STILLS, ...PHONE });
 
-test("the worker that has loaded the simulator also runs the first program", async ({ page, open }) => {
+test("the worker that has loaded the simulator also runs the first program", async ({ page, open, site }) => {
   await open("01-messages/echo/");
   await page.locator("[data-scenario]").first().waitFor();
   await run(page);
   // The other one is the spare.
   await expect.poll(() => page.workers().length).toBe(2);
+  // After a failure of that worker, the app would download the simulator again.
+  expect(site.requests.filter((path) => path === "/netsplit-worker_bg.wasm")).toHaveLength(1);
 }, STILLS);
 
 test("the run that warms up the simulator passes", async ({ page, open }) => {
