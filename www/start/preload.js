@@ -65,6 +65,7 @@ export async function compileInWorker(url, binary, onBegun) {
       if (!data.module) return;
       if (data.copy) netsplitOffline.remember(url, new Response(data.copy, { headers: data.headers }));
       resolve(data.module);
+      // Chromium stores optimised code for the next visit only while the worker that has fetched the module is alive.
       if (binary) offerToApp(binary, worker, first);
       else end();
     };
