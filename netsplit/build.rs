@@ -51,7 +51,7 @@ fn main() -> BuildResult<()> {
 }
 
 fn build_site(checkout: &Path, site: &Path) -> BuildResult<PathBuf> {
-    for source in ["playground-ui", "sim-wasm", "www"] {
+    for source in ["common", "playground-ui", "sim-wasm", "www"] {
         println!("cargo::rerun-if-changed={}", checkout.join(source).display());
     }
     let mut build = Command::new("bash");

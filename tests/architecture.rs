@@ -2,6 +2,7 @@
 //! dependencies count, and those of tests don't.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 use std::process::Command;
 
 const ARCHITECTURE: &str = include_str!("../ARCHITECTURE.md");
@@ -16,6 +17,10 @@ const BROWSER_CRATES: [&str; 2] = ["playground-ui", "worker"];
 /// Name prefixes of the interpreter and its parser. Only `INTERPRETER_CRATE` may use them.
 const INTERPRETER_PREFIXES: [&str; 2] = ["monty", "ruff"];
 const INTERPRETER_CRATE: &str = "python";
+
+/// A crate may use the crates of its own folder, and of the folders before it.
+const FOLDERS: [&str; 8] =
+    ["sim-wasm", "tracks", "common", "playground-ui", "netsplit", "xtask", "tests", "benches"];
 
 /// Each crate with its direct dependencies.
 type CrateGraph = BTreeMap<String, BTreeSet<String>>;
@@ -74,10 +79,26 @@ fn cargo(arguments: &str) -> String {
     String::from_utf8(output.stdout).unwrap()
 }
 
+fn metadata() -> serde_json::Value {
+    serde_json::from_str(&cargo("metadata --no-deps --format-version 1")).unwrap()
+}
+
 fn workspace_graph() -> CrateGraph {
-    let metadata: serde_json::Value =
-        serde_json::from_str(&cargo("metadata --no-deps --format-version 1")).unwrap();
-    metadata["packages"].as_array().unwrap().iter().map(package).collect()
+    metadata()["packages"].as_array().unwrap().iter().map(package).collect()
+}
+
+/// Returns each crate with the position of its top folder in `FOLDERS`.
+fn folder_positions() -> BTreeMap<String, usize> {
+    let metadata = metadata();
+    let root = Path::new(metadata["workspace_root"].as_str().unwrap());
+    let mut positions = BTreeMap::new();
+    for package in metadata["packages"].as_array().unwrap() {
+        let manifest = Path::new(package["manifest_path"].as_str().unwrap());
+        let position = FOLDERS.iter().position(|folder| manifest.starts_with(root.join(folder)));
+        let name = short_name(package["name"].as_str().unwrap());
+        positions.insert(name, position.expect("FOLDERS lists every folder with a crate"));
+    }
+    positions
 }
 
 fn package(package: &serde_json::Value) -> (String, BTreeSet<String>) {
@@ -96,6 +117,16 @@ fn crates_use_exactly_the_crates_in_the_table() {
     let graph = workspace_graph();
     assert!(graph.len() > 5, "cargo metadata lists only {} crates", graph.len());
     assert_eq!(differences(&table(ARCHITECTURE), &graph), [""; 0], "see ARCHITECTURE.md");
+}
+
+#[test]
+fn every_arrow_between_folders_points_one_way() {
+    let positions = folder_positions();
+    for (name, dependencies) in workspace_graph() {
+        for used in dependencies.iter().filter(|used| positions.contains_key(*used)) {
+            assert!(positions[used] <= positions[&name], "{name} uses {used}, which is in a higher folder");
+        }
+    }
 }
 
 #[test]
