@@ -4,7 +4,7 @@
 //! - `task_services` has the services that learners' nodes call in some tasks.
 //! - `demos` has small nodes that each show one idea in a live demo.
 //! - The other families in [`FAMILIES`] have the reference nodes of the course's tracks.
-//! - [`kit`] is the framework for task services and reference nodes.
+//! - `kit` is the framework for task services and reference nodes.
 //!
 //! Architecture Invariant: a module is an ordinary [`engine::Process`]. It acts and makes random choices only
 //! through its context. It does not depend on tasks, checks or Python.
@@ -20,7 +20,7 @@ mod events;
 mod files;
 mod gossip;
 mod identifiers;
-pub mod kit;
+mod kit;
 mod messages;
 mod observability;
 mod operations;

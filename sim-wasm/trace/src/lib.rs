@@ -19,9 +19,7 @@ mod time;
 mod value;
 mod view;
 
-pub use describe::{
-    describe, describe_disk_operation, describe_error_code, describe_fault, describe_payload,
-};
+pub use describe::{describe, describe_disk_operation, describe_error_code, describe_fault};
 pub use digest::Digest;
 pub use disk::DiskOp;
 pub use disk_crash::{ByteSpan, ByteState, CrashedFile, DiskCrash};

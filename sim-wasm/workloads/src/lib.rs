@@ -12,7 +12,6 @@
 mod errors;
 mod fixed_point;
 mod keys;
-mod ledger;
 mod load;
 mod maelstrom;
 mod mixes;
@@ -23,20 +22,17 @@ mod pool;
 mod registry;
 mod rpc;
 mod sampling;
-mod service_time;
 mod timers;
 mod topology;
 mod workload;
 
 pub use errors::{ERRORS, ErrorCode, MALFORMED_RESPONSE, TIMEOUT, is_definite};
 pub use keys::{HotKeyShift, KeyDistribution};
-pub use ledger::EffectLedger;
 pub use load::{Load, LoadPhase};
 pub use operation::{ClientOperation, LoadCounters, OperationPurpose};
 pub use pace::{Arrivals, BusyPolicy, ClientSelection, Pace, Rate};
 pub use plan::{FinishMode, LoadPlan, RetryPolicy};
 pub use registry::{WORKLOADS, WorkloadInfo, build_workload};
 pub use rpc::{FieldType, Rpc, RpcField};
-pub use service_time::{ServerCores, ServiceTime};
 pub use topology::{TOPOLOGIES, Topology};
 pub use workload::{ClientInfo, PlannedRequest, TIMEOUT_DEFAULT, Workload};

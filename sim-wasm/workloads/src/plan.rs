@@ -77,19 +77,12 @@ impl LoadPlan {
             busy: BusyPolicy::Wait,
             selection: ClientSelection::RoundRobin,
         };
-        Self { pace, finish_mode: FinishMode::MAELSTROM, ..Self::with_defaults(time_limit) }
+        Self { pace, finish_mode: FinishMode::MAELSTROM, ..Self::closed(time_limit) }
     }
 
     /// Returns a closed loop without think time, which the director finishes manually.
     #[must_use]
     pub const fn closed(time_limit: Time) -> Self {
-        Self {
-            pace: Pace::Closed { think_time: Latency::Constant(Time::ZERO) },
-            ..Self::with_defaults(time_limit)
-        }
-    }
-
-    const fn with_defaults(time_limit: Time) -> Self {
         Self {
             pace: Pace::Closed { think_time: Latency::Constant(Time::ZERO) },
             time_limit,

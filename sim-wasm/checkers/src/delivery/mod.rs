@@ -1,8 +1,5 @@
 //! Checks of delivery guarantees: exactly once, FIFO, causal and total order, and convergence of replicas.
-//!
-//! [`causality`] computes Lamport's happened-before relation for the events of any trace.
 
-pub mod causality;
 mod convergence;
 mod facts;
 mod once;

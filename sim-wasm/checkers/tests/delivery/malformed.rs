@@ -247,7 +247,6 @@ fn mutated_runs_give_a_deterministic_verdict_or_an_error() {
         for _ in 0..1_000 {
             let (options, lines) = goldens.choose(&mut rng).unwrap();
             let Some(evidence) = mutate(lines, &mut rng) else { continue };
-            let _ = delivery::causality::Causality::from_trace(&evidence.trace);
             let result = check.judge(&evidence, options);
             assert_eq!(result, check.judge(&evidence, options), "{}", check.name);
             counts[match result.map(|finding| finding.verdict) {

@@ -24,12 +24,6 @@ pub fn describe(trace: &Trace, event: EventId) -> String {
     truncate(EventText { trace, event }.sentence(found))
 }
 
-/// Returns the content of a message as sentences show it: its type, then its other fields.
-#[must_use]
-pub fn describe_payload(payload: &Payload) -> String {
-    truncate(payload_text(payload))
-}
-
 /// Returns the name of a fault and what it affects, such as "crash of n1".
 #[must_use]
 pub fn describe_fault(trace: &Trace, kind: &FaultKind) -> String {
