@@ -32,7 +32,7 @@ pub use load::{Load, LoadPhase};
 pub use operation::{ClientOperation, LoadCounters, OperationPurpose};
 pub use pace::{Arrivals, BusyPolicy, ClientSelection, Pace, Rate};
 pub use plan::{FinishMode, LoadPlan, RetryPolicy};
-pub use registry::{WORKLOADS, WorkloadInfo, build_workload};
+pub use registry::{ConfiguredWorkload, WORKLOADS, WorkloadInfo, build_workload};
 pub use rpc::{FieldType, Rpc, RpcField};
 pub use topology::{TOPOLOGIES, Topology};
 pub use workload::{ClientInfo, PlannedRequest, TIMEOUT_DEFAULT, Workload};

@@ -4,6 +4,7 @@
 use crate::operation::{ClientOperation, LoadCounters, OperationPurpose};
 use crate::pace::ArrivalProcess;
 use crate::plan::{FinishMode, LoadPlan};
+use crate::registry::ConfiguredWorkload;
 use crate::rpc::Rpc;
 use crate::timers::{LoadTimers, TimerKey};
 use crate::workload::{ClientInfo, PlannedRequest, Workload};
@@ -46,6 +47,7 @@ pub enum LoadPhase {
 pub struct Load {
     number: u16,
     workload: Box<dyn Workload>,
+    rpcs: &'static [Rpc],
     plan: LoadPlan,
     nodes: Vec<ProcessId>,
     node_names: Vec<String>,
@@ -165,7 +167,7 @@ impl Load {
     pub fn start(
         world: &mut World,
         number: u16,
-        workload: Box<dyn Workload>,
+        workload: ConfiguredWorkload,
         plan: LoadPlan,
         clients: Vec<ProcessId>,
         nodes: Vec<ProcessId>,
@@ -178,7 +180,8 @@ impl Load {
             clients.map(|(index, client)| ClientSlot::new(*client, name(client), index)).collect();
         let mut load = Self {
             number,
-            workload,
+            workload: workload.generator,
+            rpcs: workload.rpcs,
             plan,
             nodes,
             node_names,
@@ -241,8 +244,8 @@ impl Load {
     }
 
     #[must_use]
-    pub fn rpcs(&self) -> &'static [Rpc] {
-        self.workload.rpcs()
+    pub const fn rpcs(&self) -> &'static [Rpc] {
+        self.rpcs
     }
 
     #[must_use]

@@ -17,6 +17,21 @@ pub struct WorkloadInfo {
     pub build: fn(&Settings) -> Box<dyn Workload>,
 }
 
+/// A workload with an author's options, ready for a [`crate::Load`].
+#[derive(Debug, Clone)]
+pub struct ConfiguredWorkload {
+    /// The schemas against which responses are validated.
+    pub rpcs: &'static [Rpc],
+    pub generator: Box<dyn Workload>,
+}
+
+impl ConfiguredWorkload {
+    /// See [`Workload::continue_numbers_after`].
+    pub fn continue_numbers_after(&mut self, last: u64) {
+        self.generator.continue_numbers_after(last);
+    }
+}
+
 /// All workloads: Maelstrom's ten, then the mixes.
 pub const WORKLOADS: &[WorkloadInfo] = &[
     echo::INFO,
@@ -44,11 +59,11 @@ pub const WORKLOADS: &[WorkloadInfo] = &[
 ///
 /// # Errors
 /// Returns a message with a suggestion if the name is unknown or an option is invalid.
-pub fn build_workload(name: &str, options: &[(String, Value)]) -> Result<Box<dyn Workload>, String> {
+pub fn build_workload(name: &str, options: &[(String, Value)]) -> Result<ConfiguredWorkload, String> {
     let Some(info) = WORKLOADS.iter().find(|info| info.name == name) else {
         let suggestion = nearest(name, WORKLOADS.iter().map(|info| info.name));
         return Err(format!("there is no workload \"{name}\". Did you mean \"{suggestion}\"?"));
     };
     let settings = Settings::read(&format!("workload \"{name}\""), info.settings, options)?;
-    Ok((info.build)(&settings))
+    Ok(ConfiguredWorkload { rpcs: info.rpcs, generator: (info.build)(&settings) })
 }

@@ -1,7 +1,6 @@
 //! The interface between a workload, which generates requests, and a [`crate::Load`], which handles clients,
 //! time and the world.
 
-use crate::rpc::Rpc;
 use rand::RngCore;
 use trace::{OpOutcome, Time, Value};
 
@@ -39,10 +38,7 @@ impl PlannedRequest {
 
 /// Generates the requests of clients and reacts to the responses. Requests are bodies without `msg_id`, which
 /// the [`crate::Load`] adds.
-pub trait Workload: Send + std::fmt::Debug {
-    /// Returns the schemas against which responses are validated.
-    fn rpcs(&self) -> &'static [Rpc];
-
+pub trait Workload: ForkWorkload + Send + std::fmt::Debug {
     /// Returns the request that clients send to every node before the load starts.
     fn setup_request(&self, _client: &ClientInfo<'_>) -> Option<Value> {
         None
@@ -67,9 +63,14 @@ pub trait Workload: Send + std::fmt::Debug {
         None
     }
 
+    /// Returns the type of a request without fields, if each client ends with exactly one such request.
+    fn final_read_type(&self) -> Option<&'static str> {
+        None
+    }
+
     /// Returns whether clients send final requests after the cluster has recovered.
     fn has_final_requests(&self) -> bool {
-        false
+        self.final_read_type().is_some()
     }
 
     /// Returns the client's final request number `nth`, counted from 0. Follow-ups from
@@ -77,15 +78,11 @@ pub trait Workload: Send + std::fmt::Debug {
     fn final_request(
         &mut self,
         _client: &ClientInfo<'_>,
-        _nth: u32,
+        nth: u32,
         _rng: &mut dyn RngCore,
     ) -> Option<PlannedRequest> {
-        None
-    }
-
-    /// Returns for how long final requests may start. Requests in flight still complete.
-    fn finals_time_limit(&self) -> Time {
-        Time::from_ms(10_000)
+        let read_type = self.final_read_type()?;
+        (nth == 0).then(|| PlannedRequest::immediate(body(read_type, [])))
     }
 
     /// Returns whether requests of this type change nothing, so that every failure counts as definite.
@@ -105,14 +102,23 @@ pub trait Workload: Send + std::fmt::Debug {
 
     /// Skips the numbers that an earlier workload of the same kind has used.
     fn continue_numbers_after(&mut self, _last: u64) {}
+}
 
+/// Copies a workload behind a pointer. Every workload that is `Clone` has this.
+pub trait ForkWorkload {
     /// Returns a copy that behaves exactly like the original.
     fn fork(&self) -> Box<dyn Workload>;
 }
 
+impl<W: Workload + Clone + 'static> ForkWorkload for W {
+    fn fork(&self) -> Box<dyn Workload> {
+        Box::new(self.clone())
+    }
+}
+
 impl Clone for Box<dyn Workload> {
     fn clone(&self) -> Self {
-        self.fork()
+        (**self).fork()
     }
 }
 

@@ -12,6 +12,9 @@ use rand::Rng;
 use rand::seq::SliceRandom;
 use trace::{Phase, RunPart, Time};
 
+/// Final requests may start for this long. Requests in flight still complete.
+const FINALS_TIME_LIMIT: Time = Time::from_ms(10_000);
+
 impl Load {
     pub(super) fn fire_timer(&mut self, timer: LoadTimer, world: &mut World) {
         match timer {
@@ -243,7 +246,7 @@ impl Load {
 
     pub(super) fn start_finals(&mut self, world: &mut World) {
         self.phase = LoadPhase::Finishing;
-        self.finals_deadline = world.now() + self.workload.finals_time_limit();
+        self.finals_deadline = world.now() + FINALS_TIME_LIMIT;
         for client in 0..self.client_count {
             self.send_next_final(client, world);
         }

@@ -159,7 +159,7 @@ impl Load {
         world: &mut World,
     ) {
         let request_type = type_of(&self.operation(request).request).to_owned();
-        let rpc = self.workload.rpcs().iter().find(|rpc| rpc.name == request_type);
+        let rpc = self.rpcs.iter().find(|rpc| rpc.name == request_type);
         if let Some(response) = rpc.and_then(|rpc| rpc.with_empty_lists(response)) {
             let payload = Arc::new(Payload::Body(response.clone()));
             return self.on_response(client, request, &response, &payload, world);

@@ -3,7 +3,7 @@
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::topology::{TOPOLOGIES, Topology};
-use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int};
+use crate::workload::{ClientInfo, Workload, body, int};
 use rand::{Rng, RngCore};
 use settings::{Setting, SettingType};
 use trace::Value;
@@ -57,10 +57,6 @@ struct BroadcastWorkload {
 }
 
 impl Workload for BroadcastWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn setup_request(&self, client: &ClientInfo<'_>) -> Option<Value> {
         Some(body("topology", [("topology", self.topology.to_value(client.nodes))]))
     }
@@ -73,17 +69,8 @@ impl Workload for BroadcastWorkload {
         body("broadcast", [("message", int(self.next_value - 1))])
     }
 
-    fn has_final_requests(&self) -> bool {
-        true
-    }
-
-    fn final_request(
-        &mut self,
-        _client: &ClientInfo<'_>,
-        nth: u32,
-        _rng: &mut dyn RngCore,
-    ) -> Option<PlannedRequest> {
-        (nth == 0).then(|| PlannedRequest::immediate(body("read", [])))
+    fn final_read_type(&self) -> Option<&'static str> {
+        Some("read")
     }
 
     fn is_read_only(&self, request: &str) -> bool {
@@ -96,9 +83,5 @@ impl Workload for BroadcastWorkload {
 
     fn continue_numbers_after(&mut self, last: u64) {
         self.next_value = last;
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
-use crate::workload::{ClientInfo, PlannedRequest, Workload, body};
+use crate::workload::{ClientInfo, Workload, body};
 use rand::{Rng, RngCore};
 use trace::Value;
 
@@ -49,10 +49,6 @@ struct CounterWorkload {
 }
 
 impl Workload for CounterWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         // Reads, increments and decrements have the ratio 2:1:1. Without decrements, two of three operations
         // are reads.
@@ -64,24 +60,11 @@ impl Workload for CounterWorkload {
         body("add", [("delta", Value::Int(rng.gen_range(delta_min..=4)))])
     }
 
-    fn has_final_requests(&self) -> bool {
-        true
-    }
-
-    fn final_request(
-        &mut self,
-        _client: &ClientInfo<'_>,
-        nth: u32,
-        _rng: &mut dyn RngCore,
-    ) -> Option<PlannedRequest> {
-        (nth == 0).then(|| PlannedRequest::immediate(body("read", [])))
+    fn final_read_type(&self) -> Option<&'static str> {
+        Some("read")
     }
 
     fn is_read_only(&self, request: &str) -> bool {
         request == "read"
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

@@ -28,16 +28,8 @@ const TEXT_COUNT: u64 = 128;
 struct EchoWorkload;
 
 impl Workload for EchoWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         let text = format!("Please echo {}", rng.gen_range(0..TEXT_COUNT));
         body("echo", [("echo", Value::Text(text))])
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
-use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int};
+use crate::workload::{ClientInfo, Workload, body, int};
 use rand::{Rng, RngCore};
 use trace::Value;
 
@@ -36,10 +36,6 @@ struct GSetWorkload {
 }
 
 impl Workload for GSetWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         if rng.gen_ratio(1, 2) {
             return body("read", []);
@@ -48,17 +44,8 @@ impl Workload for GSetWorkload {
         body("add", [("element", int(self.next_element - 1))])
     }
 
-    fn has_final_requests(&self) -> bool {
-        true
-    }
-
-    fn final_request(
-        &mut self,
-        _client: &ClientInfo<'_>,
-        nth: u32,
-        _rng: &mut dyn RngCore,
-    ) -> Option<PlannedRequest> {
-        (nth == 0).then(|| PlannedRequest::immediate(body("read", [])))
+    fn final_read_type(&self) -> Option<&'static str> {
+        Some("read")
     }
 
     fn is_read_only(&self, request: &str) -> bool {
@@ -71,9 +58,5 @@ impl Workload for GSetWorkload {
 
     fn continue_numbers_after(&mut self, last: u64) {
         self.next_element = last;
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

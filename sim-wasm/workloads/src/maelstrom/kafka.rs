@@ -202,10 +202,6 @@ fn offsets_value(offsets: &Offsets) -> Value {
 }
 
 impl Workload for KafkaWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn should_replace_client(&mut self, client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> bool {
         if self.crash_every == Time::ZERO {
             return false;
@@ -279,9 +275,7 @@ impl Workload for KafkaWorkload {
         let Self { offsets, targets, seen, .. } = self;
         if nth == 0 {
             targets.insert(client.index, seen.clone());
-        }
-        // Every client is replaced before its first final poll, so it starts from offset 0.
-        if nth == 0 {
+            // Every client is replaced before its first final poll, so it starts from offset 0.
             offsets.remove(&client.index);
         }
         let from_start = || seen.keys().map(|key| (key.clone(), 0)).collect();
@@ -301,9 +295,5 @@ impl Workload for KafkaWorkload {
 
     fn continue_numbers_after(&mut self, last: u64) {
         self.pool.continue_numbers_after(last);
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

@@ -130,10 +130,6 @@ impl LinKvWorkload {
 }
 
 impl Workload for LinKvWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         let (group, role) = Self::group_and_role(client);
         let key = int(self.key_for(group, client));
@@ -151,9 +147,5 @@ impl Workload for LinKvWorkload {
 
     fn timeout(&self) -> Time {
         self.timeout
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

@@ -22,7 +22,7 @@ pub const LIST_APPEND: WorkloadInfo = WorkloadInfo {
         request: &[field("txn", FieldType::List, "the operations, in order")],
         response: &[field("txn", FieldType::List, "the operations with their results")],
     }],
-    build: |settings| TxnWorkload::build("append", &LIST_APPEND, settings),
+    build: |settings| TxnWorkload::build("append", settings),
 };
 
 pub const RW_REGISTER: WorkloadInfo = WorkloadInfo {
@@ -38,7 +38,7 @@ pub const RW_REGISTER: WorkloadInfo = WorkloadInfo {
         request: &[field("txn", FieldType::List, "the operations, in order")],
         response: &[field("txn", FieldType::List, "the operations with their results")],
     }],
-    build: |settings| TxnWorkload::build("w", &RW_REGISTER, settings),
+    build: |settings| TxnWorkload::build("w", settings),
 };
 
 const SETTINGS: &[Setting] = &[
@@ -56,22 +56,16 @@ const SETTINGS: &[Setting] = &[
 #[derive(Debug, Clone)]
 struct TxnWorkload {
     write_function: &'static str,
-    rpcs: &'static [Rpc],
     pool: KeyPool,
     length_min: u64,
     length_max: u64,
 }
 
 impl TxnWorkload {
-    fn build(
-        write_function: &'static str,
-        info: &'static WorkloadInfo,
-        settings: &settings::Settings,
-    ) -> Box<dyn Workload> {
+    fn build(write_function: &'static str, settings: &settings::Settings) -> Box<dyn Workload> {
         let length_min = settings.count("min_txn_length");
         Box::new(Self {
             write_function,
-            rpcs: info.rpcs,
             pool: KeyPool::new(settings.count("key_count"), settings.count("max_writes_per_key")),
             length_min,
             length_max: settings.count("max_txn_length").max(length_min),
@@ -87,10 +81,6 @@ impl TxnWorkload {
 }
 
 impl Workload for TxnWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        self.rpcs
-    }
-
     fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         let length = uniform(rng, self.length_min..self.length_max + 1);
         let operations = (0..length).map(|_| self.micro_operation(rng)).collect();
@@ -103,9 +93,5 @@ impl Workload for TxnWorkload {
 
     fn continue_numbers_after(&mut self, last: u64) {
         self.pool.continue_numbers_after(last);
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

@@ -25,15 +25,7 @@ const RPCS: &[Rpc] = &[Rpc {
 struct UniqueIdsWorkload;
 
 impl Workload for UniqueIdsWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, _client: &ClientInfo<'_>, _rng: &mut dyn RngCore) -> Value {
         body("generate", [])
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

@@ -86,10 +86,6 @@ struct CacheWorkload {
 }
 
 impl Workload for CacheWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         self.request_count += 1;
         if !self.request_count.is_multiple_of(self.scan_keys + 1) {
@@ -114,9 +110,5 @@ impl Workload for CacheWorkload {
 
     fn continue_numbers_after(&mut self, last: u64) {
         (self.put_count, self.scan_count) = (last, last);
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
-use crate::workload::{ClientInfo, PlannedRequest, Workload, body};
+use crate::workload::{ClientInfo, Workload, body};
 use rand::RngCore;
 use trace::Value;
 
@@ -32,32 +32,15 @@ const RPCS: &[Rpc] = &[Rpc {
 struct ElectionWorkload;
 
 impl Workload for ElectionWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, _client: &ClientInfo<'_>, _rng: &mut dyn RngCore) -> Value {
         body("leader", [])
     }
 
-    fn has_final_requests(&self) -> bool {
-        true
-    }
-
-    fn final_request(
-        &mut self,
-        _client: &ClientInfo<'_>,
-        nth: u32,
-        _rng: &mut dyn RngCore,
-    ) -> Option<PlannedRequest> {
-        (nth == 0).then(|| PlannedRequest::immediate(body("leader", [])))
+    fn final_read_type(&self) -> Option<&'static str> {
+        Some("leader")
     }
 
     fn is_read_only(&self, _request: &str) -> bool {
         true
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

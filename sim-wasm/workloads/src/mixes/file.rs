@@ -100,10 +100,6 @@ fn read(path: Value) -> Value {
 }
 
 impl Workload for FileWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         if self.paths.is_empty() || rng.gen_range(0..100) < self.create_percent {
             return self.create(rng);
@@ -137,9 +133,5 @@ impl Workload for FileWorkload {
 
     fn continue_numbers_after(&mut self, last: u64) {
         (self.record_count, self.file_count) = (last, last);
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

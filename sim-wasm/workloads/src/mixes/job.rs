@@ -78,10 +78,6 @@ struct JobWorkload {
 }
 
 impl Workload for JobWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         self.polls.insert(client.index, 0);
         let is_long = is_one_in(rng, self.long_one_in);
@@ -123,9 +119,5 @@ impl Workload for JobWorkload {
 
     fn continue_numbers_after(&mut self, last: u64) {
         self.submitted = last;
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

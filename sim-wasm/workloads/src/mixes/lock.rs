@@ -80,10 +80,6 @@ struct LockWorkload {
 }
 
 impl Workload for LockWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         let lock = format!("lock-{}", uniform(rng, 0..self.locks));
         let owner = format!("{}-{}", client.name, client.session);
@@ -111,9 +107,5 @@ impl Workload for LockWorkload {
             body: body("release", [("lock", lock), ("owner", owner), ("token", token)]),
             delay,
         })
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

@@ -104,10 +104,6 @@ impl ProxyWorkload {
 }
 
 impl Workload for ProxyWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         self.request_count += 1;
         let id = ("request-id", Value::Text(format!("r{}", self.request_count)));
@@ -127,10 +123,6 @@ impl Workload for ProxyWorkload {
 
     fn continue_numbers_after(&mut self, last: u64) {
         self.request_count = last;
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }
 

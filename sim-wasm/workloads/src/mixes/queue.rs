@@ -95,10 +95,6 @@ impl QueueWorkload {
 }
 
 impl Workload for QueueWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         if rng.gen_range(0..100) >= self.enqueue_percent {
             return body("dequeue", [("wait_ms", int(self.wait_ms))]);
@@ -158,9 +154,5 @@ impl Workload for QueueWorkload {
 
     fn continue_numbers_after(&mut self, last: u64) {
         self.next_value = last;
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

@@ -91,10 +91,6 @@ impl SearchWorkload {
 }
 
 impl Workload for SearchWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, _client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         if rng.gen_range(0..100) < self.query_percent {
             return self.query(rng);
@@ -110,9 +106,5 @@ impl Workload for SearchWorkload {
 
     fn is_read_only(&self, request: &str) -> bool {
         request == "query"
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

@@ -116,10 +116,6 @@ impl StreamWorkload {
 }
 
 impl Workload for StreamWorkload {
-    fn rpcs(&self) -> &'static [Rpc] {
-        RPCS
-    }
-
     fn next_request(&mut self, client: &ClientInfo<'_>, rng: &mut dyn RngCore) -> Value {
         if rng.gen_range(0..100) < self.publish_percent {
             self.publish(client.now, rng)
@@ -178,9 +174,5 @@ impl Workload for StreamWorkload {
 
     fn continue_numbers_after(&mut self, last: u64) {
         self.published = last;
-    }
-
-    fn fork(&self) -> Box<dyn Workload> {
-        Box::new(self.clone())
     }
 }

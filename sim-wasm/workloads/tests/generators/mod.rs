@@ -27,7 +27,7 @@ impl RequestGenerator {
             options.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();
         let nodes = (0..nodes).map(|index| format!("n{index}")).collect();
         Self {
-            workload: build_workload(name, &options).unwrap(),
+            workload: build_workload(name, &options).unwrap().generator,
             rng: SmallRng::seed_from_u64(17),
             now_ms: 0,
             nodes,

@@ -5,7 +5,7 @@ use engine::{
     Director, DirectorInput, Engine, Latency, Limits, Process, Random, RunRecord, StopReason, World,
 };
 use trace::{EventKind, ProcessId, ProcessKind, Time, Trace, Value};
-use workloads::{Load, LoadPlan, Workload, build_workload};
+use workloads::{ConfiguredWorkload, Load, LoadPlan, build_workload};
 
 pub type NodeFactory = Box<dyn Fn() -> Box<dyn Process> + Send>;
 
@@ -16,7 +16,7 @@ pub struct LoadedCluster {
     /// The latency between nodes.
     pub latency: Latency,
     pub client_latency: Latency,
-    pub workload: Box<dyn Workload>,
+    pub workload: ConfiguredWorkload,
     pub plan: LoadPlan,
     pub load: Option<Load>,
 }
@@ -80,7 +80,7 @@ impl LoadedCluster {
             .collect();
         let clients =
             (0..self.clients).map(|index| join(format!("c{index}"), ProcessKind::Client, None)).collect();
-        Load::start(world, 1, self.workload.fork(), self.plan, clients, nodes)
+        Load::start(world, 1, self.workload.clone(), self.plan, clients, nodes)
     }
 }
 
