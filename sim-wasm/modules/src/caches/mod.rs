@@ -20,7 +20,7 @@ pub const MODULES: &[Module] = &[Module {
            don't expire. It prevents stale sets with lease tokens, unless a get has `lease: false`.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(CachedStore::default())),
+    factory: |_| Box::new(ProtocolProcess::new(CachedStore::default())),
 }];
 
 const CACHE: &str = "cache";
@@ -134,10 +134,6 @@ impl CachedStore {
 }
 
 impl Protocol for CachedStore {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let phase = match (message.kind, message.text("key")) {
             ("get", Some(_)) => CacheAsidePhase::Lookup,

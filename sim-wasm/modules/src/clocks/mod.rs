@@ -39,7 +39,7 @@ pub const MODULES: &[Module] = &[Module {
     )],
     factory: |settings| {
         let uncertainty_min = Time::from_ms(settings.count("uncertainty_ms"));
-        Box::new(IntervalProcess { store: ProtocolProcess(MvccStore::default()), uncertainty_min })
+        Box::new(IntervalProcess { store: ProtocolProcess::new(MvccStore::default()), uncertainty_min })
     },
 }];
 
@@ -140,10 +140,6 @@ impl MvccStore {
 }
 
 impl Protocol for MvccStore {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         if self.recover(context).is_none() {
             context.exit();
@@ -206,8 +202,8 @@ struct IntervalProcess {
 impl Process for IntervalProcess {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         let uncertainty = context.uncertainty.max(self.uncertainty_min);
-        self.store.0.earliest_ms = context.clock.since(uncertainty).as_ms();
-        self.store.0.latest_ms = context.clock.0.saturating_add(uncertainty.0).div_ceil(1000);
+        self.store.protocol.earliest_ms = context.clock.since(uncertainty).as_ms();
+        self.store.protocol.latest_ms = context.clock.0.saturating_add(uncertainty.0).div_ceil(1000);
         self.store.handle(input, context);
     }
 

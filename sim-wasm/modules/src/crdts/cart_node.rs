@@ -18,7 +18,7 @@ pub const MODULE: Module = Module {
            100 ms. An add wins over a concurrent removal.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(CartNode::default())),
+    factory: |_| Box::new(ProtocolProcess::new(CartNode::default())),
 };
 
 const GOSSIP_TIMER: u64 = 0;
@@ -95,10 +95,6 @@ impl CartNode {
 }
 
 impl Protocol for CartNode {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         context.set_timer(GOSSIP_TIMER, GOSSIP_MS);
     }

@@ -194,10 +194,6 @@ impl ChordNode {
 }
 
 impl Protocol for ChordNode {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         self.here = position(context.name(context.me()));
         context.set_timer(ROUND_TIMER, ROUND_MS);

@@ -23,7 +23,7 @@ pub const MODULES: &[Module] = &[
                every 100 ms, and `neighbours {}` → `{predecessor, successors}` shows the result.",
         role: ModuleRole::Node,
         settings: &[],
-        factory: |_| Box::new(ProtocolProcess(ChordNode::default())),
+        factory: |_| Box::new(ProtocolProcess::new(ChordNode::default())),
     },
     Module {
         name: "ring-store",

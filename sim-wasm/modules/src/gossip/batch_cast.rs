@@ -25,7 +25,7 @@ pub const MODULE: Module = Module {
            100 ms, at most 100 in one message. It sends values again until they are acknowledged.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(BatchCast::new())),
+    factory: |_| Box::new(ProtocolProcess::new(BatchCast::new())),
 };
 
 const FLUSH_INTERVAL_MS: u64 = 100;
@@ -95,10 +95,6 @@ fn is_due(sent_ms: Option<u64>, now_ms: u64) -> bool {
 }
 
 impl Protocol for BatchCast {
-    fn restarted(&self) -> Self {
-        Self::new()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         context.set_timer(FLUSH_TIMER, FLUSH_INTERVAL_MS);
     }

@@ -55,7 +55,7 @@ pub const MODULE: Module = Module {
            whether the neighbour is back.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(DetourTree::default())),
+    factory: |_| Box::new(ProtocolProcess::new(DetourTree::default())),
 };
 
 /// A round trip takes 100 ms in the task.
@@ -221,10 +221,6 @@ impl DetourTree {
 }
 
 impl Protocol for DetourTree {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         // IDs include the incarnation, so that responses to requests from before a crash never match.
         self.last_msg_id = u64::from(context.incarnation()) << 32;

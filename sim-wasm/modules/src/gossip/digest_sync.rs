@@ -46,7 +46,7 @@ pub const MODULE: Module = Module {
            differ, the two nodes compare IDs, and then send each other only the missing texts.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(DigestSync::default())),
+    factory: |_| Box::new(ProtocolProcess::new(DigestSync::default())),
 };
 
 const BUCKETS: usize = 64;
@@ -191,10 +191,6 @@ fn parse_ids(values: &[Value]) -> BTreeSet<TextId> {
 }
 
 impl Protocol for DigestSync {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         context.set_random_timer(EXCHANGE_TIMER, EXCHANGE_INTERVAL_MS);
     }

@@ -43,7 +43,7 @@ pub const MODULE: Module = Module {
            that link to the tree.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(EagerLazy::new(Overlay::new(OverlayKind::Topology)))),
+    factory: |_| Box::new(ProtocolProcess::new(EagerLazy::new(Overlay::new(OverlayKind::Topology)))),
 };
 
 /// A value on the tree rarely arrives more than this long after its announcement.
@@ -188,10 +188,6 @@ impl EagerLazy {
 }
 
 impl Protocol for EagerLazy {
-    fn restarted(&self) -> Self {
-        Self::new(self.overlay.restarted())
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             "gossip" => self.on_gossip(message, context),

@@ -21,7 +21,7 @@ pub const MODULE: Module = Module {
            acknowledgements.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(FloodNode::new(Overlay::new(OverlayKind::Topology)))),
+    factory: |_| Box::new(ProtocolProcess::new(FloodNode::new(Overlay::new(OverlayKind::Topology)))),
 };
 
 #[derive(Debug, Clone)]
@@ -37,10 +37,6 @@ impl FloodNode {
 }
 
 impl Protocol for FloodNode {
-    fn restarted(&self) -> Self {
-        Self::new(self.overlay.restarted())
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if message.kind == "topology" {
             self.overlay.on_topology(message, context);

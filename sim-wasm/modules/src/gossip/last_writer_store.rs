@@ -32,7 +32,7 @@ pub const MODULE: Module = Module {
            is lost.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(LastWriterStore::default())),
+    factory: |_| Box::new(ProtocolProcess::new(LastWriterStore::default())),
 };
 
 /// The time in ms and the node's name. The name breaks ties, and is compared as text.
@@ -126,10 +126,6 @@ fn parse_entry(entry: &Value) -> Option<(LwwTimestamp, Value)> {
 }
 
 impl Protocol for LastWriterStore {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         self.recover(context);
         start_rounds(context);

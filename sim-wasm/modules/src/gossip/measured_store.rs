@@ -52,7 +52,7 @@ pub const MODULE: Module = Module {
            per put and the share of stale gets.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(MeasuredStore::default())),
+    factory: |_| Box::new(ProtocolProcess::new(MeasuredStore::default())),
 };
 
 /// 99% of puts should reach all nodes within this time.
@@ -121,10 +121,6 @@ fn observation(key: &str, timestamp: &LwwTimestamp, context: &NodeContext<'_, '_
 }
 
 impl Protocol for MeasuredStore {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         let updates = self.store.recover(context);
         self.record_updates(updates, context);

@@ -38,7 +38,7 @@ pub const MODULE: Module = Module {
            suspicion, or rejoin after a restart, with a higher incarnation number.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(Prober::new(MemberList::default()))),
+    factory: |_| Box::new(ProtocolProcess::new(Prober::new(MemberList::default()))),
 };
 
 const PERIOD_MS: u64 = 500;
@@ -138,10 +138,6 @@ impl MemberList {
 
 impl Membership for MemberList {
     const PERIOD_MS: u64 = PERIOD_MS;
-
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
 
     /// Records this start on disk. The node stays inactive until the sync completes.
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) -> bool {

@@ -34,11 +34,6 @@ impl Overlay {
         Self { kind, configured: None }
     }
 
-    /// Returns the state after a crash, which loses the topology.
-    pub const fn restarted(&self) -> Self {
-        Self::new(self.kind)
-    }
-
     /// Applies a `topology` message, unless it does not mention this node.
     pub fn on_topology(&mut self, message: &Message<'_>, context: &NodeContext<'_, '_>) {
         let Some(Value::Map(pairs)) = message.get("topology") else { return };

@@ -21,7 +21,7 @@ pub const MODULE: Module = Module {
            node until the node responds again.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(Prober::new(Suspects::default()))),
+    factory: |_| Box::new(ProtocolProcess::new(Prober::new(Suspects::default()))),
 };
 
 #[derive(Debug, Clone, Default)]
@@ -29,10 +29,6 @@ struct Suspects(BTreeSet<ProcessId>);
 
 impl Membership for Suspects {
     const PERIOD_MS: u64 = 1_000;
-
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
 
     fn on_probe_success(&mut self, node: ProcessId) {
         self.0.remove(&node);

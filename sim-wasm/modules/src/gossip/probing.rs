@@ -33,9 +33,6 @@ const INDIRECT_PROBE_TIMER: u64 = 1;
 pub(super) trait Membership: Clone + Send + 'static {
     const PERIOD_MS: u64;
 
-    /// Returns the state after a crash.
-    fn restarted(&self) -> Self;
-
     /// Returns whether the node can start to send and handle probes immediately.
     fn on_start(&mut self, _context: &mut NodeContext<'_, '_>) -> bool {
         true
@@ -213,10 +210,6 @@ impl<M: Membership> Prober<M> {
 }
 
 impl<M: Membership> Protocol for Prober<M> {
-    fn restarted(&self) -> Self {
-        Self::new(self.membership.restarted())
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         if self.membership.on_start(context) {
             self.activate(context);

@@ -25,7 +25,7 @@ pub const MODULE: Module = Module {
     ],
     factory: |settings| {
         let (fanout, rounds) = (settings.count("fanout").cast_signed(), settings.count("rounds"));
-        Box::new(ProtocolProcess(PushGossip::new(fanout, rounds)))
+        Box::new(ProtocolProcess::new(PushGossip::new(fanout, rounds)))
     },
 };
 
@@ -34,7 +34,6 @@ const ROUND_TIMER: u64 = 0;
 
 #[derive(Debug, Clone)]
 struct PushGossip {
-    initial_fanout: i64,
     rounds: u64,
     fanout: i64,
     rumor: i64,
@@ -47,15 +46,7 @@ struct PushGossip {
 
 impl PushGossip {
     const fn new(fanout: i64, rounds: u64) -> Self {
-        Self {
-            initial_fanout: fanout,
-            rounds,
-            fanout,
-            rumor: 0,
-            rounds_left: 0,
-            source: Value::Null,
-            copies: 0,
-        }
+        Self { rounds, fanout, rumor: 0, rounds_left: 0, source: Value::Null, copies: 0 }
     }
 
     fn learn(&mut self, rumor: i64, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
@@ -70,10 +61,6 @@ impl PushGossip {
 }
 
 impl Protocol for PushGossip {
-    fn restarted(&self) -> Self {
-        Self::new(self.initial_fanout, self.rounds)
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (message.kind, message.int("rumor"), message.int("fanout")) {
             ("gossip", Some(rumor), _) => self.learn(rumor, message, context),

@@ -27,7 +27,7 @@ pub const MODULE: Module = Module {
            and responds with the values that the sender lacks.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(PushPull::default())),
+    factory: |_| Box::new(ProtocolProcess::new(PushPull::default())),
 };
 
 const ROUND_MS: u64 = 200;
@@ -47,10 +47,6 @@ impl PushPull {
 }
 
 impl Protocol for PushPull {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         context.set_random_timer(ROUND_TIMER, ROUND_MS);
     }

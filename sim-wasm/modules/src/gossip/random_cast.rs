@@ -30,7 +30,7 @@ pub const MODULE: Module = Module {
            broadcasts reach all n nodes.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(RandomCast::default())),
+    factory: |_| Box::new(ProtocolProcess::new(RandomCast::default())),
 };
 
 #[derive(Debug, Clone, Default)]
@@ -87,10 +87,6 @@ fn on_plan(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
 }
 
 impl Protocol for RandomCast {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let new_index = match (message.kind, message.get("message")) {
             ("gossip", Some(value)) => self.values.insert(value),

@@ -24,7 +24,7 @@ pub const MODULE: Module = Module {
            again every 500 ms until that neighbour has acknowledged it.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(StubbornFlood::new(Overlay::new(OverlayKind::Topology)))),
+    factory: |_| Box::new(ProtocolProcess::new(StubbornFlood::new(Overlay::new(OverlayKind::Topology)))),
 };
 
 /// This exceeds any round trip in the tasks: up to 200 ms, plus 50 ms if bandwidth is limited.
@@ -92,10 +92,6 @@ impl StubbornFlood {
 }
 
 impl Protocol for StubbornFlood {
-    fn restarted(&self) -> Self {
-        Self::new(self.overlay.restarted())
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if message.kind == "topology" {
             self.on_topology(message, context);

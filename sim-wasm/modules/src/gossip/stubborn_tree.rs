@@ -21,5 +21,5 @@ pub const MODULE: Module = Module {
            has acknowledged it.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(StubbornFlood::new(Overlay::new(OverlayKind::Tree)))),
+    factory: |_| Box::new(ProtocolProcess::new(StubbornFlood::new(Overlay::new(OverlayKind::Tree)))),
 };

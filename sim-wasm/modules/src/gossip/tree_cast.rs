@@ -23,5 +23,5 @@ pub const MODULE: Module = Module {
            sorted names of all nodes. A broadcast takes n - 1 messages. There are no acknowledgements.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(FloodNode::new(Overlay::new(OverlayKind::Tree)))),
+    factory: |_| Box::new(ProtocolProcess::new(FloodNode::new(Overlay::new(OverlayKind::Tree)))),
 };

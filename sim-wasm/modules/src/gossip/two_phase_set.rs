@@ -28,7 +28,7 @@ pub const MODULE: Module = Module {
            merges both sets with those of a random peer every 200 ms. A removed element can never be added again.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(TwoPhaseSet::default())),
+    factory: |_| Box::new(ProtocolProcess::new(TwoPhaseSet::default())),
 };
 
 #[derive(Debug, Clone, Default)]
@@ -74,10 +74,6 @@ fn to_list<'a>(numbers: impl IntoIterator<Item = &'a i64>) -> Value {
 }
 
 impl Protocol for TwoPhaseSet {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         for change in read_change_log(context) {
             self.merge(&change);

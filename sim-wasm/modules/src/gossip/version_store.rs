@@ -45,7 +45,7 @@ pub const MODULE: Module = Module {
            the requests `plan` and `audit` about lost writes of `last-writer-store`.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(VersionStore::default())),
+    factory: |_| Box::new(ProtocolProcess::new(VersionStore::default())),
 };
 
 /// Maps each node to the number of its latest put that a client has seen.
@@ -167,10 +167,6 @@ impl VersionStore {
 }
 
 impl Protocol for VersionStore {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         for change in read_change_log(context) {
             // Each log entry is one local put, so counting them restores the sequence number.

@@ -35,8 +35,10 @@ use trace::{Payload, Value, Variable};
 pub trait Protocol: Clone + Send + 'static {
     const ACCEPTS_CONNECTIONS: bool = false;
 
-    /// Returns the state after a crash. It keeps the configuration and resets everything that was in memory.
-    fn restarted(&self) -> Self;
+    /// Returns the state after a crash. By default that is `initial`, the state before the first start.
+    fn restarted(&self, initial: &Self) -> Self {
+        initial.clone()
+    }
 
     /// Runs at the start of each incarnation.
     fn on_start(&mut self, _context: &mut NodeContext<'_, '_>) {}
@@ -81,32 +83,41 @@ pub trait Protocol: Clone + Send + 'static {
 
 /// Adapts a [`Protocol`] to the engine's [`Process`] trait.
 #[derive(Debug, Clone)]
-pub struct ProtocolProcess<P>(pub P);
+pub struct ProtocolProcess<P> {
+    initial: P,
+    pub protocol: P,
+}
+
+impl<P: Protocol> ProtocolProcess<P> {
+    pub fn new(protocol: P) -> Self {
+        Self { initial: protocol.clone(), protocol }
+    }
+}
 
 impl<P: Protocol> Process for ProtocolProcess<P> {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         let mut context = NodeContext { context };
         match input {
-            Input::Start => self.0.on_start(&mut context),
-            Input::Message(delivery) if self.0.reads_lines() => {
+            Input::Start => self.protocol.on_start(&mut context),
+            Input::Message(delivery) if self.protocol.reads_lines() => {
                 let line = raw_line(delivery, &context);
-                self.0.on_line(&line, &mut context);
+                self.protocol.on_line(&line, &mut context);
             }
             Input::Message(delivery) => {
                 let Payload::Body(body) = &**delivery.payload else { return };
                 if let Some(message) = Message::parse(delivery.from, body) {
-                    self.0.on_message(&message, &mut context);
+                    self.protocol.on_message(&message, &mut context);
                 }
             }
-            Input::Timer { token } => self.0.on_timer(token, &mut context),
-            Input::Synced { token, ok } => self.0.on_synced(token, ok, &mut context),
-            Input::Stream { socket, notice } => self.0.on_stream(socket, notice, &mut context),
+            Input::Timer { token } => self.protocol.on_timer(token, &mut context),
+            Input::Synced { token, ok } => self.protocol.on_synced(token, ok, &mut context),
+            Input::Stream { socket, notice } => self.protocol.on_stream(socket, notice, &mut context),
             Input::Intercepted { .. } | Input::Tapped { .. } => {}
         }
     }
 
     fn on_crash(&mut self) {
-        self.0 = self.0.restarted();
+        self.protocol = self.protocol.restarted(&self.initial);
     }
 
     fn fork(&self) -> Option<Box<dyn Process>> {
@@ -118,22 +129,22 @@ impl<P: Protocol> Process for ProtocolProcess<P> {
     }
 
     fn reads_text(&self) -> bool {
-        self.0.reads_lines()
+        self.protocol.reads_lines()
     }
 
     fn variables(&mut self, _context: &mut Context<'_>) -> Vec<Variable> {
         let variable = |(name, value): (&str, Value)| Variable { name: name.to_owned(), value, size: None };
-        self.0.variables().into_iter().map(variable).collect()
+        self.protocol.variables().into_iter().map(variable).collect()
     }
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
-        self.0.view(&NodeContext { context })
+        self.protocol.view(&NodeContext { context })
     }
 }
 
 impl<P: Protocol> ModuleProcess for ProtocolProcess<P> {
     fn picture(&self, context: &mut Context<'_>) -> Option<Value> {
-        self.0.picture(&NodeContext { context })
+        self.protocol.picture(&NodeContext { context })
     }
 
     fn boxed_clone(&self) -> Box<dyn ModuleProcess> {

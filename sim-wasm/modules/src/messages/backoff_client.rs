@@ -26,7 +26,7 @@ pub const MODULE: Module = Module {
            at 100 ms and doubles up to 2,000 ms.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(BackoffClient::default())),
+    factory: |_| Box::new(ProtocolProcess::new(BackoffClient::default())),
 };
 
 const ATTEMPT_TIMEOUT_MS: u64 = 100;
@@ -78,10 +78,6 @@ impl BackoffClient {
 }
 
 impl Protocol for BackoffClient {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => self.on_response(message, context),

@@ -27,7 +27,7 @@ pub const MODULE: Module = Module {
            (temporarily unavailable).",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(BootstrapNode { config: None })),
+    factory: |_| Box::new(ProtocolProcess::new(BootstrapNode { config: None })),
 };
 
 #[derive(Debug, Clone)]
@@ -62,10 +62,6 @@ impl ClusterConfig {
 }
 
 impl Protocol for BootstrapNode {
-    fn restarted(&self) -> Self {
-        Self { config: None }
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (message.kind, &self.config) {
             _ if message.in_reply_to().is_some() => {}

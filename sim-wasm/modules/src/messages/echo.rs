@@ -14,7 +14,7 @@ pub const MODULE: Module = Module {
            sends an `echo` to all other nodes.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(EchoNode { greetings: 0 })),
+    factory: |_| Box::new(ProtocolProcess::new(EchoNode { greetings: 0 })),
 };
 
 const GREETING_INTERVAL_MS: u64 = 250;
@@ -26,10 +26,6 @@ struct EchoNode {
 }
 
 impl Protocol for EchoNode {
-    fn restarted(&self) -> Self {
-        Self { greetings: 0 }
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         context.set_timer(GREETING_TIMER, GREETING_INTERVAL_MS);
     }

@@ -35,7 +35,7 @@ pub const MODULE: Module = Module {
            received.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(OpenLoopNode::default())),
+    factory: |_| Box::new(ProtocolProcess::new(OpenLoopNode::default())),
 };
 
 const MESSAGE_LOG_MAX: usize = 100;
@@ -231,10 +231,6 @@ fn response_fields(message: &Message<'_>, fields: Fields) -> Fields {
 }
 
 impl Protocol for OpenLoopNode {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         self.record("in", (message.from, context.me()), message.kind, context);
         match message.kind {

@@ -30,14 +30,14 @@ pub const MODULE: Module = Module {
            (refused), or error 11 (temporarily unavailable) if the auditor does not respond within 500 ms.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(ReservingShop::empty())),
+    factory: |_| Box::new(ProtocolProcess::new(ReservingShop::default())),
 };
 
 const AUDIT_TIMEOUT_MS: u64 = 500;
 
 const OUT_OF_STOCK: i64 = PRECONDITION_FAILED;
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 struct ReservingShop {
     stock: BTreeMap<String, i64>,
     reservations: RpcTable<Reservation>,
@@ -51,10 +51,6 @@ struct Reservation {
 }
 
 impl ReservingShop {
-    fn empty() -> Self {
-        Self { stock: BTreeMap::new(), reservations: RpcTable::default() }
-    }
-
     fn fill(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let quantity = |(item, quantity): &(String, Value)| Some((item.clone(), quantity.as_int()?));
         let stock: Option<Vec<_>> = match message.get("stock") {
@@ -118,10 +114,6 @@ impl ReservingShop {
 }
 
 impl Protocol for ReservingShop {
-    fn restarted(&self) -> Self {
-        Self::empty()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => self.on_audit_response(message, context),

@@ -30,7 +30,7 @@ pub const MODULE: Module = Module {
            after `deadline` ms, it returns error 0 (outcome unknown).",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(Retrier::default())),
+    factory: |_| Box::new(ProtocolProcess::new(Retrier::default())),
 };
 
 const RETRY_INTERVAL_MS: u64 = 200;
@@ -120,10 +120,6 @@ impl Retrier {
 }
 
 impl Protocol for Retrier {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => self.on_response(message, context),

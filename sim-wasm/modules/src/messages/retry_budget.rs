@@ -30,7 +30,7 @@ pub const MODULE: Module = Module {
            retry budget, and ten requests earn one token.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(RetryLayer::new())),
+    factory: |_| Box::new(ProtocolProcess::new(RetryLayer::default())),
 };
 
 const ATTEMPTS_MAX: u32 = 3;
@@ -65,7 +65,7 @@ impl RetryBudget {
     }
 }
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 struct RetryLayer {
     budget: RetryBudget,
     attempts: RpcTable<ForwardedRequest>,
@@ -79,10 +79,6 @@ struct ForwardedRequest {
 }
 
 impl RetryLayer {
-    fn new() -> Self {
-        Self { budget: RetryBudget::default(), attempts: RpcTable::default() }
-    }
-
     /// For a retry, the caller must already have taken a token from the budget.
     fn send_attempt(&mut self, request: ForwardedRequest, context: &mut NodeContext<'_, '_>) {
         let Some((downstream, timeout_ms)) = downstream(context) else {
@@ -120,10 +116,6 @@ fn downstream(context: &NodeContext<'_, '_>) -> Option<(ProcessId, u64)> {
 }
 
 impl Protocol for RetryLayer {
-    fn restarted(&self) -> Self {
-        Self::new()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => self.on_response(message, context),

@@ -21,7 +21,7 @@ pub const MODULE: Module = Module {
            token, and ten requests earn one. Another `run` changes both, and `stop {}` → `stop_ok {}` ends the load.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(RetryingClient::default())),
+    factory: |_| Box::new(ProtocolProcess::new(RetryingClient::default())),
 };
 
 const REQUEST_GAP_MS: u64 = 20;
@@ -166,10 +166,6 @@ impl RetryingClient {
 }
 
 impl Protocol for RetryingClient {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             "run" => self.run(message, context),

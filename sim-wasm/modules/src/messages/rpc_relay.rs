@@ -25,7 +25,7 @@ pub const MODULE: Module = Module {
            error 0 (outcome unknown) after `timeout` ms. It responds to `price {article, after}` after `after` ms.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(RpcRelay::new())),
+    factory: |_| Box::new(ProtocolProcess::new(RpcRelay::default())),
 };
 
 /// This is also the price step between nodes, so that all prices are different.
@@ -34,7 +34,7 @@ const ARTICLE_COUNT: i64 = 100;
 /// This bit distinguishes the timers of price lookups from the timeouts of calls.
 const LOOKUP_TIMER_BIT: u64 = 1 << 63;
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 struct RpcRelay {
     calls: RpcTable<ReplyTo>,
     /// The client and article of each lookup, by timer token.
@@ -43,10 +43,6 @@ struct RpcRelay {
 }
 
 impl RpcRelay {
-    fn new() -> Self {
-        Self { calls: RpcTable::default(), pending_lookups: BTreeMap::new(), lookup_count: 0 }
-    }
-
     fn relay(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(timeout_ms) = message.int("timeout").and_then(|ms| u64::try_from(ms).ok()) else {
             context.reply_error(message, MALFORMED, r#"a relay has a timeout in ms: {"timeout": 500}"#);
@@ -85,10 +81,6 @@ impl RpcRelay {
 }
 
 impl Protocol for RpcRelay {
-    fn restarted(&self) -> Self {
-        Self::new()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => {

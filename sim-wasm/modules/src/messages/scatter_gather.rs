@@ -28,13 +28,13 @@ pub const MODULE: Module = Module {
            to `price {article}`.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(ScatterGather::new())),
+    factory: |_| Box::new(ProtocolProcess::new(ScatterGather::default())),
 };
 
 /// The price of an article grows by this amount from each node to the next.
 const PRICE_STEP: i64 = 1_000;
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 struct ScatterGather {
     /// The state of each call is the ID of its round and the index of its slot.
     calls: RpcTable<(u64, usize)>,
@@ -78,10 +78,6 @@ impl CompareRequest {
 }
 
 impl ScatterGather {
-    fn new() -> Self {
-        Self { calls: RpcTable::default(), rounds: BTreeMap::new(), last_id: 0 }
-    }
-
     fn compare(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(comparison) = CompareRequest::parse(message, context) else {
             context.reply_error(
@@ -125,10 +121,6 @@ impl ScatterGather {
 }
 
 impl Protocol for ScatterGather {
-    fn restarted(&self) -> Self {
-        Self::new()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => self.on_response(message, context),

@@ -33,7 +33,7 @@ pub const MODULE: Module = Module {
            to. Every 100 ms it sends an `add` to all other nodes.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(StrictBoxes::default())),
+    factory: |_| Box::new(ProtocolProcess::new(StrictBoxes::default())),
 };
 
 const RESTOCK_INTERVAL_MS: u64 = 100;
@@ -120,10 +120,6 @@ impl StrictBoxes {
 }
 
 impl Protocol for StrictBoxes {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn reads_lines(&self) -> bool {
         true
     }

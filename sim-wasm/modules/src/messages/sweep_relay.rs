@@ -29,7 +29,7 @@ pub const MODULE: Module = Module {
            {article}`.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(SweepRelay { calls: RpcTable::default() })),
+    factory: |_| Box::new(ProtocolProcess::new(SweepRelay { calls: RpcTable::default() })),
 };
 
 /// A sweep expires the calls that are at least this old.
@@ -71,10 +71,6 @@ impl SweepRelay {
 }
 
 impl Protocol for SweepRelay {
-    fn restarted(&self) -> Self {
-        Self { calls: RpcTable::default() }
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         context.set_timer(SWEEP_TIMER, SWEEP_INTERVAL_MS);
     }

@@ -39,7 +39,7 @@ pub const MODULE: Module = Module {
            only the responses from number `done_below` on.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(WindowedCounter::default())),
+    factory: |_| Box::new(ProtocolProcess::new(WindowedCounter::default())),
 };
 
 const JOURNAL_FILE: &str = "journal";
@@ -189,10 +189,6 @@ impl WindowedCounter {
 }
 
 impl Protocol for WindowedCounter {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         self.is_disk_healthy = self.recover(context).is_ok();
     }

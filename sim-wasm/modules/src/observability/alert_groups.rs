@@ -93,10 +93,6 @@ impl AlertGrouper {
 }
 
 impl Protocol for AlertGrouper {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if let Some((key, alerts)) = self.calls.complete(message, context) {
             if let ("notify_ok", Some(group)) = (message.kind, self.groups.get_mut(&key)) {

@@ -86,10 +86,6 @@ impl MetricsServer {
 }
 
 impl Protocol for MetricsServer {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         context.set_timer(TICK, INTERVAL_MS);
     }

@@ -23,7 +23,7 @@ pub const MODULES: &[Module] = &[
             `propagate {enabled: false}`, a node sends no `traceparent`.",
         role: ModuleRole::Node,
         settings: &[],
-        factory: |_| Box::new(ProtocolProcess(shop::TracedShop::default())),
+        factory: |_| Box::new(ProtocolProcess::new(shop::TracedShop::default())),
     },
     Module {
         name: "metrics-server",
@@ -35,7 +35,7 @@ pub const MODULES: &[Module] = &[
             burn rate rules for an objective of 99.9%.",
         role: ModuleRole::Node,
         settings: &[],
-        factory: |_| Box::new(ProtocolProcess(metrics_server::MetricsServer::default())),
+        factory: |_| Box::new(ProtocolProcess::new(metrics_server::MetricsServer::default())),
     },
     Module {
         name: "alert-manager",
@@ -44,7 +44,7 @@ pub const MODULES: &[Module] = &[
             changed, or if the last notification is 25 s old. `ClusterDown` inhibits the other groups of its cluster.",
         role: ModuleRole::Node,
         settings: &[],
-        factory: |_| Box::new(ProtocolProcess(alert_groups::AlertGrouper::default())),
+        factory: |_| Box::new(ProtocolProcess::new(alert_groups::AlertGrouper::default())),
     },
 ];
 

@@ -137,10 +137,6 @@ fn export(request: &ShopServiceRequest, duration_ms: u64, context: &mut NodeCont
 }
 
 impl Protocol for TracedShop {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if message.in_reply_to().is_some() {
             self.on_response(message, context);

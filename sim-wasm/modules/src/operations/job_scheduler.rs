@@ -14,7 +14,7 @@ pub const MODULE: Module = Module {
            three expired leases.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(JobScheduler::default())),
+    factory: |_| Box::new(ProtocolProcess::new(JobScheduler::default())),
 };
 
 const LEASE_MS: u64 = 400;
@@ -90,10 +90,6 @@ impl JobScheduler {
 }
 
 impl Protocol for JobScheduler {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (name, token) = (field(message.body, "job"), message.int("token").unwrap_or(0));
         match (message.kind, self.leased(token).filter(|index| self.jobs[*index].name == name)) {

@@ -12,7 +12,7 @@ pub const MODULE: Module = Module {
            time, and a job named `poison` crashes it.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(JobWorker::default())),
+    factory: |_| Box::new(ProtocolProcess::new(JobWorker::default())),
 };
 
 const IDLE_MS: u64 = 50;
@@ -27,10 +27,6 @@ struct JobWorker {
 }
 
 impl Protocol for JobWorker {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         context.set_random_timer(REPORT, IDLE_MS);
     }

@@ -14,7 +14,7 @@ pub const MODULE: Module = Module {
            that run.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(InstanceHost::default())),
+    factory: |_| Box::new(ProtocolProcess::new(InstanceHost::default())),
 };
 
 #[derive(Debug, Clone, Default)]
@@ -30,10 +30,6 @@ impl InstanceHost {
 }
 
 impl Protocol for InstanceHost {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_message(&mut self, request: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (request.kind, request.text("instance")) {
             ("list", _) => return context.reply(request, "list_ok", [("instances", self.running(context))]),

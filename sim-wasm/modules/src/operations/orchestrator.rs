@@ -15,7 +15,7 @@ pub const MODULE: Module = Module {
            the number of instances per service, up to 100. Otherwise three instances of `web` are wanted.",
     role: ModuleRole::Node,
     settings: &[count("dead_after", 5, (1, 100), "A machine that misses this many rounds counts as dead.")],
-    factory: |settings| Box::new(ProtocolProcess(Orchestrator::new(settings.count("dead_after")))),
+    factory: |settings| Box::new(ProtocolProcess::new(Orchestrator::new(settings.count("dead_after")))),
 };
 
 const WANTED_DEFAULT: usize = 3;
@@ -118,10 +118,6 @@ impl Orchestrator {
 }
 
 impl Protocol for Orchestrator {
-    fn restarted(&self) -> Self {
-        Self::new(self.dead_after)
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         self.machines = context
             .peers()

@@ -16,7 +16,7 @@ pub const MODULE: Module = Module {
            store. It confirms a hold when its open writes have ended. It starts in `dual`, also after a crash.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(MigrationProxy::new())),
+    factory: |_| Box::new(ProtocolProcess::new(MigrationProxy::new())),
 };
 
 const TIMEOUT_MS: u64 = 150;
@@ -110,10 +110,6 @@ impl MigrationProxy {
 }
 
 impl Protocol for MigrationProxy {
-    fn restarted(&self) -> Self {
-        Self::new()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => self.on_response(message, context),

@@ -322,10 +322,6 @@ fn map_text(request: &Message<'_>) -> Value {
 }
 
 impl Protocol for MapReduceNode {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         if context.name(context.me()) != COORDINATOR && context.lookup(FILES).is_some() {
             self.ask(context);

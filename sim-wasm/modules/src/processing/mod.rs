@@ -25,7 +25,7 @@ pub const MODULES: &[Module] = &[
            reduce tasks on its files. n1 hands them out, and repeats those that time out or lose their output.",
         role: ModuleRole::Node,
         settings: &[],
-        factory: |_| Box::new(ProtocolProcess(MapReduceNode::default())),
+        factory: |_| Box::new(ProtocolProcess::new(MapReduceNode::default())),
     },
     Module {
         name: "stream-node",
@@ -40,6 +40,6 @@ pub const MODULES: &[Module] = &[
             value_type: SettingType::Words,
             description: "the processes that send events; `s1`, `s2` and `s3` if the list is empty",
         }],
-        factory: |settings| Box::new(ProtocolProcess(StreamOperator::new(&settings.words("sources")))),
+        factory: |settings| Box::new(ProtocolProcess::new(StreamOperator::new(&settings.words("sources")))),
     },
 ];

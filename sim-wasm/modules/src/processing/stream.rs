@@ -65,10 +65,6 @@ impl StreamOperator {
 }
 
 impl Protocol for StreamOperator {
-    fn restarted(&self) -> Self {
-        Self::new(&self.sources.iter().map(String::as_str).collect::<Vec<_>>())
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         context.set_timer(WATERMARK_TIMER, WATERMARK_INTERVAL_MS);
         if context.name(context.me()) == "n1" && context.lookup(SOURCE).is_some() {

@@ -6,25 +6,18 @@ use trace::{ProcessId, Value};
 
 #[derive(Debug, Clone, Default)]
 pub struct ProxyConfig {
-    /// The name, the initial value and the current value of each option.
-    options: Vec<(&'static str, Value, Value)>,
+    /// The name and the current value of each option.
+    options: Vec<(&'static str, Value)>,
 }
 
 impl ProxyConfig {
     pub fn new(table: &[Setting], settings: &Settings) -> Self {
-        let option =
-            |&Setting { name, .. }| (name, settings.value(name).clone(), settings.value(name).clone());
+        let option = |&Setting { name, .. }| (name, settings.value(name).clone());
         Self { options: table.iter().map(option).collect() }
     }
 
-    pub fn restarted(&self) -> Self {
-        let mut config = self.clone();
-        config.options.iter_mut().for_each(|(_, initial, current)| *current = initial.clone());
-        config
-    }
-
     pub fn on_configure(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        for (name, _, current) in &mut self.options {
+        for (name, current) in &mut self.options {
             if let Some(value) = message.get(name) {
                 *current = value.clone();
             }
@@ -33,7 +26,7 @@ impl ProxyConfig {
     }
 
     pub fn get(&self, name: &str) -> &Value {
-        self.options.iter().find(|option| option.0 == name).map_or(&Value::Null, |(_, _, current)| current)
+        self.options.iter().find(|option| option.0 == name).map_or(&Value::Null, |(_, current)| current)
     }
 
     /// Returns `None` unless the option is a map with at least one entry.

@@ -12,7 +12,7 @@ pub const MODULE: Module = Module {
            status 200. Caches may keep pages under `/static/` for one second, and all others are private.",
     role: ModuleRole::Service,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(WebServer::default())),
+    factory: |_| Box::new(ProtocolProcess::new(WebServer::default())),
 };
 
 #[derive(Debug, Clone, Default)]
@@ -21,10 +21,6 @@ struct WebServer {
 }
 
 impl Protocol for WebServer {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if message.kind != "request" {
             return reject_unknown(message, "request", context);

@@ -31,7 +31,7 @@ pub const MODULES: &[Module] = &[Module {
            the next crash.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(DocumentService::default())),
+    factory: |_| Box::new(ProtocolProcess::new(DocumentService::default())),
 }];
 
 const CONFIG_FIELDS: [&str; 5] = ["documents", "record_key", "roots", "signing_key", "identities"];
@@ -113,10 +113,6 @@ impl DocumentService {
 }
 
 impl Protocol for DocumentService {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         self.accounts.recover(context);
     }

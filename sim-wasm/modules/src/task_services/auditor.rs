@@ -27,7 +27,7 @@ pub const MODULE: Module = Module {
             "it refuses one of this many purchases; 0 means that it refuses none",
         ),
     ],
-    factory: |settings| Box::new(ProtocolProcess(Auditor::new(settings))),
+    factory: |settings| Box::new(ProtocolProcess::new(Auditor::new(settings))),
 };
 
 #[derive(Debug, Clone)]
@@ -95,7 +95,7 @@ impl Auditor {
 }
 
 impl Protocol for Auditor {
-    fn restarted(&self) -> Self {
+    fn restarted(&self, _initial: &Self) -> Self {
         Self {
             remaining_in_block: 0,
             refusal_position: 0,

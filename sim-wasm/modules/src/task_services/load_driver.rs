@@ -24,7 +24,7 @@ pub const MODULE: Module = Module {
            `timeout`.",
     role: ModuleRole::Service,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(LoadDriver::default())),
+    factory: |_| Box::new(ProtocolProcess::new(LoadDriver::default())),
 };
 
 /// This limit applies to each job.
@@ -141,10 +141,6 @@ impl LoadJob {
 }
 
 impl Protocol for LoadDriver {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if let Some(msg_id) = message.in_reply_to() {
             let now_ms = context.now_ms();

@@ -20,7 +20,7 @@ pub const MODULE: Module = Module {
     role: ModuleRole::Service,
     settings: &[count("work_ms", 10, (1, 60_000), "time to process one request, in ms")],
     factory: |settings| {
-        Box::new(ProtocolProcess(QueueServer {
+        Box::new(ProtocolProcess::new(QueueServer {
             work_ms: settings.count("work_ms"),
             served: 0,
             last_token: 0,
@@ -39,7 +39,7 @@ struct QueueServer {
 }
 
 impl Protocol for QueueServer {
-    fn restarted(&self) -> Self {
+    fn restarted(&self, _initial: &Self) -> Self {
         Self { pending: BTreeMap::new(), ..self.clone() }
     }
 

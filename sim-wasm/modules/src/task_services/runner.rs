@@ -13,7 +13,7 @@ pub const MODULE: Module = Module {
            of the split's name, and `reduce {values}` → `reduce_ok {value}` adds numbers. It works on one call per node at a time.",
     role: ModuleRole::Service,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(WordCounter::default())),
+    factory: |_| Box::new(ProtocolProcess::new(WordCounter::default())),
 };
 
 const MAP_MS: u64 = 250;
@@ -37,10 +37,6 @@ fn reduce(values: &[Value]) -> Value {
 }
 
 impl Protocol for WordCounter {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (ms, kind, result) = match message.kind {
             "map" => (MAP_MS, "map_ok", ("pairs", map(message.text("split").unwrap_or_default()))),

@@ -38,7 +38,7 @@ pub const MODULE: Module = Module {
     factory: |settings| {
         let mut store = VersionedStore::default();
         store.fill(settings.value("cells"));
-        Box::new(ProtocolProcess(store))
+        Box::new(ProtocolProcess::new(store))
     },
 };
 
@@ -110,7 +110,7 @@ impl VersionedStore {
 }
 
 impl Protocol for VersionedStore {
-    fn restarted(&self) -> Self {
+    fn restarted(&self, _initial: &Self) -> Self {
         self.clone()
     }
 

@@ -30,7 +30,7 @@ pub const MODULES: &[Module] = &[Module {
         (10, 60_000),
         "silence before each of three pings, and before the reset",
     )],
-    factory: |settings| Box::new(ProtocolProcess(RpcNode::new(settings.count("ping_ms")))),
+    factory: |settings| Box::new(ProtocolProcess::new(RpcNode::new(settings.count("ping_ms")))),
 }];
 
 const FILE: &str = "values";
@@ -116,10 +116,6 @@ impl RpcNode {
 
 impl Protocol for RpcNode {
     const ACCEPTS_CONNECTIONS: bool = true;
-
-    fn restarted(&self) -> Self {
-        Self::new(self.ping_ms)
-    }
 
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {

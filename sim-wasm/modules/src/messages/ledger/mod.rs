@@ -65,7 +65,7 @@ const fn buggy_variant(name: &'static str, factory: fn(&Settings) -> Box<dyn Mod
 }
 
 fn new_process(bug: Option<LedgerBug>) -> Box<dyn ModuleProcess> {
-    Box::new(ProtocolProcess(LedgerNode::new(bug)))
+    Box::new(ProtocolProcess::new(LedgerNode::new(bug)))
 }
 
 /// A deliberate bug that only faults can expose.
@@ -88,14 +88,13 @@ enum LedgerBug {
 
 #[derive(Debug, Clone)]
 struct LedgerNode {
-    bug: Option<LedgerBug>,
     frontend: KeyedFrontend,
     backend: KeyedBackend,
 }
 
 impl LedgerNode {
     fn new(bug: Option<LedgerBug>) -> Self {
-        Self { bug, frontend: KeyedFrontend::new(bug), backend: KeyedBackend::new(bug) }
+        Self { frontend: KeyedFrontend::new(bug), backend: KeyedBackend::new(bug) }
     }
 }
 
@@ -103,10 +102,6 @@ impl LedgerNode {
 const BACKEND_TOKEN_BIT: u64 = 1 << 63;
 
 impl Protocol for LedgerNode {
-    fn restarted(&self) -> Self {
-        Self::new(self.bug)
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         self.frontend.start(context);
         self.backend.start(context);

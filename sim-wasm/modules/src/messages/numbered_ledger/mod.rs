@@ -39,7 +39,7 @@ pub const MODULE: Module = Module {
            {charges}`.",
     role: ModuleRole::Node,
     settings: &[],
-    factory: |_| Box::new(ProtocolProcess(NumberedLedgerNode::default())),
+    factory: |_| Box::new(ProtocolProcess::new(NumberedLedgerNode::default())),
 };
 
 /// The customer's name and sequence number.
@@ -75,10 +75,6 @@ struct NumberedLedgerNode {
 }
 
 impl Protocol for NumberedLedgerNode {
-    fn restarted(&self) -> Self {
-        Self::default()
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         self.backend.start(context);
     }

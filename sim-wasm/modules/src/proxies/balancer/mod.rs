@@ -23,7 +23,7 @@ pub const MODULE: Module = Module {
     role: ModuleRole::Node,
     settings: SETTINGS,
     factory: |settings| {
-        Box::new(ProtocolProcess(LoadBalancer {
+        Box::new(ProtocolProcess::new(LoadBalancer {
             config: ProxyConfig::new(SETTINGS, settings),
             ..Default::default()
         }))
@@ -179,10 +179,6 @@ impl LoadBalancer {
 }
 
 impl Protocol for LoadBalancer {
-    fn restarted(&self) -> Self {
-        Self { config: self.config.restarted(), ..Self::default() }
-    }
-
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         self.schedule_probes(context);
     }

@@ -25,7 +25,7 @@ pub const MODULE: Module = Module {
     role: ModuleRole::Node,
     settings: SETTINGS,
     factory: |settings| {
-        Box::new(ProtocolProcess(ApiGateway {
+        Box::new(ProtocolProcess::new(ApiGateway {
             config: ProxyConfig::new(SETTINGS, settings),
             ..Default::default()
         }))
@@ -156,10 +156,6 @@ impl ApiGateway {
 }
 
 impl Protocol for ApiGateway {
-    fn restarted(&self) -> Self {
-        Self { config: self.config.restarted(), ..Self::default() }
-    }
-
     fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (self.calls.complete(message, context), message.kind) {
             (Some(call), "request_ok") => self.finish(call, message.body, context),
