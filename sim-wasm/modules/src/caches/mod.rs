@@ -165,7 +165,7 @@ impl Protocol for CachedStore {
     }
 
     fn view(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let is_server = context.name(context.me()) == CACHE;
+        let is_server = context.my_name() == CACHE;
         Some(Value::map(if is_server { self.server.view() } else { vec![("role", Value::text("app"))] }))
     }
 
@@ -174,10 +174,8 @@ impl Protocol for CachedStore {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let (me, events) = (
-            context.name(context.me()),
-            Picture::new("intervals", "Calls to the database, and events at the cache"),
-        );
+        let (me, events) =
+            (context.my_name(), Picture::new("intervals", "Calls to the database, and events at the cache"));
         if me != CACHE {
             return Some(events.row(me, self.db_call.clone()).into_value());
         }

@@ -178,7 +178,7 @@ impl Protocol for MvccStore {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        Some(self.draw(context.name(context.me())))
+        Some(self.draw(context.my_name()))
     }
 
     fn variables(&self) -> Fields {

@@ -41,7 +41,7 @@ fn cart_entry(element: &Value) -> Option<(&str, i64)> {
 impl CartNode {
     fn add(&mut self, element: Value, context: &NodeContext<'_, '_>) {
         self.tags_created += 1;
-        let tag = format!("{}.{}.{}", context.name(context.me()), context.incarnation(), self.tags_created);
+        let tag = format!("{}.{}.{}", context.my_name(), context.incarnation(), self.tags_created);
         self.adds.push((tag, element));
     }
 

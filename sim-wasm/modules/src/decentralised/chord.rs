@@ -68,7 +68,7 @@ fn send_to(name: &Value, body: Value, context: &mut NodeContext<'_, '_>) {
 }
 
 fn own_name(context: &NodeContext<'_, '_>) -> Value {
-    Value::text(context.name(context.me()))
+    Value::text(context.my_name())
 }
 
 impl ChordNode {
@@ -171,7 +171,7 @@ impl ChordNode {
         let Some(contact) = ChordPeer::read(&field(request.body, "via"), context) else {
             return context.reply_error(request, MALFORMED, "`via` must name a node");
         };
-        if contact.name == context.name(context.me()) && self.successors.is_empty() {
+        if contact.name == context.my_name() && self.successors.is_empty() {
             self.successors.push(contact.clone());
         }
         self.contact = Some(contact);
@@ -195,7 +195,7 @@ impl ChordNode {
 
 impl Protocol for ChordNode {
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
-        self.here = position(context.name(context.me()));
+        self.here = position(context.my_name());
         context.set_timer(ROUND_TIMER, ROUND_MS);
         context.set_timer(FINGER_TIMER, LOOKUP_MS);
     }
@@ -238,7 +238,7 @@ impl Protocol for ChordNode {
                 context.set_timer(FINGER_TIMER, LOOKUP_MS);
                 let bit = context.rng().next_u32() as usize % BITS;
                 if !self.successors.is_empty() {
-                    self.look_ahead(context.name(context.me()), bit, ChordCall::Finger(bit), context);
+                    self.look_ahead(context.my_name(), bit, ChordCall::Finger(bit), context);
                 }
             }
             _ => {

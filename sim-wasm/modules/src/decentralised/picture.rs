@@ -52,7 +52,7 @@ impl EndedRingRequest {
         ];
         Picture::new("table", "Latest requests")
             .with("columns", cells.iter().map(|(column, _)| *column).collect::<Vec<_>>())
-            .table_row(&format!("{} at {}", self.action, context.name(context.me())), cells)
+            .table_row(&format!("{} at {}", self.action, context.my_name()), cells)
     }
 }
 
@@ -63,7 +63,7 @@ impl RingStoreHistory {
         fallback: &HintStore,
         context: &NodeContext<'_, '_>,
     ) -> Value {
-        let me = context.name(context.me());
+        let me = context.my_name();
         let own = entries.iter().flat_map(|(key, entry)| draw_values(key, entry));
         let hints = fallback.hints.iter().flat_map(|((primary, key), entry)| {
             draw_values(key, entry)

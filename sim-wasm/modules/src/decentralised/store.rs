@@ -256,7 +256,7 @@ impl RingStore {
                 context.reply(request, "read_ok", [("entry", entry.to_value())]);
             }
             _ => {
-                let (me, mut entry) = (context.name(context.me()), SiblingSet::default());
+                let (me, mut entry) = (context.my_name(), SiblingSet::default());
                 entry.merge(&field(request.body, "entry"));
                 let record = match request.get("targets").and_then(|targets| targets.get(me)?.as_text()) {
                     Some(primary) if primary != me => hint_record(primary, key, entry.to_value()),

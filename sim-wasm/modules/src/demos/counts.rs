@@ -16,7 +16,7 @@ pub fn merged(ours: &Value, theirs: &Value, context: &NodeContext<'_, '_>) -> Va
 
 /// Adds `delta` to this node's own number.
 pub fn raised(counts: &Value, delta: i64, context: &NodeContext<'_, '_>) -> Value {
-    let me = context.name(context.me());
+    let me = context.my_name();
     per_node(&|name| number(counts, name).saturating_add(if name == me { delta } else { 0 }), context)
 }
 

@@ -90,7 +90,7 @@ impl CounterAndSet {
         match (request.kind, request.int("delta"), request.text("element")) {
             ("add", Some(delta @ 0..), None) => change.counts = counts::raised(&self.counts, delta, context),
             ("add", None, Some(element)) => {
-                let tag = format!("{}-{}", context.name(context.me()), self.adds.len() + 1);
+                let tag = format!("{}-{}", context.my_name(), self.adds.len() + 1);
                 change.adds.push((tag, Value::text(element)));
             }
             ("remove", _, Some(element)) => {
@@ -108,7 +108,7 @@ impl CounterAndSet {
         let counts = counts.map(|name| (format!("likes at {name}"), counts::number(&self.counts, name)));
         let total = ("total".to_owned(), counts::total(&self.counts, context));
         Picture::new("table", "Each node's copy of the counter")
-            .table_row(context.name(context.me()), counts.chain([total]))
+            .table_row(context.my_name(), counts.chain([total]))
             .with("differences", true)
     }
 
@@ -122,7 +122,7 @@ impl CounterAndSet {
                 item.with("note", tag)
             }
         });
-        Picture::new("cells", "Each node's cart, with one tag per add").row(context.name(context.me()), items)
+        Picture::new("cells", "Each node's cart, with one tag per add").row(context.my_name(), items)
     }
 }
 
@@ -230,7 +230,7 @@ impl DurableProtocol for CrdtReplica {
         let silent = self.unanswered.iter().filter(|(_, count)| **count > 1);
         let silent: Vec<&str> = silent.map(|(peer, _)| context.name(*peer)).collect();
         let warning = (!silent.is_empty()).then(|| format!("can't reach {}", silent.join(", ")));
-        let (me, counter) = (context.name(context.me()), self.state.draw_counter(context));
+        let (me, counter) = (context.my_name(), self.state.draw_counter(context));
         Some(if self.state.adds.is_empty() {
             counter
                 .entry("notes", me, warning)

@@ -260,7 +260,7 @@ impl DurableProtocol for HashRing {
     fn view(&self, context: &NodeContext<'_, '_>) -> Fields {
         let layout = self.layout(context);
         let is_member = layout.members.contains(&context.me());
-        let own_point = (is_member && layout.is_ring).then(|| point(context.name(context.me())));
+        let own_point = (is_member && layout.is_ring).then(|| point(context.my_name()));
         let next = own_point.map(|start| layout.successor(start + 1, context));
         vec![
             ("point", own_point.map_or(Value::Null, int)),
@@ -274,7 +274,7 @@ impl DurableProtocol for HashRing {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let (layout, me) = (self.layout(context), context.name(context.me()));
+        let (layout, me) = (self.layout(context), context.my_name());
         let keys = (0..KEYS.len()).filter(|index| self.has(*index)).map(|index| {
             let key = KEYS[index];
             let previous = self.resized_from(&layout).filter(|_| self.is_new[index]);

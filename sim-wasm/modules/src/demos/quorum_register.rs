@@ -53,7 +53,7 @@ impl QuorumRequest {
     }
 
     fn draw(&self, table: Picture, has_ended: bool, context: &NodeContext<'_, '_>) -> Picture {
-        let (me, value) = (context.name(context.me()), value_label(&self.value));
+        let (me, value) = (context.my_name(), value_label(&self.value));
         let name = if self.is_read { format!("read at {me}") } else { format!("write {value} at {me}") };
         let responses = self.responses.iter().map(|(replica, entry)| {
             let color = if self.is_read { value_label(&field(entry, "value")) } else { value.clone() };
@@ -175,7 +175,7 @@ impl DurableProtocol for QuorumRegister {
             ("write", Some(_), Some(value)) => {
                 let time =
                     context.clock_ms().cast_signed().max(number(&self.entry, "time").saturating_add(1));
-                let entry = new_entry(time, context.name(context.me()), value.clone());
+                let entry = new_entry(time, context.my_name(), value.clone());
                 return Some(save_request(message, vec![("entry", entry)], context));
             }
             ("write", _, None) => context.reply_error(message, MALFORMED, "a write needs a `value`"),
@@ -218,7 +218,7 @@ impl DurableProtocol for QuorumRegister {
         let columns = context.nodes().into_iter().map(|node| context.name(node)).chain(["result"]);
         let table = Picture::new("table", "Replicas, and the quorums of the latest requests")
             .with("columns", columns.collect::<Vec<_>>())
-            .table_row("value now", [(context.name(context.me()), Item::new(&value).with("color", &value))]);
+            .table_row("value now", [(context.my_name(), Item::new(&value).with("color", &value))]);
         Some(match self.pending.last().or(self.ended.as_ref()) {
             Some(request) => request.draw(table, self.pending.is_empty(), context).into_value(),
             None => table.into_value(),

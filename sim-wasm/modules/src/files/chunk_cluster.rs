@@ -1,6 +1,7 @@
 //! `chunk-cluster`: how a file system like GFS keeps three copies of every chunk. Chunks here are names without
 //! data. Each node's journal lists its chunks; the master learns their locations only from heartbeats.
 
+use super::file_system::remote_master;
 use crate::kit::bodies::{field, int, reject_unknown};
 use crate::kit::error_codes::{MALFORMED, UNAVAILABLE};
 use crate::kit::{
@@ -43,11 +44,6 @@ struct ChunkNode {
     copied_from: BTreeMap<String, ProcessId>,
 }
 
-/// Returns `None` on the master itself.
-fn master(context: &NodeContext<'_, '_>) -> Option<ProcessId> {
-    context.nodes().first().copied().filter(|first| *first != context.me())
-}
-
 impl ChunkNode {
     fn servers(&self, chunk: &str, holding: bool) -> Vec<ProcessId> {
         let chunk = Value::text(chunk);
@@ -60,7 +56,7 @@ impl ChunkNode {
     }
 
     fn heartbeat(&self, context: &mut NodeContext<'_, '_>) {
-        if let Some(master) = master(context) {
+        if let Some(master) = remote_master(context) {
             context.send(master, "heartbeat", [("chunks", self.names())]);
         }
     }
@@ -128,7 +124,7 @@ impl DurableProtocol for ChunkNode {
                 context.reply_error(message, UNAVAILABLE, "this node knows fewer than three live servers");
             }
             ("create" | "store", Some(chunk)) if !self.chunks.contains_key(chunk) => {
-                if master(context).is_some_and(|master| master != message.from) {
+                if remote_master(context).is_some_and(|master| master != message.from) {
                     self.copied_from.insert(chunk.to_owned(), message.from);
                 }
                 return Some(Save::ThenRepeat(Value::text(chunk)));
@@ -162,7 +158,7 @@ impl DurableProtocol for ChunkNode {
     }
 
     fn view(&self, context: &NodeContext<'_, '_>) -> Fields {
-        if master(context).is_some() {
+        if remote_master(context).is_some() {
             return vec![("role", Value::text("server")), ("chunks", self.names())];
         }
         let fewest = self.chunks.keys().map(|chunk| self.servers(chunk, true).len()).min();
@@ -174,17 +170,13 @@ impl DurableProtocol for ChunkNode {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        if master(context).is_none() {
+        if remote_master(context).is_none() {
             return (!self.chunks.is_empty()).then(|| self.draw_locations(context).into_value());
         }
         let chunks = self.chunks.keys().take(DRAWN_CHUNKS_MAX).map(|chunk| {
             let source = self.copied_from.get(chunk).map(|server| format!("from {}", context.name(*server)));
             Item::new(chunk).with("color", chunk).with("note", source)
         });
-        Some(
-            Picture::new("cells", "Chunks on each server")
-                .row(context.name(context.me()), chunks)
-                .into_value(),
-        )
+        Some(Picture::new("cells", "Chunks on each server").row(context.my_name(), chunks).into_value())
     }
 }

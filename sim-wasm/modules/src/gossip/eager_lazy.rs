@@ -101,7 +101,7 @@ impl EagerLazy {
     /// Returns an ID that is unique across nodes and restarts.
     fn new_id(&mut self, context: &NodeContext<'_, '_>) -> String {
         self.id_count += 1;
-        format!("{}-{}-{}", context.name(context.me()), context.incarnation(), self.id_count)
+        format!("{}-{}-{}", context.my_name(), context.incarnation(), self.id_count)
     }
 
     /// The first copy of a value makes its link eager. A copy from another neighbour makes that link lazy.

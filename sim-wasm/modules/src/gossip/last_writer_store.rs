@@ -104,7 +104,7 @@ impl LastWriterStore {
         };
         let clock_ms = i64::try_from(context.clock_ms()).unwrap_or(i64::MAX);
         self.newest_ms = clock_ms.max(self.newest_ms.saturating_add(1));
-        let entry = vec![Value::Int(self.newest_ms), Value::text(context.name(context.me())), value];
+        let entry = vec![Value::Int(self.newest_ms), Value::text(context.my_name()), value];
         self.pending.write(Value::map([(key, Value::List(entry))]), message, context);
     }
 

@@ -37,7 +37,7 @@ impl Overlay {
     /// Applies a `topology` message, unless it does not mention this node.
     pub fn on_topology(&mut self, message: &Message<'_>, context: &NodeContext<'_, '_>) {
         let Some(Value::Map(pairs)) = message.get("topology") else { return };
-        let me = context.name(context.me());
+        let me = context.my_name();
         let Some((_, adjacent)) = pairs.iter().find(|(name, _)| name == me) else { return };
         self.configured = Some(match (self.kind, adjacent) {
             (OverlayKind::Tree, _) => {

@@ -104,7 +104,7 @@ impl Protocol for PushGossip {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let me = context.name(context.me());
+        let me = context.my_name();
         let graph = Picture::new("graph", "Who first told whom the rumor");
         let Some(source) = self.source.as_text() else {
             return Some(graph.with("nodes", [Item::new(me).tone(Tone::Dashed)]).into_value());

@@ -142,7 +142,7 @@ impl VersionStore {
         self.last_number += 1;
         let version = DottedVersion {
             value: value.clone(),
-            node: context.name(context.me()).to_owned(),
+            node: context.my_name().to_owned(),
             number: self.last_number,
             seen: message.get("seen").map(parse_vector).unwrap_or_default(),
             ms: context.clock_ms().cast_signed(),

@@ -36,7 +36,7 @@ impl SnowflakeNode {
     fn worker(&self, context: &NodeContext<'_, '_>) -> Option<u64> {
         match &self.lease {
             Some(lease) => lease.valid_worker(context.now_ms()),
-            None => context.name(context.me()).strip_prefix('n')?.parse().ok(),
+            None => context.my_name().strip_prefix('n')?.parse().ok(),
         }
     }
 
@@ -94,7 +94,7 @@ impl DurableProtocol for SnowflakeNode {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let me = context.name(context.me());
+        let me = context.my_name();
         let timeline =
             Picture::new("timeline", "IDs as they are issued: time | worker | sequence").row(me, [0; 0]);
         let Some([time, worker, sequence]) = self.last_id.map(decode) else {

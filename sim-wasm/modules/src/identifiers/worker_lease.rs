@@ -85,7 +85,7 @@ impl WorkerLease {
 
     fn may_replace(&mut self, record: &Value, context: &NodeContext<'_, '_>) -> bool {
         if self.end_ms.is_some() {
-            return record.get("owner").and_then(Value::as_text) == Some(context.name(context.me()));
+            return record.get("owner").and_then(Value::as_text) == Some(context.my_name());
         }
         let (known, since_ms) = &mut self.seen[self.worker];
         if known != record {
@@ -100,7 +100,7 @@ impl WorkerLease {
         }
         let mark = mark_of(&old).max(generator.next_ms(context.clock_ms()) + LEASE_MS);
         let record = Value::map([
-            ("owner", Value::text(context.name(context.me()))),
+            ("owner", Value::text(context.my_name())),
             ("version", int(natural(&old, "version") + 1)),
             ("reserved_until", Value::Int(mark.cast_signed())),
         ]);

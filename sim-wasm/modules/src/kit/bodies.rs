@@ -25,6 +25,11 @@ pub fn pairs(body: &Value) -> &[(String, Value)] {
     if let Value::Map(pairs) = body { pairs } else { &[] }
 }
 
+/// Returns an empty text for a field that is missing or no text.
+pub fn text<'a>(body: &'a Value, name: &str) -> &'a str {
+    body.get(name).and_then(Value::as_text).unwrap_or_default()
+}
+
 /// Returns no items for a field that is missing or no list.
 pub fn items<'a>(body: &'a Value, name: &str) -> &'a [Value] {
     if let Some(Value::List(items)) = body.get(name) { items } else { &[] }

@@ -24,6 +24,10 @@ impl<'b> NodeContext<'_, 'b> {
         self.context.directory.name(process)
     }
 
+    pub fn my_name(&self) -> &'b str {
+        self.name(self.me())
+    }
+
     pub fn lookup(&self, name: &str) -> Option<ProcessId> {
         self.context.directory.address(name)
     }

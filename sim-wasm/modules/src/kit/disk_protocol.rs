@@ -4,7 +4,7 @@
 //! Messages and timers wait until all actions are done, so a handler may change its state at once: nobody sees the
 //! change before it is durable. If the disk fails, the process exits.
 
-use super::{Fields, Message, ModuleProcess, NodeContext, ReplyTo};
+use super::{Fields, Message, ModuleProcess, NodeContext, ReplyTo, to_variables};
 use engine::{Context, DiskError, Effect, Input, Process};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -160,8 +160,7 @@ impl<P: DiskProtocol> Process for DiskProcess<P> {
     }
 
     fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {
-        let variable = |(name, value): (&str, Value)| Variable { name: name.to_owned(), value, size: None };
-        self.protocol.view(&NodeContext { context }).into_iter().map(variable).collect()
+        to_variables(self.protocol.view(&NodeContext { context }))
     }
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {

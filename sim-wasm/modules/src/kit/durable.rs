@@ -3,7 +3,7 @@
 //!
 //! Messages and timers wait during a sync. If the disk fails, the process exits.
 
-use super::{Fields, Message, ModuleProcess, NodeContext, journal};
+use super::{Fields, Message, ModuleProcess, NodeContext, journal, to_variables};
 use engine::{Context, DiskError, Effect, Input, Process, ViewUpdate};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -199,8 +199,7 @@ impl<P: DurableProtocol> Process for DurableProcess<P> {
     }
 
     fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {
-        let variable = |(name, value): (&str, Value)| Variable { name: name.to_owned(), value, size: None };
-        self.protocol.view(&NodeContext { context }).into_iter().map(variable).collect()
+        to_variables(self.protocol.view(&NodeContext { context }))
     }
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {

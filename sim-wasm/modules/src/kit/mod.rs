@@ -7,6 +7,7 @@ mod disk_protocol;
 mod durable;
 pub mod error_codes;
 pub(crate) mod journal;
+pub(crate) mod jwt;
 mod message;
 mod picture;
 mod recent;
@@ -133,8 +134,7 @@ impl<P: Protocol> Process for ProtocolProcess<P> {
     }
 
     fn variables(&mut self, _context: &mut Context<'_>) -> Vec<Variable> {
-        let variable = |(name, value): (&str, Value)| Variable { name: name.to_owned(), value, size: None };
-        self.protocol.variables().into_iter().map(variable).collect()
+        to_variables(self.protocol.variables())
     }
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
@@ -150,6 +150,10 @@ impl<P: Protocol> ModuleProcess for ProtocolProcess<P> {
     fn boxed_clone(&self) -> Box<dyn ModuleProcess> {
         Box::new(self.clone())
     }
+}
+
+fn to_variables(fields: Fields) -> Vec<Variable> {
+    fields.into_iter().map(|(name, value)| Variable { name: name.to_owned(), value, size: None }).collect()
 }
 
 /// Returns a delivered message as a line of text, including its envelope.

@@ -31,7 +31,7 @@ impl Protocol for EchoNode {
     }
 
     fn on_timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
-        let me = context.name(context.me());
+        let me = context.my_name();
         for peer in context.peers() {
             self.greetings += 1;
             let text = Value::Text(format!("{me} greets {}", context.name(peer)));

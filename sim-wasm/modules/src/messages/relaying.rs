@@ -34,7 +34,7 @@ pub(super) fn reply_timeout(client: ReplyTo, context: &mut NodeContext<'_, '_>) 
 
 /// Returns the price at this node. For example, with a step of 1,000, article 7 costs 3,007 at n3.
 pub(super) fn price(article: i64, price_step: i64, context: &NodeContext<'_, '_>) -> Value {
-    let number = context.name(context.me()).trim_start_matches('n').parse().unwrap_or(0_i64);
+    let number = context.my_name().trim_start_matches('n').parse().unwrap_or(0_i64);
     Value::Int(number.saturating_mul(price_step).saturating_add(article))
 }
 

@@ -209,7 +209,7 @@ impl Protocol for RetryingClient {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let (me, first) = (context.name(context.me()), self.first_policy?);
+        let (me, first) = (context.my_name(), self.first_policy?);
         let line = Item::new(Value::Null).with("value", self.sampled_queue).with("color", first.color());
         // With a new ID, an unchanged value gets a point too. Otherwise a flat line would become a slope.
         let line = line.with("id", self.sampled_sent);

@@ -130,7 +130,7 @@ impl Protocol for StrictBoxes {
 
     fn on_line(&mut self, line: &str, context: &mut NodeContext<'_, '_>) {
         let Some(envelope) = RequestEnvelope::parse(line) else { return };
-        let is_for_me = envelope.dest.as_text() == Some(context.name(context.me()));
+        let is_for_me = envelope.dest.as_text() == Some(context.my_name());
         let result = if is_for_me {
             BoxRequest::parse(&envelope.body).and_then(|request| self.apply(&request))
         } else {
@@ -150,7 +150,7 @@ impl Protocol for StrictBoxes {
     fn on_message(&mut self, _message: &Message<'_>, _context: &mut NodeContext<'_, '_>) {}
 
     fn on_timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
-        let to = Value::Text(format!("from {}", context.name(context.me())));
+        let to = Value::Text(format!("from {}", context.my_name()));
         for peer in context.peers() {
             self.sent += 1;
             let add = [("msg_id", Value::Int(self.sent)), ("box", to.clone()), ("delta", Value::Int(1))];

@@ -170,7 +170,7 @@ impl Protocol for TracedShop {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        (context.name(context.me()) == "collector")
+        (context.my_name() == "collector")
             .then(|| self.collector.draw(&SERVICES.map(|(_, name)| name)).into_value())
     }
 }

@@ -56,6 +56,6 @@ impl Protocol for InstanceHost {
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
         let picture = Picture::new("cells", "Instances that really run").with("slots", 2);
-        Some(picture.entry("rows", context.name(context.me()), self.running(context)).into_value())
+        Some(picture.entry("rows", context.my_name(), self.running(context)).into_value())
     }
 }

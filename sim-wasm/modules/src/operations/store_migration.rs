@@ -139,7 +139,7 @@ impl Protocol for MigrationProxy {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let (me, CutoverPhase { name, store, holds_writes }) = (context.name(context.me()), self.phase);
+        let (me, CutoverPhase { name, store, holds_writes }) = (context.my_name(), self.phase);
         let mut edges =
             vec![Item::new(if holds_writes { "reads" } else { "reads, writes" }).between(me, store)];
         if store == OLD && !holds_writes {

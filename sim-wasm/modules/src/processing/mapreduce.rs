@@ -323,7 +323,7 @@ fn map_text(request: &Message<'_>) -> Value {
 
 impl Protocol for MapReduceNode {
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
-        if context.name(context.me()) != COORDINATOR && context.lookup(FILES).is_some() {
+        if context.my_name() != COORDINATOR && context.lookup(FILES).is_some() {
             self.ask(context);
         }
     }

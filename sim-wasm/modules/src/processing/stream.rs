@@ -67,7 +67,7 @@ impl StreamOperator {
 impl Protocol for StreamOperator {
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         context.set_timer(WATERMARK_TIMER, WATERMARK_INTERVAL_MS);
-        if context.name(context.me()) == "n1" && context.lookup(SOURCE).is_some() {
+        if context.my_name() == "n1" && context.lookup(SOURCE).is_some() {
             self.forwarder.poll(context);
         }
     }

@@ -11,11 +11,6 @@ pub const BAD_GATEWAY: i64 = 502;
 pub const NO_INSTANCE: i64 = 503;
 pub const GATEWAY_TIMEOUT: i64 = 504;
 
-/// Returns an empty string for a missing field.
-pub fn text<'a>(body: &'a Value, name: &str) -> &'a str {
-    body.get(name).and_then(Value::as_text).unwrap_or_default()
-}
-
 pub fn header<'a>(body: &'a Value, name: &str) -> Option<&'a str> {
     body.get("headers")?.get(name)?.as_text()
 }

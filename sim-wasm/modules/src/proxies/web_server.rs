@@ -1,7 +1,7 @@
 //! `web-server`: a backend for `api-gateway`, with one cacheable folder.
 
-use super::http::{OK, response, response_fields, set_header, text};
-use crate::kit::bodies::{int, reject_unknown};
+use super::http::{OK, response, response_fields, set_header};
+use crate::kit::bodies::{int, reject_unknown, text};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use trace::Value;
@@ -27,7 +27,7 @@ impl Protocol for WebServer {
         }
         self.served += 1;
         let path = text(message.body, "path");
-        let mut page = response(OK, &format!("{path} from {}", context.name(context.me())));
+        let mut page = response(OK, &format!("{path} from {}", context.my_name()));
         set_header(
             &mut page,
             "cache-control",

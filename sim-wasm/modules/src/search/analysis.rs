@@ -1,6 +1,7 @@
 //! Turns a text into terms: lower case, no stop words, and one suffix rule per word.
 
-use super::{items, texts};
+use super::texts;
+use crate::kit::bodies::items;
 use trace::Value;
 
 /// These are the English stop words of Lucene.

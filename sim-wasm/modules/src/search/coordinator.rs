@@ -2,8 +2,8 @@
 
 use super::index::sort_hits;
 use super::picture::SearchProgress;
-use super::{items, texts};
-use crate::kit::bodies::{field, int, natural, set_field};
+use super::texts;
+use crate::kit::bodies::{field, int, items, natural, set_field};
 use crate::kit::error_codes::{MALFORMED, OUTCOME_UNKNOWN, UNAVAILABLE};
 use crate::kit::{Message, NodeContext, ReplyTo, RpcTable, list};
 use std::collections::{BTreeMap, BTreeSet};

@@ -149,7 +149,7 @@ impl ShardCopy {
     }
 
     fn propose(&mut self, entry: &Value, context: &mut NodeContext<'_, '_>) {
-        let (me, mut in_sync) = (context.name(context.me()), texts(entry, "in_sync"));
+        let (me, mut in_sync) = (context.my_name(), texts(entry, "in_sync"));
         if natural(entry, "term") != self.term || !in_sync.iter().any(|name| name == me) {
             return;
         }
@@ -273,8 +273,7 @@ impl DurableProtocol for ShardCopy {
         } else if record.get("documents").is_some() {
             self.sender.take()?.reply("resync_ok", [], context);
         } else if record.get("in_sync").is_some() {
-            let others =
-                texts(record, "in_sync").into_iter().filter(|name| name != context.name(context.me()));
+            let others = texts(record, "in_sync").into_iter().filter(|name| name != context.my_name());
             let primary = ShardPrimary::new(others.collect());
             primary.send_to_all(&self.resync_request(), &mut self.calls, context);
             self.primary = Some(primary);

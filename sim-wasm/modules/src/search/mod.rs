@@ -10,6 +10,7 @@ mod picture;
 mod primary;
 
 use crate::kit::DurableProcess;
+use crate::kit::bodies::items;
 use crate::{Module, ModuleRole};
 use copy::ShardCopy;
 use node::SearchNode;
@@ -52,11 +53,6 @@ pub const MODULES: &[Module] = &[
         factory: |_| Box::new(DurableProcess::new(ShardCopy::new(true))),
     },
 ];
-
-/// Returns no items for a missing field, or one that is no list.
-fn items<'a>(body: &'a Value, name: &str) -> &'a [Value] {
-    if let Some(Value::List(items)) = body.get(name) { items } else { &[] }
-}
 
 /// Returns the texts in a list, and skips its other items.
 fn texts(body: &Value, name: &str) -> Vec<String> {

@@ -152,7 +152,7 @@ impl DurableProtocol for SearchNode {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let (me, shards) = (context.name(context.me()), &self.coordinator.routing_table);
+        let (me, shards) = (context.my_name(), &self.coordinator.routing_table);
         let has_shard = shards.is_empty() || shards.iter().any(|node| node == me);
         let shard = has_shard.then(|| draw_shard(me, &self.index, &self.hits));
         let parts: Vec<_> = shard

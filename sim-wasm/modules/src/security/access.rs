@@ -1,9 +1,9 @@
 //! Decides what the bearer of a verified token may do: roles and scope limit the actions, and the tenant limits
 //! the documents.
 
-use super::request::{INVALID_REQUEST, NOT_FOUND, NamedError, OpenRequest, RequestOutcome, items, text};
+use super::request::{INVALID_REQUEST, NOT_FOUND, NamedError, OpenRequest, RequestOutcome};
 use super::{DocumentService, ENTRIES_MAX};
-use crate::kit::bodies::{field, pairs, set_field};
+use crate::kit::bodies::{field, items, pairs, set_field, text};
 use crate::kit::list;
 use trace::Value;
 

@@ -1,8 +1,8 @@
 //! Validates a certificate chain from the root downwards, as in RFC 5280, section 6.1. It leaves out revocation,
 //! key usage, name constraints and policies.
 
-use super::request::{NamedError, RequestOutcome, bytes, items, number, text};
-use crate::kit::bodies::field;
+use super::request::{NamedError, RequestOutcome, bytes, number};
+use crate::kit::bodies::{field, items, text};
 use crate::kit::{Message, list};
 use trace::Value;
 

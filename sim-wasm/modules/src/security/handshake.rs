@@ -2,8 +2,9 @@
 
 use super::channels::SecureChannel;
 use super::request::{INVALID_REQUEST, NamedError, OpenRequest, RequestOutcome, UNAVAILABLE};
-use super::request::{bytes, hex, random_bytes, text};
+use super::request::{bytes, hex, random_bytes};
 use super::{AwaitedStep, DocumentService, ENTRIES_MAX};
+use crate::kit::bodies::text;
 use crate::kit::{Fields, NodeContext};
 use crypto::{SEAL_KEY_BYTES, X25519_KEY_BYTES};
 use trace::Value;
@@ -63,7 +64,7 @@ impl DocumentService {
     ) -> RequestOutcome {
         let secret = random_bytes(X25519_KEY_BYTES, context);
         let share = share_of(&secret);
-        let transcript = format!("{client} {} {} {share}", context.name(context.me()), text(hello, "share"));
+        let transcript = format!("{client} {} {} {share}", context.my_name(), text(hello, "share"));
         let (client_key, server_key) = session_keys(&secret, hello, &transcript).ok_or(DECRYPT_ERROR)?;
         let signature = self.sign("server", &transcript).ok_or(INVALID_REQUEST)?;
         if self.handshakes.len() >= ENTRIES_MAX {
@@ -101,7 +102,7 @@ impl DocumentService {
         context: &mut NodeContext<'_, '_>,
     ) {
         let server = request.text("peer").to_owned();
-        match self.accept_answer([context.name(context.me()), &server], secret, answer) {
+        match self.accept_answer([context.my_name(), &server], secret, answer) {
             Some((finish, id, channel)) => {
                 self.call(&server, finish, AwaitedStep::Finish(request, id, channel), context)
             }

@@ -2,9 +2,10 @@
 //! whether the account exists.
 
 use super::request::{INVALID_REQUEST, NamedError, OpenRequest, UNAUTHORIZED, UNAVAILABLE};
-use super::request::{bytes, hex, random_bytes, text};
+use super::request::{bytes, hex, random_bytes};
 use super::{DocumentService, ENTRIES_MAX};
 use crate::kit::NodeContext;
+use crate::kit::bodies::text;
 use std::collections::BTreeMap;
 use trace::Value;
 

@@ -1,6 +1,7 @@
 //! Draws the latest requests that used a session, by client.
 
-use super::request::{OpenRequest, RequestOutcome, text};
+use super::request::{OpenRequest, RequestOutcome};
+use crate::kit::bodies::text;
 use crate::kit::{Item, NodeContext, Picture, Recent, Tone};
 use trace::Value;
 
@@ -20,7 +21,7 @@ impl SessionRequestLog {
         let response = Value::map(outcome.clone().unwrap_or_default());
         let session = if kind == "login" { text(&response, "session") } else { request.text("session") };
         let id: String = session.chars().take(ID_DIGITS).collect();
-        let (client, me) = (context.name(request.client()), context.name(context.me()));
+        let (client, me) = (context.name(request.client()), context.my_name());
         let user = text(&response, "user");
         let (result, news) = match (kind, outcome.as_ref().err().map(|error| error.0)) {
             (_, Some(503)) => ("no store", format!("can't reach the store, so it refuses {client}")),

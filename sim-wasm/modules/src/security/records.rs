@@ -2,9 +2,10 @@
 //! ciphertext that is bound to the record's name and version.
 
 use super::request::{INVALID_REQUEST, NamedError, OpenRequest, UNAVAILABLE};
-use super::request::{bytes, hex, number, random_bytes, text};
+use super::request::{bytes, hex, number, random_bytes};
 use super::{AwaitedStep, DocumentService};
 use crate::kit::NodeContext;
+use crate::kit::bodies::text;
 use crypto::NONCE_BYTES;
 use trace::Value;
 

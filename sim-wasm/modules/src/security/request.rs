@@ -1,5 +1,6 @@
 //! Requests that wait for their response, the errors that they can get, and readers for their fields.
 
+use crate::kit::bodies::text;
 use crate::kit::{Fields, Message, NodeContext, ReplyTo};
 use rand::RngCore;
 use trace::{ProcessId, Value};
@@ -47,18 +48,8 @@ impl OpenRequest {
     }
 }
 
-/// Returns an empty text if the field is missing or is no text.
-pub fn text<'a>(body: &'a Value, name: &str) -> &'a str {
-    body.get(name).and_then(Value::as_text).unwrap_or_default()
-}
-
 pub fn number(body: &Value, name: &str) -> Option<i64> {
     body.get(name)?.as_int()
-}
-
-/// Returns no items if the field is missing or is no list.
-pub fn items<'a>(body: &'a Value, name: &str) -> &'a [Value] {
-    if let Some(Value::List(items)) = body.get(name) { items } else { &[] }
 }
 
 /// Returns no bytes for anything but hexadecimal text. No primitive accepts them as a key or a signature.

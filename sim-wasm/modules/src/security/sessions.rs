@@ -1,8 +1,8 @@
 //! Sessions in `lin-kv`. A use is recorded by compare-and-set, so it can't undo a concurrent logout.
 
-use super::request::{OpenRequest, UNAUTHORIZED, UNAVAILABLE, number, random_bytes, text};
+use super::request::{OpenRequest, UNAUTHORIZED, UNAVAILABLE, number, random_bytes};
 use super::{AwaitedStep, DocumentService};
-use crate::kit::bodies::{field, set_field};
+use crate::kit::bodies::{field, set_field, text};
 use crate::kit::error_codes::PRECONDITION_FAILED;
 use crate::kit::{Fields, NodeContext};
 use trace::Value;

@@ -1,9 +1,10 @@
 //! Verifies access tokens (RFC 9068, section 4) with a cached copy of the issuer's public keys.
 
-use super::request::{NamedError, OpenRequest, UNAVAILABLE, items, number, text};
+use super::request::{NamedError, OpenRequest, UNAVAILABLE, number};
 use super::{AwaitedStep, DocumentService, ENTRIES_MAX};
 use crate::kit::NodeContext;
-use crate::kit::bodies::field;
+use crate::kit::bodies::{field, items, text};
+use crate::kit::jwt::{decode, decode_json};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -20,16 +21,6 @@ pub struct IssuerKeys {
     fetched_at_ms: Option<u64>,
     /// These requests share one fetch.
     waiting: Vec<OpenRequest>,
-}
-
-/// Tokens use base64 with the URL-safe alphabet and without padding.
-fn decode(part: &str) -> Option<Vec<u8>> {
-    let padding = &"==="[..part.len().next_multiple_of(4) - part.len()];
-    crypto::unbase64(&(part.replace('-', "+").replace('_', "/") + padding)).ok()
-}
-
-fn decode_json(part: &str) -> Option<Value> {
-    Value::from_json(std::str::from_utf8(&decode(part)?).ok()?).ok()
 }
 
 /// Returns the key ID if the header is that of an access token with the one allowed algorithm, under either

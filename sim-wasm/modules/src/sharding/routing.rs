@@ -35,7 +35,7 @@ impl ShardedKv {
         if message.text("key").is_none() || (message.kind != "get" && message.text("value").is_none()) {
             return context.reply_error(message, MALFORMED, "`key` and `value` must be texts");
         }
-        let id = format!("{}-{}", context.name(context.me()), context.rng().next_u64());
+        let id = format!("{}-{}", context.my_name(), context.rng().next_u64());
         let op = Value::map(["type", "key", "value"].map(|name| (name, field(message.body, name))));
         let request = RoutedRequest {
             client: ReplyTo::new(message),

@@ -1,5 +1,6 @@
 //! The shard map `{number, owners, next?}` in `lin-kv`, and how a join or leave changes it.
 
+use crate::kit::bodies::text;
 use crate::kit::list;
 use trace::{Digest, Value};
 
@@ -10,11 +11,6 @@ pub const MAP_SERVICE: &str = "lin-kv";
 pub fn shard_of(op: &Value) -> usize {
     let [a, b, c, d, ..] = Digest::of_text(text(op, "key")).0;
     u32::from_be_bytes([a, b, c, d]) as usize % SHARDS
-}
-
-/// Returns an empty text if the field is missing or has another type.
-pub fn text<'a>(body: &'a Value, name: &str) -> &'a str {
-    body.get(name).and_then(Value::as_text).unwrap_or_default()
 }
 
 pub const fn first_owner(shard: usize) -> &'static str {

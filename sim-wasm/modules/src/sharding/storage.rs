@@ -1,8 +1,8 @@
 //! The shards of one node. A request that changes a shard is its own journal record: it is saved, applied, and then
 //! handled again as a duplicate, which sends the response.
 
-use super::shard_map::{SHARDS, first_owner, shard_of, text};
-use crate::kit::bodies::{field, int, natural, set_field};
+use super::shard_map::{SHARDS, first_owner, shard_of};
+use crate::kit::bodies::{field, int, natural, set_field, text};
 use crate::kit::error_codes::{MALFORMED, PRECONDITION_FAILED, UNAVAILABLE};
 use crate::kit::{Message, NodeContext, Save, list};
 use trace::Value;
@@ -48,7 +48,7 @@ impl ShardStorage {
     /// Creates the records of the first map, unless they exist. They depend on the node's name.
     pub fn initialize(&mut self, context: &NodeContext<'_, '_>) {
         for shard in self.0.len()..SHARDS {
-            let is_ours = first_owner(shard) == context.name(context.me());
+            let is_ours = first_owner(shard) == context.my_name();
             let state = is_ours.then(|| ShardState::parse(&Value::Null));
             self.0.push(ShardRecord { number: 1, is_frozen: false, state });
         }

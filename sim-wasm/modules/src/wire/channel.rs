@@ -45,8 +45,7 @@ impl RpcChannel {
         self.outbox.push(if request.kind == "call" {
             self.calls.start(self.last_id, request, context.now_ms())
         } else {
-            self.streams
-                .start(Value::Text(format!("{}-{}", context.name(context.me()), self.last_id)), request)
+            self.streams.start(Value::Text(format!("{}-{}", context.my_name(), self.last_id)), request)
         });
     }
 

@@ -168,7 +168,7 @@ impl Protocol for RpcNode {
         for span in history.spans.iter_mut().filter(|span| span.tone == Tone::Dashed) {
             span.end(context.now_ms(), Tone::Dashed, "waiting");
         }
-        let title = format!("Calls of {} on one connection", context.name(context.me()));
+        let title = format!("Calls of {} on one connection", context.my_name());
         Some(history.draw(Picture::new("intervals", &title)).into_value())
     }
 }

@@ -18,7 +18,7 @@ fn value_item(value: &Value, tone: Tone) -> Item {
 
 impl PaxosNode {
     pub(super) fn draw(&self, context: &NodeContext<'_, '_>) -> Picture {
-        let me = context.name(context.me());
+        let me = context.my_name();
         let accepted = self.accepted.as_ref().map(|accepted| {
             value_item(&accepted.value, Tone::Plain).with("note", ballot_label(&accepted.ballot))
         });

@@ -51,7 +51,7 @@ impl RaftNode {
     }
 
     pub(super) fn start_election(&self, context: &NodeContext<'_, '_>) -> Save {
-        Save::ThenContinue(vote_record(self.current_term + 1, Some(context.name(context.me()))))
+        Save::ThenContinue(vote_record(self.current_term + 1, Some(context.my_name())))
     }
 
     pub(super) fn become_candidate(&mut self, context: &mut NodeContext<'_, '_>) -> Option<Save> {
@@ -61,7 +61,7 @@ impl RaftNode {
         for peer in context.peers() {
             let fields = [
                 ("term", int(self.current_term)),
-                ("candidate", Value::text(context.name(context.me()))),
+                ("candidate", Value::text(context.my_name())),
                 ("last_log_index", int(self.log.last_index())),
                 ("last_log_term", int(self.log.last_term())),
             ];

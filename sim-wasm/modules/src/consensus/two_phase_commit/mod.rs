@@ -105,7 +105,7 @@ impl DurableProtocol for TwoPhaseCommit {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let me = context.name(context.me());
+        let me = context.my_name();
         let table = Picture::new("table", "The latest payment")
             .with("columns", ["balance", "change", "vote", "decision"]);
         let part = if coordinates(context) {

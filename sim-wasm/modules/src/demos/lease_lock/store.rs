@@ -60,7 +60,7 @@ impl FencedStore {
     }
 
     fn add_write(&mut self, token: i64, outcome: &str, tone: Tone, context: &NodeContext<'_, '_>) {
-        let span = Span::point(context.name(context.me()), format!("write {token}"), tone, context.day_ms());
+        let span = Span::point(context.my_name(), format!("write {token}"), tone, context.day_ms());
         self.history.add(span.with_note(outcome));
         let highest = self.highest_token;
         self.history.note = (token < highest).then(|| {

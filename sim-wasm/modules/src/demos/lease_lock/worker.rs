@@ -44,7 +44,7 @@ impl LockWorker {
             ("acquire_ok", JobPhase::Waiting, Some(token)) => {
                 self.phase = JobPhase::Working(token);
                 context.set_timer(PHASE_TIMER, WORK_MS);
-                let me = context.name(context.me());
+                let me = context.my_name();
                 self.history.add(Span::running(
                     token,
                     me,
@@ -67,7 +67,7 @@ impl LockWorker {
             JobPhase::Working(token) => {
                 self.phase = JobPhase::Writing(token);
                 self.end_work(token, context.day_ms());
-                let value = Value::Text(format!("by {}", context.name(context.me())));
+                let value = Value::Text(format!("by {}", context.my_name()));
                 // There is one write per token, so the token also identifies the response.
                 context.send(
                     store,

@@ -35,7 +35,7 @@ struct FileSystemNode {
 }
 
 /// Returns `None` on the master itself.
-fn remote_master(context: &NodeContext<'_, '_>) -> Option<ProcessId> {
+pub fn remote_master(context: &NodeContext<'_, '_>) -> Option<ProcessId> {
     context.nodes().first().copied().filter(|first| *first != context.me())
 }
 

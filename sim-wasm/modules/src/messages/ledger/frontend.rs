@@ -83,7 +83,7 @@ impl KeyedFrontend {
         self.last_msg_id += 1;
         self.purchase_ids.insert(self.last_msg_id, id);
         // The key is the same for all attempts of a purchase. The node's name and incarnation make it unique.
-        let mut key = format!("{}-{}-{id}", context.name(context.me()), context.incarnation());
+        let mut key = format!("{}-{}-{id}", context.my_name(), context.incarnation());
         if self.bug == Some(LedgerBug::NewKeyPerTry) {
             key = format!("{key}-{}", purchase.attempts);
         }

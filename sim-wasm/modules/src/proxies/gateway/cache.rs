@@ -1,6 +1,7 @@
 //! A shared HTTP cache that follows `max-age`, `private`, `no-store`, `age` and `vary` (RFC 9111).
 
-use crate::proxies::http::{header, set_header, text};
+use crate::kit::bodies::text;
+use crate::proxies::http::{header, set_header};
 use trace::Value;
 
 #[derive(Debug, Clone)]

@@ -9,8 +9,8 @@ mod routing;
 mod tokens;
 
 use super::config::ProxyConfig;
-use super::http::{self, response, response_fields, set_field, set_header, text};
-use crate::kit::bodies::{int, reject_unknown};
+use super::http::{self, response, response_fields, set_field, set_header};
+use crate::kit::bodies::{int, reject_unknown, text};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
 use settings::{Setting, SettingType};

@@ -1,8 +1,9 @@
 //! Draws the gateway's latest requests, and how long its stored responses stay fresh.
 
 use super::cache::HttpCache;
+use crate::kit::bodies::text;
 use crate::kit::{Item, Picture, PictureData, Recent, Tone};
-use crate::proxies::http::{GATEWAY_TIMEOUT, OK, text};
+use crate::proxies::http::{GATEWAY_TIMEOUT, OK};
 use trace::Value;
 
 const CACHED_PATHS_MAX: usize = 4;

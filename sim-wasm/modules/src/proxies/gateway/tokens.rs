@@ -1,17 +1,9 @@
 //! Verifies JSON Web Tokens (RFC 7519) that are signed with HS256.
 
-use crate::proxies::http::{header, text};
+use crate::kit::bodies::text;
+use crate::kit::jwt::{decode, decode_json};
+use crate::proxies::http::header;
 use trace::Value;
-
-/// Tokens use base64 with the URL-safe alphabet and without padding.
-fn decode(part: &str) -> Option<Vec<u8>> {
-    let padding = &"==="[..part.len().next_multiple_of(4) - part.len()];
-    crypto::unbase64(&(part.replace('-', "+").replace('_', "/") + padding)).ok()
-}
-
-fn decode_json(part: &str) -> Option<Value> {
-    Value::from_json(std::str::from_utf8(&decode(part)?).ok()?).ok()
-}
 
 /// Returns the claims of the request's token, if it is valid.
 pub fn authenticate(request: &Value, keys: &Value, clock_ms: u64) -> Option<Value> {
