@@ -3,7 +3,7 @@
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
 use crate::{delivery, linear, maelstrom, numbers, progress, protocols, sessions, transactions};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, SettingType, Settings, words};
 use spelling::nearest;
 use trace::Value;
 
@@ -63,11 +63,7 @@ pub const HISTORY_SETTINGS: [Setting; 2] = [
         value_type: SettingType::NameMap,
         description: "Which of the program's functions is which of the check's: `{\"put\": \"write\"}`.",
     },
-    Setting {
-        name: "only",
-        value_type: SettingType::Words,
-        description: "The functions (by the check's names) that are judged; all others are left out.",
-    },
+    words("only", "The functions (by the check's names) that are judged; all others are left out."),
 ];
 
 /// Looks up a check by name.

@@ -115,6 +115,36 @@ pub const fn count(
     Setting { name, value_type: SettingType::Count { default, min, max }, description }
 }
 
+/// Declares a setting that is true or false.
+#[must_use]
+pub const fn flag(name: &'static str, default: bool, description: &'static str) -> Setting {
+    Setting { name, value_type: SettingType::Flag { default }, description }
+}
+
+/// Declares a setting for a string, such as the name of a field.
+#[must_use]
+pub const fn word(name: &'static str, default: &'static str, description: &'static str) -> Setting {
+    Setting { name, value_type: SettingType::Word { default }, description }
+}
+
+/// Declares a setting for a list of strings.
+#[must_use]
+pub const fn words(name: &'static str, description: &'static str) -> Setting {
+    Setting { name, value_type: SettingType::Words, description }
+}
+
+/// Declares a setting for an optional number from 0 up.
+#[must_use]
+pub const fn limit(name: &'static str, description: &'static str) -> Setting {
+    Setting { name, value_type: SettingType::Limit, description }
+}
+
+/// Declares a setting that takes any value.
+#[must_use]
+pub const fn any(name: &'static str, description: &'static str) -> Setting {
+    Setting { name, value_type: SettingType::Any, description }
+}
+
 /// The validated values of all settings of one table, with defaults filled in. The getters panic if a name is
 /// not in the table.
 #[derive(Debug, Clone)]

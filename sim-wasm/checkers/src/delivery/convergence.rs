@@ -8,21 +8,18 @@ use crate::progress::timeline::{ClusterPredicate, Evaluation, evaluate_timeline,
 use crate::progress::views::{Equality, FIELD, FieldObservation, NODES, UNORDERED, last_heal, observe_field};
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use settings::{Setting, SettingType, Settings, count};
+use settings::{Setting, Settings, any, count, word};
 use trace::{Time, Value};
 
 const WITHIN: Setting = count("within", 1_000, (0, 1_000_000_000), "How long it may take, in ms.");
-const TO: Setting = Setting {
-    name: "to",
-    value_type: SettingType::Any,
-    description: "The value that all nodes must have in the end. Without it, any value will do.",
-};
-const UPDATE: Setting = Setting {
-    name: "update",
-    value_type: SettingType::Word { default: "" },
-    description: "The field that marks a record as an update, such as `sent`. The time then counts from the last update. Without it, \
+const TO: Setting =
+    any("to", "The value that all nodes must have in the end. Without it, any value will do.");
+const UPDATE: Setting = word(
+    "update",
+    "",
+    "The field that marks a record as an update, such as `sent`. The time then counts from the last update. Without it, \
            the time counts from the end of all faults.",
-};
+);
 
 pub(super) const CHECK: Check = Check {
     name: "convergence",

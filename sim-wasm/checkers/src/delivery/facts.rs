@@ -3,31 +3,24 @@
 use crate::evidence::Record;
 use crate::intern::Interner;
 use crate::verdict::MalformedEvidence;
-use settings::{Setting, SettingType};
+use settings::{Setting, word};
 use std::collections::BTreeMap;
 use trace::Value;
 
-pub(super) const SENT: Setting = Setting {
-    name: "sent",
-    value_type: SettingType::Word { default: "sent" },
-    description: "The record field with the id that the process sent.",
-};
-pub(super) const DELIVERED: Setting = Setting {
-    name: "delivered",
-    value_type: SettingType::Word { default: "delivered" },
-    description: "The record field with the id of the message that the process delivered to its program.",
-};
-pub(super) const FROM: Setting = Setting {
-    name: "from",
-    value_type: SettingType::Word { default: "from" },
-    description: "The field of a delivery that names the message's sender.",
-};
-pub(super) const TO: Setting = Setting {
-    name: "to",
-    value_type: SettingType::Word { default: "to" },
-    description: "The field of a sent message that names its receiver or a list of receivers. Without it, the message is for all \
+pub(super) const SENT: Setting = word("sent", "sent", "The record field with the id that the process sent.");
+pub(super) const DELIVERED: Setting = word(
+    "delivered",
+    "delivered",
+    "The record field with the id of the message that the process delivered to its program.",
+);
+pub(super) const FROM: Setting =
+    word("from", "from", "The field of a delivery that names the message's sender.");
+pub(super) const TO: Setting = word(
+    "to",
+    "to",
+    "The field of a sent message that names its receiver or a list of receivers. Without it, the message is for all \
            processes.",
-};
+);
 
 /// Returns a field of a record, or `None` if the field is missing or the node has crashed.
 ///

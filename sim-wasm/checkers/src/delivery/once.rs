@@ -6,26 +6,21 @@ use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, Settings, flag, word, words};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
 
-const APPLIED: Setting = Setting {
-    name: "applied",
-    value_type: SettingType::Word { default: "applied" },
-    description: "The record field with the id that the process applied.",
-};
-const PER_NODE: Setting = Setting {
-    name: "per_node",
-    value_type: SettingType::Flag { default: false },
-    description: "Whether to judge each node on its own, as for replicas. If not, the check judges all nodes together.",
-};
-const NODES: Setting = Setting {
-    name: "nodes",
-    value_type: SettingType::Words,
-    description: "With `per_node`: the nodes that must apply every id. If the list is empty, these are all nodes that applied \
+const APPLIED: Setting = word("applied", "applied", "The record field with the id that the process applied.");
+const PER_NODE: Setting = flag(
+    "per_node",
+    false,
+    "Whether to judge each node on its own, as for replicas. If not, the check judges all nodes together.",
+);
+const NODES: Setting = words(
+    "nodes",
+    "With `per_node`: the nodes that must apply every id. If the list is empty, these are all nodes that applied \
            anything.",
-};
+);
 
 const SETTINGS: &[Setting] = &[SENT, APPLIED, PER_NODE, NODES];
 

@@ -12,16 +12,16 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, Settings, flag};
 use std::collections::{BTreeMap, VecDeque};
 use trace::Value;
 
-const GAPS: Setting = Setting {
-    name: "gaps",
-    value_type: SettingType::Flag { default: true },
-    description: "Whether a receiver may skip a message and deliver the next one. If not, it must first deliver all earlier messages \
+const GAPS: Setting = flag(
+    "gaps",
+    true,
+    "Whether a receiver may skip a message and deliver the next one. If not, it must first deliver all earlier messages \
            that are for it, except its own.",
-};
+);
 
 const SETTINGS: &[Setting] = &[SENT, DELIVERED, FROM, TO, GAPS];
 

@@ -6,20 +6,17 @@ use crate::intern::Interner;
 use crate::progress::views::{Equality, NODES, UNORDERED, describe_node_field, observe_field, value_at_path};
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, Settings, word};
 use std::collections::BTreeMap;
 use trace::Value;
 
-const APPLIED: Setting = Setting {
-    name: "applied",
-    value_type: SettingType::Word { default: "applied" },
-    description: "The field of a view that lists the updates that the node has applied. Order and duplicates don't matter.",
-};
-const STATE: Setting = Setting {
-    name: "state",
-    value_type: SettingType::Word { default: "state" },
-    description: "The field of a view with the state that follows from these updates.",
-};
+const APPLIED: Setting = word(
+    "applied",
+    "applied",
+    "The field of a view that lists the updates that the node has applied. Order and duplicates don't matter.",
+);
+const STATE: Setting =
+    word("state", "state", "The field of a view with the state that follows from these updates.");
 
 pub(super) const CHECK: Check = Check {
     name: "strong_eventual",

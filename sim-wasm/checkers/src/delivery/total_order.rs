@@ -6,16 +6,16 @@ use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, Settings, flag};
 use std::collections::BTreeMap;
 use trace::Value;
 
-const PREFIX: Setting = Setting {
-    name: "prefix",
-    value_type: SettingType::Flag { default: false },
-    description: "Whether nodes may not skip messages either: of the deliveries of two nodes, one sequence must be a prefix of the \
+const PREFIX: Setting = flag(
+    "prefix",
+    false,
+    "Whether nodes may not skip messages either: of the deliveries of two nodes, one sequence must be a prefix of the \
            other.",
-};
+);
 
 pub(super) const CHECK: Check = Check {
     name: "total_order",

@@ -6,7 +6,7 @@ use crate::evidence::Evidence;
 use crate::history::{Completion, History, Operation};
 use crate::linear::LINEARIZABLE;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, Settings};
+use settings::{Setting, Settings, count};
 use trace::Value;
 
 pub(super) const LIN_KV: Check = Check {
@@ -24,11 +24,12 @@ pub(super) const LIN_KV: Check = Check {
     run,
 };
 
-const BUDGET: Setting = Setting {
-    name: "budget",
-    value_type: settings::SettingType::Count { default: 2_000_000, min: 1, max: 1_000_000_000 },
-    description: "The most steps that the search may take for one key. One step tries one operation.",
-};
+const BUDGET: Setting = count(
+    "budget",
+    2_000_000,
+    (1, 1_000_000_000),
+    "The most steps that the search may take for one key. One step tries one operation.",
+);
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     judge_keys(&evidence.history, &|history| check_register(history, settings))

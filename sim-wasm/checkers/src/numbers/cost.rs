@@ -6,21 +6,13 @@ use crate::evidence::Evidence;
 use crate::phrases::format_times;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Settings, word};
 use trace::{EventId, EventKind, Value};
 
 pub const COST: Check = Check {
     name: "cost",
     needs: EvidenceKind::Trace,
-    settings: &[
-        AT_MOST,
-        AT_LEAST,
-        Setting {
-            name: "metric",
-            value_type: SettingType::Word { default: "cost" },
-            description: "The name of the metric.",
-        },
-    ],
+    settings: &[AT_MOST, AT_LEAST, word("metric", "cost", "The name of the metric.")],
     description: "The sum of all values that nodes reported for one metric during the run.\n\n\
            The verdict is unknown if no node reported the metric.\n\n\
            Results: `value` is the sum, `reports` the number of reported values.",

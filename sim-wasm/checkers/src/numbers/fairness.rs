@@ -9,7 +9,7 @@ use crate::intern::Interner;
 use crate::phrases::pluralize;
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Settings, word};
 use trace::Value;
 
 pub const FAIRNESS: Check = Check {
@@ -18,11 +18,11 @@ pub const FAIRNESS: Check = Check {
     settings: &[
         AT_MOST,
         AT_LEAST,
-        Setting {
-            name: "by",
-            value_type: SettingType::Word { default: "" },
-            description: "The request field that groups the calls, such as `tenant`. Without it, the check compares clients.",
-        },
+        word(
+            "by",
+            "",
+            "The request field that groups the calls, such as `tenant`. Without it, the check compares clients.",
+        ),
     ],
     description: "How evenly the successful calls are distributed over the clients, as **Jain's fairness index**. The index is 1 if \
            all clients have equally many, and 1/n if one of n clients has all of them. For the counts x1 to xn it is \

@@ -8,7 +8,7 @@ use crate::history::{History, Operation};
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Settings, word};
 use trace::Value;
 
 pub const HIT_RATE: Check = Check {
@@ -17,11 +17,7 @@ pub const HIT_RATE: Check = Check {
     settings: &[
         AT_MOST,
         AT_LEAST,
-        Setting {
-            name: "field",
-            value_type: SettingType::Word { default: "hit" },
-            description: "The response field that is true for a hit and false for a miss.",
-        },
+        word("field", "hit", "The response field that is true for a hit and false for a miss."),
     ],
     description: "The **hit rate** of a cache, from 0 to 1: the share of responses whose field `hit` is true, of all successful \
            responses that have the field.\n\n\

@@ -11,14 +11,13 @@ use crate::history::Operation;
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, Settings, limit};
 use trace::Time;
 
-const FAILED_MS: Setting = Setting {
-    name: "failed_ms",
-    value_type: SettingType::Limit,
-    description: "The latency in ms that counts for a call that failed or got no response. Without it, such calls are left out.",
-};
+const FAILED_MS: Setting = limit(
+    "failed_ms",
+    "The latency in ms that counts for a call that failed or got no response. Without it, such calls are left out.",
+);
 
 pub const LATENCY: Check = Check {
     name: "latency",

@@ -7,7 +7,7 @@ use crate::evidence::Evidence;
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, SettingType, Settings, words};
 use std::collections::BTreeMap;
 use trace::{EventId, EventKind, MessageId, ProcessId, ProcessKind, Trace};
 
@@ -23,11 +23,7 @@ pub const LOAD_BALANCE: Check = Check {
             description: "Which messages count: \"servers\" for those from nodes and services, \"clients\" for those from clients, or \
                    \"all\".",
         },
-        Setting {
-            name: "nodes",
-            value_type: SettingType::Words,
-            description: "The nodes to compare. If the list is empty, the check compares all nodes.",
-        },
+        words("nodes", "The nodes to compare. If the list is empty, the check compares all nodes."),
     ],
     description: "How much more the busiest node received than the average node: its number of delivered messages, divided by the mean \
            over all nodes. The value is 1 if all nodes received equally many messages, and n if one of n nodes received all of \

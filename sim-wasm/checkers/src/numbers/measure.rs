@@ -1,27 +1,18 @@
 //! Helpers for all metrics: comparison with limits, formatting and quantiles.
 
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, Settings, limit};
 use trace::{Time, Value};
 
-pub const AT_MOST: Setting = Setting {
-    name: "at_most",
-    value_type: SettingType::Limit,
-    description: "The highest value that passes.",
-};
+pub const AT_MOST: Setting = limit("at_most", "The highest value that passes.");
 
-pub const AT_LEAST: Setting = Setting {
-    name: "at_least",
-    value_type: SettingType::Limit,
-    description: "The lowest value that passes.",
-};
+pub const AT_LEAST: Setting = limit("at_least", "The lowest value that passes.");
 
-pub const QUANTILE: Setting = Setting {
-    name: "quantile",
-    value_type: SettingType::Limit,
-    description: "Which of the measured values to judge, from 0 to 1: 0.5 is the median, 1 the maximum. Without it, the check \
+pub const QUANTILE: Setting = limit(
+    "quantile",
+    "Which of the measured values to judge, from 0 to 1: 0.5 is the median, 1 the maximum. Without it, the check \
            judges the maximum. Of n sorted values, quantile p is the one at index min(n - 1, floor(n * p)), as in Maelstrom.",
-};
+);
 
 /// A ratio of integers. Converting it is the only division that a verdict depends on.
 #[derive(Debug, Clone, Copy)]

@@ -7,7 +7,7 @@ use crate::intern::Interner;
 use crate::phrases::pluralize;
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, SettingType, Settings, word};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -17,16 +17,12 @@ pub const MOVEMENT: Check = Check {
     settings: &[
         AT_MOST,
         AT_LEAST,
-        Setting {
-            name: "who",
-            value_type: SettingType::Word { default: "owners" },
-            description: "The name under which the records of the owners are kept.",
-        },
-        Setting {
-            name: "field",
-            value_type: SettingType::Word { default: "" },
-            description: "The record field that holds the map from key to owner. Without it, the whole record is the map.",
-        },
+        word("who", "owners", "The name under which the records of the owners are kept."),
+        word(
+            "field",
+            "",
+            "The record field that holds the map from key to owner. Without it, the whole record is the map.",
+        ),
         Setting {
             name: "of",
             value_type: SettingType::Choice { default: "keys", choices: &["keys", "excess"] },

@@ -11,7 +11,7 @@ use crate::intern::Interner;
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Settings, word};
 use std::collections::BTreeMap;
 use trace::{Time, Value};
 
@@ -24,16 +24,16 @@ pub const STALENESS: Check = Check {
         AT_MOST,
         AT_LEAST,
         QUANTILE,
-        Setting {
-            name: "key",
-            value_type: SettingType::Word { default: "key" },
-            description: "The request field that names the register. All calls without it use the same register.",
-        },
-        Setting {
-            name: "value",
-            value_type: SettingType::Word { default: "value" },
-            description: "The field that holds the value, in the request of a write and in the response to a read.",
-        },
+        word(
+            "key",
+            "key",
+            "The request field that names the register. All calls without it use the same register.",
+        ),
+        word(
+            "value",
+            "value",
+            "The field that holds the value, in the request of a write and in the response to a read.",
+        ),
     ],
     description: "The **staleness** of successful reads, in milliseconds of simulated time: how long before the read its value had \
            been overwritten. It is 0 if no write had certainly overwritten the value by then. `quantile` says which of the \

@@ -6,7 +6,7 @@ use crate::evidence::Evidence;
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, SettingType, Settings, words};
 use trace::{EventId, EventKind, Payload, ProcessId, ProcessKind, Trace, Value};
 
 pub const AMONG: Setting = Setting {
@@ -16,11 +16,8 @@ pub const AMONG: Setting = Setting {
            \"all\".",
 };
 
-const PER: Setting = Setting {
-    name: "per",
-    value_type: SettingType::Words,
-    description: "The functions whose calls count as operations. If the list is empty, all calls count.",
-};
+const PER: Setting =
+    words("per", "The functions whose calls count as operations. If the list is empty, all calls count.");
 
 pub const MESSAGES_PER_OPERATION: Check = Check {
     name: "messages_per_operation",

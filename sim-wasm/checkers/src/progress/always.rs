@@ -13,15 +13,15 @@ use crate::evidence::{Evidence, Record};
 use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, Settings, flag};
 use std::collections::BTreeMap;
 use trace::Value;
 
-const FORGETS: Setting = Setting {
-    name: "forgets",
-    value_type: SettingType::Flag { default: false },
-    description: "With `grows`: whether the value may decrease when a node restarts, because the node lost its memory.",
-};
+const FORGETS: Setting = flag(
+    "forgets",
+    false,
+    "With `grows`: whether the value may decrease when a node restarts, because the node lost its memory.",
+);
 
 pub(super) const ALWAYS: Check = Check {
     name: "always",

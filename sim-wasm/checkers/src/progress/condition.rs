@@ -4,37 +4,24 @@ use super::views::{Equality, describe_node_field};
 use crate::evidence::Record;
 use crate::phrases::join_or;
 use crate::verdict::MalformedEvidence;
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, Settings, any, flag, limit};
 use std::cmp::Ordering;
 use trace::Value;
 
-pub(crate) const IS: Setting =
-    Setting { name: "is", value_type: SettingType::Any, description: "Condition: the field has this value." };
-pub(crate) const ONE_OF: Setting = Setting {
-    name: "one_of",
-    value_type: SettingType::Any,
-    description: "Condition: the field has one of the values in this list.",
-};
-pub(crate) const AT_LEAST: Setting = Setting {
-    name: "at_least",
-    value_type: SettingType::Limit,
-    description: "Condition: the field is a number, and at least this one. You can combine it with `at_most`.",
-};
-pub(crate) const AT_MOST: Setting = Setting {
-    name: "at_most",
-    value_type: SettingType::Limit,
-    description: "Condition: the field is a number, and at most this one. You can combine it with `at_least`.",
-};
-pub(crate) const GROWS: Setting = Setting {
-    name: "grows",
-    value_type: SettingType::Flag { default: false },
-    description: "Condition: the field is a number that never decreases on a node.",
-};
-pub(crate) const SAME: Setting = Setting {
-    name: "same",
-    value_type: SettingType::Flag { default: false },
-    description: "Condition: the field has the same value on all live nodes.",
-};
+pub(crate) const IS: Setting = any("is", "Condition: the field has this value.");
+pub(crate) const ONE_OF: Setting = any("one_of", "Condition: the field has one of the values in this list.");
+pub(crate) const AT_LEAST: Setting = limit(
+    "at_least",
+    "Condition: the field is a number, and at least this one. You can combine it with `at_most`.",
+);
+pub(crate) const AT_MOST: Setting = limit(
+    "at_most",
+    "Condition: the field is a number, and at most this one. You can combine it with `at_least`.",
+);
+pub(crate) const GROWS: Setting =
+    flag("grows", false, "Condition: the field is a number that never decreases on a node.");
+pub(crate) const SAME: Setting =
+    flag("same", false, "Condition: the field has the same value on all live nodes.");
 
 /// A condition on a single value.
 #[derive(Debug, Clone, PartialEq)]

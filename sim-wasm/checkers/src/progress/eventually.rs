@@ -7,7 +7,7 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use settings::{Setting, SettingType, Settings, count};
+use settings::{Setting, SettingType, Settings, count, flag};
 use trace::Time;
 
 const WITHIN: Setting = count(
@@ -24,12 +24,12 @@ const WHO: Setting = Setting {
     description: "Whether the condition must hold on all live nodes, or on at least one.",
 };
 
-const STAYS: Setting = Setting {
-    name: "stays",
-    value_type: SettingType::Flag { default: true },
-    description: "Whether the condition must then hold until the end of the run. If not, it must hold at one moment at least (with \
+const STAYS: Setting = flag(
+    "stays",
+    true,
+    "Whether the condition must then hold until the end of the run. If not, it must hold at one moment at least (with \
            `within`: after all faults have ended).",
-};
+);
 
 pub(super) const CHECK: Check = Check {
     name: "eventually",

@@ -6,7 +6,7 @@ use crate::evidence::Evidence;
 use crate::phrases;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings, count};
+use settings::{Setting, Settings, count, word};
 use trace::{EventId, EventKind, FaultKind, OpOutcome, Value};
 
 const COUNT_RANGE: (u64, u64) = (0, 1_000_000_000);
@@ -104,11 +104,11 @@ const COUNTERS: [EventCounter; 15] = [
     counter!("timers", "The minimum number of timers that fired.", "fired timer", EventKind::Timer { .. }),
 ];
 
-const LOG_TEXT: Setting = Setting {
-    name: "says",
-    value_type: SettingType::Word { default: "" },
-    description: "A text that at least one log line of a process must contain. If it is empty, no line is needed.",
-};
+const LOG_TEXT: Setting = word(
+    "says",
+    "",
+    "A text that at least one log line of a process must contain. If it is empty, no line is needed.",
+);
 
 const SETTINGS: [Setting; COUNTERS.len() + 1] = {
     let mut all = [LOG_TEXT; COUNTERS.len() + 1];

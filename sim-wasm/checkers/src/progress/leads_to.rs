@@ -8,37 +8,21 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::phrases::pluralize;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings, count};
+use settings::{Setting, SettingType, Settings, any, count, limit, word};
 use std::collections::BTreeMap;
 use trace::{Time, Value};
 
 const PREFIX: &str = "then_";
 
-const THEN_FIELD: Setting = Setting {
-    name: "then_field",
-    value_type: SettingType::Word { default: "" },
-    description: "The field of the second condition. If it is empty, it is the same field.",
-};
-const THEN_IS: Setting = Setting {
-    name: "then_is",
-    value_type: SettingType::Any,
-    description: "Second condition: the field has this value.",
-};
-const THEN_ONE_OF: Setting = Setting {
-    name: "then_one_of",
-    value_type: SettingType::Any,
-    description: "Second condition: the field has one of the values in this list.",
-};
-const THEN_AT_LEAST: Setting = Setting {
-    name: "then_at_least",
-    value_type: SettingType::Limit,
-    description: "Second condition: the field is a number, and at least this one.",
-};
-const THEN_AT_MOST: Setting = Setting {
-    name: "then_at_most",
-    value_type: SettingType::Limit,
-    description: "Second condition: the field is a number, and at most this one.",
-};
+const THEN_FIELD: Setting =
+    word("then_field", "", "The field of the second condition. If it is empty, it is the same field.");
+const THEN_IS: Setting = any("then_is", "Second condition: the field has this value.");
+const THEN_ONE_OF: Setting =
+    any("then_one_of", "Second condition: the field has one of the values in this list.");
+const THEN_AT_LEAST: Setting =
+    limit("then_at_least", "Second condition: the field is a number, and at least this one.");
+const THEN_AT_MOST: Setting =
+    limit("then_at_most", "Second condition: the field is a number, and at most this one.");
 const WITHIN: Setting = count(
     "within",
     1_000,

@@ -4,28 +4,25 @@
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::verdict::{Location, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, Settings, flag, word, words};
 use std::collections::BTreeMap;
 use trace::{EventId, EventKind, Phase, Time, Value};
 
-pub(crate) const FIELD: Setting = Setting {
-    name: "field",
-    value_type: SettingType::Word { default: "" },
-    description: "The field of each view to judge. Use dots for nested fields: `log.length`, `log.0.term`. If it is empty, the check \
+pub(crate) const FIELD: Setting = word(
+    "field",
+    "",
+    "The field of each view to judge. Use dots for nested fields: `log.length`, `log.0.term`. If it is empty, the check \
            judges the whole view.",
-};
+);
 
-pub(crate) const NODES: Setting = Setting {
-    name: "nodes",
-    value_type: SettingType::Words,
-    description: "The nodes to judge. If the list is empty, the check judges all nodes.",
-};
+pub(crate) const NODES: Setting =
+    words("nodes", "The nodes to judge. If the list is empty, the check judges all nodes.");
 
-pub(crate) const UNORDERED: Setting = Setting {
-    name: "unordered",
-    value_type: SettingType::Flag { default: false },
-    description: "Whether two lists are equal if they have the same elements in a different order.",
-};
+pub(crate) const UNORDERED: Setting = flag(
+    "unordered",
+    false,
+    "Whether two lists are equal if they have the same elements in a different order.",
+);
 
 /// The value of a node's field in one record.
 #[derive(Debug, Clone, Copy)]

@@ -5,7 +5,7 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
-use settings::{Setting, SettingType, Settings, count};
+use settings::{Setting, SettingType, Settings, count, flag};
 use std::collections::BTreeMap;
 use trace::{EventId, EventKind, OpId, OpOutcome, Payload, ProcessId, Time, Value};
 
@@ -16,21 +16,21 @@ const WITHIN: Setting = count(
     "How long it may take after all faults have ended (phase `heal`), in ms.",
 );
 const GAP: Setting = count("gap", 1_000, (1, 1_000_000_000), "The longest allowed wait, in ms.");
-const EACH_CLIENT: Setting = Setting {
-    name: "each_client",
-    value_type: SettingType::Flag { default: false },
-    description: "Whether every client needs a successful response, or one for any client is enough.",
-};
+const EACH_CLIENT: Setting = flag(
+    "each_client",
+    false,
+    "Whether every client needs a successful response, or one for any client is enough.",
+);
 const SINCE: Setting = Setting {
     name: "since",
     value_type: SettingType::Choice { default: "heal", choices: &["heal", "start"] },
     description: "From when on waits count: from the end of all faults (phase `heal`), or from the start of the run.",
 };
-const REFUSALS: Setting = Setting {
-    name: "refusals",
-    value_type: SettingType::Flag { default: false },
-    description: "Whether the response that an operation failed (such as a `cas` from the wrong value) also ends a wait.",
-};
+const REFUSALS: Setting = flag(
+    "refusals",
+    false,
+    "Whether the response that an operation failed (such as a `cas` from the wrong value) also ends a wait.",
+);
 
 const NEVER_HEALED: &str = "the run never reached the phase `heal`, which marks the end of all faults";
 

@@ -1,14 +1,12 @@
 //! Checks the safety properties of consensus: agreement, validity and integrity.
 
-use super::fields::{
-    describe_second_node, field, instance_key, live_records, locations, name_suffix, word_setting,
-};
+use super::fields::{describe_second_node, field, instance_key, live_records, locations, name_suffix};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::Settings;
+use settings::{Settings, word};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
 
@@ -16,17 +14,9 @@ pub(super) const CHECK: Check = Check {
     name: "agreement",
     needs: EvidenceKind::Records,
     settings: &[
-        word_setting(
-            "decided",
-            "decided",
-            "The field with the value that a node has decided, or null before that.",
-        ),
-        word_setting("proposed", "proposed", "The field with a value that a node proposes."),
-        word_setting(
-            "instance",
-            "instance",
-            "The field that names the instance of consensus, if there are several.",
-        ),
+        word("decided", "decided", "The field with the value that a node has decided, or null before that."),
+        word("proposed", "proposed", "The field with a value that a node proposes."),
+        word("instance", "instance", "The field that names the instance of consensus, if there are several."),
     ],
     description: "The nodes reach **consensus**:\n\n\
            - *Agreement*: no two nodes decide different values in the same instance.\n\

@@ -1,39 +1,28 @@
 //! Checks atomic commit: a transaction commits on all nodes or on none.
 
-use super::fields::{
-    describe_second_node, instance_key, live_records, locations, name_suffix, read_choice, word_setting,
-};
+use super::fields::{describe_second_node, instance_key, live_records, locations, name_suffix, read_choice};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Settings, word, words};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const CHECK: Check = Check {
     name: "atomic_commit",
     needs: EvidenceKind::Records,
     settings: &[
-        word_setting("vote", "vote", "The field with the vote of a participant, or null before it votes."),
-        word_setting("yes", "yes", "The value of that field for a yes: a word, or `true`."),
-        word_setting("no", "no", "The value of that field for a no: a word, or `false`."),
-        word_setting(
-            "decision",
-            "decision",
-            "The field with the decision of a node, or null before it decides.",
+        word("vote", "vote", "The field with the vote of a participant, or null before it votes."),
+        word("yes", "yes", "The value of that field for a yes: a word, or `true`."),
+        word("no", "no", "The value of that field for a no: a word, or `false`."),
+        word("decision", "decision", "The field with the decision of a node, or null before it decides."),
+        word("commit", "commit", "The value of that field for a commit."),
+        word("abort", "abort", "The value of that field for an abort."),
+        word("transaction", "transaction", "The field that names the transaction, if there are several."),
+        words(
+            "participants",
+            "The nodes whose yes a commit needs. If the list is empty, a commit only needs that no node votes no.",
         ),
-        word_setting("commit", "commit", "The value of that field for a commit."),
-        word_setting("abort", "abort", "The value of that field for an abort."),
-        word_setting(
-            "transaction",
-            "transaction",
-            "The field that names the transaction, if there are several.",
-        ),
-        Setting {
-            name: "participants",
-            value_type: SettingType::Words,
-            description: "The nodes whose yes a commit needs. If the list is empty, a commit only needs that no node votes no.",
-        },
     ],
     description: "Every transaction is **atomic**: it commits on all nodes or on none.\n\n\
            - No two nodes make different decisions.\n\

@@ -1,30 +1,30 @@
 //! Checks fencing tokens: a resource must reject requests from a former lock holder.
 
 use super::ballot::Ballot;
-use super::fields::{field, instance_key, live_records, locations, name_suffix, read_choice, word_setting};
+use super::fields::{field, instance_key, live_records, locations, name_suffix, read_choice};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::Settings;
+use settings::{Settings, word};
 use std::collections::BTreeMap;
 
 pub(super) const CHECK: Check = Check {
     name: "fencing",
     needs: EvidenceKind::Records,
     settings: &[
-        word_setting("token", "token", "The field with the fencing token of a request to the resource."),
-        word_setting(
+        word("token", "token", "The field with the fencing token of a request to the resource."),
+        word(
             "accepted",
             "accepted",
             "The field that says whether the resource accepted the request: true or false. Without it, the resource accepted it.",
         ),
-        word_setting(
+        word(
             "holder",
             "holder",
             "The field with the lock holder that sent the request. Without it, this is the process of the record.",
         ),
-        word_setting("resource", "resource", "The field that names the resource, if there are several."),
+        word("resource", "resource", "The field that names the resource, if there are several."),
     ],
     description: "**Fencing tokens** protect a resource from a lock holder whose lock has expired. After the resource has accepted a \
            token, it never accepts a lower one. No two holders use the same token. A token is a whole number, or a list that \

@@ -5,7 +5,7 @@ use crate::evidence::{Evidence, Record};
 use crate::phrases::join_and;
 use crate::values::unquoted;
 use crate::verdict::{Location, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::Settings;
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -14,15 +14,6 @@ const KEYS_MAX: usize = 12;
 
 /// The value of a missing field. Records don't have to name the lock or slot if there is only one.
 const MISSING: Value = Value::Null;
-
-/// Declares a setting for the name of a field, or for a keyword in a field.
-pub(super) const fn word_setting(
-    name: &'static str,
-    default: &'static str,
-    description: &'static str,
-) -> Setting {
-    Setting { name, value_type: SettingType::Word { default }, description }
-}
 
 /// Returns all records except those that mark a crash. Fails if one is not a map.
 pub(super) fn live_records(evidence: &Evidence) -> Result<Vec<&Record>, MalformedEvidence> {

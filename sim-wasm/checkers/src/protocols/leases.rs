@@ -1,11 +1,11 @@
 //! Checks that no two nodes hold the same lease at the same time.
 
-use super::fields::{field, instance_key, live_records, locations, name_suffix, read_field, word_setting};
+use super::fields::{field, instance_key, live_records, locations, name_suffix, read_field};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::Settings;
+use settings::{Settings, word};
 use std::collections::BTreeMap;
 use trace::{Time, Value};
 
@@ -13,14 +13,14 @@ pub(super) const CHECK: Check = Check {
     name: "leases",
     needs: EvidenceKind::Records,
     settings: &[
-        word_setting(
+        word(
             "until",
             "until",
             "The field with the end of the lease: the true time in ms since the start of the run.",
         ),
-        word_setting("event", "event", "The field that says what happened, if holders release leases early."),
-        word_setting("released", "released", "The value of that field when a holder releases its lease."),
-        word_setting("lock", "lock", "The field that names the lease, if there are several."),
+        word("event", "event", "The field that says what happened, if holders release leases early."),
+        word("released", "released", "The value of that field when a holder releases its lease."),
+        word("lock", "lock", "The field that names the lease, if there are several."),
     ],
     description: "No two nodes hold the same **lease** at the same true time, whatever their own clocks show. A record with `until` \
            claims the lease for its node, from the time of the record until just before that time. The claim ends early if \

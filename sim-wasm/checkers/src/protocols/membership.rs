@@ -1,12 +1,12 @@
 //! Checks that nodes agree on the membership of their group.
 
-use super::fields::{field, live_records, locations, read_list, require_field, word_setting};
+use super::fields::{field, live_records, locations, read_list, require_field};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::phrases::join_and;
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, SettingType, Settings, word};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
 
@@ -14,8 +14,8 @@ pub(super) const CHECK: Check = Check {
     name: "membership_agreement",
     needs: EvidenceKind::Records,
     settings: &[
-        word_setting("members", "members", "The field with the list of members that a node sees."),
-        word_setting("view", "view", "The field with the number or the name of the node's view."),
+        word("members", "members", "The field with the list of members that a node sees."),
+        word("view", "view", "The field with the number or the name of the node's view."),
         Setting {
             name: "judge",
             value_type: SettingType::Choice { default: "view", choices: &["view", "end"] },

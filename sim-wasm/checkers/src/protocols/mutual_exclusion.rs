@@ -1,12 +1,12 @@
 //! Checks mutual exclusion: a lock has at most `holders_max` holders at a time.
 
-use super::fields::{field, instance_key, live_records, locations, name_suffix, word_setting};
+use super::fields::{field, instance_key, live_records, locations, name_suffix};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::phrases::{join_and, pluralize};
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Settings, count};
+use settings::{Settings, count, word};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -17,10 +17,10 @@ pub(super) const CHECK: Check = Check {
     name: "mutual_exclusion",
     needs: EvidenceKind::Records,
     settings: &[
-        word_setting("event", "event", "The field that says what happened."),
-        word_setting("acquired", "acquired", "The value of that field when a process acquires the lock."),
-        word_setting("released", "released", "The value of that field when it releases the lock."),
-        word_setting("lock", "lock", "The field that names the lock, if there are several."),
+        word("event", "event", "The field that says what happened."),
+        word("acquired", "acquired", "The value of that field when a process acquires the lock."),
+        word("released", "released", "The value of that field when it releases the lock."),
+        word("lock", "lock", "The field that names the lock, if there are several."),
         count("holders_max", 1, (1, HOLDERS_MAX), "How many processes may hold a lock at the same time."),
     ],
     description: "**Mutual exclusion**: at most `holders_max` processes hold a lock at the same time. A record says that its process \

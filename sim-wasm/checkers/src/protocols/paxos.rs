@@ -2,7 +2,7 @@
 
 use super::ballot::Ballot;
 use super::fields::{
-    field, instance_key, live_records, locations, missing_field, name_suffix, require_field, word_setting,
+    field, instance_key, live_records, locations, missing_field, name_suffix, require_field,
 };
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
@@ -10,7 +10,7 @@ use crate::intern::Interner;
 use crate::phrases::join_and;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings, count};
+use settings::{Settings, count, word, words};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
 
@@ -21,23 +21,19 @@ pub(super) const CHECK: Check = Check {
     name: "one_value_chosen",
     needs: EvidenceKind::Records,
     settings: &[
-        word_setting(
+        word(
             "ballot",
             "accepted_ballot",
             "The field with the ballot in which an acceptor last accepted a value.",
         ),
-        word_setting("value", "accepted_value", "The field with the value that an acceptor last accepted."),
-        word_setting(
+        word("value", "accepted_value", "The field with the value that an acceptor last accepted."),
+        word(
             "chosen",
             "chosen",
             "The field with the value that a node believes to be chosen, if nodes show one.",
         ),
-        word_setting("slot", "slot", "The field that names the instance of Paxos, if there are several."),
-        Setting {
-            name: "members",
-            value_type: SettingType::Words,
-            description: "The acceptors. If the list is empty, these are all nodes that have a record.",
-        },
+        word("slot", "slot", "The field that names the instance of Paxos, if there are several."),
+        words("members", "The acceptors. If the list is empty, these are all nodes that have a record."),
         count(
             "quorum",
             0,

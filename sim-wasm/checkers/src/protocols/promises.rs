@@ -1,14 +1,12 @@
 //! Checks that a Paxos acceptor keeps its promises, even across restarts.
 
 use super::ballot::Ballot;
-use super::fields::{
-    Incarnations, has_field, instance_key, live_records, locations, require_field, word_setting,
-};
+use super::fields::{Incarnations, has_field, instance_key, live_records, locations, require_field};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::Settings;
+use settings::{Settings, word};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -16,17 +14,13 @@ pub(super) const CHECK: Check = Check {
     name: "promises_kept",
     needs: EvidenceKind::Records,
     settings: &[
-        word_setting(
-            "promised",
-            "promised",
-            "The field with the highest ballot that an acceptor has promised.",
-        ),
-        word_setting(
+        word("promised", "promised", "The field with the highest ballot that an acceptor has promised."),
+        word(
             "ballot",
             "accepted_ballot",
             "The field with the ballot in which an acceptor last accepted a value.",
         ),
-        word_setting("slot", "slot", "The field that names the instance of Paxos, if there are several."),
+        word("slot", "slot", "The field that names the instance of Paxos, if there are several."),
     ],
     description: "An acceptor of Paxos keeps its promises, also after a restart:\n\n\
            - Its promised ballot never decreases.\n\

@@ -2,37 +2,28 @@
 
 use super::fields::{
     field, instance_key, live_records, locations, missing_field, read_choice, read_int, read_list,
-    word_setting,
 };
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::phrases::join_and;
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Settings, flag, word};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const CHECK: Check = Check {
     name: "quorum",
     needs: EvidenceKind::Records,
     settings: &[
-        word_setting(
-            "nodes",
-            "nodes",
-            "The field with the list of nodes that responded to a read or a write.",
-        ),
-        word_setting("kind", "kind", "The field that says whether it was a read or a write."),
-        word_setting("read", "read", "The value of that field for a read."),
-        word_setting("write", "write", "The value of that field for a write."),
-        word_setting("epoch", "epoch", "The field with the configuration of the cluster, if that changes."),
-        word_setting("r", "R", "The field with the size of read quorums."),
-        word_setting("w", "W", "The field with the size of write quorums."),
-        word_setting("n", "N", "The field with the number of replicas."),
-        Setting {
-            name: "writes_meet",
-            value_type: SettingType::Flag { default: true },
-            description: "Whether any two write quorums must overlap too.",
-        },
+        word("nodes", "nodes", "The field with the list of nodes that responded to a read or a write."),
+        word("kind", "kind", "The field that says whether it was a read or a write."),
+        word("read", "read", "The value of that field for a read."),
+        word("write", "write", "The value of that field for a write."),
+        word("epoch", "epoch", "The field with the configuration of the cluster, if that changes."),
+        word("r", "R", "The field with the size of read quorums."),
+        word("w", "W", "The field with the size of write quorums."),
+        word("n", "N", "The field with the number of replicas."),
+        flag("writes_meet", true, "Whether any two write quorums must overlap too."),
     ],
     description: "**Quorums overlap**: any read quorum and any write quorum have a common node, and so do any two write quorums. The \
            check compares all quorums that clients used in the same epoch (`nodes`). It also checks the quorum sizes, if \

@@ -8,15 +8,11 @@ use crate::budget::{Budget, BudgetExhausted};
 use crate::evidence::Evidence;
 use crate::values::int_value;
 use crate::verdict::{Anomaly, Failure, Finding, MalformedEvidence, Verdict};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, Settings, any, count};
 
 pub(super) const SETTINGS: &[Setting] = &[
-    Setting { name: "initial", value_type: SettingType::Any, description: "The initial value of every key." },
-    Setting {
-        name: "budget",
-        value_type: SettingType::Count { default: 200_000_000, min: 1, max: 1_000_000_000_000 },
-        description: "The most steps that the search may take.",
-    },
+    any("initial", "The initial value of every key."),
+    count("budget", 200_000_000, (1, 1_000_000_000_000), "The most steps that the search may take."),
 ];
 
 /// The result of a check on a history in which every read has a unique writer.

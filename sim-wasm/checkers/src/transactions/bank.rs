@@ -3,23 +3,15 @@
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Settings, any, flag};
 use trace::Value;
 
 pub const CHECK: Check = Check {
     name: "bank",
     needs: EvidenceKind::History,
     settings: &[
-        Setting {
-            name: "total",
-            value_type: SettingType::Any,
-            description: "The sum of all balances. Without it, the first read decides.",
-        },
-        Setting {
-            name: "negative_balances",
-            value_type: SettingType::Flag { default: false },
-            description: "Whether an account may hold less than 0.",
-        },
+        any("total", "The sum of all balances. Without it, the first read decides."),
+        flag("negative_balances", false, "Whether an account may hold less than 0."),
     ],
     description: "Clients `transfer` money between accounts, and every `read` sees the same total. A read returns as `value` a \
            map from account to balance. Each balance is a whole number, and none is negative.\n\n\

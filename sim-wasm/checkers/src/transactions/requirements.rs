@@ -4,23 +4,21 @@ use super::graph::Relation;
 use super::models::{self, NameSet, SUFFIXES};
 use crate::phrases::join_and;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings, count};
+use settings::{Setting, Settings, count, words};
 
 pub const SETTINGS: [Setting; 4] = [MODELS, ANOMALIES, BUDGET, CYCLES_MAX];
 
-pub const MODELS: Setting = Setting {
-    name: "models",
-    value_type: SettingType::Words,
-    description: "The consistency models that must hold, such as `serializable` or Adya's `PL-3`. Without models and anomalies, the \
+pub const MODELS: Setting = words(
+    "models",
+    "The consistency models that must hold, such as `serializable` or Adya's `PL-3`. Without models and anomalies, the \
            check uses `strict-serializable`.",
-};
+);
 
-pub const ANOMALIES: Setting = Setting {
-    name: "anomalies",
-    value_type: SettingType::Words,
-    description: "Anomalies that must not happen, such as `G1a`, or groups of them, such as `G1`. You can use them instead of models, or \
+pub const ANOMALIES: Setting = words(
+    "anomalies",
+    "Anomalies that must not happen, such as `G1a`, or groups of them, such as `G1`. You can use them instead of models, or \
            in addition.",
-};
+);
 
 pub const BUDGET: Setting = count(
     "budget",

@@ -12,7 +12,7 @@ use super::versions::{AccessPairs, VersionConstraint, VersionId, VersionOrderSou
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, Settings, any, flag};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -45,39 +45,35 @@ pub const CHECK: Check = Check {
     run,
 };
 
-const fn flag_setting(name: &'static str, description: &'static str) -> Setting {
-    Setting { name, value_type: SettingType::Flag { default: false }, description }
-}
-
-const fn value_setting(name: &'static str, description: &'static str) -> Setting {
-    Setting { name, value_type: SettingType::Any, description }
-}
-
 const SETTINGS: [Setting; 10] = [
     requirements::MODELS,
     requirements::ANOMALIES,
-    flag_setting(
+    flag(
         "wfr_keys",
+        false,
         "Whether a transaction that reads a key and then writes it replaces the value that it read.",
     ),
-    flag_setting(
+    flag(
         "sequential_keys",
+        false,
         "Whether each key is sequentially consistent on its own, so that a process sees its versions in their order.",
     ),
-    flag_setting(
+    flag(
         "linearizable_keys",
+        false,
         "Whether each key is linearizable on its own, so that clients see its versions in their order in real time.",
     ),
-    value_setting(
+    any(
         "transaction_order",
         "The position of each transaction in the order of versions: `{\"0\": 1, \"1\": 4}`. Operations are numbered from 0.",
     ),
-    value_setting(
+    any(
         "versions",
         "All versions of each key in the order of the store, without null: `{\"x\": [1, 2, 3]}`.",
     ),
-    flag_setting(
+    flag(
         "outside_writes",
+        false,
         "Whether clients outside of the history may write too. If not, a value that no transaction wrote is a thin-air-read.",
     ),
     requirements::BUDGET,

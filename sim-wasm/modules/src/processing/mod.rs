@@ -12,7 +12,7 @@ mod windows;
 use crate::kit::ProtocolProcess;
 use crate::{Module, ModuleRole};
 use mapreduce::MapReduceNode;
-use settings::{Setting, SettingType};
+use settings::words;
 use stream::StreamOperator;
 
 pub const MODULES: &[Module] = &[
@@ -35,11 +35,10 @@ pub const MODULES: &[Module] = &[
            `event {key, epoch}`, and saves a checkpoint when `barrier {id, epoch}` has come from all sources. If \
            there is a process `source`, n1 polls it for words, and the other nodes count them with backpressure.",
         role: ModuleRole::Node,
-        settings: &[Setting {
-            name: "sources",
-            value_type: SettingType::Words,
-            description: "the processes that send events; `s1`, `s2` and `s3` if the list is empty",
-        }],
+        settings: &[words(
+            "sources",
+            "the processes that send events; `s1`, `s2` and `s3` if the list is empty",
+        )],
         factory: |settings| Box::new(ProtocolProcess::new(StreamOperator::new(&settings.words("sources")))),
     },
 ];

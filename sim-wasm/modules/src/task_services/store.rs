@@ -18,7 +18,7 @@
 use crate::kit::error_codes::{MALFORMED, NOT_FOUND, NOT_SUPPORTED, PRECONDITION_FAILED, UNAVAILABLE};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
-use settings::{Setting, SettingType};
+use settings::any;
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -30,11 +30,7 @@ pub const MODULE: Module = Module {
            entries of the form `{key: [value, version]}`. `busy {busy}` turns error 11 for all gets and puts on or \
            off. The entries survive a crash.",
     role: ModuleRole::Service,
-    settings: &[Setting {
-        name: "cells",
-        value_type: SettingType::Any,
-        description: "the first entries, as `{key: [value, version]}`",
-    }],
+    settings: &[any("cells", "the first entries, as `{key: [value, version]}`")],
     factory: |settings| {
         let mut store = VersionedStore::default();
         store.fill(settings.value("cells"));

@@ -14,7 +14,7 @@ mod set;
 use super::fast_path::ContainerHistory;
 use crate::history::Operation;
 use crate::verdict::MalformedEvidence;
-use settings::{Setting, SettingType, Settings};
+use settings::{Setting, SettingType, Settings, any, count};
 use trace::Value;
 
 pub(super) use product::ProductMachine;
@@ -41,34 +41,29 @@ pub(super) const SETTINGS: &[Setting] = &[
         },
         description: "The object that the clients use. The table of models lists its functions.",
     },
-    Setting {
-        name: "initial",
-        value_type: SettingType::Any,
-        description: "The initial value of a register, a key or a counter. Without it, a register holds null, a key holds the value of \
+    any(
+        "initial",
+        "The initial value of a register, a key or a counter. Without it, a register holds null, a key holds the value of \
                `absent`, and a counter starts at 0.",
-    },
-    Setting {
-        name: "absent",
-        value_type: SettingType::Any,
-        description: "The value that `get` of the model `kv` returns for a missing key: null, or \"\" for stores that don't distinguish \
+    ),
+    any(
+        "absent",
+        "The value that `get` of the model `kv` returns for a missing key: null, or \"\" for stores that don't distinguish \
                the two.",
-    },
+    ),
     Setting {
         name: "appends",
         value_type: SettingType::Choice { default: "text", choices: &["text", "list"] },
         description: "What `append` of the model `kv` does with a text: \"text\" adds it to the end of a text, \"list\" adds it to a \
                list as a new item. Other values are always added as an item.",
     },
-    Setting {
-        name: "permits",
-        value_type: SettingType::Count { default: 1, min: 1, max: 1_000_000 },
-        description: "How many permits a semaphore has.",
-    },
-    Setting {
-        name: "budget",
-        value_type: SettingType::Count { default: 2_000_000, min: 1, max: 1_000_000_000 },
-        description: "The most steps that the search may take. One step tries one operation.",
-    },
+    count("permits", 1, (1, 1_000_000), "How many permits a semaphore has."),
+    count(
+        "budget",
+        2_000_000,
+        (1, 1_000_000_000),
+        "The most steps that the search may take. One step tries one operation.",
+    ),
 ];
 
 /// Classifies calls for the pruning rules of the search.

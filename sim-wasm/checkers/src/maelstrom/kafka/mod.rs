@@ -21,7 +21,7 @@ use crate::verdict::Finding;
 use anomalies::KafkaAnomalies;
 use logs::KafkaLogs;
 use operations::KafkaOps;
-use settings::{Setting, SettingType};
+use settings::flag;
 use trace::Value;
 
 const LOST_COMMITS: &str =
@@ -33,11 +33,7 @@ const UNSEEN: &str =
 pub(super) const KAFKA: Check = Check {
     name: "kafka",
     needs: EvidenceKind::History,
-    settings: &[Setting {
-        name: "durable_commits",
-        value_type: SettingType::Flag { default: false },
-        description: "Whether `committed-offset-lost` fails the check.",
-    }],
+    settings: &[flag("durable_commits", false, "Whether `committed-offset-lost` fails the check.")],
     description: "Each key has a log of messages, and each message has one offset in it.\n\n\
            Functions:\n\n\
            - `send` {key, msg} -> {offset}. All messages of a key must differ, but a client may repeat a send that failed.\n\

@@ -13,12 +13,11 @@ mod term;
 mod views;
 mod vote;
 
-use super::fields::word_setting;
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::phrases::join_and;
 use crate::verdict::{Anomaly, Failure, Finding, MalformedEvidence, Verdict};
-use settings::{Setting, SettingType, Settings, count};
+use settings::{Setting, Settings, count, flag, word};
 use trace::Value;
 use views::{RaftField, RaftViews};
 
@@ -36,39 +35,35 @@ pub const CHECKS: [Check; 9] = [
 
 /// All Raft checks share these settings.
 const SETTINGS: &[Setting] = &[
-    word_setting("role", "role", "The field with the role of a node: a word, or true and false."),
-    word_setting("leader", "leader", "The value of that field for a leader: a word, or `true`."),
-    word_setting("term", "term", "The field with the current term of a node, a whole number."),
-    word_setting(
-        "vote",
-        "vote",
-        "The field with the candidate that a node voted for in its current term, or null.",
-    ),
-    word_setting(
+    word("role", "role", "The field with the role of a node: a word, or true and false."),
+    word("leader", "leader", "The value of that field for a leader: a word, or `true`."),
+    word("term", "term", "The field with the current term of a node, a whole number."),
+    word("vote", "vote", "The field with the candidate that a node voted for in its current term, or null."),
+    word(
         "log",
         "log",
         "The field with the log of a node: a list of entries. Each entry is a map with its term, or a list that begins with its \
          term. The log must be complete, unless `compacted` is set.",
     ),
-    word_setting("entry_term", "term", "The field of a log entry with its term."),
-    word_setting(
+    word("entry_term", "term", "The field of a log entry with its term."),
+    word(
         "commit",
         "commit",
         "The field with the commit index: the last entry that a node knows to be committed.",
     ),
-    word_setting("applied", "applied", "The field with the index of the last entry that a node has applied."),
+    word("applied", "applied", "The field with the index of the last entry that a node has applied."),
     count("first", 1, (0, 1), "The index of the first log entry: 1 as in the paper, or 0."),
-    Setting {
-        name: "compacted",
-        value_type: SettingType::Flag { default: false },
-        description: "Whether logs begin after a snapshot. Then the fields `snapshot_index` and `snapshot_term` name the last \
+    flag(
+        "compacted",
+        false,
+        "Whether logs begin after a snapshot. Then the fields `snapshot_index` and `snapshot_term` name the last \
                       removed entry. The check takes the removed entries from an earlier log that had this entry.",
-    },
-    Setting {
-        name: "durable",
-        value_type: SettingType::Flag { default: false },
-        description: "Whether nodes save the commit index to disk. Then it must not decrease after a restart either.",
-    },
+    ),
+    flag(
+        "durable",
+        false,
+        "Whether nodes save the commit index to disk. Then it must not decrease after a restart either.",
+    ),
 ];
 
 struct RaftProperty {

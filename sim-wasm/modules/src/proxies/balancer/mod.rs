@@ -12,7 +12,7 @@ use crate::kit::{
     RpcTable, Tone,
 };
 use crate::{Module, ModuleRole};
-use settings::{Setting, SettingType};
+use settings::{Setting, SettingType, words};
 use trace::{ProcessId, Value};
 
 pub const MODULE: Module = Module {
@@ -37,7 +37,7 @@ const LEAST_CONNECTIONS: &str = "least-connections";
 const CONCURRENCY_LIMIT: &str = "concurrency-limit";
 
 const SETTINGS: &[Setting] = &[
-    Setting { name: "servers", value_type: SettingType::Words, description: "the names of the servers" },
+    words("servers", "the names of the servers"),
     Setting {
         name: "policy",
         value_type: SettingType::Choice {

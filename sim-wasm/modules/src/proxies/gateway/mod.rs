@@ -13,7 +13,7 @@ use super::http::{self, response, response_fields, set_field, set_header};
 use crate::kit::bodies::{int, reject_unknown, text};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
-use settings::{Setting, SettingType};
+use settings::{Setting, SettingType, flag, words};
 use trace::{ProcessId, Value};
 
 pub const MODULE: Module = Module {
@@ -38,21 +38,13 @@ const SETTINGS: &[Setting] = &[
         value_type: SettingType::NameMap,
         description: "the service of each path prefix",
     },
-    Setting {
-        name: "backends",
-        value_type: SettingType::Words,
-        description: "the servers, if there are no routes",
-    },
+    words("backends", "the servers, if there are no routes"),
     Setting {
         name: "keys",
         value_type: SettingType::NameMap,
         description: "secrets by key ID; with keys, each request needs a JSON Web Token",
     },
-    Setting {
-        name: "eject_outliers",
-        value_type: SettingType::Flag { default: false },
-        description: "whether five failures in a row eject a backend",
-    },
+    flag("eject_outliers", false, "whether five failures in a row eject a backend"),
 ];
 
 const TIMEOUT_MS: u64 = 500;
