@@ -6,43 +6,22 @@
 //! options with JSON values (`# check: model="queue" budget=5`). Each `# says:` holds one line of the
 //! expected message, and `# lines:` lists the expected witness.
 
+use crate::support::golden::{golden_files, golden_folder, golden_options};
 use checkers::formats::netsplit;
 use checkers::{Check, Finding, Verdict, all_checks};
 use expect_test::expect_file;
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
-use trace::Value;
+use std::path::Path;
 
 /// Each check needs golden files for at least this many distinct failure messages.
 const FAILURE_REASONS_MIN: usize = 3;
 
-fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories")
-}
-
-fn files(kind: &str, check: &Check) -> Vec<PathBuf> {
-    let folder = root().join(kind).join(check.name);
-    let Ok(entries) = fs::read_dir(folder) else { return Vec::new() };
-    let mut files: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();
-    files.sort();
-    files
-}
-
-/// Parses options such as `model="queue" budget=5`. Each value is JSON without spaces.
-fn options(text: &str) -> Vec<(String, Value)> {
-    let header = text.lines().find_map(|line| line.strip_prefix("# check:")).unwrap_or_default();
-    let option = |word: &str| {
-        let (name, json) =
-            word.split_once('=').unwrap_or_else(|| panic!("an option is name=json, not {word}"));
-        (name.to_owned(), Value::from_json(json).unwrap_or_else(|error| panic!("{word}: {error}")))
-    };
-    header.split_whitespace().map(option).collect()
-}
-
 fn run_check(check: &Check, path: &Path, text: &str) -> Finding {
     let evidence = netsplit::read(text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-    check.judge(&evidence, &options(text)).unwrap_or_else(|error| panic!("{}: {error:?}", path.display()))
+    check
+        .judge(&evidence, &golden_options(text))
+        .unwrap_or_else(|error| panic!("{}: {error:?}", path.display()))
 }
 
 /// Formats a finding as the comment lines of a golden file.
@@ -75,7 +54,7 @@ fn assert_matches_golden(path: &Path, text: &str, finding: &Finding) {
 #[test]
 fn valid_histories_pass_with_the_recorded_blind_spots() {
     for check in all_checks() {
-        let files = files("ok", check);
+        let files = golden_files("ok", check.name);
         assert!(!files.is_empty(), "{} has no history that passes", check.name);
         for path in files {
             let text = fs::read_to_string(&path).unwrap();
@@ -92,7 +71,7 @@ fn valid_histories_pass_with_the_recorded_blind_spots() {
 fn invalid_histories_fail_with_the_recorded_messages_and_distinct_reasons() {
     for check in all_checks() {
         let mut reasons = BTreeSet::new();
-        for path in files("bad", check) {
+        for path in golden_files("bad", check.name) {
             let text = fs::read_to_string(&path).unwrap();
             let finding = run_check(check, &path, &text);
             let failure =
@@ -113,7 +92,7 @@ fn invalid_histories_fail_with_the_recorded_messages_and_distinct_reasons() {
 #[test]
 fn undecidable_histories_are_unknown_with_the_recorded_reason() {
     for check in all_checks() {
-        for path in files("unknown", check) {
+        for path in golden_files("unknown", check.name) {
             let text = fs::read_to_string(&path).unwrap();
             let finding = run_check(check, &path, &text);
             assert!(
@@ -130,7 +109,7 @@ fn undecidable_histories_are_unknown_with_the_recorded_reason() {
 #[test]
 fn every_folder_of_histories_belongs_to_a_check() {
     for kind in ["ok", "bad", "unknown"] {
-        for folder in fs::read_dir(root().join(kind)).unwrap() {
+        for folder in fs::read_dir(golden_folder().join(kind)).unwrap() {
             let name = folder.unwrap().file_name().into_string().unwrap();
             assert!(all_checks().any(|check| check.name == name), "{kind}/{name} belongs to no check");
         }

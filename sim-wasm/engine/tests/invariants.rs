@@ -4,20 +4,17 @@
 use crate::support::observer::observe;
 use crate::support::plan::ScenarioPlan;
 use crate::support::run::{PlanRun, run_plan};
+use crate::support::run_count;
 use std::collections::BTreeMap;
 use trace::{DropReason, Event, EventId, EventKind, FaultKind, Payload, StreamEvent};
 
 /// `NETSPLIT_RUNS` overrides this number.
 const RUNS: u64 = 10_000;
 
-fn runs() -> u64 {
-    std::env::var("NETSPLIT_RUNS").ok().and_then(|runs| runs.parse().ok()).unwrap_or(RUNS)
-}
-
 #[test]
 fn ten_thousand_random_runs_satisfy_the_invariants() {
     let mut counts = BTreeMap::new();
-    for seed in 0..runs() {
+    for seed in 0..run_count(RUNS) {
         let plan = ScenarioPlan::random(seed);
         let result = run_plan(&plan);
         let violations = observe(&plan, &result);
@@ -28,7 +25,7 @@ fn ten_thousand_random_runs_satisfy_the_invariants() {
     // The invariants only cover events that actually occur.
     for name in EVENT_NAMES {
         let count = counts.get(name).copied().unwrap_or(0);
-        assert!(count >= 300, "{name} happened {count} times in {} runs", runs());
+        assert!(count >= 300, "{name} happened {count} times in {} runs", run_count(RUNS));
     }
 }
 

@@ -5,7 +5,10 @@ use crate::support::mutations;
 use crate::support::observer::{RunFacts, TraceInvariant, observe, observe_trace};
 use crate::support::plan::{NetworkSetting, ProcessPlan, ScenarioPlan};
 use crate::support::run::{PlanRun, run_plan};
-use crate::support::trace_edit::{event_id, find, inserted, moved, receiver, removed, replaced, send_index};
+use crate::support::trace_edit::{
+    duplicated, event_id, find, has_fault, inserted, log_event, moved, receiver, removed, replaced,
+    send_index, start_of,
+};
 use engine::Latency;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -163,21 +166,9 @@ fn drop_of(trace: &Trace, expected: DropReason) -> Option<(usize, MessageId, u32
     })
 }
 
-fn start_of(trace: &Trace, target: ProcessId) -> Option<usize> {
-    find(trace, |kind| matches!(kind, EventKind::Start { process, .. } if *process == target))
-}
-
-fn has_fault(trace: &Trace, predicate: fn(&FaultKind) -> bool) -> bool {
-    find(trace, |kind| matches!(kind, EventKind::FaultStart { kind, .. } if predicate(kind))).is_some()
-}
-
 /// A restarting process is neither crashed nor started, so a different invariant could be reported.
 fn has_restart(trace: &Trace) -> bool {
     find(trace, |kind| matches!(kind, EventKind::Start { incarnation, .. } if *incarnation > 1)).is_some()
-}
-
-fn log_event(process: ProcessId) -> EventKind {
-    EventKind::Log { process, text: "unexpected line".to_owned() }
 }
 
 // ---- mutations -----------------------------------------------------------------------------------
@@ -271,11 +262,6 @@ fn to_unstarted(trace: &Trace) -> Option<Trace> {
 
 fn deliver_twice(trace: &Trace) -> Option<Trace> {
     duplicated(trace, delivery(trace)?.0)
-}
-
-fn duplicated(trace: &Trace, at: usize) -> Option<Trace> {
-    let event = trace.events.get(at)?;
-    Some(inserted(trace, at + 1, event.cause.map(trace::EventId::index), event.kind.clone()))
 }
 
 fn missing_delivery(trace: &Trace) -> Option<Trace> {

@@ -1,7 +1,7 @@
 //! Tests that recorded choices survive serialization and reproduce their trace, and that each choice matters.
 
 use crate::support::plan::ScenarioPlan;
-use crate::support::run::{PlanRun, run_plan, run_plan_with};
+use crate::support::run::{run_plan, run_plan_with};
 use engine::{Choice, Chooser, Random, RecordedChoices, Replay};
 use rand::SeedableRng;
 use rand::rngs::SmallRng;
@@ -18,10 +18,6 @@ fn record(seed: u64, choices: &[Choice]) -> RecordedChoices {
     RecordedChoices { seed: fallback_seed(seed), choices: choices.to_vec() }
 }
 
-fn replay(plan: &ScenarioPlan, chooser: impl Chooser + Clone + 'static) -> PlanRun {
-    run_plan_with(plan, chooser)
-}
-
 #[test]
 fn serialized_choices_reproduce_the_trace() {
     let mut total = 0;
@@ -35,13 +31,13 @@ fn serialized_choices_reproduce_the_trace() {
         let from_bytes: RecordedChoices =
             postcard::from_bytes(&bytes).expect("choices round-trip through postcard");
         assert_eq!((&from_text, &from_bytes), (&recorded, &recorded), "seed {seed}");
-        let replayed = replay(&plan, from_text.chooser());
+        let replayed = run_plan_with(&plan, from_text.chooser());
         assert_eq!(
             (replayed.digest, &replayed.choices),
             (result.digest, &result.choices),
             "seed {seed}: as text"
         );
-        let replayed = replay(&plan, from_bytes.chooser());
+        let replayed = run_plan_with(&plan, from_bytes.chooser());
         assert_eq!(
             (replayed.digest, &replayed.choices),
             (result.digest, &result.choices),
@@ -69,7 +65,7 @@ fn count_detected(mutate: impl Fn(&mut Vec<Choice>, usize, Random) -> bool) -> (
         if !mutate(&mut choices, at, fallback) {
             continue;
         }
-        let replayed = replay(&plan, Replay::new(&choices, fallback));
+        let replayed = run_plan_with(&plan, Replay::new(&choices, fallback));
         tried += 1;
         detected += u32::from(replayed.digest != result.digest);
     }

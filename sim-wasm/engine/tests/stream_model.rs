@@ -4,20 +4,17 @@
 use crate::stream::fuzzer::random_log;
 use crate::stream::log::StreamLogEntry;
 use crate::stream::model::check_log;
+use crate::support::run_count;
 use engine::{Notice, ReadResult, ReceiverState, SegmentKind};
 use std::collections::BTreeMap;
 
 /// `NETSPLIT_RUNS` overrides this number.
 const RUNS: u64 = 20_000;
 
-fn runs() -> u64 {
-    std::env::var("NETSPLIT_RUNS").ok().and_then(|runs| runs.parse().ok()).unwrap_or(RUNS)
-}
-
 #[test]
 fn twenty_thousand_random_runs_match_the_model() {
     let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
-    for seed in 0..runs() {
+    for seed in 0..run_count(RUNS) {
         let log = random_log(seed);
         let violations = check_log(&log);
         assert!(violations.is_empty(), "seed {seed}: {violations:#?}\n{}", format_log(&log));
@@ -26,7 +23,7 @@ fn twenty_thousand_random_runs_match_the_model() {
     // The model only covers entries that actually occur.
     for name in ENTRY_NAMES {
         let count = counts.get(name).copied().unwrap_or(0);
-        assert!(count >= runs() / 40, "{name} happened {count} times in {} runs", runs());
+        assert!(count >= run_count(RUNS) / 40, "{name} happened {count} times in {} runs", run_count(RUNS));
     }
 }
 

@@ -1,20 +1,10 @@
 //! Tests the servers that deduplicate requests by the sequence numbers of their clients.
 
 use crate::support::cluster::{ClusterAction, ClusterRun, request, run_cluster};
-use crate::support::json;
+use crate::support::{json, number};
 use trace::Value;
 
 const LATENCY_MS: u64 = 10;
-
-fn number(body: &Value, field: &str) -> Option<i64> {
-    body.get(field).and_then(Value::as_int)
-}
-
-/// Returns the responses of a type from all nodes.
-fn of_type<'a>(run: &'a ClusterRun, kind: &str) -> Vec<&'a Value> {
-    let has_type = |body: &&Value| body.get("type") == Some(&Value::text(kind));
-    run.responses.iter().map(|(_, body)| body).filter(has_type).collect()
-}
 
 // ---- windowed-counter -----------------------------------------------------------------------------------------
 
@@ -35,8 +25,8 @@ fn totals(actions: &[ClusterAction]) -> (Vec<Option<i64>>, Option<i64>) {
     let mut timed: Vec<(u64, ClusterAction)> = (0..).step_by(50).zip(actions.iter().cloned()).collect();
     timed.push((50 * actions.len() as u64, request(0, r#"{"type": "read"}"#)));
     let run = run_cluster(&["windowed-counter"], 1, LATENCY_MS, &timed, 500);
-    let results = of_type(&run, "add_ok").into_iter().map(|body| number(body, "total")).collect();
-    (results, number(of_type(&run, "read_ok")[0], "total"))
+    let results = run.responses_of_type("add_ok").into_iter().map(|body| number(body, "total")).collect();
+    (results, number(run.responses_of_type("read_ok")[0], "total"))
 }
 
 #[test]
@@ -97,7 +87,7 @@ fn run_shop(seed: u64, actions: &[(u64, ClusterAction)]) -> ClusterRun {
 }
 
 fn receipts_charged(run: &ClusterRun) -> Vec<Option<i64>> {
-    match of_type(run, "statement_ok")[0].get("charges") {
+    match run.responses_of_type("statement_ok")[0].get("charges") {
         Some(Value::List(charges)) => charges.iter().map(|charge| number(charge, "receipt")).collect(),
         other => panic!("no charges: {other:?}"),
     }

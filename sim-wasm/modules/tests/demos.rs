@@ -47,13 +47,6 @@ fn int(value: &Value, name: &str) -> i64 {
     value.get(name).and_then(Value::as_int).unwrap_or(0)
 }
 
-fn responses<'a>(run: &'a ClusterRun, kind: &'a str) -> impl Iterator<Item = &'a Value> {
-    run.responses
-        .iter()
-        .map(|(_, body)| body)
-        .filter(move |body| body.get("type") == Some(&Value::text(kind)))
-}
-
 fn final_fields(run: &ClusterRun, name: &str) -> Vec<Value> {
     run.views.last().unwrap().iter().map(|view| view.as_ref().unwrap().get(name).unwrap().clone()).collect()
 }
@@ -63,7 +56,7 @@ fn counters_converge_to_the_number_of_acknowledged_adds() {
     for seed in 0..SEEDS {
         let adds = requests(seed, 3, 70, |_, _| r#""type": "add", "delta": 1"#.to_owned());
         let run = run_with_faults("crdt-replica", 3, seed, adds);
-        let total = Value::Int(responses(&run, "add_ok").count() as i64);
+        let total = Value::Int(run.responses_of_type("add_ok").len() as i64);
         assert_eq!(final_fields(&run, "likes"), vec![total; 3], "seed {seed}");
     }
 }
@@ -110,9 +103,9 @@ fn has_stale_read(seed: u64, r: usize, w: usize) -> bool {
     });
     operations.push((1, ClusterAction::SetLoss(1, 3)));
     let run = run_with_faults("quorum-register", 3, seed, operations);
-    responses(&run, "read_ok").any(|read| {
+    run.responses_of_type("read_ok").into_iter().any(|read| {
         let missed = int(read, "value") + 1..int(read, "in_reply_to");
-        responses(&run, "write_ok").any(|write| missed.contains(&int(write, "in_reply_to")))
+        run.responses_of_type("write_ok").into_iter().any(|write| missed.contains(&int(write, "in_reply_to")))
     })
 }
 

@@ -1,14 +1,12 @@
 //! Tests the gossip period of `measured-store`, and the statistics that it computes from measurements.
 
 use crate::support::cluster::{ClusterAction, ClusterRun, request, run_cluster};
-use crate::support::{ScriptStep, json, run_process};
-use modules::{ModuleRole, module};
+use crate::support::{ScriptStep, json, last_response};
 use trace::Value;
 
 fn report(measurements: &str, now_ms: i64) -> Value {
-    let node = module(ModuleRole::Node, "measured-store").unwrap().create_process(&[]).unwrap();
     let body = format!(r#"{{"type": "report", "notes": {measurements}, "at": {now_ms}}}"#);
-    run_process(node, 1, &[ScriptStep::Request(0, json(&body))]).pop().unwrap()
+    last_response("measured-store", &[ScriptStep::Request(0, json(&body))])
 }
 
 #[test]

@@ -1,14 +1,8 @@
 //! Tests that the merges of the replicated stores give the same result for late, duplicated and reordered
 //! states.
 
-use crate::support::{ScriptStep, json, request, run_process};
-use modules::{ModuleRole, module};
+use crate::support::{ScriptStep, json, last_response, request};
 use trace::Value;
-
-fn last_response(name: &str, steps: &[ScriptStep]) -> Value {
-    let node = module(ModuleRole::Node, name).unwrap().create_process(&[]).unwrap();
-    run_process(node, 1, steps).pop().unwrap()
-}
 
 fn permutations<T: Clone>(items: &[T]) -> Vec<Vec<T>> {
     let Some((first, rest)) = items.split_first() else { return vec![vec![]] };

@@ -1,14 +1,10 @@
 //! Tests the nodes that retry: the timing and number of attempts, and the outcomes that they report.
 
 use crate::support::cluster::{ClusterAction, ClusterRun, request, run_with_services};
-use crate::support::json;
+use crate::support::{json, number};
 use trace::Value;
 
 const LATENCY_MS: u64 = 10;
-
-fn number(body: &Value, field: &str) -> Option<i64> {
-    body.get(field).and_then(Value::as_int)
-}
 
 /// Returns n1's responses to the client.
 fn responses(run: &ClusterRun) -> Vec<&Value> {

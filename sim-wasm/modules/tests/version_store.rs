@@ -1,13 +1,7 @@
 //! Tests the version vectors of `version-store`, and its audit of lost puts.
 
-use crate::support::{ScriptStep, error_code, json, request, run_process};
-use modules::{ModuleRole, module};
+use crate::support::{ScriptStep, error_code, json, last_response, request};
 use trace::Value;
-
-fn last_response(steps: &[ScriptStep]) -> Value {
-    let node = module(ModuleRole::Node, "version-store").unwrap().create_process(&[]).unwrap();
-    run_process(node, 1, steps).pop().unwrap()
-}
 
 fn swap(versions: &[&str]) -> ScriptStep {
     request(0, &format!(r#"{{"type": "swap", "table": {{"tea": [{}]}}}}"#, versions.join(", ")))
@@ -16,7 +10,7 @@ fn swap(versions: &[&str]) -> ScriptStep {
 /// Runs the steps, and returns the values and version vector of the key `tea`.
 fn get_tea(mut steps: Vec<ScriptStep>) -> (Value, Value) {
     steps.push(request(0, r#"{"type": "get", "key": "tea"}"#));
-    let actual = last_response(&steps);
+    let actual = last_response("version-store", &steps);
     (actual.get("values").unwrap().clone(), actual.get("seen").unwrap().clone())
 }
 
@@ -73,7 +67,10 @@ fn malformed_versions_are_ignored() {
     let (values, seen) = get_tea(invalid.map(|body| request(0, body)).to_vec());
     assert_eq!((values, seen), (json("[]"), json("{}")));
     assert_eq!(
-        error_code(&last_response(&[request(0, r#"{"type": "put", "key": 3, "value": 4}"#)])),
+        error_code(&last_response(
+            "version-store",
+            &[request(0, r#"{"type": "put", "key": 3, "value": 4}"#)]
+        )),
         Some(12)
     );
 }
@@ -82,7 +79,10 @@ fn malformed_versions_are_ignored() {
 
 fn audit(changes: &str, last_read: &str) -> Value {
     let history = format!(r#"{{"changes": [{changes}], "last": {last_read}}}"#);
-    let response = last_response(&[request(0, &format!(r#"{{"type": "audit", "history": {history}}}"#))]);
+    let response = last_response(
+        "version-store",
+        &[request(0, &format!(r#"{{"type": "audit", "history": {history}}}"#))],
+    );
     response.get("lost").unwrap().clone()
 }
 

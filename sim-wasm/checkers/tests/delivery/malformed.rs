@@ -1,20 +1,14 @@
 //! Tests that the delivery and progress checks reject malformed evidence with a message, and never panic on
 //! mutated runs.
 
-use crate::support::golden::golden_texts;
+use crate::support::comparison::parse_options;
+use crate::support::golden::{golden_options, golden_texts};
 use checkers::formats::netsplit;
 use checkers::{Check, CheckError, Evidence, Verdict, delivery, find_check, progress};
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use trace::{DiskFault, Event, EventKind, FaultId, FaultKind, OpOutcome, Payload, ProcessId, Time, Value};
-
-fn options(text: &str) -> Vec<(String, Value)> {
-    match Value::from_json(text).unwrap() {
-        Value::Map(pairs) => pairs,
-        other => panic!("options are a map: {other}"),
-    }
-}
 
 const VIEW: &str = r#"n1 is {"x": "a"}"#;
 const VIEWS: &str = "n1 is {\"x\": \"a\"}\nn1 is {\"x\": \"a\"}";
@@ -119,7 +113,7 @@ const MALFORMED: [(&str, &str, &str, &str); 21] = [
 fn malformed_evidence_is_rejected_with_a_message() {
     for (name, settings, text, message) in MALFORMED {
         let evidence = netsplit::read(text).unwrap();
-        match find_check(name).unwrap().judge(&evidence, &options(settings)) {
+        match find_check(name).unwrap().judge(&evidence, &parse_options(settings)) {
             Err(CheckError::Evidence(error)) => {
                 assert!(error.message.starts_with(message), "{name}: {}", error.message)
             }
@@ -178,13 +172,8 @@ type GoldenLines = (Vec<(String, Value)>, Vec<String>);
 
 fn goldens(check: &Check) -> Vec<GoldenLines> {
     let parse = |text: String| {
-        let header = text.lines().find_map(|line| line.strip_prefix("# check:")).unwrap_or_default();
-        let option = |word: &str| {
-            let (name, json) = word.split_once('=').unwrap();
-            (name.to_owned(), Value::from_json(json).unwrap())
-        };
         let lines = text.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect();
-        (header.split_whitespace().map(option).collect(), lines)
+        (golden_options(&text), lines)
     };
     golden_texts(check.name).into_iter().map(parse).collect()
 }

@@ -1,13 +1,12 @@
 //! Tests that `linearizable` and `sequential` report malformed evidence with its location and never panic.
 
+use crate::support::golden::golden_texts;
 use checkers::formats::netsplit;
 use checkers::{Check, CheckError, Evidence, History, MalformedEvidence};
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use settings::SettingType;
-use std::fs;
-use std::path::Path;
 use trace::Value;
 
 const MUTANTS: usize = 4_000;
@@ -162,19 +161,6 @@ fn an_untimed_history_supports_only_sequential_consistency() {
     assert!(sequential.judge(&evidence, &[]).unwrap().is_pass());
 }
 
-fn golden_histories() -> Vec<String> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories");
-    let folders =
-        ["ok", "bad", "unknown"].map(|kind| both_checks().map(|check| root.join(kind).join(check.name)));
-    let mut paths: Vec<_> = folders
-        .iter()
-        .flatten()
-        .flat_map(|folder| fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()))
-        .collect();
-    paths.sort();
-    paths.iter().map(|path| fs::read_to_string(path).unwrap()).collect()
-}
-
 const EDGE_VALUES: [&str; 12] = [
     "null",
     "-1",
@@ -229,7 +215,7 @@ fn corrupt(history: &History, rng: &mut SmallRng) -> History {
 
 #[test]
 fn mutated_histories_never_cause_a_panic() {
-    let golden_histories = golden_histories();
+    let golden_histories = both_checks().map(|check| golden_texts(check.name)).concat();
     let mut rng = SmallRng::seed_from_u64(1);
     let mut verdicts = 0;
     for _ in 0..MUTANTS {

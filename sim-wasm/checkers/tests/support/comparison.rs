@@ -4,9 +4,14 @@ use crate::support::verdict::has_passed;
 use checkers::{Evidence, find_check};
 use trace::Value;
 
+pub fn parse_options(json: &str) -> Vec<(String, Value)> {
+    let Value::Map(options) = Value::from_json(json).unwrap() else { panic!("options are a map: {json}") };
+    options
+}
+
 /// Returns whether the check passes, or `None` if the verdict is unknown. `options` is a JSON map.
 pub fn run_check(name: &str, run: &Evidence, options: &str) -> Option<bool> {
-    let Value::Map(options) = Value::from_json(options).unwrap() else { panic!("options are a map") };
+    let options = parse_options(options);
     let finding = find_check(name).unwrap().judge(run, &options);
     let finding = finding.unwrap_or_else(|error| panic!("{name} {options:?}: {error:?}: {run:#?}"));
     if let Some(failure) = finding.failure() {

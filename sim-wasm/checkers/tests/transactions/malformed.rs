@@ -1,19 +1,19 @@
 //! Tests `list_append` and `rw_register` with malformed evidence, invalid settings, exhausted budgets and
 //! corrupted histories. Each must give an error or a verdict, never a panic.
 
+use crate::support::comparison::parse_options;
+use crate::support::golden::{golden_folder, golden_texts};
 use checkers::formats::netsplit;
 use checkers::{CheckError, Evidence, Finding, Verdict, find_check};
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
-use std::path::Path;
 use trace::Value;
 
 const CORRUPTED_HISTORIES: u64 = 1_000;
 
 fn run_check(name: &str, text: &str, options: &str) -> Result<Finding, CheckError> {
-    let Value::Map(options) = Value::from_json(options).unwrap() else { panic!("options are a map") };
-    find_check(name).unwrap().judge(&netsplit::read(text).unwrap(), &options)
+    find_check(name).unwrap().judge(&netsplit::read(text).unwrap(), &parse_options(options))
 }
 
 fn error_message(name: &str, text: &str, options: &str) -> String {
@@ -104,10 +104,6 @@ fn an_untimed_history_never_passes_strict_serializability() {
     assert_eq!(verdict("strong-session-serializable"), Verdict::Pass);
 }
 
-fn golden_folder() -> std::path::PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories")
-}
-
 fn edge_value(rng: &mut SmallRng) -> Value {
     let texts =
         ["null", "-1", "1e3", "\"x\"", "[]", "[[]]", "{}", "[1, 1]", "[null]", "true", "9223372036854775807"];
@@ -160,15 +156,12 @@ fn corrupt_evidence(mut evidence: Evidence, rng: &mut SmallRng) -> Evidence {
 #[test]
 fn corrupted_histories_never_cause_a_panic() {
     for name in ["list_append", "rw_register"] {
-        let kinds = ["ok", "bad", "unknown"].map(|kind| golden_folder().join(kind).join(name));
-        let entries = kinds.iter().flat_map(|folder| std::fs::read_dir(folder).unwrap());
-        let mut files: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
-        files.sort();
+        let texts = golden_texts(name);
         let (mut verdicts, mut rejected) = (0, 0);
         for seed in 0..CORRUPTED_HISTORIES {
             let mut rng = SmallRng::seed_from_u64(seed);
-            let text = std::fs::read_to_string(files.choose(&mut rng).unwrap()).unwrap();
-            let evidence = corrupt_evidence(netsplit::read(&text).unwrap(), &mut rng);
+            let text = texts.choose(&mut rng).unwrap();
+            let evidence = corrupt_evidence(netsplit::read(text).unwrap(), &mut rng);
             let flag = |rng: &mut SmallRng| Value::Bool(rng.gen_ratio(1, 2));
             let flags = ["wfr_keys", "sequential_keys", "linearizable_keys"]
                 .map(|flag_name| (flag_name.to_owned(), flag(&mut rng)));

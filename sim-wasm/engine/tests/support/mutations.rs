@@ -1,33 +1,16 @@
 //! Trace mutations for testing the observer: ordering, senders, syncs, connections and process lifecycles.
 
-use super::trace_edit::{find, inserted, receiver, replaced, send_index};
-use scenes::VIOLATION_PREFIX;
-use trace::{
-    ConnectionId, DiskOp, EventId, EventKind, FaultKind, ProcessId, ProcessKind, StreamEvent, Trace,
+use super::trace_edit::{
+    duplicated, find, has_fault, inserted, log_event, receiver, replaced, send_index, start_of,
 };
-
-fn duplicated(trace: &Trace, at: usize) -> Trace {
-    let event = &trace.events[at];
-    inserted(trace, at + 1, event.cause.map(EventId::index), event.kind.clone())
-}
-
-fn has_fault(trace: &Trace, predicate: fn(&FaultKind) -> bool) -> bool {
-    find(trace, |kind| matches!(kind, EventKind::FaultStart { kind, .. } if predicate(kind))).is_some()
-}
-
-fn start_of(trace: &Trace, target: ProcessId) -> Option<usize> {
-    find(trace, |kind| matches!(kind, EventKind::Start { process, .. } if *process == target))
-}
+use scenes::VIOLATION_PREFIX;
+use trace::{ConnectionId, DiskOp, EventKind, FaultKind, ProcessId, ProcessKind, StreamEvent, Trace};
 
 fn has_restarted(trace: &Trace, target: ProcessId) -> bool {
     trace.events.iter().any(|event| match event.kind {
         EventKind::Start { process, incarnation } => process == target && incarnation > 1,
         _ => false,
     })
-}
-
-fn log_event(process: ProcessId) -> EventKind {
-    EventKind::Log { process, text: "unexpected line".to_owned() }
 }
 
 pub fn has_exit_or_leave(trace: &Trace) -> bool {
@@ -100,7 +83,7 @@ fn first_synced(trace: &Trace) -> Option<usize> {
 
 pub fn synced_twice(trace: &Trace) -> Option<Trace> {
     let pending = trace.events.iter().filter(|event| is_sync(&event.kind)).count();
-    first_synced(trace).filter(|_| pending == 1).map(|at| duplicated(trace, at))
+    duplicated(trace, first_synced(trace).filter(|_| pending == 1)?)
 }
 
 fn is_sync(kind: &EventKind) -> bool {
@@ -160,8 +143,8 @@ pub fn accepted_dead(trace: &Trace) -> Option<Trace> {
 }
 
 pub fn accepted_twice(trace: &Trace) -> Option<Trace> {
-    find_stream_event(trace, |event| matches!(event, StreamEvent::Accept))
-        .map(|(at, _)| duplicated(trace, at))
+    let (at, _) = find_stream_event(trace, |event| matches!(event, StreamEvent::Accept))?;
+    duplicated(trace, at)
 }
 
 fn first_data(trace: &Trace) -> Option<(usize, ConnectionId)> {
@@ -225,7 +208,7 @@ pub fn by_removed(trace: &Trace) -> Option<Trace> {
 }
 
 pub fn leave_twice(trace: &Trace) -> Option<Trace> {
-    first_leave(trace).map(|(at, _)| duplicated(trace, at))
+    duplicated(trace, first_leave(trace)?.0)
 }
 
 pub fn start_after_leave(trace: &Trace) -> Option<Trace> {

@@ -1,7 +1,7 @@
 //! Edits copies of a trace. Inserting, removing or moving an event keeps the causes of the other events
 //! intact.
 
-use trace::{Event, EventId, EventKind, MessageId, ProcessId, Trace};
+use trace::{Event, EventId, EventKind, FaultKind, MessageId, ProcessId, Trace};
 
 /// Returns the index of the first matching event.
 pub fn find(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Option<usize> {
@@ -17,6 +17,23 @@ pub fn receiver(trace: &Trace, target: MessageId) -> Option<ProcessId> {
         EventKind::Send { to, .. } => Some(to),
         _ => None,
     }
+}
+
+pub fn start_of(trace: &Trace, target: ProcessId) -> Option<usize> {
+    find(trace, |kind| matches!(kind, EventKind::Start { process, .. } if *process == target))
+}
+
+pub fn has_fault(trace: &Trace, predicate: fn(&FaultKind) -> bool) -> bool {
+    find(trace, |kind| matches!(kind, EventKind::FaultStart { kind, .. } if predicate(kind))).is_some()
+}
+
+pub fn log_event(process: ProcessId) -> EventKind {
+    EventKind::Log { process, text: "unexpected line".to_owned() }
+}
+
+pub fn duplicated(trace: &Trace, at: usize) -> Option<Trace> {
+    let event = trace.events.get(at)?;
+    Some(inserted(trace, at + 1, event.cause.map(EventId::index), event.kind.clone()))
 }
 
 pub fn replaced(trace: &Trace, at: usize, kind: EventKind) -> Trace {

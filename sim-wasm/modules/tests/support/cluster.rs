@@ -101,6 +101,11 @@ impl ClusterRun {
         self.values_read(nodes).iter().all(|values_read| sorted(values_read) == values)
     }
 
+    pub fn responses_of_type(&self, kind: &str) -> Vec<&Value> {
+        let has_type = |body: &&Value| body.get("type") == Some(&Value::text(kind));
+        self.responses.iter().map(|(_, body)| body).filter(has_type).collect()
+    }
+
     pub fn of_type(&self, kind: &str) -> Vec<&NodeMessage> {
         self.sent.iter().filter(|sent| sent.kind() == kind).collect()
     }

@@ -33,6 +33,12 @@ pub fn run_service(name: &str, seed: u64, steps: &[ScriptStep]) -> Vec<Value> {
     run_process(program, seed, steps)
 }
 
+/// Runs a script against the named node, and returns its last response.
+pub fn last_response(name: &str, steps: &[ScriptStep]) -> Value {
+    let node = module(ModuleRole::Node, name).unwrap().create_process(&[]).unwrap();
+    run_process(node, 1, steps).pop().unwrap()
+}
+
 /// Runs a script against a process, and returns its responses in order.
 pub fn run_process(program: Box<dyn Process>, seed: u64, steps: &[ScriptStep]) -> Vec<Value> {
     let mut world = World::new(Box::new(Random { seed }), Limits::default());
@@ -81,8 +87,12 @@ impl Director for SequentialClient {
     }
 }
 
+pub fn number(body: &Value, field: &str) -> Option<i64> {
+    body.get(field).and_then(Value::as_int)
+}
+
 pub fn error_code(response: &Value) -> Option<i64> {
-    response.get("code").and_then(Value::as_int)
+    number(response, "code")
 }
 
 /// Returns the number in a read response, or 0 if the key does not exist.
