@@ -97,7 +97,9 @@ fn split_number(line: &str) -> Option<(u64, &str)> {
     let (digits, rest) = line.split_at(line.find(|next: char| !next.is_ascii_digit()).unwrap_or(line.len()));
     let after_bar = rest.trim_start().strip_prefix(['|', '│']);
     let after_space = (rest.is_empty() || rest.starts_with(char::is_whitespace)).then_some(rest);
-    Some((digits.parse().ok()?, after_bar.or_else(|| rest.strip_prefix([':', '.', ')'])).or(after_space)?))
+    let after_mark = rest.strip_prefix([':', '.', ')']);
+    let text = after_bar.or(after_mark).or(after_space)?;
+    Some((digits.parse().ok()?, text))
 }
 
 /// Removes the numbers if all lines have one and they increase. In `0 :invoke :read nil`, the number is a process.

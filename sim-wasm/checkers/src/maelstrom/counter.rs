@@ -198,10 +198,13 @@ impl<'a> CounterHistory<'a> {
     /// No few of many adds show that their sum is wrong. Then a final read with another value stands in for them.
     fn witness(&self, history: &History, read: &Operation, value: i64) -> Vec<Location> {
         let has_few_adds = self.adds <= WITNESS_ADDS_MAX;
-        let adds = history.operations.iter().filter(|operation| has_few_adds && operation.function == "add");
-        let other = self.reads.iter().find(|(_, other)| !has_few_adds && *other != value);
-        let operations = adds.chain(other.map(|(other, _)| *other)).chain([read]);
-        let mut locations: Vec<Location> = operations.flat_map(Operation::locations).collect();
+        let mut operations = vec![read];
+        if has_few_adds {
+            operations.extend(history.operations.iter().filter(|operation| operation.function == "add"));
+        } else if let Some((other, _)) = self.reads.iter().find(|(_, other)| *other != value) {
+            operations.push(other);
+        }
+        let mut locations: Vec<Location> = operations.into_iter().flat_map(Operation::locations).collect();
         locations.sort_unstable();
         locations
     }

@@ -29,10 +29,9 @@ pub(super) fn judge_keys(history: &History, judge: &dyn Fn(History) -> KeyResult
         let finding = judge(history)?;
         let key_list = match &finding.verdict {
             Verdict::Pass => {
-                pass = finding
-                    .blind_spots
-                    .iter()
-                    .fold(pass, |pass, sentence| pass.with_blind_spot(true, sentence));
+                for sentence in &finding.blind_spots {
+                    pass = pass.with_blind_spot(true, sentence);
+                }
                 continue;
             }
             Verdict::Unknown { .. } => &mut unknown,

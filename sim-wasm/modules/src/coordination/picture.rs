@@ -21,8 +21,9 @@ impl CoordinationServer {
         let refusal = self.refused.map(|client| {
             format!("The session of {} has ended, so its request is refused.", context.name(client))
         });
+        let first_session = (self.last_session - SESSIONS_MAX).max(0) + 1;
         let sessions = Picture::new("cells", "Sessions of the clients")
-            .row("session", ((self.last_session - SESSIONS_MAX).max(0) + 1..=self.last_session).map(cell))
+            .row("session", (first_session..=self.last_session).map(cell))
             .with("note", refusal.as_ref().or_else(|| self.watches.last_event()));
         [tree, sessions].into_value()
     }
@@ -42,7 +43,8 @@ impl CoordinationServer {
         let owner = self.tree.owner(path);
         let is_winner = is_first && owner.is_some();
         let note = owner.map(|session| format!("session {session}"));
-        Item::new(path.rsplit('/').next().filter(|_| depth > 1).unwrap_or(path))
+        let name = path.rsplit('/').next().unwrap_or(path);
+        Item::new(if depth > 1 { name } else { path })
             .with("id", path)
             .with("note", note)
             .with("color", owner)

@@ -79,7 +79,8 @@ impl RingStoreHistory {
             .with("slots", 1)
             .row(me, items)
             .entry("notes", me, role);
-        let request = self.request.as_ref().map(|request| request.draw(context));
-        [values].into_iter().chain(request).collect::<Vec<_>>().into_value()
+        let mut parts = vec![values];
+        parts.extend(self.request.as_ref().map(|request| request.draw(context)));
+        parts.into_value()
     }
 }

@@ -24,9 +24,10 @@ impl RingRequest {
     /// Returns the entry that a put writes, or that a get has found so far.
     pub fn entry(&self) -> SiblingSet {
         let mut merged = SiblingSet::default();
-        for entry in
-            self.responses.iter().map(|(_, entry)| entry).chain(self.write.iter().map(|(_, entry)| entry))
-        {
+        for (_, entry) in &self.responses {
+            merged.merge(entry);
+        }
+        if let Some((_, entry)) = &self.write {
             merged.merge(entry);
         }
         merged

@@ -231,13 +231,11 @@ impl DurableProtocol for CrdtReplica {
         let silent: Vec<&str> = silent.map(|(peer, _)| context.name(*peer)).collect();
         let warning = (!silent.is_empty()).then(|| format!("can't reach {}", silent.join(", ")));
         let (me, counter) = (context.my_name(), self.state.draw_counter(context));
-        Some(if self.state.adds.is_empty() {
-            counter
-                .entry("notes", me, warning)
-                .with("note", "A merge keeps the larger number of each node.")
-                .into_value()
-        } else {
-            [counter, self.state.draw_set(context).entry("notes", me, warning)].into_value()
-        })
+        if self.state.adds.is_empty() {
+            let note = "A merge keeps the larger number of each node.";
+            return Some(counter.entry("notes", me, warning).with("note", note).into_value());
+        }
+        let cart = self.state.draw_set(context).entry("notes", me, warning);
+        Some([counter, cart].into_value())
     }
 }

@@ -191,6 +191,18 @@ impl HashRing {
             .filter(|previous| previous.is_ring == layout.is_ring && previous.members != layout.members)
     }
 
+    fn draw_key(&self, index: usize, layout: &KeyLayout, context: &NodeContext<'_, '_>) -> Item {
+        let key = KEYS[index];
+        let previous = self.resized_from(layout).filter(|_| self.is_new[index]);
+        let tone = if previous.is_some() { Tone::Marked } else { Tone::Plain };
+        let item = Item::new(key).with("id", key).tone(tone);
+        if layout.is_ring {
+            return item.with("at", point(key)).with("color", context.my_name());
+        }
+        let source = previous.map(|previous| context.name(previous.owner(key, context)));
+        item.with("note", source.map(|source| format!("from {source}")))
+    }
+
     fn note(&self, layout: &KeyLayout, context: &NodeContext<'_, '_>) -> String {
         if let Some(key) = &self.located {
             let owner = context.name(layout.owner(key, context));
@@ -275,28 +287,11 @@ impl DurableProtocol for HashRing {
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
         let (layout, me) = (self.layout(context), context.my_name());
-        let keys = (0..KEYS.len()).filter(|index| self.has(*index)).map(|index| {
-            let key = KEYS[index];
-            let previous = self.resized_from(&layout).filter(|_| self.is_new[index]);
-            let item = Item::new(key).with("id", key).tone(if previous.is_some() {
-                Tone::Marked
-            } else {
-                Tone::Plain
-            });
-            if layout.is_ring {
-                item.with("at", point(key)).with("color", me)
-            } else {
-                item.with(
-                    "note",
-                    previous.map(|previous| format!("from {}", context.name(previous.owner(key, context)))),
-                )
-            }
-        });
+        let held = (0..KEYS.len()).filter(|index| self.has(*index));
+        let keys = held.map(|index| self.draw_key(index, &layout, context));
         let picture = if layout.is_ring {
-            let server = layout
-                .members
-                .contains(&context.me())
-                .then(|| Item::new(me).with("at", point(me)).with("color", me));
+            let is_member = layout.members.contains(&context.me());
+            let server = is_member.then(|| Item::new(me).with("at", point(me)).with("color", me));
             let arrow = self.located.as_ref().filter(|key| KEYS.contains(&key.as_str()));
             Picture::new("ring", "Keys and servers on a hash ring")
                 .with("size", RING_SIZE)

@@ -121,7 +121,7 @@ impl DurableProtocol for LogicalClocks {
             _ => None,
         };
         let timeline = Picture::new("timeline", "Lamport clock and (vector clock), over the wall clock");
-        let timeline = timeline.row(me, [0; 0]).entry("stamps", me, (lamport > 0).then_some(stamp));
+        let timeline = timeline.empty_row(me).entry("stamps", me, (lamport > 0).then_some(stamp));
         Some(timeline.with("note", note).into_value())
     }
 }

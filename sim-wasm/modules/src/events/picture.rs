@@ -39,9 +39,7 @@ impl StoreRequestHistory {
     }
 
     pub fn draw(&self, streams: &EventStreams) -> Value {
-        let mut logs = Picture::new("logs", "Streams of events")
-            .with("unit", "revision")
-            .with("rows", Value::Map(Vec::new()));
+        let mut logs = Picture::new("logs", "Streams of events").with("unit", "revision").without_rows();
         for (name, last) in pairs(&streams.revisions()).iter().take(STREAMS_MAX) {
             let count = last.as_int().and_then(|last| usize::try_from(last + 1).ok()).unwrap_or(0);
             let first = count.saturating_sub(EVENTS_MAX);

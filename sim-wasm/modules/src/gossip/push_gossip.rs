@@ -110,10 +110,8 @@ impl Protocol for PushGossip {
             return Some(graph.with("nodes", [Item::new(me).tone(Tone::Dashed)]).into_value());
         };
         let tone = if self.rounds_left > 0 { Tone::Solid } else { Tone::Plain };
-        let graph = graph.with(
-            "nodes",
-            [Item::new(me).with("note", format!("{}×", self.copies)).with("color", self.rumor).tone(tone)],
-        );
+        let node = Item::new(me).with("note", format!("{}×", self.copies)).with("color", self.rumor);
+        let graph = graph.with("nodes", [node.tone(tone)]);
         let is_from_node = context.lookup(source).is_some_and(|source| context.nodes().contains(&source));
         let note =
             format!("Solid nodes still spread it, with fan-out {}. 2× means heard twice.", self.fanout);

@@ -96,7 +96,7 @@ impl DurableProtocol for SnowflakeNode {
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
         let me = context.my_name();
         let timeline =
-            Picture::new("timeline", "IDs as they are issued: time | worker | sequence").row(me, [0; 0]);
+            Picture::new("timeline", "IDs as they are issued: time | worker | sequence").empty_row(me);
         let Some([time, worker, sequence]) = self.last_id.map(decode) else {
             return Some(timeline.into_value());
         };

@@ -104,6 +104,18 @@ impl Picture {
         self.entry("rows", name, items.into_iter().collect::<Vec<_>>())
     }
 
+    /// Adds a row without items, so that it shows before anything happens in it.
+    #[must_use]
+    pub fn empty_row(self, name: &str) -> Self {
+        self.entry("rows", name, Value::List(Vec::new()))
+    }
+
+    /// Starts with no rows, because a picture of rows needs the field even if none follows.
+    #[must_use]
+    pub fn without_rows(self) -> Self {
+        self.with("rows", Value::Map(Vec::new()))
+    }
+
     /// Adds a row of a table, which has its items by column.
     #[must_use]
     pub fn table_row<K: Into<String>, T: PictureData>(

@@ -82,8 +82,11 @@ impl SpanHistory {
 
     /// Adds the spans and the note to a picture.
     pub fn draw(&self, picture: Picture) -> Picture {
-        self.spans.iter().fold(picture.with("note", self.note.as_ref()), |picture, span| {
-            picture.row(&span.row, self.spans.iter().filter(|other| other.row == span.row).map(Span::item))
-        })
+        let mut picture = picture.with("note", self.note.as_ref());
+        for span in &self.spans {
+            let same_row = self.spans.iter().filter(|other| other.row == span.row);
+            picture = picture.row(&span.row, same_row.map(Span::item));
+        }
+        picture
     }
 }

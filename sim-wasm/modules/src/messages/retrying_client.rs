@@ -157,7 +157,9 @@ impl RetryingClient {
         }
         if let Some(from_ms) = self.changed_at_ms {
             self.extend_band(self.policy.name(), from_ms, context.day_ms());
-            self.changed_at_ms.take_if(|_| self.sampled_queue <= QUEUE_IN_TIME);
+            if self.sampled_queue <= QUEUE_IN_TIME {
+                self.changed_at_ms = None;
+            }
         }
         if self.is_running || self.sampled_queue > 0 {
             context.set_timer(SAMPLE_TIMER, SAMPLE_MS);

@@ -104,8 +104,9 @@ impl SpanCollector {
 
     fn draw_bar(&self, span: &Value, slowest: Option<&Value>) -> Item {
         let start = |span: &Value| span.get("start_ms").and_then(Value::as_int).unwrap_or(0);
-        let (from, ms) =
-            (start(span) - self.spans.iter().map(start).min().unwrap_or(0), amount(span.get("duration_ms")));
+        let earliest = self.spans.iter().map(start).min().unwrap_or(0);
+        let from = start(span) - earliest;
+        let ms = amount(span.get("duration_ms"));
         let tone = match field(span, "status").as_text() {
             Some("ERROR") => Tone::Bad,
             _ if span.get("service") == slowest => Tone::Solid,
@@ -116,9 +117,9 @@ impl SpanCollector {
 
     /// Draws one row per service, in the order of `services`.
     pub fn draw(&self, services: &[&str]) -> Picture {
-        let mut picture =
-            Picture::new("intervals", "Spans of the latest order").with("rows", Value::Map(Vec::new()));
-        let (summary, mut traces) = (Value::map(self.summary().unwrap_or_default()), Vec::new());
+        let mut picture = Picture::new("intervals", "Spans of the latest order").without_rows();
+        let summary = Value::map(self.summary().unwrap_or_default());
+        let mut traces = Vec::new();
         let slowest = summary.get("slowest").filter(|_| amount(summary.get("traces")) == 1);
         for service in services {
             let is_own = |span: &&Value| field(span, "service").as_text() == Some(service);

@@ -141,11 +141,10 @@ impl Protocol for JobScheduler {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let workers = context.peers().into_iter().map(|worker| context.name(worker));
-        let rows = workers
-            .fold(Picture::new("intervals", "Each worker's leases on jobs"), |picture, name| {
-                picture.row(name, [0; 0])
-            });
-        Some(self.history.draw(rows).into_value())
+        let mut picture = Picture::new("intervals", "Each worker's leases on jobs");
+        for worker in context.peers() {
+            picture = picture.empty_row(context.name(worker));
+        }
+        Some(self.history.draw(picture).into_value())
     }
 }

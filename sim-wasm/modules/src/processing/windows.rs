@@ -36,6 +36,18 @@ struct ReceivedEvent {
     arrival: EventArrival,
 }
 
+impl ReceivedEvent {
+    fn draw(&self, number: usize) -> Item {
+        let (note, tone) = match self.arrival {
+            EventArrival::OnTime => (None, Tone::Plain),
+            EventArrival::Late => (Some("late"), Tone::Marked),
+            EventArrival::Dropped => (Some("dropped"), Tone::Bad),
+        };
+        let label = format!("{:+}", self.value);
+        Item::new(label).with("id", number).with("from", self.at).with("note", note).tone(tone)
+    }
+}
+
 #[derive(Debug, Clone)]
 pub struct EventWindows {
     sources: Vec<SourceProgress>,
@@ -159,23 +171,12 @@ impl EventWindows {
     pub fn draw(&self, names: &[String]) -> Picture {
         let mut picture = Picture::new("intervals", "Events and windows in event time");
         for (source, name) in names.iter().enumerate() {
-            let events =
-                self.events.numbered().filter(|(_, event)| event.source == source).map(|(number, event)| {
-                    let (note, tone) = match event.arrival {
-                        EventArrival::OnTime => (None, Tone::Plain),
-                        EventArrival::Late => (Some("late"), Tone::Marked),
-                        EventArrival::Dropped => (Some("dropped"), Tone::Bad),
-                    };
-                    Item::new(format!("{:+}", event.value))
-                        .with("id", number)
-                        .with("from", event.at)
-                        .with("note", note)
-                        .tone(tone)
-                });
-            picture = picture.row(name, events);
+            let events = self.events.numbered().filter(|(_, event)| event.source == source);
+            picture = picture.row(name, events.map(|(number, event)| event.draw(number)));
         }
         let windows = self.sums.iter().take(DRAWN_WINDOWS_MAX).map(|(start, sums)| {
-            let (sum, end) = (sums.values().copied().fold(0, i64::saturating_add), start + WINDOW_MS);
+            let sum = sums.values().copied().fold(0, i64::saturating_add);
+            let end = start + WINDOW_MS;
             let (note, tone) =
                 if end - 1 <= self.watermark { ("fired", Tone::Solid) } else { ("open", Tone::Dashed) };
             Item::new(sum)

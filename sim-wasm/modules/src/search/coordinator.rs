@@ -196,7 +196,8 @@ impl SearchCoordinator {
             set_field(&mut hit, "node", Value::text(node));
             hit
         });
-        if search.is_fetching { &mut progress.fetched } else { &mut progress.hits }.extend(hits);
+        let phase_hits = if search.is_fetching { &mut progress.fetched } else { &mut progress.hits };
+        phase_hits.extend(hits);
         Some(())
     }
 

@@ -154,11 +154,13 @@ impl DurableProtocol for SearchNode {
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
         let (me, shards) = (context.my_name(), &self.coordinator.routing_table);
         let has_shard = shards.is_empty() || shards.iter().any(|node| node == me);
-        let shard = has_shard.then(|| draw_shard(me, &self.index, &self.hits));
-        let parts: Vec<_> = shard
-            .into_iter()
-            .chain(self.coordinator.progress.as_ref().map(|search| search.draw(me)))
-            .collect();
+        let mut parts = Vec::new();
+        if has_shard {
+            parts.push(draw_shard(me, &self.index, &self.hits));
+        }
+        if let Some(search) = &self.coordinator.progress {
+            parts.push(search.draw(me));
+        }
         (!parts.is_empty()).then(|| parts.into_value())
     }
 }

@@ -44,8 +44,7 @@ impl SessionRequestLog {
     }
 
     pub fn draw(&self) -> Picture {
-        let mut picture =
-            Picture::new("cells", "Requests and their session IDs").with("rows", Value::Map(Vec::new()));
+        let mut picture = Picture::new("cells", "Requests and their session IDs").without_rows();
         for (row, _) in self.requests.items() {
             let requests = self.requests.items().filter(|(other, _)| other == row);
             picture = picture.row(row, requests.map(|(_, item)| item.clone()));

@@ -84,9 +84,10 @@ impl LsmTree {
     fn draw_table(&self, table: &SortedTable, newer: &BTreeSet<&String>) -> Vec<(String, Item)> {
         let wanted = self.last_get.as_ref().filter(|key| !newer.contains(key));
         let entries = table.iter().map(|(key, value)| {
-            let item =
-                if *value == Value::Null { Item::new("tombstone") } else { Item::new(value.to_json()) };
-            let item = item.with("color", if *value == Value::Null { "orange" } else { "blue" });
+            let item = match value {
+                Value::Null => Item::new("tombstone").with("color", "orange"),
+                _ => Item::new(value.to_json()).with("color", "blue"),
+            };
             let item = if newer.contains(key) { item.with("note", "old").tone(Tone::Faded) } else { item };
             (key.clone(), item.tone(if wanted == Some(key) { Tone::Solid } else { Tone::Plain }))
         });
@@ -167,9 +168,8 @@ impl DurableProtocol for LsmTree {
     fn picture(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         let mut picture = Picture::new("table", "LSM tree: entries by key, the newest on top");
         let mut keys = BTreeSet::new();
-        for (age, table) in
-            [&self.memtable].into_iter().chain(self.tables.iter().take(DRAWN_TABLES_MAX)).enumerate()
-        {
+        let newest_first = [&self.memtable].into_iter().chain(self.tables.iter().take(DRAWN_TABLES_MAX));
+        for (age, table) in newest_first.enumerate() {
             let name = if age == 0 {
                 "memtable".to_owned()
             } else {

@@ -48,8 +48,8 @@ impl Protocol for WordCounter {
         let end = self.busy_until.entry(message.from).or_default();
         *end = context.now_ms().max(*end) + ms;
         self.last_token += 1;
-        self.responses
-            .insert(self.last_token, (message.from, kind, in_reply_to.into_iter().chain([result]).collect()));
+        let fields = in_reply_to.into_iter().chain([result]).collect();
+        self.responses.insert(self.last_token, (message.from, kind, fields));
         context.set_timer(self.last_token, *end - context.now_ms());
     }
 

@@ -17,12 +17,18 @@ type LocatedForms = Vec<(u32, Value)>;
 /// Parses all operations of a file.
 pub fn parse_forms(text: &str) -> EdnResult<LocatedForms> {
     let mut parser = EdnParser::new(text);
-    let (mut forms, mut is_complete, mut skipped_code) = (Vec::new(), false, None);
+    let mut forms = Vec::new();
+    let mut is_complete = false;
+    // Skipped code is an error only if the file has no history besides it.
+    let mut skipped_code = None;
     loop {
         parser.skip_ignored(0)?;
         let start = parser;
         if parser.peek().is_none() {
-            return skipped_code.filter(|_| forms.is_empty() && !is_complete).map_or(Ok(forms), Err);
+            return match skipped_code {
+                Some(error) if forms.is_empty() && !is_complete => Err(error),
+                _ => Ok(forms),
+            };
         } else if parser.skip_repl_result() {
             continue;
         } else if let Some(function) = parser.called_function().filter(|_| !start.has_operation()) {

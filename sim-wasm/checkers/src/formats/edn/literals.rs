@@ -39,7 +39,7 @@ impl EdnParser<'_> {
                 let more = self.rest.chars().take(2).take_while(|next| next.is_digit(8)).count();
                 let code = u8::from_str_radix(&format!("{first}{}", &self.rest[..more]), 8);
                 self.rest = &self.rest[more..];
-                Ok(char::from(code.unwrap_or_default()))
+                Ok(char::from(code.expect("three octal digits up to 377 fit into a byte")))
             }
             other => {
                 let found = other.map_or(String::new(), String::from);
@@ -96,10 +96,12 @@ impl EdnParser<'_> {
     fn parse_unicode_escape(&mut self) -> EdnResult<char> {
         let hex = self.rest.get(..4).unwrap_or_default();
         let second = self.rest.get(4..10).and_then(|next| code_unit(next.strip_prefix("\\u")?));
-        let first =
-            code_unit(hex).and_then(|unit| char::decode_utf16([unit].into_iter().chain(second)).next()?.ok());
-        let character = first.ok_or_else(|| self.error(format!("`\\u{hex}` is not a valid character")))?;
-        self.rest = &self.rest[if character.len_utf16() == 1 { 4 } else { 10 }..];
+        let decode = |first: u16| char::decode_utf16([first].into_iter().chain(second)).next()?.ok();
+        let character = code_unit(hex)
+            .and_then(decode)
+            .ok_or_else(|| self.error(format!("`\\u{hex}` is not a valid character")))?;
+        let length = if character.len_utf16() == 1 { 4 } else { 10 };
+        self.rest = &self.rest[length..];
         Ok(character)
     }
 }

@@ -48,7 +48,8 @@ impl RaftNode {
     pub(super) fn draw(&self, context: &NodeContext<'_, '_>) -> Picture {
         let (me, majority) = (context.my_name(), context.nodes().len() / 2 + 1);
         let role = (self.role != RaftRole::Follower).then(|| self.role.name().to_owned());
-        let state: Vec<_> = role.into_iter().chain(self.state.summary().filter(|_| self.is_store)).collect();
+        let stored = self.state.summary().filter(|_| self.is_store);
+        let state: Vec<_> = role.into_iter().chain(stored).collect();
         let picture = match &self.recent_votes {
             Some(votes) => self.draw_votes(votes, me, majority),
             None => self.draw_log(me, majority),
@@ -70,11 +71,10 @@ impl RaftNode {
         };
         let first = term + 1 - votes.0.len();
         let cell = |(at, vote): (usize, &Option<String>)| match vote {
-            Some(name) => Item::new(format!("for {name}")).with("color", name).tone(if at == term {
-                own_tone
-            } else {
-                Tone::Plain
-            }),
+            Some(name) => {
+                let tone = if at == term { own_tone } else { Tone::Plain };
+                Item::new(format!("for {name}")).with("color", name).tone(tone)
+            }
             None => Item::new("none").tone(Tone::Faded),
         };
         Picture::new("logs", "Votes for a leader, in each term")

@@ -149,21 +149,19 @@ impl CommitParticipant {
 
     pub fn draw(&self, table: Picture, me: &str) -> Picture {
         let is_locked = !self.locked.is_empty();
-        let balance = Item::new(self.total_balance()).with("note", is_locked.then_some("locked"));
-        let mut cells =
-            vec![("balance", Some(balance.tone(if is_locked { Tone::Marked } else { Tone::Plain })))];
+        let balance = Item::new(self.total_balance());
+        let balance = if is_locked { balance.with("note", "locked").tone(Tone::Marked) } else { balance };
+        let mut cells = vec![("balance", Some(balance))];
         let mut note = None;
         if let Some(Payment { number, decision, state, .. }) = self.payments.last_changed() {
             let is_blocked = self.in_doubt.contains(number);
             let (label, tone) = if is_blocked { ("blocked", Tone::Bad) } else { ("waiting", Tone::Dashed) };
             let vote = |vote| Item::new(vote).tone(if vote == "no" { Tone::Bad } else { Tone::Plain });
+            let decision = decision.map_or_else(|| Item::new(label).tone(tone), CommitDecision::item);
             cells.extend([
                 ("change", state.delta.map(|delta| Item::new(format!("{delta:+}")))),
                 ("vote", state.vote.map(vote)),
-                (
-                    "decision",
-                    Some(decision.map_or_else(|| Item::new(label).tone(tone), CommitDecision::item)),
-                ),
+                ("decision", Some(decision)),
             ]);
             note = state.prepared.as_ref().map(|_| match is_blocked {
                 true => "No decision arrives, and a bank that voted yes can't decide alone.",

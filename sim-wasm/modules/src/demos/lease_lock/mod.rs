@@ -101,7 +101,7 @@ impl DurableProtocol for LeaseLock {
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
         let me = context.my_name();
-        let picture = Picture::new("intervals", "Leases, work under the lock, and writes").row(me, [0; 0]);
+        let picture = Picture::new("intervals", "Leases, work under the lock, and writes").empty_row(me);
         let part = match role(context) {
             LockRole::Worker { .. } => self.worker.history.draw(picture).entry("notes", me, "worker"),
             LockRole::Server => self.server.draw(picture, context).entry("notes", me, "leases"),

@@ -159,16 +159,15 @@ impl LoadBalancer {
     }
 
     fn draw_requests(&self, server: ProcessId) -> impl Iterator<Item = Item> {
-        self.requests.numbered().filter(move |(_, (chosen, _))| *chosen == server).map(
-            |(number, (_, outcome))| {
-                let (note, tone) = match outcome {
-                    None => ("waits", Tone::Dashed),
-                    Some(true) => ("ok", Tone::Plain),
-                    Some(false) => ("failed", Tone::Bad),
-                };
-                Item::new(number).with("note", note).tone(tone)
-            },
-        )
+        let requests = self.requests.numbered().filter(move |(_, (chosen, _))| *chosen == server);
+        requests.map(|(number, (_, outcome))| {
+            let (note, tone) = match outcome {
+                None => ("waits", Tone::Dashed),
+                Some(true) => ("ok", Tone::Plain),
+                Some(false) => ("failed", Tone::Bad),
+            };
+            Item::new(number).with("note", note).tone(tone)
+        })
     }
 
     fn schedule_probes(&self, context: &mut NodeContext<'_, '_>) {
@@ -242,16 +241,14 @@ impl Protocol for LoadBalancer {
         let mut probes = Picture::new("cells", "Latest health probes");
         for server in self.config.processes("servers", context) {
             let (name, down) = (context.name(server), self.is_down(server).then_some("down"));
-            let results = self.servers.get(server).probes.items();
-            probes = probes.row(
-                name,
-                results.map(|ok| if *ok { Item::new("ok") } else { Item::new("failed").tone(Tone::Bad) }),
-            );
+            let draw_probe =
+                |ok: &bool| if *ok { Item::new("ok") } else { Item::new("failed").tone(Tone::Bad) };
+            probes = probes.row(name, self.servers.get(server).probes.items().map(draw_probe));
             requests = requests.row(name, self.draw_requests(server)).entry("notes", name, down);
         }
         let failed = self.requests.items().filter(|(_, outcome)| *outcome == Some(false)).count();
-        let (policy, count) =
-            (self.config.get("policy").as_text()?.replace('-', " "), self.requests.items().count());
+        let policy = self.config.get("policy").as_text()?.replace('-', " ");
+        let count = self.requests.items().count();
         let note = match count {
             0 => format!("The policy is {policy}."),
             _ => format!("With {policy}, {failed} of {count} requests have failed."),

@@ -22,35 +22,39 @@ pub struct LoggedGatewayRequest {
 #[derive(Debug, Clone, Default)]
 pub struct GatewayLog(pub Recent<LoggedGatewayRequest, 4>);
 
+impl LoggedGatewayRequest {
+    fn cells(&self) -> [(&'static str, Option<Item>); 3] {
+        let target = match &self.backend {
+            Some(name) => Item::new(name).with("color", name),
+            None => Item::new("cache").tone(Tone::Solid),
+        };
+        let status = match self.response {
+            Some((GATEWAY_TIMEOUT, _)) => Item::new(GATEWAY_TIMEOUT).with("note", "timeout").tone(Tone::Bad),
+            Some((OK, _)) => Item::new(OK),
+            Some((status, _)) => Item::new(status).tone(Tone::Bad),
+            None => Item::new("…").tone(Tone::Dashed),
+        };
+        let waited = self.response.map(|(_, ms)| Item::new(format!("{ms} ms")));
+        [("sent to", Some(target)), ("status", Some(status)), ("waited", waited)]
+    }
+}
+
 impl GatewayLog {
     pub fn finish(&mut self, number: usize, response: &Value, now_ms: u64) {
         if let Some(request) = self.0.get_mut(number) {
-            request.response =
-                Some((response.get("status").and_then(Value::as_int).unwrap_or(0), now_ms - request.at_ms));
+            let status = response.get("status").and_then(Value::as_int).unwrap_or(0);
+            request.response = Some((status, now_ms - request.at_ms));
         }
     }
 
     fn draw_requests(&self) -> Picture {
-        let table =
-            Picture::new("table", "Requests at the gateway").with("columns", ["sent to", "status", "waited"]);
-        self.0.numbered().fold(table.with("rows", Value::Map(Vec::new())), |table, (number, request)| {
-            let target = request.backend.as_ref().map_or_else(
-                || Item::new("cache").tone(Tone::Solid),
-                |name| Item::new(name).with("color", name),
-            );
-            let status = match request.response {
-                Some((GATEWAY_TIMEOUT, _)) => {
-                    Item::new(GATEWAY_TIMEOUT).with("note", "timeout").tone(Tone::Bad)
-                }
-                Some((status, _)) => {
-                    Item::new(status).tone(if status == OK { Tone::Plain } else { Tone::Bad })
-                }
-                None => Item::new("…").tone(Tone::Dashed),
-            };
-            let waited = request.response.map(|(_, ms)| Item::new(format!("{ms} ms")));
-            let cells = [("sent to", Some(target)), ("status", Some(status)), ("waited", waited)];
-            table.table_row(&format!("{number}. {}", request.path), cells)
-        })
+        let mut table = Picture::new("table", "Requests at the gateway")
+            .with("columns", ["sent to", "status", "waited"])
+            .without_rows();
+        for (number, request) in self.0.numbered() {
+            table = table.table_row(&format!("{number}. {}", request.path), request.cells());
+        }
+        table
     }
 
     pub fn draw(&self, cache: &HttpCache) -> Value {
