@@ -4,6 +4,24 @@
 //! Start with [`World`] for the state, [`Engine`] for the event loop, and [`Process`] for the interface of
 //! simulated programs.
 //!
+//! [`Engine::run`] starts the [`Director`], which adds processes, sends messages and injects faults.
+//! [`Engine::step`] takes the next event from the queue. The process concerned receives one [`Input`] and returns
+//! [`Effect`]s, which the world carries out. If a process is paused or waits for its disk, its inputs wait in its
+//! inbox. Everything that happens is an event of the trace, and names the event that caused it.
+//!
+//! - `world` holds the state of a run. `run` advances it: the event loop, the queue, limits, the record and snapshots.
+//! - `process` has the interface of programs, their inboxes, clocks and cores, and applies their effects.
+//! - `network` delivers messages, and carries the bytes of connections for the pure state machine in `stream`.
+//!   It checks partitions and crashes when a message would be delivered.
+//! - `disk` is a disk that loses what was not synced. Its `drive` connects it to the world and reports each operation.
+//! - Directors act through `faults`. A trigger can crash or pause a process between two effects of a handler. A crash
+//!   there undoes the later disk operations.
+//! - `random` makes, records and replays the random choices, and offers them to `rand` for ranges, samples and shuffles.
+//!
+//! A copy of a run ([`Engine::fork`]) continues exactly like the original. So every part of a run is `Clone` or can be
+//! forked, and there is no state outside: no statics and no shared cells. Python programs can be forked only natively,
+//! because the worker leaves out the interpreter's serializer to save download size.
+//!
 //! Architecture Invariant: a run uses no wall clock, thread, platform float function or unordered map. The
 //! same programs, director and choices give the same trace bytes everywhere. The engine is independent of
 //! programming languages, tasks and checks.

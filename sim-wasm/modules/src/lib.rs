@@ -6,6 +6,12 @@
 //! - The other families in [`FAMILIES`] have the reference nodes of the course's tracks.
 //! - `kit` is the framework for task services and reference nodes.
 //!
+//! `docs/modules.md` is generated from [`FAMILIES`]. `verify` tests every module that a task offers, alone and together
+//! with the solution.
+//!
+//! A module's picture is the field `picture` of its view, and no part of a trace. Only live sessions ask for it
+//! ([`Module::create_pictured_process`]), so judged runs pay nothing.
+//!
 //! Architecture Invariant: a module is an ordinary [`engine::Process`]. It acts and makes random choices only
 //! through its context. It does not depend on tasks, checks or Python.
 

@@ -1,5 +1,8 @@
 //! Parses evidence from files, with one module per format. An invalid file gives an error with a line number,
 //! never a verdict.
+//!
+//! Jepsen's EDN, JSON and logs become the same operation maps. `normalize` completes them, `functions` names their
+//! fields, and `builder` pairs calls with responses. `docs/histories.md` describes the formats.
 
 mod awdit;
 mod builder;

@@ -1,6 +1,9 @@
 //! The source of randomness. Every choice of a run goes through one [`Chooser`], which can be seeded, replay
 //! a list, or leave parts of a run out. A draw is keyed by its purpose, not by its time. Removing
 //! one fault from a run therefore leaves all other draws unchanged.
+//!
+//! Each random choice is one [`Draw`]: a latency, a loss, the size of a segment, a torn disk sector, a Byzantine
+//! message or a node's seed. Its key has the kind of choice, the link or process, and a sequence number.
 
 use super::parts::PartLog;
 use super::rng::equivalent_word;

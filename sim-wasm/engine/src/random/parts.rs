@@ -1,4 +1,7 @@
 //! A chooser that leaves parts of a seeded run out. Everything that stays keeps its random choices.
+//!
+//! The director and the network ask the chooser before each fault, request, node and delay. [`PartChooser`] leaves out
+//! each [`RunPart`] that isn't selected, so the judge can shrink a failure by varying the selection.
 
 use super::chooser::{Chooser, Draw, DrawKind, Random};
 use crate::network::{Probability, link_key};

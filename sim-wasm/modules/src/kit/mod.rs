@@ -1,5 +1,8 @@
 //! The framework for modules. A [`Protocol`] receives parsed messages and timers, and acts through a
 //! [`NodeContext`]. So the file of a module contains only its protocol logic.
+//!
+//! A module with durable state, such as Raft, is a [`DurableProtocol`] instead. The storage engines and the file system
+//! lay out their own files, so each is a [`DiskProtocol`].
 
 pub(crate) mod bodies;
 mod context;
