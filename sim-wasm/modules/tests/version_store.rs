@@ -3,6 +3,8 @@
 use crate::support::{ScriptStep, error_code, json, last_response, request};
 use trace::Value;
 
+const STORE: &str = "version-store";
+
 fn swap(versions: &[&str]) -> ScriptStep {
     request(0, &format!(r#"{{"type": "swap", "table": {{"tea": [{}]}}}}"#, versions.join(", ")))
 }
@@ -10,7 +12,7 @@ fn swap(versions: &[&str]) -> ScriptStep {
 /// Runs the steps, and returns the values and version vector of the key `tea`.
 fn get_tea(mut steps: Vec<ScriptStep>) -> (Value, Value) {
     steps.push(request(0, r#"{"type": "get", "key": "tea"}"#));
-    let actual = last_response("version-store", &steps);
+    let actual = last_response(STORE, &steps);
     (actual.get("values").unwrap().clone(), actual.get("seen").unwrap().clone())
 }
 
@@ -67,10 +69,7 @@ fn malformed_versions_are_ignored() {
     let (values, seen) = get_tea(invalid.map(|body| request(0, body)).to_vec());
     assert_eq!((values, seen), (json("[]"), json("{}")));
     assert_eq!(
-        error_code(&last_response(
-            "version-store",
-            &[request(0, r#"{"type": "put", "key": 3, "value": 4}"#)]
-        )),
+        error_code(&last_response(STORE, &[request(0, r#"{"type": "put", "key": 3, "value": 4}"#)])),
         Some(12)
     );
 }
@@ -79,10 +78,8 @@ fn malformed_versions_are_ignored() {
 
 fn audit(changes: &str, last_read: &str) -> Value {
     let history = format!(r#"{{"changes": [{changes}], "last": {last_read}}}"#);
-    let response = last_response(
-        "version-store",
-        &[request(0, &format!(r#"{{"type": "audit", "history": {history}}}"#))],
-    );
+    let response =
+        last_response(STORE, &[request(0, &format!(r#"{{"type": "audit", "history": {history}}}"#))]);
     response.get("lost").unwrap().clone()
 }
 

@@ -5,7 +5,7 @@ use crate::support::cluster::LoadedCluster;
 use engine::{Latency, Process};
 use std::collections::BTreeMap;
 use trace::{Time, Value};
-use workloads::{Load, LoadPlan, OperationPurpose, Rate};
+use workloads::{LoadPlan, OperationPurpose, Rate};
 
 fn run_kafka(seed: u64) -> crate::support::cluster::LoadRun {
     let plan = LoadPlan::maelstrom(Rate::per_second(100), Time::from_ms(60_000));

@@ -175,7 +175,7 @@ fn goldens(check: &Check) -> Vec<GoldenLines> {
         let lines = text.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect();
         (golden_options(&text), lines)
     };
-    golden_texts(check.name).into_iter().map(parse).collect()
+    golden_texts(&[check.name]).into_iter().map(parse).collect()
 }
 
 const EDGE_VALUES: [&str; 10] =

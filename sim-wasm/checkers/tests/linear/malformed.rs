@@ -215,7 +215,7 @@ fn corrupt(history: &History, rng: &mut SmallRng) -> History {
 
 #[test]
 fn mutated_histories_never_cause_a_panic() {
-    let golden_histories = both_checks().map(|check| golden_texts(check.name)).concat();
+    let golden_histories = golden_texts(&both_checks().map(|check| check.name));
     let mut rng = SmallRng::seed_from_u64(1);
     let mut verdicts = 0;
     for _ in 0..MUTANTS {

@@ -146,7 +146,7 @@ fn has_verdict(check: &Check, evidence: &Evidence) -> bool {
 }
 
 fn golden_histories(name: &str) -> Vec<Evidence> {
-    golden_texts(name).iter().map(|text| netsplit::read(text).unwrap()).collect()
+    golden_texts(&[name]).iter().map(|text| netsplit::read(text).unwrap()).collect()
 }
 
 const EDGE_VALUES: [&str; 12] = [

@@ -29,7 +29,7 @@ const EDGE_VALUES: [&str; 14] = [
 ];
 
 fn golden_records(check: &str) -> Vec<Vec<Record>> {
-    golden_texts(check).iter().map(|text| netsplit::read(text).unwrap().records).collect()
+    golden_texts(&[check]).iter().map(|text| netsplit::read(text).unwrap().records).collect()
 }
 
 /// Replaces `value`, or a random value nested in it, with an edge case.

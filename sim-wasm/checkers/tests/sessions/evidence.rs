@@ -148,7 +148,7 @@ fn a_large_history_is_judged_within_the_default_budget() {
 fn a_mutated_history_gives_a_verdict_or_an_error() {
     let checks: Vec<&Check> = checkers::all_checks().collect();
     let checks: Vec<&&Check> = checks.iter().filter(|check| NAMES.contains(&check.name)).collect();
-    let files = NAMES.map(golden_texts).concat();
+    let files = NAMES.map(|name| golden_texts(&[name])).concat();
     let mut rng = SmallRng::seed_from_u64(2);
     let mut judged = 0;
     for _ in 0..MUTATIONS {

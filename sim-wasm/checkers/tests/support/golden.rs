@@ -16,10 +16,14 @@ pub fn golden_files(kind: &str, check: &str) -> Vec<PathBuf> {
     files
 }
 
-/// Returns the text of every golden history of a check, sorted by path.
-pub fn golden_texts(check: &str) -> Vec<String> {
-    let paths = ["bad", "ok", "unknown"].map(|kind| golden_files(kind, check)).concat();
-    assert!(!paths.is_empty(), "{check} has no golden histories");
+/// Returns the text of every golden history of these checks, sorted by path.
+pub fn golden_texts(checks: &[&str]) -> Vec<String> {
+    let mut paths = Vec::new();
+    for kind in ["ok", "bad", "unknown"] {
+        paths.extend(checks.iter().flat_map(|check| golden_files(kind, check)));
+    }
+    assert!(!paths.is_empty(), "{checks:?} have no golden histories");
+    paths.sort();
     paths.iter().map(|path| fs::read_to_string(path).unwrap()).collect()
 }
 

@@ -156,7 +156,7 @@ fn corrupt_evidence(mut evidence: Evidence, rng: &mut SmallRng) -> Evidence {
 #[test]
 fn corrupted_histories_never_cause_a_panic() {
     for name in ["list_append", "rw_register"] {
-        let texts = golden_texts(name);
+        let texts = golden_texts(&[name]);
         let (mut verdicts, mut rejected) = (0, 0);
         for seed in 0..CORRUPTED_HISTORIES {
             let mut rng = SmallRng::seed_from_u64(seed);

@@ -174,8 +174,8 @@ impl Protocol for CachedStore {
     }
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
-        let (me, events) =
-            (context.my_name(), Picture::new("intervals", "Calls to the database, and events at the cache"));
+        let me = context.my_name();
+        let events = Picture::new("intervals", "Calls to the database, and events at the cache");
         if me != CACHE {
             return Some(events.row(me, self.db_call.clone()).into_value());
         }
