@@ -98,7 +98,8 @@ impl Rpc {
                 }
                 _ => continue,
             };
-            changed.get_or_insert_with(|| pairs.clone())[index].1 = replacement;
+            let copy = changed.get_or_insert_with(|| pairs.clone());
+            copy[index].1 = replacement;
         }
         changed.map(Value::Map)
     }

@@ -99,8 +99,9 @@ fn atomic_reads(txns: &Transactions<'_>, versions: &Versions<'_>) -> Vec<Version
 pub fn has_unordered_versions(txns: &Transactions<'_>, versions: &Versions<'_>) -> bool {
     let next = versions.successors();
     let mut predecessors = vec![0_u32; versions.writers.len()];
-    let inferred = versions.edges.iter().filter(|edge| !versions.is_initial(edge.from));
-    inferred.for_each(|edge| predecessors[edge.to as usize] += 1);
+    for edge in versions.edges.iter().filter(|edge| !versions.is_initial(edge.from)) {
+        predecessors[edge.to as usize] += 1;
+    }
     // A write with an unknown outcome may never have happened, unless a transaction read it.
     let took_effect = |version: &u32| {
         let writer = versions.writers[*version as usize];
@@ -120,7 +121,9 @@ pub fn has_unordered_versions(txns: &Transactions<'_>, versions: &Versions<'_>) 
             ready.clear();
             for later in next.neighbours(version).iter().copied().filter(took_effect) {
                 predecessors[later as usize] -= 1;
-                ready.extend((predecessors[later as usize] == 0).then_some(later));
+                if predecessors[later as usize] == 0 {
+                    ready.push(later);
+                }
             }
         }
         !ready.is_empty()

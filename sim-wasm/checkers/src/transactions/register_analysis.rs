@@ -170,8 +170,9 @@ impl RegisterAnalysis<'_> {
         let versions = &self.versions;
         for later in versions.installed_after(next, version) {
             let Some(to) = versions.writers[later as usize] else { continue };
-            let writer = versions.writers[version as usize];
-            writer.into_iter().for_each(|from| graph.link(from, to, Relation::WriteWrite, key));
+            if let Some(from) = versions.writers[version as usize] {
+                graph.link(from, to, Relation::WriteWrite, key);
+            }
             let readers = &versions.readers[version as usize];
             readers.iter().for_each(|from| graph.link(*from, to, Relation::ReadWrite, key));
         }
