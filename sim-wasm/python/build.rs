@@ -17,7 +17,8 @@ fn main() -> io::Result<()> {
         format!("({name:?}, include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/{path}\"))),\n")
     };
     let table = format!("&[\n{}]", paths.iter().map(row).collect::<String>());
-    std::fs::write(PathBuf::from(std::env::var_os("OUT_DIR").unwrap_or_default()).join("files.rs"), table)
+    let folder = std::env::var_os("OUT_DIR").expect("Cargo sets it for a build script");
+    std::fs::write(Path::new(&folder).join("files.rs"), table)
 }
 
 fn collect(folder: &Path, files: &mut Vec<PathBuf>) -> io::Result<()> {

@@ -90,20 +90,30 @@ impl PreparedTask {
     }
 }
 
-/// Under a fault schedule, the nodes can run the given code, if that is a program.
+fn given_files(spec: &TaskSpec) -> Vec<GivenFile> {
+    spec.given.iter().filter(|file| file.name != SOLUTION_FILE).cloned().collect()
+}
+
+/// Under a fault schedule, the nodes can run the given code. It needn't be a program, so its error counts only if a
+/// node runs it.
 fn given_nodes(spec: &TaskSpec, edit: impl FnOnce(&mut NodeProgram)) -> Option<SubmittedProgram> {
-    let files: Vec<GivenFile> =
-        spec.given.iter().filter(|file| file.name != SOLUTION_FILE).cloned().collect();
-    let mut program = (!files.is_empty()).then(|| NodeProgram::new(&files, &[], ""))?.ok()?;
-    edit(&mut program);
-    Some(SubmittedProgram::Python(Arc::new(ScriptNodes::new(program))))
+    let files = given_files(spec);
+    if files.is_empty() {
+        return None;
+    }
+    Some(match NodeProgram::new(&files, &[], "") {
+        Ok(mut program) => {
+            edit(&mut program);
+            SubmittedProgram::Python(Arc::new(ScriptNodes::new(program)))
+        }
+        Err(error) => SubmittedProgram::Invalid(Box::new(error)),
+    })
 }
 
 /// The solution loads as given code, so that none of its lines counts as one of the learner's. It replaces the single
 /// functions that the learner has taken from it.
 fn solution_nodes(spec: &TaskSpec) -> Result<ScriptNodes, Diagnostic> {
-    let mut files: Vec<GivenFile> =
-        spec.given.iter().filter(|file| file.name != SOLUTION_FILE).cloned().collect();
+    let mut files = given_files(spec);
     files.push(GivenFile { name: SOLUTION_FILE.to_owned(), text: spec.solution.clone() });
     Ok(ScriptNodes::new(NodeProgram::new(&files, &[], "")?))
 }

@@ -18,6 +18,8 @@ const LISTED_NAMES_MAX: usize = 12;
 pub enum SubmittedProgram {
     Python(Arc<ScriptNodes>),
     External(ExternalProgram),
+    /// Given code that doesn't load.
+    Invalid(Box<Diagnostic>),
 }
 
 /// The programs that the processes of one task can run.
@@ -80,6 +82,7 @@ impl ProgramProvider for TaskPrograms {
         match &self.submission {
             Some(SubmittedProgram::Python(nodes)) => Ok(Box::new(nodes.node(rules)?)),
             Some(SubmittedProgram::External(create_node)) => Ok(create_node()),
+            Some(SubmittedProgram::Invalid(error)) => Err(Diagnostic::clone(error)),
             None => rejection("learners submit a fault schedule in this task, so name a module for each node: `cluster(program=...)`".to_owned()),
         }
     }

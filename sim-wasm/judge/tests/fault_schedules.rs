@@ -1,7 +1,7 @@
 //! Tests the fault schedules that learners submit: they can only inject faults, and errors name their lines.
 //! Also tests clusters whose nodes run modules.
 
-use protocol::{NodePrograms, Submission, TaskSpec};
+use protocol::{GivenFile, NodePrograms, Submission, TaskSpec};
 use trace::{Origin, Outcome, ScenarioReport};
 
 const SCENARIOS: &str = r#"
@@ -187,4 +187,16 @@ fn a_module_runs_on_all_nodes_or_every_second_one() {
         "{:?}",
         misspelt.diagnostics
     );
+}
+
+#[test]
+fn an_error_in_the_given_code_is_reported_if_nodes_run_it() {
+    let given = vec![GivenFile { name: "server.py".to_owned(), text: "def serve(:\n".to_owned() }];
+    let mut spec = TaskSpec { given, ..spec(Submission::FaultSchedule, NodePrograms::Learner) };
+    assert!(judge::run(&spec, CORRECT_SCHEDULE, "under_faults", 1).unwrap().passed());
+
+    spec.scenarios = SCENARIOS.replace(r#", program="echo""#, "");
+    let diagnostics = judge::run(&spec, CORRECT_SCHEDULE, "under_faults", 1).unwrap().diagnostics;
+    let mut frames = diagnostics.iter().flat_map(|diagnostic| &diagnostic.frames);
+    assert!(frames.any(|frame| frame.file.as_deref() == Some("server.py")), "{diagnostics:#?}");
 }

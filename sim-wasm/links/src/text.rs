@@ -36,13 +36,19 @@ impl std::error::Error for LinkError {}
 
 /// Returns `None` if the text would be too long.
 pub fn encode(data: &impl Serialize) -> Option<String> {
-    let bytes = postcard::to_allocvec(data).ok().filter(|bytes| bytes.len() < DECOMPRESSED_BYTES_MAX)?;
+    let bytes = postcard::to_allocvec(data).expect("a link holds only plain data");
+    if bytes.len() >= DECOMPRESSED_BYTES_MAX {
+        return None;
+    }
     Some(encode_bytes(&bytes)).filter(|text| text.len() <= LINK_BYTES_MAX)
 }
 
 pub fn decode<T: DeserializeOwned>(text: &str) -> Result<T, LinkError> {
-    let data = postcard::from_bytes(&decode_bytes(text)?).ok();
-    data.filter(|_| text.len() <= LINK_BYTES_MAX).ok_or(LinkError::Malformed)
+    let bytes = decode_bytes(text)?;
+    if text.len() > LINK_BYTES_MAX {
+        return Err(LinkError::Malformed);
+    }
+    postcard::from_bytes(&bytes).map_err(|_| LinkError::Malformed)
 }
 
 /// A file is encoded as it is, so that `www/embed.js` can do the same. The text can be longer than a link that

@@ -23,8 +23,7 @@ fn scope() -> DedicatedWorkerGlobalScope {
 }
 
 pub fn post(response: &Response) {
-    // Encoding plain data can't fail. If it did, the page would notice the missing response.
-    let Ok(bytes) = postcard::to_allocvec(response) else { return };
+    let bytes = postcard::to_allocvec(response).expect("a response holds only plain data");
     let array = Uint8Array::from(bytes.as_slice());
     // There is no other channel on which to report a failure.
     let _ = scope().post_message_with_transfer(&array, &js_sys::Array::of1(&array.buffer()));

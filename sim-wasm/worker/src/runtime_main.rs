@@ -5,7 +5,7 @@ mod guest_ends;
 
 use guest_ends::ENDS;
 use runtimes::{FUEL_PER_INPUT, InterpretedModule, MemoryOwner, MeteredModule};
-use wasi::runtime::{Guest, GuestEnd, Runtime as _, SystemCall};
+use wasi::runtime::{Guest, Runtime as _, SystemCall};
 use wasm_bindgen::prelude::*;
 
 fn main() {}
@@ -50,11 +50,16 @@ pub struct ExportedGuest {
 #[wasm_bindgen]
 impl ExportedGuest {
     pub fn resume(&mut self, result: u32) -> i32 {
-        let code = |end: GuestEnd| !(ENDS.iter().position(|known| *known == end).unwrap_or_default() as i32);
-        self.guest
-            .resume(result)
-            .inspect(|call| self.call = *call)
-            .map_or_else(code, |call| call.import as i32)
+        match self.guest.resume(result) {
+            Ok(call) => {
+                self.call = call;
+                call.import as i32
+            }
+            Err(end) => {
+                let index = ENDS.iter().position(|known| *known == end);
+                !(index.expect("only a system call can exit with another code than 0") as i32)
+            }
+        }
     }
 
     #[wasm_bindgen(js_name = copyArguments)]

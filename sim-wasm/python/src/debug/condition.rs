@@ -83,7 +83,7 @@ impl NodeCondition {
 fn message_of(exception: MontyException) -> String {
     match crate::explain::limit_explanation(&exception, "the condition") {
         Some((message, _)) => message,
-        None => exception.message().unwrap_or_default().to_owned(),
+        None => exception.message().map_or_else(|| exception.summary(), str::to_owned),
     }
 }
 

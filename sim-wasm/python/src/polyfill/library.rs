@@ -42,10 +42,11 @@ impl LibraryFiles {
 }
 
 fn rewritten(file: PolyfillFile, features: &ProgramFeatures) -> String {
-    let source = SourceText::new(file.text(), Origin::Program);
-    let Some(module) = file.stdlib_path().and_then(|_| source.parse().ok()) else {
+    if file.stdlib_path().is_none() {
         return file.text().to_owned();
-    };
+    }
+    let source = SourceText::new(file.text(), Origin::Program);
+    let module = source.parse().expect("a test parses every file of `stdlib/`");
     let facts = ProgramFacts::of(std::slice::from_ref(&module), features.clone());
     apply(source.text, super::collect(source, &module, &ProgramFacts { file: Some(file), ..facts }).0)
 }
