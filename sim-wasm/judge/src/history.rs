@@ -19,7 +19,11 @@ pub fn check_histories(histories: &[Vec<TimedAccess>]) -> Vec<bool> {
             is_timed: true,
         };
         let finding = check.judge(&Evidence { history, ..Evidence::default() }, &options);
-        finding.is_ok_and(|finding| matches!(finding.verdict, Verdict::Pass))
+        match finding.expect("the calls are those of a register").verdict {
+            Verdict::Pass => true,
+            Verdict::Fail(_) => false,
+            Verdict::Unknown { reason } => panic!("a history of a few calls has no verdict: {reason}"),
+        }
     };
     histories.iter().map(is_linearizable).collect()
 }
