@@ -42,13 +42,7 @@ async def fault_schedule():
 ";
 
 fn spec(submission: Submission, node_programs: NodePrograms) -> TaskSpec {
-    TaskSpec {
-        task: "test/test".into(),
-        scenarios: SCENARIOS.into(),
-        submission,
-        node_programs,
-        ..TaskSpec::default()
-    }
+    TaskSpec { submission, node_programs, ..crate::common::spec(SCENARIOS) }
 }
 
 fn run_schedule(schedule: &str) -> ScenarioReport {

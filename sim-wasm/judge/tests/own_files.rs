@@ -1,9 +1,9 @@
 //! Tests programs of several files. The expected output is that of CPython for the same files in a folder.
 
-use crate::common::{first_error, format_diagnostics, spec};
+use crate::common::{first_error, format_diagnostics, printed, spec};
 use protocol::failure::{RunPlan, TaskProgram};
 use protocol::{GivenFile, TaskSpec};
-use trace::{Diagnostic, EventKind, ScenarioReport, Severity};
+use trace::{Diagnostic, ScenarioReport, Severity};
 
 const SCENARIOS: &str = r#"
 from sim import activity, check, client, cluster, scenario
@@ -27,14 +27,6 @@ const PROGRAMS: &str = include_str!("own_files.py");
 
 fn run(program: &str) -> ScenarioReport {
     judge::run(&spec(SCENARIOS), program, "starts", 1).unwrap()
-}
-
-fn printed(report: &ScenarioReport) -> Vec<&str> {
-    let lines = report.trace.events.iter().filter_map(|event| match &event.kind {
-        EventKind::Log { text, .. } => Some(text.as_str()),
-        _ => None,
-    });
-    lines.collect()
 }
 
 fn with_given(text: &str) -> TaskSpec {

@@ -1,6 +1,6 @@
 //! Runs programs that were written for Maelstrom, with its workloads and their checks.
 
-use crate::common::format_diagnostics;
+use crate::common::assert_clean;
 use crate::director_api::support::spec;
 use protocol::{GivenFile, TaskSpec};
 use trace::ScenarioReport;
@@ -17,15 +17,6 @@ fn run_workload(program: &str, workload: &str, check: &str, setup: &str) -> Scen
          check.{check}('works', w)\ncheck.stats('works', w)"
     );
     judge::run(&spec(&body), program, "play", 1).expect("the program loads")
-}
-
-fn assert_clean(report: &ScenarioReport) {
-    assert!(
-        report.passed() && report.diagnostics.is_empty(),
-        "{:?}\n{}",
-        report.checks,
-        format_diagnostics(&report.diagnostics)
-    );
 }
 
 #[test]

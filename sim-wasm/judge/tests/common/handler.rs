@@ -1,7 +1,7 @@
 //! Runs a snippet of Python as a node's handler. The snippet tests the node API with its own `assert`
 //! statements.
 
-use super::{first_error, format_diagnostics, spec};
+use super::{assert_clean, first_error, spec};
 use std::fmt::Write as _;
 use trace::ScenarioReport;
 
@@ -60,12 +60,7 @@ pub fn run(program: &str, scenario: &str) -> ScenarioReport {
 /// Asserts that the program passes without diagnostics and that the run is deterministic.
 pub fn assert_passes_in(program: &str, scenario: &str) -> ScenarioReport {
     let report = run(program, scenario);
-    assert!(
-        report.passed() && report.diagnostics.is_empty(),
-        "{:?}\n{}",
-        report.checks,
-        format_diagnostics(&report.diagnostics)
-    );
+    assert_clean(&report);
     assert_eq!(run(program, scenario).digest, report.digest, "the second run differs");
     report
 }

@@ -1,8 +1,9 @@
 //! Tests the modules for Raft, Paxos and two-phase commit under random faults, alone and mixed with the Python
 //! programs of their demos. `NETSPLIT_RUNS` sets the number of seeds.
 
+use crate::common::assert_no_error;
 use protocol::{NodePrograms, TaskSpec};
-use trace::{Outcome, ScenarioReport, Severity};
+use trace::{Outcome, ScenarioReport};
 
 const RUNS: u64 = 1_000;
 /// Python nodes are slower, so they get only one in this many seeds.
@@ -42,12 +43,6 @@ fn run(scenario: &str, node_programs: NodePrograms, program: &str, seed: u64) ->
     judge::run(&spec, program, &scenario.replace('-', "_"), seed).unwrap()
 }
 
-fn assert_passes(report: &ScenarioReport, label: &str) {
-    let error = report.diagnostics.iter().find(|diagnostic| diagnostic.severity != Severity::Note);
-    assert!(error.is_none(), "{label}: {error:?}");
-    assert!(report.checks.iter().all(|check| check.outcome == Outcome::Pass), "{label}: {:?}", report.checks);
-}
-
 fn run_count() -> u64 {
     std::env::var("NETSPLIT_RUNS").map_or(RUNS, |runs| runs.parse().unwrap())
 }
@@ -55,7 +50,7 @@ fn run_count() -> u64 {
 fn assert_module_passes(scenario: &str, module: &str, runs: u64) {
     for seed in 0..runs {
         let report = run(scenario, NodePrograms::Module(module.into()), "", seed);
-        assert_passes(&report, &format!("{module}, seed {seed}"));
+        assert_no_error(&report, &format!("{module}, seed {seed}"));
     }
 }
 
@@ -63,7 +58,7 @@ fn assert_survives_faults(module: &str, program: &str) {
     assert_module_passes(module, module, run_count());
     for seed in 0..run_count().div_ceil(PYTHON_SHARE) {
         let report = run(module, NodePrograms::Mixed(module.into()), program, seed);
-        assert_passes(&report, &format!("seed {seed}, mixed with Python"));
+        assert_no_error(&report, &format!("seed {seed}, mixed with Python"));
     }
 }
 
@@ -124,6 +119,6 @@ fn the_modules_handle_rare_cases() {
     let raft =
         ["raft_requests", "raft_figure_8", "raft_vote", "raft_commands", "raft_checkpoint", "raft_reads"];
     for case in raft.into_iter().chain(["failing_disks", "malformed_payments"]) {
-        assert_passes(&judge::run(&spec, "", case, 1).unwrap(), case);
+        assert_no_error(&judge::run(&spec, "", case, 1).unwrap(), case);
     }
 }

@@ -1,7 +1,6 @@
 //! Tests the built-in checks in scenarios: their inputs, their recorded outcomes and their return values.
 
-use crate::director_api::support::{assert_passes, scenarios};
-use protocol::TaskSpec;
+use crate::director_api::support::{assert_passes, run_with_safe_check};
 use trace::{EventKind, Outcome, ScenarioReport};
 
 /// A counter whose view shows the count and whether it is even.
@@ -26,9 +25,7 @@ def shown():
 
 /// Runs a scenario that declares the check `safe`.
 fn run_scenario(body: &str) -> ScenarioReport {
-    let text = scenarios(body).replace("checks=[\"works\"]", "checks=[\"safe\"]");
-    let spec = TaskSpec { task: "test/test".into(), scenarios: text, ..TaskSpec::default() };
-    judge::run(&spec, COUNTER, "play", 1).expect("the scenario loads")
+    run_with_safe_check(COUNTER, body)
 }
 
 fn safe_outcome(report: &ScenarioReport) -> &Outcome {
@@ -239,10 +236,7 @@ async def ask(kind, **fields):
 {check}
 "#
     );
-    let text = scenarios(&body).replace("checks=[\"works\"]", "checks=[\"safe\"]");
-    let spec = TaskSpec { task: "test/test".into(), scenarios: text, ..TaskSpec::default() };
-    let report = judge::run(&spec, LOG_NODE, "play", 1).expect("the scenario loads");
-    safe_outcome(&report).clone()
+    safe_outcome(&run_with_safe_check(LOG_NODE, &body)).clone()
 }
 
 #[test]

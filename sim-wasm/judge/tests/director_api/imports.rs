@@ -51,12 +51,7 @@ def ask():
 
 fn spec(scenario: &str) -> TaskSpec {
     let library = [("probe", PROBE), ("other", OTHER)].map(|(name, text)| (name.into(), text.into()));
-    TaskSpec {
-        task: "test/test".into(),
-        scenarios: scenario.into(),
-        library: library.into(),
-        ..TaskSpec::default()
-    }
+    TaskSpec { library: library.into(), ..crate::common::spec(scenario) }
 }
 
 fn run(top_level: &str, body: &str) -> (ScenarioReport, String) {

@@ -1,11 +1,22 @@
 //! Tests each Maelstrom workload and its check, with a small correct program and a variant that has one bug.
 
-use crate::director_api::support::scenarios;
-use protocol::TaskSpec;
+use crate::director_api::support::run_with_safe_check;
 use trace::Outcome;
 
 /// A workload, its check, a single-node program, and a text replacement that introduces a bug.
 type MaelstromCase = (&'static str, &'static str, &'static str, (&'static str, &'static str));
+
+const COUNTER: &str = r#"
+total = 0
+@node.on("add")
+def add(msg):
+    global total
+    total += msg["body"]["delta"]
+    reply(msg, {"type": "add_ok"})
+@node.on("read")
+def read(msg):
+    reply(msg, {"type": "read_ok", "value": total})
+"#;
 
 const CASES: &[MaelstromCase] = &[
     (
@@ -67,33 +78,13 @@ def read(msg):
     (
         "pn_counter",
         "pn_counter",
-        r#"
-total = 0
-@node.on("add")
-def add(msg):
-    global total
-    total += msg["body"]["delta"]
-    reply(msg, {"type": "add_ok"})
-@node.on("read")
-def read(msg):
-    reply(msg, {"type": "read_ok", "value": total})
-"#,
+        COUNTER,
         (r#"+= msg["body"]["delta"]"#, r#"+= max(msg["body"]["delta"], -4)"#),
     ),
     (
         "g_counter",
         "g_counter",
-        r#"
-total = 0
-@node.on("add")
-def add(msg):
-    global total
-    total += msg["body"]["delta"]
-    reply(msg, {"type": "add_ok"})
-@node.on("read")
-def read(msg):
-    reply(msg, {"type": "read_ok", "value": total})
-"#,
+        COUNTER,
         (r#"+= msg["body"]["delta"]"#, r#"= max(total, msg["body"]["delta"])"#),
     ),
     (
@@ -200,16 +191,8 @@ fn outcome(workload: &str, check: &str, program: &str) -> (Outcome, String) {
         "cluster(nodes=1)\nw = workload.{workload}(clients=3, rate=100, until=2000, maelstrom=True)\nawait w.run()\n\
          found = check.{check}(\"safe\", w)\ncheck.stats(\"alive\", w)\n"
     );
-    let text = scenarios(&body).replace("checks=[\"works\"]", "checks=[\"safe\"]");
-    let spec = TaskSpec { task: "test/test".into(), scenarios: text, ..TaskSpec::default() };
-    let program = format!("from sim import node, reply\n{program}");
-    let report = judge::run(&spec, &program, "play", 1).expect("the scenario loads");
-    let check_report = report
-        .checks
-        .iter()
-        .find(|check_report| check_report.name == "safe")
-        .expect("the scenario declares the check");
-    (check_report.outcome.clone(), format!("{:?}", report.diagnostics))
+    let report = run_with_safe_check(&format!("from sim import node, reply\n{program}"), &body);
+    (crate::common::outcome(&report, "safe").clone(), format!("{:?}", report.diagnostics))
 }
 
 #[test]

@@ -28,6 +28,12 @@ pub fn spec(body: &str) -> TaskSpec {
     TaskSpec { task: "test/test".into(), scenarios: scenarios(body), ..TaskSpec::default() }
 }
 
+/// Runs a body whose check is called `safe`.
+pub fn run_with_safe_check(program: &str, body: &str) -> ScenarioReport {
+    let text = scenarios(body).replace(r#"checks=["works"]"#, r#"checks=["safe"]"#);
+    judge::run(&crate::common::spec(&text), program, "play", 1).expect("the scenario loads")
+}
+
 pub fn assert_passes(body: &str) -> ScenarioReport {
     assert_passes_with(NODE, body)
 }

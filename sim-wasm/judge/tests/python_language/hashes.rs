@@ -2,7 +2,7 @@
 //! program must get it only where that makes no difference.
 
 use crate::common::handler::{SCENARIO, assert_passes, program};
-use crate::common::{format_diagnostics, spec};
+use crate::common::{assert_clean, spec};
 
 const CLASSES: &str = r#"
 import dataclasses, datetime, decimal
@@ -23,7 +23,7 @@ fn assert_everywhere(assertions: &str) {
     let scenarios = format!("{CLASSES}{assertions}{SCENARIO}");
     let report =
         judge::run(&spec(&scenarios), &program(CLASSES, assertions), "go", 1).expect("the task loads");
-    assert!(report.passed() && report.diagnostics.is_empty(), "{}", format_diagnostics(&report.diagnostics));
+    assert_clean(&report);
 }
 
 #[test]

@@ -2,9 +2,9 @@
 //!
 //! `$NETSPLIT_PROGRAMS` holds the arguments of `generate.py`, and `$PYTHON` names CPython 3.11 or later.
 
-use crate::common::{first_error, spec};
+use crate::common::{first_error, printed, spec};
 use std::process::Command;
-use trace::{EventKind, Value};
+use trace::Value;
 
 const SCENARIOS: &str = r#"
 from sim import activity, cluster, scenario, sleep
@@ -31,10 +31,7 @@ fn difference(case: &Value) -> Option<String> {
     let text = |field: &str| case.get(field).and_then(Value::as_text).unwrap();
     let Some(Value::List(expected)) = case.get("printed") else { panic!("{case}") };
     let report = judge::run(&spec(SCENARIOS), text("program"), "runs", 1).unwrap();
-    let mut printed = report.trace.events.iter().filter_map(|event| match &event.kind {
-        EventKind::Log { text, .. } => Some(text.as_str()),
-        _ => None,
-    });
+    let mut printed = printed(&report).into_iter();
     let mut lines = expected.iter().map(Value::as_text).chain([None]).map(|line| (line, printed.next()));
     let problem = match first_error(&report.diagnostics) {
         Some(error) => format!("{} at line {:?}", error.message, error.line()),

@@ -2,14 +2,13 @@
 //! lines of errors.
 
 use crate::common::handler::{SCENARIO, assert_passes, error_and_line, program, run};
-use crate::common::{format_diagnostics, spec};
+use crate::common::{assert_clean, format_diagnostics, spec};
 use protocol::{GivenFile, TaskSpec};
 
 const EMPTY_CLASS: &str = "class Empty:\n    def __len__(self):\n        return 0\n";
 
 fn assert_task_passes(spec: &TaskSpec, program: &str) {
-    let report = judge::run(spec, program, "go", 1).expect("the program loads");
-    assert!(report.passed() && report.diagnostics.is_empty(), "{}", format_diagnostics(&report.diagnostics));
+    assert_clean(&judge::run(spec, program, "go", 1).expect("the program loads"));
 }
 
 #[test]

@@ -1,21 +1,14 @@
 //! Tests what no task asks of the storage modules: scans, deletes that shrink a B-tree, and a whole file system.
 
+use crate::common::assert_no_error;
 use protocol::{NodePrograms, TaskSpec};
-use trace::{Outcome, Severity};
 
 fn assert_passes(scenario: &str, module: &str) {
     let node_programs = NodePrograms::Module(module.into());
     let spec =
         TaskSpec { scenarios: include_str!("scenarios.py").into(), node_programs, ..TaskSpec::default() };
     for seed in 0..20 {
-        let report = judge::run(&spec, "", scenario, seed).unwrap();
-        let error = report.diagnostics.iter().find(|diagnostic| diagnostic.severity != Severity::Note);
-        assert!(error.is_none(), "seed {seed}: {error:?}");
-        assert!(
-            report.checks.iter().all(|check| check.outcome == Outcome::Pass),
-            "seed {seed}: {:?}",
-            report.checks
-        );
+        assert_no_error(&judge::run(&spec, "", scenario, seed).unwrap(), &format!("seed {seed}"));
     }
 }
 
