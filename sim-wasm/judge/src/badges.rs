@@ -1,5 +1,7 @@
 //! Finds what the cluster view shows on the nodes of a judged run. Most programs define no view, so the run
 //! is repeated and their variables are read after each handler. Judging itself pays nothing for this.
+//!
+//! The same replay collects the pictures, and reads a node's files at each crash. None of this is part of the trace.
 
 use crate::disk_crashes;
 use crate::pictures::{PictureOptions, PictureSampler};
@@ -10,7 +12,7 @@ use engine::{Limits, ProcessState, World};
 use protocol::failure::{RunPlan, TaskProgram};
 use protocol::{PICTURE_FIELD, RunBadges};
 use std::collections::BTreeMap;
-use trace::{Diagnostic, EventId, ProcessId, Value, Variable, ViewChange, ViewSnapshot};
+use trace::{Diagnostic, DiskCrash, EventId, ProcessId, Value, Variable, ViewChange, ViewSnapshot};
 
 /// All reads of a run may copy about this many bytes. A run that would need more is read less often.
 const BUDGET_BYTES: u64 = 64 << 20;
@@ -32,9 +34,11 @@ pub fn badges(
     options: PictureOptions<'_>,
 ) -> Result<RunBadges, Vec<Diagnostic>> {
     let mut run = PlannedRun::new(&PreparedTask::of(program)?, plan, Limits::default())?;
-    let (mut sampler, mut pictures) =
-        (BadgeSampler::default(), PictureSampler::new(program, events, options));
-    let (mut stale, mut crashes, mut is_over) = (StaleProcesses::default(), Vec::new(), false);
+    let mut sampler = BadgeSampler::default();
+    let mut pictures = PictureSampler::new(program, events, options);
+    let mut stale = StaleProcesses::default();
+    let mut crashes: Vec<DiskCrash> = Vec::new();
+    let mut is_over = false;
     run.world().take_crashed_disks();
     while !is_over {
         let continues = run.step();
@@ -50,9 +54,7 @@ pub fn badges(
         pictures.follow(world, is_over);
     }
     sampler.views.iter_mut().for_each(|view| view.at = run.shown_time(view.event, view.at));
-    crashes
-        .iter_mut()
-        .for_each(|crash: &mut trace::DiskCrash| crash.at = run.shown_time(crash.event, crash.at));
+    crashes.iter_mut().for_each(|crash| crash.at = run.shown_time(crash.event, crash.at));
     let (names, links, pictures) = (sampler.names(), sampler.links(run.world()), pictures.into_frames(&run));
     Ok(RunBadges { names, links, views: sampler.views, crashes, pictures })
 }
@@ -130,13 +132,8 @@ fn state_of(world: &mut World, process: ProcessId) -> Vec<Variable> {
             variables.retain(|variable| variable.name != "deadline");
         }
         variables.retain(|variable| fields.iter().all(|(name, _)| *name != variable.name));
-        variables.extend(
-            fields.into_iter().filter(|(name, _)| name != PICTURE_FIELD).map(|(name, value)| Variable {
-                name,
-                value,
-                size: None,
-            }),
-        );
+        let shown = fields.into_iter().filter(|(name, _)| name != PICTURE_FIELD);
+        variables.extend(shown.map(|(name, value)| Variable { name, value, size: None }));
     }
     variables
 }

@@ -2,10 +2,11 @@
 
 use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
+use crate::stale::changed_process;
 use engine::Limits;
 use protocol::debug::{ConditionResult, DebugAnswer, DebugQuery, DebugRequest, HandlerSteps};
 use python::{ConditionError, LineRecorder, NodeCondition, RecordingScope};
-use trace::{Diagnostic, EventId, EventKind, ProcessId, ProcessKind, ScenarioReport, StreamEvent};
+use trace::{Diagnostic, EventId, ProcessKind, ScenarioReport};
 
 /// Statements that can report themselves are slower, so handlers get this many times their usual limit.
 const TIME_FACTOR: u32 = 3;
@@ -89,8 +90,10 @@ fn find_moment(
             .collect();
         seen = world.recorder().log.len();
         for (index, process) in changed {
-            let is_node = world.kind(process) == Some(ProcessKind::Node);
-            match is_node.then(|| condition.update(world, process)).flatten() {
+            if world.kind(process) != Some(ProcessKind::Node) {
+                continue;
+            }
+            match condition.update(world, process) {
                 Some(Ok(true)) => return Ok(ConditionResult::HoldsAfter(EventId(index as u32))),
                 Some(Ok(false)) => has_value = true,
                 Some(Err(ConditionError::Raised(message))) => last_error = Some(message),
@@ -99,24 +102,8 @@ fn find_moment(
             }
         }
     }
-    Ok(last_error.filter(|_| !has_value).map_or(ConditionResult::NeverHolds, ConditionResult::Invalid))
-}
-
-/// Returns the process whose variables an event may change. `receivers` collects the receiver of each message.
-fn changed_process(event: &EventKind, receivers: &mut Vec<ProcessId>) -> Option<ProcessId> {
-    match *event {
-        EventKind::Send { to, .. } => {
-            receivers.push(to);
-            None
-        }
-        EventKind::Deliver { message, .. } => receivers.get(message.index()).copied(),
-        EventKind::Start { process, .. }
-        | EventKind::Kill { process }
-        | EventKind::Exit { process }
-        | EventKind::Leave { process }
-        | EventKind::Timer { process }
-        | EventKind::Synced { process, .. }
-        | EventKind::Stream { detail: StreamEvent::Handle { by: process }, .. } => Some(process),
-        _ => None,
-    }
+    Ok(match last_error {
+        Some(message) if !has_value => ConditionResult::Invalid(message),
+        _ => ConditionResult::NeverHolds,
+    })
 }

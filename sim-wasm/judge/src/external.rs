@@ -1,5 +1,7 @@
 //! Programs that aren't Python, such as WASI modules. Such a program is registered once, and the text of its
 //! [`ExternalFile`] then stands for it in all functions of this crate.
+//!
+//! So links, seeds and stories treat it like any program, and this crate depends on no runtime.
 
 use crate::programs::scenario_error;
 use engine::Process;
@@ -30,9 +32,10 @@ pub fn register_program(file: &ExternalFile, program: Result<ExternalProgram, St
 pub fn find_program(text: &str) -> Result<Option<ExternalProgram>, Diagnostic> {
     let Some(file) = ExternalFile::parse(text) else { return Ok(None) };
     let programs = PROGRAMS.read().unwrap_or_else(PoisonError::into_inner);
-    let found = programs.iter().find(|(known, _)| *known == file).map(|(_, program)| program.clone());
-    let found = found.unwrap_or_else(|| {
-        Err(format!("This program only names the file {}. Run that file instead.", file.name))
-    });
-    found.map(Some).map_err(|message| Diagnostic { origin: Origin::Program, ..scenario_error(message) })
+    let message = match programs.iter().find(|(known, _)| *known == file) {
+        Some((_, Ok(program))) => return Ok(Some(Arc::clone(program))),
+        Some((_, Err(message))) => message.clone(),
+        None => format!("This program only names the file {}. Run that file instead.", file.name),
+    };
+    Err(Diagnostic { origin: Origin::Program, ..scenario_error(message) })
 }

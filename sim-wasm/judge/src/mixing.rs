@@ -20,13 +20,14 @@ const EVENTS_MAX: u64 = 300;
 pub fn can_mix(spec: &TaskSpec) -> Result<bool, Vec<Diagnostic>> {
     let scenarios = Scenarios::parse(&spec.scenarios, &spec.library).map_err(|error| vec![error])?;
     let declarations = scenarios.declarations().map_err(|error| vec![error])?;
-    Ok(declarations.iter().filter(|declaration| !declaration.is_search).any(|declaration| {
+    let has_both_halves = |scenario: &str| {
         let census = NodeCensus { programs: TaskPrograms::new(None, None, spec), halves: Arc::default() };
         let limits = Limits { events_max: EVENTS_MAX, ..Limits::default() };
-        let director = ScriptDirector::new(scenarios.clone(), &declaration.name, Box::new(census.clone()));
+        let director = ScriptDirector::new(scenarios.clone(), scenario, Box::new(census.clone()));
         Engine::new(World::new(Box::new(Random { seed: FIRST_SEED }), limits), director).run();
         census.halves.iter().all(|has_node| has_node.load(Ordering::Relaxed))
-    }))
+    };
+    Ok(declarations.iter().any(|declaration| !declaration.is_search && has_both_halves(&declaration.name)))
 }
 
 #[derive(Clone)]

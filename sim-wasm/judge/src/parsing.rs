@@ -38,7 +38,10 @@ fn reuse<S: PartialEq, T: Clone>(
     sources: S,
     parse: impl FnOnce() -> Result<T, Diagnostic>,
 ) -> Result<T, Diagnostic> {
-    let known = last.take().filter(|(known, _)| *known == sources).map(|(_, parsed)| parsed);
-    let parsed = known.map_or_else(parse, Ok)?;
-    Ok(last.insert((sources, parsed)).1.clone())
+    let parsed = match last.take() {
+        Some((known, parsed)) if known == sources => parsed,
+        _ => parse()?,
+    };
+    *last = Some((sources, parsed.clone()));
+    Ok(parsed)
 }

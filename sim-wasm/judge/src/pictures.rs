@@ -1,4 +1,7 @@
 //! Collects the pictures of a run while it is repeated: those of the task's function, or of the learner's own views.
+//!
+//! A picture is a plain [`Value`] (see `docs/drawing.md`), and no part of the trace. The task's function runs in an
+//! interpreter of its own, which is a [`PictureFunction`].
 
 use crate::planned_run::PlannedRun;
 use crate::prepared::PreparedTask;
@@ -119,11 +122,14 @@ impl<'a> PictureSampler<'a> {
             parts.push((Some(*process), part));
         }
         if let Some(function) = &mut self.function {
-            let picture = function.as_mut().map_err(|reason| reason.clone()).and_then(|function| {
-                let picture = function.call(world, changed);
-                self.spent += std::mem::take(&mut function.copied) as u64;
-                picture
-            });
+            let picture = match function {
+                Ok(function) => {
+                    let picture = function.call(world, changed);
+                    self.spent += std::mem::take(&mut function.copied) as u64;
+                    picture
+                }
+                Err(reason) => Err(reason.clone()),
+            };
             if let (Err(reason), None) = (&picture, &self.error) {
                 self.error = Some(format!("at {}: {reason}", world.now()));
             }

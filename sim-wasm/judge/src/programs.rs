@@ -1,5 +1,9 @@
 //! Selects the program of each process: the submission, the reference solution, a prebuilt module, or a Python program
 //! from `tracks/lib`.
+//!
+//! A scenario can name a module of [`modules::FAMILIES`] with `cluster(program=...)`. Otherwise the learner's choice
+//! counts ([`NodePrograms`]): the module on all nodes, or on every second one. The reference solution counts as a
+//! module, and loads as given code. [`crate::can_mix`] tells whether a task has nodes for a mix.
 
 use crate::external::ExternalProgram;
 use engine::Process;
@@ -124,14 +128,5 @@ fn rejection(message: String) -> ProvidedProgram {
 }
 
 pub fn scenario_error(message: String) -> Diagnostic {
-    Diagnostic {
-        severity: Severity::Fatal,
-        origin: Origin::Scenario,
-        process: None,
-        event: None,
-        message,
-        advice: None,
-        frames: Vec::new(),
-        count: 1,
-    }
+    python::plain_diagnostic(Severity::Fatal, Origin::Scenario, message, None)
 }

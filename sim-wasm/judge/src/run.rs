@@ -1,4 +1,13 @@
 //! Runs one scenario with one seed and builds its report.
+//!
+//! 1. [`crate::prepared`] parses the program and the scenarios. It creates a `World` with a `Chooser`, which makes all random
+//!    choices, from a seed or from a recording.
+//! 2. The engine starts the director, which is the scenario's Python code. It adds nodes, clients and actors, sends
+//!    messages, injects faults and evaluates checks.
+//! 3. The report has an outcome for each check that the scenario declares. `Unknown` never counts as passed. If the run
+//!    is cut short, a check that hasn't failed is `Unknown`. If all pass, [`crate::uncaught`] looks for a programming error.
+//!
+//! Only [`run_paced`] can follow the real clock, for child processes. A seed decides every other run.
 
 use crate::outcomes::check_reports;
 use crate::planned_run::PlannedRun;
@@ -6,7 +15,7 @@ use crate::prepared::PreparedTask;
 use engine::{Engine, Limits, Random, StopReason, World};
 use protocol::TaskSpec;
 use protocol::failure::{RunPlan, TaskProgram};
-use python::ScriptDirector;
+use python::{ScriptDirector, plain_diagnostic};
 use trace::{Diagnostic, Digest, Origin, ScenarioReport, Severity, Time};
 
 /// Runs a program in a scenario and evaluates the checks.
@@ -80,7 +89,7 @@ pub(crate) fn build_report(
 ) -> ScenarioReport {
     let Engine { mut world, director, .. } = engine;
     if let Some((message, advice)) = early_stop_message(stop_reason, &director) {
-        world.diagnose(fatal_diagnostic(&message, advice));
+        world.diagnose(plain_diagnostic(Severity::Fatal, Origin::Program, message, Some(advice.to_owned())));
     }
     let declaration = director.declarations().iter().find(|declaration| declaration.name == scenario);
     let mut checks = check_reports(declaration, &director, stop_reason);
@@ -133,18 +142,5 @@ fn early_stop_message(stop_reason: &StopReason, director: &ScriptDirector) -> Op
         | StopReason::Idle
         | StopReason::Paused
         | StopReason::Aborted => None,
-    }
-}
-
-fn fatal_diagnostic(message: &str, advice: &str) -> Diagnostic {
-    Diagnostic {
-        severity: Severity::Fatal,
-        origin: Origin::Program,
-        process: None,
-        event: None,
-        message: message.to_owned(),
-        advice: Some(advice.to_owned()),
-        frames: Vec::new(),
-        count: 1,
     }
 }

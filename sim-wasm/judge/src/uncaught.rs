@@ -37,7 +37,7 @@ pub fn failed_check(diagnostics: &[Diagnostic], trace: &Trace) -> Option<CheckRe
     let node = &trace.processes.get(error.process?.index())?.name;
     let reason = format!("All other checks passed, but {node} raised {}", error.message);
     let outcome = Outcome::Fail { witness: error.event.into_iter().collect(), reason };
-    Some(CheckReport { name: UNCAUGHT_ERROR.to_owned(), outcome, blind_spots: Vec::new() })
+    Some(CheckReport::new(UNCAUGHT_ERROR, outcome))
 }
 
 fn has_damaged_data(trace: &Trace) -> bool {

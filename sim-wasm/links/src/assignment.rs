@@ -39,7 +39,8 @@ impl Assignment {
         let start = text.split_once(&format!("{}=", Self::PARAMETER)).map_or(text.trim(), |(_, rest)| rest);
         let mut parts = start.split(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter));
         let assignment: Self = text::decode(parts.next().unwrap_or_default())?;
-        assignment.validate().map(|()| assignment).or(Err(LinkError::Malformed))
+        assignment.validate().map_err(|_| LinkError::Malformed)?;
+        Ok(assignment)
     }
 
     fn validate(&self) -> Result<(), String> {

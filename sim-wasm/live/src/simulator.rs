@@ -31,29 +31,24 @@ struct OpenSession {
 /// The default simulator runs all modules, but no Python.
 impl Default for LiveSimulator {
     fn default() -> Self {
-        Self {
-            programs: LivePrograms { families: FAMILIES, loader: None, has_pictures: true },
-            session: None,
-        }
+        Self::new(LivePrograms { families: FAMILIES, loader: None, has_pictures: true })
     }
 }
 
 impl LiveSimulator {
+    const fn new(programs: LivePrograms) -> Self {
+        Self { programs, session: None }
+    }
+
     /// Returns a simulator for the setups that [`protocol::live::LiveSetup::is_like_home_page`] accepts.
     #[must_use]
     pub const fn for_home_page() -> Self {
-        Self {
-            programs: LivePrograms { families: HOME_FAMILIES, loader: None, has_pictures: true },
-            session: None,
-        }
+        Self::new(LivePrograms { families: HOME_FAMILIES, loader: None, has_pictures: true })
     }
 
     #[must_use]
     pub const fn with_loader(loader: ProgramLoader) -> Self {
-        Self {
-            programs: LivePrograms { families: FAMILIES, loader: Some(loader), has_pictures: true },
-            session: None,
-        }
+        Self::new(LivePrograms { families: FAMILIES, loader: Some(loader), has_pictures: true })
     }
 
     /// Simulates the next slice. A session that can't start gives a slice without events that says why.

@@ -44,11 +44,15 @@ pub trait Host {
     /// Serves a call. If the response is pending, `id` identifies the call in [`Interpreter::resolve`].
     fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse;
 
-    /// Returns the wall clock time in microseconds since 1970.
-    fn wall_clock(&self) -> u64;
+    /// Returns the wall clock time in microseconds since 1970. Outside a simulation, both clocks stand at 0.
+    fn wall_clock(&self) -> u64 {
+        0
+    }
 
     /// Returns the time behind `now()` in microseconds. It never jumps.
-    fn monotonic_clock(&self) -> u64;
+    fn monotonic_clock(&self) -> u64 {
+        0
+    }
 
     /// Tells the host that the program reads a clock through `time` or `datetime`.
     fn notice_clock_reading(&mut self) {}
@@ -58,7 +62,7 @@ pub trait Host {
         false
     }
 
-    fn print(&mut self, line: String);
+    fn print(&mut self, _line: String) {}
 
     /// Counts a function call, name lookup or OS call, and returns whether the program may continue. Each of
     /// them restarts the time limit, which therefore can't stop a loop of calls.

@@ -35,6 +35,7 @@ mod print_buffer;
 mod program;
 mod resource_limits;
 mod rewrite;
+mod scan;
 mod source;
 mod values;
 mod variables;
@@ -46,6 +47,7 @@ pub use director::{
     LibraryNodes, PictureFunction, ProgramProvider, ProvidedProgram, ScenarioDeclaration, Scenarios,
     ScriptDirector, outcome_of,
 };
+pub use explain::plain_diagnostic;
 pub use interpreter::{allow_other_memory, set_parallel_runs};
 pub use mutants::{Mutant, mutants};
 pub use node::{NodeRules, ScriptNodes, ScriptProcess};

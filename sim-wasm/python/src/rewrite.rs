@@ -9,6 +9,7 @@ pub use lines::with_line_reports;
 pub use loops::{LoopInstrumenter, may_follow_semicolon};
 pub use workarounds::{Workarounds, awaitable_names};
 
+use crate::scan::line_breaks;
 use crate::source::SourceText;
 use ruff_python_ast::{Expr, Stmt};
 use ruff_text_size::{Ranged, TextRange, TextSize};
@@ -33,7 +34,7 @@ pub fn apply(source: &str, mut edits: Vec<TextEdit>) -> String {
 /// Adds edits that replace `ranges` with empty lines, and drops the edits inside those ranges.
 pub fn blank_out(text: &str, ranges: &[TextRange], mut edits: Vec<TextEdit>) -> Vec<TextEdit> {
     edits.retain(|(edited, _)| !ranges.iter().any(|range| range.contains_range(*edited)));
-    edits.extend(ranges.iter().map(|range| (*range, "\n".repeat(text[*range].matches('\n').count()))));
+    edits.extend(ranges.iter().map(|range| (*range, line_breaks(&text[*range]))));
     edits
 }
 
@@ -67,7 +68,7 @@ pub fn late_bind_timers(body: &[Stmt]) -> Vec<TextEdit> {
 
 /// Replaces an import with assignments that span the same number of lines.
 pub fn replace_import(source: &str, range: TextRange, mut assignments: Vec<String>) -> TextEdit {
-    let lines = "\n".repeat(source[range].matches('\n').count());
+    let lines = line_breaks(&source[range]);
     let has_next_statement =
         source[range.end().to_usize()..].trim_start_matches([' ', '\t']).starts_with(';');
     if has_next_statement

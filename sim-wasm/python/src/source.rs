@@ -3,6 +3,7 @@
 //! files of a node's program.
 
 use crate::api::{self, Export};
+use crate::explain::plain_diagnostic;
 use crate::imports::Imports;
 use crate::outline::assigned_names;
 use crate::polyfill::{self, LibraryFiles, ProgramFacts, ProgramFeatures};
@@ -93,18 +94,8 @@ impl<'a> SourceText<'a> {
         message: String,
         advice: Option<String>,
     ) -> Diagnostic {
-        let frame = self.frame_at_columns(line, columns);
-        let (severity, origin) = (Severity::Fatal, self.origin);
-        Diagnostic {
-            severity,
-            origin,
-            process: None,
-            event: None,
-            message,
-            advice,
-            frames: vec![frame],
-            count: 1,
-        }
+        let frames = vec![self.frame_at_columns(line, columns)];
+        Diagnostic { frames, ..plain_diagnostic(Severity::Fatal, self.origin, message, advice) }
     }
 }
 

@@ -89,15 +89,14 @@ fn objects_by_key(value: ObjectRef<'_>) -> Option<Vec<(String, ObjectRef<'_>)>> 
 /// Returns the variables of a process for a reader: constants come last, and our own objects show only their content.
 pub fn readable_variables(world: &mut World, process: ProcessId) -> Vec<Variable> {
     let Some(variables) = native_variables(world, process) else { return world.variables(process) };
-    let texts: Vec<_> = variables
-        .iter()
-        .map(|(_, value)| view_from_python(value).is_err().then(|| show(value, SHOWN_CHARS)))
-        .collect();
-    let with_text = |(variable, text): (Variable, Option<String>)| Variable {
-        value: text.map_or(variable.value, Value::Text),
-        ..variable
-    };
-    let mut readable: Vec<_> = variables.into_json().into_iter().zip(texts).map(with_text).collect();
+    let mut readable = Vec::new();
+    for (name, value) in variables.iter() {
+        let mut variable = json_variable(name.to_owned(), value);
+        if view_from_python(value).is_err() {
+            variable.value = Value::Text(show(value, SHOWN_CHARS));
+        }
+        readable.push(variable);
+    }
     readable.sort_by_key(|variable| is_constant(&variable.name));
     readable
 }

@@ -188,9 +188,7 @@ fn extend_section(
 ) -> wasmparser::Result<()> {
     let mut reader = BinaryReader::new(section, 0);
     let count = entry(&[&(reader.read_var_u32()? as usize + entries.len())]);
-    module.section(&RawSection {
-        id,
-        data: &[&count, &section[reader.current_position()..], &entries.concat()].concat(),
-    });
+    let data = [&count, &section[reader.current_position()..], &entries.concat()].concat();
+    module.section(&RawSection { id, data: &data });
     Ok(())
 }

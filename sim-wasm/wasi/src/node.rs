@@ -127,7 +127,13 @@ impl RunningGuest {
         let pages_max = (memory_bytes_max(context) / PAGE_BYTES) as u32;
         let fits = program.runtime.needs().pages <= pages_max;
         let guest = if fits { program.runtime.instantiate(pages_max) } else { Err(GuestEnd::OutOfMemory) };
-        let guest = guest.map_err(|end| report_end(end, &mut system.stdio, context)).ok()?;
+        let guest = match guest {
+            Ok(guest) => guest,
+            Err(end) => {
+                report_end(end, &mut system.stdio, context);
+                return None;
+            }
+        };
         context.effects.push(Effect::SetTimer { token: INIT_TOKEN, after: INIT_TIME_MAX });
         Some(Self { guest, system, pending: None, wakes_at: None, is_resting: false, read_at: context.now })
     }

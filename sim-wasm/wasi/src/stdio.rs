@@ -139,11 +139,8 @@ impl StdioProtocol {
     /// Ends the whole run.
     pub fn abort(&mut self, message: String, advice: &str, context: &mut Context<'_>) {
         if !std::mem::replace(&mut self.has_failed, true) {
-            context.effects.push(Effect::Abort(diagnostic(
-                Severity::Fatal,
-                message,
-                Some(advice.to_owned()),
-            )));
+            let error = diagnostic(Severity::Fatal, message, Some(advice.to_owned()));
+            context.effects.push(Effect::Abort(error));
         }
     }
 
@@ -186,11 +183,8 @@ impl StdioProtocol {
         } else {
             (!shown.is_empty()).then(|| format!("Its log says: {shown}"))
         };
-        context.effects.push(Effect::Crash(diagnostic(
-            Severity::Error,
-            format!("the program {what}"),
-            advice,
-        )));
+        let error = diagnostic(Severity::Error, format!("the program {what}"), advice);
+        context.effects.push(Effect::Crash(error));
     }
 }
 
@@ -243,10 +237,8 @@ fn quote_large_integers(line: &str) -> Option<String> {
         at += if is_in_text && *byte == b'\\' { 2 } else { 1 };
         is_in_text ^= *byte == b'"';
         if !is_in_text && (byte.is_ascii_digit() || *byte == b'-') {
-            at += bytes[at..]
-                .iter()
-                .take_while(|next| next.is_ascii_digit() || b".eE+-".contains(next))
-                .count();
+            let is_in_number = |next: &&u8| next.is_ascii_digit() || b".eE+-".contains(next);
+            at += bytes[at..].iter().take_while(is_in_number).count();
             let number = &line[start..at];
             if number.len() > 18
                 && number.bytes().skip(1).all(|next| next.is_ascii_digit())

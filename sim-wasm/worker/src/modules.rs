@@ -1,4 +1,8 @@
 //! Lets the judge run a learner's WASI module. `www/worker/modules.js` provides its runtime.
+//!
+//! The page's supervisor sends a module's bytes with the first request that names it. With JSPI, the simulator and the
+//! guest suspend in turns, so the Rust code stays synchronous. Without JSPI, or when the browser has no memory left,
+//! the interpreter takes over.
 
 use crate::guest_ends::ENDS;
 use protocol::ExternalFile;
@@ -42,14 +46,20 @@ extern "C" {
 #[wasm_bindgen(js_name = registerModule)]
 pub fn register_module(text: &str, content: JsValue) {
     let Some(file) = ExternalFile::parse(text) else { return };
+    judge::register_program(&file, load_program(&file, content));
+}
+
+fn load_program(file: &ExternalFile, content: JsValue) -> Result<judge::ExternalProgram, String> {
+    if let Some(message) = content.as_string() {
+        return Err(message);
+    }
+    // The script throws only sentences.
     let refusal =
         |reason: JsValue| ExternalFile::refusal(&file.name, &reason.as_string().unwrap_or_default());
-    let program = content.as_string().map_or_else(|| load(content).map_err(refusal), Err).map(|module| {
-        let needs = ModuleNeeds { functions: module.functions(), pages: module.pages() };
-        let program = WasiProgram::new(Arc::new(BrowserRuntime { module, needs }), &file.arguments);
-        Arc::new(move || program.node()) as judge::ExternalProgram
-    });
-    judge::register_program(&file, program);
+    let module = load(content).map_err(refusal)?;
+    let needs = ModuleNeeds { functions: module.functions(), pages: module.pages() };
+    let program = WasiProgram::new(Arc::new(BrowserRuntime { module, needs }), &file.arguments);
+    Ok(Arc::new(move || program.node()))
 }
 
 /// A call can be suspended only if no JavaScript is part of it. So this export has no argument that would need glue.

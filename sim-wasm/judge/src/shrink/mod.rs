@@ -131,9 +131,8 @@ impl Shrinker<'_> {
     }
 
     fn has_budget(&self) -> bool {
-        self.progress.runs < RUNS_MAX
-            && (!self.own.is_project
-                || self.work + self.reference.as_ref().map_or(0, |runs| runs.work) < PROJECT_WORK_MAX)
+        let work = self.work + self.reference.as_ref().map_or(0, |runs| runs.work);
+        self.progress.runs < RUNS_MAX && (!self.own.is_project || work < PROJECT_WORK_MAX)
     }
 
     fn minimise(&mut self, order: [PartFilter; 5], pieces_max: usize) {

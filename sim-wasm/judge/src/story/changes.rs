@@ -86,12 +86,8 @@ fn describe_replacement(path: &str, old: String, new: String) -> String {
 fn excerpts(texts: [String; 2]) -> [String; 2] {
     let equal = texts[0].chars().zip(texts[1].chars()).take_while(|(a, b)| a == b).count();
     let skipped = if equal > VALUE_CHARS_MAX / 2 { equal - CONTEXT_CHARS } else { 0 };
-    texts.map(|text| {
-        shorten(
-            (skipped > 0).then_some('…').into_iter().chain(text.chars().skip(skipped)).collect(),
-            VALUE_CHARS_MAX,
-        )
-    })
+    let ellipsis = if skipped > 0 { "…" } else { "" };
+    texts.map(|text| shorten(ellipsis.chars().chain(text.chars().skip(skipped)).collect(), VALUE_CHARS_MAX))
 }
 
 /// Returns the path of the first part in which two values differ, and that part of each. The order of keys doesn't

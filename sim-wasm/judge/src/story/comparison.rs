@@ -161,12 +161,9 @@ fn align(before: &SteppedRun, after: &SteppedRun, source: &str) -> (Vec<AlignedS
     let skipped = equal.saturating_sub(CONTEXT_ROWS);
     let window = |steps: &[KeyedStep<'_>]| skipped..steps.len().min(equal + ALIGNED_STEPS_MAX);
     let (old, new) = (&old[window(&old)], &new[window(&new)]);
-    let differing = old
-        .iter()
-        .zip(new)
-        .find(|(a, b)| !is_same(a, b))
-        .into_iter()
-        .flat_map(|(a, b)| differing_variables(&a.0.changes, &b.0.changes));
+    let first_difference = old.iter().zip(new).find(|(a, b)| !is_same(a, b));
+    let differing =
+        first_difference.into_iter().flat_map(|(a, b)| differing_variables(&a.0.changes, &b.0.changes));
     let variables: BTreeSet<&str> = variables_in(before, source).chain(differing).collect();
     let tell = |run: &SteppedRun, (step, ..): &KeyedStep<'_>| {
         StepTeller { trace: &run.report.trace, variables: &variables, is_detailed: false, shows_ids: false }

@@ -63,10 +63,8 @@ fn rare_changes(run: &SteppedRun, steps: std::ops::Range<usize>) -> Vec<usize> {
         let changes = run.steps[index].changes.iter();
         changes.map(|change| (counts[change.variable.as_str()], Reverse(index), &change.variable)).min()
     };
-    let (ranked, mut told) = (steps.filter_map(rarest).collect::<BTreeSet<_>>(), BTreeSet::new());
-    ranked
-        .into_iter()
-        .filter(|(.., variable)| told.insert(*variable))
-        .map(|(_, Reverse(index), _)| index)
-        .collect()
+    let ranked: BTreeSet<_> = steps.filter_map(rarest).collect();
+    let mut told = BTreeSet::new();
+    let best_per_variable = ranked.into_iter().filter(|(.., variable)| told.insert(*variable));
+    best_per_variable.map(|(_, Reverse(index), _)| index).collect()
 }

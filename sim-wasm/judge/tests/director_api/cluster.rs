@@ -118,16 +118,8 @@ impl ProgramProvider for ProgramVersions {
 }
 
 fn unknown_program(name: &str) -> trace::Diagnostic {
-    trace::Diagnostic {
-        severity: Severity::Fatal,
-        origin: Origin::Scenario,
-        process: None,
-        event: None,
-        message: format!("there is no {name}; there is v2"),
-        advice: None,
-        frames: Vec::new(),
-        count: 1,
-    }
+    let message = format!("there is no {name}; there is v2");
+    python::plain_diagnostic(Severity::Fatal, Origin::Scenario, message, None)
 }
 
 #[test]

@@ -46,14 +46,14 @@ impl StoryStep {
             };
             lines.chunk_by(move |_, (_, text, _)| !(is_class && starts_method(text)))
         });
-        let shown =
-            functions.filter(|function| function.iter().any(|(.., has_run)| *has_run)).flat_map(|function| {
-                let is_shown = |line: &&(u32, &str, bool)| {
-                    function.len() <= WHOLE_FUNCTION_LINES_MAX || line.2 || line.0 == function[0].0
-                };
-                function.iter().filter(is_shown)
-            });
-        shown.copied().collect()
+        let mut shown = Vec::new();
+        for function in functions.filter(|function| function.iter().any(|(.., has_run)| *has_run)) {
+            let (header, is_short) = (function[0].0, function.len() <= WHOLE_FUNCTION_LINES_MAX);
+            shown.extend(
+                function.iter().filter(|(number, _, has_run)| is_short || *has_run || *number == header),
+            );
+        }
+        shown
     }
 }
 

@@ -26,8 +26,10 @@ pub fn changes(
         if old == new {
             return Vec::new();
         }
-        let nested = (depth < DEPTH_MAX).then(|| changed_parts(path, unwrapped(old), unwrapped(new), depth));
-        if let Some(nested) = nested.flatten().filter(|nested| nested.len() <= PARTS_MAX) {
+        if depth < DEPTH_MAX
+            && let Some(nested) = changed_parts(path, unwrapped(old), unwrapped(new), depth)
+            && nested.len() <= PARTS_MAX
+        {
             return nested;
         }
     }
@@ -53,24 +55,19 @@ fn changed_parts(
             return None;
         }
     }
-    let removed = remaining.into_iter().take(PARTS_MAX + 1);
-    found.extend(
-        removed.flat_map(|(step, value)| changes(&format!("{path}{step}"), Some(value), None, depth + 1)),
-    );
+    for (step, value) in remaining.into_iter().take(PARTS_MAX + 1) {
+        found.extend(changes(&format!("{path}{step}"), Some(value), None, depth + 1));
+    }
     Some(found)
 }
 
 /// Returns each part with the text that selects it, such as `[3]` or `.term`.
 fn parts(object: ObjectRef<'_>) -> Option<Parts<'_>> {
     match node(object) {
-        MontyNode::List(_) => Some(
-            object
-                .items()?
-                .into_iter()
-                .enumerate()
-                .map(|(index, item)| (format!("[{index}]"), item))
-                .collect(),
-        ),
+        MontyNode::List(_) => {
+            let items = object.items()?.into_iter().enumerate();
+            Some(items.map(|(index, item)| (format!("[{index}]"), item)).collect())
+        }
         MontyNode::Dict(_) => {
             let pairs = object.pairs()?.into_iter();
             Some(pairs.map(|(key, value)| (format!("[{}]", show(key, KEY_CHARS)), value)).collect())

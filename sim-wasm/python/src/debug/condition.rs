@@ -1,9 +1,10 @@
 //! Evaluates a Python expression on copies of the nodes' variables. It has an interpreter of its own, so it can't
 //! change a node.
 
-use super::copies::{copy_variables, words_of};
+use super::copies::copy_variables;
 use crate::interpreter::{Host, HostResponse, Interpreter, TimeLimit};
 use crate::rewrite::{TextEdit, apply, insert};
+use crate::scan::words_of;
 use crate::source::SourceText;
 use engine::World;
 use monty_types::{CallArgs, MontyException, MontyObject, ObjectRef};
@@ -11,7 +12,7 @@ use protocol::debug::CONDITION_CHARS_MAX;
 use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::visitor::{Visitor, walk_expr};
 use ruff_python_ast::{Expr, Stmt};
-use ruff_text_size::{Ranged, TextRange};
+use ruff_text_size::{Ranged, TextRange, TextSize};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Origin, ProcessId};
 
@@ -54,8 +55,8 @@ impl NodeCondition {
             include_str!("condition.py"),
             apply(text, reader.edits)
         );
-        let (mut interpreter, mut host) =
-            (Interpreter::new(0, TimeLimit::LEARNER_CODE), ConditionHost::default());
+        let mut interpreter = Interpreter::new(0, TimeLimit::LEARNER_CODE);
+        let mut host = ConditionHost::default();
         interpreter.feed(&source, &mut host).map_err(message_of)?;
         let words = words_of(text).map(str::to_owned).collect();
         Ok(Self { interpreter, host, words, latest: BTreeMap::new() })
@@ -70,8 +71,8 @@ impl NodeCondition {
         }
         self.latest.insert(process, variables.clone());
         let name = MontyObject::string(world.directory().name(process));
-        let (call, update) =
-            (self.host.waiting.take()?, HostResponse::Value(MontyObject::tuple([name, variables])));
+        let call = self.host.waiting.take()?;
+        let update = HostResponse::Value(MontyObject::tuple([name, variables]));
         self.host.calls = 0;
         match self.interpreter.resolve(call, update, &mut self.host) {
             Ok(()) => self.host.result.take().map(|result| result.map_err(ConditionError::Raised)),
@@ -94,9 +95,8 @@ fn bound_names(expression: &Expr) -> BTreeSet<String> {
         match expr {
             Expr::Name(name) if name.ctx.is_store() => _ = names.insert(name.id.to_string()),
             Expr::Lambda(lambda) => {
-                names.extend(
-                    lambda.parameters.iter().flat_map(|all| all.iter()).map(|one| one.name().to_string()),
-                );
+                let parameters = lambda.parameters.iter().flat_map(|all| all.iter());
+                names.extend(parameters.map(|parameter| parameter.name().to_string()));
             }
             _ => {}
         }
@@ -121,10 +121,7 @@ impl<'a> Visitor<'a> for NameReader {
                 insert(&mut self.edits, attribute.start(), "_sim_field((".to_owned());
                 self.visit_expr(&attribute.value);
                 // The dot is the last one before the name. Brackets may stand between the owner and the dot.
-                let name = TextRange::new(
-                    attribute.attr.start() - ruff_text_size::TextSize::new(1),
-                    attribute.end(),
-                );
+                let name = TextRange::new(attribute.attr.start() - TextSize::of('.'), attribute.end());
                 self.edits.push((name, format!("),'{}')", attribute.attr)));
             }
             Expr::Call(call) => {
@@ -157,16 +154,6 @@ impl Host for ConditionHost {
         self.result = args.arg(0).map(|result| result.as_bool().ok_or_else(|| error(result)));
         HostResponse::none()
     }
-
-    fn wall_clock(&self) -> u64 {
-        0
-    }
-
-    fn monotonic_clock(&self) -> u64 {
-        0
-    }
-
-    fn print(&mut self, _line: String) {}
 
     fn admit_call(&mut self) -> bool {
         self.calls += 1;

@@ -13,10 +13,6 @@ use trace::{ProcessId, Value};
 const VALUES_MAX: usize = 200_000;
 const KEY_CHARS: usize = 200;
 
-pub fn words_of(code: &str) -> impl Iterator<Item = &str> {
-    code.split(|next: char| !next.is_alphanumeric() && next != '_')
-}
-
 /// Returns a dict of the variables with these names and the number of values in it, or `None` if the process is down.
 /// A module has no variables, so the fields of its view take their place.
 pub fn copy_variables(
@@ -50,8 +46,8 @@ fn copy(object: ObjectRef<'_>, depth: usize, budget: &mut usize) -> MontyObject 
         return MontyObject::bytes(bytes);
     }
     let object = unwrapped(object);
-    let (items, mut inner) =
-        (object.items().unwrap_or_default().into_iter(), |item| copy(item, depth + 1, budget));
+    let items = object.items().unwrap_or_default().into_iter();
+    let mut inner = |item| copy(item, depth + 1, budget);
     match node(object) {
         MontyNode::List(_) => MontyObject::list(items.map(inner)),
         MontyNode::Tuple(_) => MontyObject::tuple(items.map(inner)),

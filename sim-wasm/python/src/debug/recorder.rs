@@ -1,4 +1,7 @@
 //! Turns the reports of traced statements into the steps of handlers.
+//!
+//! A statement reports before and after it runs, with the variables that its function uses. The differences between the
+//! two reports are its changes. The effects in between belong to it too, which is how a message leads to its line.
 
 use super::changes::changes;
 use super::show::{is_code, show};
@@ -69,12 +72,8 @@ struct Mark<'a> {
 impl<'a> Mark<'a> {
     fn read(report: ObjectRef<'a>) -> Option<Self> {
         let [site, kind, number, locals, globals] = report.items()?[..] else { return None };
-        let named = |values: ObjectRef<'a>| {
-            values
-                .pairs()?
-                .into_iter()
-                .map(|(name, value)| Some((name.as_str()?, value)))
-                .collect::<Option<Vec<_>>>()
+        let named = |values: ObjectRef<'a>| -> Option<Vec<_>> {
+            values.pairs()?.into_iter().map(|(name, value)| Some((name.as_str()?, value))).collect()
         };
         let kinds = [MarkKind::Before, MarkKind::After, MarkKind::Single];
         Some(Self {
@@ -108,12 +107,11 @@ impl<'a> Mark<'a> {
         match shape {
             SiteShape::Return => brief(VALUE).map(|value| format!("returns {value}")).unwrap_or_default(),
             SiteShape::Condition(pattern) => {
-                let mut text = String::new();
-                for (index, part) in pattern.split("{}").enumerate() {
-                    let operand = index.checked_sub(1).map(|index| brief(&format!("{OPERAND}{index}")));
-                    text += &operand.map_or_else(String::new, |operand| {
-                        operand.filter(|operand| operand != "Ellipsis").unwrap_or_else(|| "…".to_owned())
-                    });
+                let mut parts = pattern.split("{}");
+                let mut text = parts.next().unwrap_or_default().to_owned();
+                for (index, part) in parts.enumerate() {
+                    let operand = brief(&format!("{OPERAND}{index}")).filter(|operand| operand != "Ellipsis");
+                    text += operand.as_deref().unwrap_or("…");
                     text += part;
                 }
                 let result = brief(VALUE).unwrap_or_default();
@@ -153,10 +151,9 @@ impl LineRecorder {
         let (finished, skipped) = (Vec::new(), Vec::new());
         let recording =
             LineRecording { scope, sites, current: None, finished, skipped, copied_values: 0, step_count: 0 };
-        program
-            .recorder
-            .insert(Self { tracer: tracer.into(), recording: Arc::new(Mutex::new(recording)) })
-            .clone()
+        let recorder = Self { tracer: tracer.into(), recording: Arc::new(Mutex::new(recording)) };
+        program.recorder = Some(recorder.clone());
+        recorder
     }
 
     fn lock(&self) -> MutexGuard<'_, LineRecording> {
@@ -185,7 +182,9 @@ impl LineRecorder {
         let average = recording.copied_values / recording.finished.len().max(1);
         let fits = rank == 0
             || (rank.saturating_mul(average) < VALUES_MAX && recording.copied_values < 2 * VALUES_MAX);
-        recording.skipped.extend((!fits).then_some(event));
+        if !fits {
+            recording.skipped.push(event);
+        }
         fits
     }
 
@@ -272,11 +271,15 @@ impl OpenHandler {
         step.phase = LinePhase::Resume;
         if let Some((index, before)) = begun {
             let assigned = if let SiteShape::Statement(assigned) = shape { assigned.as_slice() } else { &[] };
-            step.changes
-                .extend(Mark::read(before.as_ref()).iter().flat_map(|old| mark.changes_since(old, assigned)));
-            step.phase =
-                if index + 1 == self.recorded.steps.len() { LinePhase::Whole } else { LinePhase::End };
-            self.recorded.steps.truncate(if step.phase == LinePhase::Whole { index } else { usize::MAX });
+            if let Some(old) = Mark::read(before.as_ref()) {
+                step.changes = mark.changes_since(&old, assigned);
+            }
+            if index + 1 == self.recorded.steps.len() {
+                step.phase = LinePhase::Whole;
+                self.recorded.steps.pop();
+            } else {
+                step.phase = LinePhase::End;
+            }
         }
         step.note = mark.note(shape, &step.changes);
     }

@@ -5,9 +5,10 @@ use crate::bindings::ScopeBindings;
 use crate::own_files::variable_expression;
 use crate::program::NodeProgram;
 use crate::rewrite::{TextEdit, apply, insert, may_follow_semicolon};
+use crate::scan::{for_each_expression, line_before};
 use crate::source::PythonScript;
 use protocol::debug::{CodeLine, HANDLER_STEPS_MAX};
-use ruff_python_ast::helpers::{any_over_body, any_over_expr, is_docstring_stmt};
+use ruff_python_ast::helpers::{any_over_expr, is_docstring_stmt};
 use ruff_python_ast::visitor::{Visitor, walk_stmt};
 use ruff_python_ast::{Expr, Stmt, StmtFunctionDef, UnaryOp};
 use ruff_python_parser::parse_module;
@@ -128,8 +129,7 @@ impl<'a> SiteFinder<'a> {
     }
 
     fn insert_before(&mut self, stmt: &Stmt, statement: &str) {
-        let before = &self.script.text[..stmt.start().to_usize()];
-        let indentation = before.rsplit(['\n', '\r']).next().unwrap_or_default();
+        let indentation = line_before(&self.script.text, stmt.start());
         let separator =
             if indentation.trim().is_empty() { format!("\r{indentation}") } else { ";".to_owned() };
         insert(&mut self.edits, stmt.start(), format!("{statement}{separator}"));
@@ -231,15 +231,10 @@ fn scope_source(
     variables: &BTreeSet<String>,
 ) -> String {
     let (mut names, mut attributes) = (parameters(function).collect::<Vec<_>>(), BTreeSet::new());
-    any_over_body(body, |expr| {
-        match expr {
-            Expr::Name(name) if !names.iter().any(|known| *known == name.id) => {
-                names.push(name.id.to_string())
-            }
-            Expr::Attribute(attribute) => _ = attributes.insert(attribute.attr.to_string()),
-            _ => {}
-        }
-        false
+    for_each_expression(body, |expr| match expr {
+        Expr::Name(name) if !names.iter().any(|known| *known == name.id) => names.push(name.id.to_string()),
+        Expr::Attribute(attribute) => _ = attributes.insert(attribute.attr.to_string()),
+        _ => {}
     });
     let ScopeBindings { mut bound, globals, .. } = ScopeBindings::of(&function.body);
     bound.extend(parameters(function));
@@ -289,10 +284,9 @@ fn condition_pattern(test: &Expr, operands: &mut Vec<TextRange>, is_nested: bool
         }
         Expr::Compare(comparison) => {
             operands.extend(comparison.operands.iter().map(Ranged::range));
-            comparison
-                .ops
-                .iter()
-                .fold("{}".to_owned(), |text, operator| format!("{text} {} {{}}", operator.as_str()))
+            let rest: String =
+                comparison.ops.iter().map(|operator| format!(" {} {{}}", operator.as_str())).collect();
+            format!("{{}}{rest}")
         }
         other => {
             operands.push(other.range());

@@ -5,7 +5,7 @@ use super::mangling::{self, FileNamespace, MissingName};
 use super::script::explain_exception;
 use super::unreadable::NearbyCode;
 use crate::api::DIRECTOR;
-use crate::explain::shorten_line;
+use crate::explain::{plain_diagnostic, shorten_line};
 use crate::polyfill::ProgramFeatures;
 use crate::source::{PythonScript, SourceText};
 use monty_types::MontyException;
@@ -216,14 +216,5 @@ pub fn locate_in_module(mut error: Diagnostic, module: Option<&str>) -> Diagnost
 }
 
 fn scenario_error(message: String, advice: &str) -> Diagnostic {
-    Diagnostic {
-        severity: Severity::Fatal,
-        origin: Origin::Scenario,
-        process: None,
-        event: None,
-        message,
-        advice: Some(advice.to_owned()),
-        frames: Vec::new(),
-        count: 1,
-    }
+    plain_diagnostic(Severity::Fatal, Origin::Scenario, message, Some(advice.to_owned()))
 }

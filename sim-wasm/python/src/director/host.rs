@@ -7,10 +7,11 @@ use super::mangling::demangle;
 use super::state::{PendingWait, ScenarioState};
 use super::{ProgramProvider, ScenarioDeclaration};
 use crate::arguments::Arguments;
+use crate::explain::plain_diagnostic;
 use crate::interpreter::{Host, HostResponse, HostResult, PyError};
 use engine::{DirectorInput, ProcessState, World};
 use monty_types::{CallArgs, ExcType, MontyObject, ObjectRef};
-use trace::{Diagnostic, EventId, Phase, ProcessId, ProcessKind, Time};
+use trace::{EventId, Phase, ProcessId, ProcessKind, Time};
 
 /// Serves host calls from one resumption of a scenario to its next suspension.
 pub struct DirectorHost<'a> {
@@ -52,19 +53,11 @@ impl Host for DirectorHost<'_> {
     }
 
     fn print(&mut self, line: String) {
-        self.world.diagnose(Diagnostic {
-            severity: trace::Severity::Note,
-            origin: match self.caller {
-                HostCaller::Scenario => trace::Origin::Scenario,
-                HostCaller::FaultSchedule => trace::Origin::Program,
-            },
-            process: None,
-            event: None,
-            message: demangle(&line),
-            advice: None,
-            frames: Vec::new(),
-            count: 1,
-        });
+        let origin = match self.caller {
+            HostCaller::Scenario => trace::Origin::Scenario,
+            HostCaller::FaultSchedule => trace::Origin::Program,
+        };
+        self.world.diagnose(plain_diagnostic(trace::Severity::Note, origin, demangle(&line), None));
     }
 
     fn admit_call(&mut self) -> bool {

@@ -7,6 +7,7 @@ use super::functions::generated_prelude;
 use super::host::DirectorHost;
 use super::script::TIME_LIMIT;
 use super::state::ScenarioState;
+use crate::explain::plain_diagnostic;
 use crate::interpreter::Interpreter;
 use crate::node::NodeRules;
 use crate::source::PythonScript;
@@ -86,16 +87,8 @@ struct NoPrograms;
 
 impl NoPrograms {
     fn reject() -> ProvidedProgram {
-        Err(Diagnostic {
-            severity: Severity::Fatal,
-            origin: trace::Origin::Scenario,
-            process: None,
-            event: None,
-            message: "the top level of a file can't start processes: do it in a scenario".to_owned(),
-            advice: None,
-            frames: Vec::new(),
-            count: 1,
-        })
+        let message = "the top level of a file can't start processes: do it in a scenario";
+        Err(plain_diagnostic(Severity::Fatal, trace::Origin::Scenario, message.to_owned(), None))
     }
 }
 

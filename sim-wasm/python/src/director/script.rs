@@ -368,14 +368,6 @@ const LIVELOCK_ADVICE: &str = "Wait between two requests, `await sleep(1)`, or g
                              `cluster(clients=constant(1))`.";
 
 fn endless_loop_error(message: &str) -> Diagnostic {
-    Diagnostic {
-        severity: Severity::Fatal,
-        origin: Origin::Scenario,
-        process: None,
-        event: None,
-        message: message.to_owned(),
-        advice: Some("Look for a `sleep` in a loop that never ends.".to_owned()),
-        frames: Vec::new(),
-        count: 1,
-    }
+    let advice = "Look for a `sleep` in a loop that never ends.";
+    explain::plain_diagnostic(Severity::Fatal, Origin::Scenario, message.to_owned(), Some(advice.to_owned()))
 }

@@ -4,7 +4,8 @@
 
 use super::clients::body_of;
 use super::mangling::demangle;
-use crate::explain::format_exception;
+use crate::explain::{format_exception, plain_diagnostic};
+use crate::scan::words_of;
 use engine::World;
 use monty_types::{ExcType, MontyException};
 use std::collections::BTreeMap;
@@ -14,6 +15,8 @@ use trace::{Diagnostic, EventId, EventKind, Origin, ProcessId, ProcessKind, Seve
 const MESSAGES_MAX: usize = 5_000;
 
 const VALUE_CHARS_MAX: usize = 80;
+
+const ENVELOPE_FIELDS: [&str; 3] = ["type", "msg_id", "in_reply_to"];
 
 const ADVICE: &str =
     "Compare this message with the lesson: each field must be there, and have the type shown.";
@@ -28,13 +31,9 @@ pub struct NearbyCode<'a> {
 impl NearbyCode<'_> {
     /// A variable usually has the name of the field that it was read from.
     fn distance_of_field(&self, name: &str) -> Option<usize> {
-        let mut words = self.near.first()?.split(|next: char| !next.is_alphanumeric() && next != '_');
+        let is_variable = words_of(self.near.first()?).any(|word| word == name);
         let distance = self.distance(name)?;
-        Some(if distance < self.near.len() && words.any(|word| word == name) {
-            distance.min(1)
-        } else {
-            distance + 1
-        })
+        Some(if distance < self.near.len() && is_variable { distance.min(1) } else { distance + 1 })
     }
 
     /// Returns how far the nearest line is that has this word in quotes.
@@ -78,22 +77,13 @@ pub fn blame_message(exception: &MontyException, code: &NearbyCode<'_>, world: &
     };
     let (from, to) = (world.directory().name(sent.from), world.directory().name(sent.to));
     let kind: String = sent.kind().chars().take(VALUE_CHARS_MAX).collect();
-    Some(Diagnostic {
-        severity: Severity::Error,
-        origin: Origin::Program,
-        process: Some(sent.from),
-        event: Some(sent.event),
-        message: format!(
-            "the scenario stopped, probably because of {from}'s `{kind}` to {to} at {} ms: {problem}",
-            sent.at.as_ms()
-        ),
-        advice: Some(format!(
-            "{ADVICE} The scenario raised `{}`.",
-            format_exception(&exception.exc_type().to_string(), text)
-        )),
-        frames: Vec::new(),
-        count: 1,
-    })
+    let ms = sent.at.as_ms();
+    let message =
+        format!("the scenario stopped, probably because of {from}'s `{kind}` to {to} at {ms} ms: {problem}");
+    let raised = format_exception(&exception.exc_type().to_string(), text);
+    let advice = format!("{ADVICE} The scenario raised `{raised}`.");
+    let error = plain_diagnostic(Severity::Error, Origin::Program, message, Some(advice));
+    Some(Diagnostic { process: Some(sent.from), event: Some(sent.event), ..error })
 }
 
 /// Returns what the nodes have sent, latest first.
@@ -138,16 +128,12 @@ fn mistyped<'b>(
     let mut found: BTreeMap<_, (usize, &SentBody, &Value)> = BTreeMap::new();
     for sent in bodies {
         let Value::Map(fields) = &sent.body else { continue };
-        for (name, value) in
-            fields.iter().filter(|(name, _)| !matches!(name.as_str(), "type" | "msg_id" | "in_reply_to"))
-        {
+        for (name, value) in fields.iter().filter(|(name, _)| !ENVELOPE_FIELDS.contains(&name.as_str())) {
             let depth = if named.is_empty() { Some(0) } else { depth_of_type(value, &named) };
-            if let Some(depth) = depth {
-                found
-                    .entry((name.as_str(), depth, sent.is_for_node, type_name(value)))
-                    .or_insert((0, sent, value))
-                    .0 += 1;
-            }
+            let Some(depth) = depth else { continue };
+            let key = (name.as_str(), depth, sent.is_for_node, type_name(value));
+            let (count, ..) = found.entry(key).or_insert((0, sent, value));
+            *count += 1;
         }
     }
     let ranked = found.into_iter().filter_map(|((name, depth, is_for_node, _), (count, sent, value))| {

@@ -1,10 +1,11 @@
 //! Advice for an attribute or a key that a value doesn't have.
 
 use super::index::SyntaxIndex;
-use super::names::{has_word, similar};
+use super::names::similar;
 use super::{RaisedError, missing};
 use crate::api::{self, NODE_PAGE};
 use crate::polyfill::{class_members, module_members};
+use crate::scan::{has_word, methods_of};
 use ruff_python_ast::{Expr, StmtClassDef};
 use ruff_text_size::Ranged;
 
@@ -122,8 +123,7 @@ pub fn known_attributes<'a>(error: &RaisedError<'a>, owner: &str) -> Vec<&'a str
     known.extend(of_sim);
     for file in error.files {
         for class in classes_named(file, owner) {
-            let methods =
-                class.body.iter().filter_map(|stmt| Some(stmt.as_function_def_stmt()?.name.as_str()));
+            let methods = methods_of(class).map(|method| method.name.as_str());
             let fields = file.span(class.range).expressions().filter_map(|expr| match expr {
                 Expr::Attribute(field) if field.ctx.is_store() => {
                     file.span(expr.range()).text().strip_prefix("self.")

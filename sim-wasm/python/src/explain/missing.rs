@@ -4,8 +4,9 @@
 //! resembles one that exists. A test compares this rule with the real names.
 
 use super::RaisedError;
-use super::names::{has_word, similar};
+use super::names::similar;
 use crate::polyfill::{class_members, module_names};
+use crate::scan::has_word;
 
 /// The modules of CPython 3.14 that may be missing, besides those in [`REPLACEMENTS`].
 const STANDARD_MODULES: &str = "__future__ __main__ _thread abc annotationlib antigravity ast atexit bdb builtins \

@@ -6,6 +6,7 @@ use super::own_files::is_module;
 use crate::api;
 use crate::outline::{Outline, assigned_names};
 use crate::polyfill::{module_members, module_names};
+use crate::scan::has_word;
 use ruff_python_ast::Stmt;
 use ruff_text_size::Ranged;
 use trace::Origin;
@@ -16,10 +17,6 @@ const BUILTINS: &str = "True False None abs all any bool bytes dict divmod enume
 
 /// A program often has variables of these names.
 const AMBIGUOUS_MODULES: &str = "array numbers queue secrets string types warnings";
-
-pub fn has_word(words: &str, word: &str) -> bool {
-    words.split(' ').any(|other| other == word)
-}
 
 /// Returns the candidate of which `word` is most likely a misspelling.
 pub fn similar<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {

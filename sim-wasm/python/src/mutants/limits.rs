@@ -23,11 +23,8 @@ pub(super) fn mutations(source: &str, function: &StmtFunctionDef) -> Vec<SourceM
         LimitCollector { source, locals: assigned.chain(parameters).collect(), mutations: Vec::new() };
     if let (Some(first), false) = (function.body.first(), shared.is_empty()) {
         let declaration = format!("global {}{}", shared.join(", "), collector.new_line(first));
-        collector.push(
-            TextRange::empty(first.start()),
-            declaration,
-            "all calls share its variables".to_owned(),
-        );
+        let description = "all calls share its variables".to_owned();
+        collector.push(TextRange::empty(first.start()), declaration, description);
     }
     collector.visit_body(&function.body);
     collector.mutations
@@ -105,21 +102,19 @@ impl<'a> Visitor<'a> for LimitCollector<'a> {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
         match stmt {
             Stmt::While(while_loop) => self.bound_loop(stmt, &while_loop.test),
-            Stmt::Assign(assignment) => {
+            Stmt::Assign(assignment)
                 if let [Expr::Subscript(target)] = assignment.targets.as_slice()
                     && !target.slice.is_literal_expr()
-                    && !target.slice.is_slice_expr()
-                {
-                    self.bound_collection(stmt, &target.value, "pop");
-                }
+                    && !target.slice.is_slice_expr() =>
+            {
+                self.bound_collection(stmt, &target.value, "pop");
             }
-            Stmt::Expr(line) => {
-                match line.value.as_call_expr().and_then(|call| call.func.as_attribute_expr()) {
-                    Some(method) if ["add", "append"].contains(&method.attr.as_str()) => {
-                        self.bound_collection(stmt, &method.value, "remove")
-                    }
-                    _ => {}
-                }
+            Stmt::Expr(line)
+                if let Expr::Call(call) = &*line.value
+                    && let Expr::Attribute(method) = &*call.func
+                    && matches!(method.attr.as_str(), "add" | "append") =>
+            {
+                self.bound_collection(stmt, &method.value, "remove");
             }
             _ => {}
         }
@@ -130,29 +125,23 @@ impl<'a> Visitor<'a> for LimitCollector<'a> {
         let text = &self.source[expr.range()];
         match expr {
             Expr::Call(call) if self.is_hash(call) => {
-                self.push(
-                    expr.range(),
-                    format!("({text} % 2**{HASH_BITS})"),
-                    format!("`{text}` has {HASH_BITS} bits"),
-                );
+                let description = format!("`{text}` has {HASH_BITS} bits");
+                self.push(expr.range(), format!("({text} % 2**{HASH_BITS})"), description);
             }
-            Expr::Subscript(part)
-                if part.ctx.is_load()
-                    && part.slice.as_slice_expr().is_some_and(|slice| {
-                        slice.upper.is_none()
-                            && slice.lower.as_ref().is_some_and(|lower| !lower.is_unary_op_expr())
-                    }) =>
-            {
-                self.push(
-                    expr.range(),
-                    format!("{text}[:{ITEMS_MAX}]"),
-                    format!("`{text}` has at most {ITEMS_MAX} items"),
-                );
+            Expr::Subscript(part) if part.ctx.is_load() && is_tail(&part.slice) => {
+                let description = format!("`{text}` has at most {ITEMS_MAX} items");
+                self.push(expr.range(), format!("{text}[:{ITEMS_MAX}]"), description);
             }
             _ => {}
         }
         walk_expr(self, expr);
     }
+}
+
+/// Accepts `start:`, but not `-count:`, which has a limit already.
+fn is_tail(index: &Expr) -> bool {
+    let Expr::Slice(slice) = index else { return false };
+    slice.upper.is_none() && slice.lower.as_ref().is_some_and(|lower| !lower.is_unary_op_expr())
 }
 
 impl LimitCollector<'_> {
@@ -179,11 +168,8 @@ impl LimitCollector<'_> {
         let (condition, new_line) = (&self.source[test.range()], self.new_line(stmt));
         let head =
             format!("_rounds = list(range({ROUNDS_MAX} + 1)){new_line}while _rounds.pop() and ({condition})");
-        self.push(
-            TextRange::new(stmt.start(), test.end()),
-            head,
-            format!("`while {condition}` gives up after {ROUNDS_MAX} rounds"),
-        );
+        let description = format!("`while {condition}` gives up after {ROUNDS_MAX} rounds");
+        self.push(TextRange::new(stmt.start(), test.end()), head, description);
     }
 
     /// `method` evicts an entry. A table with one entry is a variable that all keys share.
@@ -192,16 +178,11 @@ impl LimitCollector<'_> {
         if !collection.is_name_expr() || self.locals.contains(name) || name == "disk" {
             return;
         }
+        let new_line = self.new_line(stmt);
         for (size, entries) in [(1, "entry".to_owned()), (ITEMS_MAX, format!("{ITEMS_MAX} entries"))] {
-            let eviction = format!(
-                "{}if len({name}) > {size}: {name}.{method}(next(iter({name})))",
-                self.new_line(stmt)
-            );
-            self.push(
-                TextRange::empty(stmt.end()),
-                eviction,
-                format!("`{name}` keeps only its last {entries}"),
-            );
+            let eviction = format!("{new_line}if len({name}) > {size}: {name}.{method}(next(iter({name})))");
+            let description = format!("`{name}` keeps only its last {entries}");
+            self.push(TextRange::empty(stmt.end()), eviction, description);
         }
     }
 }

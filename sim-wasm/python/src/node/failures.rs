@@ -4,6 +4,7 @@
 use super::NodeRules;
 use super::state::HandlerFailure;
 use crate::explain::format_exception;
+use crate::explain::plain_diagnostic;
 use engine::Effect;
 use monty_types::MontyException;
 use trace::{Diagnostic, Origin, Severity};
@@ -94,14 +95,5 @@ pub fn failure_effect(failure: &HandlerFailure, mut diagnostic: Diagnostic, rule
 
 fn without_traceback(failure: &HandlerFailure) -> Diagnostic {
     let (kind, text) = &failure.exception;
-    Diagnostic {
-        severity: Severity::Error,
-        origin: Origin::Program,
-        process: None,
-        event: None,
-        message: format_exception(kind, text),
-        advice: None,
-        frames: Vec::new(),
-        count: 1,
-    }
+    plain_diagnostic(Severity::Error, Origin::Program, format_exception(kind, text), None)
 }

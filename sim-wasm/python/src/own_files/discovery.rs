@@ -27,7 +27,9 @@ pub fn join_imported_files(
     if !matches!(OwnFiles::of_several(main), Ok(None)) {
         return None;
     }
-    let mut read = |path: &str| (path != main_path || may_import_itself(path)).then(|| read(path))?.map(Ok);
+    let mut read = |path: &str| {
+        if path == main_path && !may_import_itself(path) { None } else { read(path).map(Ok) }
+    };
     let mut finder = ModuleFinder::new(&mut read);
     _ = finder.follow_imports(&OwnFile::main(main.to_owned()).ok()?);
     let modules = finder.modules.iter().map(|module| (module.path.as_str(), module.text.as_str()));
@@ -83,12 +85,9 @@ impl<'a> ModuleFinder<'a> {
             text += "from maelstrom import Body, Error, Node, Request\n";
         }
         let parsed = self.parse(&text);
-        let empty = || ModModule {
-            node_index: Default::default(),
-            range: Default::default(),
-            body: Default::default(),
-        };
-        let syntax = parsed.as_ref().map_or_else(|_| empty(), Clone::clone);
+        let empty =
+            ModModule { node_index: Default::default(), range: Default::default(), body: Default::default() };
+        let syntax = parsed.clone().unwrap_or(empty);
         self.modules.push(OwnFile { name: name.to_owned(), path, text, syntax });
         parsed.map(drop)
     }
@@ -137,11 +136,11 @@ fn imported_names(file: &OwnFile) -> Vec<String> {
             }
             Stmt::Assign(assign) if file.is_package() && assign.targets.iter().any(is_all) => {
                 any_over_expr(&assign.value, |expr| {
-                    let member = expr
-                        .as_string_literal_expr()
-                        .map(|literal| literal.value.to_str())
-                        .filter(|name| is_identifier(name));
-                    names.extend(member.map(|member| format!("{}.{member}", file.name)));
+                    if let Expr::StringLiteral(member) = expr
+                        && is_identifier(member.value.to_str())
+                    {
+                        names.push(format!("{}.{}", file.name, member.value.to_str()));
+                    }
                     false
                 });
             }

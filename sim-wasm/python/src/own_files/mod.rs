@@ -17,10 +17,10 @@ pub use discovery::join_imported_files;
 pub use namespace::without_namespaces;
 
 use crate::outline::assigned_names;
+use crate::scan::for_each_expression;
 use crate::source::{PythonScript, SourceText};
 use discovery::ModuleFinder;
 use protocol::{ProgramFile, split_files};
-use ruff_python_ast::helpers::any_over_body;
 use ruff_python_ast::{Expr, ModModule};
 use ruff_python_parser::parse_expression;
 use std::collections::BTreeSet;
@@ -151,10 +151,9 @@ impl OwnFiles {
         let imported: BTreeSet<&str> = statements.flat_map(scopes::imported_locals).collect();
         let mut names = BTreeSet::new();
         for file in &self.0 {
-            any_over_body(&file.syntax.body, |expr| {
+            for_each_expression(&file.syntax.body, |expr| {
                 let assigned = assigned_attribute(expr).filter(|(owner, _)| imported.contains(owner));
                 names.extend(assigned.map(|(_, name)| name.to_owned()));
-                false
             });
         }
         names

@@ -108,10 +108,10 @@ impl<'a> NamespaceEditor<'a> {
             return;
         }
         let has_value = self.certain.get(id).is_some_and(|from| *from <= name.start());
+        if has_value || !is_read {
+            return self.insert(name.start(), format!("{OBJECT}."));
+        }
         let owner = match self.is_in_pattern {
-            _ if has_value || !is_read => {
-                return self.insert(name.start(), format!("{OBJECT}."));
-            }
             // A pattern can't contain a call.
             true if is_own => format!("{OBJECT}."),
             true => format!("{IMPORTING}.builtins."),
@@ -232,13 +232,14 @@ impl<'a> Visitor<'a> for NamespaceEditor<'a> {
     fn visit_expr(&mut self, expr: &'a Expr) {
         match expr {
             Expr::Name(name) => self.qualify(name, name.ctx.is_load()),
-            Expr::Named(named) => {
-                let name = named.target.as_name_expr().filter(|name| self.is_own(&name.id));
-                let call = name.map(|name| format!("{IMPORTING}.assign({OBJECT},'{}',", name.id));
-                call.into_iter().for_each(|call| self.insert(named.start(), call));
-                self.visit_expr(&named.value);
-                name.into_iter().for_each(|_| self.insert(named.end(), ")".to_owned()));
-            }
+            Expr::Named(named) => match &*named.target {
+                Expr::Name(name) if self.is_own(&name.id) => {
+                    self.insert(named.start(), format!("{IMPORTING}.assign({OBJECT},'{}',", name.id));
+                    self.visit_expr(&named.value);
+                    self.insert(named.end(), ")".to_owned());
+                }
+                _ => self.visit_expr(&named.value),
+            },
             Expr::Lambda(lambda) => {
                 lambda.parameters.iter().for_each(|parameters| self.visit_parameters(parameters));
                 let mut bindings = ScopeBindings::default();

@@ -5,8 +5,8 @@ use super::discovery::statements;
 use super::{IMPORTING, OwnFile, OwnFiles, top_name, wildcards};
 use crate::api::{NODE, aliases::canonical_name, internal_name};
 use crate::rewrite::{TextEdit, apply, replace_import};
-use ruff_python_ast::helpers::any_over_body;
-use ruff_python_ast::{Alias, Stmt, StmtImport, StmtImportFrom};
+use crate::scan::for_each_expression;
+use ruff_python_ast::{Alias, Expr, Stmt, StmtImport, StmtImportFrom};
 use std::collections::BTreeSet;
 
 pub fn resolve(file: &OwnFile, files: &OwnFiles, replaced: &[String]) -> String {
@@ -65,12 +65,13 @@ fn resolve_import(import: &StmtImport, file: &OwnFile, files: &OwnFiles) -> Opti
 fn import_sim(local: &str, files: &OwnFiles) -> String {
     let mut names = BTreeSet::new();
     for file in &files.0 {
-        any_over_body(&file.syntax.body, |expr| {
-            let attribute = expr.as_attribute_expr();
-            let of_sim = attribute
-                .filter(|attribute| attribute.value.as_name_expr().is_some_and(|name| name.id == local));
-            names.extend(of_sim.map(|attribute| attribute.attr.to_string()).filter(|name| is_in_sim(name)));
-            false
+        for_each_expression(&file.syntax.body, |expr| {
+            if let Expr::Attribute(attribute) = expr
+                && attribute.value.as_name_expr().is_some_and(|name| name.id == local)
+                && is_in_sim(&attribute.attr)
+            {
+                names.insert(attribute.attr.to_string());
+            }
         });
     }
     let imports: String =

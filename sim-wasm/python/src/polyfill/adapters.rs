@@ -3,6 +3,7 @@
 //! The edits go by name alone. So each adapter checks what it gets, and returns a program's own values as they are.
 
 use super::Polyfiller;
+use crate::scan::has_word;
 use ruff_python_ast::{Expr, ExprAttribute, ExprCall};
 
 const DATE_METHODS: &str = "fromordinal fromtimestamp now timetuple today toordinal utcfromtimestamp utcnow";
@@ -10,10 +11,6 @@ const DATE_METHODS: &str = "fromordinal fromtimestamp now timetuple today toordi
 /// Functions of `hashlib`, `base64` and `binascii` that take bytes.
 const BYTE_FUNCTIONS: &str =
     "b64decode b64encode blake2b blake2s crc32 hexlify md5 sha1 sha256 sha3_256 sha512 urlsafe_b64encode";
-
-fn is_listed(names: &str, name: &str) -> bool {
-    names.split(' ').any(|listed| listed == name)
-}
 
 impl Polyfiller<'_> {
     /// `timedelta(seconds=0.5)` becomes `dates.with_fractions(timedelta)(seconds=0.5)`.
@@ -26,7 +23,7 @@ impl Polyfiller<'_> {
         let adapter = match name {
             "timedelta" => "dates.with_fractions",
             "dumps" if call.arguments.find_keyword("default").is_some() => "encoding.with_default",
-            _ if self.facts.features.has_bytearrays && is_listed(BYTE_FUNCTIONS, name) => "buffers.accepting",
+            _ if self.facts.features.has_bytearrays && has_word(BYTE_FUNCTIONS, name) => "buffers.accepting",
             _ => return,
         };
         self.edits.wrap(&*call.func, adapter);
@@ -35,7 +32,7 @@ impl Polyfiller<'_> {
     /// `datetime.now` becomes `dates.extend(datetime).now`.
     pub(super) fn adapt_receiver(&mut self, attribute: &ExprAttribute, is_called: bool) {
         let (features, name) = (&self.facts.features, attribute.attr.as_str());
-        if features.has_dates && is_listed(DATE_METHODS, name) {
+        if features.has_dates && has_word(DATE_METHODS, name) {
             self.edits.wrap(&*attribute.value, "dates.extend");
         } else if features.has_bytearrays && is_called && matches!(name, "join" | "update") {
             self.edits.wrap(&*attribute.value, "buffers.extend");

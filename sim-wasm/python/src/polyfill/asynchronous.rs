@@ -11,7 +11,8 @@
 
 use super::Polyfiller;
 use super::event_loop::{TASKS, is_stdin};
-use super::files::{PREFIX, PolyfillFile};
+use super::files::PolyfillFile;
+use crate::scan::{line_before, line_breaks};
 use ruff_python_ast::{Comprehension, Expr, Stmt, StmtFor};
 use ruff_text_size::{Ranged, TextRange, TextSize};
 
@@ -34,16 +35,15 @@ impl Polyfiller<'_> {
             Stmt::For(block) if self.has_tasks() && is_stdin(&block.iter) => {
                 let indentation = self.end_inner_loop(block);
                 self.edits.prepend(block.start(), &format!("while True:\r{indentation}"));
-                self.edits.prepend(block.iter.start(), "[");
-                self.edits.append(block.iter.end(), ".readline()]");
+                self.edits.surround(&*block.iter, "[", ".readline()]");
             }
             Stmt::Expr(statement)
                 if self.has_tasks() && self.facts.file.is_none() && self.source.file.is_none() =>
             {
                 if let Some(name) = awaitable_call(&statement.value) {
                     let line = self.source.position(stmt.start().to_usize()).0;
-                    self.edits.prepend(statement.value.start(), &format!("{PREFIX}{TASKS}._discard("));
-                    self.edits.append(statement.value.end(), &format!(",'{name}',{line})"));
+                    let discard = format!("{TASKS}._discard");
+                    self.edits.wrap_with(&*statement.value, &discard, &format!("'{name}',{line}"));
                 }
             }
             _ => {}
@@ -65,8 +65,7 @@ impl Polyfiller<'_> {
             && let [Expr::Attribute(method)] = &*call.arguments.args
             && self.facts.features.imports_maelstrom()
         {
-            self.edits.prepend(method.start(), "_sim_py_stdlib_maelstrom._named(");
-            self.edits.append(method.end(), &format!(",'{}')", method.attr));
+            self.edits.wrap_with(method, "stdlib_maelstrom._named", &format!("'{}'", method.attr));
         }
     }
 
@@ -84,17 +83,18 @@ impl Polyfiller<'_> {
     /// Makes a `for` header a loop that only assigns its target, and returns the indentation of the body after it.
     fn end_inner_loop(&mut self, block: &StmtFor) -> String {
         let text = self.source.text;
-        let line_before =
-            |at: TextSize| text[..at.to_usize()].rsplit(['\n', '\r']).next().unwrap_or_default();
         let colon = TextRange::at(self.edits.token_after(&*block.iter), TextSize::of(':'));
         let body = block.body.first().map_or(colon.end(), Ranged::start);
         let gap = &text[TextRange::new(colon.end(), body)];
         let is_inline = gap.trim_start_matches([' ', '\t']).starts_with('\\') || !gap.contains(['\n', '\r']);
-        let indentation =
-            if is_inline { format!("{} ", line_before(block.start())) } else { line_before(body).to_owned() };
+        let indentation = if is_inline {
+            format!("{} ", line_before(text, block.start()))
+        } else {
+            line_before(text, body).to_owned()
+        };
         let end = format!(":break\r{indentation}else:continue");
         if is_inline {
-            let lines = "\n".repeat(gap.matches('\n').count());
+            let lines = line_breaks(gap);
             self.edits.replace(colon.cover_offset(body), &format!("{end}{lines}\r{indentation}"));
         } else {
             self.edits.replace(colon, &end);
@@ -110,8 +110,7 @@ impl Polyfiller<'_> {
     }
 
     fn take_one_item(&mut self, iterable: &Expr) {
-        self.edits.prepend(iterable.start(), "await _sim_steps.take(_sim_steps.is_started or (");
-        self.edits.append(iterable.end(), "))");
+        self.edits.surround(iterable, "await _sim_steps.take(_sim_steps.is_started or (", "))");
     }
 }
 

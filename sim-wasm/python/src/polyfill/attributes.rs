@@ -47,8 +47,7 @@ impl<'a> Polyfiller<'a> {
     pub(super) fn redirect_reading(&mut self, attribute: &ExprAttribute) {
         let (receiver, name) = (&*attribute.value, attribute.attr.as_str());
         if self.facts.features.objects.manages(name) && name != "__class__" && !self.is_module(receiver) {
-            self.edits.prepend(receiver.start(), &format!("{PREFIX}attributes.reading("));
-            self.edits.append(receiver.end(), &format!(",'{}')", self.mangled(name)));
+            self.edits.wrap_with(receiver, "attributes.reading", &format!("'{}'", self.mangled(name)));
         }
     }
 
@@ -86,11 +85,8 @@ impl<'a> Polyfiller<'a> {
             (0..targets.len()).map(|index| format!(";{PREFIX}attributes.commit(_sim_target{index})"));
         self.edits.append(stmt.end(), &commits.collect::<Vec<_>>().concat());
         for (index, target) in targets.iter().enumerate() {
-            self.edits.prepend(
-                target.value.start(),
-                &format!("(_sim_target{index}:={PREFIX}attributes.{function}("),
-            );
-            self.edits.append(target.value.end(), &format!(",'{}'))", self.mangled(&target.attr)));
+            let call = format!("(_sim_target{index}:={PREFIX}attributes.{function}(");
+            self.edits.surround(&*target.value, &call, &format!(",'{}'))", self.mangled(&target.attr)));
         }
     }
 

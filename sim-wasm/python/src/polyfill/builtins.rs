@@ -5,6 +5,7 @@ use super::Polyfiller;
 use super::kinds::ValueKind;
 use super::library::PREFIX;
 use super::object_features::ObjectFeature;
+use crate::scan::has_word;
 use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::{Arguments, Expr, Operator};
 use ruff_text_size::Ranged;
@@ -27,7 +28,7 @@ pub(super) fn may_make_float(expr: &Expr) -> bool {
     match expr {
         Expr::NumberLiteral(literal) => literal.value.is_float(),
         Expr::BinOp(operation) => operation.op == Operator::Div,
-        Expr::Name(name) => NAMES.split(' ').any(|source| name.id == source),
+        Expr::Name(name) => has_word(NAMES, &name.id),
         _ => false,
     }
 }
@@ -57,7 +58,7 @@ impl Polyfiller<'_> {
             && name.ctx.is_load()
             && self.scopes.is_top_level()
             && self.scopes.binds(&name.id)
-            && BUILTIN_NAMES.split(' ').any(|builtin| name.id == builtin)
+            && has_word(BUILTIN_NAMES, &name.id)
         {
             self.edits.replace(name.range, &format!("(lambda:{})()", name.id));
         }

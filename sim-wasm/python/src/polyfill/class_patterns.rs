@@ -42,11 +42,8 @@ impl Polyfiller<'_> {
             }
         }
         if !classes.is_empty() {
-            self.edits.prepend(
-                block.subject.start(),
-                &format!("({variable}:={PREFIX}instances.matcher({})((", classes.join(",")),
-            );
-            self.edits.append(block.subject.end(), "))).subject");
+            let matcher = format!("({variable}:={PREFIX}instances.matcher({})((", classes.join(","));
+            self.edits.surround(&*block.subject, &matcher, "))).subject");
         }
     }
 }

@@ -11,6 +11,7 @@ use super::Polyfiller;
 use super::library::PREFIX;
 use super::object_features::{ObjectFeature, last_name};
 use crate::bindings::ScopeBindings;
+use crate::scan::{line_breaks, words_of};
 use ruff_python_ast::visitor::Visitor;
 use ruff_python_ast::{Expr, ExprAttribute, ExprSubscript, Stmt, StmtClassDef};
 use ruff_text_size::{Ranged, TextRange};
@@ -43,8 +44,7 @@ pub fn assigned_members(stmt: &Stmt, text: &str) -> Vec<String> {
         _ => {}
     }
     let mut names: Vec<String> = ScopeBindings::of(std::slice::from_ref(stmt)).bound.into_iter().collect();
-    let words = || text[stmt.range()].split(|next: char| !next.is_alphanumeric() && next != '_');
-    names.sort_by_key(|name| words().position(|word| word == name));
+    names.sort_by_key(|name| words_of(&text[stmt.range()]).position(|word| word == name));
     names
 }
 
@@ -88,7 +88,7 @@ impl<'a> Polyfiller<'a> {
         let members: Vec<String> = members.map(|name| super::private_names::mangled(&name, class)).collect();
         let options = self.stand_in_builders()
             + if self.has(ObjectFeature::Namespaces) { ",records_fields=True" } else { "" };
-        let lines = "\n".repeat(text[header].matches('\n').count());
+        let lines = line_breaks(&text[header]);
         let indent = if class.decorator_list.is_empty() { "" } else { extra };
         let decorator = format!(
             "{indent}@{PREFIX}classes.define({},'{}'{options}{lines})",
@@ -112,8 +112,7 @@ impl<'a> Polyfiller<'a> {
                 if !generic.slice.is_literal_expr() || may_name_class(&generic.value) =>
             {
                 let arguments = TextRange::new(generic.value.end(), generic.end());
-                self.edits
-                    .replace(arguments, &"\n".repeat(self.source.text[arguments].matches('\n').count()));
+                self.edits.replace(arguments, &line_breaks(&self.source.text[arguments]));
                 self.visit_expr(&generic.value);
             }
             _ => self.visit_expr(base),
@@ -123,11 +122,8 @@ impl<'a> Polyfiller<'a> {
     /// Returns the further arguments of `classes.stand_in`.
     fn stand_in_builders(&self) -> String {
         let files = [(ObjectFeature::Exceptions, "exceptions"), (ObjectFeature::Containers, "containers")];
-        files
-            .iter()
-            .filter(|(feature, _)| self.has(*feature))
-            .map(|(_, file)| [",", PREFIX, file, ".build"].concat())
-            .collect()
+        let used = files.iter().filter(|(feature, _)| self.has(*feature));
+        used.map(|(_, file)| format!(",{PREFIX}{file}.build")).collect()
     }
 
     /// Rewrites `super().name` and `dict.__init__`, and returns whether the attribute was one of them.
@@ -151,7 +147,7 @@ impl<'a> Polyfiller<'a> {
             }
             _ => return false,
         };
-        let lines = "\n".repeat(text[attribute.range].matches('\n').count());
+        let lines = line_breaks(&text[attribute.range]);
         self.edits.replace(attribute.range, &format!("{PREFIX}classes.super_({arguments},'{name}'{lines})"));
         true
     }

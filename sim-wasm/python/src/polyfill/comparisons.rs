@@ -5,7 +5,7 @@ use super::Polyfiller;
 use super::kinds::ValueKind;
 use super::library::PREFIX;
 use ruff_python_ast::{CmpOp, Expr, ExprCall, ExprCompare};
-use ruff_text_size::{Ranged, TextRange, TextSize};
+use ruff_text_size::{TextRange, TextSize};
 
 const BISECTIONS: [&str; 6] =
     ["bisect", "bisect_left", "bisect_right", "insort", "insort_left", "insort_right"];
@@ -23,8 +23,7 @@ impl Polyfiller<'_> {
             last if index + 1 == functions.len() => format!("{PREFIX}comparisons.{last}("),
             function => format!("{PREFIX}comparisons.link({PREFIX}comparisons.{function},"),
         };
-        self.edits.prepend(comparison.start(), &format!("({}", opening(0)));
-        self.edits.append(comparison.end(), "))");
+        self.edits.surround(comparison, &format!("({}", opening(0)), "))");
         for (index, (operator, left)) in comparison.ops.iter().zip(&comparison.operands).enumerate() {
             let range = TextRange::at(self.edits.token_after(left), TextSize::of(operator.as_str()));
             let link = format!(") and {}{PREFIX}comparisons.middle(),", opening(index));

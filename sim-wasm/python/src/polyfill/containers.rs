@@ -16,11 +16,9 @@ impl Polyfiller<'_> {
             Expr::Call(call) => {
                 let unpacked = call.arguments.keywords.iter().filter(|keyword| keyword.arg.is_none());
                 mappings.extend(unpacked.map(|keyword| &keyword.value));
-                let last = call
-                    .arguments
-                    .args
-                    .last()
-                    .filter(|last| !last.is_starred_expr() && !last.is_generator_expr());
+                let is_plain =
+                    |argument: &&Expr| !argument.is_starred_expr() && !argument.is_generator_expr();
+                let last = call.arguments.args.last().filter(is_plain);
                 match (last_name(&call.func), last) {
                     (Some("dict" | "defaultdict" | "Counter" | "update"), _) => mappings.extend(last),
                     (Some("dumps" | "join"), Some(value)) => self.edits.wrap(value, "containers.deep_data"),

@@ -3,7 +3,6 @@
 use super::Polyfiller;
 use super::kinds::ValueKind;
 use ruff_python_ast::{Expr, ExprCall, StmtAssert};
-use ruff_text_size::Ranged;
 
 impl Polyfiller<'_> {
     pub(super) fn show_arguments(&mut self, call: &ExprCall) {
@@ -23,8 +22,7 @@ impl Polyfiller<'_> {
     /// traceback, so they stay if the program can't read the message.
     pub(super) fn keep_assertion_message(&mut self, assertion: &StmtAssert) {
         if self.facts.features.reads_assertions {
-            self.edits.prepend(assertion.test.start(), "(not not (");
-            self.edits.append(assertion.test.end(), "))");
+            self.edits.surround(&*assertion.test, "(not not (", "))");
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::library::PREFIX;
 use crate::rewrite::TextEdit;
+use crate::scan::line_before;
 use ruff_text_size::{Ranged, TextRange, TextSize};
 
 pub struct NestedEdits<'a> {
@@ -40,17 +41,22 @@ impl<'a> NestedEdits<'a> {
 
     /// Returns the text of the line up to this place.
     pub fn indentation(&self, at: TextSize) -> &'a str {
-        self.text[..at.to_usize()]
-            .rsplit(['\n', '\r'])
-            .next()
-            .unwrap_or_default()
-            .trim_start_matches('\u{FEFF}')
+        line_before(self.text, at).trim_start_matches('\u{FEFF}')
+    }
+
+    pub fn surround(&mut self, expr: impl Ranged, before: &str, after: &str) {
+        self.prepend(expr.start(), before);
+        self.append(expr.end(), after);
     }
 
     /// Passes an expression to a function of the library, such as `sets.extend`.
     pub fn wrap(&mut self, expr: impl Ranged, function: &str) {
-        self.prepend(expr.start(), &format!("{PREFIX}{function}("));
-        self.append(expr.end(), ")");
+        self.surround(expr, &format!("{PREFIX}{function}("), ")");
+    }
+
+    /// Works like [`Self::wrap`], and passes further arguments after the expression.
+    pub fn wrap_with(&mut self, expr: impl Ranged, function: &str, arguments: &str) {
+        self.surround(expr, &format!("{PREFIX}{function}("), &format!(",{arguments})"));
     }
 
     /// Replaces the operator that follows an operand with a comma.

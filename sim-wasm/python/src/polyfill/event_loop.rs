@@ -109,10 +109,8 @@ impl<'a> Visitor<'a> for EventLoopUses {
         match stmt {
             Stmt::Import(import) => import.names.iter().for_each(|alias| self.import("", alias)),
             Stmt::ImportFrom(import) => {
-                import
-                    .names
-                    .iter()
-                    .for_each(|alias| self.import(import.module.as_deref().unwrap_or("."), alias));
+                let module = import.module.as_deref().unwrap_or(".");
+                import.names.iter().for_each(|alias| self.import(module, alias));
             }
             _ => walk_stmt(self, stmt),
         }
@@ -122,11 +120,10 @@ impl<'a> Visitor<'a> for EventLoopUses {
         self.is_for_maelstrom |= expr.is_attribute_expr() && is_stdin(expr);
         self.has_tasks |= self.name_in_asyncio(expr).is_some_and(|name| !PLAIN_NAMES.contains(&name));
         if let Expr::Call(call) = expr {
-            let is_gather = self.name_in_asyncio(&call.func) == Some("gather")
-                || call
-                    .func
-                    .as_name_expr()
-                    .is_some_and(|called| self.gathers.iter().any(|name| called.id == *name));
+            let is_gather = match &*call.func {
+                Expr::Name(called) => self.gathers.iter().any(|name| called.id == *name),
+                other => self.name_in_asyncio(other) == Some("gather"),
+            };
             self.has_tasks |= is_gather && !call.arguments.keywords.is_empty();
         }
         walk_expr(self, expr);

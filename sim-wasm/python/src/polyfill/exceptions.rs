@@ -4,6 +4,7 @@
 use super::Polyfiller;
 use super::library::PREFIX;
 use super::object_features::{ObjectFeature, last_name};
+use crate::scan::has_word;
 use ruff_python_ast::{Arguments, ExceptHandlerExceptHandler, Expr, ExprCall, StmtRaise};
 use ruff_text_size::{Ranged, TextRange, TextSize};
 
@@ -17,18 +18,13 @@ const EXCEPTIONS: &str = "ArithmeticError AssertionError AttributeError BaseExce
 const CARRIER_MARK: &str = "<_sim_raised ";
 
 pub fn is_builtin_exception(name: &str) -> bool {
-    name.starts_with(char::is_uppercase) && EXCEPTIONS.split(' ').any(|exception| exception == name)
+    name.starts_with(char::is_uppercase) && has_word(EXCEPTIONS, name)
 }
 
 /// Returns whether the arguments are certainly something else than one text.
 pub fn needs_own_arguments(arguments: &Arguments) -> bool {
     match &*arguments.args {
-        [only] => {
-            only.is_number_literal_expr()
-                || only.is_starred_expr()
-                || only.is_tuple_expr()
-                || only.is_dict_expr()
-        }
+        [only] => matches!(only, Expr::NumberLiteral(_) | Expr::Starred(_) | Expr::Tuple(_) | Expr::Dict(_)),
         several => !several.is_empty(),
     }
 }
@@ -72,8 +68,7 @@ impl Polyfiller<'_> {
         let Some(kind) = handler.type_.as_deref().filter(|_| self.has(ObjectFeature::Exceptions)) else {
             return;
         };
-        self.edits.prepend(kind.start(), &format!("{PREFIX}exceptions.matching(("));
-        self.edits.append(kind.end(), "))");
+        self.edits.surround(kind, &format!("{PREFIX}exceptions.matching(("), "))");
         if let (Some(name), Some(first)) = (&handler.name, handler.body.first()) {
             self.edits.insert_statement(first.start(), &format!("{name}={PREFIX}exceptions.unwrap({name})"));
         }
@@ -95,8 +90,7 @@ impl Polyfiller<'_> {
         };
         let is_slice = |expr: &Expr| expr.is_slice_expr() || expr.is_starred_expr();
         if !is_slice(key) && !key.as_tuple_expr().is_some_and(|keys| keys.iter().any(is_slice)) {
-            self.edits.prepend(key.start(), &format!("{PREFIX}exceptions.key(("));
-            self.edits.append(key.end(), "))");
+            self.edits.surround(key, &format!("{PREFIX}exceptions.key(("), "))");
         }
     }
 }

@@ -7,6 +7,7 @@
 //! | `stdlib/functools/wrappers.py` | names that a module gains, or that replace the interpreter's own |
 //! | `stdlib/builtins/bytearray.py` | the same for built-in names |
 
+use crate::scan::words_of;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
@@ -50,10 +51,8 @@ impl PolyfillFile {
 
     /// Returns the files whose variables appear in a text.
     pub fn used_by(text: &str) -> Vec<Self> {
-        let words = text.split(PREFIX).skip(1);
-        let mut words: Vec<&str> = words
-            .filter_map(|rest| rest.split(|next: char| !next.is_alphanumeric() && next != '_').next())
-            .collect();
+        let mut words: Vec<&str> =
+            text.split(PREFIX).skip(1).filter_map(|rest| words_of(rest).next()).collect();
         words.sort_unstable();
         words.dedup();
         let find = |word: &&str| Self::all().find(|file| file.variable()[PREFIX.len()..] == **word);

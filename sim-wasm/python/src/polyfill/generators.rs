@@ -37,8 +37,7 @@ impl Polyfiller<'_> {
         if awaits || target.contains('\n') || any_over_expr(&outer.target, is_item_or_attribute) {
             return;
         }
-        self.edits.prepend(generator.elt.start(), "(");
-        self.edits.append(generator.elt.end(), stop);
+        self.edits.surround(&*generator.elt, "(", stop);
         if is_condition {
             self.redirect_condition(&generator.elt);
         }
@@ -47,8 +46,7 @@ impl Polyfiller<'_> {
         self.edits.append(after_items, &format!(" for {target} in _sim_search.pop() "));
         self.edits.wrap(&outer.iter, "search.start");
         for clause in inner {
-            self.edits.prepend(clause.iter.start(), &format!("{PREFIX}search.loop(_sim_search, "));
-            self.edits.append(clause.iter.end(), ")");
+            self.edits.surround(&clause.iter, &format!("{PREFIX}search.loop(_sim_search, "), ")");
         }
     }
 }

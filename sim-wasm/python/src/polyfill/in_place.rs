@@ -6,7 +6,7 @@ use super::kinds::ValueKind::{Container, Iterator, List, ListOfSet, Number, Set}
 use super::kinds::is_set_operator;
 use super::library::PREFIX;
 use ruff_python_ast::{Expr, Operator, StmtAugAssign};
-use ruff_text_size::{Ranged, TextRange, TextSize};
+use ruff_text_size::{TextRange, TextSize};
 
 /// Classes rarely define these operators, so the left side leaves them to the wrapper.
 const CARRIERS: [Operator; 4] = [Operator::RShift, Operator::LShift, Operator::FloorDiv, Operator::Pow];
@@ -63,17 +63,13 @@ impl Polyfiller<'_> {
         if is_rebound("type") || is_rebound("int") || self.is_in_class_body() {
             return self.wrap_right_side(assignment, "set_operand(");
         }
-        self.edits.prepend(assignment.value.start(), "_sim_operand if type(_sim_operand:=(");
-        self.edits.append(
-            assignment.value.end(),
-            &format!(")) is int else {PREFIX}in_place.set_operand(_sim_operand)"),
-        );
+        let choice = format!(")) is int else {PREFIX}in_place.set_operand(_sim_operand)");
+        self.edits.surround(&*assignment.value, "_sim_operand if type(_sim_operand:=(", &choice);
     }
 
     /// The right side may be a tuple without parentheses.
     fn wrap_right_side(&mut self, assignment: &StmtAugAssign, call: &str) {
-        self.edits.prepend(assignment.value.start(), &format!("{PREFIX}in_place.{call}("));
-        self.edits.append(assignment.value.end(), "))");
+        self.edits.surround(&*assignment.value, &format!("{PREFIX}in_place.{call}("), "))");
     }
 }
 

@@ -11,7 +11,8 @@
 use super::Polyfiller;
 use super::kinds::ValueKind;
 use super::library::PREFIX;
-use ruff_python_ast::{CmpOp, Expr, Stmt, StmtAssign, StmtClassDef};
+use crate::scan::methods_of;
+use ruff_python_ast::{CmpOp, Expr, StmtAssign, StmtClassDef};
 use ruff_text_size::Ranged;
 
 impl Polyfiller<'_> {
@@ -44,17 +45,15 @@ impl Polyfiller<'_> {
     }
 
     fn defer(&mut self, container: &Expr, method: &str) {
-        self.edits.prepend(container.start(), &format!("{PREFIX}items.defer("));
-        self.edits.append(container.end(), &format!(",'{method}')"));
+        self.edits.wrap_with(container, "items.defer", &format!("'{method}'"));
     }
 
     /// Gives `__iter__` to a class that has only `__getitem__`, unless it may inherit one.
     pub(super) fn iterate_by_index(&mut self, class: &StmtClassDef) {
         let text = self.source.text;
-        let mut methods = class.body.iter().filter_map(Stmt::as_function_def_stmt);
         let is_plain =
             |base: &Expr| matches!(text[base.range()].split('[').next(), Some("object" | "Generic" | "ABC"));
-        if let Some(method) = methods.find(|method| &method.name == "__getitem__")
+        if let Some(method) = methods_of(class).find(|method| &method.name == "__getitem__")
             && class.bases().iter().all(is_plain)
             && !text[class.range()].contains("__iter__")
         {

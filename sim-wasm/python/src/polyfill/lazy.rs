@@ -11,6 +11,7 @@ use super::Polyfiller;
 use super::kinds::ValueKind::{Endless, Iterator};
 use super::kinds::assignments;
 use super::library::PREFIX;
+use crate::scan::methods_of;
 use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::{Expr, ExprCall, Stmt, StmtClassDef};
 use ruff_text_size::Ranged;
@@ -27,11 +28,7 @@ impl Polyfiller<'_> {
 
     /// `__iter__` must not return a list.
     pub(super) fn return_iterator(&mut self, class: &StmtClassDef) {
-        let method = class
-            .body
-            .iter()
-            .filter_map(Stmt::as_function_def_stmt)
-            .find(|method| &method.name == "__iter__");
+        let method = methods_of(class).find(|method| &method.name == "__iter__");
         let result = method.and_then(|method| method.body.last()?.as_return_stmt()?.value.as_deref());
         if let Some(result) = result.filter(|result| self.kinds.kind(result) == Iterator) {
             self.edits.wrap(result, "lazy.iter_");
@@ -46,10 +43,8 @@ impl Polyfiller<'_> {
             Expr::Call(call) => self.redirect_search(call),
             Expr::Generator(_) if self.lazy.contains(&expr.range()) => {
                 let Some(source) = self.kinds.sources(expr).first() else { return };
-                self.edits.prepend(expr.start(), &format!("({PREFIX}lazy.generate(lambda _sim_source:("));
-                self.edits.append(expr.end(), ")))");
-                self.edits.prepend(source.start(), "_sim_source.take(lambda:(");
-                self.edits.append(source.end(), "))");
+                self.edits.surround(expr, &format!("({PREFIX}lazy.generate(lambda _sim_source:("), ")))");
+                self.edits.surround(source, "_sim_source.take(lambda:(", "))");
             }
             _ => {}
         }

@@ -5,6 +5,7 @@
 
 use super::Polyfiller;
 use super::library::PREFIX;
+use crate::scan::has_word;
 use ruff_python_ast::{Arguments, Expr, ExprAttribute, ExprCall};
 use ruff_text_size::Ranged;
 
@@ -59,7 +60,7 @@ pub fn owner_types(method: &str) -> impl Iterator<Item = &'static str> {
 }
 
 fn owners_in(table: &'static [(&str, &str)], method: &str) -> impl Iterator<Item = &'static str> {
-    let rows = table.iter().filter(move |(_, methods)| methods.split(' ').any(|name| name == method));
+    let rows = table.iter().filter(move |(_, methods)| has_word(methods, method));
     rows.flat_map(|(types, _)| types.split(' '))
 }
 
@@ -105,8 +106,7 @@ impl Polyfiller<'_> {
         if owners.is_empty() {
             return self.redirect_function_attribute(value, name);
         }
-        self.edits.prepend(value.start(), &format!("{PREFIX}methods.expose("));
-        self.edits.append(value.end(), &format!(",{})", self.method_description(name, owners)));
+        self.edits.wrap_with(value, "methods.expose", &self.method_description(name, owners));
     }
 
     fn method_description(&self, name: &str, owners: Vec<&str>) -> String {

@@ -42,12 +42,8 @@ impl<'a> Polyfiller<'a> {
                 None => Some(format!("{}={}", local_name(alias), file.variable())),
             }
         };
-        self.split_import(
-            import.range,
-            "import",
-            &import.names,
-            import.names.iter().map(replacement).collect(),
-        );
+        let replacements = import.names.iter().map(replacement).collect();
+        self.split_import(import.range, "import", &import.names, replacements);
     }
 
     pub(super) fn redirect_import_from(&mut self, import: &StmtImportFrom) {
@@ -60,10 +56,12 @@ impl<'a> Polyfiller<'a> {
             let is_big_random = module == "random"
                 && self.facts.may_have_big_integers
                 && matches!(name, "randint" | "randrange");
-            let source =
-                self.source_of(module, name).or_else(|| is_big_random.then(|| format!("{PREFIX}random")));
-            let source = source
-                .or_else(|| Some(PolyfillFile::of_module(module).filter(|_| name != "*")?.variable()))?;
+            let source = match self.source_of(module, name) {
+                Some(source) => source,
+                None if is_big_random => format!("{PREFIX}random"),
+                None if name == "*" => return None,
+                None => PolyfillFile::of_module(module)?.variable(),
+            };
             Some(format!("{local}={source}.{name}"))
         };
         let assignments: Vec<_> = import.names.iter().map(assignment).collect();

@@ -2,6 +2,7 @@
 //! exceptions uses none, and runs on the interpreter's own objects.
 
 use super::exceptions::{is_builtin_exception, needs_own_arguments};
+use crate::scan::methods_of;
 use ruff_python_ast::{
     Arguments, CmpOp, ExceptHandler, Expr, ExprAttribute, ExprCall, InterpolatedStringElement, Stmt,
     StmtClassDef, StmtFunctionDef,
@@ -149,12 +150,7 @@ impl ObjectFeatures {
                 self.add(ObjectFeature::Containers);
             }
         }
-        let methods: Vec<_> = class
-            .body
-            .iter()
-            .filter_map(Stmt::as_function_def_stmt)
-            .map(|method| method.name.as_str())
-            .collect();
+        let methods: Vec<_> = methods_of(class).map(|method| method.name.as_str()).collect();
         if methods.contains(&"keys") && methods.contains(&"__getitem__") {
             self.add(ObjectFeature::Containers);
         }
@@ -179,9 +175,9 @@ impl ObjectFeatures {
     fn search_method(&mut self, method: &StmtFunctionDef) {
         match method.name.as_str() {
             "__new__" => self.add(ObjectFeature::Construction),
-            "__exit__" | "__aexit__" => self
-                .exception_variables
-                .extend(method.parameters.iter().nth(1).map(|kind| kind.name().to_string())),
+            "__exit__" | "__aexit__" if let Some(kind) = method.parameters.iter().nth(1) => {
+                self.exception_variables.insert(kind.name().to_string());
+            }
             "__get__" => self.add(ObjectFeature::Descriptors),
             "__getattr__" | "__setattr__" | "__delattr__" => self.add(ObjectFeature::AttributeHooks),
             // The interpreter's own dataclass can't call the host from `__post_init__`.
@@ -203,9 +199,10 @@ impl ObjectFeatures {
                 "property" | "staticmethod" | "classmethod" | "issubclass" | "super" => {
                     self.add(ObjectFeature::Classes)
                 }
-                "delattr" => [ObjectFeature::AttributeHooks, ObjectFeature::Namespaces]
-                    .into_iter()
-                    .for_each(|feature| self.add(feature)),
+                "delattr" => {
+                    self.add(ObjectFeature::AttributeHooks);
+                    self.add(ObjectFeature::Namespaces);
+                }
                 _ => {}
             },
             Expr::Attribute(attribute) => self.search_attribute(attribute),

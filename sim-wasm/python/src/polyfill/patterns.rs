@@ -19,14 +19,10 @@ impl Polyfiller<'_> {
         if self.facts.file.is_some() || !FUNCTIONS.contains(&&*function.attr) {
             return;
         }
-        if let Some(pattern) =
-            call.arguments.args.first().filter(|first| module == Some("re") && !first.is_starred_expr())
-            && call
-                .arguments
-                .args
-                .iter()
-                .chain(call.arguments.keywords.iter().map(|keyword| &keyword.value))
-                .any(names_ascii_flag)
+        let keywords = call.arguments.keywords.iter().map(|keyword| &keyword.value);
+        if module == Some("re")
+            && let Some(pattern) = call.arguments.args.first().filter(|first| !first.is_starred_expr())
+            && call.arguments.args.iter().chain(keywords).any(names_ascii_flag)
         {
             self.edits.wrap(pattern, "patterns.ascii_only");
         }

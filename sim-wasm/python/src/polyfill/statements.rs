@@ -2,6 +2,7 @@
 
 use super::Polyfiller;
 use super::library::PREFIX;
+use crate::scan::line_breaks;
 use ruff_python_ast::visitor::Visitor;
 use ruff_python_ast::{Expr, StmtDelete, StmtTypeAlias};
 use ruff_text_size::{Ranged, TextRange, TextSize};
@@ -37,9 +38,9 @@ impl<'a> Polyfiller<'a> {
 
     /// CPython evaluates the right side only on request, so the alias stands for any type.
     pub(super) fn redirect_type_alias(&mut self, alias: &StmtTypeAlias) {
-        let (name, lines) =
-            (&self.source.text[alias.name.range()], self.source.text[alias.range].matches('\n').count());
-        let value = format!("{PREFIX}stdlib_typing_forms.TypeVar('{name}'{})", "\n".repeat(lines));
+        let name = &self.source.text[alias.name.range()];
+        let lines = line_breaks(&self.source.text[alias.range]);
+        let value = format!("{PREFIX}stdlib_typing_forms.TypeVar('{name}'{lines})");
         self.edits.replace(alias.range, &format!("{name}={value}"));
     }
 }

@@ -1,6 +1,6 @@
 //! Reads the classes of the preludes, for the tests that compare them with the manual.
 
-use ruff_python_ast::helpers::any_over_body;
+use crate::scan::for_each_expression;
 use ruff_python_ast::{Expr, Stmt};
 use std::collections::BTreeSet;
 
@@ -18,7 +18,7 @@ pub fn public_methods(prelude: &str, class: &str) -> BTreeSet<String> {
 /// Returns the public attributes that the methods of a class assign to `self`.
 pub fn public_fields(prelude: &str, class: &str) -> BTreeSet<String> {
     let mut fields = BTreeSet::new();
-    any_over_body(&class_body(prelude, class), |expr: &Expr| {
+    for_each_expression(&class_body(prelude, class), |expr: &Expr| {
         if let Expr::Attribute(field) = expr
             && field.ctx.is_store()
             && field.value.as_name_expr().is_some_and(|owner| owner.id == "self")
@@ -26,7 +26,6 @@ pub fn public_fields(prelude: &str, class: &str) -> BTreeSet<String> {
         {
             fields.insert(field.attr.to_string());
         }
-        false
     });
     fields
 }

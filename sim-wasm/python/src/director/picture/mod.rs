@@ -54,18 +54,12 @@ impl PictureFunction {
         let states: Vec<_> = changed.iter().filter_map(|process| self.state(world, *process)).collect();
         let updates = self.records.updates(world, |list| self.words.contains(list));
         let updates = updates.into_iter().map(|(list, index, fields)| {
-            let fields = fields.into_iter().map(|(name, value)| (MontyObject::string(name), value));
-            MontyObject::tuple([
-                MontyObject::string(list),
-                MontyObject::int(index as i64),
-                MontyObject::dict(fields),
-            ])
+            let fields =
+                MontyObject::dict(fields.into_iter().map(|(name, value)| (MontyObject::string(name), value)));
+            MontyObject::tuple([MontyObject::string(list), MontyObject::int(index as i64), fields])
         });
-        let news = MontyObject::tuple([
-            milliseconds(world.now()),
-            MontyObject::list(states),
-            MontyObject::list(updates),
-        ]);
+        let now = milliseconds(world.now());
+        let news = MontyObject::tuple([now, MontyObject::list(states), MontyObject::list(updates)]);
         let mut host = PictureHost { world: Some(world), ..PictureHost::default() };
         self.interpreter
             .resolve(call, HostResponse::Value(news), &mut host)
@@ -157,16 +151,6 @@ impl Host for PictureHost<'_> {
         HostResponse::none()
     }
 
-    fn wall_clock(&self) -> u64 {
-        0
-    }
-
-    fn monotonic_clock(&self) -> u64 {
-        0
-    }
-
-    fn print(&mut self, _line: String) {}
-
     fn admit_call(&mut self) -> bool {
         self.calls += 1;
         self.calls <= HOST_CALLS_MAX
@@ -182,7 +166,8 @@ fn plain_data(object: ObjectRef<'_>, depth: usize, budget: &mut usize) -> Value 
     let object = unwrapped(object);
     let text =
         |object: ObjectRef<'_>| object.as_str().map_or_else(|| show(object, TEXT_CHARS_MAX), str::to_owned);
-    let (count, mut inner) = (*budget, |item| plain_data(item, depth + 1, budget));
+    let count = *budget;
+    let mut inner = |item| plain_data(item, depth + 1, budget);
     match (object.type_name(), object.items()) {
         ("NoneType", _) => Value::Null,
         ("bool", _) => Value::Bool(object.as_bool().unwrap_or_default()),

@@ -1,6 +1,6 @@
 //! Finds the names that a picture function can read, so that nothing else is copied for it.
 
-use crate::debug::words_of;
+use crate::scan::words_of;
 use ruff_python_ast::Stmt;
 use ruff_text_size::Ranged;
 use std::collections::BTreeSet;

@@ -1,8 +1,8 @@
 //! Finds the statements about classes and exceptions whose result still differs from CPython's.
 
 use super::{Difference, SyntaxIndex, called_name};
-use crate::explain::names::has_word;
 use crate::polyfill::{ObjectFeatures, class_patterns, last_name};
+use crate::scan::{has_word, methods_of};
 use ruff_python_ast::{ExceptHandler, Expr, Stmt, StmtAssign, StmtClassDef, StmtMatch, StmtTry};
 use ruff_text_size::{Ranged, TextRange};
 
@@ -75,7 +75,7 @@ fn changed_fields(assignment: &StmtAssign, text: &str) -> Option<Found> {
 }
 
 fn ignored_methods(class: &StmtClassDef) -> impl Iterator<Item = Found> {
-    class.body.iter().filter_map(Stmt::as_function_def_stmt).filter_map(|method| {
+    methods_of(class).filter_map(|method| {
         let (_, difference) = IGNORED_METHODS.iter().find(|(names, _)| has_word(names, &method.name))?;
         Some((method.name.range, *difference))
     })

@@ -1,6 +1,7 @@
 //! Finds code that notices that generator expressions, `map`, `filter`, `zip`, `enumerate` and `reversed` are lists.
 
-use super::{Difference, ExpressionSite, called_name, leaves_loop, range_of};
+use super::{Difference, ExpressionSite, called_method, called_name, leaves_loop, range_of};
+use crate::scan::has_word;
 use ruff_python_ast::{CmpOp, Expr, Operator, Stmt, StmtAssign, UnaryOp};
 use ruff_text_size::{Ranged, TextRange};
 
@@ -29,23 +30,10 @@ const AWAITS: Difference = (
     "Write a list comprehension in square brackets.",
 );
 
-const RESIZING_METHODS: [&str; 13] = [
-    "add",
-    "append",
-    "appendleft",
-    "clear",
-    "discard",
-    "extend",
-    "insert",
-    "pop",
-    "popitem",
-    "popleft",
-    "remove",
-    "setdefault",
-    "update",
-];
+const RESIZING_METHODS: &str =
+    "add append appendleft clear discard extend insert pop popitem popleft remove setdefault update";
 
-const OUTPUT_FUNCTIONS: [&str; 6] = ["emit", "log", "print", "reply", "send", "write"];
+const OUTPUT_FUNCTIONS: &str = "emit log print reply send write";
 
 impl<'a> ExpressionSite<'a> {
     pub(super) fn eager_iterator(&self) -> Option<Difference> {
@@ -66,15 +54,12 @@ impl<'a> ExpressionSite<'a> {
     }
 
     fn awaits(&self) -> bool {
-        let Some(source) = self.kinds.sources(self.expr).first().filter(|_| self.expr.is_generator_expr())
-        else {
-            return false;
-        };
-        let is_async = |clause: &ruff_python_ast::Comprehension| clause.is_async;
-        self.expr.as_generator_expr().is_some_and(|generator| !generator.generators.iter().any(is_async))
-            && self
-                .expressions_in(self.expr.range())
-                .any(|part| part.is_await_expr() && !source.range().contains_range(part.range()))
+        let Expr::Generator(generator) = self.expr else { return false };
+        let Some(source) = self.kinds.sources(self.expr).first() else { return false };
+        let awaits_per_item =
+            |part: &Expr| part.is_await_expr() && !source.range().contains_range(part.range());
+        !generator.generators.iter().any(|clause| clause.is_async)
+            && self.expressions_in(self.expr.range()).any(awaits_per_item)
     }
 
     fn is_used_as_list(&self) -> bool {
@@ -117,10 +102,9 @@ impl<'a> ExpressionSite<'a> {
     fn is_second_pass(&self) -> bool {
         let Some(assignment) = self.assignment() else { return false };
         let mut outer = self.statements().filter(|stmt| !stmt.range().contains_range(assignment.range()));
-        let is_reassigned =
-            self.statements().next().and_then(Stmt::as_assign_stmt).is_some_and(|own| {
-                own.targets.iter().any(|target| self.text(target) == self.text(self.expr))
-            });
+        let own = self.statements().next().and_then(Stmt::as_assign_stmt);
+        let is_same = |target: &Expr| self.text(target) == self.text(self.expr);
+        let is_reassigned = own.is_some_and(|own| own.targets.iter().any(is_same));
         let repeats = outer.any(|stmt| match stmt {
             Stmt::For(block) => !block.iter.range().contains_range(self.expr.range()),
             Stmt::While(_) => true,
@@ -157,7 +141,7 @@ impl<'a> ExpressionSite<'a> {
         let is_source =
             move |items: &Expr| sources.iter().any(|source| self.text(viewed(source)) == self.text(items));
         let changes = self.expressions_in(range).filter(move |expr| match expr {
-            Expr::Attribute(method) => RESIZING_METHODS.contains(&&*method.attr) && is_source(&method.value),
+            Expr::Attribute(method) => has_word(RESIZING_METHODS, &method.attr) && is_source(&method.value),
             Expr::Subscript(item) => item.ctx.is_del() && is_source(&item.value),
             _ => false,
         });
@@ -201,15 +185,13 @@ impl<'a> ExpressionSite<'a> {
     fn has_effects(&self) -> bool {
         let origin = self.origin();
         let Some(source) = self.kinds.sources(origin).first() else { return false };
+        let first_argument = origin.as_call_expr().and_then(|call| call.arguments.args.first());
         let mut parts =
             self.expressions_in(origin.range()).filter(|part| !source.range().contains_range(part.range()));
         parts.any(|part| {
             let name = part.as_attribute_expr().map_or_else(|| self.text(part), |method| &method.attr);
             let mut own = self.file.functions.iter().filter(|function| &function.name == name);
-            let is_passed = origin
-                .as_call_expr()
-                .and_then(|call| call.arguments.args.first())
-                .is_some_and(|first| std::ptr::eq(first, part));
+            let is_passed = first_argument.is_some_and(|first| std::ptr::eq(first, part));
             (is_passed && is_effect(name))
                 || part.as_call_expr().is_some_and(|call| is_effect(called_name(call)))
                 || own.any(|function| self.changes_state(function.range()))
@@ -221,7 +203,7 @@ impl<'a> ExpressionSite<'a> {
         let is_shared = |owner: &Expr| self.kinds.place(owner).is_some_and(|place| !place.contains('@'));
         self.statements_in(function).any(|stmt| stmt.is_global_stmt() || stmt.is_nonlocal_stmt())
             || self.expressions_in(function).any(|expr| match expr {
-                Expr::Call(call) => OUTPUT_FUNCTIONS.contains(&called_name(call)),
+                Expr::Call(call) => has_word(OUTPUT_FUNCTIONS, called_name(call)),
                 Expr::Attribute(field) => {
                     field.ctx.is_store() || (is_effect(&field.attr) && is_shared(&field.value))
                 }
@@ -236,11 +218,11 @@ fn is_stored(expr: &Expr) -> bool {
 }
 
 fn is_effect(function: &str) -> bool {
-    RESIZING_METHODS.contains(&function) || OUTPUT_FUNCTIONS.contains(&function)
+    has_word(RESIZING_METHODS, function) || has_word(OUTPUT_FUNCTIONS, function)
 }
 
 /// Returns `d` for `d.items()`.
 fn viewed(source: &Expr) -> &Expr {
-    let call = source.as_call_expr().filter(|call| matches!(called_name(call), "items" | "keys" | "values"));
-    call.and_then(|call| call.func.as_attribute_expr()).map_or(source, |method| &method.value)
+    let view = called_method(source).filter(|method| matches!(&*method.attr, "items" | "keys" | "values"));
+    view.map_or(source, |method| &method.value)
 }

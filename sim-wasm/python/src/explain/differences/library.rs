@@ -1,8 +1,8 @@
 //! Finds code that depends on a difference in a module of the standard library.
 
 use super::{Difference, ExpressionSite, called_name};
-use crate::explain::names::has_word;
 use crate::polyfill::for_clauses;
+use crate::scan::has_word;
 use regex_syntax::hir::Look;
 use ruff_python_ast::{Expr, ExprAttribute, ExprCall, Stmt};
 
@@ -88,12 +88,9 @@ impl<'a> ExpressionSite<'a> {
     }
 
     fn lists_files(&self, call: &'a ExprCall) -> bool {
-        call.func.as_attribute_expr().is_some_and(|method| {
-            matches!(&*method.attr, "glob" | "rglob" | "walk")
-                && self
-                    .names
-                    .holds(&method.value, |path| self.is_call_of(path, "pathlib.Path pathlib.Path.cwd"))
-        })
+        let Expr::Attribute(method) = &*call.func else { return false };
+        let is_path = |value: &Expr| self.is_call_of(value, "pathlib.Path pathlib.Path.cwd");
+        matches!(&*method.attr, "glob" | "rglob" | "walk") && self.names.holds(&method.value, is_path)
     }
 
     fn misses_empty_match(&self, call: &'a ExprCall) -> bool {
@@ -102,14 +99,7 @@ impl<'a> ExpressionSite<'a> {
         let replacement = arguments.first().and_then(Expr::as_string_literal_expr);
         let only_deletes =
             called_name(call) == "sub" && replacement.is_some_and(|text| text.value.is_empty());
-        let parsed = literal.and_then(|literal| regex_syntax::parse(literal.value.to_str()).ok());
-        !only_deletes
-            && parsed.is_some_and(|parsed| {
-                let facts = parsed.properties();
-                facts.minimum_len() == Some(0)
-                    && facts.maximum_len() != Some(0)
-                    && !facts.look_set_prefix().contains(Look::Start)
-            })
+        !only_deletes && literal.is_some_and(|literal| may_match_nothing(literal.value.to_str()))
     }
 
     /// Returns the pattern and the other arguments of a call that finds all matches.
@@ -158,4 +148,13 @@ impl<'a> ExpressionSite<'a> {
         };
         is_read && !self.names.imports("__future__.annotations")
     }
+}
+
+/// Returns whether a pattern matches both empty and other text, at any position. An invalid pattern gets no note.
+fn may_match_nothing(pattern: &str) -> bool {
+    let Ok(parsed) = regex_syntax::parse(pattern) else { return false };
+    let facts = parsed.properties();
+    facts.minimum_len() == Some(0)
+        && facts.maximum_len() != Some(0)
+        && !facts.look_set_prefix().contains(Look::Start)
 }

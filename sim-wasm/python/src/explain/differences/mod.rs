@@ -15,7 +15,7 @@ use super::index::SyntaxIndex;
 use crate::polyfill::{FileKinds, ObjectFeatures, ValueKind};
 use crate::source::SourceText;
 use names::FileNames;
-use ruff_python_ast::{Expr, ExprCall, Stmt, StmtClassDef};
+use ruff_python_ast::{Expr, ExprAttribute, ExprCall, Stmt, StmtClassDef};
 use ruff_text_size::{Ranged, TextRange};
 use trace::{Diagnostic, Origin, Severity};
 
@@ -171,6 +171,11 @@ fn called_name(call: &ExprCall) -> &str {
         Expr::Attribute(attribute) => &attribute.attr,
         _ => "",
     }
+}
+
+/// Returns `a.f` for `a.f(...)`.
+fn called_method(expr: &Expr) -> Option<&ExprAttribute> {
+    expr.as_call_expr()?.func.as_attribute_expr()
 }
 
 fn range_of(body: &[Stmt]) -> TextRange {

@@ -37,9 +37,7 @@ impl<'a> FileNames<'a> {
                 Stmt::For(block) if kinds.kind(&block.iter) == ValueKind::Set && !is_in_loop => {
                     loop_over_set = block.range
                 }
-                Stmt::Expr(line) => {
-                    line.value.as_call_expr().into_iter().for_each(|call| names.add_call(call, is_in_loop))
-                }
+                Stmt::Expr(line) if let Expr::Call(call) = &*line.value => names.add_call(call, is_in_loop),
                 _ => names.add_bindings(stmt),
             }
         }
@@ -58,49 +56,37 @@ impl<'a> FileNames<'a> {
 
     fn add_bindings(&mut self, stmt: &'a Stmt) {
         let kinds = self.kinds;
-        for (place, value) in
-            assignments(stmt).into_iter().filter_map(|(target, value)| Some((kinds.place(target)?, value)))
-        {
-            self.values
-                .entry(place)
-                .or_default()
-                .extend(Some(value).filter(|value| !value.is_none_literal_expr()));
+        for (target, value) in assignments(stmt) {
+            if let Some(place) = kinds.place(target)
+                && !value.is_none_literal_expr()
+            {
+                self.values.entry(place).or_default().push(value);
+            }
         }
         match stmt {
             Stmt::ClassDef(class) => self.classes.extend([(class.name.as_str(), class)]),
             Stmt::Delete(delete) => {
-                for place in delete
-                    .targets
-                    .iter()
-                    .filter(|target| target.is_name_expr())
-                    .filter_map(|name| kinds.place(name))
-                {
+                let variables = delete.targets.iter().filter(|target| target.is_name_expr());
+                for place in variables.filter_map(|variable| kinds.place(variable)) {
                     self.deletions.entry(place).or_default().push(delete.range);
                 }
             }
-            _ => self.add_imports(stmt),
-        }
-    }
-
-    fn add_imports(&mut self, stmt: &'a Stmt) {
-        match stmt {
             Stmt::Import(import) => {
-                self.imports.extend(import.names.iter().map(|alias| {
+                for alias in &import.names {
+                    let package = alias.name.split('.').next().unwrap_or_default();
                     match &alias.asname {
-                        Some(local) => (local.as_str(), alias.name.to_string()),
-                        None => alias
-                            .name
-                            .split('.')
-                            .next()
-                            .map(|first| (first, first.to_owned()))
-                            .unwrap_or_default(),
-                    }
-                }))
+                        Some(local) => self.imports.insert(local.as_str(), alias.name.to_string()),
+                        None => self.imports.insert(package, package.to_owned()),
+                    };
+                }
             }
-            Stmt::ImportFrom(import) => self.imports.extend(import.names.iter().map(|alias| {
+            Stmt::ImportFrom(import) => {
                 let module = import.module.as_deref().unwrap_or_default();
-                (alias.asname.as_ref().unwrap_or(&alias.name).as_str(), format!("{module}.{}", alias.name))
-            })),
+                for alias in &import.names {
+                    let local = alias.asname.as_ref().unwrap_or(&alias.name);
+                    self.imports.insert(local.as_str(), format!("{module}.{}", alias.name));
+                }
+            }
             _ => {}
         }
     }

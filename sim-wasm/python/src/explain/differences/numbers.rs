@@ -1,9 +1,9 @@
 //! Finds code that depends on the last digit of a float, on the type of a key, on `nan`, or on the hash of a number.
 
 use super::{Difference, ExpressionSite, called_name};
-use crate::explain::names::has_word;
 use crate::polyfill::ValueKind;
-use ruff_python_ast::{CmpOp, Expr, ExprCall, Number, Operator};
+use crate::scan::has_word;
+use ruff_python_ast::{CmpOp, Expr, ExprCall, ExprSubscript, Number, Operator};
 use ruff_text_size::Ranged;
 
 const INEXACT: Difference = (
@@ -57,15 +57,21 @@ impl<'a> ExpressionSite<'a> {
         match value {
             Expr::BinOp(operation) if operation.op == Operator::FloorDiv => false,
             Expr::BinOp(operation) => {
-                (operation.op == Operator::Pow && float(&operation.right).is_some_and(|power| power.fract() != 0.0))
+                let is_root = operation.op == Operator::Pow
+                    && float(&operation.right).is_some_and(|power| power.fract() != 0.0);
+                is_root
                     || self.is_inexact(&operation.left, follows_variables)
                     || self.is_inexact(&operation.right, follows_variables)
             }
             Expr::UnaryOp(operation) => self.is_inexact(&operation.operand, follows_variables),
-            Expr::Call(_) => self.names.path(value).is_some_and(|path| {
-                matches!(path.split_once('.'), Some(("math" | "random", name)) if has_word(INEXACT_FUNCTIONS, name))
-            }),
-            _ => follows_variables && self.names.only_value(value).is_some_and(|value| self.is_inexact(value, false)),
+            Expr::Call(_) => match self.names.path(value).as_deref().and_then(|path| path.split_once('.')) {
+                Some(("math" | "random", name)) => has_word(INEXACT_FUNCTIONS, name),
+                _ => false,
+            },
+            _ => {
+                follows_variables
+                    && self.names.only_value(value).is_some_and(|value| self.is_inexact(value, false))
+            }
         }
     }
 
@@ -82,15 +88,15 @@ impl<'a> ExpressionSite<'a> {
         };
         let has_whole_keys =
             |dict: &Expr| dict.as_dict_expr().is_some_and(|dict| dict.iter_keys().flatten().any(is_whole));
+        let stores_whole_key = |other: &ExprSubscript| {
+            other.ctx.is_store()
+                && is_whole(&other.slice)
+                && self.kinds.place(&other.value) == self.kinds.place(&item.value)
+        };
         let mut others = self.file.expressions.iter().filter_map(|other| other.as_subscript_expr());
         self.names.holds(&item.slice, is_other_type)
             && self.kinds.kind(&item.value) == ValueKind::Container
-            && (self.names.starts_as(&item.value, has_whole_keys)
-                || others.any(|other| {
-                    other.ctx.is_store()
-                        && is_whole(&other.slice)
-                        && self.kinds.place(&other.value) == self.kinds.place(&item.value)
-                }))
+            && (self.names.starts_as(&item.value, has_whole_keys) || others.any(stores_whole_key))
     }
 
     fn is_searched(&self) -> bool {

@@ -2,6 +2,7 @@
 
 use super::{Difference, ExpressionSite, called_name};
 use crate::polyfill::{ValueKind, last_name};
+use crate::scan::{methods_of, words_of};
 use ruff_python_ast::{CmpOp, ExceptHandler, Expr, ExprAttribute, ExprCall, ExprName, Stmt, StmtClassDef};
 use ruff_text_size::{Ranged, TextRange};
 
@@ -76,7 +77,7 @@ impl<'a> ExpressionSite<'a> {
     /// A property or a field of the same name could be meant instead, and a class gives the plain function.
     fn is_method(&self, attribute: &ExprAttribute) -> bool {
         let classes = self.file.statements.iter().filter_map(|stmt| stmt.as_class_def_stmt());
-        let mut methods = classes.flat_map(|class| &class.body).filter_map(Stmt::as_function_def_stmt);
+        let mut methods = classes.flat_map(methods_of);
         let is_field = |expr: &&Expr| {
             expr.as_attribute_expr()
                 .is_some_and(|other| other.ctx.is_store() && other.attr.id == attribute.attr.id)
@@ -107,10 +108,7 @@ impl<'a> ExpressionSite<'a> {
         class.body.iter().any(|member| match member {
             Stmt::FunctionDef(method) => &method.name == field || &method.name == "__setattr__",
             Stmt::Expr(_) => false,
-            _ => self
-                .text(member)
-                .split(|next: char| !next.is_alphanumeric() && next != '_')
-                .any(|word| word == field),
+            _ => words_of(self.text(member)).any(|word| word == field),
         })
     }
 
@@ -119,21 +117,16 @@ impl<'a> ExpressionSite<'a> {
         let Some(deletion) = self.names.deletion_before(self.expr) else { return false };
         let between = TextRange::new(deletion.end(), self.expr.start());
         let name = self.text(self.expr);
-        let is_bound_again = self
-            .expressions_in(between)
-            .any(|other| other.as_name_expr().is_some_and(|other| other.id == name && other.ctx.is_store()))
+        let assigns =
+            |other: &Expr| matches!(other, Expr::Name(other) if other.id == name && other.ctx.is_store());
+        let is_bound_again = self.expressions_in(between).any(assigns)
             || self.statements_in(between).any(|stmt| stmt.is_function_def_stmt() || stmt.is_import_stmt());
-        let has_both = |body: &[Stmt]| {
-            let index =
-                body.iter().position(|stmt| stmt.is_delete_stmt() && stmt.range().contains_range(deletion));
-            index.is_some_and(|index| {
-                body[index..].iter().any(|stmt| {
-                    stmt.range().contains_range(self.expr.range())
-                        && !stmt.is_function_def_stmt()
-                        && !stmt.is_class_def_stmt()
-                })
-            })
+        let is_deletion = |stmt: &Stmt| stmt.is_delete_stmt() && stmt.range().contains_range(deletion);
+        let runs_this = |stmt: &Stmt| {
+            stmt.range().contains_range(self.expr.range())
+                && !matches!(stmt, Stmt::FunctionDef(_) | Stmt::ClassDef(_))
         };
+        let has_both = |body: &[Stmt]| body.iter().skip_while(|stmt| !is_deletion(stmt)).any(runs_this);
         let expects_error = |ExceptHandler::ExceptHandler(clause): &ExceptHandler| {
             matches!(clause.type_.as_deref().and_then(last_name), Some("NameError" | "UnboundLocalError"))
         };
@@ -187,12 +180,14 @@ impl<'a> ExpressionSite<'a> {
 
     fn is_tested_traceback(&self, name: &ExprName) -> bool {
         let exits = self.file.functions.iter().filter(|function| &function.name == "__exit__");
-        let mut around = exits.filter(|function| function.range().contains_range(name.range()));
-        around
-            .any(|exit| exit.parameters.iter().nth(3).is_some_and(|traceback| traceback.name().id == name.id))
-            && match self.ancestor(0) {
-                Some(parent) => parent.is_compare_expr() || parent.is_unary_op_expr(),
-                None => self.statements().next().is_some_and(Stmt::is_if_stmt),
-            }
+        let around = exits.filter(|function| function.range().contains_range(name.range()));
+        let mut tracebacks = around.filter_map(|exit| exit.parameters.iter().nth(3));
+        if !tracebacks.any(|traceback| traceback.name().id == name.id) {
+            return false;
+        }
+        match self.ancestor(0) {
+            Some(parent) => parent.is_compare_expr() || parent.is_unary_op_expr(),
+            None => self.statements().next().is_some_and(Stmt::is_if_stmt),
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! Finds code whose result depends on the order of a set. A plain loop over a set usually doesn't.
 
-use super::{Difference, ExpressionSite, called_name, leaves_loop, range_of};
+use super::{Difference, ExpressionSite, called_method, called_name, leaves_loop, range_of};
 use crate::polyfill::ValueKind;
 use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::{CmpOp, Expr, Operator, Stmt};
@@ -32,9 +32,8 @@ impl<'a> ExpressionSite<'a> {
     /// Recognizes a list that a loop over a set fills, unless the program sorts or shuffles it.
     fn is_list_from_set(&self) -> bool {
         let is_filtered = |value: &Expr| {
-            value
-                .as_list_comp_expr()
-                .is_some_and(|list| matches!(&*list.generators, [only] if self.has_order_of_set(&only.iter)))
+            let Expr::ListComp(list) = value else { return false };
+            matches!(&*list.generators, [only] if self.has_order_of_set(&only.iter))
         };
         // `[x for x in names if x == wanted][0]` has only one candidate.
         let is_search = |value: &Expr| self.text(value).contains("==");
@@ -67,24 +66,17 @@ impl<'a> ExpressionSite<'a> {
 
     /// Recognizes a loop that builds text or a hash from the items, or that stops after a number of them.
     fn is_folded(&self) -> bool {
-        let Some(body) = self.ancestor(0).is_none().then(|| self.loop_body()).flatten() else { return false };
+        let Some(body) = self.loop_body().filter(|_| self.ancestors.is_empty()) else { return false };
         let is_hash = |value: &Expr| self.names.path(value).is_some_and(|path| path.starts_with("hashlib."));
         self.statements_in(range_of(body)).any(|stmt| match stmt {
             Stmt::AugAssign(sum) => {
                 sum.op == Operator::Add && self.names.starts_as(&sum.target, Expr::is_string_literal_expr)
             }
-            Stmt::Expr(line) => {
-                line.value.as_call_expr().and_then(|call| call.func.as_attribute_expr()).is_some_and(
-                    |method| &method.attr == "update" && self.names.holds(&method.value, is_hash),
-                )
+            Stmt::Expr(line) if let Some(method) = called_method(&line.value) => {
+                &method.attr == "update" && self.names.holds(&method.value, is_hash)
             }
             Stmt::If(block) => {
-                let counted =
-                    block.test.as_compare_expr().and_then(|test| test.operands.first()?.as_call_expr());
-                let is_count = counted
-                    .filter(|call| called_name(call) == "len")
-                    .and_then(|call| call.arguments.args.first());
-                is_count.is_some_and(|items| self.names.is_filled_from_set(items))
+                counted_items(&block.test).is_some_and(|items| self.names.is_filled_from_set(items))
                     && block.body.last().is_some_and(Stmt::is_break_stmt)
             }
             _ => false,
@@ -135,10 +127,8 @@ impl<'a> ExpressionSite<'a> {
 
     fn is_joined(&self) -> bool {
         let is_join = |level| {
-            self.ancestor(level).and_then(Expr::as_call_expr).is_some_and(|call| {
-                call.func.as_attribute_expr().is_some_and(|method| method.value.is_string_literal_expr())
-                    && called_name(call) == "join"
-            })
+            let method = self.ancestor(level).and_then(called_method);
+            method.is_some_and(|method| method.value.is_string_literal_expr() && &method.attr == "join")
         };
         let is_source = self.ancestor(0).and_then(|parent| self.kinds.sources(parent).first());
         let is_written = matches!(self.function(0), Some("repr" | "str"));
@@ -156,14 +146,19 @@ impl<'a> ExpressionSite<'a> {
     }
 }
 
+/// Returns `items` for `len(items) == 3`.
+fn counted_items(test: &Expr) -> Option<&Expr> {
+    let call = test.as_compare_expr()?.operands.first()?.as_call_expr()?;
+    call.arguments.args.first().filter(|_| called_name(call) == "len")
+}
+
 /// Accepts `0`, `-1`, `:3` and `number % size`. Another index may be random, or visit every item.
 fn is_fixed_position(index: &Expr) -> bool {
     match index {
         Expr::NumberLiteral(_) | Expr::UnaryOp(_) => true,
         Expr::Slice(slice) => {
-            let bounds = [&slice.lower, &slice.upper];
             // `i:i + size` cuts all items into batches.
-            bounds.iter().flat_map(|bound| bound.iter()).count() == 1
+            slice.lower.is_some() != slice.upper.is_some()
         }
         Expr::BinOp(operation) => {
             let is_random = |part: &Expr| part.as_name_expr().is_some_and(|name| name.id.starts_with("rand"));

@@ -1,7 +1,8 @@
 //! Finds code that uses the text of a value, where that text differs from CPython's. Logging it doesn't count.
 
-use super::{Difference, ExpressionSite, called_name};
+use super::{Difference, ExpressionSite, called_method, called_name};
 use crate::polyfill::{ObjectFeature, ValueKind, last_name};
+use crate::scan::methods_of;
 use ruff_python_ast::{ExceptHandler, Expr, Number, Operator, Stmt, StmtClassDef, StmtTry};
 use ruff_text_size::Ranged;
 
@@ -61,10 +62,10 @@ impl<'a> ExpressionSite<'a> {
 
     fn has_default_text(&self) -> bool {
         let has_own_text = |class: &StmtClassDef| {
-            let mut methods = class.body.iter().filter_map(Stmt::as_function_def_stmt);
             !class.bases().iter().all(|base| last_name(base) == Some("object"))
                 || !class.decorator_list.is_empty()
-                || methods.any(|method| matches!(&*method.name, "__format__" | "__repr__" | "__str__"))
+                || methods_of(class)
+                    .any(|method| matches!(&*method.name, "__format__" | "__repr__" | "__str__"))
         };
         let instance = match self.expr {
             Expr::Call(call) if self.kinds.standard_function(call) == Some("type") => {
@@ -82,8 +83,7 @@ impl<'a> ExpressionSite<'a> {
     fn is_ordered_view(&self, value: &'a Expr) -> bool {
         let is_ordered =
             |dict: &Expr| self.names.path(dict).is_some_and(|path| path == "collections.OrderedDict");
-        let method = value.as_call_expr().and_then(|call| call.func.as_attribute_expr());
-        method.is_some_and(|method| {
+        called_method(value).is_some_and(|method| {
             matches!(&*method.attr, "items" | "keys" | "values")
                 && self.names.holds(&method.value, is_ordered)
         })

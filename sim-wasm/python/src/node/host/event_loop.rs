@@ -40,9 +40,8 @@ impl NodeHost<'_> {
             let position = self.state.ready.iter().position(|(ready, _)| *ready == call);
             let resolved = position.and_then(|position| self.state.ready.remove(position));
             self.abandon(call);
-            self.state
-                .ready
-                .push_front(resolved.unwrap_or((call, HostResponse::Value(MontyObject::ellipsis()))));
+            let interrupted = (call, HostResponse::Value(MontyObject::ellipsis()));
+            self.state.ready.push_front(resolved.unwrap_or(interrupted));
         }
         HostResponse::Pending
     }
@@ -50,12 +49,14 @@ impl NodeHost<'_> {
     /// Stops waiting for the result of a call. CPU work and a sync go on without their caller.
     fn abandon(&mut self, call: u32) {
         let state = &mut self.state;
-        let mut tokens: Vec<u64> = state
-            .pending_rpcs
-            .extract_if(.., |_, (waiter, _)| *waiter == call)
-            .map(|(_, (_, token))| token)
-            .collect();
-        let is_timer = |purpose: &TimerPurpose| matches!(purpose, TimerPurpose::Wake { call: waiter } | TimerPurpose::MailboxTimeout { call: waiter, .. } if *waiter == call);
+        let rpcs = state.pending_rpcs.extract_if(.., |_, (waiter, _)| *waiter == call);
+        let mut tokens: Vec<u64> = rpcs.map(|(_, (_, token))| token).collect();
+        let is_timer = |purpose: &TimerPurpose| match purpose {
+            TimerPurpose::Wake { call: waiter } | TimerPurpose::MailboxTimeout { call: waiter, .. } => {
+                *waiter == call
+            }
+            _ => false,
+        };
         tokens.extend(state.timers.iter().filter(|(_, purpose)| is_timer(purpose)).map(|(token, _)| *token));
         state.timers.retain(
             |_, purpose| !matches!(purpose, TimerPurpose::Synced { call: waiter, .. } if *waiter == call),
@@ -67,7 +68,9 @@ impl NodeHost<'_> {
         });
         let mut connecting = None;
         state.socket_waiters.retain(|handle, waiters| {
-            connecting = connecting.or(waiters.contains(&(call, SocketInterest::Opened)).then_some(*handle));
+            if waiters.contains(&(call, SocketInterest::Opened)) {
+                connecting.get_or_insert(*handle);
+            }
             waiters.retain(|(waiter, _)| *waiter != call);
             !waiters.is_empty()
         });

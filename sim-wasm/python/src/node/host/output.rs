@@ -2,6 +2,7 @@
 
 use super::NodeHost;
 use crate::arguments::Arguments;
+use crate::explain::plain_diagnostic;
 use crate::interpreter::{HostResponse, HostResult};
 use crate::node::state::{HandlerFailure, SourceLine};
 use crate::values::{self, describe_value, from_python, view_from_python};
@@ -174,16 +175,7 @@ impl NodeHost<'_> {
 }
 
 fn program_diagnostic(severity: Severity, message: String, advice: Option<String>) -> Box<Diagnostic> {
-    Box::new(Diagnostic {
-        severity,
-        origin: Origin::Program,
-        process: None,
-        event: None,
-        message,
-        advice,
-        frames: Vec::new(),
-        count: 1,
-    })
+    Box::new(plain_diagnostic(severity, Origin::Program, message, advice))
 }
 
 /// Reads a line number and an optional file name, starting at argument `first`.

@@ -191,11 +191,8 @@ impl FileKinds {
             return;
         }
         let assigned = value.map(|value| self.kind(value)).filter(|kind| *kind != ValueKind::Unknown);
-        self.assign_to(
-            target,
-            "",
-            assigned.unwrap_or_else(|| annotation.map_or(ValueKind::Unknown, kind_of_type)),
-        );
+        let declared = annotation.map_or(ValueKind::Unknown, kind_of_type);
+        self.assign_to(target, "", assigned.unwrap_or(declared));
         if value.is_some_and(|value| self.is_dict_of_sets(value)) {
             self.assign_to(target, "[]", ValueKind::Set);
         }
@@ -212,12 +209,8 @@ impl FileKinds {
     }
 
     fn visit_effects(&mut self, call: &ExprCall) {
-        let method = call.func.as_attribute_expr();
-        match (
-            self.standard_function(call),
-            method.map(|method| (&*method.attr, &*method.value)),
-            &*call.arguments.args,
-        ) {
+        let method = call.func.as_attribute_expr().map(|method| (&*method.attr, &*method.value));
+        match (self.standard_function(call), method, &*call.arguments.args) {
             (Some("next"), _, [iterator, ..]) if !iterator.is_call_expr() => {
                 self.program.stepped.extend(self.place(iterator).map(str::to_owned));
             }
@@ -236,10 +229,8 @@ impl FileKinds {
         self.scopes.push((names, Some(id)));
         for parameter in parameters.into_iter().flatten() {
             let annotation = parameter.annotation().filter(|_| !parameter.is_variadic());
-            self.assign(
-                self.place_of_name(parameter.name()),
-                annotation.map_or(ValueKind::Unknown, kind_of_type),
-            );
+            let kind = annotation.map_or(ValueKind::Unknown, kind_of_type);
+            self.assign(self.place_of_name(parameter.name()), kind);
         }
     }
 
@@ -248,16 +239,11 @@ impl FileKinds {
         // Calling a coroutine function doesn't give its result.
         self.results.push(format!("{place}(){}", if function.is_async { "!" } else { "" }));
         // A decorator may turn a method into a property.
-        self.assign(
-            place.clone(),
-            if place.starts_with('.') { ValueKind::Unknown } else { ValueKind::Function },
-        );
+        let kind = if place.starts_with('.') { ValueKind::Unknown } else { ValueKind::Function };
+        self.assign(place, kind);
         let bindings = ScopeBindings::of(&function.body);
-        self.enter_function(
-            function.start(),
-            &bindings.bound - &bindings.globals,
-            Some(&function.parameters),
-        );
+        let locals = &bindings.bound - &bindings.globals;
+        self.enter_function(function.start(), locals, Some(&function.parameters));
         self.visit_body(&function.body);
         self.scopes.pop();
         self.results.pop();
@@ -293,10 +279,8 @@ impl Visitor<'_> for FileKinds {
             _ => walk_stmt(self, stmt),
         }
         if let (Stmt::Return(exit), Some(place)) = (stmt, self.results.last()) {
-            self.assign(
-                place.clone(),
-                exit.value.as_ref().map_or(ValueKind::Unknown, |value| self.kind(value)),
-            );
+            let kind = exit.value.as_ref().map_or(ValueKind::Unknown, |value| self.kind(value));
+            self.assign(place.clone(), kind);
         }
     }
 

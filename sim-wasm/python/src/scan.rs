@@ -1,0 +1,37 @@
+//! Small searches in Python source and its syntax tree, which the rewrites, the explanations and the debugger share.
+
+use ruff_python_ast::helpers::any_over_body;
+use ruff_python_ast::{Expr, Stmt, StmtClassDef, StmtFunctionDef};
+use ruff_text_size::TextSize;
+
+/// Splits code at every character that can't be part of a name.
+pub fn words_of(code: &str) -> impl Iterator<Item = &str> {
+    code.split(|next: char| !next.is_alphanumeric() && next != '_')
+}
+
+/// Searches a list of words that are separated by spaces.
+pub fn has_word(words: &str, word: &str) -> bool {
+    words.split(' ').any(|other| other == word)
+}
+
+/// Returns the text of a line up to an offset. An earlier edit may have ended a line with "\r".
+pub fn line_before(text: &str, at: TextSize) -> &str {
+    text[..at.to_usize()].rsplit(['\n', '\r']).next().unwrap_or_default()
+}
+
+/// Returns only the line breaks of some code. Its replacement needs them, so that no later line moves.
+pub fn line_breaks(code: &str) -> String {
+    "\n".repeat(code.matches('\n').count())
+}
+
+pub fn methods_of(class: &StmtClassDef) -> impl Iterator<Item = &StmtFunctionDef> {
+    class.body.iter().filter_map(Stmt::as_function_def_stmt)
+}
+
+/// Visits the expressions of a body at every depth.
+pub fn for_each_expression(body: &[Stmt], mut visit: impl FnMut(&Expr)) {
+    any_over_body(body, |expr| {
+        visit(expr);
+        false
+    });
+}
