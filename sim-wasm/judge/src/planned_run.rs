@@ -1,4 +1,13 @@
 //! Carries out a plan step by step, so that the caller can look at the nodes in between.
+//!
+//! All tools for failures name a run by its [`RunPlan`], and any program can carry out a plan. So links, badges, stories
+//! and comparisons work on every kind of run. `docs/failures.md` describes the tools.
+//!
+//! A plan with a seed selects [`RunPart`]s. The director and the network ask the chooser before each fault, request,
+//! node and delay, and [`PartChooser`] leaves out those that aren't selected. `shrink` and `seeds` vary the selection.
+//!
+//! A plan with moves runs in an [`engine::ManualRun`]. There the caller chooses each event, and each process has its
+//! own clock.
 
 use crate::orders::MoveRun;
 use crate::prepared::PreparedTask;

@@ -1,4 +1,4 @@
-//! A session as text for an address.
+//! A session as text for an address: its compressed record, with a position and a digest.
 
 use crate::text::{self, LinkError};
 use protocol::live::{LiveRun, Place, SessionRecord, TIME_MAX};

@@ -2,7 +2,8 @@
 //! namespace, so the learner writes only the functions that the task teaches.
 //!
 //! A function in a later file overrides one of the same name in an earlier file. The earlier function is
-//! blanked out, so its decorators register nothing.
+//! blanked out, so its decorators register nothing. The page uses this to run functions of the reference solution in
+//! the learner's place. `verify` uses it to run mistakes, which hold only what differs from the solution.
 //!
 //! The learner's source may also hold modules, which have namespaces of their own (see [`crate::own_files`]).
 

@@ -1,6 +1,9 @@
 //! The Web Worker around `judge`: it decodes requests and encodes responses. The bootstrap script of the
 //! page's supervisor calls it.
 //!
+//! A live session runs in the smaller worker `live_main`, which has all modules, until it has a program in Python. The
+//! home page uses `home_main`.
+//!
 //! Architecture Invariant: this crate contains no checks and no limits, so the browser and the command-line
 //! tool judge alike.
 

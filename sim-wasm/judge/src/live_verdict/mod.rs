@@ -1,5 +1,9 @@
 //! Judges a live session by its load. `rules` lists the checks of each workload, and `facts` prepares a history
 //! for those checks that read facts.
+//!
+//! The action `EndLoad` stops the workload, heals the faults and makes the final reads. The checks then run on a replay,
+//! in the worker that has the checkers. Until the viewer ends the load, the sandbox sends a copy of the record with
+//! that action added.
 
 mod facts;
 mod rules;

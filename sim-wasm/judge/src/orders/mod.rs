@@ -3,6 +3,8 @@
 //! A process is a deterministic function of its inputs. So `local` runs each handler once per state of its process,
 //! and `model` combines these results into states of the cluster, which are a few integers each. `replay` turns a
 //! list of moves into an ordinary run.
+//!
+//! The browser can't copy an interpreter, so a process gets into a state by a replay of its inputs.
 
 mod history;
 mod local;

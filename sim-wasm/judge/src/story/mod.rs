@@ -2,6 +2,8 @@
 //!
 //! `steps` groups the events of a trace by the handler call that made them, `selection` picks the steps that matter,
 //! and `sentences` words them. In a project, `outside` picks the steps without the reference.
+//!
+//! A story repeats the run with a source that reports its lines, and reads the variables after each handler.
 
 mod changes;
 mod comparison;

@@ -3,6 +3,9 @@
 //!
 //! Every request carries the whole record. So acting in the past, undo, another program, a link and a
 //! replaced worker all work the same way: the worker simulates again from the first difference.
+//!
+//! The page owns the clock, and asks for slices a little ahead of it. Each action has an exact [`Place`]. An action that
+//! is impossible in a replay is skipped, and its [`ActionResult`] says so.
 
 mod action;
 mod record;

@@ -2,6 +2,11 @@
 //!
 //! `functions` lists what a scenario may call, `host` dispatches calls and engine inputs, and `script`
 //! suspends and resumes the scenario.
+//!
+//! Scenarios and fault schedules have no replay, so an exception that passed through a `try` is marked at that block.
+//!
+//! A scenario has one time limit for its whole run: 20 s in the browser, and 30 s natively. So a program that floods its
+//! network can't keep the checks busy for ever.
 
 mod actors;
 mod checks;

@@ -3,6 +3,26 @@
 //!
 //! No edit moves a line or changes the order of evaluation. A built-in name is redirected only where the
 //! program doesn't rebind it, and a method only after a run-time check of the receiver's type.
+//!
+//! Scenarios get the same edits as programs. Each feature has one file of edits and one of support, and both can be
+//! deleted when the interpreter learns the feature. `features` first finds what the whole program uses, so other
+//! programs get neither the edits nor the files.
+//!
+//! | part | how it works |
+//! | --- | --- |
+//! | `stdlib/` | Each file is a module, or adds names to one. The files are ordinary Python, and are rewritten like a program. |
+//! | `classes`, `attributes` | A class gets a copy of each inherited member. Only attributes with the name of a property are redirected. |
+//! | `exceptions` | The program sees objects. Each is raised as a built-in exception whose text holds the object's number. |
+//! | `library/scheduler.py` | The event loop of `asyncio`. A task is a coroutine of the interpreter that waits for a host call. |
+//! | `library/clocks.py` | A method that the interpreter itself calls can't reach the host, so it reads the clocks through `print`. |
+//! | `kinds` | Infers from assignments whether a value is a set, a number or an iterator. Edits and notes use this. |
+//!
+//! `explain::differences` makes all notes on lines that depend on a remaining difference. `judge/tests/python_language`
+//! compares snippets, and the seeded random programs of `tests/cpython`, with CPython.
+//!
+//! The interpreter's version 1.7, which we tried through its Python package, adds base classes and tasks. It still has
+//! no `super()`, own exceptions, method decorators, `async with` or generators. Generators stay refused, because the
+//! interpreter can't suspend inside a `__next__` that a built-in such as `list` calls.
 
 mod adapters;
 mod asynchronous;
