@@ -24,6 +24,10 @@ pub fn window() -> Option<web_sys::Window> {
     if prerender::IS_ACTIVE { None } else { web_sys::window() }
 }
 
+pub fn document() -> Option<web_sys::Document> {
+    window()?.document()
+}
+
 pub fn start_page() -> String {
     if prerender::IS_ACTIVE { String::new() } else { current_start_page() }
 }

@@ -19,7 +19,7 @@ mod session;
 pub use cluster::{ClusterPick, ClusterStill, ClusterView};
 pub use controls::code::CodeBlock;
 pub use controls::dialog::Dialog;
-pub use controls::download::{file_stem, save_bytes};
+pub use controls::download::{file_stem, save_bytes, save_or_alert};
 pub use controls::file_button::FileButton;
 pub use controls::icon::{Icon, IconKind};
 pub use controls::markdown::render_code_spans;

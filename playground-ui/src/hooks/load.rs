@@ -166,8 +166,10 @@ pub fn use_graded_tasks(ids: Vec<String>) -> (FetchState<Vec<GradedTask>>, Callb
 #[hook]
 pub fn use_finished_run() -> FetchState<FinishedRun> {
     let (run, _) = use_load(FinishedRun::FILE.to_owned(), |path| async move {
-        let bytes = fetch::bytes(&path).await.map_err(ContentError::FetchFailed)?;
-        postcard::from_bytes(&bytes).map(Rc::new).map_err(|_| ContentError::NotFound)
+        let bytes = fetch::bytes(&path).await.or(Err(ContentError::NotFound))?;
+        postcard::from_bytes(&bytes)
+            .map(Rc::new)
+            .map_err(|error| ContentError::FetchFailed(error.to_string()))
     });
     run
 }

@@ -2,7 +2,7 @@
 
 use super::use_job;
 use crate::store;
-use crate::strings::external as texts;
+use crate::strings::{external as texts, with_cause};
 use crate::supervisor::{JobOutcome, JobUpdate};
 use js_sys::Uint8Array;
 use protocol::{ExternalFile, Request, Response};
@@ -74,12 +74,13 @@ pub fn use_module_check(input: &ModuleInput, status: &ModuleStatus) {
             }
         }
         JobUpdate::Slow | JobUpdate::Finished(JobOutcome::Cancelled) => {}
-        JobUpdate::Finished(outcome) => match refusal.take() {
-            None if outcome == JobOutcome::Completed => input.choose(file.clone()),
-            message => input
-                .status
-                .set(ModuleStatus::Refused(message.unwrap_or_else(|| texts::NO_RUNTIME.to_owned()))),
-        },
+        JobUpdate::Finished(outcome) => {
+            let failure = outcome.failure_cause().map(|cause| with_cause(texts::NO_RUNTIME, cause));
+            match refusal.take().or(failure) {
+                Some(message) => input.status.set(ModuleStatus::Refused(message)),
+                None => input.choose(file.clone()),
+            }
+        }
     });
     use_job(program.clone(), on_update, move || Some(Request::CheckFile { program: program? }));
 }

@@ -21,7 +21,8 @@ pub fn FinishedRunPage() -> Html {
     match use_finished_run() {
         FetchState::Loading => session_page(loading()),
         FetchState::Ready(run) => html! { <FinishedRunView {run} /> },
-        FetchState::NotFound | FetchState::Failed(_) => html! { <NotFound message={texts::NONE} /> },
+        FetchState::NotFound => html! { <NotFound message={texts::NONE} /> },
+        FetchState::Failed(reason) => html! { <NotFound message={texts::damaged(&reason)} /> },
     }
 }
 

@@ -63,11 +63,10 @@ impl TaskBackup {
 }
 
 impl Backup {
-    /// Returns the text of the file, which the caller must hand to the learner.
+    /// Returns the text of the file. Once the learner has it, the caller calls [`local::mark_backed_up`].
     pub fn export() -> String {
         let tasks = local::tasks().into_iter().map(|task| (task.clone(), TaskBackup::load(&task)));
         let tasks: BTreeMap<_, _> = tasks.filter(|(_, backup)| *backup != TaskBackup::default()).collect();
-        local::mark_backed_up();
         let version =
             if tasks.values().all(|task| task.best.is_empty()) { VERSION_WITHOUT_BEST } else { VERSION };
         Self::to_json(version, String::new(), tasks)
@@ -83,7 +82,7 @@ impl Backup {
 
     fn to_json(version: u32, student: String, tasks: BTreeMap<String, TaskBackup>) -> String {
         let backup = Self { format: FORMAT.to_owned(), version, student, tasks };
-        serde_json::to_string_pretty(&backup).unwrap_or_default() + "\n"
+        serde_json::to_string_pretty(&backup).expect("all keys of a backup are strings") + "\n"
     }
 
     pub fn parse(text: &str) -> Result<Self, BackupError> {

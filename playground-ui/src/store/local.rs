@@ -26,9 +26,9 @@ thread_local! {
 
 fn storage() -> Option<Storage> {
     let window = crate::view::window()?;
-    if crate::view::has_tab_storage() { window.session_storage() } else { window.local_storage() }
-        .ok()
-        .flatten()
+    let storage =
+        if crate::view::has_tab_storage() { window.session_storage() } else { window.local_storage() };
+    storage.ok()?
 }
 
 fn unsaved(key: &str) -> Option<UnsavedRecord> {
@@ -61,7 +61,7 @@ pub fn read_shadowed<T: DeserializeOwned>(key: &str) -> Option<T> {
 
 /// Stores a record, or keeps it in memory if that fails.
 pub fn write<T: Serialize>(key: &str, record: &T) {
-    if serde_json::to_string(record).is_ok_and(|text| write_text(key, &text)) {
+    if write_text(key, &to_json(record)) {
         UNSAVED.with_borrow_mut(|records| records.remove(key));
     } else {
         keep_in_memory(key, record);
@@ -69,10 +69,14 @@ pub fn write<T: Serialize>(key: &str, record: &T) {
 }
 
 pub fn keep_in_memory<T: Serialize>(key: &str, record: &T) {
-    let Ok(text) = serde_json::to_string(record) else { return };
+    let text = to_json(record);
     let is_backed_up = unsaved(key).is_some_and(|before| before.is_backed_up && before.text == text);
     let record = UnsavedRecord { text, stored: read_text(key), is_backed_up };
     UNSAVED.with_borrow_mut(|records| records.insert(key.to_owned(), record));
+}
+
+fn to_json(record: &impl Serialize) -> String {
+    serde_json::to_string(record).expect("all keys of a record are strings")
 }
 
 pub fn is_in_memory(key: &str) -> bool {

@@ -17,7 +17,7 @@ mod versions;
 pub use backup::{Backup, BackupError, ImportSummary};
 pub use best::{BestResult, BestResults};
 pub use earlier::{earlier_solutions, set_uses_earlier_code, uses_earlier_code};
-pub use local::{has_unsaved_work, is_available, read_text, write_text};
+pub use local::{has_unsaved_work, is_available, mark_backed_up, read_text, write_text};
 pub use path::{follow_path, followed_path};
 pub use record::{Draft, TaskProgress};
 pub use versions::DraftVersions;

@@ -41,7 +41,6 @@ pub mod publishing {
         file.";
     pub const SAVE_FOLDER: &str = "Save as zip";
     pub const BUSY: &str = "Collecting the files…";
-    pub const OUTDATED: &str = "the site has been updated, so reload the page";
     pub const EXAMPLE_HEAD: &str = "<!doctype html>\n<meta charset=\"utf-8\">\n\
         <meta name=\"viewport\" content=\"width=device-width\">\n<title>A post with a demo</title>";
 

@@ -37,3 +37,7 @@ pub const fn fault_title(is_one_task: bool) -> &'static str {
 pub fn fault_detail(scenario: &str) -> String {
     format!("With this code, even our solution of this task fails the scenario “{scenario}”:")
 }
+
+pub fn search_failed(cause: &str) -> String {
+    format!("Couldn't find out whether your earlier code is the cause ({cause}). Press Run to try again.")
+}

@@ -42,6 +42,10 @@ pub mod finished {
     pub const NONE: &str =
         "This page has no run to show. The command netsplit test --open writes a page that has one.";
 
+    pub fn damaged(reason: &str) -> String {
+        format!("Couldn't read the run in this page ({reason}). Run your command with --open again.")
+    }
+
     pub fn title(program: &str) -> String {
         format!("A run of {program}")
     }

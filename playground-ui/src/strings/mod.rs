@@ -27,6 +27,19 @@ fn count(number: usize, noun: &str) -> String {
     format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
+/// Adds the cause of a failure to the sentences that report it.
+pub fn with_cause(message: &str, cause: &str) -> String {
+    format!("{message} ({cause})")
+}
+
+/// The reasons why a worker's job can end early.
+pub mod causes {
+    pub const TIMED_OUT: &str = "the simulator stopped responding";
+    pub const OUT_OF_MEMORY: &str = "the simulator ran out of memory";
+    pub const STACK_OVERFLOW: &str = "calls or values were nested too deeply";
+    pub const OUTDATED: &str = "the site has been updated, so reload the page";
+}
+
 /// The header, and texts that several pages share.
 pub mod common {
     pub const SECTIONS: &str = "Sections";

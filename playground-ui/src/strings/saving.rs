@@ -1,5 +1,9 @@
 //! The texts about backups and about other versions of a program.
 
+pub fn download_failed(name: &str, reason: &str) -> String {
+    format!("This browser couldn't save {name} ({reason}). Try again.")
+}
+
 pub mod backup {
     pub const TITLE: &str = "Save or load your work";
     pub const WHY: &str = "Your programs and progress are stored only in this browser, which can delete them. \

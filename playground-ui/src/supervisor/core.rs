@@ -3,6 +3,7 @@
 //! One worker is active, and a spare is ready to replace it immediately. Late messages from a killed worker
 //! are recognised by their generation and ignored.
 
+use crate::strings::causes;
 use protocol::Response;
 use std::collections::VecDeque;
 
@@ -73,6 +74,20 @@ pub enum JobOutcome {
     /// The worker and the page are from different builds.
     Outdated,
     InternalError(String),
+}
+
+impl JobOutcome {
+    /// Says why the job has failed. A job that was completed or cancelled hasn't failed.
+    pub fn failure_cause(&self) -> Option<&str> {
+        match self {
+            Self::Completed | Self::Cancelled => None,
+            Self::TimedOut => Some(causes::TIMED_OUT),
+            Self::OutOfMemory => Some(causes::OUT_OF_MEMORY),
+            Self::StackOverflow => Some(causes::STACK_OVERFLOW),
+            Self::Outdated => Some(causes::OUTDATED),
+            Self::LoadFailed(cause) | Self::InternalError(cause) => Some(cause),
+        }
+    }
 }
 
 #[derive(Debug, Clone, Copy)]

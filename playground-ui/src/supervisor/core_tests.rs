@@ -173,3 +173,11 @@ fn only_reports_of_the_active_worker_postpone_the_timeout() {
     let effects = core.handle(2.0 * SILENCE_MS_MAX + 1.0, SupervisorInput::Tick);
     assert_eq!(effects[0], finished(ONE, JobOutcome::TimedOut));
 }
+
+#[test]
+fn only_a_failed_job_has_a_cause() {
+    assert_eq!(JobOutcome::Completed.failure_cause(), None);
+    assert_eq!(JobOutcome::Cancelled.failure_cause(), None);
+    assert_eq!(classify_crash("out of memory").failure_cause(), Some(causes::OUT_OF_MEMORY));
+    assert_eq!(classify_crash("no such import").failure_cause(), Some("no such import"));
+}

@@ -1,6 +1,6 @@
 //! Collects what a worker needs to run WASI modules: their bytes, and the runtime, which downloads with the first of them.
 
-use crate::strings::external as texts;
+use crate::strings::{external as texts, with_cause};
 use crate::{fetch, store};
 use js_sys::{Array, Uint8Array, WebAssembly};
 use protocol::ExternalFile;
@@ -11,12 +11,13 @@ thread_local! {
     static RUNTIME: RefCell<Option<WebAssembly::Module>> = RefCell::default();
 }
 
-async fn runtime() -> Option<WebAssembly::Module> {
-    if RUNTIME.with_borrow(Option::is_none) {
-        let module = fetch::module("netsplit-runtime_bg.wasm").await.ok()?;
-        RUNTIME.set(Some(module));
+async fn runtime() -> Result<WebAssembly::Module, String> {
+    if let Some(module) = RUNTIME.with_borrow(Clone::clone) {
+        return Ok(module);
     }
-    RUNTIME.with_borrow(Clone::clone)
+    let module = fetch::module("netsplit-runtime_bg.wasm").await?;
+    RUNTIME.set(Some(module.clone()));
+    Ok(module)
 }
 
 /// The modules that one worker has.
@@ -30,15 +31,17 @@ impl SentModules {
             return Array::of1(request);
         }
         let (runtime, mut sent) = (runtime().await, Vec::new());
-        let message = Array::of2(request, &runtime.clone().into());
+        let message = Array::of2(request, &runtime.clone().ok().into());
         for file in files {
-            let content: JsValue = match store::module::bytes(&file).await {
-                None => texts::missing(&file.name).into(),
-                Some(_) if runtime.is_none() => texts::NO_RUNTIME.into(),
-                Some(bytes) => bytes.into(),
+            let content: JsValue = match (store::module::bytes(&file).await, &runtime) {
+                (None, _) => texts::missing(&file.name).into(),
+                (Some(_), Err(cause)) => with_cause(texts::NO_RUNTIME, cause).into(),
+                (Some(bytes), Ok(_)) => bytes.into(),
             };
             message.push(&Array::of2(&file.text().into(), &content));
-            sent.extend((!content.is_string()).then_some(file));
+            if !content.is_string() {
+                sent.push(file);
+            }
         }
         self.0.replace(sent);
         message

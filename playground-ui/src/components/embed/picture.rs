@@ -37,5 +37,5 @@ async fn save(name: String, title: AttrValue, extension: &str) -> Result<(), &'s
         crate::view::window().and_then(|window| window.document()?.query_selector(".cluster .stage").ok()?);
     let drawing = draw(&stage.ok_or(texts::NO_CLUSTER)?, &title, extension).or(Err(texts::PICTURE_FAILED))?;
     let picture = JsFuture::from(drawing).await.ok();
-    picture.and_then(|picture| save_file(&name, picture.unchecked_ref())).ok_or(texts::PICTURE_FAILED)
+    picture.and_then(|picture| save_file(&name, picture.unchecked_ref()).ok()).ok_or(texts::PICTURE_FAILED)
 }

@@ -1,7 +1,7 @@
 //! The buttons that save all programs and progress to a file, and load them again.
 
 use crate::components::controls::dialog::Dialog;
-use crate::components::controls::download::save_bytes;
+use crate::components::controls::download::save_or_alert;
 use crate::components::controls::file_button::FileButton;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::notice::{Notice, NoticeLevel};
@@ -41,7 +41,7 @@ pub fn BackupMenu() -> Html {
 #[component]
 pub fn BackupLink() -> Html {
     html! {
-        <button type="button" class="link" title={texts::WHY} onclick={|_| _ = download()}>{ texts::SAVE }</button>
+        <button type="button" class="link" title={texts::WHY} onclick={|_| download()}>{ texts::SAVE }</button>
     }
 }
 
@@ -57,7 +57,7 @@ fn BackupForm() -> Html {
             <p>{ texts::WHY }</p>
             <p>{ texts::HOW }</p>
             <p class="saving-buttons">
-                <button type="button" class="button is-primary" onclick={|_| _ = download()}>{ texts::SAVE }</button>
+                <button type="button" class="button is-primary" onclick={|_| download()}>{ texts::SAVE }</button>
                 <FileButton label={texts::LOAD} accept=".json,application/json" {on_files} />
             </p>
             { for result.iter().map(result_notice) }
@@ -65,11 +65,13 @@ fn BackupForm() -> Html {
     }
 }
 
-fn download() -> Option<()> {
+fn download() {
     let now = js_sys::Date::new_0();
     let name =
         format!("netsplit-{}-{:02}-{:02}.json", now.get_full_year(), now.get_month() + 1, now.get_date());
-    save_bytes(&name, Backup::export().as_bytes())
+    if save_or_alert(&name, Backup::export().as_bytes()) {
+        store::mark_backed_up();
+    }
 }
 
 async fn import(file: &File) -> ImportResult {

@@ -108,23 +108,27 @@ struct EarlierFaultProps {
 fn EarlierFault(props: &EarlierFaultProps) -> Html {
     let earlier = &props.config.earlier;
     let search = use_state_eq(|| CulpritSearch::among(earlier.len()));
+    let failure = use_state_eq(|| None);
     let on_update = {
-        let search = search.clone();
-        Callback::from(move |update| {
-            if let JobUpdate::Response(response) = update {
-                match *response {
-                    Response::Judged { passed } => search.set(search.after_trial(passed)),
-                    Response::LoadFailed { .. } => search.set(search.after_trial(false)),
-                    _ => {}
-                }
-            }
+        let (search, failure) = (search.clone(), failure.setter());
+        Callback::from(move |update| match update {
+            JobUpdate::Response(response) => match *response {
+                Response::Judged { passed } => search.set(search.after_trial(passed)),
+                Response::LoadFailed { .. } => search.set(search.after_trial(false)),
+                _ => {}
+            },
+            JobUpdate::Finished(outcome) => failure.set(outcome.failure_cause().map(str::to_owned)),
+            JobUpdate::Slow => {}
         })
     };
     let request = search.trial.clone().map(|trial| trial_request(props, &earlier[trial]));
     use_job(search.trial.clone(), on_update, move || request);
     let level = NoticeLevel::Info;
     match (&search.trial, search.failing.clone()) {
-        (Some(_), _) => html! { <Notice {level} title={texts::SEARCHING} test_id="earlier-search" /> },
+        (Some(_), _) => {
+            let title = failure.as_deref().map_or(texts::SEARCHING.to_owned(), texts::search_failed);
+            html! { <Notice {level} {title} test_id="earlier-search" /> }
+        }
         (None, None) => html! { <Notice {level} title={texts::NOT_THERE} test_id="earlier-fault" /> },
         (None, Some(failing)) => html! {
             <Notice level={NoticeLevel::Warning} title={texts::fault_title(failing.len() == 1)} test_id="earlier-fault">

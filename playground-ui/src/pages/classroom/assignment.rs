@@ -82,7 +82,9 @@ fn HandInForm(HandInFormProps { assignment }: &HandInFormProps) -> Html {
         let Some(name) = FormValues::read(form).and_then(|values| values.text(texts::NAME)) else { return };
         store::write_text(NAME_KEY, &name);
         let file = file_stem(&format!("{name} {}", assignment.title)) + ".json";
-        save_bytes(&file, Backup::hand_in(name, &assignment.tasks).as_bytes());
+        if let Err(message) = save_bytes(&file, Backup::hand_in(name, &assignment.tasks).as_bytes()) {
+            return status.set(message);
+        }
         let written = assignment.tasks.iter().filter(|id| Draft::load(tracks::split_stage(id).0).is_some());
         status.set(texts::saved(&file, written.count(), assignment.tasks.len()));
     });

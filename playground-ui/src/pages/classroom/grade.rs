@@ -5,7 +5,7 @@ use super::grader::Grader;
 use super::picker::TaskPicker;
 use super::{bad_link, unknown_tasks, use_addressed_assignment};
 use crate::components::form::{FormValues, number_field};
-use crate::components::{FileButton, file_stem, load_failure, save_bytes};
+use crate::components::{FileButton, file_stem, load_failure, save_or_alert};
 use crate::hooks::{read_file, use_course_progress, use_file_drops, use_graded_tasks, use_page};
 use crate::pages::frame::{page_frame, when_loaded};
 use crate::services::AppServices;
@@ -163,7 +163,7 @@ fn GradeResults(props: &GradeResultsProps) -> Html {
                 <h2 aria-live="polite">{ texts::status(book.rows.len(), done == total) }</h2>
                 <progress hidden={done == total} aria-label={texts::PROGRESS} max={total.to_string()} value={done.to_string()} />
                 <button type="button" class="button is-primary" disabled={done < total}
-                    onclick={move |_| _ = save_bytes(&name, saved.book.borrow().to_csv().as_bytes())}>{ texts::SAVE }</button>
+                    onclick={move |_| _ = save_or_alert(&name, saved.book.borrow().to_csv().as_bytes())}>{ texts::SAVE }</button>
             </div>
             { outage }{ common_failures(&book) }{ table(&book, &on_open) }{ details(&book, *open_cell, &on_open) }
         </section>

@@ -9,20 +9,22 @@ use super::glossary::with_glossary;
 use crate::components::{Icon, IconKind, TextWithTerms};
 use crate::hooks::use_page;
 use crate::services::AppServices;
-use crate::strings::linearizable as texts;
-use crate::supervisor::{JobOutcome, JobUpdate};
+use crate::strings::{linearizable as texts, with_cause};
+use crate::supervisor::JobUpdate;
 use placement::PointPlacement;
 use protocol::{Request, Response};
 use puzzles::PUZZLES;
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone)]
 enum PuzzleVerdict {
     Right(&'static str),
     /// The call of this index doesn't fit the value at its point.
     WrongPoint(usize, u8),
     Remark(&'static str),
+    /// Holds the cause of the worker's failure.
+    Failed(String),
 }
 
 #[component]
@@ -83,6 +85,7 @@ fn message(verdict: PuzzleVerdict, placement: &PointPlacement) -> Html {
             texts::wrong_point(&placement.calls()[index], value).into()
         }
         PuzzleVerdict::Remark(text) => text.into(),
+        PuzzleVerdict::Failed(cause) => with_cause(texts::FAILED, &cause).into(),
     }
 }
 
@@ -114,8 +117,10 @@ fn use_checker(placement: &PointPlacement) -> (Option<PuzzleVerdict>, Callback<b
 fn read_verdict(update: JobUpdate, placement: &PointPlacement, claims_points: bool) -> Option<PuzzleVerdict> {
     let response = match update {
         JobUpdate::Response(response) => *response,
-        JobUpdate::Slow | JobUpdate::Finished(JobOutcome::Completed) => return None,
-        JobUpdate::Finished(_) => return Some(PuzzleVerdict::Remark(texts::FAILED)),
+        JobUpdate::Slow => return None,
+        JobUpdate::Finished(outcome) => {
+            return Some(PuzzleVerdict::Failed(outcome.failure_cause()?.to_owned()));
+        }
     };
     let Response::HistoriesChecked(results) = response else { return None };
     Some(match (claims_points, results.iter().position(|is_linearizable| !is_linearizable)) {

@@ -1,9 +1,10 @@
 //! Publishes a demo as a link, as one HTML file, or as a folder for a blog. The files come from this site itself.
 
-use crate::components::{CodeBlock, Dialog, file_stem, link_box, save_bytes};
+use crate::components::{CodeBlock, Dialog, file_stem, link_box, save_bytes, save_or_alert};
 use crate::fetch;
 use crate::route::Route;
 use crate::strings::authoring::publishing as texts;
+use crate::strings::causes;
 use publish::{MANIFEST, PAGE_TEMPLATE, START_PAGE, TEMPLATE};
 use tracks::demo::Demo;
 use yew::prelude::*;
@@ -29,7 +30,7 @@ pub fn PublishMenu(PublishProps { text }: &PublishProps) -> Html {
     let set_open = use_callback(is_open.setter(), |open, setter| setter.set(open));
     let save = use_callback(text.clone(), |_: MouseEvent, text| {
         let title = Demo::from_text(text).map(|demo| demo.card.title).unwrap_or_default();
-        save_bytes(&(file_stem(&title) + ".toml"), text.as_bytes());
+        save_or_alert(&(file_stem(&title) + ".toml"), text.as_bytes());
     });
     html! {
         <>
@@ -76,21 +77,20 @@ fn PublishForms(PublishProps { text }: &PublishProps) -> Html {
     }
 }
 
-/// Returns a sentence about the saved file.
+/// Returns a sentence that says whether the file was saved. Fails if its parts can't be collected.
 async fn save(form: PublishedForm, demo: &Demo, text: &str) -> Result<String, String> {
     let stem = file_stem(&demo.card.title);
     let (name, bytes) = match form {
         PublishedForm::Page => (format!("{stem}.html"), page(demo, text).await?),
         PublishedForm::Folder => (format!("{stem}.zip"), folder(demo, text, format!("{stem}.toml")).await?),
     };
-    save_bytes(&name, &bytes);
-    Ok(texts::saved(&name, bytes.len()))
+    Ok(save_bytes(&name, &bytes).err().unwrap_or_else(|| texts::saved(&name, bytes.len())))
 }
 
 /// Fails if the site has been updated since the page was loaded, because files of two builds don't work together.
 async fn of_this_build(path: &str) -> Result<String, String> {
     let text = fetch::text(path).await?;
-    text.contains(&fetch::build_id()).then_some(text).ok_or_else(|| texts::OUTDATED.to_owned())
+    text.contains(&fetch::build_id()).then_some(text).ok_or_else(|| causes::OUTDATED.to_owned())
 }
 
 async fn page(demo: &Demo, text: &str) -> Result<Vec<u8>, String> {

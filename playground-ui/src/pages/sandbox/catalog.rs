@@ -21,7 +21,9 @@ pub fn use_catalog(is_due: bool) -> (FetchState<Catalog>, Callback<()>) {
                 }
             }
             JobUpdate::Slow | JobUpdate::Finished(JobOutcome::Completed) => {}
-            JobUpdate::Finished(_) => setter.set(FetchState::Failed(String::new())),
+            JobUpdate::Finished(outcome) => {
+                setter.set(FetchState::Failed(outcome.failure_cause().unwrap_or_default().to_owned()))
+            }
         });
         if let Some(services) = services.filter(|_| *is_due) {
             services.live_supervisor.submit(&Request::Catalog, on_update);

@@ -5,10 +5,10 @@
 use crate::components::{Icon, IconKind, outcome_look, render_code_spans};
 use crate::hooks::{use_job, use_session};
 use crate::session::{LiveSession, SessionCommand};
-use crate::strings::common;
 use crate::strings::session::verdict as texts;
 use crate::strings::task::results::SHOW;
-use crate::supervisor::{JobOutcome, JobUpdate};
+use crate::strings::{common, with_cause};
+use crate::supervisor::JobUpdate;
 use crate::view::PageView;
 use protocol::live::{LiveAction, LoadCheck, LoadVerdict, Place, PlacedAction, SessionRecord};
 use protocol::{Request, Response};
@@ -20,8 +20,8 @@ use yew::prelude::*;
 /// The viewer's last action has this long to take effect before the assumed end of the load heals it.
 const LAST_ACTION_LASTS: Time = Time::from_ms(1_000);
 
-/// A record that was sent to the worker, with its verdict, or with `None` if the worker failed.
-type Judgement = (SessionRecord, Option<LoadVerdict>);
+/// A record that was sent to the worker, with its verdict, or with the cause of the worker's failure.
+type Judgement = (SessionRecord, Result<LoadVerdict, String>);
 
 #[derive(Properties, PartialEq)]
 pub struct LoadVerdictPanelProps {
@@ -56,8 +56,10 @@ pub fn LoadVerdictPanel(LoadVerdictPanelProps { session, workload, view }: &Load
     // The previous verdict keeps its place until the next one is ready, so that the stage doesn't jump.
     let content = match judgement.filter(|(judged, _)| is_current || judged.setup.load == record.setup.load) {
         _ if !is_due => Html::default(),
-        Some((_, Some(verdict))) => render_verdict(session, &verdict, is_current),
-        Some((_, None)) if is_current => status(texts::FAILED, Some((common::RETRY, retry))),
+        Some((_, Ok(verdict))) => render_verdict(session, &verdict, is_current),
+        Some((_, Err(cause))) if is_current => {
+            status(&with_cause(texts::FAILED, &cause), Some((common::RETRY, retry)))
+        }
         _ => status(texts::CHECKING, None),
     };
     html! {
@@ -90,13 +92,16 @@ fn use_judging(
     let on_update = Callback::from(move |update| {
         let verdict = match update {
             JobUpdate::Response(response) => match *response {
-                Response::LoadJudged(verdict) => Some(verdict),
+                Response::LoadJudged(verdict) => Ok(verdict),
                 _ => return,
             },
-            JobUpdate::Slow | JobUpdate::Finished(JobOutcome::Completed | JobOutcome::Cancelled) => return,
-            JobUpdate::Finished(_) => None,
+            JobUpdate::Slow => return,
+            JobUpdate::Finished(outcome) => match outcome.failure_cause() {
+                Some(cause) => Err(cause.to_owned()),
+                None => return,
+            },
         };
-        if let (true, Some(LoadVerdict::Judged { ended_at, .. })) = (follows_load.take(), &verdict) {
+        if let (true, Ok(LoadVerdict::Judged { ended_at, .. })) = (follows_load.take(), &verdict) {
             session.send(SessionCommand::Seek(Place { at: *ended_at, offset: u32::MAX }));
         }
         setter.set(judged.clone().map(|record| (record, verdict)));
