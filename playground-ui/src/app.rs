@@ -23,7 +23,7 @@ pub fn start_player() {
 }
 
 fn start(page: Callback<Route, Html>) {
-    let root = view::window().and_then(|window| window.document()?.get_element_by_id("app"));
+    let root = view::document().and_then(|document| document.get_element_by_id("app"));
     yew::Renderer::<App>::with_root_and_props(root.expect("every page has this element"), AppProps { page })
         .render();
 }
@@ -87,7 +87,7 @@ fn player_page(route: Route) -> Html {
         }
         // A frame that can't open a new tab follows links itself, and then needs the whole app.
         _ => {
-            _ = view::window().map(|window| window.location().reload());
+            view::reload();
             Html::default()
         }
     }

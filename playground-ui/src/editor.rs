@@ -125,7 +125,7 @@ pub fn load_bundle(on_done: Callback<bool>) {
     } else if is_loaded() {
         return on_done.emit(true);
     }
-    let document = crate::view::window().and_then(|window| window.document());
+    let document = crate::view::document();
     let script = document.as_ref().and_then(|document| document.create_element("script").ok());
     let (Some(script), Some(head)) = (
         script.and_then(|script| script.dyn_into::<HtmlScriptElement>().ok()),

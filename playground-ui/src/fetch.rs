@@ -8,8 +8,7 @@ use web_sys::{RequestCache, RequestInit, Response};
 
 /// Returns the build ID from index.html, or an empty string if the build didn't insert one.
 pub fn build_id() -> String {
-    let meta =
-        || crate::view::window()?.document()?.query_selector("meta[name=netsplit-build]").ok().flatten();
+    let meta = || crate::view::document()?.query_selector("meta[name=netsplit-build]").ok().flatten();
     let id = meta().and_then(|meta| meta.get_attribute("content")).unwrap_or_default();
     if id.starts_with('{') { String::new() } else { id }
 }

@@ -4,8 +4,9 @@ use crate::content::CourseLoader;
 use crate::supervisor::Supervisor;
 use protocol::live::LiveSetup;
 use tracks::demo::HOME_DEMO;
+use yew::prelude::*;
 
-/// Pages and hooks get these through a Yew context.
+/// Pages and hooks get these from [`use_services`].
 #[derive(Clone, PartialEq)]
 pub struct AppServices {
     pub supervisor: Supervisor,
@@ -13,6 +14,11 @@ pub struct AppServices {
     pub live_supervisor: Supervisor,
     pub home_supervisor: Supervisor,
     pub content: CourseLoader,
+}
+
+#[hook]
+pub fn use_services() -> AppServices {
+    use_context().expect("the root component provides the services")
 }
 
 impl AppServices {

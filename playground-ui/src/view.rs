@@ -28,6 +28,15 @@ pub fn document() -> Option<web_sys::Document> {
     window()?.document()
 }
 
+pub fn reload() {
+    // If this fails, the user can still reload manually.
+    _ = window().map(|window| window.location().reload());
+}
+
+pub fn media_query(query: &str) -> Option<web_sys::MediaQueryList> {
+    window()?.match_media(query).ok()?
+}
+
 pub fn start_page() -> String {
     if prerender::IS_ACTIVE { String::new() } else { current_start_page() }
 }
@@ -106,7 +115,7 @@ pub fn kept_parameters() -> String {
 
 /// Returns whether this copy of the site was published for a demo, and has no other pages.
 pub fn is_player() -> bool {
-    let root = window().and_then(|window| window.document()?.document_element());
+    let root = document().and_then(|document| document.document_element());
     root.is_some_and(|root| root.has_attribute(publish::PLAYER_MARK))
 }
 

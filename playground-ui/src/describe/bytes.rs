@@ -6,19 +6,13 @@ const BYTES_PER_LINE: usize = 16;
 /// Formats at most [`BYTES_MAX`] bytes, followed by the number of omitted bytes.
 pub fn format_bytes(data: &[u8]) -> String {
     let text = match picture::printable_text(data) {
-        Some(text) => truncate(text).to_owned(),
+        Some(text) => text[..text.floor_char_boundary(BYTES_MAX)].to_owned(),
         None => data[..data.len().min(BYTES_MAX)].chunks(BYTES_PER_LINE).enumerate().map(dump_line).collect(),
     };
     match data.len().saturating_sub(BYTES_MAX) {
         0 => text,
         omitted => format!("{}\n{}", text.trim_end(), crate::strings::events::more_bytes(omitted)),
     }
-}
-
-/// Truncates at a character boundary.
-fn truncate(text: &str) -> &str {
-    let end = (0..=BYTES_MAX.min(text.len())).rev().find(|at| text.is_char_boundary(*at));
-    &text[..end.unwrap_or(0)]
 }
 
 fn dump_line((index, bytes): (usize, &[u8])) -> String {

@@ -39,7 +39,7 @@ impl<'a> EventDescriber<'a> {
 
     /// Returns "?" for an unknown process.
     pub fn name(&self, process: ProcessId) -> &'a str {
-        self.trace.processes.get(process.index()).map_or("?", |info| info.name.as_str())
+        cluster::process_name(self.trace, process)
     }
 
     /// Returns the (sender, receiver, payload) of a message.

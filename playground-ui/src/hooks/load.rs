@@ -3,7 +3,7 @@
 use super::use_storage_revision;
 use crate::content::{self, ContentError};
 use crate::fetch;
-use crate::services::AppServices;
+use crate::services::use_services;
 use crate::state::CourseProgress;
 use crate::store::TaskProgress;
 use grading::GradedTask;
@@ -14,9 +14,9 @@ use std::future::Future;
 use std::pin::Pin;
 use std::rc::Rc;
 use std::task::{Context, Waker};
+use tracks::Track;
 use tracks::demo::{Demo, DemoCard};
 use tracks::search::SearchIndex;
-use tracks::{Course, Track};
 use yew::prelude::*;
 
 #[derive(Debug, PartialEq)]
@@ -66,11 +66,7 @@ where
         state
     });
     let current = state.borrow().clone();
-    let retry = {
-        let attempt = attempt.clone();
-        Callback::from(move |()| attempt.set(*attempt + 1))
-    };
-    (current, retry)
+    (current, Callback::from(move |()| attempt.set(*attempt + 1)))
 }
 
 /// Content that has arrived already is part of the first render.
@@ -83,19 +79,14 @@ fn finish_now_or_later(mut load: Pin<Box<dyn Future<Output = ()>>>, update: UseF
     }
 }
 
-#[hook]
-fn use_course() -> (FetchState<Course>, Callback<()>) {
-    let content = use_context::<AppServices>().map(|services| services.content).unwrap_or_default();
-    use_load(String::new(), move |_| {
-        let content = content.clone();
-        async move { content.course().await }
-    })
-}
-
 /// The progress follows other tabs and imported backups.
 #[hook]
 pub fn use_course_progress() -> (FetchState<CourseProgress>, Callback<()>) {
-    let (course, retry) = use_course();
+    let content = use_services().content;
+    let (course, retry) = use_load(String::new(), move |_| {
+        let content = content.clone();
+        async move { content.course().await }
+    });
     let revision = use_storage_revision();
     let progress = use_memo((course, revision), |(course, _)| match course.clone() {
         FetchState::Ready(course) => {
@@ -111,7 +102,7 @@ pub fn use_course_progress() -> (FetchState<CourseProgress>, Callback<()>) {
 /// The index is `NotFound` as long as it isn't needed.
 #[hook]
 pub fn use_search_index(is_needed: bool) -> (FetchState<SearchIndex>, Callback<()>) {
-    let content = use_context::<AppServices>().map(|services| services.content).unwrap_or_default();
+    let content = use_services().content;
     use_load(is_needed.to_string(), move |_| {
         let content = content.clone();
         async move { if is_needed { content.search_index().await } else { Err(ContentError::NotFound) } }
@@ -120,7 +111,7 @@ pub fn use_search_index(is_needed: bool) -> (FetchState<SearchIndex>, Callback<(
 
 #[hook]
 pub fn use_track(slug: &str) -> (FetchState<Track>, Callback<()>) {
-    let content = use_context::<AppServices>().map(|services| services.content).unwrap_or_default();
+    let content = use_services().content;
     use_load(slug.to_owned(), move |slug| {
         let content = content.clone();
         async move { content.track(&slug).await }
@@ -145,7 +136,7 @@ pub fn use_pack<T: DeserializeOwned + PartialEq + 'static>(name: &str) -> (Fetch
 /// The result is `NotFound` if the course lacks one of the tasks or stages.
 #[hook]
 pub fn use_graded_tasks(ids: Vec<String>) -> (FetchState<Vec<GradedTask>>, Callback<()>) {
-    let content = use_context::<AppServices>().map(|services| services.content).unwrap_or_default();
+    let content = use_services().content;
     use_load(ids.join(" "), move |_| {
         let (content, ids) = (content.clone(), ids.clone());
         async move {
@@ -153,9 +144,8 @@ pub fn use_graded_tasks(ids: Vec<String>) -> (FetchState<Vec<GradedTask>>, Callb
             for (id, stage) in ids.iter().map(|id| tracks::split_stage(id)) {
                 let track = content.track(id.split('/').next().unwrap_or_default()).await?;
                 let task = track.tasks.iter().find(|task| task.id == id);
-                tasks.push(
-                    task.and_then(|task| GradedTask::new(task, stage).ok()).ok_or(ContentError::NotFound)?,
-                );
+                let graded = task.and_then(|task| GradedTask::new(task, stage).ok());
+                tasks.push(graded.ok_or(ContentError::NotFound)?);
             }
             Ok(Rc::new(tasks))
         }

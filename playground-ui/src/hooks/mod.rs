@@ -3,6 +3,7 @@
 mod autosave;
 mod drops;
 mod job;
+mod latest;
 mod load;
 mod module;
 mod page;
@@ -17,6 +18,7 @@ mod visibility;
 pub use autosave::{ProgramSlot, use_autosave};
 pub use drops::{read_file, use_file_drops};
 pub use job::{ExtraWorker, use_job};
+pub use latest::use_latest;
 pub use load::{
     FetchState, use_course_progress, use_demo, use_demo_list, use_finished_run, use_graded_tasks, use_pack,
     use_search_index, use_track,

@@ -30,7 +30,7 @@ pub fn has_navigated() -> bool {
 pub fn use_page(title: &str) {
     crate::prerender::note_title(title);
     use_effect_with(title.to_owned(), |title| {
-        let Some(document) = crate::view::window().and_then(|window| window.document()) else { return };
+        let Some(document) = crate::view::document() else { return };
         document.set_title(&format!("{title}, {}", strings::NAME));
         let heading =
             document.get_element_by_id(HEADING_ID).and_then(|heading| heading.dyn_into::<HtmlElement>().ok());

@@ -1,5 +1,6 @@
 //! Connects a [`Player`] to components and to the browser's frames.
 
+use super::use_latest;
 use super::view::use_exclusive_playback;
 use super::visibility::use_is_on_screen;
 use crate::player::Player;
@@ -53,15 +54,10 @@ pub fn use_clock(player: &Player, node: &NodeRef) {
 /// While `is_active`, calls `on_frame` before each frame with the milliseconds since the previous one.
 #[hook]
 pub fn use_frames(is_active: bool, on_frame: Callback<f64>) {
-    let latest = use_mut_ref(Callback::noop);
-    latest.replace(on_frame);
+    let on_frame = use_latest(on_frame);
     use_effect_with(is_active, move |is_active| {
         let request = Rc::default();
         if *is_active {
-            let on_frame = Callback::from(move |ms| {
-                let on_frame = latest.borrow().clone();
-                on_frame.emit(ms);
-            });
             request_frames(Rc::downgrade(&request), None, on_frame);
         }
         move || drop(request)
@@ -82,7 +78,5 @@ fn request_frames(
 }
 
 pub fn prefers_reduced_motion() -> bool {
-    crate::view::window()
-        .and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok().flatten())
-        .is_some_and(|query| query.matches())
+    crate::view::media_query("(prefers-reduced-motion: reduce)").is_some_and(|query| query.matches())
 }

@@ -1,7 +1,7 @@
 //! Opens a [`LiveSession`], and renders components again when it changes.
 
 use super::use_player;
-use crate::services::AppServices;
+use crate::services::use_services;
 use crate::session::{LiveSession, SessionOptions};
 use std::rc::Rc;
 use tracks::demo::Demo;
@@ -10,9 +10,9 @@ use yew::prelude::*;
 /// Returns a session once there is a demo.
 #[hook]
 pub fn use_new_session(demo: Option<Rc<Demo>>, options: SessionOptions) -> Option<Rc<LiveSession>> {
-    let services = use_context::<AppServices>();
+    let services = use_services();
     let session = use_memo((demo, options), |(demo, options)| {
-        Some(LiveSession::open(demo.clone()?, options, services?))
+        demo.clone().map(|demo| LiveSession::open(demo, options, services))
     });
     (*session).clone()
 }

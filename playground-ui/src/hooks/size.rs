@@ -53,7 +53,7 @@ pub fn use_width(node: &NodeRef, fallback: f64) -> f64 {
 
 #[hook]
 pub fn use_media_query(query: &'static str) -> bool {
-    let list = use_memo(query, |query| crate::view::window()?.match_media(query).ok()?);
+    let list = use_memo(query, |query| crate::view::media_query(query));
     let render = use_force_update();
     use_effect_with((*list).clone(), move |list| {
         let listener =

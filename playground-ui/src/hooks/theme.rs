@@ -1,6 +1,7 @@
 //! The colour theme. The user's choice is saved, and the style sheets see only the resolved light or dark
 //! theme.
 
+use super::use_media_query;
 use crate::store;
 use crate::view::{PageView, fragment, parameter};
 use gloo::events::EventListener;
@@ -45,10 +46,6 @@ pub struct Theme {
     pub set_choice: Callback<ThemeChoice>,
 }
 
-fn system_query() -> Option<web_sys::MediaQueryList> {
-    crate::view::window()?.match_media("(prefers-color-scheme: dark)").ok().flatten()
-}
-
 /// An embed should match its article, so it follows the host page and ignores the saved choice.
 #[hook]
 fn use_choice() -> UseStateHandle<ThemeChoice> {
@@ -72,24 +69,14 @@ fn use_choice() -> UseStateHandle<ThemeChoice> {
 #[hook]
 pub fn use_theme_root() -> Theme {
     let choice = use_choice();
-    let system_dark = use_state(|| system_query().is_some_and(|query| query.matches()));
-    {
-        let system_dark = system_dark.clone();
-        use_effect_with((), move |()| {
-            let listener = system_query().map(|query| {
-                let media = query.clone();
-                EventListener::new(&query, "change", move |_| system_dark.set(media.matches()))
-            });
-            move || drop(listener)
-        });
-    }
+    let system_dark = use_media_query("(prefers-color-scheme: dark)");
     let dark = match *choice {
-        ThemeChoice::Auto => *system_dark,
+        ThemeChoice::Auto => system_dark,
         ThemeChoice::Light => false,
         ThemeChoice::Dark => true,
     };
     use_effect_with(dark, |dark| {
-        let root = || crate::view::window()?.document()?.document_element();
+        let root = || crate::view::document()?.document_element();
         if let Some(root) = root() {
             // If this fails, the page keeps the light theme.
             let _ = root.set_attribute("data-theme", if *dark { "dark" } else { "light" });

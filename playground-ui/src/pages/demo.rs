@@ -1,6 +1,7 @@
 //! The page of one demo, which is either in the course or in the address.
 
 use super::DemoList;
+use super::frame::SlugProps;
 use super::glossary::with_glossary;
 use crate::components::{
     GuidePanel, Header, Notice, NoticeLevel, SessionView, TextWithTerms, load_failure, third_party_tag,
@@ -16,13 +17,8 @@ use std::rc::Rc;
 use tracks::demo::{Demo, DemoText};
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct DemoPageProps {
-    pub slug: String,
-}
-
 #[component]
-pub fn DemoPage(DemoPageProps { slug }: &DemoPageProps) -> Html {
+pub fn DemoPage(SlugProps { slug }: &SlugProps) -> Html {
     let (demo, retry) = use_demo(slug);
     let (options, view) = (use_session_options(), use_view());
     let session = use_new_session(demo.ready(), options);

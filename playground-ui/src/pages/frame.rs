@@ -7,6 +7,12 @@ use crate::strings::{common, widgets};
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The properties of a page that shows one demo, chapter, project or incident.
+#[derive(Properties, PartialEq)]
+pub struct SlugProps {
+    pub slug: String,
+}
+
 pub fn page_frame(title: &str, lead: &str, content: Html) -> Html {
     html! {
         <>
@@ -20,6 +26,15 @@ pub fn page_frame(title: &str, lead: &str, content: Html) -> Html {
     }
 }
 
+/// Stands in for a page that is loading or has failed to load.
+pub fn status_page(content: Html) -> Html {
+    html! { <><Header /><main class="status-page" id="content">{ content }</main></> }
+}
+
+pub fn loading_note(text: &'static str) -> Html {
+    html! { <p class="quiet" role="status">{ text }</p> }
+}
+
 /// Shows the content once it has arrived, and until then the state of its download.
 pub fn when_loaded<T>(
     (state, retry): &(FetchState<T>, Callback<()>),
@@ -27,7 +42,7 @@ pub fn when_loaded<T>(
 ) -> Html {
     match state {
         FetchState::Ready(content) => show(content),
-        FetchState::Loading => html! { <p class="quiet" role="status">{ widgets::LOADING }</p> },
+        FetchState::Loading => loading_note(widgets::LOADING),
         FetchState::Failed(reason) => load_failure(common::LOAD_FAILED, reason, retry),
         FetchState::NotFound => Html::default(),
     }

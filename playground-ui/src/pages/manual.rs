@@ -1,7 +1,7 @@
 //! The manual: its table of contents, its chapters, and a search over their sections.
 
 use super::NotFound;
-use super::frame::when_loaded;
+use super::frame::{SlugProps, when_loaded};
 use crate::components::form::labelled;
 use crate::components::{Footer, Header, dom, markdown, render_code_spans};
 use crate::hooks::{HEADING_ID, has_navigated, use_pack, use_page};
@@ -16,13 +16,8 @@ use yew::prelude::*;
 const HITS_MAX: usize = 30;
 const EXCERPT_CHARS_MAX: usize = 200;
 
-#[derive(Properties, PartialEq)]
-pub struct ManualPageProps {
-    pub slug: String,
-}
-
 #[component]
-pub fn ManualPage(ManualPageProps { slug }: &ManualPageProps) -> Html {
+pub fn ManualPage(SlugProps { slug }: &SlugProps) -> Html {
     let (fetched, query, root) = (use_pack::<Manual>(MANUAL_NAME), use_state_eq(String::new), use_node_ref());
     let manual = fetched.0.ready();
     let chapter = manual.iter().flat_map(|manual| &manual.chapters).find(|chapter| chapter.slug == *slug);

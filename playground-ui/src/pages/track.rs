@@ -5,13 +5,14 @@ use super::NotFound;
 use super::course::cases::track_cases;
 use super::course::projects::track_projects;
 use super::course::tasks::{choose_list, link, link_row, start_row, task_row};
+use super::frame::{loading_note, status_page};
 use super::inline_demo::{DemoPictures, InlineDemo};
-use crate::components::achievement;
-use crate::components::{Header, Notice, NoticeLevel, SourceList};
+use crate::components::{Header, SourceList};
+use crate::components::{achievement, load_failure};
 use crate::hooks::{FetchState, HEADING_ID, use_course_progress, use_page, use_track};
 use crate::route::{Link, Route};
 use crate::state::CourseProgress;
-use crate::strings::{common, home, not_found, task, track as texts};
+use crate::strings::{home, not_found, task, track as texts};
 use std::rc::Rc;
 use tracks::{Citation, InterviewQuestion, Track};
 use yew::prelude::*;
@@ -26,25 +27,8 @@ pub struct TrackPageProps {
 pub fn TrackPage(props: &TrackPageProps) -> Html {
     let (track, retry) = use_track(&props.track);
     match track {
-        FetchState::Loading => html! {
-            <>
-                <Header />
-                <main class="status-page" id="content"><p class="quiet" role="status">{ task::LOADING }</p></main>
-            </>
-        },
-        FetchState::Failed(reason) => html! {
-            <>
-                <Header />
-                <main class="status-page" id="content">
-                    <Notice level={NoticeLevel::Error} title={texts::FAILED} test_id="load-failed">
-                        <p>{ reason }</p>
-                        <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>
-                            { common::RETRY }
-                        </button>
-                    </Notice>
-                </main>
-            </>
-        },
+        FetchState::Loading => status_page(loading_note(task::LOADING)),
+        FetchState::Failed(reason) => status_page(load_failure(texts::FAILED, &reason, &retry)),
         FetchState::NotFound => html! { <NotFound message={not_found::track(&props.track)} /> },
         FetchState::Ready(track) => html! { <TrackContent {track} /> },
     }

@@ -4,8 +4,8 @@
 use super::failures::PlannedReport;
 use super::{Pane, RunConfig, RunViewAction, RunViewTab, SharedReport, TaskState};
 use crate::supervisor::JobUpdate;
+use protocol::Response;
 use protocol::failure::RunPlan;
-use protocol::{NodePrograms, Response};
 use std::rc::Rc;
 use tracks::{LessonFigure, Task};
 
@@ -26,14 +26,8 @@ pub struct FigurePlan {
 impl FigurePlan {
     pub fn of(task: &Task, name: &str) -> Option<Self> {
         let figure = task.figures.iter().find(|figure| figure.name == name)?.clone();
-        let config = RunConfig {
-            program: if figure.is_starter { &task.starter } else { &task.solution }.as_str().into(),
-            seed: figure.seed,
-            node_programs: NodePrograms::Learner,
-            reference: Vec::new(),
-            earlier: Rc::default(),
-        };
-        Some(Self { figure, config })
+        let program = if figure.is_starter { &task.starter } else { &task.solution };
+        Some(Self { config: RunConfig::new(program, figure.seed), figure })
     }
 }
 

@@ -23,11 +23,11 @@ pub use failures::{
 };
 pub use figure::{AwaitedFigure, FigurePlan};
 pub use files::{EditorFile, EditorFiles, FileLines, file_name, program_files};
-pub use report::{OutputLine, SharedReport, join_report_parts};
+pub use report::{OutputLine, SharedReport, with_whole_reports};
 pub use run_view::{
     EventFilter, IndexedRun, Inspection, RunViewAction, RunViewState, RunViewTab, ViewportChange,
     WitnessCursor, failure_event,
 };
 pub use runs::{RunConfig, RunFigures, RunResults, RunStatus, ScenarioResult, ScenarioStatus};
-pub use task::{EditorNotice, LineJump, SolutionVisibility, TaskAction, TaskState};
+pub use task::{LineJump, SolutionVisibility, TaskAction, TaskState};
 pub use workbench::{Pane, Panel, Reading, ResultsTab, Workbench, WorkbenchAction};

@@ -1,10 +1,13 @@
 //! A reference-counted report that is compared by pointer. A trace can have tens of thousands of events,
 //! which is too many to compare on every render.
 
+use crate::supervisor::JobUpdate;
 use protocol::Response;
+use std::cell::RefCell;
 use std::ops::Deref;
 use std::rc::Rc;
 use trace::{Diagnostic, Event, EventId, EventKind, Origin, ScenarioReport, Severity, Time};
+use yew::Callback;
 
 #[derive(Debug, Clone)]
 pub struct SharedReport(Rc<ScenarioReport>);
@@ -76,8 +79,18 @@ impl<'a> OutputLine<'a> {
     }
 }
 
-/// Collects the events that arrive ahead of their report in `early`, and moves them into that report.
-pub fn join_report_parts(early: &mut Vec<Event>, response: &mut Response) {
+/// Returns a callback for one job. It moves the events that arrive ahead of a report into that report.
+pub fn with_whole_reports(on_update: Callback<JobUpdate>) -> Callback<JobUpdate> {
+    let early_events = RefCell::default();
+    on_update.reform(move |mut update| {
+        if let JobUpdate::Response(response) = &mut update {
+            join_report_parts(&mut early_events.borrow_mut(), response);
+        }
+        update
+    })
+}
+
+fn join_report_parts(early: &mut Vec<Event>, response: &mut Response) {
     match response {
         Response::Events(events) => early.append(events),
         Response::Report(report) => {
@@ -85,5 +98,20 @@ pub fn join_report_parts(early: &mut Vec<Event>, response: &mut Response) {
             report.trace.events = std::mem::take(early);
         }
         _ => {}
+    }
+}
+
+#[cfg(test)]
+pub fn sample_report(trace: trace::Trace, checks: Vec<trace::CheckReport>) -> ScenarioReport {
+    ScenarioReport {
+        scenario: "calm".to_owned(),
+        title: "Calm".to_owned(),
+        seed: 1,
+        checks,
+        diagnostics: Vec::new(),
+        statistics: trace::Statistics::default(),
+        figures: Vec::new(),
+        digest: trace::Digest::of(&trace),
+        trace,
     }
 }

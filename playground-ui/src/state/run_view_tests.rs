@@ -1,7 +1,8 @@
 //! Tests selection, stepping and filtering without a browser.
 
 use super::*;
-use trace::{Digest, Event, EventKind, ProcessInfo, ProcessKind, ScenarioReport, Statistics, Time, Trace};
+use crate::state::report::sample_report;
+use trace::{Event, EventKind, ProcessInfo, ProcessKind, Time, Trace};
 
 const N1: ProcessId = ProcessId(0);
 const N2: ProcessId = ProcessId(1);
@@ -20,17 +21,7 @@ fn report(witness: Vec<u32>) -> SharedReport {
         Trace { processes: vec![process("n1"), process("n2")], events: (0..600).map(event).collect() };
     let outcome =
         Outcome::Fail { witness: witness.into_iter().map(EventId).collect(), reason: "no".to_owned() };
-    SharedReport::from(ScenarioReport {
-        scenario: "calm".to_owned(),
-        title: "Calm".to_owned(),
-        seed: 1,
-        checks: vec![CheckReport::new("echoed", outcome)],
-        diagnostics: Vec::new(),
-        statistics: Statistics::default(),
-        figures: Vec::new(),
-        digest: Digest::of(&trace),
-        trace,
-    })
+    sample_report(trace, vec![CheckReport::new("echoed", outcome)]).into()
 }
 
 fn run_view(witness: Vec<u32>) -> RunViewState {

@@ -57,6 +57,17 @@ pub struct RunConfig {
 }
 
 impl RunConfig {
+    /// All nodes run `program`, with no reference functions and no earlier code.
+    pub fn new(program: &str, seed: u64) -> Self {
+        Self {
+            program: program.into(),
+            seed,
+            node_programs: NodePrograms::Learner,
+            reference: Vec::new(),
+            earlier: Rc::default(),
+        }
+    }
+
     /// Returns whether all nodes run only the learner's code, which is required to solve a task.
     pub fn is_unassisted(&self) -> bool {
         self.node_programs == NodePrograms::Learner && self.reference.is_empty()

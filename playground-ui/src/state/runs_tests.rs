@@ -1,24 +1,21 @@
 //! Tests how job updates change the results.
 
 use super::*;
-use trace::{CheckReport, Digest, Statistics, Trace};
+use crate::state::report::sample_report;
+use trace::{CheckReport, Trace};
 
 fn info(name: &str) -> ScenarioInfo {
     ScenarioInfo { name: name.to_owned(), title: format!("{name}!"), checks: vec!["echoed".to_owned()] }
 }
 
 fn report(scenario: &str, seed: u64, outcome: Outcome) -> Response {
-    let trace = Trace::default();
+    let checks = vec![CheckReport::new("echoed", outcome)];
+    let (scenario, title) = (scenario.to_owned(), format!("{scenario}!"));
     Response::Report(Box::new(ScenarioReport {
-        scenario: scenario.to_owned(),
-        title: format!("{scenario}!"),
+        scenario,
+        title,
         seed,
-        checks: vec![CheckReport::new("echoed", outcome)],
-        diagnostics: Vec::new(),
-        statistics: Statistics::default(),
-        figures: Vec::new(),
-        digest: Digest::of(&trace),
-        trace,
+        ..sample_report(Trace::default(), checks)
     }))
 }
 
@@ -42,13 +39,7 @@ fn with_scenarios() -> RunResults {
 
 fn results_after(responses: Vec<Response>, outcome: Option<JobOutcome>) -> RunResults {
     let mut runs = with_scenarios();
-    runs.start(RunConfig {
-        earlier: Rc::default(),
-        program: Rc::from("pass"),
-        seed: 1,
-        node_programs: NodePrograms::Learner,
-        reference: Vec::new(),
-    });
+    runs.start(RunConfig::new("pass", 1));
     for response in responses {
         runs.handle_run_update(JobUpdate::Response(Box::new(response)));
     }

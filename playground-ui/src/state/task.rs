@@ -47,7 +47,8 @@ pub struct TaskState {
     pub workbench: Workbench,
     pub hints_revealed: usize,
     pub solution: SolutionVisibility,
-    pub notice: Option<EditorNotice>,
+    /// Whether the editor says that the program was replaced with the starter code.
+    pub was_reset: bool,
     /// The stage of a project, from 1.
     pub stage: Option<usize>,
     /// In a project, this is the progress of the stage.
@@ -76,12 +77,6 @@ pub enum SolutionVisibility {
     /// The confirmation dialog is open.
     Confirming,
     Shown,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum EditorNotice {
-    /// The program was replaced with the starter code.
-    Reset,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -153,7 +148,7 @@ impl TaskState {
             workbench: Workbench::default(),
             hints_revealed: 0,
             solution: SolutionVisibility::default(),
-            notice: None,
+            was_reset: false,
             stage: None,
             progress,
             best: BestResults::default(),
@@ -198,8 +193,8 @@ impl TaskState {
             TaskAction::ShowLine(file, line) => self.show_file(file, Some(line)),
             TaskAction::ToggleReference(function) => self.toggle_reference(function),
             TaskAction::SetEarlierCode(earlier) => (self.earlier, self.file) = (earlier, None),
-            TaskAction::Reset => self.notice = Some(EditorNotice::Reset),
-            TaskAction::DismissNotice => self.notice = None,
+            TaskAction::Reset => self.was_reset = true,
+            TaskAction::DismissNotice => self.was_reset = false,
             TaskAction::SetSeed(text) => self.seed_text = text,
             TaskAction::SetNodePrograms(node_programs) => self.node_programs = node_programs,
             TaskAction::RunRequested(config) => self.start_run(config),

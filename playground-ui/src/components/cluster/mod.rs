@@ -17,7 +17,7 @@ pub use gestures::ClusterPick;
 pub use still::ClusterStill;
 pub use text::process_facts;
 
-use super::controls::dom::targets;
+use super::controls::dom::{has_modifier, targets};
 use crate::hooks::{use_clock, use_player};
 use crate::player::Player;
 use crate::strings::cluster as texts;
@@ -114,7 +114,7 @@ fn handle_key(player: &Player, event: KeyboardEvent) {
     let is_in = |selector| targets(&event, selector);
     let has_own_keys =
         is_in(".dialog, select, textarea, [role=menu], input:not(.scrubber-input, [type=checkbox])");
-    if has_own_keys || event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
+    if has_own_keys || event.default_prevented() || has_modifier(&event) {
         return;
     }
     match event.key().as_str() {

@@ -12,6 +12,11 @@ pub fn is_inside(element: &Element, selector: &str) -> bool {
     matches!(element.closest(selector), Ok(Some(_)))
 }
 
+/// Such keys belong to the browser. Shift doesn't count, because some characters need it.
+pub fn has_modifier(event: &KeyboardEvent) -> bool {
+    event.ctrl_key() || event.meta_key() || event.alt_key()
+}
+
 pub fn find(parent: &NodeRef, selector: &str) -> Option<Element> {
     parent.cast::<Element>()?.query_selector(selector).ok()?
 }

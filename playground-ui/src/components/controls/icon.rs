@@ -101,3 +101,13 @@ pub fn Icon(props: &IconProps) -> Html {
         <svg {class} viewBox="0 0 16 16" aria-hidden="true" focusable="false"><path d={props.icon.path()} /></svg>
     }
 }
+
+/// The label is both the button's accessible name and its tooltip.
+pub fn icon_button(icon: IconKind, label: impl Into<AttrValue>, onclick: Callback<MouseEvent>) -> Html {
+    let label: AttrValue = label.into();
+    html! {
+        <button type="button" class="button is-quiet is-square" aria-label={&label} title={&label} {onclick}>
+            <Icon {icon} />
+        </button>
+    }
+}

@@ -4,6 +4,7 @@ mod search;
 mod step;
 
 use super::controls::icon::{Icon, IconKind};
+use crate::components::controls::dom::has_modifier;
 use crate::state::{DebuggerAction, DebuggerState, FileLines};
 use crate::strings::debugger as texts;
 use search::SearchPanel;
@@ -73,7 +74,7 @@ fn on_key(on_action: &Callback<DebuggerAction>) -> Callback<KeyboardEvent> {
     maybe(on_action, |event: KeyboardEvent| {
         let is_typing =
             event.target_dyn_into::<HtmlInputElement>().is_some_and(|input| input.type_() == "text");
-        let is_plain = !(is_typing || event.alt_key() || event.ctrl_key() || event.meta_key());
+        let is_plain = !(is_typing || has_modifier(&event));
         let key =
             Some(event.key()).filter(|key| is_plain && matches!(key.as_str(), "ArrowLeft" | "ArrowRight"))?;
         event.prevent_default();

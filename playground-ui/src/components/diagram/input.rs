@@ -1,6 +1,7 @@
 //! Translates keyboard, wheel and pointer input on the diagram into actions.
 
 use super::scene::GUTTER_WIDTH;
+use crate::components::controls::dom::has_modifier;
 use crate::state::{RunViewAction, RunViewState, ViewportChange};
 use gloo::events::{EventListener, EventListenerOptions};
 use picture::Scene;
@@ -71,7 +72,7 @@ pub fn keys_callback(
             "End" => RunViewAction::Move(ViewportChange::Edge(true)),
             _ => return,
         };
-        if !event.ctrl_key() && !event.meta_key() && !event.alt_key() {
+        if !has_modifier(&event) {
             event.prevent_default();
             on_action.emit(action);
         }

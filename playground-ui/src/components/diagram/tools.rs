@@ -1,7 +1,7 @@
 //! The toolbar and the legend of the diagram. Every drag and wheel gesture also has a button, for
 //! accessibility.
 
-use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::controls::icon::{IconKind, icon_button};
 use crate::state::{IndexedRun, RunViewAction, ViewportChange};
 use crate::strings::task::view as texts;
 use picture::{Axis, DowntimeReason, FaultExtent, TraceIndex};
@@ -16,13 +16,7 @@ pub struct ToolbarProps {
 #[component]
 pub fn Toolbar(props: &ToolbarProps) -> Html {
     let tool = |name: &'static str, icon: IconKind, change: ViewportChange| {
-        let on_click = props.on_action.reform(move |_: MouseEvent| RunViewAction::Move(change));
-        html! {
-            <button key={name} type="button" class="button is-quiet is-square" aria-label={name} title={name}
-                onclick={on_click}>
-                <Icon {icon} />
-            </button>
-        }
+        icon_button(icon, name, props.on_action.reform(move |_| RunViewAction::Move(change)))
     };
     let axis = |name: &'static str, axis: Axis| {
         let on_click = props.on_action.reform(move |_: MouseEvent| RunViewAction::Axis(axis));

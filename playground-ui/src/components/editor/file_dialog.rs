@@ -5,7 +5,8 @@ use super::files::FileEditors;
 use crate::components::controls::dialog::Dialog;
 use crate::components::controls::dom::{find, focus};
 use crate::components::controls::form::{FormValues, labelled};
-use crate::components::{Icon, IconKind, render_code_spans};
+use crate::components::controls::icon::icon_button;
+use crate::components::{IconKind, render_code_spans};
 use crate::strings::project::files as texts;
 use std::rc::Rc;
 use tracks::Task;
@@ -28,10 +29,7 @@ pub fn FileButtons(FileButtonsProps { editors, path, base }: &FileButtonsProps) 
     let node = use_dialog_focus(editors, subject.is_some());
     let title = |path: &str| if path.is_empty() { texts::ADD.to_owned() } else { texts::change(path) };
     let button = |path: AttrValue, icon: IconKind| {
-        html! {
-            <button type="button" class="button is-quiet is-square" aria-label={title(&path)} title={title(&path)}
-                onclick={set_subject.reform(move |_| Some(path.clone()))}><Icon {icon} /></button>
-        }
+        icon_button(icon, title(&path), set_subject.reform(move |_| Some(path.clone())))
     };
     let on_close = set_subject.reform(|()| None);
     html! {

@@ -8,7 +8,6 @@ use super::module::module_card;
 use super::pane::{EditorFooter, EditorPaneProps};
 use crate::components::controls::dom::reveal;
 use crate::editor::{EditorCommand, EditorEvent, EditorHandle, EditorMark, TracedLine};
-use crate::hooks::Theme;
 use crate::state::{EditorFile, EditorFiles, FileLines, LineJump, TaskAction, file_name};
 use crate::store::DraftVersions;
 use crate::strings::project::files as texts;
@@ -130,7 +129,6 @@ pub struct FilesPaneProps {
 #[component]
 pub fn FilesPane(props: &FilesPaneProps) -> Html {
     let (pane, editors, tabs) = (&props.pane, use_file_editors(props), use_node_ref());
-    let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
     let (files, lines) = (editors.files.borrow(), editors.lines());
     let shown = files.shown();
     editors.editors.borrow_mut().retain(|key, _| files.list().iter().any(|file| file.key == *key));
@@ -143,7 +141,7 @@ pub fn FilesPane(props: &FilesPaneProps) -> Html {
         let is_covered = file.key != shown.key;
         html! {
             <div key={file.key} class="editor-file" hidden={is_covered}>
-                <Editor text={file.text.clone()} label={texts::label(file_name(&file.path))} {dark} {is_covered}
+                <Editor text={file.text.clone()} label={texts::label(file_name(&file.path))} {is_covered}
                     marks={marks(props, file)} trace={traced_lines(pane, &lines, file)} {jump}
                     editor={editors.editor(file.key)} on_event={on_event(&editors, file, &pane.on_run)} />
             </div>

@@ -11,6 +11,7 @@ pub mod versions;
 pub mod widgets;
 
 use crate::editor::{EditorConfig, EditorEvent, EditorHandle, EditorMark, TracedLine, load_bundle};
+use crate::hooks::{Theme, use_latest};
 use crate::state::LineJump;
 use crate::strings::task::editor as texts;
 use js_sys::Reflect;
@@ -40,7 +41,6 @@ pub struct EditorProps {
     pub file: Option<usize>,
     /// The accessible name, for screen readers.
     pub label: AttrValue,
-    pub dark: bool,
     pub marks: Vec<EditorMark>,
     #[prop_or_default]
     pub jump: Option<LineJump>,
@@ -61,11 +61,12 @@ enum BundleStatus {
 pub fn Editor(props: &EditorProps) -> Html {
     let (frame, host, area) = (use_node_ref(), use_node_ref(), use_node_ref());
     let bundle = use_bundle();
+    let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
     let on_event = use_latest(props.on_event.clone());
-    use_open_editor(props, *bundle, (&host, &area), &on_event, bundle.setter());
+    use_open_editor(props, dark, *bundle, (&host, &area), &on_event, bundle.setter());
     use_jump(props, *bundle);
     use_test_hook(&frame, &props.editor);
-    use_effect_with((props.editor.clone(), props.dark, *bundle), |(editor, dark, _)| editor.set_dark(*dark));
+    use_effect_with((props.editor.clone(), dark, *bundle), |(editor, dark, _)| editor.set_dark(*dark));
     let marks = (props.editor.clone(), props.marks.clone(), *bundle);
     use_effect_with(marks, |(editor, marks, _)| editor.set_marks(marks));
     let (on_input, on_key_down) = text_area_callbacks(on_event);
@@ -115,27 +116,13 @@ fn text_area_callbacks(on_event: Callback<EditorEvent>) -> (Callback<InputEvent>
     (on_input, on_key_down)
 }
 
-/// Returns a stable callback that forwards to the most recent `callback`.
-#[hook]
-fn use_latest(callback: Callback<EditorEvent>) -> Callback<EditorEvent> {
-    let latest = use_mut_ref(|| callback.clone());
-    *latest.borrow_mut() = callback;
-    (*use_memo((), move |()| {
-        Callback::from(move |event| {
-            let callback = latest.borrow().clone();
-            callback.emit(event);
-        })
-    }))
-    .clone()
-}
-
-fn editor_config(props: &EditorProps, on_event: Callback<EditorEvent>) -> EditorConfig<'_> {
+fn editor_config(props: &EditorProps, dark: bool, on_event: Callback<EditorEvent>) -> EditorConfig<'_> {
     let task = props.task.as_deref();
     EditorConfig {
         text: &props.text,
         read_only: props.read_only,
         is_toml: props.is_toml,
-        dark: props.dark,
+        dark,
         label: &props.label,
         edit_label: texts::EDIT_FUNCTION,
         given: task.map_or(&[], |task| &task.given),
@@ -149,6 +136,7 @@ fn editor_config(props: &EditorProps, on_event: Callback<EditorEvent>) -> Editor
 #[hook]
 fn use_open_editor(
     props: &EditorProps,
+    dark: bool,
     bundle: BundleStatus,
     nodes: (&NodeRef, &NodeRef),
     on_event: &Callback<EditorEvent>,
@@ -157,7 +145,7 @@ fn use_open_editor(
     let (host, area, on_event) = (nodes.0.clone(), nodes.1.clone(), on_event.clone());
     let props = props.clone();
     use_effect_with(bundle, move |bundle| {
-        let (editor, config) = (&props.editor, editor_config(&props, on_event));
+        let (editor, config) = (&props.editor, editor_config(&props, dark, on_event));
         match bundle {
             BundleStatus::Loading => {}
             BundleStatus::Loaded => {
@@ -179,7 +167,9 @@ fn use_open_editor(
 #[hook]
 fn use_jump(props: &EditorProps, bundle: BundleStatus) {
     use_effect_with((props.editor.clone(), props.jump, bundle), |(editor, jump, _)| {
-        jump.inspect(|jump| editor.go_to(jump.line));
+        if let Some(jump) = jump {
+            editor.go_to(jump.line);
+        }
     });
     use_effect_with((props.editor.clone(), props.trace.clone(), bundle), |(editor, trace, _)| {
         editor.set_trace(trace)

@@ -6,8 +6,8 @@ use super::versions::SavedVersions;
 use crate::components::controls::dom::reveal;
 use crate::components::header::backup::BackupLink;
 use crate::editor::{EditorEvent, EditorHandle, EditorMark, TracedLine};
-use crate::hooks::{ProgramSlot, Theme};
-use crate::state::{EditorNotice, LineJump, TaskAction};
+use crate::hooks::ProgramSlot;
+use crate::state::{LineJump, TaskAction};
 use crate::strings::external;
 use crate::strings::task::editor as texts;
 use crate::view::{PageView, has_tab_storage};
@@ -29,7 +29,7 @@ pub struct EditorPaneProps {
     pub marks: Vec<EditorMark>,
     /// The lines of the shown file that the debugger's handler ran.
     pub trace: Vec<TracedLine>,
-    pub notice: Option<EditorNotice>,
+    pub was_reset: bool,
     pub saved: bool,
     pub editor: EditorHandle,
     pub on_action: Callback<TaskAction>,
@@ -40,7 +40,6 @@ pub struct EditorPaneProps {
 
 #[component]
 pub fn EditorPane(props: &EditorPaneProps) -> Html {
-    let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
     let given_editor = use_memo((), |()| EditorHandle::default());
     let on_event = {
         let (on_action, on_run) = (props.on_action.clone(), props.on_run.clone());
@@ -60,13 +59,13 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
         <section class="pane editor-pane" aria-label={texts::TITLE}>
             <header key="bar" class="pane-head has-tabs"><FileTabs ..props.clone() />{ props.tools.clone() }</header>
             <div key="program" class="editor-file" hidden={given.is_some()}>
-                <Editor text={props.program.clone()} label={texts::LABEL} {dark} marks={props.marks.clone()}
+                <Editor text={props.program.clone()} label={texts::LABEL} marks={props.marks.clone()}
                     editor={props.editor.clone()} jump={props.jump.filter(|_| given.is_none())} {on_event}
                     task={Rc::clone(&props.task)} trace={if given.is_none() { props.trace.clone() } else { Vec::new() }} />
             </div>
             if let Some(file) = given {
                 <div key={file.name.clone()} class="editor-file">
-                    <Editor text={file.text.clone()} read_only=true label={texts::given_label(&file.name)} {dark}
+                    <Editor text={file.text.clone()} read_only=true label={texts::given_label(&file.name)}
                         marks={Vec::new()} editor={(*given_editor).clone()} jump={props.jump}
                         task={Rc::clone(&props.task)} file={props.file}
                         trace={props.trace.clone()} on_event={on_given_event(props, file)} />
@@ -151,14 +150,7 @@ pub fn EditorFooter(props: &EditorPaneProps) -> Html {
         on_action.emit(TaskAction::Edited(text));
         on_action.emit(TaskAction::ShowFile(None));
     });
-    let message = match props.notice {
-        _ if !props.saved => texts::NOT_SAVED,
-        _ if props.module.is_some() => external::PRIVATE,
-        _ if props.file.is_some() => texts::GIVEN_TITLE,
-        Some(EditorNotice::Reset) => texts::RESET_DONE,
-        None if has_tab_storage() => texts::SAVED_IN_TAB,
-        None => texts::saved(PageView::current().is_embed()),
-    };
+    let message = status_message(props);
     html! {
         <>
             <SavedVersions slot={ProgramSlot::new(&task.id, &task.starter)} {program} editor={editor.clone()}
@@ -172,5 +164,21 @@ pub fn EditorFooter(props: &EditorPaneProps) -> Html {
             // The editor renders only the visible lines, so the print styles show this copy instead.
             <div class="printed-program" data-title={texts::TITLE} data-text={program} />
         </>
+    }
+}
+
+fn status_message(props: &EditorPaneProps) -> &'static str {
+    if !props.saved {
+        texts::NOT_SAVED
+    } else if props.module.is_some() {
+        external::PRIVATE
+    } else if props.file.is_some() {
+        texts::GIVEN_TITLE
+    } else if props.was_reset {
+        texts::RESET_DONE
+    } else if has_tab_storage() {
+        texts::SAVED_IN_TAB
+    } else {
+        texts::saved(PageView::current().is_embed())
     }
 }

@@ -34,7 +34,7 @@ pub fn picture_buttons(slug: &str, title: &AttrValue, error: &UseStateHandle<&'s
 
 async fn save(name: String, title: AttrValue, extension: &str) -> Result<(), &'static str> {
     let stage =
-        crate::view::window().and_then(|window| window.document()?.query_selector(".cluster .stage").ok()?);
+        crate::view::document().and_then(|document| document.query_selector(".cluster .stage").ok()?);
     let drawing = draw(&stage.ok_or(texts::NO_CLUSTER)?, &title, extension).or(Err(texts::PICTURE_FAILED))?;
     let picture = JsFuture::from(drawing).await.ok();
     picture.and_then(|picture| save_file(&name, picture.unchecked_ref()).ok()).ok_or(texts::PICTURE_FAILED)

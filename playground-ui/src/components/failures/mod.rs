@@ -11,8 +11,8 @@ pub use operations::OperationBars;
 pub use rare::RareFailures;
 pub use story::story_steps;
 
-use super::controls::dom::scroll_to_top;
-use super::controls::icon::{Icon, IconKind};
+use super::controls::dom;
+use super::controls::icon::{IconKind, icon_button};
 use super::controls::notice::{Notice, NoticeLevel};
 use super::results::diagnostics::Diagnostics;
 use super::results::notices::OutcomeNotice;
@@ -99,18 +99,16 @@ pub fn FocusPane(FocusPaneProps { focus, context }: &FocusPaneProps) -> Html {
         FailureFocus::Play(state) => state.search.name.clone(),
         FailureFocus::BadLink(_) => String::new(),
     };
-    use_effect_with((heading.clone(), title, subject), |(heading, ..)| {
-        // If the browser refuses, the pane is still there to be found.
-        _ = heading.cast::<web_sys::HtmlElement>().map(|heading| heading.focus());
-    });
+    use_effect_with((heading.clone(), title, subject), |(heading, ..)| dom::focus(heading.cast()));
     let is_shrinking = matches!(focus, FailureFocus::Story(state) if state.phase == StoryPhase::Shrinking);
-    use_effect_with((heading.clone(), is_shrinking), |(heading, _)| scroll_to_top(heading, ".results-list"));
+    use_effect_with((heading.clone(), is_shrinking), |(heading, _)| {
+        dom::scroll_to_top(heading, ".results-list")
+    });
     html! {
         <section class="focus-pane" aria-label={title} data-test="focus-pane">
             <header class="pane-head">
                 <h2 ref={heading} tabindex="-1">{ title }</h2>
-                <button type="button" class="button is-quiet is-square" aria-label={common::CLOSE} title={common::CLOSE}
-                    onclick={context.on_action.reform(|_| FailureAction::CloseFocus)}><Icon icon={IconKind::Close} /></button>
+                { icon_button(IconKind::Close, common::CLOSE, context.on_action.reform(|_| FailureAction::CloseFocus)) }
             </header>
             <div class="tool-body">{ body }</div>
         </section>

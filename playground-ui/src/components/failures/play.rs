@@ -47,7 +47,7 @@ pub fn PlayView(props: &PlayViewProps) -> Html {
 fn use_list_focus(state: &PlayState) -> NodeRef {
     let list = use_node_ref();
     use_effect_with((list.clone(), state.next.clone()), |(list, _)| {
-        let document = crate::view::window().and_then(|window| window.document());
+        let document = crate::view::document();
         let is_lost = document
             .and_then(|document| document.active_element())
             .is_none_or(|active| active.tag_name() == "BODY");

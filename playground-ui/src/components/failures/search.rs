@@ -1,11 +1,11 @@
 //! Lists the searches of a task, and shows how far the current one has come.
 
 use super::ToolContext;
-use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::controls::icon::Icon;
+use crate::components::results::check::outcome_look;
 use crate::components::results::diagnostics::Diagnostics;
 use crate::state::{FailureAction, SearchPanel};
 use crate::strings::failures::{self, search as texts};
-use crate::strings::task::results;
 use protocol::ScenarioInfo;
 use protocol::failure::{PropertyReport, SearchEnd};
 use trace::Outcome;
@@ -78,10 +78,10 @@ fn search_result(search: &SearchPanel, context: &ToolContext) -> Html {
 }
 
 fn property_row(property: &PropertyReport, search: &SearchPanel, context: &ToolContext) -> Html {
-    let (class, icon, label, reason) = match &property.outcome {
-        Outcome::Pass => ("is-pass", IconKind::Pass, results::PASS, None),
-        Outcome::Fail { reason, .. } => ("is-fail", IconKind::Fail, results::FAIL, Some(reason)),
-        Outcome::Unknown { reason } => ("is-unknown", IconKind::Unknown, results::UNKNOWN, Some(reason)),
+    let (icon, label, class, _) = outcome_look(&property.outcome);
+    let reason = match &property.outcome {
+        Outcome::Pass => None,
+        Outcome::Fail { reason, .. } | Outcome::Unknown { reason } => Some(reason),
     };
     let config = search.config.clone();
     let button = match (search.counterexample(property), property.moves.clone()) {

@@ -4,6 +4,7 @@ pub mod backup;
 pub mod footer;
 pub mod help;
 
+use super::controls::dom::targets;
 use super::controls::icon::{Icon, IconKind};
 use crate::hooks::{Theme, ThemeChoice, use_view};
 use crate::route::{Link, Route, use_fragment};
@@ -14,7 +15,6 @@ use backup::BackupMenu;
 use gloo::events::EventListener;
 use help::Help;
 use wasm_bindgen::JsCast as _;
-use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -27,14 +27,7 @@ pub struct HeaderProps {
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
     let help = use_state(|| false);
-    let open = {
-        let help = help.clone();
-        Callback::from(move |_: MouseEvent| help.set(true))
-    };
-    let close = {
-        let help = help.clone();
-        Callback::from(move |()| help.set(false))
-    };
+    let set_help = use_callback(help.setter(), |is_open, help| help.set(is_open));
     use_help_shortcut(&help);
     let view = use_view();
     if view.is_embed() {
@@ -54,10 +47,10 @@ pub fn Header(props: &HeaderProps) -> Html {
             <ThemeSwitch />
             <BackupMenu />
             <button type="button" class="button is-quiet is-square" aria-label={common::HELP} title={common::HELP}
-                data-test="help-button" onclick={open}>
+                data-test="help-button" onclick={set_help.reform(|_| true)}>
                 <Icon icon={IconKind::Help} />
             </button>
-            <Help open={*help} on_close={close} />
+            <Help open={*help} on_close={set_help.reform(|()| false)} />
         </header>
     }
 }
@@ -101,23 +94,20 @@ fn SectionLinks() -> Html {
 fn use_help_shortcut(help: &UseStateHandle<bool>) {
     let help = help.clone();
     use_effect_with((), move |()| {
-        let document = crate::view::window().and_then(|window| window.document());
+        let document = crate::view::document();
         let listener = document.map(|document| {
             EventListener::new(&document, "keydown", move |event| {
                 let is_help_key = event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "?");
-                let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-                if is_help_key && target.is_some_and(|target| accepts_shortcuts(&target)) {
+                if is_help_key
+                    && targets(event, "[data-shortcuts]")
+                    && !targets(event, "input, select, textarea")
+                {
                     help.set(true);
                 }
             })
         });
         move || drop(listener)
     });
-}
-
-fn accepts_shortcuts(target: &Element) -> bool {
-    let is_inside = |selector| target.closest(selector).ok().flatten().is_some();
-    is_inside("[data-shortcuts]") && !is_inside("input, select, textarea")
 }
 
 /// The logo shows a partitioned cluster.

@@ -1,6 +1,6 @@
 //! The keys of presenter mode. Remote controls send Page Up and Page Down or the arrows, the full stop or B, and F5.
 
-use crate::components::controls::dom::{find, focus, targets};
+use crate::components::controls::dom::{find, focus, has_modifier, targets};
 use crate::player::Player;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use picture::SLOWDOWNS;
@@ -79,9 +79,7 @@ pub fn use_presenter_controls(player: &Player, on_move: &Callback<PresenterMove>
 
 /// There is no full screen on iPhones, or in a frame without that permission.
 pub fn has_full_screen() -> bool {
-    crate::view::window()
-        .and_then(|window| window.document())
-        .is_some_and(|document| document.fullscreen_enabled())
+    crate::view::document().is_some_and(|document| document.fullscreen_enabled())
 }
 
 /// Leads through a run that has no prepared steps.
@@ -117,9 +115,8 @@ impl PresenterControls {
 
     fn handle_key(&self, event: &KeyboardEvent) {
         let key = event.key();
-        let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key() || key == "Shift";
         let is_taken = targets(event, ".menu, .dialog") || (key == " " && targets(event, "button"));
-        if has_modifier || (is_taken && self.cover.get().is_none()) {
+        if has_modifier(event) || key == "Shift" || (is_taken && self.cover.get().is_none()) {
             return;
         }
         // A button that is held too long must not race through the steps.
@@ -175,7 +172,7 @@ impl PresenterControls {
     }
 
     fn toggle_full_screen(&self) -> Option<()> {
-        let document = crate::view::window()?.document().filter(web_sys::Document::fullscreen_enabled)?;
+        let document = crate::view::document().filter(web_sys::Document::fullscreen_enabled)?;
         if document.fullscreen_element().is_some() {
             document.exit_fullscreen();
         } else {

@@ -8,7 +8,7 @@ pub use controls::{PresenterMove, move_by_moments};
 pub use recorded::RunPresenter;
 
 use super::cluster::{ClusterView, ClusterViewProps};
-use super::controls::icon::{Icon, IconKind};
+use super::controls::icon::{IconKind, icon_button};
 use super::header::help::shortcut_list;
 use crate::strings::presenter as texts;
 use controls::{PresenterControls, ScreenCover, has_full_screen};
@@ -57,12 +57,7 @@ fn key_list(props: &PresenterProps) -> Html {
 }
 
 fn footer(props: &PresenterProps, controls: &PresenterControls) -> Html {
-    let button = |key, icon: IconKind, label: &'static str| {
-        html! {
-            <button type="button" class="button is-quiet is-square" aria-label={label} title={label}
-                onclick={controls.on_click(key)}><Icon {icon} /></button>
-        }
-    };
+    let button = |key, icon: IconKind, label: &'static str| icon_button(icon, label, controls.on_click(key));
     html! {
         <>
             <p class="numeric" data-test="progress">{ &props.progress }</p>

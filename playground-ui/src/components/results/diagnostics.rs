@@ -18,25 +18,12 @@ pub struct DiagnosticsProps {
 
 #[component]
 pub fn Diagnostics(props: &DiagnosticsProps) -> Html {
-    let row = |(index, diagnostic): (usize, &Diagnostic)| {
-        html! { <DiagnosticRow key={index} diagnostic={diagnostic.clone()} editor={props.editor.clone()}
-        on_frame={props.on_frame.clone()} /> }
-    };
-    html! {
-        <ul class="diagnostics" hidden={props.list.is_empty()}>{ for props.list.iter().enumerate().map(row) }</ul>
-    }
+    let lines = use_context::<FileLines>().unwrap_or_default();
+    let rows = props.list.iter().map(|diagnostic| row(props, &lines, diagnostic));
+    html! { <ul class="diagnostics" hidden={props.list.is_empty()}>{ for rows }</ul> }
 }
 
-#[derive(Properties, PartialEq)]
-struct DiagnosticRowProps {
-    diagnostic: Diagnostic,
-    editor: EditorHandle,
-    on_frame: Option<Callback<TracebackFrame>>,
-}
-
-#[component]
-fn DiagnosticRow(props: &DiagnosticRowProps) -> Html {
-    let (diagnostic, lines) = (&props.diagnostic, use_context::<FileLines>().unwrap_or_default());
+fn row(props: &DiagnosticsProps, lines: &FileLines, diagnostic: &Diagnostic) -> Html {
     let (class, slug) = match diagnostic.severity {
         Severity::Note => ("diagnostic is-note", "note"),
         Severity::Error => ("diagnostic is-error", "error"),
@@ -50,8 +37,8 @@ fn DiagnosticRow(props: &DiagnosticRowProps) -> Html {
                     { " " }<span class="quiet">{ format!("({})", texts::times(diagnostic.count)) }</span>
                 }
             </p>
-            { for diagnostic.own_frame().filter(|_| line.is_some()).map(|frame| location(props, &lines, frame)) }
-            { for diagnostic.frames.last().filter(|frame| frame.file.is_some()).map(|frame| location(props, &lines, frame)) }
+            { for diagnostic.own_frame().filter(|_| line.is_some()).map(|frame| location(props, lines, frame)) }
+            { for diagnostic.frames.last().filter(|frame| frame.file.is_some()).map(|frame| location(props, lines, frame)) }
             if let Some(advice) = &diagnostic.advice {
                 <p class="diagnostic-advice">{ render_code_spans(advice) }</p>
             }
@@ -59,7 +46,7 @@ fn DiagnosticRow(props: &DiagnosticRowProps) -> Html {
     }
 }
 
-fn location(props: &DiagnosticRowProps, lines: &FileLines, frame: &TracebackFrame) -> Html {
+fn location(props: &DiagnosticsProps, lines: &FileLines, frame: &TracebackFrame) -> Html {
     let (editor, clicked) = (props.editor.clone(), frame.clone());
     let on_click = match &props.on_frame {
         Some(on_frame) => Some(on_frame.reform(move |_: MouseEvent| clicked.clone())),

@@ -1,7 +1,7 @@
 //! Selects the program that the nodes run: the learner's, a prebuilt module, the reference solution, or half of each.
 
 use crate::hooks::use_is_on_screen;
-use crate::services::AppServices;
+use crate::services::use_services;
 use crate::store::assignment;
 use crate::strings::task::node_programs as texts;
 use crate::supervisor::JobUpdate;
@@ -49,7 +49,7 @@ pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
 /// comes into view, so that the first run doesn't wait for it.
 #[hook]
 fn use_can_mix(task: &Rc<Task>, field: &NodeRef) -> bool {
-    let (known, services) = (use_state(|| None::<(String, bool)>), use_context::<AppServices>());
+    let (known, services) = (use_state(|| None::<(String, bool)>), use_services());
     let answer = known.as_ref().filter(|(id, _)| *id == task.id).map(|(_, can_mix)| *can_mix);
     // The nodes of a project's reference solution exchange messages of their own design.
     let can_mix = if task.project.is_some() { Some(false) } else { answer };
@@ -63,7 +63,7 @@ fn use_can_mix(task: &Rc<Task>, field: &NodeRef) -> bool {
                 setter.set(Some((id.clone(), can_mix)));
             }
         });
-        if let Some(services) = services.filter(|_| *is_due) {
+        if *is_due {
             services.supervisor.submit(&Request::CanMix(Box::new(task.spec())), on_update);
         }
     });

@@ -155,17 +155,11 @@ pub fn OutcomeNotice(props: &OutcomeNoticeProps) -> Html {
         JobOutcome::LoadFailed(reason) => (NoticeLevel::Error, outcomes::load_failed(reason)),
         JobOutcome::InternalError(message) => (NoticeLevel::Error, outcomes::bug(message, props.seed)),
     };
-    let reload = Callback::from(|_: MouseEvent| {
-        if let Some(window) = crate::view::window() {
-            // If this fails, the user can still reload manually.
-            let _ = window.location().reload();
-        }
-    });
     html! {
         <Notice {level} {title} test_id="ending">
             <p>{ advice }</p>
             if props.outcome == JobOutcome::Outdated {
-                <button type="button" class="button is-small" onclick={reload}>{ common::RELOAD }</button>
+                <button type="button" class="button is-small" onclick={|_| crate::view::reload()}>{ common::RELOAD }</button>
             }
         </Notice>
     }

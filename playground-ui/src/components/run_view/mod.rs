@@ -7,7 +7,7 @@ pub mod event_table;
 pub mod run_player;
 pub mod statistics;
 
-use super::controls::icon::{Icon, IconKind};
+use super::controls::icon::{Icon, IconKind, icon_button};
 use super::controls::pane::pane_tab;
 use super::diagram::Diagram;
 use super::diagram::overview::OverviewStrip;
@@ -83,8 +83,7 @@ fn OpenRun(props: &OpenRunProps) -> Html {
         <section class="pane run-view" aria-label={texts::TITLE} data-test="run-view" data-shortcuts="true">
             <header class="pane-head has-tabs">
                 { tabs(&props.view, &player) }
-                <button type="button" class="button is-quiet is-square" aria-label={PRESENT} title={PRESENT}
-                    onclick={present.reform(|_| true)}><Icon icon={IconKind::Present} /></button>
+                { icon_button(IconKind::Present, PRESENT, present.reform(|_| true)) }
                 { tools.clone() }
             </header>
             { title(props) }

@@ -5,7 +5,7 @@ use super::SessionProps;
 use super::controls::{SessionControls, ViewerIntent};
 use crate::components::controls::dom::{find, focus};
 use crate::components::controls::form::{labelled, select_option};
-use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::controls::icon::{IconKind, icon_button};
 use crate::components::controls::notice::{Notice, NoticeLevel};
 use crate::components::editor::Editor;
 use crate::components::editor::module::{ModuleButtons, module_card};
@@ -14,8 +14,8 @@ use crate::components::results::diagnostics::Diagnostics;
 use crate::describe::actions::action_phrase;
 use crate::describe::cluster::{process_name, shorten};
 use crate::editor::{EditorEvent, EditorHandle, EditorMark};
-use crate::hooks::{ProgramSlot, Theme, use_session};
-use crate::services::AppServices;
+use crate::hooks::{ProgramSlot, use_session};
+use crate::services::use_services;
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::external;
 use crate::strings::session::code as texts;
@@ -49,7 +49,6 @@ pub fn CodePanel(props: &CodePanelProps) -> Html {
     let (controls, session) = (&props.controls, &props.controls.session);
     use_session(session, false);
     use_opening(props);
-    let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
     let editor = (*use_memo((), |()| EditorHandle::default())).clone();
     let slot = ProgramSlot::of_demo(&session.demo);
     let (program, is_saved) = (use_state(|| first_text(session, &slot)), use_state_eq(|| true));
@@ -62,7 +61,7 @@ pub fn CodePanel(props: &CodePanelProps) -> Html {
     html! {
         <section class={classes!("session-code", module.is_some().then_some("has-module"))} aria-label={editor_texts::TITLE} hidden={!props.editor.is_open}>
             { head(props, &editor) }{ module_card(module.as_ref()) }
-            <Editor text={&*program} label={editor_texts::LABEL} {dark} marks={marks.collect::<Vec<_>>()}
+            <Editor text={&*program} label={editor_texts::LABEL} marks={marks.collect::<Vec<_>>()}
                 editor={editor.clone()} on_event={&on_event} />
             <div class="printed-program" data-title={editor_texts::TITLE} data-text={&*program} />
             <div class="session-findings">
@@ -95,9 +94,9 @@ fn status_line(is_saved: bool, has_module: bool) -> Html {
 /// Python loads while the viewer reads the code. Taking the focus also scrolls the panel into view.
 #[hook]
 fn use_opening(props: &CodePanelProps) {
-    let (services, root) = (use_context::<AppServices>(), props.controls.root.clone());
+    let (services, root) = (use_services(), props.controls.root.clone());
     use_effect_with(props.editor.clone(), move |_| {
-        services.iter().for_each(|services| services.supervisor.preload());
+        services.supervisor.preload();
         focus(find(&root, ".session-code select"));
     });
 }
@@ -173,8 +172,7 @@ fn head(props: &CodePanelProps, editor: &EditorHandle) -> Html {
             <button type="button" class="button is-quiet is-small" title={editor_texts::RESET_TITLE}
                 hidden={demo.starter.is_empty() || controls.session.state().module().is_some()}
                 onclick={move |_| editor.replace(&demo.starter)}>{ editor_texts::RESET }</button>
-            <button type="button" class="button is-quiet is-square" aria-label={texts::CLOSE} title={texts::CLOSE}
-                onclick={controls.on_click(Some(ViewerIntent::CloseEditor))}><Icon icon={IconKind::Close} /></button>
+            { icon_button(IconKind::Close, texts::CLOSE, controls.on_click(Some(ViewerIntent::CloseEditor))) }
         </div>
     }
 }

@@ -7,7 +7,7 @@ use super::dialogs::DialogKind;
 use super::items::{self, MenuKind};
 use crate::components::cluster::ClusterPick;
 use crate::components::controls::copy::copy;
-use crate::components::controls::dom::{find, focus, is_inside, targets};
+use crate::components::controls::dom::{find, focus, has_modifier, is_inside, targets};
 use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand, SessionOptions};
 use crate::strings::session::{problems, status};
@@ -129,7 +129,7 @@ impl SessionControls {
                 self.session.player.pause();
                 self.is_presenting.set(is_presenting);
             }
-            ViewerIntent::Reload => _ = crate::view::window().map(|window| window.location().reload()),
+            ViewerIntent::Reload => crate::view::reload(),
         }
         self.update.force_update();
     }
@@ -139,7 +139,7 @@ impl SessionControls {
         let (player, had_popup) = (&self.session.player, self.has_popup());
         if !had_popup {
             self.was_playing.set(player.is_playing());
-            self.opener.set(crate::view::window().and_then(|window| window.document()?.active_element()));
+            self.opener.set(crate::view::document().and_then(|document| document.active_element()));
             self.anchor.set(None);
         }
         if self.menu.take().is_some() {
@@ -177,8 +177,7 @@ impl SessionControls {
     }
 
     pub fn handle_key(self: &Rc<Self>, event: KeyboardEvent) {
-        let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
-        if has_modifier || event.repeat() || targets(&event, ".dialog, form, select, .session-code") {
+        if has_modifier(&event) || event.repeat() || targets(&event, ".dialog, form, select, .session-code") {
             return;
         }
         if let Some(intent) = items::intent_of_key(self, &event.key().to_ascii_uppercase()) {

@@ -1,7 +1,7 @@
 //! The guided steps beside a demo. One button leads through all of them, and it never moves.
 
 use super::SessionProps;
-use crate::components::controls::dom::focus;
+use crate::components::controls::dom::{focus, has_modifier};
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::markdown::render_code_spans;
 use crate::hooks::use_session;
@@ -68,7 +68,7 @@ fn on_key(session: &Rc<LiveSession>, card: &StepCard, forward: SessionCommand) -
     let (session, previous) = (Rc::clone(session), card.previous_index());
     Callback::from(move |event: KeyboardEvent| {
         match event.key().as_str() {
-            _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
+            _ if has_modifier(&event) => return,
             "PageDown" => session.send(forward.clone()),
             "PageUp" => session.send(SessionCommand::GoToStep(previous)),
             "." => session.player.toggle(),

@@ -1,7 +1,7 @@
 //! The form in which a teacher makes an assignment. The address follows the form, so a reload keeps it.
 
 use super::picker::TaskPicker;
-use super::{bad_link, unknown_tasks, use_addressed_assignment};
+use super::{AssignmentFormProps, bad_link, unknown_tasks, use_addressed_assignment};
 use crate::components::form::{FormValues, checkbox, labelled};
 use crate::components::link_box;
 use crate::hooks::{use_course_progress, use_page};
@@ -29,14 +29,8 @@ pub fn AssignPage() -> Html {
     page_frame(texts::TITLE, texts::LEAD, content)
 }
 
-#[derive(Properties, PartialEq)]
-struct AssignFormProps {
-    progress: Rc<CourseProgress>,
-    start: Rc<Assignment>,
-}
-
 #[component]
-fn AssignForm(AssignFormProps { progress, start }: &AssignFormProps) -> Html {
+fn AssignForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> Html {
     let (assignment, form) = (use_state(|| (**start).clone()), use_node_ref());
     use_effect_with((*assignment).clone(), |assignment| _ = keep_in_address(assignment));
     let oninput = use_callback((assignment.clone(), form.clone()), |_: InputEvent, (assignment, form)| {

@@ -3,18 +3,16 @@
 use super::grade_table::{common_failures, details, table};
 use super::grader::Grader;
 use super::picker::TaskPicker;
-use super::{bad_link, unknown_tasks, use_addressed_assignment};
+use super::{AssignmentFormProps, bad_link, unknown_tasks, use_addressed_assignment};
 use crate::components::form::{FormValues, number_field};
 use crate::components::{FileButton, file_stem, load_failure, save_or_alert};
 use crate::hooks::{read_file, use_course_progress, use_file_drops, use_graded_tasks, use_page};
 use crate::pages::frame::{page_frame, when_loaded};
-use crate::services::AppServices;
-use crate::state::CourseProgress;
+use crate::services::use_services;
 use crate::strings::classroom::grade as texts;
 use crate::strings::session::problems;
 use crate::supervisor::JobOutcome;
 use grading::{Grade, Gradebook, GradedTask, SEEDS_MAX, Upload};
-use links::Assignment;
 use protocol::{FIRST_SEED, SEEDS_PER_RUN};
 use std::rc::Rc;
 use web_sys::{File, FileList};
@@ -54,14 +52,8 @@ impl Reducible for DroppedFiles {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct GradeFormProps {
-    progress: Rc<CourseProgress>,
-    start: Rc<Assignment>,
-}
-
 #[component]
-fn GradeForm(GradeFormProps { progress, start }: &GradeFormProps) -> Html {
+fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> Html {
     let (assignment, files) = (use_state(|| (**start).clone()), use_reducer(DroppedFiles::default));
     let (seeds, form) = (use_state_eq(|| (FIRST_SEED, SEEDS_PER_RUN)), use_node_ref());
     let (tasks, drop_zone) = (use_graded_tasks(assignment.tasks.clone()), use_drop_zone(&files));
@@ -134,18 +126,14 @@ struct GradeResultsProps {
 
 #[component]
 fn GradeResults(props: &GradeResultsProps) -> Html {
-    let (services, update) = (use_context::<AppServices>(), use_force_update());
+    let (services, update) = (use_services(), use_force_update());
     let (attempt, open_cell) = (use_state(|| 0), use_state(|| None));
     let grader = use_memo((props.clone(), *attempt), |(props, _)| {
         let book = Gradebook::new(props.tasks.to_vec(), props.files.0.iter().map(|upload| &**upload));
-        Some(Grader::start(
-            book,
-            props.seeds,
-            &services?.supervisor,
-            Callback::from(move |()| update.force_update()),
-        ))
+        let redraw = Callback::from(move |()| update.force_update());
+        Grader::start(book, props.seeds, &services.supervisor, redraw)
     });
-    let Some(grader) = &*grader else { return Html::default() };
+    let grader: &Rc<Grader> = &grader;
     let (book, saved, name) =
         (grader.book.borrow(), Rc::clone(grader), file_stem(&format!("grades {}", props.title)) + ".csv");
     let total =

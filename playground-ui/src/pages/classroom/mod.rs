@@ -30,6 +30,13 @@ fn use_addressed_assignment() -> Option<Result<Rc<Assignment>, LinkError>> {
     (*use_memo(link, |link| Some(Assignment::decode(link.as_ref()?).map(Rc::new)))).clone()
 }
 
+#[derive(Properties, PartialEq)]
+struct AssignmentFormProps {
+    progress: Rc<CourseProgress>,
+    /// The assignment with which the form opens.
+    start: Rc<Assignment>,
+}
+
 fn bad_link(error: LinkError) -> Html {
     html! { <Notice level={NoticeLevel::Error} title={error.to_string()} test_id="bad-link" /> }
 }

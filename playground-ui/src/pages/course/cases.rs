@@ -1,6 +1,6 @@
 //! The lists of incidents and of the rounds of "Find the bug": on their own pages, on a track's page, and in the overview.
 
-use super::projects::preparation;
+use super::projects::{card_section, preparation};
 use super::tasks::{level, link, task_route};
 use crate::components::render_code_spans;
 use crate::hooks::{use_course_progress, use_page};
@@ -46,17 +46,8 @@ pub fn case_overview(progress: &CourseProgress) -> Option<Html> {
 }
 
 pub fn track_cases(progress: &CourseProgress, track: &str) -> Option<Html> {
-    let cards: Vec<_> = cases(progress)
-        .filter(|steps| steps[0].follows(track))
-        .map(|steps| card(steps, "h3", None))
-        .collect();
-    (!cards.is_empty()).then(|| {
-        html! {
-                <section class="track-projects" data-test="track-cases">
-                    <h2>{ texts::OF_TRACK }</h2><ol class="project-cards">{ for cards }</ol>
-                </section>
-        }
-    })
+    let of_track = cases(progress).filter(|steps| steps[0].follows(track));
+    card_section("track-cases", texts::OF_TRACK, of_track.map(|steps| card(steps, "h3", None)).collect())
 }
 
 /// Returns the steps of each case.

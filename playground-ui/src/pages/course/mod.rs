@@ -10,6 +10,7 @@ use super::demo_list::THEORY_TOPIC;
 use crate::components::achievement;
 use crate::components::{Footer, Header, load_failure};
 use crate::hooks::{FetchState, use_course_progress, use_page};
+use crate::pages::frame::loading_note;
 use crate::route::{Link, Route};
 use crate::state::{CourseProgress, CourseTask};
 use crate::strings::{common, course as texts, home, linearizable};
@@ -38,7 +39,7 @@ pub fn CoursePage() -> Html {
 
 pub fn course_overview(progress: &FetchState<CourseProgress>, retry: &Callback<()>) -> Html {
     match progress {
-        FetchState::Loading => html! { <p class="quiet" role="status">{ home::LOADING }</p> },
+        FetchState::Loading => loading_note(home::LOADING),
         FetchState::Failed(reason) => load_failure(home::FAILED, reason, retry),
         FetchState::Ready(progress) if !progress.tasks.is_empty() => html! {
             <section class="course" aria-label={texts::TITLE}>

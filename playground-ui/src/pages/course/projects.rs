@@ -4,6 +4,7 @@ use super::tasks::{level, link, link_row, task_route};
 use crate::components::{Header, Icon, IconKind, load_failure, render_code_spans};
 use crate::hooks::{FetchState, use_course_progress, use_page};
 use crate::pages::demo::session_heading;
+use crate::pages::frame::loading_note;
 use crate::route::{Link, Route};
 use crate::state::{CourseProgress, CourseTask};
 use crate::strings::{home, project as texts};
@@ -14,7 +15,7 @@ pub fn ProjectsPage() -> Html {
     let (progress, retry) = use_course_progress();
     use_page(texts::TITLE);
     let content = match &progress {
-        FetchState::Loading => html! { <p class="quiet" role="status">{ home::LOADING }</p> },
+        FetchState::Loading => loading_note(home::LOADING),
         FetchState::Failed(reason) => load_failure(home::FAILED, reason, &retry),
         FetchState::Ready(progress) if !progress.projects.is_empty() => {
             let card = |project| project_card(project, "h2", preparation(progress, project));
@@ -55,12 +56,16 @@ pub fn project_overview(progress: &CourseProgress) -> Option<Html> {
 
 /// The projects that a track leads to.
 pub fn track_projects(progress: &CourseProgress, track: &str) -> Option<Html> {
-    let cards: Vec<_> =
-        progress.projects_after(track).map(|project| project_card(project, "h3", None)).collect();
+    let cards = progress.projects_after(track).map(|project| project_card(project, "h3", None));
+    card_section("track-projects", texts::OF_TRACK, cards.collect())
+}
+
+/// Renders nothing if there are no cards.
+pub fn card_section(test_id: &'static str, title: &str, cards: Vec<Html>) -> Option<Html> {
     (!cards.is_empty()).then(|| {
         html! {
-            <section class="track-projects" data-test="track-projects">
-                <h2>{ texts::OF_TRACK }</h2><ol class="project-cards">{ for cards }</ol>
+            <section class="track-projects" data-test={test_id}>
+                <h2>{ title }</h2><ol class="project-cards">{ for cards }</ol>
             </section>
         }
     })

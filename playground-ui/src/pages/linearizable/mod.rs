@@ -8,9 +8,9 @@ use super::frame::page_frame;
 use super::glossary::with_glossary;
 use crate::components::{Icon, IconKind, TextWithTerms};
 use crate::hooks::use_page;
-use crate::services::AppServices;
+use crate::services::use_services;
 use crate::strings::{linearizable as texts, with_cause};
-use crate::supervisor::JobUpdate;
+use crate::supervisor::{JobUpdate, Supervisor};
 use placement::PointPlacement;
 use protocol::{Request, Response};
 use puzzles::PUZZLES;
@@ -92,10 +92,8 @@ fn message(verdict: PuzzleVerdict, placement: &PointPlacement) -> Html {
 /// Returns the verdict on the current points, and a callback that takes the learner's claim: do these points work?
 #[hook]
 fn use_checker(placement: &PointPlacement) -> (Option<PuzzleVerdict>, Callback<bool>) {
-    let (services, judged) = (use_context::<AppServices>(), use_state(|| None));
-    use_effect_with(services.clone(), |services| {
-        services.iter().for_each(|services| services.supervisor.preload())
-    });
+    let (services, judged) = (use_services(), use_state(|| None));
+    use_effect_with(services.supervisor.clone(), Supervisor::preload);
     let verdict = (*judged).clone().filter(|(asked, _)| asked == placement).map(|(_, verdict)| verdict);
     let placement = placement.clone();
     let answer = move |claims_points: bool| {
@@ -107,9 +105,7 @@ fn use_checker(placement: &PointPlacement) -> (Option<PuzzleVerdict>, Callback<b
                 judged.set(Some((placement.clone(), verdict)));
             }
         });
-        if let Some(services) = &services {
-            services.supervisor.submit(&Request::CheckHistories(histories), on_update);
-        }
+        services.supervisor.submit(&Request::CheckHistories(histories), on_update);
     };
     (verdict, answer.into())
 }

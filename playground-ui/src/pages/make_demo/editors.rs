@@ -6,7 +6,7 @@ use crate::components::{
     ApiReference, Diagnostics, Editor, PrintedLines, SavedVersions, pane_tab, render_code_spans,
 };
 use crate::editor::{EditorEvent, EditorHandle, EditorMark};
-use crate::hooks::{ProgramSlot, Theme, use_session};
+use crate::hooks::{ProgramSlot, use_session};
 use crate::session::LiveSession;
 use crate::strings::authoring as texts;
 use crate::strings::task::editor as editor_texts;
@@ -34,7 +34,7 @@ pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps)
         (use_state_eq(|| MakerTab::Settings), use_state_eq(|| true), use_state(|| 0));
     let (settings, program) =
         (*use_memo(*version, |_| (EditorHandle::default(), EditorHandle::default()))).clone();
-    let (dark, set_saved) = (use_context::<Theme>().is_some_and(|theme| theme.dark), is_saved.setter());
+    let set_saved = is_saved.setter();
     let on_switch = use_callback((draft.dispatcher(), version.clone()), |text, (draft, version)| {
         draft.dispatch(DraftEdit::File(text));
         version.set(**version + 1);
@@ -43,10 +43,10 @@ pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps)
         <section class="session-code" aria-label={texts::FILE}>
             { tabs(&tab) }
             <div key={*version} class="maker-editors" data-tab={(*tab as u8).to_string()}>
-                <Editor text={draft.parts.settings.clone()} is_toml=true is_covered={*tab != MakerTab::Settings} label={texts::SETTINGS_LABEL} {dark}
+                <Editor text={draft.parts.settings.clone()} is_toml=true is_covered={*tab != MakerTab::Settings} label={texts::SETTINGS_LABEL}
                     marks={Vec::from_iter(draft.error.as_ref().and_then(mark))} editor={settings.clone()}
                     on_event={on_event(draft, &tab, MakerTab::Settings)} />
-                <Editor text={draft.parts.program.clone()} is_covered={*tab != MakerTab::Program} label={editor_texts::LABEL} {dark}
+                <Editor text={draft.parts.program.clone()} is_covered={*tab != MakerTab::Program} label={editor_texts::LABEL}
                     marks={Vec::new()} editor={program.clone()} on_event={on_event(draft, &tab, MakerTab::Program)} />
                 if *tab == MakerTab::Reference { <ApiReference submission={protocol::Submission::Node} /> }
             </div>

@@ -1,7 +1,7 @@
 //! Asks the worker which modules, services and workloads a setup can name.
 
 use crate::hooks::FetchState;
-use crate::services::AppServices;
+use crate::services::use_services;
 use crate::supervisor::{JobOutcome, JobUpdate};
 use protocol::live::Catalog;
 use protocol::{Request, Response};
@@ -11,7 +11,7 @@ use yew::prelude::*;
 /// Asks each time that `is_due` turns true, until it has the catalog. The callback asks again after a failure.
 #[hook]
 pub fn use_catalog(is_due: bool) -> (FetchState<Catalog>, Callback<()>) {
-    let (catalog, services) = (use_state(|| FetchState::Loading), use_context::<AppServices>());
+    let (catalog, services) = (use_state(|| FetchState::Loading), use_services());
     let (setter, attempt) = (catalog.setter(), use_state(|| 0_u32));
     use_effect_with((is_due && catalog.ready().is_none(), *attempt), move |(is_due, _)| {
         let on_update = Callback::from(move |update| match update {
@@ -25,7 +25,7 @@ pub fn use_catalog(is_due: bool) -> (FetchState<Catalog>, Callback<()>) {
                 setter.set(FetchState::Failed(outcome.failure_cause().unwrap_or_default().to_owned()))
             }
         });
-        if let Some(services) = services.filter(|_| *is_due) {
+        if *is_due {
             services.live_supervisor.submit(&Request::Catalog, on_update);
         }
     });

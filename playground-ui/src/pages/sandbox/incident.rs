@@ -1,10 +1,11 @@
 //! "Try it by hand": a live session with the program of an incident, beside its report.
 
 use super::choice::SandboxChoice;
-use super::project::{ProjectSandboxProps, demo_of};
+use super::project::demo_of;
 use crate::components::{SessionView, load_failure, markdown};
 use crate::hooks::{FetchState, use_new_session, use_page, use_track, use_view};
 use crate::pages::demo::{loading, session_heading, session_page, use_session_options};
+use crate::pages::frame::SlugProps;
 use crate::route::Route;
 use crate::strings::{cases as texts, task};
 use std::rc::Rc;
@@ -13,7 +14,7 @@ use tracks::{INCIDENTS, Task, source};
 use yew::prelude::*;
 
 #[component]
-pub fn IncidentSandbox(ProjectSandboxProps { slug }: &ProjectSandboxProps) -> Html {
+pub fn IncidentSandbox(SlugProps { slug }: &SlugProps) -> Html {
     let (fetched, retry) = use_track(INCIDENTS);
     let (track, options, view) = (fetched.ready(), use_session_options(), use_view());
     let step = track.iter().flat_map(|track| &track.tasks).find(|task| task.card.slug == *slug);

@@ -10,6 +10,7 @@ mod start;
 mod verdict;
 
 use super::demo::{loading, session_heading, session_page, use_session_options};
+use super::frame::SlugProps;
 use crate::components::form::{FormValues, labelled};
 use crate::components::{ModuleDrop, SessionProps, SessionView, load_failure};
 use crate::hooks::{FetchState, ProgramSlot, use_demo, use_new_session, use_page, use_session, use_view};
@@ -47,13 +48,8 @@ pub fn SandboxPage() -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct DemoSandboxProps {
-    slug: String,
-}
-
 #[component]
-fn DemoSandbox(props: &DemoSandboxProps) -> Html {
+fn DemoSandbox(props: &SlugProps) -> Html {
     let (fetched, retry) = use_demo(&props.slug);
     let demo = use_memo(fetched.ready(), |demo| Some(Rc::new(start::with_demo_code(demo.as_ref()?))));
     match (&*demo, fetched) {

@@ -7,6 +7,7 @@ use super::start::{DEFAULT_MODULE, with_module};
 use crate::components::{Notice, NoticeLevel, load_failure};
 use crate::hooks::{FetchState, ProgramSlot, use_track};
 use crate::pages::demo::{loading, session_heading, session_page, use_session_options};
+use crate::pages::frame::SlugProps;
 use crate::route::{Link, Route};
 use crate::strings::project::session as texts;
 use crate::strings::task;
@@ -17,13 +18,8 @@ use tracks::demo::{Demo, DemoAction, DemoButton, Selector};
 use tracks::{PROJECTS, ProjectSession, Task};
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct ProjectSandboxProps {
-    pub slug: String,
-}
-
 #[component]
-pub fn ProjectSandbox(ProjectSandboxProps { slug }: &ProjectSandboxProps) -> Html {
+pub fn ProjectSandbox(SlugProps { slug }: &SlugProps) -> Html {
     let (fetched, retry) = use_track(PROJECTS);
     let is_shared = use_session_options().link.is_some();
     let track = fetched.ready();

@@ -1,7 +1,8 @@
 //! Asks the worker for the state of the nodes and its picture whenever the run view opens another run.
 
+use crate::services::use_services;
 use crate::state::{RunViewAction, SharedReport, TaskAction, TaskState, failure_event};
-use crate::supervisor::{JobUpdate, Supervisor};
+use crate::supervisor::JobUpdate;
 use protocol::{Request, Response};
 use std::rc::Rc;
 use trace::{EventId, Outcome};
@@ -10,12 +11,11 @@ use yew::prelude::*;
 
 /// The job is never cancelled, because it takes less time than replacing the worker would.
 #[hook]
-pub fn use_badges(task: &Rc<Task>, supervisor: Option<Supervisor>, state: &UseReducerHandle<TaskState>) {
+pub fn use_badges(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
     let (task, state, dispatch) = (Rc::clone(task), state.clone(), state.dispatcher());
+    let supervisor = use_services().supervisor;
     use_effect_with(state.run_view.run.clone(), move |run| {
-        let (Some(run), Some((config, plan)), Some(supervisor)) = (run, state.shown_run(), supervisor) else {
-            return;
-        };
+        let (Some(run), Some((config, plan))) = (run, state.shown_run()) else { return };
         let report = run.report.clone();
         if report.was_aborted() {
             return;

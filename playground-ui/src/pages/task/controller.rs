@@ -7,9 +7,9 @@ use super::layout::initial_workbench;
 use super::stages::{addressed_stage, load_progress, use_saved_progress};
 use crate::hooks::use_storage_revision;
 use crate::route::use_fragment;
-use crate::services::AppServices;
+use crate::services::use_services;
 use crate::session::SessionOptions;
-use crate::state::{Inspection, RunViewAction, StageProgress, TaskAction, TaskState, join_report_parts};
+use crate::state::{Inspection, RunViewAction, StageProgress, TaskAction, TaskState, with_whole_reports};
 use crate::store::{self, BestResults, Draft};
 use crate::supervisor::{JobId, JobUpdate, Supervisor};
 use crate::view::{PageView, fragment, has_tab_storage, parameter};
@@ -49,39 +49,71 @@ struct SubmittedJobs {
     is_listing: bool,
 }
 
-fn cancel_all(jobs: &RefCell<SubmittedJobs>, supervisor: Option<&Supervisor>) {
-    let SubmittedJobs { run, others, .. } = jobs.take();
-    for job in run.into_iter().chain(others) {
-        supervisor.inspect(|supervisor| supervisor.cancel(job));
+/// Clones share the same jobs.
+#[derive(Clone)]
+struct PageJobs {
+    supervisor: Supervisor,
+    submitted: Rc<RefCell<SubmittedJobs>>,
+}
+
+impl PageJobs {
+    fn list_scenarios(&self, spec: TaskSpec, dispatch: UseReducerDispatcher<TaskState>) {
+        let submitted = Rc::clone(&self.submitted);
+        let on_update = Callback::from(move |update| {
+            submitted.borrow_mut().is_listing = !matches!(update, JobUpdate::Finished(_));
+            dispatch.dispatch(TaskAction::ListUpdate(update));
+        });
+        self.submitted.borrow_mut().is_listing = true;
+        self.submit_other(&Request::List { spec }, on_update);
+    }
+
+    fn submit_other(&self, request: &Request, on_update: Callback<JobUpdate>) {
+        let job = self.supervisor.submit(request, on_update);
+        self.submitted.borrow_mut().others.push(job);
+    }
+
+    fn submit_run(&self, request: &Request, dispatch: UseReducerDispatcher<TaskState>) {
+        let submitted = Rc::clone(&self.submitted);
+        let on_update = Callback::from(move |update| {
+            if matches!(update, JobUpdate::Finished(_)) {
+                submitted.borrow_mut().run = None;
+            }
+            dispatch.dispatch(TaskAction::RunUpdate(update));
+        });
+        let job = self.supervisor.submit(request, with_whole_reports(on_update));
+        self.submitted.borrow_mut().run = Some(job);
+    }
+
+    fn cancel_run(&self) {
+        let run = self.submitted.borrow().run;
+        if let Some(job) = run {
+            self.supervisor.cancel(job);
+        }
+    }
+
+    fn cancel_all(&self) {
+        let SubmittedJobs { run, others, .. } = self.submitted.take();
+        for job in run.into_iter().chain(others) {
+            self.supervisor.cancel(job);
+        }
     }
 }
 
 #[hook]
 pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
-    let supervisor = use_context::<AppServices>().map(|services| services.supervisor);
-    let state = {
-        let task = Rc::clone(task);
-        use_reducer(move || initial_state(&task))
-    };
-    let jobs = use_mut_ref(SubmittedJobs::default);
-    let task = &use_stage(task, supervisor.clone(), &state, Rc::clone(&jobs));
-    use_scenario_list(task, supervisor.clone(), &state, Rc::clone(&jobs));
+    let state = use_reducer(|| initial_state(task));
+    let jobs =
+        PageJobs { supervisor: use_services().supervisor, submitted: use_mut_ref(SubmittedJobs::default) };
+    let task = &use_stage(task, &state, jobs.clone());
+    use_scenario_list(task, &state, jobs.clone());
     let (stage, best) = (use_saved_progress(task, &state), use_saved_visit(task, &state));
-    let run = run_callback(task, supervisor.clone(), &state, &jobs);
-    let stop = {
-        let (supervisor, jobs) = (supervisor.clone(), Rc::clone(&jobs));
-        Callback::from(move |()| {
-            let job = jobs.borrow().run;
-            if let (Some(supervisor), Some(job)) = (&supervisor, job) {
-                supervisor.cancel(job);
-            }
-        })
-    };
-    use_badges(task, supervisor.clone(), &state);
+    use_badges(task, &state);
     use_failure_jobs(task, &state);
     use_debugger_jobs(task, &state);
     use_traced_file(task, &state);
-    let inspect = inspect_callback(task, supervisor, &state, &jobs);
+    let run = run_callback(task, &state, jobs.clone());
+    let inspect = inspect_callback(task, &state, jobs.clone());
+    let stop = Callback::from(move |()| jobs.cancel_run());
     let on_action = use_callback(state.dispatcher(), |action, dispatcher| dispatcher.dispatch(action));
     let on_view_action = use_callback(state.dispatcher(), |action, dispatcher| {
         dispatcher.dispatch(TaskAction::RunView(action))
@@ -127,18 +159,13 @@ fn copied_program() -> Option<String> {
 /// Follows the address from stage to stage, and returns the task as it is at the current one, or with the
 /// learner's earlier code.
 #[hook]
-fn use_stage(
-    task: &Rc<Task>,
-    supervisor: Option<Supervisor>,
-    state: &UseReducerHandle<TaskState>,
-    jobs: Rc<RefCell<SubmittedJobs>>,
-) -> Rc<Task> {
+fn use_stage(task: &Rc<Task>, state: &UseReducerHandle<TaskState>, jobs: PageJobs) -> Rc<Task> {
     use_fragment();
     let (whole, current) = (Rc::clone(task), state.clone());
     use_effect_with(fragment(), move |_| {
         if let Some(number) = addressed_stage(&whole).filter(|number| current.stage != Some(*number)) {
             // A cancelled run reports its end, which must not count as a run of the new stage.
-            cancel_all(&jobs, supervisor.as_ref());
+            jobs.cancel_all();
             current.dispatch(TaskAction::OpenStage(number, load_progress(&whole, Some(number))));
         }
     });
@@ -149,35 +176,12 @@ fn use_stage(
 
 /// Requests the list of scenarios on mount and for each stage, and cancels all jobs on unmount.
 #[hook]
-fn use_scenario_list(
-    task: &Rc<Task>,
-    supervisor: Option<Supervisor>,
-    state: &UseReducerHandle<TaskState>,
-    jobs: Rc<RefCell<SubmittedJobs>>,
-) {
+fn use_scenario_list(task: &Rc<Task>, state: &UseReducerHandle<TaskState>, jobs: PageJobs) {
     let (task, dispatch) = (Rc::clone(task), state.dispatcher());
     use_effect_with(state.stage, move |_| {
-        if let Some(supervisor) = &supervisor {
-            request_scenario_list(supervisor, task.spec(), dispatch, &jobs);
-        }
-        move || cancel_all(&jobs, supervisor.as_ref())
+        jobs.list_scenarios(task.spec(), dispatch);
+        move || jobs.cancel_all()
     });
-}
-
-fn request_scenario_list(
-    supervisor: &Supervisor,
-    spec: TaskSpec,
-    dispatch: UseReducerDispatcher<TaskState>,
-    jobs: &Rc<RefCell<SubmittedJobs>>,
-) {
-    let pending = Rc::clone(jobs);
-    let on_update = Callback::from(move |update| {
-        pending.borrow_mut().is_listing = !matches!(update, JobUpdate::Finished(_));
-        dispatch.dispatch(TaskAction::ListUpdate(update));
-    });
-    jobs.borrow_mut().is_listing = true;
-    let job = supervisor.submit(&Request::List { spec }, on_update);
-    jobs.borrow_mut().others.push(job);
 }
 
 /// Saves which task was opened last, and its best results. The editor pane saves the program. Returns the best results
@@ -193,21 +197,16 @@ fn use_saved_visit(task: &Task, state: &TaskState) -> Rc<BestResults> {
     use_memo((state.best.clone(), revision), |(best, _)| best.save(&task.id))
 }
 
-fn run_callback(
-    task: &Rc<Task>,
-    supervisor: Option<Supervisor>,
-    state: &UseReducerHandle<TaskState>,
-    jobs: &Rc<RefCell<SubmittedJobs>>,
-) -> Callback<()> {
-    let (task, state, jobs) = (Rc::clone(task), state.clone(), Rc::clone(jobs));
+fn run_callback(task: &Rc<Task>, state: &UseReducerHandle<TaskState>, jobs: PageJobs) -> Callback<()> {
+    let (task, state) = (Rc::clone(task), state.clone());
     Callback::from(move |()| {
-        let (Some(supervisor), Some(config)) = (&supervisor, state.run_config()) else { return };
+        let Some(config) = state.run_config() else { return };
         if state.runs.is_busy() {
             return;
         }
-        if state.runs.scenarios.is_empty() && !jobs.borrow().is_listing {
+        if state.runs.scenarios.is_empty() && !jobs.submitted.borrow().is_listing {
             // The simulator may have failed to load when the page was opened.
-            request_scenario_list(supervisor, task.spec(), state.dispatcher(), &jobs);
+            jobs.list_scenarios(task.spec(), state.dispatcher());
         }
         let request = Request::Judge {
             spec: config.spec(&task),
@@ -217,35 +216,18 @@ fn run_callback(
             seeds: SEEDS_PER_RUN,
         };
         state.dispatch(TaskAction::RunRequested(config));
-        let job = supervisor.submit(&request, on_run_update(state.dispatcher(), Rc::clone(&jobs)));
-        jobs.borrow_mut().run = Some(job);
-    })
-}
-
-fn on_run_update(
-    dispatch: UseReducerDispatcher<TaskState>,
-    jobs: Rc<RefCell<SubmittedJobs>>,
-) -> Callback<JobUpdate> {
-    let early_events = RefCell::default();
-    Callback::from(move |mut update: JobUpdate| {
-        match &mut update {
-            JobUpdate::Response(response) => join_report_parts(&mut early_events.borrow_mut(), response),
-            JobUpdate::Finished(_) => jobs.borrow_mut().run = None,
-            _ => {}
-        }
-        dispatch.dispatch(TaskAction::RunUpdate(update));
+        jobs.submit_run(&request, state.dispatcher());
     })
 }
 
 fn inspect_callback(
     task: &Rc<Task>,
-    supervisor: Option<Supervisor>,
     state: &UseReducerHandle<TaskState>,
-    jobs: &Rc<RefCell<SubmittedJobs>>,
+    jobs: PageJobs,
 ) -> Callback<EventId> {
-    let (task, state, jobs) = (Rc::clone(task), state.clone(), Rc::clone(jobs));
+    let (task, state) = (Rc::clone(task), state.clone());
     Callback::from(move |event: EventId| {
-        let (Some(supervisor), Some((config, plan))) = (&supervisor, state.shown_run()) else { return };
+        let Some((config, plan)) = state.shown_run() else { return };
         if matches!(state.run_view.inspection, Inspection::Pending(_)) {
             return;
         }
@@ -254,7 +236,6 @@ fn inspect_callback(
         let dispatch = state.dispatcher();
         let on_update =
             Callback::from(move |update| dispatch.dispatch(TaskAction::InspectUpdate(event, update)));
-        let job = supervisor.submit(&request, on_update);
-        jobs.borrow_mut().others.push(job);
+        jobs.submit_other(&request, on_update);
     })
 }

@@ -2,7 +2,7 @@
 
 use crate::hooks::{ExtraWorker, use_job};
 use crate::route::use_fragment;
-use crate::services::AppServices;
+use crate::services::use_services;
 use crate::state::{FailureAction, FailureFocus, SeedSweep, TaskAction, TaskState};
 use crate::supervisor::{JobOutcome, JobUpdate, Supervisor};
 use crate::view::{fragment, parameter};
@@ -93,10 +93,10 @@ impl SeedQueue {
 
 #[hook]
 fn use_sweep(task: &Rc<Task>, sweep: Option<Rc<SeedSweep>>, job: u32, dispatch: Callback<FailureAction>) {
-    let (services, task) = (use_context::<AppServices>(), Rc::clone(task));
+    let (services, task) = (use_services(), Rc::clone(task));
     use_effect_with(sweep.is_some().then_some(job), move |_| {
         let (mut workers, mut timer) = (Vec::new(), None);
-        if let (Some(sweep), Some(services), Some(window)) = (sweep, services, crate::view::window()) {
+        if let (Some(sweep), Some(window)) = (sweep, crate::view::window()) {
             let (programs, first_seed, started_ms) =
                 (sweep.config.programs(&task), sweep.config.seed, js_sys::Date::now());
             let queue = Rc::new(SeedQueue {

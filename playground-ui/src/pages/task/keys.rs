@@ -2,6 +2,7 @@
 
 use super::panes::Panes;
 use crate::components::dom::{find, focus, targets};
+use crate::hooks::use_latest;
 use crate::state::Reading;
 use crate::view::PageView;
 use gloo::events::{EventListener, EventListenerOptions};
@@ -14,8 +15,7 @@ use yew::prelude::*;
 pub fn use_shortcuts(panes: &Panes<'_>, frame: &NodeRef) {
     let (run, stop, toggle) =
         (panes.controller.run.clone(), panes.controller.stop.clone(), toggle_lesson(panes, frame));
-    let latest = use_mut_ref(Callback::noop);
-    latest.replace(Callback::from(move |event: KeyboardEvent| {
+    let on_key = use_latest(Callback::from(move |event: KeyboardEvent| {
         let command = match event.key().as_str() {
             "Escape" => return stop.emit(()),
             // The editor has its own binding for Ctrl+Enter.
@@ -31,8 +31,9 @@ pub fn use_shortcuts(panes: &Panes<'_>, frame: &NodeRef) {
         let options = EventListenerOptions::enable_prevent_default();
         let listener = crate::view::window().map(|window| {
             EventListener::new_with_options(&window, "keydown", options, move |event| {
-                let on_key = latest.borrow().clone();
-                event.dyn_ref::<KeyboardEvent>().inspect(|event| on_key.emit((*event).clone()));
+                if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
+                    on_key.emit(event.clone());
+                }
             })
         });
         move || drop(listener)

@@ -2,11 +2,10 @@
 
 use super::controller::TaskController;
 use crate::components::{FigureContext, dom};
-use crate::services::AppServices;
-use crate::state::{FigurePlan, TaskAction, join_report_parts};
-use crate::supervisor::{JobUpdate, Supervisor};
+use crate::services::use_services;
+use crate::state::{FigurePlan, TaskAction, with_whole_reports};
+use crate::supervisor::Supervisor;
 use protocol::Request;
-use std::cell::RefCell;
 use std::rc::Rc;
 use tracks::Task;
 use yew::prelude::*;
@@ -15,11 +14,11 @@ use yew::prelude::*;
 #[hook]
 pub fn use_lesson_figures(controller: &TaskController, run_view: &NodeRef) -> FigureContext {
     let TaskController { task, state, on_action, .. } = controller;
-    let services = use_context::<AppServices>();
+    let services = use_services();
     let loading = state.awaited_figure.clone().filter(|awaited| !awaited.has_failed);
     let (for_job, dispatch) = (Rc::clone(task), on_action.clone());
     use_effect_with(loading, move |loading| {
-        if let (Some(loading), Some(services)) = (loading, services) {
+        if let Some(loading) = loading {
             submit(&services.supervisor, &for_job, &loading.name, dispatch);
         }
     });
@@ -42,12 +41,6 @@ fn submit(supervisor: &Supervisor, task: &Task, name: &str, dispatch: Callback<T
         seed: plan.figure.seed,
         seeds: 1,
     };
-    let early_events = RefCell::default();
-    let on_update = dispatch.reform(move |mut update: JobUpdate| {
-        if let JobUpdate::Response(response) = &mut update {
-            join_report_parts(&mut early_events.borrow_mut(), response);
-        }
-        TaskAction::FigureUpdate(Rc::clone(&plan), update)
-    });
-    supervisor.submit(&request, on_update);
+    let on_update = dispatch.reform(move |update| TaskAction::FigureUpdate(Rc::clone(&plan), update));
+    supervisor.submit(&request, with_whole_reports(on_update));
 }

@@ -14,11 +14,12 @@ mod panes;
 mod stages;
 
 use super::NotFound;
-use crate::components::{Header, Notice, NoticeLevel};
+use super::frame::{loading_note, status_page};
+use crate::components::load_failure;
 use crate::editor::load_bundle;
 use crate::hooks::{FetchState, use_track};
-use crate::services::AppServices;
-use crate::strings::{common, not_found, task as texts};
+use crate::services::use_services;
+use crate::strings::{not_found, task as texts};
 use layout::TaskLayout;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -33,34 +34,15 @@ pub struct TaskPageProps {
 #[component]
 pub fn TaskPage(props: &TaskPageProps) -> Html {
     let (track, retry) = use_track(&props.track);
-    let services = use_context::<AppServices>();
+    let services = use_services();
     use_memo((), move |()| {
         // The editor and the simulator download beside the task instead of after it.
         load_bundle(Callback::noop());
-        if let Some(services) = services {
-            services.supervisor.preload();
-        }
+        services.supervisor.preload();
     });
     match track {
-        FetchState::Loading => html! {
-            <>
-                <Header />
-                <main class="status-page" id="content"><p class="quiet" role="status">{ texts::LOADING }</p></main>
-            </>
-        },
-        FetchState::Failed(reason) => html! {
-            <>
-                <Header />
-                <main class="status-page" id="content">
-                    <Notice level={NoticeLevel::Error} title={texts::FAILED} test_id="load-failed">
-                        <p>{ reason }</p>
-                        <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>
-                            { common::RETRY }
-                        </button>
-                    </Notice>
-                </main>
-            </>
-        },
+        FetchState::Loading => status_page(loading_note(texts::LOADING)),
+        FetchState::Failed(reason) => status_page(load_failure(texts::FAILED, &reason, &retry)),
         FetchState::NotFound => html! { <NotFound message={not_found::task(&props.track, &props.task)} /> },
         FetchState::Ready(track) => match track.tasks.iter().position(|task| task.card.slug == props.task) {
             Some(index) => {

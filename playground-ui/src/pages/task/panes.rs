@@ -184,7 +184,7 @@ impl Panes<'_> {
             jump: state.jump,
             marks,
             trace,
-            notice: state.notice,
+            was_reset: state.was_reset,
             saved: state.saved,
             editor: self.editor.clone(),
             on_action,

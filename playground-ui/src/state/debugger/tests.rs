@@ -2,13 +2,11 @@
 
 use super::*;
 use crate::state::SharedReport;
+use crate::state::report::sample_report;
 use crate::supervisor::JobOutcome;
 use protocol::debug::{CodeLine, LinePhase, StepEffect};
 use std::sync::Arc;
-use trace::{
-    Digest, Event, EventKind, MessageId, Payload, ProcessId, ProcessInfo, ProcessKind, ScenarioReport,
-    Statistics, Time, Trace, Value,
-};
+use trace::{Event, EventKind, MessageId, Payload, ProcessId, ProcessInfo, ProcessKind, Time, Trace, Value};
 
 const ROUNDS: u32 = 200;
 
@@ -31,17 +29,7 @@ fn report() -> SharedReport {
     let processes =
         ["n1", "n2"].map(|name| ProcessInfo { name: name.to_owned(), kind: ProcessKind::Node }).to_vec();
     let trace = Trace { processes, events: (0..ROUNDS).flat_map(round).collect() };
-    SharedReport::from(ScenarioReport {
-        scenario: "calm".to_owned(),
-        title: "Calm".to_owned(),
-        seed: 1,
-        checks: Vec::new(),
-        diagnostics: Vec::new(),
-        statistics: Statistics::default(),
-        figures: Vec::new(),
-        digest: Digest::of(&trace),
-        trace,
-    })
+    sample_report(trace, Vec::new()).into()
 }
 
 /// The learner's line 1 calls the given line 50, and line 2 sends a message.

@@ -154,19 +154,8 @@ fn focus_of_link(config: RunConfig, text: &str) -> FailureFocus {
     match FailureLink::decode(text) {
         Ok(FailureLink { run, program, node_programs, reference }) => {
             let program = program.map_or(config.program, Into::into);
-            FailureFocus::Story(
-                StoryState::explaining(
-                    RunConfig {
-                        program,
-                        seed: config.seed,
-                        node_programs,
-                        reference,
-                        earlier: Rc::default(),
-                    },
-                    run,
-                )
-                .into(),
-            )
+            let config = RunConfig { program, node_programs, reference, earlier: Rc::default(), ..config };
+            FailureFocus::Story(StoryState::explaining(config, run).into())
         }
         Err(error) => FailureFocus::BadLink(error),
     }

@@ -1,18 +1,11 @@
 //! Tests the order in which the tools take results, and that they ignore jobs which they have replaced.
 
 use super::*;
-use protocol::NodePrograms;
 use protocol::failure::{RunSize, SeedResult, ShrinkProgress};
 use trace::PartSelection;
 
 fn config() -> RunConfig {
-    RunConfig {
-        earlier: Rc::default(),
-        program: "x = 1".into(),
-        seed: 1,
-        node_programs: NodePrograms::Learner,
-        reference: Vec::new(),
-    }
+    RunConfig::new("x = 1", 1)
 }
 
 fn failing(seed: u64) -> FailingRun {
