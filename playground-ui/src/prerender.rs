@@ -41,7 +41,10 @@ pub fn fragment() -> String {
 }
 
 pub fn source() -> Option<Rc<dyn PageSource>> {
-    IS_ACTIVE.then(|| INPUT.with_borrow(|input| Some(Rc::clone(&input.as_ref()?.1))))?
+    if !IS_ACTIVE {
+        return None;
+    }
+    INPUT.with_borrow(|input| input.as_ref().map(|(_, source)| Rc::clone(source)))
 }
 
 pub fn note_title(title: &str) {

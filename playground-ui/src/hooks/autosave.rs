@@ -21,10 +21,8 @@ impl ProgramSlot {
     /// The session of a project has the project's ID as its slug, and shares the program with the project's page.
     pub fn of_demo(demo: &Demo) -> Rc<Self> {
         let slug = &demo.card.slug;
-        Self::new(
-            &if slug.contains('/') { slug.clone() } else { format!("{DEMOS_FOLDER}/{slug}") },
-            &demo.starter,
-        )
+        let id = if slug.contains('/') { slug.clone() } else { format!("{DEMOS_FOLDER}/{slug}") };
+        Self::new(&id, &demo.starter)
     }
 
     /// Returns the saved program, or else the starter.

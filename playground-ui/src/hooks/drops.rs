@@ -18,24 +18,29 @@ pub fn use_file_drops(on_drop: Callback<FileList>, has_editor: bool) -> bool {
         // The browser reports each element that the pointer enters or leaves.
         let changes = [("dragenter", 1), ("dragover", 0), ("dragleave", -1), ("drop", i32::MIN)];
         let listeners = changes.map(|(kind, change)| {
-            let ((on_drop, is_dragging), depth, window) =
-                (dependencies.clone(), depth.clone(), crate::view::window()?);
+            let (on_drop, is_dragging) = dependencies.clone();
+            let (depth, window) = (depth.clone(), crate::view::window()?);
             Some(EventListener::new_with_options(&window, kind, options, move |event| {
                 let Some(files) = dragged_files(event) else { return };
                 depth.set(depth.get().saturating_add_signed(change));
                 is_dragging.set(depth.get() > 0);
-                if !has_editor
-                    || files.get(0).is_none_or(|file| !file.name().to_ascii_lowercase().ends_with(".py"))
-                {
-                    event.prevent_default();
-                    event.stop_propagation();
-                    (kind == "drop").then(|| on_drop.emit(files));
+                if has_editor && files.get(0).is_some_and(|file| is_python(&file)) {
+                    return;
+                }
+                event.prevent_default();
+                event.stop_propagation();
+                if kind == "drop" {
+                    on_drop.emit(files);
                 }
             }))
         });
         move || drop(listeners)
     });
     *is_dragging
+}
+
+fn is_python(file: &File) -> bool {
+    file.name().to_ascii_lowercase().ends_with(".py")
 }
 
 /// The list is empty until the files are dropped.

@@ -87,8 +87,8 @@ struct FrameFigureProps {
 fn FrameFigure(FrameFigureProps { session, heading }: &FrameFigureProps) -> Html {
     use_session(session, false);
     let state = session.state();
-    let (result, failure) =
-        (state.last_result(), state.worker.failure.as_ref().map(|_| track::PICTURE_FAILED));
+    let result = state.last_result();
+    let failure = state.worker.failure.as_ref().map(|_| track::PICTURE_FAILED);
     html! {
         <li>
             <figure data-drawn={result.is_some().to_string()}>

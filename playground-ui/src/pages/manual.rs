@@ -27,7 +27,9 @@ pub fn ManualPage(SlugProps { slug }: &SlugProps) -> Html {
         query.set(event.target_unchecked_into::<HtmlInputElement>().value())
     });
     let onclick = use_callback(query.setter(), |event: MouseEvent, query| {
-        dom::targets(&event, "a").then(|| query.set(String::new()));
+        if dom::targets(&event, "a") {
+            query.set(String::new());
+        }
     });
     if manual.is_some() && chapter.is_none() {
         return html! { <NotFound message={texts::MISSING} /> };

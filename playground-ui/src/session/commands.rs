@@ -93,10 +93,8 @@ impl SessionState {
         self.replace_future(|_, run| run.edit(place, |record| record.actions.extend(actions)))?;
         self.adopt_as_step(place);
         let advice = if self.player.is_playing() { "" } else { texts::PRESS_PLAY };
-        self.branch(Some(texts::acted(
-            &phrases.join(" and "),
-            if replaces { texts::REPLACED } else { advice },
-        )));
+        let remark = if replaces { texts::REPLACED } else { advice };
+        self.branch(Some(texts::acted(&phrases.join(" and "), remark)));
         self.destination = Some(SeekGoal::AfterLastAction);
         Ok(())
     }

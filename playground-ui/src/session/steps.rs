@@ -115,8 +115,8 @@ impl SessionState {
 
     /// Returns the time at which the last started step ended, and the actions from that step up to the cursor.
     pub fn actions_by_hand(&self) -> (Time, &[PlacedAction]) {
-        let (record, end) =
-            (self.run.record(), self.steps.outcome.as_ref().and_then(|(_, outcome)| end_of(outcome)));
+        let record = self.run.record();
+        let end = self.steps.outcome.as_ref().and_then(|(_, outcome)| end_of(outcome));
         let first = record.steps.last().map_or(0, |step| step.actions.end);
         let last = record.actions.partition_point(|action| action.place <= self.place());
         (end.unwrap_or(self.place()).at, record.actions.get(first..last).unwrap_or_default())
@@ -149,8 +149,8 @@ impl SessionState {
 
     /// If the viewer has just done by hand what the next step does, that step has started.
     pub(super) fn adopt_as_step(&mut self, place: Place) {
-        let (expected, record) =
-            (self.guide.get_mut().step_actions(&self.run, place).unwrap_or_default(), self.run.record());
+        let expected = self.guide.get_mut().step_actions(&self.run, place).unwrap_or_default();
+        let record = self.run.record();
         // Without a started step, the viewer isn't following the guide, or the page shows none.
         if record.steps.is_empty() || expected.is_empty() || !record.actions.ends_with(&expected) {
             return;
@@ -212,7 +212,9 @@ impl SessionState {
         let is_running = is_last && open.1 == StepPhase::Running;
         self.steps.is_result_read &= !is_running;
         self.stop_player_at(end.filter(|_| is_running).map(|end| self.cursor_at(end)));
-        std::mem::replace(&mut self.steps.open, open) != self.steps.open
+        let has_changed = open != self.steps.open;
+        self.steps.open = open;
+        has_changed
     }
 
     fn stop_player_at(&mut self, stop: Option<RunCursor>) {

@@ -64,7 +64,10 @@ impl LiveSession {
         if state.worker.is_waiting || state.worker.failure.is_some() {
             drop(state);
             // A slow program must not delay the program that replaces it.
-            return obsolete.into_iter().for_each(|(job, supervisor, _)| supervisor.cancel(job));
+            if let Some((job, supervisor, _)) = obsolete {
+                supervisor.cancel(job);
+            }
+            return;
         }
         let Some(mut request) = state.run.request(state.horizon()) else { return };
         if obsolete.is_some() {

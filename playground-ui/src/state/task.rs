@@ -294,7 +294,9 @@ impl TaskState {
             self.workbench.reveal(Pane::Run);
         }
         self.run_view.show(&planned.report);
-        event.into_iter().for_each(|event| self.run_view.apply(RunViewAction::Select(event)));
+        if let Some(event) = event {
+            self.run_view.apply(RunViewAction::Select(event));
+        }
         self.planned = Some(planned);
     }
 

@@ -18,10 +18,8 @@ pub fn current() -> Option<Rc<Assignment>> {
 }
 
 pub fn follow(assignment: Option<Rc<Assignment>>) {
-    local::write_text(
-        KEY,
-        &assignment.as_ref().and_then(|assignment| assignment.encode().ok()).unwrap_or_default(),
-    );
+    let link = assignment.as_ref().and_then(|assignment| assignment.encode().ok());
+    local::write_text(KEY, &link.unwrap_or_default());
     CURRENT.set(assignment);
 }
 

@@ -107,7 +107,9 @@ impl Backup {
             backup.progress.save(task);
             backup.best.save(task);
             let after = TaskBackup::load(task);
-            changed.extend((after != before).then(|| split_stage(task).0));
+            if after != before {
+                changed.insert(split_stage(task).0);
+            }
             if after.program.others != before.program.others {
                 conflicts.push(task.clone());
             }

@@ -102,9 +102,9 @@ impl Supervisor {
     /// Starts loading the worker's code in the background, or retries after a failure.
     pub fn preload(&self) {
         if prerender::IS_ACTIVE {
-            return [".js", "_bg.wasm"]
-                .iter()
-                .for_each(|suffix| prerender::note_file(&format!("{}{suffix}", self.binary)));
+            prerender::note_file(&format!("{}.js", self.binary));
+            prerender::note_file(&format!("{}_bg.wasm", self.binary));
+            return;
         }
         let mut state = self.state.borrow_mut();
         if state.core.has_load_failed() {

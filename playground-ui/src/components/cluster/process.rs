@@ -104,9 +104,9 @@ fn rows(props: &ProcessGlyphProps) -> Vec<Html> {
     if let Some(call) = &props.call {
         let class = call.succeeded.map_or("glyph-waiting", |ok| if ok { "glyph-ok" } else { "glyph-status" });
         // A single row shows the request until the response arrives.
-        rows.extend(
-            (props.seat.rows > 1 || call.succeeded.is_none()).then(|| text("glyph-request", &call.request)),
-        );
+        if props.seat.rows > 1 || call.succeeded.is_none() {
+            rows.push(text("glyph-request", &call.request));
+        }
         rows.push(text(class, &call.response));
     } else if *kind == ProcessKind::Client && rows.is_empty() {
         rows.push(text("glyph-role", texts::CLIENT));

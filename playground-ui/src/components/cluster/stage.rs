@@ -143,19 +143,29 @@ fn StateLayer(props: &StageLayerProps) -> Html {
     }
 }
 
+#[derive(Clone)]
+struct LayoutGlide {
+    from: Rc<ClusterLayout>,
+    to: Rc<ClusterLayout>,
+    /// This runs from 0 to 1.
+    progress: f64,
+}
+
 /// Returns a layout that glides to `target` when a partition begins or ends, or the order on a ring changes.
 #[hook]
 fn use_glide(target: Rc<ClusterLayout>, is_still: bool) -> Rc<ClusterLayout> {
     let update = use_force_update();
-    let glide = use_mut_ref(|| (Rc::clone(&target), Rc::clone(&target), 1.0));
-    let (mut from, previous, mut progress) = glide.borrow().clone();
+    let glide =
+        use_mut_ref(|| LayoutGlide { from: Rc::clone(&target), to: Rc::clone(&target), progress: 1.0 });
+    let LayoutGlide { mut from, to: previous, mut progress } = glide.borrow().clone();
     let is_split = !previous.walls.is_empty() || !target.walls.is_empty();
     if previous != target && !is_still && (is_split || previous.ring != target.ring) {
-        (from, progress) = (Rc::new(previous.blended(&from, progress)), 0.0);
+        from = Rc::new(previous.blended(&from, progress));
+        progress = 0.0;
     }
-    glide.replace((Rc::clone(&from), Rc::clone(&target), progress));
+    glide.replace(LayoutGlide { from: Rc::clone(&from), to: Rc::clone(&target), progress });
     let on_frame = Callback::from(move |ms: f64| {
-        glide.borrow_mut().2 = (progress + ms / GLIDE_MS).min(1.0);
+        glide.borrow_mut().progress = (progress + ms / GLIDE_MS).min(1.0);
         update.force_update();
     });
     use_frames(progress < 1.0, on_frame);

@@ -4,13 +4,13 @@ mod search;
 mod step;
 
 use super::controls::icon::{Icon, IconKind};
-use crate::components::controls::dom::has_modifier;
+use crate::components::controls::dom::{focus, has_modifier};
 use crate::state::{DebuggerAction, DebuggerState, FileLines};
 use crate::strings::debugger as texts;
 use search::SearchPanel;
 pub use step::traced_lines;
 use trace::{EventKind, Payload, Value};
-use web_sys::{HtmlElement, HtmlInputElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
@@ -37,10 +37,8 @@ pub fn Debugger(props: &DebuggerProps) -> Html {
     let DebuggerProps { debugger, on_action, .. } = props;
     let (next_button, lines) = (use_node_ref(), use_context::<FileLines>().unwrap_or_default());
     // A click in the gutter leaves the focus in the editor.
-    use_effect_with((), {
-        let (button, takes_focus) = (next_button.clone(), debugger.search.is_none());
-        move |()| _ = button.cast::<HtmlElement>().filter(|_| takes_focus).map(|button| button.focus())
-    });
+    let (button, takes_focus) = (next_button.clone(), debugger.search.is_none());
+    use_effect_with((), move |()| focus(button.cast().filter(|_| takes_focus)));
     html! {
         <section class="debugger" aria-label={texts::TITLE} data-test="debugger" onkeydown={on_key(on_action)}
             aria-busy={(debugger.handler().is_none() && debugger.requested.is_some()).to_string()}>
@@ -75,8 +73,10 @@ fn on_key(on_action: &Callback<DebuggerAction>) -> Callback<KeyboardEvent> {
         let is_typing =
             event.target_dyn_into::<HtmlInputElement>().is_some_and(|input| input.type_() == "text");
         let is_plain = !(is_typing || has_modifier(&event));
-        let key =
-            Some(event.key()).filter(|key| is_plain && matches!(key.as_str(), "ArrowLeft" | "ArrowRight"))?;
+        let key = event.key();
+        if !is_plain || !matches!(key.as_str(), "ArrowLeft" | "ArrowRight") {
+            return None;
+        }
         event.prevent_default();
         event.stop_propagation();
         Some(DebuggerAction::Step(key == "ArrowRight"))
@@ -87,8 +87,8 @@ fn on_key(on_action: &Callback<DebuggerAction>) -> Callback<KeyboardEvent> {
 fn moves(props: &DebuggerProps, next_button: &NodeRef) -> Html {
     let DebuggerProps { debugger, on_action, .. } = props;
     let (cause, is_stuck) = (debugger.cause(), |forward| debugger.next(forward).is_none().to_string());
-    let (has_cause, on_cause) =
-        (cause.is_some(), maybe(on_action, move |_| cause.clone().map(DebuggerAction::GoTo)));
+    let has_cause = cause.is_some();
+    let on_cause = maybe(on_action, move |_| cause.clone().map(DebuggerAction::GoTo));
     html! {
         <>
             <button type="button" class="button is-small" aria-label={texts::PREVIOUS} aria-keyshortcuts="ArrowLeft"

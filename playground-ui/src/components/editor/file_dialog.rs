@@ -86,7 +86,10 @@ fn FileForm(props: &FileFormProps) -> Html {
             let (FileFormProps { editors, on_close, .. }, form, error) = deps;
             event.prevent_default();
             let name = FormValues::read(form).and_then(|values| values.text(texts::NAME)).unwrap_or_default();
-            editors.name_file(&name, is_new).map_or_else(|reason| error.set(reason), |()| on_close.emit(()));
+            match editors.name_file(&name, is_new) {
+                Ok(()) => on_close.emit(()),
+                Err(reason) => error.set(reason),
+            }
         });
     let on_delete = use_callback(props.clone(), |_: MouseEvent, props| {
         props.on_close.emit(());

@@ -134,7 +134,9 @@ pub fn FilesPane(props: &FilesPaneProps) -> Html {
     editors.editors.borrow_mut().retain(|key, _| files.list().iter().any(|file| file.key == *key));
     use_effect_with((tabs.clone(), shown.key), |(tabs, key)| {
         // The first file is in view anyway, and an embed must not scroll its article when it opens.
-        _ = (*key > 1).then(|| reveal(tabs, "[aria-pressed=true]"));
+        if *key > 1 {
+            reveal(tabs, "[aria-pressed=true]");
+        }
     });
     let editor = |file: &EditorFile| {
         let jump = editors.jump.get().filter(|(key, _)| *key == file.key).map(|(_, jump)| jump);
@@ -190,12 +192,15 @@ fn use_file_editors(props: &FilesPaneProps) -> Rc<FileEditors> {
     });
     let run_lines = run_lines.clone();
     use_effect_with((pane.jump, Rc::clone(&editors)), move |(jump, editors)| {
-        jump.inspect(|jump| editors.go_to(run_lines.locate(jump.line)));
+        if let Some(jump) = jump {
+            editors.go_to(run_lines.locate(jump.line));
+        }
     });
     let current = pane.trace.iter().find(|traced| traced.is_current).map(|traced| traced.line);
     use_effect_with((current, Rc::clone(&editors)), |(current, editors)| {
+        let Some(line) = *current else { return };
         let lines = editors.lines();
-        current.inspect(|line| editors.show(|file| file.path == lines.locate(*line).0));
+        editors.show(|file| file.path == lines.locate(line).0);
     });
     editors
 }

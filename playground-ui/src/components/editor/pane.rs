@@ -133,7 +133,9 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
     };
     let (given, tabs) = (props.task.given.iter().enumerate(), use_node_ref());
     use_effect_with((tabs.clone(), props.file), |(tabs, file)| {
-        _ = file.map(|_| reveal(tabs, "[aria-pressed=true]"))
+        if file.is_some() {
+            reveal(tabs, "[aria-pressed=true]");
+        }
     });
     html! {
         <div ref={tabs} class="pane-tabs" role="group" aria-label={texts::FILES}>

@@ -131,8 +131,8 @@ impl<'a> ChartPainter<'a> {
                 on_select.emit(event);
             }
         });
-        let (top, end) =
-            (self.y(bar.line - bar.label.len()), bar.columns.end.max(bar.label_column + bar.label_width()));
+        let top = self.y(bar.line - bar.label.len());
+        let end = bar.columns.end.max(bar.label_column + bar.label_width());
         let line = |(line, [request, response]): (usize, &[String; 2])| {
             let parts = html! { <>{ request }<tspan class="operations-response">{ response }</tspan></> };
             text("operations-label", (self.x(bar.label_column), self.y(line)), parts)

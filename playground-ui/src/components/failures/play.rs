@@ -1,6 +1,7 @@
 //! Lets the learner choose the next event by hand. Each message or node is a row with its possible moves.
 
 use super::ToolContext;
+use crate::components::controls::dom::focus;
 use crate::components::controls::markdown::render_code_spans;
 use crate::state::{FailureAction, PlayAction, PlayState};
 use crate::strings::failures::{self, play as texts};
@@ -47,11 +48,10 @@ pub fn PlayView(props: &PlayViewProps) -> Html {
 fn use_list_focus(state: &PlayState) -> NodeRef {
     let list = use_node_ref();
     use_effect_with((list.clone(), state.next.clone()), |(list, _)| {
-        let document = crate::view::document();
-        let is_lost = document
-            .and_then(|document| document.active_element())
-            .is_none_or(|active| active.tag_name() == "BODY");
-        _ = list.cast::<web_sys::HtmlElement>().filter(|_| is_lost).map(|list| list.focus());
+        let active = crate::view::document().and_then(|document| document.active_element());
+        if active.is_none_or(|active| active.tag_name() == "BODY") {
+            focus(list.cast());
+        }
     });
     list
 }

@@ -22,8 +22,8 @@ pub struct SearchListProps {
 pub fn SearchList(SearchListProps { searches, search, context }: &SearchListProps) -> Html {
     let reduces = use_state(|| true);
     let row = |info: &ScenarioInfo| {
-        let (current, config) =
-            (search.as_ref().filter(|search| search.info == *info), context.config.clone());
+        let current = search.as_ref().filter(|search| search.info == *info);
+        let config = context.config.clone();
         let first = if current.is_some_and(|search| search.is_running) {
             context.button(failures::STOP, "", Some(FailureAction::StopSearch))
         } else {

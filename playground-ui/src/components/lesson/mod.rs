@@ -37,7 +37,9 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let node = use_node_ref();
     // The story of a case appears above its report.
     use_effect_with((node.clone(), is_solved && task.case.is_some()), |(node, has_story)| {
-        _ = has_story.then(|| scroll_to_top(node, ".lesson-column"))
+        if *has_story {
+            scroll_to_top(node, ".lesson-column");
+        }
     });
     html! {
         <article ref={node} class="lesson" data-test="lesson">

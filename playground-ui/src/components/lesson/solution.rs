@@ -25,8 +25,8 @@ pub struct SolutionDialogsProps {
 #[component]
 pub fn SolutionDialogs(props: &SolutionDialogsProps) -> Html {
     let click = |next| props.on_action.reform(move |_: MouseEvent| TaskAction::SetSolution(next));
-    let (is_confirming, is_shown) =
-        (props.visibility == SolutionVisibility::Confirming, props.visibility == SolutionVisibility::Shown);
+    let is_confirming = props.visibility == SolutionVisibility::Confirming;
+    let is_shown = props.visibility == SolutionVisibility::Shown;
     // A dialog also reports that it has closed when the other one replaces it.
     let close = |is_open: bool| {
         let on_action = props.on_action.clone();

@@ -83,8 +83,8 @@ impl FigurePlot {
         let best: Vec<_> = best.filter_map(|best| point(0, &|name| best.value_of(name))).collect();
         let (mut xs, ys): (Vec<f64>, Vec<f64>) = runs.iter().chain(&best).copied().unzip();
         xs.extend(is_single.then_some(RUNS_MIN));
-        let (x_axis, y_axis) =
-            (FigureAxis::new(&x, &xs, (LEFT, RIGHT)), FigureAxis::new(&y, &ys, (BOTTOM, TOP)));
+        let x_axis = FigureAxis::new(&x, &xs, (LEFT, RIGHT));
+        let y_axis = FigureAxis::new(&y, &ys, (BOTTOM, TOP));
         Some(Self { x, y, x_axis, y_axis, runs, best })
     }
 

@@ -70,16 +70,15 @@ fn use_loaded_badges(player: &Player, run_view: &RunViewState) {
 /// the learner opens one, the clock runs on to the exception, which is more likely the cause.
 #[hook]
 fn use_failure_moments(player: &Player, run: &IndexedRun, run_view: &RunViewState) {
-    let (report, opened) =
-        (run.report.clone(), run_view.witness.as_ref().map(|witness| witness.check.clone()));
+    let report = run.report.clone();
+    let opened = run_view.witness.as_ref().map(|witness| witness.check.clone());
     use_effect_with((player.clone(), opened), move |(player, opened)| {
         let (first, rest): (Vec<_>, Vec<_>) =
             report.checks.iter().partition(|check| Some(&check.name) == opened.as_ref());
         let exception = report.exception().and_then(|(_, event)| event).filter(|_| opened.is_none());
-        let moments = first.into_iter().chain(rest).filter_map(|check| failure_moment(&report, check));
-        player.set_moments(
-            moments.filter(|moment| exception.is_none() || moment.cursor.last_event() > exception).collect(),
-        );
+        let failures = first.into_iter().chain(rest).filter_map(|check| failure_moment(&report, check));
+        let is_kept = |moment: &KeyMoment| exception.is_none() || moment.cursor.last_event() > exception;
+        player.set_moments(failures.filter(is_kept).collect());
     });
 }
 

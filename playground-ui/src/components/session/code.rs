@@ -137,8 +137,8 @@ fn replay_intent(props: &CodePanelProps, program: &str) -> ViewerIntent {
     let program = module.as_deref().unwrap_or(program);
     let is_edited =
         |name: &str| chosen.map_or(names.iter().any(|other| other == name), |chosen| chosen == name);
-    SessionCommand::Replay(Box::new(props.controls.session.state().setup().with_program(program, is_edited)))
-        .into()
+    let setup = props.controls.session.state().setup().with_program(program, is_edited);
+    SessionCommand::Replay(Box::new(setup)).into()
 }
 
 /// Without a module for the other nodes, an edit must run on all of them.

@@ -152,14 +152,17 @@ fn read_request(values: &FormValues) -> Option<FormResult> {
 fn read_network(current: &CurrentSettings, values: &FormValues) -> Option<FormResult> {
     let percent = values.number(texts::LOSS)?;
     let (min_ms, max_ms) = (values.number(texts::LATENCY_MIN)?, values.number(texts::LATENCY_MAX)?);
-    let loss = (percent != current.loss).then_some(LiveAction::SetLoss { percent });
-    let latency =
-        ((min_ms, max_ms) != current.latency_ms).then_some(LiveAction::SetLatency { min_ms, max_ms });
-    Some(if min_ms > max_ms {
-        Err(texts::BAD_LATENCY)
-    } else {
-        Ok(loss.into_iter().chain(latency).collect())
-    })
+    if min_ms > max_ms {
+        return Some(Err(texts::BAD_LATENCY));
+    }
+    let mut actions = Vec::new();
+    if percent != current.loss {
+        actions.push(LiveAction::SetLoss { percent });
+    }
+    if (min_ms, max_ms) != current.latency_ms {
+        actions.push(LiveAction::SetLatency { min_ms, max_ms });
+    }
+    Some(Ok(actions))
 }
 
 pub fn latency_fields((min_ms, max_ms): (u32, u32)) -> Html {

@@ -50,8 +50,9 @@ fn starts(session: &LiveSession) -> Vec<EmbedStart> {
         label: if index == 0 { texts::AT_START.to_owned() } else { guide::step(index, demo.steps.len()) },
         parameters: kept_parameters() + &unless_default("step", index as u64 + 1, 1) + &seed + &speed,
     };
-    let mut starts: Vec<_> =
-        (0..demo.steps.len().max(demo.card.is_third_party.into())).map(at_step).collect();
+    // An author's demo can open at its start even if it has no steps.
+    let count = demo.steps.len().max(demo.card.is_third_party.into());
+    let mut starts: Vec<_> = (0..count).map(at_step).collect();
     if let Ok((link, false)) = SessionLink::new(&state.run, state.place()).encode()
         && state.is_settled()
     {

@@ -128,8 +128,8 @@ fn body(session: &Rc<LiveSession>, card: &StepCard) -> Html {
 }
 
 fn choice(session: &Rc<LiveSession>, card: &StepCard, index: usize) -> Html {
-    let (is_revealed, is_picked) =
-        (matches!(card.phase, StepPhase::Reached(_)), card.prediction == Some(index));
+    let is_revealed = matches!(card.phase, StepPhase::Reached(_));
+    let is_picked = card.prediction == Some(index);
     let (class, icon) = match card.answer.filter(|_| is_revealed) {
         Some(answer) if answer == index => ("guide-choice is-right", Some(IconKind::Pass)),
         Some(_) if is_picked => ("guide-choice is-wrong", Some(IconKind::Fail)),

@@ -62,8 +62,8 @@ fn message_body(trace: &Trace, kind: MenuKind) -> Option<String> {
 fn place(node: &NodeRef, anchor: Option<(f64, f64)>) -> Option<()> {
     let menu = node.cast::<HtmlElement>()?;
     let (own, stage) = (menu.get_bounding_client_rect(), menu.parent_element()?.get_bounding_client_rect());
-    let (left_max, top_max) =
-        (stage.width() - own.width() - EDGE_GAP, stage.height() - own.height() - EDGE_GAP);
+    let left_max = stage.width() - own.width() - EDGE_GAP;
+    let top_max = stage.height() - own.height() - EDGE_GAP;
     let (left, top) = anchor.map_or((left_max, top_max), |(x, y)| {
         let has_room = x + POINTER_GAP <= left_max || x < stage.width() / 2.0;
         (if has_room { x + POINTER_GAP } else { x - POINTER_GAP - own.width() }, y - POINTER_GAP)

@@ -60,7 +60,9 @@ fn AssignForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> 
 
 /// The router doesn't notice this change, so the form stays as it is.
 fn keep_in_address(assignment: &Assignment) -> Option<()> {
-    let history = assignment.encode().ok().and(crate::view::window())?.history().ok()?;
+    // An incomplete assignment has no link, so the address keeps the last complete one.
+    assignment.encode().ok()?;
+    let history = crate::view::window()?.history().ok()?;
     let address = crate::view::address_of(&Route::Assign.with_assignment(assignment));
     history.replace_state_with_url(&history.state().ok()?, "", Some(&address)).ok()
 }

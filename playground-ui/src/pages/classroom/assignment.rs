@@ -21,7 +21,9 @@ pub fn AssignmentPage() -> Html {
     let (progress, addressed) = (use_course_progress(), use_addressed_assignment());
     let assignment = addressed.unwrap_or(Err(LinkError::Malformed));
     use_memo(assignment.clone().ok(), |valid| {
-        valid.is_some().then(|| store::assignment::follow(valid.clone()))
+        if valid.is_some() {
+            store::assignment::follow(valid.clone());
+        }
     });
     use_page(assignment.as_ref().map_or(texts::TITLE, |assignment| &assignment.title));
     match assignment {

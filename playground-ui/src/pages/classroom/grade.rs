@@ -58,9 +58,10 @@ fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> H
     let (seeds, form) = (use_state_eq(|| (FIRST_SEED, SEEDS_PER_RUN)), use_node_ref());
     let (tasks, drop_zone) = (use_graded_tasks(assignment.tasks.clone()), use_drop_zone(&files));
     let onchange = use_callback((seeds.setter(), form.clone()), |_: Event, (seeds, form)| {
-        let chosen = FormValues::read(form)
-            .and_then(|values| values.number(texts::SEED).zip(values.number(texts::SEEDS)));
-        chosen.into_iter().for_each(|chosen| seeds.set(chosen));
+        let Some(values) = FormValues::read(form) else { return };
+        if let (Some(first), Some(count)) = (values.number(texts::SEED), values.number(texts::SEEDS)) {
+            seeds.set((first, count));
+        }
     });
     let results = when_loaded(&tasks, |tasks| match (files.0.is_empty(), tasks.is_empty()) {
         (true, _) => Html::default(),
@@ -134,13 +135,14 @@ fn GradeResults(props: &GradeResultsProps) -> Html {
         Grader::start(book, props.seeds, &services.supervisor, redraw)
     });
     let grader: &Rc<Grader> = &grader;
-    let (book, saved, name) =
-        (grader.book.borrow(), Rc::clone(grader), file_stem(&format!("grades {}", props.title)) + ".csv");
+    let book = grader.book.borrow();
+    let saved = Rc::clone(grader);
+    let name = file_stem(&format!("grades {}", props.title)) + ".csv";
     let total =
         book.rows.iter().flat_map(|row| &row.grades).filter(|grade| **grade != Grade::Missing).count();
     let (done, set_cell) = (total - book.waiting().len(), open_cell.setter());
-    let (retry, on_open) =
-        (Callback::from(move |()| attempt.set(*attempt + 1)), Callback::from(move |cell| set_cell.set(cell)));
+    let retry = Callback::from(move |()| attempt.set(*attempt + 1));
+    let on_open = Callback::from(move |cell| set_cell.set(cell));
     let outage = grader.outage.borrow().as_ref().map(|outcome| match outcome {
         JobOutcome::LoadFailed(reason) => load_failure(problems::LOAD_FAILED, reason, &retry),
         _ => load_failure(problems::OUTDATED, "", &retry),

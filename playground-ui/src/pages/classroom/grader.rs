@@ -43,10 +43,9 @@ impl Grader {
     ) -> Rc<Self> {
         let cores =
             crate::view::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
+        let jobs = book.waiting().into_iter().map(|cell| GradingJob { cell, is_retry: false }).collect();
         let grader = Rc::new(Self {
-            queue: RefCell::new(
-                book.waiting().into_iter().map(|cell| GradingJob { cell, is_retry: false }).collect(),
-            ),
+            queue: RefCell::new(jobs),
             book: RefCell::new(book),
             outage: RefCell::default(),
             seeds,
@@ -61,8 +60,9 @@ impl Grader {
     fn run_next(self: &Rc<Self>, worker: usize) {
         let (ExtraWorker(supervisor), next) = (&self.workers[worker], self.queue.borrow_mut().pop_front());
         let Some(job) = next else { return supervisor.close() };
-        let (grader, failures, id) =
-            (Rc::downgrade(self), RefCell::new(Vec::new()), Rc::new(Cell::new(None)));
+        let grader = Rc::downgrade(self);
+        let failures = RefCell::new(Vec::new());
+        let id = Rc::new(Cell::new(None));
         let submitted = Rc::clone(&id);
         let on_update = Callback::from(move |update| match (grader.upgrade(), update) {
             (Some(grader), JobUpdate::Finished(outcome)) => {
@@ -77,7 +77,9 @@ impl Grader {
                 let hit_limit =
                     failure.as_ref().is_some_and(|failure| failure.is_final && failure.run.is_some());
                 failures.borrow_mut().extend(failure);
-                id.get().filter(|_| hit_limit).into_iter().for_each(|id| grader.workers[worker].0.cancel(id));
+                if hit_limit && let Some(id) = id.get() {
+                    grader.workers[worker].0.cancel(id);
+                }
             }
             _ => {}
         });

@@ -30,8 +30,8 @@ pub fn TaskPicker(TaskPickerProps { progress, assignment, offers_demos }: &TaskP
     let (form, update) = (use_node_ref(), use_force_update());
     let entries = use_memo((), |()| entries(progress, *offers_demos));
     let value = |name| FormValues::read(&form)?.text(name);
-    let (query, list) =
-        (value(texts::SEARCH), value(texts::LIST).or_else(|| Some(entries.first()?.list.clone())));
+    let query = value(texts::SEARCH);
+    let list = value(texts::LIST).or_else(|| Some(entries.first()?.list.clone()));
     let is_offered = |entry: &&PickerEntry| match &query {
         Some(query) => has_keywords(&format!("{} {}", entry.id, entry.title), query),
         None => list.as_ref() == Some(&entry.list),

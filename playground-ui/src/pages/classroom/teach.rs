@@ -41,12 +41,13 @@ fn syllabus(progress: &CourseProgress, plan: &Syllabus) -> Html {
 }
 
 fn unit(progress: &CourseProgress, unit: &TeachingUnit) -> Html {
+    let mut note = unit.goal.clone();
+    for source in &unit.reading {
+        note += &format!("\n{} {source}", texts::READ);
+    }
     let assignment = Assignment {
         title: unit.title.clone(),
-        note: unit
-            .reading
-            .iter()
-            .fold(unit.goal.clone(), |note, source| format!("{note}\n{} {source}", texts::READ)),
+        note,
         demos: unit.demos.clone(),
         tasks: unit.tasks.clone(),
         offers_hints: true,

@@ -1,6 +1,7 @@
 //! Finds tasks by text, time and level. The search index is downloaded when the learner first types.
 
 use super::tasks::{link, link_row, task_row};
+use crate::components::dom::focus;
 use crate::components::form::{FormValues, labelled, select_option};
 use crate::components::load_failure;
 use crate::hooks::{FetchState, use_search_index};
@@ -11,7 +12,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use tracks::search::{SearchHit, SearchIndex, has_keywords};
 use wasm_bindgen::JsValue;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 const RESULTS_PER_PAGE: usize = 10;
@@ -53,8 +53,9 @@ impl TaskQuery {
             index.search(&self.text).into_iter().filter_map(describe).collect()
         };
         found.retain(|(CourseTask { card, .. }, _)| {
-            (self.minutes == 0 || card.minutes <= self.minutes)
-                && [0, card.level.into()].contains(&self.level)
+            let fits_time = self.minutes == 0 || card.minutes <= self.minutes;
+            let fits_level = self.level == 0 || self.level == u16::from(card.level);
+            fits_time && fits_level
         });
         found
     }
@@ -97,7 +98,7 @@ fn use_search_form(query: &UseStateHandle<TaskQuery>) -> Html {
         move |_| {
             query.set(TaskQuery::default());
             // The button disappears, and the focus must not be lost with it.
-            let _ = input.cast::<HtmlElement>().map(|input| input.focus());
+            focus(input.cast());
         }
     };
     let select = |label, options: &[(u16, &str)], chosen: u16| {

@@ -30,8 +30,9 @@ pub struct DemoEditorsProps {
 
 #[component]
 pub fn DemoEditors(DemoEditorsProps { slot, draft, session }: &DemoEditorsProps) -> Html {
-    let (tab, is_saved, version) =
-        (use_state_eq(|| MakerTab::Settings), use_state_eq(|| true), use_state(|| 0));
+    let tab = use_state_eq(|| MakerTab::Settings);
+    let is_saved = use_state_eq(|| true);
+    let version = use_state(|| 0);
     let (settings, program) =
         (*use_memo(*version, |_| (EditorHandle::default(), EditorHandle::default()))).clone();
     let set_saved = is_saved.setter();

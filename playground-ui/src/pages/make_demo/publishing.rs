@@ -103,23 +103,17 @@ async fn page(demo: &Demo, text: &str) -> Result<Vec<u8>, String> {
         };
         files.push((path.to_owned(), packed));
     }
-    Ok(publish::single_page(
-        &template,
-        &format!("demo?file={}", links::encode_bytes(text.as_bytes())),
-        &files,
-    )
-    .into_bytes())
+    let address = format!("demo?file={}", links::encode_bytes(text.as_bytes()));
+    Ok(publish::single_page(&template, &address, &files).into_bytes())
 }
 
 async fn folder(demo: &Demo, text: &str, name: String) -> Result<Vec<u8>, String> {
     let example = format!("{}\n{}\n", texts::EXAMPLE_HEAD, publish::element(PLAYER_FOLDER, &name));
+    let start_page = publish::as_player(&of_this_build(PAGE_TEMPLATE).await?);
     let mut files = vec![
         ("example.html".to_owned(), example.into_bytes()),
         (name, text.into()),
-        (
-            format!("{PLAYER_FOLDER}/{START_PAGE}"),
-            publish::as_player(&of_this_build(PAGE_TEMPLATE).await?).into_bytes(),
-        ),
+        (format!("{PLAYER_FOLDER}/{START_PAGE}"), start_page.into_bytes()),
     ];
     for path in publish::player_paths(&of_this_build(MANIFEST).await?, demo)? {
         files.push((format!("{PLAYER_FOLDER}/{path}"), fetch::bytes(&path).await?));

@@ -78,9 +78,8 @@ pub fn use_demo_draft(slot: &ProgramSlot) -> (UseReducerHandle<DemoDraft>, Optio
         let apply = move || {
             let running =
                 shown.filter(|session| session.state().is_settled() && session.state().run.end.is_none());
-            current.dispatch(DraftEdit::Apply(
-                running.map_or(current.step, |session| session.state().step_card().index),
-            ));
+            let step = running.map_or(current.step, |session| session.state().step_card().index);
+            current.dispatch(DraftEdit::Apply(step));
         };
         let timer = (!is_current).then(|| Timeout::new(PAUSE_MS, apply));
         move || drop(timer)

@@ -46,11 +46,8 @@ fn report(step: &Task) -> Html {
 
 fn demo(step: &Task) -> Option<Rc<Demo>> {
     let mut demo = demo_of(step.case.as_ref()?.live.as_ref()?)?;
-    demo.starter = step
-        .given
-        .iter()
-        .map(|file| file.text.clone())
-        .reduce(|earlier, later| source::join(&earlier, &later))?;
+    let given = step.given.iter().map(|file| file.text.clone());
+    demo.starter = given.reduce(|earlier, later| source::join(&earlier, &later))?;
     demo.setup = demo.setup.with_program(&demo.starter, |_| true);
     // Without a module, the program counts as the original and not as an edit.
     demo.setup.nodes.iter_mut().for_each(|node| node.module.clear());

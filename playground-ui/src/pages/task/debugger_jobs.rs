@@ -16,8 +16,8 @@ pub fn use_debugger_jobs(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
         let (task, state) = (Rc::clone(task), state.clone());
         move || {
             let ((config, plan), query) = (state.shown_run()?, query?);
-            let (program, events) =
-                (config.programs(&task).own, state.debugger.run()?.report.trace.events.len() as u64);
+            let program = config.programs(&task).own;
+            let events = state.debugger.run()?.report.trace.events.len() as u64;
             Some(Request::Debug(Box::new(DebugRequest { program, plan, events, query })))
         }
     };
@@ -27,10 +27,8 @@ pub fn use_debugger_jobs(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
         dispatch.reform(move |update| DebuggerAction::Recorded(job, update)),
         request(wanted.map(|events| DebugQuery::Handlers(events.to_vec()))),
     );
-    let (job, pending) = (
-        debugger.search_job,
-        debugger.search.as_ref().filter(|search| search.outcome == DebugOutcome::Pending),
-    );
+    let job = debugger.search_job;
+    let pending = debugger.search.as_ref().filter(|search| search.outcome == DebugOutcome::Pending);
     use_job(
         pending.map(|_| job),
         dispatch.reform(move |update| DebuggerAction::Searched(job, update)),
@@ -47,6 +45,8 @@ pub fn use_traced_file(task: &Task, state: &UseReducerHandle<TaskState>) {
     });
     let dispatcher = state.dispatcher();
     use_effect_with((state.debugger.target.clone(), file), move |(_, file)| {
-        file.inspect(|file| dispatcher.dispatch(TaskAction::FollowFile(*file)));
+        if let Some(file) = *file {
+            dispatcher.dispatch(TaskAction::FollowFile(file));
+        }
     });
 }

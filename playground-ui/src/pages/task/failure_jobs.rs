@@ -35,8 +35,9 @@ pub fn use_failure_jobs(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
             FailureFocus::BadLink(_) => None,
         },
     );
-    let (search, job, for_search) =
-        (tools.search.clone().filter(|search| search.is_running), tools.search_job, Rc::clone(task));
+    let search = tools.search.clone().filter(|search| search.is_running);
+    let job = tools.search_job;
+    let for_search = Rc::clone(task);
     use_job(
         search.is_some().then_some(job),
         dispatch.reform(move |update| FailureAction::SearchUpdate(job, update)),
@@ -80,12 +81,12 @@ impl SeedQueue {
         let worker = supervisor.clone();
         let on_update = Callback::from(move |update: JobUpdate| match update {
             JobUpdate::Finished(JobOutcome::Completed) => Rc::clone(&self).feed(worker.clone()),
-            _ => self.updates.borrow_mut().push(FailureAction::SweepUpdate(
-                self.job,
-                position,
-                js_sys::Date::now() - self.started_ms,
-                update,
-            )),
+            _ => {
+                let elapsed_ms = js_sys::Date::now() - self.started_ms;
+                self.updates
+                    .borrow_mut()
+                    .push(FailureAction::SweepUpdate(self.job, position, elapsed_ms, update));
+            }
         });
         supervisor.submit(&as_request(request), on_update);
     }
@@ -97,14 +98,12 @@ fn use_sweep(task: &Rc<Task>, sweep: Option<Rc<SeedSweep>>, job: u32, dispatch: 
     use_effect_with(sweep.is_some().then_some(job), move |_| {
         let (mut workers, mut timer) = (Vec::new(), None);
         if let (Some(sweep), Some(window)) = (sweep, crate::view::window()) {
-            let (programs, first_seed, started_ms) =
-                (sweep.config.programs(&task), sweep.config.seed, js_sys::Date::now());
             let queue = Rc::new(SeedQueue {
-                programs,
-                first_seed,
+                programs: sweep.config.programs(&task),
+                first_seed: sweep.config.seed,
                 next: Cell::new(0),
                 job,
-                started_ms,
+                started_ms: js_sys::Date::now(),
                 updates: RefCell::default(),
             });
             let most = if sweep.config.is_external() { MODULE_WORKERS_MAX } else { WORKERS_MAX };

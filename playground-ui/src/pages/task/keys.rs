@@ -13,8 +13,9 @@ use yew::prelude::*;
 /// Escape stops a run, Ctrl+Enter starts one, and F2 goes to the lesson and back to the code.
 #[hook]
 pub fn use_shortcuts(panes: &Panes<'_>, frame: &NodeRef) {
-    let (run, stop, toggle) =
-        (panes.controller.run.clone(), panes.controller.stop.clone(), toggle_lesson(panes, frame));
+    let run = panes.controller.run.clone();
+    let stop = panes.controller.stop.clone();
+    let toggle = toggle_lesson(panes, frame);
     let on_key = use_latest(Callback::from(move |event: KeyboardEvent| {
         let command = match event.key().as_str() {
             "Escape" => return stop.emit(()),

@@ -203,8 +203,8 @@ impl Panes<'_> {
 
     pub fn results(&self) -> Html {
         let TaskController { state, on_action, .. } = self.controller;
-        let (tab, report) =
-            (state.workbench.results_tab, state.run_view.run.as_ref().map(|run| run.report.clone()));
+        let tab = state.workbench.results_tab;
+        let report = state.run_view.run.as_ref().map(|run| run.report.clone());
         let on_select = on_action.reform(|tab| TaskAction::Workbench(WorkbenchAction::ShowResults(tab)));
         let tools = html! {
             <>
@@ -254,18 +254,14 @@ impl Panes<'_> {
     pub fn run_view(&self) -> Html {
         let TaskController { state, on_view_action, inspect, .. } = self.controller;
         let has_seed = !matches!(state.shown_plan(), Some(RunPlan::Moves { .. }));
-        let (on_action, is_open) =
-            (self.controller.on_action.reform(TaskAction::Debugger), state.debugger.is_open);
+        let on_action = self.controller.on_action.reform(TaskAction::Debugger);
+        let is_open = state.debugger.is_open;
         let figure = state.shown_figure();
         let origin =
             figure.map(|shown| if shown.is_starter { figure::OF_STARTER } else { figure::OF_SOLUTION });
         let has_picture = figure.is_some() || self.task.picture.is_some();
-        let button = state
-            .run_view
-            .run
-            .as_ref()
-            .filter(|_| state.can_debug())
-            .map(|_| debug_button(is_open, &on_action));
+        let can_debug = state.run_view.run.is_some() && state.can_debug();
+        let button = can_debug.then(|| debug_button(is_open, &on_action));
         let on_inspect =
             state.shown_run().filter(|(config, _)| !config.is_external()).map(|_| inspect.clone());
         let debugger = html! {
@@ -295,14 +291,15 @@ impl Panes<'_> {
 
     fn focus(&self) -> Option<Html> {
         let on_show = self.on_show.clone();
-        let (focus, on_other) =
-            (self.controller.state.failures.focus.clone()?, self.controller.on_action.clone());
+        let focus = self.controller.state.failures.focus.clone()?;
+        let on_other = self.controller.on_action.clone();
         let on_action = Callback::from(move |action| {
             let shows_step = matches!(
                 action,
                 FailureAction::Story(StoryAction::ShowOriginal(_) | StoryAction::ShowEdited(_))
             );
-            if shows_step { &on_show } else { &on_other }.emit(TaskAction::Failure(action));
+            let receiver = if shows_step { &on_show } else { &on_other };
+            receiver.emit(TaskAction::Failure(action));
         });
         let run = match &focus {
             FailureFocus::Story(story) => Some(&story.config),

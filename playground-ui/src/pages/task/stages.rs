@@ -35,7 +35,8 @@ pub fn use_saved_progress(task: &Task, state: &TaskState) -> Option<StageProgres
     *use_memo((state.stage, state.progress, revision), |&(stage, progress, _)| {
         let count = task.stages().len();
         let is_whole = stage.is_none_or(|number| number == count);
-        (if is_whole { progress } else { TaskProgress { seeds: 0, ..progress } }).save(&task.id);
+        let of_task = if is_whole { progress } else { TaskProgress { seeds: 0, ..progress } };
+        of_task.save(&task.id);
         let number = stage?;
         progress.save(&stage_id(&task.id, number));
         Some(StageProgress { number, passed: stages_passed(&task.id, count, TaskProgress::load), count })

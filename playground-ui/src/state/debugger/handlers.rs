@@ -175,10 +175,8 @@ impl RunHandlers {
         match self.events()[event.index()].kind {
             EventKind::Send { .. } | EventKind::Log { .. } => {
                 let effect = effect_of(&self.events()[event.index()]).unwrap_or(StepEffect::Send);
-                StepAnchor::Effect(
-                    effect,
-                    self.outputs(handler, effect).take_while(|output| *output < event).count(),
-                )
+                let earlier = self.outputs(handler, effect).take_while(|output| *output < event).count();
+                StepAnchor::Effect(effect, earlier)
             }
             EventKind::Timer { .. } | EventKind::Synced { .. } => {
                 StepAnchor::Effect(StepEffect::Wait, usize::MAX)
@@ -222,7 +220,9 @@ impl RunHandlers {
                 [distance, -distance].into_iter().filter_map(|offset| self.neighbour(handler, offset));
             let with_causes = neighbours.flat_map(|neighbour| [Some(neighbour), cause(&neighbour)]).flatten();
             for near in with_causes.chain(causes.next()) {
-                found.extend((!found.contains(&near)).then_some(near));
+                if !found.contains(&near) {
+                    found.push(near);
+                }
             }
         }
         found

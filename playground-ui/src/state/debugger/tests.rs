@@ -75,10 +75,8 @@ impl DebuggedPage {
 
     fn answer_with(&mut self, record: fn(EventId) -> HandlerSteps) {
         let Some(requested) = self.debugger.requested.clone() else { return };
-        let (job, answer) = (
-            self.debugger.recording_job,
-            DebugAnswer::Handlers(requested.iter().copied().map(record).collect()),
-        );
+        let job = self.debugger.recording_job;
+        let answer = DebugAnswer::Handlers(requested.iter().copied().map(record).collect());
         self.apply(DebuggerAction::Recorded(job, JobUpdate::Response(Box::new(Response::Debugged(answer)))));
         self.apply(DebuggerAction::Recorded(job, JobUpdate::Finished(JobOutcome::Completed)));
     }

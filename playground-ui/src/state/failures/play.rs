@@ -45,8 +45,9 @@ impl PlayState {
     }
 
     pub fn request(&self, task: &Task) -> Option<FailureRequest> {
-        let (program, search, moves) =
-            (self.config.programs(task).own, self.search.name.clone(), self.moves.clone());
+        let program = self.config.programs(task).own;
+        let search = self.search.name.clone();
+        let moves = self.moves.clone();
         match (self.is_moving, self.is_suggesting) {
             (true, _) => Some(FailureRequest::Play { program, search, moves }),
             (false, true) => Some(FailureRequest::Suggest { program, search, moves }),
@@ -81,14 +82,12 @@ impl PlayState {
             JobUpdate::Response(response) => match *response {
                 Response::Report(report) => {
                     let last = report.trace.events.len().checked_sub(1).map(|last| EventId(last as u32));
-                    return Some((
-                        PlannedReport {
-                            report: (*report).into(),
-                            config: self.config.clone(),
-                            plan: self.plan(),
-                        },
-                        last,
-                    ));
+                    let planned = PlannedReport {
+                        report: (*report).into(),
+                        config: self.config.clone(),
+                        plan: self.plan(),
+                    };
+                    return Some((planned, last));
                 }
                 Response::NextMoves(next) => self.next = Some(Rc::new(next)),
                 Response::Suggested(suggestion) => self.suggestion = Some(suggestion),

@@ -74,9 +74,11 @@ impl StoryState {
             node_programs,
             reference,
         };
-        link.encode()
-            .map(|text| (text, true))
-            .or_else(|| Some((FailureLink { program: None, ..link }.encode()?, false)))
+        if let Some(text) = link.encode() {
+            return Some((text, true));
+        }
+        let without_program = FailureLink { program: None, ..link };
+        Some((without_program.encode()?, false))
     }
 
     pub(super) fn apply(&mut self, action: StoryAction, job: &mut u32) -> RunToShow {
