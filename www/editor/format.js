@@ -18,10 +18,10 @@ function unavailable() {
   return "Couldn't load the formatter. Check your connection and try again.";
 }
 
-async function refusal(state, ruff) {
+async function refusal(state, ruff, cause) {
   const findings = await ruff.check(state.doc.toString()).catch(() => []);
   const error = ruffProblems(state, state.facet(projectFacet), findings).find(({ severity }) => severity === "error");
-  if (!error) return "Couldn't format this program.";
+  if (!error) return `Couldn't format this program. (${cause.message})`;
   return `Fix line ${state.doc.lineAt(error.from).number} first. ${error.message.replaceAll("`", "")}`;
 }
 
@@ -31,9 +31,9 @@ async function format(view) {
   const ruff = await loadRuff();
   if (!ruff) return unavailable();
   const before = state.doc.toString();
-  const after = await ruff.format(before).catch(() => undefined);
+  const { after, cause } = await ruff.format(before).then((text) => ({ after: text }), (error) => ({ cause: error }));
   if (view.state.doc !== state.doc) return "You edited the code meanwhile, so it wasn't formatted. Try again.";
-  if (after === undefined) return refusal(state, ruff);
+  if (after === undefined) return refusal(state, ruff, cause);
   if (after === before) return "Your code is already formatted.";
   const change = ({ fromA, toA, fromB, toB }) => ({ from: fromA, to: toA, insert: after.slice(fromB, toB) });
   const changes = diff(before, after, { scanLimit: DIFF_SCAN_MAX }).map(change);

@@ -2,7 +2,7 @@
 
 use crate::hooks::FetchState;
 use crate::services::use_services;
-use crate::supervisor::{JobOutcome, JobUpdate};
+use crate::supervisor::JobUpdate;
 use protocol::live::Catalog;
 use protocol::{Request, Response};
 use std::rc::Rc;
@@ -20,9 +20,11 @@ pub fn use_catalog(is_due: bool) -> (FetchState<Catalog>, Callback<()>) {
                     setter.set(FetchState::Ready(Rc::new(catalog)));
                 }
             }
-            JobUpdate::Slow | JobUpdate::Finished(JobOutcome::Completed) => {}
+            JobUpdate::Slow => {}
             JobUpdate::Finished(outcome) => {
-                setter.set(FetchState::Failed(outcome.failure_cause().unwrap_or_default().to_owned()))
+                if let Some(cause) = outcome.failure_cause() {
+                    setter.set(FetchState::Failed(cause.to_owned()));
+                }
             }
         });
         if *is_due {
