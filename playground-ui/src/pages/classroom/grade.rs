@@ -134,9 +134,8 @@ fn GradeResults(props: &GradeResultsProps) -> Html {
         let redraw = Callback::from(move |()| update.force_update());
         Grader::start(book, props.seeds, &services.supervisor, redraw)
     });
-    let grader: &Rc<Grader> = &grader;
     let book = grader.book.borrow();
-    let saved = Rc::clone(grader);
+    let saved = Rc::clone(&grader);
     let name = file_stem(&format!("grades {}", props.title)) + ".csv";
     let total =
         book.rows.iter().flat_map(|row| &row.grades).filter(|grade| **grade != Grade::Missing).count();
