@@ -1,5 +1,9 @@
 //! Fetches the course index and one pack per track, and caches them until the page is reloaded.
 //! Demos have small packs of their own.
+//!
+//! The home page needs only the index, `course.pack`, with one title per task. A track's pack arrives with its first
+//! page, and holds shared code once (`tracks::TrackPack`). The search index arrives when the learner types. It has
+//! the string literals of the scenarios, and the digests of the failure messages that known mistakes get.
 
 use crate::fetch;
 use serde::de::DeserializeOwned;

@@ -5,6 +5,20 @@
 //!
 //! Dependencies go one way: `pages`, `components`, `hooks`, `state`, then the wrappers of browser APIs.
 //! `tests/page_layers.rs` lists the full order and checks it.
+//!
+//! A page starts in four steps:
+//!
+//! 1. The crate `pages` runs this app natively for each route, where `prerender` stands in for the browser. The
+//!    result, the **still**, also lists the files that the app asked for. So components may use the browser only in
+//!    effects and callbacks, or through `view::window`.
+//! 2. `www/boot` sets the theme before the first paint. For an embed or an address with `#/`, it fetches the right
+//!    still. Embeds have one per step or stage.
+//! 3. `www/start` loads the app and the listed files together. Workers compile the WebAssembly, and a short run warms
+//!    up Python. The worker that has loaded a simulator becomes the supervisor's first one. An embedded demo gets a
+//!    smaller app, `netsplit-player`.
+//! 4. The app renders invisibly until it is complete. `www/browser/handover.js` then copies the reader's place, and
+//!    removes the still. Yew's hydration would need equal markup, which stored progress and the size of the screen
+//!    rule out. A still's cluster has one of two sizes, so at other sizes the nodes glide to their places.
 
 mod app;
 mod components;

@@ -1,4 +1,7 @@
 //! The services that live as long as the app, so that caches and workers survive navigation.
+//!
+//! There are three workers. A session runs in the one with all modules until it has a program in Python. The home
+//! page has a smaller worker with only its own module, so a first visit doesn't load more as the course grows.
 
 use crate::content::CourseLoader;
 use crate::supervisor::Supervisor;

@@ -1,4 +1,7 @@
 //! The parameters of an address that decide how a page is shown: on the site, in an article or on a projector.
+//!
+//! An embed is the same page with `view=embed` in its address. `www/embed.js` runs in the host page, and
+//! `www/browser/embedded.js` exchanges messages with it (`docs/embedding.md`).
 
 use crate::prerender;
 use wasm_bindgen::prelude::*;

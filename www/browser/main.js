@@ -1,4 +1,5 @@
-// These scripts are bundled into one file, because every request delays the start of the page.
+// The scripts of this folder adapt the page to the browser, and the page starts without them.
+// They are bundled into one file, because every request delays the start of the page.
 
 import "./embedded.js";
 import "./handover.js";

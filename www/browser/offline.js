@@ -43,6 +43,7 @@ function remember(url, response) {
 async function fetchAndRemember(...request) {
   const response = await nativeFetch(...request);
   const copy = response.ok && response.clone();
+  // Cancelling fails if the download has broken off, and the caller sees that in its own response.
   if (copy) lacks(copy.url).then((isMissing) => (isMissing ? remember(copy.url, copy) : copy.body?.cancel())).catch(() => {});
   return response;
 }

@@ -1,4 +1,7 @@
 // Starts the page inside a single file. It takes the place of ../start, and reports to boot.js with the same events.
+//
+// A single file runs the same app as the site (docs/single-file.md). Only `fetch` is replaced, by a function of
+// files.js.
 
 import startApp from "page-glue";
 import { fetchFromPage } from "./files.js";

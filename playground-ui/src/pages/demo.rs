@@ -1,4 +1,8 @@
 //! The page of one demo, which is either in the course or in the address.
+//!
+//! An author's demo always reaches the page in the parameter `file`. A link has it there, a single file opens at such
+//! an address, and `www/embed.js` builds one from the file that it fetches. So the page needs no permission to reach
+//! another site. The demo's slug is a digest of its text.
 
 use super::DemoList;
 use super::frame::SlugProps;

@@ -1,4 +1,6 @@
 //! A demo as a part of another page, with the still pictures that its cluster produces.
+//!
+//! Each frame of a picture is a paused live session.
 
 use super::demo::loading;
 use crate::components::{ClusterStill, SessionView, load_failure, render_code_spans};

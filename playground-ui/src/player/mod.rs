@@ -1,5 +1,8 @@
 //! Plays a run. The clock changes 60 times a second, so it lives outside the reducers of the pages, and
 //! components subscribe to the part that they show. It uses no browser APIs.
+//!
+//! A [`Player`] holds the clock and a `picture::ClusterIndex`. That index follows a trace that grows and is cut back,
+//! so recorded runs and live sessions share one view.
 
 mod live;
 mod moments;

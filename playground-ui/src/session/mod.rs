@@ -1,5 +1,10 @@
 //! A live session in the page. It feeds a [`Player`] with slices from a worker, and turns the viewer's commands
 //! into changes of the session's record. The page owns time, and the worker simulates a little ahead of it.
+//!
+//! The session keeps a `LiveRun`, and every request carries its whole record. So acting in the past, undo, edited
+//! code and a replaced worker all take one path: the worker replays from the first difference.
+//!
+//! `components::SessionView` shows a session. The home page, the demos and the sandbox all use it.
 
 mod address;
 mod commands;

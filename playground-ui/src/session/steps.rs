@@ -1,5 +1,7 @@
 //! The guided steps of a demo. The open step follows from the cursor, so it stays right when the viewer drags
 //! through time, undoes something or opens a link.
+//!
+//! `tracks::demo::Guide` evaluates the steps as pure functions of the run, for both the page and `verify`.
 
 use super::state::{SeekGoal, SessionState};
 use crate::strings::session::status;

@@ -1,4 +1,7 @@
 //! Loads the learner's solutions of earlier tasks, and remembers whether they run in place of ours.
+//!
+//! They load as one more given file. If a run with them fails, `state::CulpritSearch` finds the task whose code is
+//! the cause.
 
 use super::{Draft, TaskProgress, local};
 use std::rc::Rc;

@@ -2,6 +2,9 @@
 //!
 //! Architecture Invariant: a program is only ever replaced by an edit of that same program. If two tabs or a
 //! backup disagree, all versions are kept until the learner deletes one.
+//!
+//! The work is in local storage, or in memory if that is blocked or full. A program from another tab or from a backup
+//! becomes a second version ([`DraftVersions`]), and progress only grows.
 
 pub mod assignment;
 mod backup;

@@ -1,4 +1,8 @@
 //! Collects what a worker needs to run WASI modules: their bytes, and the runtime, which downloads with the first of them.
+//!
+//! A worker gets the bytes of a module with the first request that names it, and `www/worker` runs it. With JSPI, the
+//! simulator and the guest suspend in turns, so the Rust code stays synchronous. Without JSPI, or when the browser
+//! has no memory left, the interpreter takes over.
 
 use crate::strings::{external as texts, with_cause};
 use crate::{fetch, store};

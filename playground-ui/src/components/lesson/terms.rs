@@ -1,4 +1,6 @@
 //! Text in which the first use of each term leads to the glossary.
+//!
+//! The page finds the terms when it renders the text, so a lesson doesn't mark them.
 
 use crate::components::markdown;
 use std::rc::Rc;

@@ -1,4 +1,8 @@
 //! The pages for a class: syllabi, making an assignment, working on it, and grading it.
+//!
+//! A class needs no server. An assignment is a link (`links::Assignment`), and a hand-in is a backup with a name. The
+//! crate `grading` does everything but run programs. `grader` runs them, in the same order of scenarios and seeds as
+//! the command line.
 
 mod assign;
 mod assignment;

@@ -1,4 +1,6 @@
 //! Publishes a demo as a link, as one HTML file, or as a folder for a blog. The files come from this site itself.
+//!
+//! A published folder or file is the same app with fewer files, and with `data-player` on its root element.
 
 use crate::components::{CodeBlock, Dialog, file_stem, link_box, save_bytes, save_or_alert};
 use crate::fetch;

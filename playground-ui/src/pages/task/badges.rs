@@ -1,4 +1,7 @@
 //! Asks the worker for the state of the nodes and its picture whenever the run view opens another run.
+//!
+//! Views are no part of a trace. So `judge::badges` repeats the run and reads the nodes' variables, and their files
+//! at each crash. `docs/cluster.md` says how they are drawn.
 
 use crate::services::use_services;
 use crate::state::{RunViewAction, SharedReport, TaskAction, TaskState, failure_event};

@@ -2,6 +2,9 @@
 //!
 //! A replay takes as long as the run did. So the debugger asks for the handlers around the current one before the learner
 //! gets there, and a step needs no worker.
+//!
+//! The page finds handlers and their causes in its own trace (`handlers`). Only their lines and variables need a
+//! replay.
 
 mod handlers;
 mod search;

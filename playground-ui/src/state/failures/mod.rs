@@ -1,5 +1,8 @@
 //! The state of the tools that find and explain failures. Each tool names the job that it waits for, and the page
 //! submits that job whenever it changes.
+//!
+//! `pages::task::failure_jobs` runs each job in a worker of its own. All tools name a run by a `RunPlan`, so links,
+//! badges, stories and comparisons work on every kind of run.
 
 mod play;
 mod search;
