@@ -27,6 +27,14 @@ pub fn decode(name: &str, bytes: &[u8]) -> Result<String, String> {
     })
 }
 
+/// Removes a file, if there is one.
+pub fn remove(path: &Path) -> Result<(), String> {
+    if !path.is_file() {
+        return Ok(());
+    }
+    std::fs::remove_file(path).map_err(|error| format!("{}: cannot be removed: {error}", path.display()))
+}
+
 /// Writes a file and creates its parent folders.
 pub fn write(path: &Path, bytes: impl AsRef<[u8]>) -> Result<(), String> {
     let result =

@@ -22,6 +22,11 @@ pub struct ListOptions {
 
 pub fn command(options: &ListOptions) -> Result<bool, String> {
     let mut scan = options.course.open()?.scan();
+    if let Some(error) = scan.errors.first() {
+        terminal::note(&format!(
+            "The course has errors, so tasks may be missing. `netsplit verify` shows all of them.\n{error}"
+        ));
+    }
     // An author who has only demos still works with the built-in tasks.
     if scan.tracks.is_empty() && options.course.root.is_none() {
         scan = course::built_in_course().scan();

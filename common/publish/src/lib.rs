@@ -1,6 +1,12 @@
 //! Puts the files of a built site into one HTML file or a zip file, and selects those that one demo needs.
 //!
 //! Architecture Invariant: this crate does no I/O, so the page and the command line publish the same files.
+//!
+//! A published folder or file is the same app with fewer files, and with [`PLAYER_MARK`] on its root element.
+//!
+//! An author's demo always reaches the page in the parameter `file` of its address. A link has it there, a single file opens
+//! at such an address, and `www/embed.js` builds one from the file that it fetches. So the page needs no permission to reach
+//! another site.
 
 use base64ct::{Base64, Encoding as _};
 use flate2::{Compression, write::GzEncoder};
@@ -45,13 +51,12 @@ pub fn is_needed_by(demo: &Demo, path: &str) -> bool {
 
 /// Returns the files of a folder that plays this demo, apart from its start page.
 pub fn player_paths(manifest: &str, demo: &Demo) -> Result<Vec<String>, String> {
-    let manifest: serde_json::Value = serde_json::from_str(manifest).unwrap_or_default();
-    let files = manifest["files"].as_object().ok_or_else(|| format!("The site's {MANIFEST} is damaged."))?;
-    Ok(files
-        .keys()
-        .filter(|path| is_needed_by(demo, path) && !path.starts_with("netsplit-playground-ui"))
-        .cloned()
-        .collect())
+    let damaged = |cause: &str| format!("The site's file {MANIFEST} is damaged: {cause}.");
+    let manifest: serde_json::Value =
+        serde_json::from_str(manifest).map_err(|error| damaged(&error.to_string()))?;
+    let files = manifest["files"].as_object().ok_or_else(|| damaged("it lists no files"))?;
+    let is_needed = |path: &&String| is_needed_by(demo, path) && !path.starts_with("netsplit-playground-ui");
+    Ok(files.keys().filter(is_needed).cloned().collect())
 }
 
 /// Marks the start page or the template, so that the app offers nothing that is left out.
@@ -68,20 +73,15 @@ pub fn template_paths(template: &str) -> impl Iterator<Item = &str> {
 /// Returns a page that opens at `route`, such as `demo/gossip?step=2`. Each file must be compressed with [`gzip`].
 #[must_use]
 pub fn single_page(template: &str, route: &str, files: &[SiteFile]) -> String {
-    let route = escape(route);
+    let route = html_escape::encode_double_quoted_attribute(route);
     let mut parts = template.split(FILE_SLOT);
     let mut html =
         parts.next().unwrap_or_default().replacen(ROUTE_SLOT, &format!("data-route=\"#/{route}\""), 1);
     for (path, bytes) in files {
         html.extend([FILE_SLOT, path, "\">", &Base64::encode_string(bytes), "</script>\n"]);
     }
-    html + parts.last().and_then(|last| last.split_once("</script>")).map_or("", |(_, end)| end)
-}
-
-/// The result can be the text of an HTML element, or an attribute's value in double quotes.
-#[must_use]
-pub fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    let last_slot = parts.last().and_then(|last| last.split_once("</script>"));
+    html + last_slot.map_or("", |(_, end)| end)
 }
 
 #[must_use]

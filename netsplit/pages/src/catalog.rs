@@ -1,12 +1,16 @@
 //! Lists the pages of a site, from its packs.
 
 use playground_ui::{FIXED_ROUTES, Route};
+use publish::MANIFEST;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use trace::{Digest, Value};
 use tracks::demo::{DEMO_INDEX_NAME, Demo, DemoCard, demo_pack_name};
+use tracks::glossary::{GLOSSARY_NAME, Glossary};
 use tracks::manual::{MANUAL_NAME, Manual};
-use tracks::{Course, INDEX_NAME, PACKS_FOLDER, Task, TrackPack, pack_name};
+use tracks::search::{SEARCH_INDEX_NAME, SearchIndex};
+use tracks::syllabus::{SYLLABI_NAME, Syllabus};
+use tracks::{Course, INDEX_NAME, PACKS_FOLDER, PackError, Task, TrackPack, pack_name};
 
 #[derive(Default)]
 pub struct PageCard {
@@ -23,22 +27,45 @@ pub struct PageCard {
 impl PageCard {
     /// Returns the path of the preview picture, without its extension.
     pub fn preview(&self) -> Option<String> {
-        Some(format!("previews/{}", &Digest::of_text(&self.picture.as_ref()?.to_json()).to_string()[..12]))
+        let digest = Digest::of_text(&self.picture.as_ref()?.to_json()).to_string();
+        Some(format!("previews/{}", &digest[..12]))
+    }
+}
+
+/// Decodes the content of the site's file `path`, which the error names.
+pub fn decode_pack<T: DeserializeOwned>(path: &str, bytes: &[u8]) -> Result<T, String> {
+    tracks::decode(bytes).map_err(|error| pack_error(path, &error))
+}
+
+/// The error's own text speaks to a visitor of the page.
+fn pack_error(path: &str, error: &PackError) -> String {
+    match error {
+        PackError::WrongVersion => {
+            format!("The site's file {path} is damaged, or from another version of Netsplit.")
+        }
+        PackError::Corrupt => crate::damaged(path, "its data is incomplete"),
     }
 }
 
 fn pack<T: DeserializeOwned>(files: &BTreeMap<String, Vec<u8>>, name: &str) -> Result<T, String> {
-    let content = files.get(&format!("{PACKS_FOLDER}/{name}")).and_then(|bytes| tracks::decode(bytes).ok());
-    content.ok_or_else(|| format!("The site's {name} is missing, or from another version of Netsplit."))
+    let path = format!("{PACKS_FOLDER}/{name}");
+    let bytes = files
+        .get(&path)
+        .ok_or_else(|| format!("The site's file {path} is missing, or {MANIFEST} doesn't list it."))?;
+    decode_pack(&path, bytes)
 }
 
-/// Returns the pages by their routes, such as `demo/gossip`.
+/// Returns the pages by their routes, such as `demo/gossip`. Fails if a pack is missing or damaged.
 pub fn read(files: &BTreeMap<String, Vec<u8>>) -> Result<BTreeMap<String, PageCard>, String> {
+    // These packs add no route, but the app would render an error in place of their content.
+    pack::<Glossary>(files, GLOSSARY_NAME)?;
+    pack::<Vec<Syllabus>>(files, SYLLABI_NAME)?;
+    pack::<SearchIndex>(files, SEARCH_INDEX_NAME)?;
     let (mut pages, demos) = (BTreeMap::new(), pack::<Vec<DemoCard>>(files, DEMO_INDEX_NAME)?);
     for card in pack::<Course>(files, INDEX_NAME)?.tracks {
-        let track = pack::<TrackPack>(files, &pack_name(&card.slug))?
-            .into_track()
-            .map_err(|error| error.to_string())?;
+        let name = pack_name(&card.slug);
+        let track = pack::<TrackPack>(files, &name)?.into_track();
+        let track = track.map_err(|error| pack_error(&format!("{PACKS_FOLDER}/{name}"), &error))?;
         let picture = demos
             .iter()
             .filter(|demo| track.demos.contains(&demo.slug))
@@ -53,9 +80,8 @@ pub fn read(files: &BTreeMap<String, Vec<u8>>) -> Result<BTreeMap<String, PageCa
             PageCard { summary: Some(summary), picture: thumbnail, is_tool: false, embeds },
         );
     }
-    for chapter in
-        pack::<Manual>(files, MANUAL_NAME)?.chapters.iter().filter(|chapter| !chapter.slug.is_empty())
-    {
+    let manual: Manual = pack(files, MANUAL_NAME)?;
+    for chapter in manual.chapters.iter().filter(|chapter| !chapter.slug.is_empty()) {
         pages.insert(format!("manual/{}", chapter.slug), PageCard::default());
     }
     for (path, route) in FIXED_ROUTES.into_iter().filter(|(_, route)| *route != Route::NotFound) {
@@ -68,16 +94,10 @@ pub fn read(files: &BTreeMap<String, Vec<u8>>) -> Result<BTreeMap<String, PageCa
 
 /// The figures of a case could give its cause away.
 fn task_card(task: &Task, of_track: Option<&Value>) -> PageCard {
-    let figure = task
-        .figures
-        .iter()
-        .map(|figure| &figure.data)
-        .find(|data| **data != Value::Null && task.case.is_none());
-    let summary = task.card.project.as_ref().map(|project| &project.summary).or(task
-        .card
-        .case
-        .as_ref()
-        .map(|case| &case.summary));
-    let embeds = task.card.project.as_ref().map_or(0, |project| project.stages.len());
+    let mut figures = task.figures.iter().map(|figure| &figure.data);
+    let figure = figures.find(|data| **data != Value::Null && task.case.is_none());
+    let (project, case) = (task.card.project.as_ref(), task.card.case.as_ref());
+    let summary = project.map(|project| &project.summary).or(case.map(|case| &case.summary));
+    let embeds = project.map_or(0, |project| project.stages.len());
     PageCard { summary: summary.cloned(), picture: figure.or(of_track).cloned(), is_tool: false, embeds }
 }

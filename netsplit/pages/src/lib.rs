@@ -1,19 +1,33 @@
 //! Writes an HTML page for each route of a built site, and the sitemap. The app itself renders each page natively, so the
 //! page looks like the app that later takes its place.
+//!
+//! The result is the **still**. It also lists the files that the app asked for, so that `www/start` can load them together
+//! with the app. A demo or a project has one more still per step or stage, for embeds. Yew's hydration would need equal
+//! markup, which stored progress and the size of the screen rule out. So `www/browser/handover.js` removes the still.
+//!
+//! Architecture Invariant: a manifest, pack or template that is missing or damaged is an error, never a site with fewer pages.
 
 mod catalog;
+mod manifest;
 mod markup;
+mod template;
+
+pub use catalog::decode_pack;
+pub use manifest::SiteManifest;
 
 use catalog::PageCard;
+use html_escape::encode_double_quoted_attribute as escape;
 use live::LiveSimulator;
-use markup::{folder, map_attribute, map_tags};
+use markup::folder;
 use picture::{DrawingOptions, draw_picture};
 use playground_ui::{PageSource, RenderedPage, render_page};
 use protocol::{Request, Response};
-use publish::{MANIFEST, PAGE_TEMPLATE, START_PAGE, SiteFile, escape};
+use publish::{MANIFEST, PAGE_TEMPLATE, START_PAGE, SiteFile};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::fmt::Display;
 use std::rc::Rc;
+use template::{PageParts, PageTemplate};
 
 const SITEMAP: &str = "sitemap.xml";
 /// The preview of a page that has no picture. `www/previews.mjs` draws it.
@@ -31,24 +45,22 @@ impl std::str::FromStr for SiteUrl {
         let is_valid =
             ["https://", "http://"].iter().any(|scheme| url.starts_with(scheme)) && !url.contains(['?', '#']);
         is_valid
-            .then(|| Self(escape(&url) + "/"))
+            .then(|| Self(format!("{}/", escape(&url))))
             .ok_or("expected an address such as https://example.org/netsplit/, without ? or #")
     }
 }
 
-/// Returns the files that this crate has written into the site with this manifest.
-#[must_use]
-pub fn listed_paths(manifest: &str) -> Vec<String> {
-    let manifest: serde_json::Value = serde_json::from_str(manifest).unwrap_or_default();
-    let routes = manifest["pages"].as_array().into_iter().flatten().filter_map(serde_json::Value::as_str);
-    let is_inside = |route: &&str| !route.starts_with('/') && !route.contains(['.', '\\', ':']);
-    let embeds = |route| manifest["embeds"].get(route).and_then(|count| u8::try_from(count.as_u64()?).ok());
-    routes.filter(is_inside).flat_map(|route| paths_of(route, embeds(route).map_or(0, usize::from))).collect()
+fn damaged(path: &str, cause: impl Display) -> String {
+    format!("The site's file {path} is damaged: {cause}.")
 }
 
-fn paths_of(route: &str, embeds: usize) -> impl Iterator<Item = String> {
-    let names = [START_PAGE].into_iter().chain(route.is_empty().then_some(SITEMAP)).map(str::to_owned);
-    names.chain((1..=embeds).map(embed_page)).map(move |name| folder(route) + &name)
+fn paths_of(route: &str, embeds: usize) -> Vec<String> {
+    let mut names = vec![START_PAGE.to_owned()];
+    if route.is_empty() {
+        names.push(SITEMAP.to_owned());
+    }
+    names.extend((1..=embeds).map(embed_page));
+    names.iter().map(|name| folder(route) + name).collect()
 }
 
 /// `www/boot/still.js` fetches this file.
@@ -81,44 +93,40 @@ impl PageSource for PackedSite {
 pub struct SitePages {
     site: Rc<PackedSite>,
     cards: BTreeMap<String, PageCard>,
-    template: String,
-    manifest: serde_json::Value,
+    template: PageTemplate,
+    manifest: SiteManifest,
     url: Option<SiteUrl>,
 }
 
 impl SitePages {
     /// `file` reads a file of the built site. Without `url`, all addresses are relative.
-    pub fn read(file: impl Fn(&str) -> Option<Vec<u8>>, url: Option<SiteUrl>) -> Result<Self, String> {
-        let text = |path| {
-            file(path)
-                .and_then(|bytes| String::from_utf8(bytes).ok())
-                .ok_or(format!("The site has no {path}."))
-        };
-        let manifest: serde_json::Value = serde_json::from_str(&text(MANIFEST)?).unwrap_or_default();
-        let paths = manifest["files"].as_object().into_iter().flatten().map(|(path, _)| path);
-        let packs = paths
-            .filter(|path| path.starts_with(tracks::PACKS_FOLDER))
-            .filter_map(|path| Some((path.clone(), file(path)?)))
-            .collect();
-        let (cards, template) = (catalog::read(&packs)?, text(PAGE_TEMPLATE)?);
-        Ok(Self {
-            site: Rc::new(PackedSite { packs, simulator: RefCell::default() }),
-            cards,
-            template,
-            manifest,
-            url,
-        })
+    /// If the manifest, a pack or the template is missing or damaged, the error names that file.
+    pub fn read(
+        file: impl Fn(&str) -> Result<Vec<u8>, String>,
+        url: Option<SiteUrl>,
+    ) -> Result<Self, String> {
+        let mut manifest = SiteManifest::parse(MANIFEST, &file(MANIFEST)?)?;
+        let mut packs = BTreeMap::new();
+        for path in manifest.files.keys().filter(|path| path.starts_with(tracks::PACKS_FOLDER)) {
+            packs.insert(path.clone(), file(path)?);
+        }
+        let cards = catalog::read(&packs)?;
+        manifest.pages = cards.keys().cloned().collect();
+        let with_embeds = cards.iter().filter(|(_, card)| card.embeds > 0);
+        manifest.embeds = with_embeds.map(|(route, card)| (route.clone(), card.embeds)).collect();
+        let html = String::from_utf8(file(PAGE_TEMPLATE)?).map_err(|error| damaged(PAGE_TEMPLATE, error))?;
+        let template = PageTemplate::parse(html).map_err(|cause| damaged(PAGE_TEMPLATE, cause))?;
+        let site = Rc::new(PackedSite { packs, simulator: RefCell::default() });
+        Ok(Self { site, cards, template, manifest, url })
     }
 
     /// Only the site's build can draw a preview. So a page gets that of the site if its own is missing.
     #[must_use]
     pub fn with_existing_previews(mut self, is_file: impl Fn(&str) -> bool) -> Self {
-        for card in self
-            .cards
-            .values_mut()
-            .filter(|card| !card.preview().is_some_and(|path| is_file(&(path + ".png"))))
-        {
-            card.picture = None;
+        for card in self.cards.values_mut() {
+            if !card.preview().is_some_and(|path| is_file(&(path + ".png"))) {
+                card.picture = None;
+            }
         }
         self
     }
@@ -152,17 +160,12 @@ impl SitePages {
     pub fn file(&self, path: &str) -> Option<Vec<u8>> {
         let text = match path.rsplit_once('/').unwrap_or(("", path)) {
             ("", SITEMAP) => self.sitemap(),
-            ("", MANIFEST) => {
-                let mut manifest = self.manifest.clone();
-                manifest["pages"] = self.cards.keys().cloned().collect();
-                let embeds = self.cards.iter().map(|(route, card)| (route, card.embeds));
-                manifest["embeds"] = embeds.filter(|(_, count)| *count > 0).collect();
-                manifest.to_string()
-            }
+            ("", MANIFEST) => return Some(self.manifest.to_bytes()),
             (route, START_PAGE) => self.page(route, self.cards.get(route)?, None),
             (route, name) => {
                 let card = self.cards.get(route)?;
-                self.page(route, card, Some((1..=card.embeds).find(|number| embed_page(*number) == name)?))
+                let number = (1..=card.embeds).find(|number| embed_page(*number) == name)?;
+                self.page(route, card, Some(number))
             }
         };
         Some(text.into_bytes())
@@ -188,84 +191,73 @@ impl SitePages {
     }
 
     /// A reader without JavaScript can't play a demo, and gets its steps and its key moment instead.
-    fn demo_in_words(&self, (route, root): (&str, &str), card: &PageCard) -> String {
+    fn demo_in_words(&self, route: &str, root: &str, card: &PageCard) -> String {
         let mut steps: Vec<_> = (1..=card.embeds)
             .filter_map(|number| markup::step_item(&self.render(route, Some(number)).html))
             .collect();
         steps.dedup();
-        let image = card.preview().zip(card.picture.as_ref()).map(|(path, data)| {
-            let text = escape(&draw_picture(data, &DrawingOptions::default()).to_text());
-            format!("<img src=\"{root}{path}.png\" alt=\"{text}\">")
-        });
-        let (summary, steps, image) =
-            (escape(card.summary.as_deref().unwrap_or_default()), steps.concat(), image.unwrap_or_default());
-        format!(
-            "<noscript><article class=\"prose demo-text\"><h2>{summary}</h2><ol>{steps}</ol>{image}</article></noscript>"
-        )
-    }
-
-    fn page(&self, route: &str, card: &PageCard, embed: Option<usize>) -> String {
-        let root = if route.is_empty() { "./".to_owned() } else { "../".repeat(route.split('/').count()) };
-        let mut page = if card.is_tool { RenderedPage::default() } else { self.render(route, embed) };
-        if is_demo(route) && embed.is_none() {
-            page.html =
-                page.html.replacen("</main>", &(self.demo_in_words((route, &root), card) + "</main>"), 1);
+        let steps = markup::as_still(&steps.concat(), root, "").html;
+        let summary = escape(card.summary.as_deref().unwrap_or_default());
+        let mut content = format!("<h2>{summary}</h2><ol>{steps}</ol>");
+        if let Some((path, data)) = card.preview().zip(card.picture.as_ref()) {
+            let text = draw_picture(data, &DrawingOptions::default()).to_text();
+            content += &format!("<img src=\"{root}{path}.png\" alt=\"{}\">", escape(&text));
         }
-        let from_root = |path: &str| Some(root.clone() + path.trim_start_matches("./"));
-        let frame = map_tags(&self.template, |tag| {
-            map_attribute(&map_attribute(tag, "href", from_root), "src", from_root)
-        });
-        let files = escape(&Vec::from_iter(page.files.iter().map(String::as_str)).join(" "));
-        let still = format!(
-            "<div id=\"still\" data-files=\"{files}\">{}</div>\n</body>",
-            markup::as_still(&page.html, &root)
-        );
-        let html = self.with_head(&frame, (route, &root), card, &page);
-        let html = html.replacen("<html", &format!("<html data-page=\"{}\"", escape(route)), 1);
-        let html = if card.is_tool { html } else { html.replacen("</body>", &still, 1) };
-        if card.is_tool || embed.is_some() {
-            html.replacen("</head>", "<meta name=\"robots\" content=\"noindex\">\n</head>", 1)
-        } else {
-            html
-        }
+        format!("<noscript><article class=\"prose demo-text\">{content}</article></noscript>")
     }
 
     /// The home page and the tools keep the title and the description of the template.
-    fn with_head(
-        &self,
-        frame: &str,
-        (route, root): (&str, &str),
-        card: &PageCard,
-        page: &RenderedPage,
-    ) -> String {
-        let between = |start: &str, end: char| {
-            frame.split_once(start).and_then(|(_, rest)| rest.split(end).next()).unwrap_or_default()
+    fn page(&self, route: &str, card: &PageCard, embed: Option<usize>) -> String {
+        let root = &if route.is_empty() { "./".to_owned() } else { "../".repeat(route.split('/').count()) };
+        let (mut title, mut description) = (self.template.title.clone(), self.template.description.clone());
+        let mut body = String::new();
+        if !card.is_tool {
+            let page = self.render(route, embed);
+            let is_whole_demo = is_demo(route) && embed.is_none();
+            let words = if is_whole_demo { self.demo_in_words(route, root, card) } else { String::new() };
+            let still = markup::as_still(&page.html, root, &words);
+            let files = Vec::from_iter(page.files).join(" ");
+            body = format!("<div id=\"still\" data-files=\"{}\">{}</div>\n", escape(&files), still.html);
+            if !route.is_empty() {
+                title = format!("{}, Netsplit", escape(&page.title));
+                let summary = card.summary.as_ref().map(|summary| escape(summary).into_owned());
+                description =
+                    summary.or(still.description).filter(|text| !text.is_empty()).unwrap_or(description);
+            }
+        }
+        let parts = PageParts {
+            route,
+            root,
+            title: &title,
+            description: &description,
+            end_of_head: "",
+            end_of_body: &body,
         };
-        let (site_title, site_summary) =
-            (between("<title>", '<'), between("\"description\" content=\"", '"'));
-        let is_general = route.is_empty() || card.is_tool;
-        let title =
-            if is_general { site_title.to_owned() } else { format!("{}, Netsplit", escape(&page.title)) };
-        let summary = card.summary.as_deref().map(escape).or_else(|| markup::description(&page.html));
-        let summary =
-            summary.as_deref().filter(|text| !is_general && !text.is_empty()).unwrap_or(site_summary);
-        let root = self.url.as_ref().map_or(root, |url| &url.0);
-        let address = root.to_owned() + &escape(&folder(route));
+        let mut head = self.preview_tags(&parts, card);
+        if card.is_tool || embed.is_some() {
+            head += "<meta name=\"robots\" content=\"noindex\">\n";
+        }
+        self.template.fill(&PageParts { end_of_head: &head, ..parts })
+    }
+
+    /// Returns the tags that search engines and previews of links read.
+    fn preview_tags(&self, parts: &PageParts<'_>, card: &PageCard) -> String {
+        let root = self.url.as_ref().map_or(parts.root, |url| &url.0);
+        let address = format!("{root}{}", escape(&folder(parts.route)));
         let image = format!("{root}{}.png", card.preview().as_deref().unwrap_or(SITE_PREVIEW));
         let properties = [
             ("type", "website"),
-            ("title", &title),
-            ("description", summary),
+            ("title", parts.title),
+            ("description", parts.description),
             ("url", &address),
             ("image", &image),
         ];
         let tags = properties
             .map(|(name, value)| format!("<meta property=\"og:{name}\" content=\"{value}\">\n"))
             .concat();
-        let end = format!(
-            "\n{tags}<meta name=\"twitter:card\" content=\"summary_large_image\">\n<link rel=\"canonical\" href=\"{address}\">\n</head>"
-        );
-        frame.replacen(site_summary, summary, 1).replacen(site_title, &title, 1).replacen("</head>", &end, 1)
+        format!(
+            "\n{tags}<meta name=\"twitter:card\" content=\"summary_large_image\">\n<link rel=\"canonical\" href=\"{address}\">\n"
+        )
     }
 }
 
@@ -282,13 +274,5 @@ mod tests {
         assert!(
             ["a.org", "https://", "https://a.org/#/"].iter().all(|text| text.parse::<SiteUrl>().is_err())
         );
-    }
-
-    #[test]
-    fn a_manifest_names_no_file_outside_its_site() {
-        let paths = listed_paths(
-            r#"{"pages": ["demo/a", "../blog", "/srv", "C:"], "embeds": {"demo/a": 1, "/srv": 1}}"#,
-        );
-        assert_eq!(paths, ["demo/a/index.html", "demo/a/embed-1.html"]);
     }
 }

@@ -3,10 +3,10 @@
 use super::files::COMPRESSED;
 use super::{SiteFiles, SiteOption};
 use crate::{course, files, terminal};
-use pages::SiteUrl;
+use pages::{SiteManifest, SiteUrl};
 use publish::{MANIFEST, PAGE_TEMPLATE, PLAYER_MARK, START_PAGE, SiteFile};
 use std::path::{Path, PathBuf};
-use tracks::FileTree;
+use tracks::{FileTree, PACKS_FOLDER};
 
 pub const EXAMPLES: &str = "\
 Examples:
@@ -67,9 +67,16 @@ pub fn command(ExportOptions { destination, demo, url, site }: &ExportOptions) -
 
 fn whole_site(mut site: SiteFiles, url: Option<SiteUrl>) -> Result<Vec<SiteFile>, String> {
     if url.is_some() || !site.is_file(START_PAGE) {
-        site.pages(url)?.files().into_iter().for_each(|(path, content)| site.set(&path, Some(content)));
+        for (path, content) in site.pages(url)?.files() {
+            site.set(&path, Some(content));
+        }
     }
-    read_all(&site, site.paths())
+    let (manifest, paths) = (site.manifest()?, site.paths()?);
+    let packs = manifest.files.keys().filter(|path| path.starts_with(PACKS_FOLDER)).cloned();
+    if let Some(missing) = packs.chain(manifest.page_paths()).find(|path| !paths.contains(path)) {
+        return Err(format!("The site's file {missing} is missing, although {MANIFEST} lists it."));
+    }
+    read_all(&site, paths)
 }
 
 fn player(site: &SiteFiles, file: &Path) -> Result<Vec<SiteFile>, String> {
@@ -91,7 +98,7 @@ fn write_folder(content: &[SiteFile], folder: &Path) -> Result<(), String> {
         .is_ok_and(|page| page.contains(&format!("<html {PLAYER_MARK} ")));
     let is_earlier_copy =
         is_player || [MANIFEST, "netsplit-worker.js"].iter().all(|name| folder.join(name).is_file());
-    let own_pages = pages::listed_paths(&files::read(&folder.join(MANIFEST)).unwrap_or_default());
+    let own_pages = if is_earlier_copy { earlier_pages(folder)? } else { Vec::new() };
     // The owner may have added pages to an earlier copy, at an address that this one needs.
     let is_new_page = |path: &String| {
         (path.ends_with("/index.html") || path.ends_with(".xml")) && !own_pages.contains(path)
@@ -108,15 +115,23 @@ fn write_folder(content: &[SiteFile], folder: &Path) -> Result<(), String> {
     content.iter().try_for_each(|(path, bytes)| files::write(&folder.join(path), bytes))
 }
 
+/// The player for a demo has no manifest, and no pages.
+fn earlier_pages(folder: &Path) -> Result<Vec<String>, String> {
+    let file = folder.join(MANIFEST);
+    if !file.is_file() {
+        return Ok(Vec::new());
+    }
+    let manifest = SiteManifest::parse(&file.display().to_string(), files::read(&file)?.as_bytes());
+    Ok(manifest.map_err(|message| message + " Remove this earlier copy, or name a new folder.")?.page_paths())
+}
+
 /// Removes the packs and pages that are gone, and compressed copies that a server would send in place of a new file.
 fn remove_outdated(content: &[SiteFile], own_pages: Vec<String>, folder: &Path) -> Result<(), String> {
-    let earlier = [SiteFiles::new(FileTree::Folder(folder.to_owned())).packs(), own_pages].concat();
+    let mut earlier = SiteFiles::new(FileTree::Folder(folder.to_owned())).packs()?;
+    earlier.extend(own_pages);
     let originals = content.iter().map(|(path, _)| path).chain(&earlier);
     let copies = originals.flat_map(|path| COMPRESSED.map(|suffix| format!("{path}{suffix}")));
-    let outdated = copies.chain(earlier.clone()).filter(|path| content.iter().all(|(kept, _)| kept != path));
-    for file in outdated.map(|path| folder.join(path)).filter(|file| file.is_file()) {
-        std::fs::remove_file(&file)
-            .map_err(|error| format!("{}: cannot be removed: {error}", file.display()))?;
-    }
-    Ok(())
+    let mut outdated =
+        copies.chain(earlier.clone()).filter(|path| content.iter().all(|(kept, _)| kept != path));
+    outdated.try_for_each(|path| files::remove(&folder.join(path)))
 }

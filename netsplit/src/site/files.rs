@@ -1,6 +1,7 @@
 //! A built site in which files can be replaced and removed, without a change to the original.
 
-use pages::{SitePages, SiteUrl};
+use pages::{SiteManifest, SitePages, SiteUrl};
+use publish::MANIFEST;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use tracks::{FileTree, PACKS_FOLDER};
@@ -32,27 +33,39 @@ impl SiteFiles {
     }
 
     pub fn text(&self, path: &str) -> Result<String, String> {
-        Ok(String::from_utf8_lossy(&self.read(path)?).into_owned())
+        String::from_utf8(self.read(path)?.into_owned())
+            .map_err(|error| format!("The site's file {path} is damaged: {error}."))
     }
 
-    pub fn paths(&self) -> BTreeSet<String> {
-        self.built
-            .paths()
-            .into_iter()
-            .chain(self.changes.keys().cloned())
-            .filter(|path| self.is_file(path))
-            .collect()
+    pub fn manifest(&self) -> Result<SiteManifest, String> {
+        SiteManifest::parse(MANIFEST, &self.read(MANIFEST)?)
     }
 
-    pub fn packs(&self) -> Vec<String> {
-        self.paths()
-            .into_iter()
+    pub fn paths(&self) -> Result<BTreeSet<String>, String> {
+        Ok(self.with_changes(self.built.paths()?).collect())
+    }
+
+    /// The player for a demo has no folder of packs.
+    pub fn packs(&self) -> Result<BTreeSet<String>, String> {
+        let mut built = Vec::new();
+        if self.built.is_folder(PACKS_FOLDER) {
+            let entries = self.built.list(PACKS_FOLDER);
+            let entries = entries
+                .map_err(|error| format!("The site's folder {PACKS_FOLDER} can't be read: {error}"))?;
+            built.extend(entries.iter().map(|entry| format!("{PACKS_FOLDER}/{}", entry.name)));
+        }
+        Ok(self
+            .with_changes(built)
             .filter(|path| path.starts_with(PACKS_FOLDER) && path.ends_with(".pack"))
-            .collect()
+            .collect())
+    }
+
+    fn with_changes(&self, built: Vec<String>) -> impl Iterator<Item = String> {
+        built.into_iter().chain(self.changes.keys().cloned()).filter(|path| self.is_file(path))
     }
 
     pub fn pages(&self, url: Option<SiteUrl>) -> Result<SitePages, String> {
-        let pages = SitePages::read(|path| self.read(path).ok().map(Cow::into_owned), url)?;
+        let pages = SitePages::read(|path| self.read(path).map(Cow::into_owned), url)?;
         Ok(pages.with_existing_previews(|path| self.is_file(path)))
     }
 

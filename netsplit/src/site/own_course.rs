@@ -1,9 +1,12 @@
 //! Puts another course into a built site.
+//!
+//! It replaces the packs, and gives the site a new build ID. `site` then renders all pages again, and `serve` renders each
+//! one on request. The manual's pack stays.
 
 use super::SiteFiles;
 use base64ct::{Base64, Encoding as _};
+use pages::SiteManifest;
 use publish::{MANIFEST, PAGE_TEMPLATE, TEMPLATE};
-use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
 use tracks::demo::{Demo, HOME_DEMO, demo_pack_name};
@@ -14,40 +17,37 @@ use tracks::{CourseContent, PACKS_FOLDER};
 const WORKER_SCRIPTS: [&str; 3] =
     ["netsplit-worker.js", "netsplit-live-worker.js", "netsplit-home-worker.js"];
 
-#[derive(Serialize, Deserialize)]
-struct SiteManifest {
-    build: String,
-    files: BTreeMap<String, String>,
-}
-
 /// The result has no pages. [`SiteFiles::pages`] renders them, for the commands that need them.
 pub fn with_course(mut site: SiteFiles, course: CourseContent) -> Result<SiteFiles, String> {
-    pages::listed_paths(&site.text(MANIFEST)?).iter().for_each(|path| site.set(path, None));
+    let manifest = site.manifest()?;
+    for path in manifest.page_paths() {
+        site.set(&path, None);
+    }
     site.set(publish::START_PAGE, None);
     let path_of = |name: &str| format!("{PACKS_FOLDER}/{name}");
     let mut packs: BTreeMap<_, _> =
         course.into_packs().into_iter().map(|(name, pack)| (path_of(&name), pack)).collect();
     // Every home page runs this demo, even if the course doesn't have its task.
     let home = path_of(&demo_pack_name(HOME_DEMO));
-    let demo: Demo =
-        tracks::decode(&site.read(&home)?).or(Err("The site is from another version of Netsplit."))?;
+    let demo: Demo = pages::decode_pack(&home, &site.read(&home)?)?;
     packs.entry(home).or_insert_with(|| tracks::encode(&Demo { task: None, ..demo }));
-    for path in
-        site.packs().iter().filter(|path| !packs.contains_key(*path) && **path != path_of(MANUAL_NAME))
-    {
-        site.set(path, None);
+    for path in site.packs()? {
+        if !packs.contains_key(&path) && path != path_of(MANUAL_NAME) {
+            site.set(&path, None);
+        }
     }
-    packs.into_iter().for_each(|(path, pack)| site.set(&path, Some(pack)));
-    stamp(&mut site)?;
+    for (path, pack) in packs {
+        site.set(&path, Some(pack));
+    }
+    stamp(&mut site, manifest)?;
     Ok(site)
 }
 
 /// Gives the site a new build ID. Browsers keep their offline copy for as long as that ID stays the same.
-fn stamp(site: &mut SiteFiles) -> Result<(), String> {
-    let SiteManifest { build: old, mut files } = serde_json::from_str(&site.text(MANIFEST)?)
-        .map_err(|_| format!("The site's {MANIFEST} is damaged."))?;
+fn stamp(site: &mut SiteFiles, manifest: SiteManifest) -> Result<(), String> {
+    let SiteManifest { build: old, mut files, .. } = manifest;
     files.retain(|path, _| site.is_file(path));
-    for path in site.packs() {
+    for path in site.packs()? {
         files.insert(path.clone(), file_hash(&site.read(&path)?));
     }
     let build = trace::Digest::of_text(&format!("{old}{files:?}")).to_string()[..12].to_owned();
@@ -56,7 +56,8 @@ fn stamp(site: &mut SiteFiles) -> Result<(), String> {
         files.entry(path.to_owned()).and_modify(|hash| *hash = file_hash(&content));
         site.set(path, Some(content));
     }
-    site.set(MANIFEST, serde_json::to_vec(&SiteManifest { build, files }).ok());
+    let manifest = SiteManifest { build, files, pages: Vec::new(), embeds: BTreeMap::new() };
+    site.set(MANIFEST, Some(manifest.to_bytes()));
     Ok(())
 }
 

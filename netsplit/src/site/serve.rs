@@ -25,6 +25,7 @@ The browser keeps your work per address, so use the same port every time.";
 
 /// The encodings of the files that the build has compressed, best first, each with its suffix.
 const ENCODINGS: [(&str, &str); 2] = [("br", ".br"), ("gzip", ".gz")];
+const VALID: &str = "all headers are valid";
 
 #[derive(Debug, clap::Args)]
 pub struct ServeOptions {
@@ -64,7 +65,8 @@ struct ServedSite {
 
 impl ServedSite {
     fn open(option: SiteOption) -> Result<Self, String> {
-        let (course_hash, (files, errors)) = (course_hash(&option), option.preview()?);
+        let course_hash = course_hash(&option)?;
+        let (files, errors) = option.preview()?;
         if let Some(folder) = option.own_folder()? {
             errors.iter().for_each(|error| terminal::print_error(error));
             terminal::note(&format!(
@@ -76,32 +78,32 @@ impl ServedSite {
     }
 
     /// The author's course is read again only when a page starts, so that all files of one visit fit together.
-    fn files_for(&mut self, uri: &Uri) -> &SiteFiles {
+    fn files_for(&mut self, uri: &Uri) -> Result<&SiteFiles, String> {
         let page = file_path(uri.path()).filter(|path| path.ends_with(".html"));
         let is_from_app = uri.query().is_some_and(|query| query.starts_with("v="));
-        if page.is_some() && !is_from_app && course_hash(&self.option) != self.course_hash {
-            match Self::open(self.option.clone()) {
-                Ok(site) => *self = site,
-                Err(message) => terminal::print_error(&message),
-            }
+        if page.is_some() && !is_from_app && course_hash(&self.option)? != self.course_hash {
+            *self = Self::open(self.option.clone())?;
         }
         // The pages of an author's course are rendered one by one, so that a change shows at once.
-        if let Some(path) = page.filter(|path| !self.files.is_file(path))
-            && let Ok(pages) = self.files.pages(None)
-        {
+        if let Some(path) = page.filter(|path| !self.files.is_file(path)) {
+            let pages = self.files.pages(None)?;
             self.files.set(&path, pages.file(&path));
             self.files.set(publish::MANIFEST, pages.file(publish::MANIFEST));
         }
-        &self.files
+        Ok(&self.files)
     }
 }
 
-fn course_hash(option: &SiteOption) -> u64 {
+/// The course's reader reports what can't be read, so here an error only counts as a state of the course.
+fn course_hash(option: &SiteOption) -> Result<u64, String> {
     let mut hasher = DefaultHasher::new();
-    if let Some(course) = option.own_folder().ok().flatten().map(FileTree::Folder) {
-        course.paths().iter().for_each(|path| (path, course.read(path).ok()).hash(&mut hasher));
+    if let Some(course) = option.own_folder()?.map(FileTree::Folder) {
+        match course.paths() {
+            Ok(paths) => paths.iter().for_each(|path| (path, course.read(path).ok()).hash(&mut hasher)),
+            Err(message) => message.hash(&mut hasher),
+        }
     }
-    hasher.finish()
+    Ok(hasher.finish())
 }
 
 async fn serve(site: ServedSite, address: SocketAddr, opens_browser: bool) -> std::io::Result<bool> {
@@ -126,17 +128,27 @@ async fn serve(site: ServedSite, address: SocketAddr, opens_browser: bool) -> st
         let site = site.clone();
         let service = hyper::service::service_fn(move |request: Request<Incoming>| {
             let mut site = site.lock().expect("no response panics");
-            std::future::ready(Ok::<_, Infallible>(respond(site.files_for(request.uri()), &request)))
+            let response = site.files_for(request.uri()).and_then(|files| respond(files, &request));
+            std::future::ready(Ok::<_, Infallible>(response.unwrap_or_else(|message| failure(&message))))
         });
         tokio::spawn(http1::Builder::new().serve_connection(TokioIo::new(stream), service));
     }
 }
 
-fn respond(site: &SiteFiles, request: &Request<Incoming>) -> Response<Full<Bytes>> {
+/// Shows the message in both the terminal and the browser.
+fn failure(message: &str) -> Response<Full<Bytes>> {
+    terminal::print_error(message);
+    let response = Response::builder()
+        .status(StatusCode::INTERNAL_SERVER_ERROR)
+        .header(header::CONTENT_TYPE, content_type("txt"));
+    response.body(format!("{message}\n").into()).expect(VALID)
+}
+
+fn respond(site: &SiteFiles, request: &Request<Incoming>) -> Result<Response<Full<Bytes>>, String> {
     let plain = |status: StatusCode| Response::builder().status(status).body(format!("{status}\n").into());
     let response = match file_path(request.uri().path()) {
         _ if ![Method::GET, Method::HEAD].contains(request.method()) => plain(StatusCode::METHOD_NOT_ALLOWED),
-        Some(path) if site.is_file(&path) => file_response(site, &path, request),
+        Some(path) if site.is_file(&path) => return file_response(site, &path, request),
         Some(path) if site.is_file(&format!("{path}/{}", publish::START_PAGE)) => {
             let query = request.uri().query().map(|query| format!("?{query}")).unwrap_or_default();
             Response::builder()
@@ -146,23 +158,21 @@ fn respond(site: &SiteFiles, request: &Request<Incoming>) -> Response<Full<Bytes
         }
         _ => plain(StatusCode::NOT_FOUND),
     };
-    response.expect("all headers are valid")
+    Ok(response.expect(VALID))
 }
 
 fn file_response(
     site: &SiteFiles,
     path: &str,
     request: &Request<Incoming>,
-) -> hyper::http::Result<Response<Full<Bytes>>> {
+) -> Result<Response<Full<Bytes>>, String> {
     let header_text =
         |name| request.headers().get(name).and_then(|value| value.to_str().ok()).unwrap_or_default();
     let is_accepted =
         |name: &str| header_text(header::ACCEPT_ENCODING).split(',').any(|item| item.trim() == name);
     let encoding =
         ENCODINGS.iter().find(|(name, suffix)| is_accepted(name) && site.is_file(&format!("{path}{suffix}")));
-    let Ok(content) = site.read(&format!("{path}{}", encoding.map_or("", |(_, suffix)| suffix))) else {
-        return Response::builder().status(StatusCode::INTERNAL_SERVER_ERROR).body(Full::default());
-    };
+    let content = site.read(&format!("{path}{}", encoding.map_or("", |(_, suffix)| suffix)))?;
     let mut hasher = DefaultHasher::new();
     content.hash(&mut hasher);
     let tag = format!("\"{:x}\"", hasher.finish());
@@ -174,12 +184,12 @@ fn file_response(
         .header(header::ETAG, &tag)
         .header(header::VARY, "Accept-Encoding");
     if header_text(header::IF_NONE_MATCH) == tag {
-        return response.status(StatusCode::NOT_MODIFIED).body(Full::default());
+        return Ok(response.status(StatusCode::NOT_MODIFIED).body(Full::default()).expect(VALID));
     }
     if let Some((name, _)) = encoding {
         response = response.header(header::CONTENT_ENCODING, *name);
     }
-    response.body(Full::from(content))
+    Ok(response.body(Full::from(content)).expect(VALID))
 }
 
 /// Returns the file for the path of an address, or `None` if it could lead out of the site. The site's files have

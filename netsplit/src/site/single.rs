@@ -1,4 +1,6 @@
 //! `netsplit single`: writes the site, or one demo, as one HTML file.
+//!
+//! The site holds a template with its scripts inline, so this needs no bundler.
 
 use super::{SiteFiles, SiteOption};
 use crate::{course, files, terminal};
@@ -58,9 +60,11 @@ pub fn command(options: &SingleOptions) -> Result<bool, String> {
 /// its track.
 fn find_page(name: &str, site: &SiteOption) -> Result<String, String> {
     let own = site.own_folder()?.map(|_| site.course.open()).transpose()?;
-    let mut pages = BTreeSet::new();
+    let (mut pages, mut errors) = (BTreeSet::new(), String::new());
     for source in own.into_iter().chain((!site.alone).then(course::built_in_course)) {
-        pages.extend(source.scan_demos().0.into_iter().map(|demo| format!("demo/{}", demo.card.slug)));
+        let (demos, unreadable) = source.scan_demos();
+        pages.extend(demos.iter().map(|demo| format!("demo/{}", demo.card.slug)));
+        errors.extend(unreadable.iter().map(|error| format!("\n{error}")));
         pages.extend(course::track_and_task_ids(&source.files));
     }
     let name = course::normalize(name);
@@ -69,12 +73,16 @@ fn find_page(name: &str, site: &SiteOption) -> Result<String, String> {
     if pages.contains(&demo) {
         return Ok(demo);
     }
-    course::resolve("demo, task or track", &name, &Vec::from_iter(pages)).map(str::to_owned)
+    // A demo whose file has an error isn't among the pages.
+    let pages = Vec::from_iter(pages);
+    course::resolve("demo, task or track", &name, &pages)
+        .map(str::to_owned)
+        .map_err(|message| message + &errors)
 }
 
 /// Returns the whole site as a page that opens at `route`. `extras` are further files for the page.
 pub fn html(site: &SiteFiles, route: &str, extras: &[SiteFile]) -> Result<String, String> {
-    let (template, packs) = (site.text(TEMPLATE)?, site.packs());
+    let (template, packs) = (site.text(TEMPLATE)?, site.packs()?);
     let others = publish::template_paths(&template).filter(|path| !path.starts_with(PACKS_FOLDER));
     let content = gzipped(site, others.chain(packs.iter().map(String::as_str)), extras)?;
     Ok(publish::single_page(&template, route, &content))
@@ -84,7 +92,7 @@ fn only_demo(site: &SiteFiles, page: &str, query: &str) -> Result<String, String
     let slug =
         page.strip_prefix("demo/").ok_or_else(|| format!("--only needs a demo, and {page} is none."))?;
     let path = format!("{PACKS_FOLDER}/{}", demo_pack_name(slug));
-    let mut demo: Demo = tracks::decode(&site.read(&path)?).map_err(|error| error.to_string())?;
+    let mut demo: Demo = pages::decode_pack(&path, &site.read(&path)?)?;
     if demo.own_program().is_none() {
         demo.editable.clear();
     }
@@ -102,13 +110,16 @@ fn gzipped<'a>(
     paths: impl Iterator<Item = &'a str>,
     extras: &[SiteFile],
 ) -> Result<Vec<SiteFile>, String> {
-    let read = |path: &str| match site.read(&format!("{path}.gz")) {
-        Ok(precompressed) => Ok((path.to_owned(), precompressed.into_owned())),
-        Err(_) => Ok((path.to_owned(), publish::gzip(&site.read(path)?))),
-    };
-    extras
-        .iter()
-        .map(|(path, bytes)| Ok((path.clone(), publish::gzip(bytes))))
-        .chain(paths.map(read))
-        .collect()
+    let mut content: Vec<_> =
+        extras.iter().map(|(path, bytes)| (path.clone(), publish::gzip(bytes))).collect();
+    for path in paths {
+        let copy = format!("{path}.gz");
+        let bytes = if site.is_file(&copy) {
+            site.read(&copy)?.into_owned()
+        } else {
+            publish::gzip(&site.read(path)?)
+        };
+        content.push((path.to_owned(), bytes));
+    }
+    Ok(content)
 }

@@ -9,7 +9,7 @@ pub fn with_finished_task(test: &str) -> UserFolder {
     let folder = UserFolder::empty(test);
     folder.expect("new 01-mine/double", 0, "netsplit verify 01-mine/double --bless");
     folder.expect("verify", 1, PLACEHOLDER);
-    for path in FileTree::Folder(folder.0.clone()).paths() {
+    for path in FileTree::Folder(folder.0.clone()).paths().unwrap() {
         folder.write(&path, folder.read(&path).replace(PLACEHOLDER, "Written"));
     }
     folder.expect("verify double --bless", 0, "2 passed, 0 failed");
@@ -46,7 +46,7 @@ fn a_course_survives_windows_and_macos_and_its_errors_have_lines() {
     folder.expect("new demos/push-sum", 0, "netsplit verify demos/push-sum");
     let (task, clean) = ("tracks/01-mine/double/task.toml", folder.run("verify demos/push-sum", 0));
     let fields = folder.read(task);
-    for (index, path) in FileTree::Folder(folder.0.clone()).paths().iter().enumerate() {
+    for (index, path) in FileTree::Folder(folder.0.clone()).paths().unwrap().iter().enumerate() {
         let text = format!("\u{feff}{}", folder.read(path).replace('\n', "\r\n"));
         folder.write(path, if index % 2 == 0 { crate::utf16(&text) } else { text.into_bytes() });
     }

@@ -9,7 +9,9 @@ const INCIDENT: &str = "incidents/twin-pods";
 /// Copies a task into a course of its own.
 fn with_copy(test: &str, id: &str) -> UserFolder {
     let (folder, (track, slug)) = (UserFolder::empty(test), id.split_once('/').unwrap());
-    for path in FileTree::Folder(Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks").join(id)).paths() {
+    for path in
+        FileTree::Folder(Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks").join(id)).paths().unwrap()
+    {
         let path = format!("tracks/{id}/{path}");
         folder.write(&path, checkout_file(&path));
     }

@@ -27,7 +27,9 @@ const PROJECT: &str = "tracks/projects/unique-ids";
 /// Copies the quickest project into a course of its own.
 fn with_own_project(test: &str) -> UserFolder {
     let folder = UserFolder::empty(test);
-    for path in FileTree::Folder(Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(PROJECT)).paths() {
+    for path in
+        FileTree::Folder(Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(PROJECT)).paths().unwrap()
+    {
         let path = format!("{PROJECT}/{path}");
         folder.write(&path, checkout_file(&path));
     }

@@ -3,18 +3,97 @@
 use crate::UserFolder;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
-use std::process::Stdio;
+use std::process::{Child, Stdio};
+use tracks::manual::{MANUAL_NAME, Manual};
+use tracks::{CourseContent, PACKS_FOLDER};
 
 fn with_site(test: &str) -> UserFolder {
     let folder = UserFolder::empty(test);
     let template =
         "<script data-route=\"{route}\"></script><script type=\"text/plain\" data-file=\"a.wasm\"></script>";
-    let files =
-        [("files.json", "{}"), ("netsplit-worker.js", ""), ("index.html", "home"), ("a.wasm", "plain")];
+    let files = [
+        ("files.json", r#"{"build": "1", "files": {}}"#),
+        ("netsplit-worker.js", ""),
+        ("index.html", "home"),
+        ("a.wasm", "plain"),
+    ];
     for (name, text) in files.into_iter().chain([("a.wasm.gz", "packed"), ("single.template", template)]) {
         folder.write(&format!("built/{name}"), text);
     }
     folder
+}
+
+/// The site has an empty course, and its pages aren't rendered yet.
+fn with_packs(test: &str) -> UserFolder {
+    let (folder, mut files) = (UserFolder::empty(test), serde_json::Map::new());
+    let manual = (MANUAL_NAME.to_owned(), tracks::encode(&Manual { chapters: Vec::new() }));
+    for (name, pack) in CourseContent::default().into_packs().into_iter().chain([manual]) {
+        folder.write(&format!("built/{PACKS_FOLDER}/{name}"), pack);
+        files.insert(format!("{PACKS_FOLDER}/{name}"), "hash".into());
+    }
+    folder.write("built/files.json", serde_json::json!({"build": "1", "files": files}).to_string());
+    folder.write("built/page.template", crate::checkout_file("www/index.html"));
+    folder
+}
+
+/// Returns the server of the folder `built`, and its address.
+fn serve(folder: &UserFolder) -> (Child, String) {
+    let mut server = folder.command("serve --port 0 --from built").stdout(Stdio::piped()).spawn().unwrap();
+    let line = BufReader::new(server.stdout.take().unwrap()).lines().next().unwrap().unwrap();
+    (server, line.split('/').nth(2).unwrap().to_owned())
+}
+
+fn get(address: &str, path: &str, header: &str) -> String {
+    let (mut stream, mut response) = (TcpStream::connect(address).unwrap(), String::new());
+    write!(stream, "GET {path} HTTP/1.1\r\nConnection: close\r\n{header}\r\n").unwrap();
+    stream.read_to_string(&mut response).unwrap();
+    response
+}
+
+#[test]
+fn a_damaged_or_missing_file_stops_the_site_and_is_named() {
+    let packs = ["course", "glossary", "manual"].map(|name| format!("{PACKS_FOLDER}/{name}.pack"));
+    for path in packs.iter().map(String::as_str).chain(["files.json", "page.template"]) {
+        let folder = with_packs("damaged-site");
+        folder.write(&format!("built/{path}"), "{}");
+        folder.expect("site public --from built", 2, &format!("{path} is damaged"));
+        std::fs::remove_file(folder.0.join("built").join(path)).unwrap();
+        folder.expect(
+            "site public --from built",
+            2,
+            if path == "files.json" { "no built site" } else { path },
+        );
+        assert!(!folder.0.join("public").exists());
+    }
+}
+
+#[test]
+fn a_copy_needs_all_listed_pages_and_sound_manifests() {
+    let folder = with_site("damaged-copy");
+    folder.run("site public --from built", 0);
+    folder.write("public/files.json", "{");
+    folder.expect("site public --from built", 2, "files.json is damaged");
+    folder.write("built/files.json", r#"{"build": "1", "files": {}, "pages": ["course"]}"#);
+    folder.expect("site other --from built", 2, "course/index.html is missing");
+}
+
+#[test]
+fn the_server_names_a_damaged_pack_and_renders_the_page_once_it_is_mended() {
+    let (folder, path) = (with_packs("damaged-serve"), format!("built/{PACKS_FOLDER}/course.pack"));
+    let pack = std::fs::read(folder.0.join(&path)).unwrap();
+    let (mut server, address) = serve(&folder);
+    folder.write(&path, &pack[..1]);
+    let damaged = get(&address, "/grade/", "");
+    folder.write(&path, &pack);
+    let mended = get(&address, "/grade/", "");
+    server.kill().unwrap();
+    server.wait().unwrap();
+    assert!(damaged.starts_with("HTTP/1.1 500") && damaged.contains("course.pack is damaged"), "{damaged}");
+    for part in
+        ["HTTP/1.1 200", "data-page=\"grade\"", "href=\"../icons/netsplit.svg\"", "content=\"noindex\""]
+    {
+        assert!(mended.contains(part), "{part}: {mended}");
+    }
 }
 
 #[test]
@@ -30,6 +109,15 @@ fn the_site_replaces_an_earlier_copy_but_nothing_else() {
     folder.write("blog/index.html", "my blog");
     folder.expect("site blog --from built", 2, "index.html exists already");
     assert_eq!(folder.0.join("blog").read_dir().unwrap().count(), 1);
+}
+
+#[test]
+fn a_demo_or_track_that_is_missing_because_of_an_error_is_explained() {
+    let folder = with_site("unreadable-course");
+    folder.write("tracks/demos/mine.toml", "title = ");
+    folder.expect("single mine --from built", 2, "demos/mine.toml");
+    folder.write("tracks/01-mine/track.toml", "title = ");
+    folder.expect("list", 0, "01-mine/track.toml");
 }
 
 #[test]
@@ -60,15 +148,8 @@ fn a_single_file_has_its_route_and_the_files_of_the_site() {
 fn the_server_sends_types_and_compressed_files_and_names_a_busy_port() {
     let folder = with_site("serve");
     folder.write("secret", "secret");
-    let mut server = folder.command("serve --port 0 --from built").stdout(Stdio::piped()).spawn().unwrap();
-    let line = BufReader::new(server.stdout.take().unwrap()).lines().next().unwrap().unwrap();
-    let address = line.split('/').nth(2).unwrap();
-    let get = |path: &str, header: &str| {
-        let (mut stream, mut response) = (TcpStream::connect(address).unwrap(), String::new());
-        write!(stream, "GET {path} HTTP/1.1\r\nConnection: close\r\n{header}\r\n").unwrap();
-        stream.read_to_string(&mut response).unwrap();
-        response
-    };
+    let (mut server, address) = serve(&folder);
+    let get = |path, header: &str| get(&address, path, header);
     let (home, packed, outside) =
         (get("/?x", ""), get("/a.wasm", "Accept-Encoding: gzip, br\r\n"), get("/../secret", ""));
     let tag = home.lines().find_map(|line| line.strip_prefix("etag: ")).unwrap_or_default();

@@ -35,12 +35,12 @@ impl FileTree {
     pub fn list(&self, path: &str) -> io::Result<Vec<FolderEntry>> {
         let mut entries: Vec<FolderEntry> = match self {
             Self::Folder(root) => std::fs::read_dir(root.join(path))?
-                .flatten()
-                .map(|entry| FolderEntry {
-                    name: entry.file_name().to_string_lossy().into_owned(),
-                    is_folder: entry.path().is_dir(),
+                .map(|entry| {
+                    let entry = entry?;
+                    let name = entry.file_name().to_string_lossy().into_owned();
+                    Ok(FolderEntry { name, is_folder: entry.path().is_dir() })
                 })
-                .collect(),
+                .collect::<io::Result<_>>()?,
             Self::Embedded(_) if !self.is_folder(path) => return Err(io::ErrorKind::NotFound.into()),
             Self::Embedded(files) => files.iter().filter_map(|(file, _)| entry_for(path, file)).collect(),
         };
@@ -66,18 +66,20 @@ impl FileTree {
         }
     }
 
-    /// Returns the sorted paths of all files that [`Self::list`] leads to.
-    #[must_use]
-    pub fn paths(&self) -> Vec<String> {
+    /// Returns the sorted paths of all files that [`Self::list`] leads to. The error names a folder that can't be read.
+    pub fn paths(&self) -> Result<Vec<String>, String> {
         let (mut files, mut folders) = (Vec::new(), vec![String::new()]);
         while let Some(folder) = folders.pop() {
-            for FolderEntry { name, is_folder } in self.list(&folder).unwrap_or_default() {
+            let entries = self
+                .list(&folder)
+                .map_err(|error| format!("The folder ./{folder} can't be read: {error}"))?;
+            for FolderEntry { name, is_folder } in entries {
                 let path = if folder.is_empty() { name } else { format!("{folder}/{name}") };
                 if is_folder { folders.push(path) } else { files.push(path) }
             }
         }
         files.sort();
-        files
+        Ok(files)
     }
 }
 

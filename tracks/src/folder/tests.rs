@@ -41,6 +41,12 @@ impl TempCourse {
         fs::write(path, text).unwrap();
     }
 
+    fn tracks(&self) -> Vec<Track> {
+        let scan = scan_course(&self.0);
+        assert_eq!(scan.errors, []);
+        scan.tracks
+    }
+
     /// Returns the errors as (rule, path, line).
     fn errors(&self) -> Vec<(LintRule, String, Option<u32>)> {
         scan_course(&self.0).errors.into_iter().map(|error| (error.rule, error.path, error.line)).collect()
@@ -60,7 +66,7 @@ fn single_error(rule: LintRule, path: &str, line: Option<u32>) -> Vec<(LintRule,
 #[test]
 fn a_valid_course_is_read_completely() {
     let course = TempCourse::valid("valid");
-    let tracks = read_course(&course.0).unwrap();
+    let tracks = course.tracks();
     let task = &tracks[0].tasks[0];
     assert_eq!((task.id.as_str(), tracks[0].card.tasks[0].title.as_str()), ("01-messages/echo", "Echo"));
     assert_eq!((task.mistakes.len(), task.mistakes[1].explanation.as_str()), (3, "It is b."));
@@ -198,7 +204,7 @@ fn a_task_may_be_called_lib() {
     let course = TempCourse::valid("task-lib");
     fs::rename(course.0.join("01-messages/echo"), course.0.join("01-messages/lib")).unwrap();
     course.write("01-messages/track.toml", &TRACK.replace("echo", "lib"));
-    assert_eq!(read_course(&course.0).unwrap()[0].tasks[0].id, "01-messages/lib");
+    assert_eq!(course.tracks()[0].tasks[0].id, "01-messages/lib");
 }
 
 #[test]
@@ -212,7 +218,7 @@ fn functions_to_write_are_cut_out_of_the_given_code_and_become_the_solution() {
     course.write(&format!("{echo}/given/clients.py"), "clients = []\n");
     course.write(&format!("{echo}/task.toml"), &TASK.replace("hints", "given = [\"wire.py\"]\nhints"));
     fs::remove_file(course.0.join(echo).join("solution.py")).unwrap();
-    let tracks = read_course(&course.0).unwrap();
+    let tracks = course.tracks();
     let task = &tracks[0].tasks[0];
     let given: Vec<_> = task.given.iter().map(|file| (file.name.as_str(), file.text.as_str())).collect();
     let wire = "import json\n\n\ndef line(body):\n    return json.dumps(body)\n";
@@ -272,10 +278,10 @@ fn an_embedded_course_equals_its_folder() {
     }
     let folder = FileTree::Folder(course.0.clone());
     let embed = |path: String| (&*path.clone().leak(), &*folder.read(&path).unwrap().into_owned().leak());
-    let files = FileTree::Embedded(folder.paths().into_iter().map(embed).collect::<Vec<_>>().leak());
+    let files = FileTree::Embedded(folder.paths().unwrap().into_iter().map(embed).collect::<Vec<_>>().leak());
     assert_eq!((files.paths(), files.is_folder("li"), files.is_file("lib")), (folder.paths(), false, false));
     let source = CourseSource { files, base: None };
-    let expected = CourseScan { tracks: read_course(&course.0).unwrap(), ..CourseScan::default() };
+    let expected = CourseScan { tracks: course.tracks(), ..CourseScan::default() };
     assert_eq!((source.scan(), source.scan_track("01-messages")), (expected.clone(), expected));
     assert_eq!(["02-none", "lib"].map(|slug| source.scan_track(slug)), <[CourseScan; 2]>::default());
 }

@@ -1,7 +1,8 @@
 //! A finished drawing: shapes for the page, a standalone SVG, lines of text, and a check of its labels.
 
-use super::text::{Font, escape};
+use super::text::Font;
 use crate::StagePoint;
+use html_escape::encode_text as escape;
 
 const TOKENS: &str = include_str!("../../../../www/styles/tokens.css");
 const STYLES: &str = include_str!("../../../../www/styles/picture.css");

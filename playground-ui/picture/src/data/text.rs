@@ -158,7 +158,3 @@ pub fn number_text(number: f64) -> String {
 pub fn spaced(first: &str, second: &str) -> String {
     [first, second].join(if first.is_empty() || second.is_empty() { "" } else { " " })
 }
-
-pub fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
-}

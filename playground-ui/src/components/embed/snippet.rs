@@ -3,7 +3,7 @@
 
 use crate::strings::{NAME, embed as texts};
 use crate::view::{on_site, parameter};
-use publish::escape;
+use html_escape::encode_double_quoted_attribute as escape;
 
 pub struct EmbedSnippet<'a> {
     /// The address of the page, without parameters.
@@ -19,7 +19,8 @@ impl EmbedSnippet<'_> {
     }
 
     pub fn iframe(&self) -> String {
-        let (address, title, link) = (escape(&self.address()), escape(self.title), self.link());
+        let address = self.address();
+        let (address, title, link) = (escape(&address), escape(self.title), self.link());
         let is_tall = parameter(self.parameters, "controls") == Some("full")
             || parameter(self.parameters, "file").is_some();
         let height = if is_tall { 780 } else { 600 };

@@ -1,0 +1,54 @@
+//! The list of a site's files and pages. `www/stamp.mjs` writes it, and this crate adds the pages.
+
+use crate::paths_of;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// `www/boot/still.js` asks for no higher number.
+const EMBEDS_MAX: usize = 99;
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct SiteManifest {
+    pub build: String,
+    /// The hash of each file, by its path.
+    pub files: BTreeMap<String, String>,
+    /// The routes that have a page.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub pages: Vec<String>,
+    /// The number of further pages that a route has for embeds.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub embeds: BTreeMap<String, usize>,
+}
+
+impl SiteManifest {
+    /// `name` stands for the file in the error.
+    pub fn parse(name: &str, bytes: &[u8]) -> Result<Self, String> {
+        serde_json::from_slice(bytes).map_err(|error| crate::damaged(name, error))
+    }
+
+    #[must_use]
+    pub fn to_bytes(&self) -> Vec<u8> {
+        serde_json::to_vec(self).expect("all keys are strings")
+    }
+
+    /// Returns the files that this crate has written into the site.
+    #[must_use]
+    pub fn page_paths(&self) -> Vec<String> {
+        let is_inside = |route: &&String| !route.starts_with('/') && !route.contains(['.', '\\', ':']);
+        let embeds = |route: &str| self.embeds.get(route).map_or(0, |count| EMBEDS_MAX.min(*count));
+        self.pages.iter().filter(is_inside).flat_map(|route| paths_of(route, embeds(route))).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_manifest_names_no_file_outside_its_site() {
+        let text = br#"{"build": "1", "files": {}, "pages": ["demo/a", "../blog", "/srv", "C:"],
+            "embeds": {"demo/a": 1, "/srv": 1}}"#;
+        let paths = SiteManifest::parse("files.json", text).unwrap().page_paths();
+        assert_eq!(paths, ["demo/a/index.html", "demo/a/embed-1.html"]);
+    }
+}
