@@ -1,7 +1,7 @@
 //! `netsplit check`: checks histories that another tool has recorded. The crate `histories` does the work.
 
 use crate::stopwatch::Stopwatch;
-use crate::terminal;
+use crate::{files, terminal};
 use histories::CaseVerdict;
 use histories::arguments::CheckArguments;
 use histories::command::{check_files, format_reports, reports_as_json};
@@ -68,7 +68,10 @@ pub fn command(CheckOptions { arguments, json }: CheckOptions) -> Result<bool, S
 
 /// In `--json a.edn b.edn`, the first history would be taken for the output file.
 fn refuse_to_replace_history(path: &Path) -> Result<(), String> {
-    let content = if path.is_file() { std::fs::read(path).unwrap_or_default() } else { Vec::new() };
+    if !path.is_file() {
+        return Ok(());
+    }
+    let content = std::fs::read(path).map_err(|error| files::read_error(path, &error))?;
     if content.is_empty() || content.starts_with(REPORT_START) {
         return Ok(());
     }

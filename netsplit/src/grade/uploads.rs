@@ -2,6 +2,7 @@
 
 use crate::files;
 use grading::Upload;
+use std::io;
 use std::path::{Path, PathBuf};
 
 pub fn read_uploads(paths: &[PathBuf]) -> Result<Vec<Upload>, String> {
@@ -20,15 +21,14 @@ pub fn read_uploads(paths: &[PathBuf]) -> Result<Vec<Upload>, String> {
 
 /// A symbolic link in a student's repository could lead to another student's work, so none is followed.
 fn add_folder(upload: &mut Upload, folder: &Path) {
-    let entries = match folder.read_dir() {
-        Ok(entries) => {
-            entries.flatten().filter(|entry| !Upload::ignores(&entry.file_name().to_string_lossy()))
-        }
+    let entries = match folder.read_dir().and_then(Iterator::collect::<io::Result<Vec<_>>>) {
+        Ok(entries) => entries,
         Err(error) => {
             return upload.add(&with_slashes(folder), Err(format!("this folder can't be read ({error})")));
         }
     };
-    let mut paths: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
+    let kept = entries.iter().filter(|entry| !Upload::ignores(&entry.file_name().to_string_lossy()));
+    let mut paths: Vec<PathBuf> = kept.map(|entry| entry.path()).collect();
     paths.sort();
     for path in paths {
         if path.is_symlink() {
@@ -46,8 +46,11 @@ fn with_slashes(path: &Path) -> String {
 }
 
 fn read_file(path: &Path) -> Result<Vec<u8>, String> {
-    let metadata =
-        path.metadata().ok().filter(std::fs::Metadata::is_file).ok_or("this is no ordinary file")?;
+    let unreadable = |error: io::Error| format!("this file can't be read ({error})");
+    let metadata = path.metadata().map_err(unreadable)?;
+    if !metadata.is_file() {
+        return Err("this is no ordinary file".to_owned());
+    }
     Upload::check_size(&path.to_string_lossy(), metadata.len())?;
-    std::fs::read(path).map_err(|error| format!("this file can't be read ({error})"))
+    std::fs::read(path).map_err(unreadable)
 }

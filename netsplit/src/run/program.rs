@@ -89,6 +89,7 @@ fn join(main: &Path, text: &str) -> Result<Option<String>, String> {
 
 /// Python tells `Ring.py` from `ring.py`, even if the file system doesn't.
 fn is_file(path: &Path) -> bool {
-    let entries = || path.with_file_name(".").read_dir().into_iter().flatten().flatten();
-    path.is_file() && entries().any(|entry| Some(&*entry.file_name()) == path.file_name())
+    // If the folder can't be listed, the file system's answer counts.
+    let Ok(entries) = path.with_file_name(".").read_dir() else { return path.is_file() };
+    path.is_file() && entries.flatten().any(|entry| Some(&*entry.file_name()) == path.file_name())
 }

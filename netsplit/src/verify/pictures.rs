@@ -1,4 +1,7 @@
 //! Checks the pictures of a task, and checks or records the figures of its lesson.
+//!
+//! `verify --bless` writes `figures.json` and the thumbnails of demos, and `verify` compares them. They are stored because the
+//! site's build has no native interpreter, and compiling one would add minutes to `cargo install`.
 
 use crate::draw::drawn_run::{self, JudgedRun, find_figure};
 use crate::files;
@@ -21,7 +24,9 @@ pub fn check_drawing(data: &Value) -> Result<(), String> {
         [DrawingOptions::default(), DrawingOptions { width: PHONE_WIDTH, ..DrawingOptions::default() }]
     {
         let drawing = draw_picture(data, &options);
-        drawing.error().map(str::to_owned).or(drawing.problems().pop()).map_or(Ok(()), Err)?;
+        if let Some(flaw) = drawing.error().map(str::to_owned).or_else(|| drawing.problems().pop()) {
+            return Err(flaw);
+        }
     }
     Ok(())
 }
@@ -38,11 +43,13 @@ pub fn check_run(run: &JudgedRun<'_>, program: &str) -> Result<ScenarioReport, P
     let problem = |message| Problem::Picture(format!("The picture {place} fails {message}"));
     let options = PictureOptions { spec: spec.as_ref(), exact: &[], frames: FRAMES };
     let drawn = run.draw(options, None).map_err(problem)?;
-    let check = |event: &_| {
-        check_drawing(&drawn.data_after(*event))
-            .map_err(|message| format!("at {}: {message}", drawn.time_of(*event)))
-    };
-    drawn.error.clone().map_or_else(|| drawn.changes.iter().try_for_each(check), Err).map_err(problem)?;
+    if let Some(error) = drawn.error {
+        return Err(problem(error));
+    }
+    for &event in &drawn.changes {
+        let flaw = |message| problem(format!("at {}: {message}", drawn.time_of(event)));
+        check_drawing(&drawn.data_after(event)).map_err(flaw)?;
+    }
     Ok(drawn.report)
 }
 
@@ -81,12 +88,10 @@ pub fn write_figures(root: &Path, task: &Task) -> Result<(), String> {
         let stored = Value::map([("event", Value::Int(event.0.into())), ("data", data)]);
         Some(format!("{}: {}", Value::text(figure.name.as_str()).to_json(), stored.to_json()))
     };
-    let (path, lines) =
-        (root.join(&task.id).join(FIGURES_FILE), task.figures.iter().filter_map(line).collect::<Vec<_>>());
+    let path = root.join(&task.id).join(FIGURES_FILE);
+    let lines: Vec<String> = task.figures.iter().filter_map(line).collect();
     if lines.is_empty() {
-        // Most tasks have no such file.
-        _ = std::fs::remove_file(path);
-        return Ok(());
+        return files::remove(&path);
     }
     files::write(&path, format!("{{\n{}\n}}\n", lines.join(",\n")))
 }

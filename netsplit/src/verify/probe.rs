@@ -1,5 +1,8 @@
 //! A probe is one test of a task, such as running the starter or one mistake. Probes are independent, so they
 //! can run in parallel.
+//!
+//! A task's probes run trivial programs, the starter, the solution in every scenario and seed, the modules, and the known
+//! mistakes. Each module runs alone and together with the solution.
 
 use crate::draw::drawn_run::JudgedRun;
 use crate::stopwatch::CpuClock;

@@ -6,7 +6,7 @@ use crate::program_paths::ProgramPaths;
 use crate::report::format_diagnostics;
 use crate::run::failures::format_search;
 use crate::stopwatch::CpuClock;
-use crate::verify::probe::{ProbeResult, TaskContext};
+use crate::verify::probe::{ProbeResult, TaskContext, load_failure};
 use crate::verify::problem::Problem;
 use protocol::failure::{SearchEnd, TaskProgram};
 use trace::Outcome;
@@ -14,10 +14,14 @@ use trace::Outcome;
 #[must_use]
 pub fn probe(context: &TaskContext<'_>) -> ProbeResult {
     let clock = CpuClock::start();
-    let searches = guarded(|| judge::list_searches(&context.spec)).unwrap_or_default();
     let problem =
         |name: String| find_problem(context, &name).err().map(|problem| Problem::Search(name, problem));
-    let problems = searches.into_iter().filter_map(|search| problem(search.name)).collect();
+    let problems = match guarded(|| judge::list_searches(&context.spec)) {
+        Ok(searches) => searches.into_iter().filter_map(|search| problem(search.name)).collect(),
+        // The task has this problem already if its scenarios didn't load either.
+        Err(_) if context.scenarios.is_empty() => Vec::new(),
+        Err(errors) => vec![load_failure(context.task, "scenarios.py", &errors)],
+    };
     ProbeResult { problems, cpu_time: clock.elapsed(), ..ProbeResult::default() }
 }
 

@@ -61,15 +61,12 @@ impl Playthrough {
     /// Returns whether the step reached its goal.
     fn play_step(&mut self, index: usize, step: &DemoStep) -> bool {
         let number = index + 1;
-        for template in
-            [&step.text].into_iter().chain(&step.question).chain(&step.choices).chain([&step.button])
-        {
-            let text = self.guide.text(&self.run, self.place, template);
-            self.check_text(&text);
-            self.lines.extend(self.is_original.then(|| format!("  > {text}")));
+        self.read_texts(step);
+        if let Err(error) = self.guide.start_step(&mut self.run, self.place) {
+            self.problems.push(format!("step {number} can't start: {error}"));
+            return false;
         }
-        let started = self.guide.start_step(&mut self.run, self.place);
-        let start = started.ok().and_then(|()| self.run.record().steps.get(index));
+        let start = self.run.record().steps.get(index);
         if start.is_none_or(|start| start.actions.is_empty() && !step.actions.is_empty()) {
             self.problems.push(format!("the actions of step {number} do nothing at {}", self.place.at));
             return false;
@@ -96,6 +93,18 @@ impl Playthrough {
             self.write_views();
         }
         result.is_some()
+    }
+
+    fn read_texts(&mut self, step: &DemoStep) {
+        let templates =
+            [&step.text].into_iter().chain(&step.question).chain(&step.choices).chain([&step.button]);
+        for template in templates {
+            let text = self.guide.text(&self.run, self.place, template);
+            self.check_text(&text);
+            if self.is_original {
+                self.lines.push(format!("  > {text}"));
+            }
+        }
     }
 
     fn press(&mut self, button: &DemoButton) {
@@ -167,11 +176,9 @@ impl Playthrough {
 
     fn write_views(&mut self) {
         let (mut views, count) = (CurrentViews::default(), self.place.event_count(&self.run.trace));
-        self.run
-            .views
-            .iter()
-            .take_while(|view| view.event.index() < count)
-            .for_each(|view| views.apply(view));
+        for view in self.run.views.iter().take_while(|view| view.event.index() < count) {
+            views.apply(view);
+        }
         for (id, process) in (0..).zip(&self.run.trace.processes) {
             let Some(mut view) = views.get(ProcessId(id)).cloned() else { continue };
             if let Value::Map(fields) = &mut view {
