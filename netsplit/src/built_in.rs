@@ -1,5 +1,7 @@
 //! The course and the site that come with the program. `build.rs` embeds them; a development build reads them
 //! from its checkout instead.
+//!
+//! Both are tables of files, which [`FileTree`] reads like folders. For `cargo install`, `build.rs` builds the site first.
 
 use std::path::Path;
 use tracks::FileTree;

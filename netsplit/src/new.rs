@@ -120,10 +120,13 @@ pub fn command(root: &Path, id: &str) -> Result<bool, String> {
         ));
         return Ok(true);
     }
-    let (track, task) =
-        id.split_once('/').filter(|(track, task)| is_track_slug(track) && is_slug(task)).ok_or_else(
-            || format!("{id:?} can't be the name of a task. Write <track>/<task>, like 01-messages/echo."),
-        )?;
+    let Some((track, task)) =
+        id.split_once('/').filter(|(track, task)| is_track_slug(track) && is_slug(task))
+    else {
+        return Err(format!(
+            "{id:?} can't be the name of a task. Write <track>/<task>, like 01-messages/echo."
+        ));
+    };
     let folder = unused(root.join(track).join(task))?;
     let track_file = root.join(track).join("track.toml");
     let track_text = if track_file.exists() { files::read(&track_file)? } else { TRACK.to_owned() };

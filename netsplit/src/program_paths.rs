@@ -19,13 +19,12 @@ impl ProgramPaths {
     /// `program` joins the file `main` with the files that it imports.
     #[must_use]
     pub fn joined(main: &Path, program: &str) -> Self {
-        let others = split_files(program).into_iter().skip(1).map(|file| {
-            (
-                main.with_file_name(file.path).display().to_string(),
-                u32::try_from(file.line_offset).unwrap_or(u32::MAX),
-            )
-        });
-        Self { main: main.display().to_string(), others: others.collect() }
+        let mut paths = Self::single(&main.display().to_string());
+        for file in split_files(program).into_iter().skip(1) {
+            let offset = u32::try_from(file.line_offset).unwrap_or(u32::MAX);
+            paths.others.push((main.with_file_name(file.path).display().to_string(), offset));
+        }
+        paths
     }
 
     #[must_use]

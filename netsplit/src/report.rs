@@ -64,9 +64,12 @@ fn witness_lines(trace: &Trace, witness: &[EventId]) -> Vec<String> {
         chart.is_some() && matches!(kind, Some(EventKind::Invoke { .. } | EventKind::Return { .. }))
     };
     let listed: Vec<_> = witness.iter().filter(|event| !is_drawn(event)).collect();
-    let more = listed.len().saturating_sub(WITNESS_EVENTS_MAX);
-    let lines = listed.iter().take(WITNESS_EVENTS_MAX).map(|event| event_line(trace, **event));
-    chart.into_iter().flatten().chain(lines).chain((more > 0).then(|| format!("and {more} more"))).collect()
+    let mut lines = chart.unwrap_or_default();
+    lines.extend(listed.iter().take(WITNESS_EVENTS_MAX).map(|event| event_line(trace, **event)));
+    if listed.len() > WITNESS_EVENTS_MAX {
+        lines.push(format!("and {} more", listed.len() - WITNESS_EVENTS_MAX));
+    }
+    lines
 }
 
 /// Returns the exceptions and other errors of the learner's program, without notes.

@@ -1,4 +1,7 @@
 //! A case is a task that shows only a symptom. It is a step of an incident, or a round of "Find the bug". Each kind forms one more track.
+//!
+//! The reader turns the folder of an incident into two ordinary tasks: a fault schedule against given code, and a program to
+//! mend. It turns a task and one of its mistakes into a round. So progress, grading and all tools need nothing new.
 
 use crate::{PROJECTS, ProjectSession};
 use serde::{Deserialize, Serialize};

@@ -1,5 +1,7 @@
 //! Where a track builds one system, a task's given code contains our solutions of earlier tasks. A learner can run the
 //! task with their own solutions in place of them.
+//!
+//! The learner's versions load as one more given file. The page halves that file to find the task whose code fails.
 
 use crate::course::Task;
 use crate::source;
@@ -37,8 +39,9 @@ pub(crate) fn link_tasks(tracks: &mut [crate::Track]) {
         let mut found: BTreeMap<usize, Vec<String>> = BTreeMap::new();
         for (name, file) in tasks[index].given_functions() {
             let mut candidates = teachers.get(name).into_iter().flatten().rev();
-            let teacher = candidates.find(|other| tasks[**other].teaches(name, file, tasks[index]));
-            teacher.into_iter().for_each(|other| found.entry(*other).or_default().push(name.to_owned()));
+            if let Some(teacher) = candidates.find(|other| tasks[**other].teaches(name, file, tasks[index])) {
+                found.entry(*teacher).or_default().push(name.to_owned());
+            }
         }
         let earlier = |(other, functions): (usize, Vec<String>)| EarlierTask {
             id: tasks[other].id.clone(),
@@ -46,7 +49,9 @@ pub(crate) fn link_tasks(tracks: &mut [crate::Track]) {
             functions,
         };
         tasks[index].earlier = found.into_iter().map(earlier).collect();
-        tasks[index].functions.iter().for_each(|name| teachers.entry(name.clone()).or_default().push(index));
+        for name in &tasks[index].functions {
+            teachers.entry(name.clone()).or_default().push(index);
+        }
     }
 }
 

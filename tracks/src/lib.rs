@@ -46,7 +46,7 @@ pub use figure::{FIGURE_SCHEME, FIGURES_FILE, LessonFigure};
 #[cfg(not(target_arch = "wasm32"))]
 pub use folder::{
     CourseScan, CourseSource, FileTree, FolderEntry, PROJECT_FILE, SOLUTION_FOLDERS, bug_round_ids,
-    read_course, read_track, scan_course, scan_demos,
+    read_track, scan_course, scan_demos,
 };
 #[cfg(not(target_arch = "wasm32"))]
 pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug, is_track_slug};

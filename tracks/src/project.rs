@@ -1,4 +1,8 @@
 //! A project is a task that starts with an empty editor and grows through stages. The projects form one more track.
+//!
+//! It has no starter and no given code. [`Task::at_stage`] cuts its scenarios off after a stage, so the judge and all tools for
+//! failures see an ordinary task. Its solutions are programs of several files, and its mistakes are edits of them.
+//! `docs/writing-projects.md` describes the files.
 
 use crate::course::{Task, TaskCard};
 use crate::demo::Selector;

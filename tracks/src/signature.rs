@@ -4,6 +4,9 @@
 //!
 //! A message is stored as two digests: one of the exact text, and one of its template, which ignores numbers.
 //! A diagnosis needs the exact text. The search of the course uses the template.
+//!
+//! `mistakes/seen.toml` holds the signatures. The page offers the explanation of a mistake whose failures are exactly the
+//! same as the learner's ([`likely_mistakes`]).
 
 use crate::course::{Mistake, Task};
 use protocol::SEEDS_PER_RUN;

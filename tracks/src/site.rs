@@ -2,6 +2,9 @@
 //! the glossary and the syllabi.
 //!
 //! Errors in the course don't stop packing, so an author can preview incomplete work.
+//!
+//! The home page loads only `course.pack`, with one title per task. A track's pack arrives with its first page, and the search
+//! index when the learner types. The manual is one more pack, made of the files that `docs/README.md` links to.
 
 use crate::demo::{DEMO_INDEX_NAME, Demo, demo_pack_name};
 use crate::glossary::GLOSSARY_NAME;
@@ -35,10 +38,9 @@ impl CourseContent {
         }
         for mut track in scan.tracks {
             let known = self.scan.tracks.iter().find(|known| known.card.slug == track.card.slug);
-            for mut task in std::mem::replace(
-                &mut track.tasks,
-                known.map(|known| known.tasks.clone()).unwrap_or_default(),
-            ) {
+            let known_tasks = known.map(|known| known.tasks.clone()).unwrap_or_default();
+            let own_tasks = std::mem::replace(&mut track.tasks, known_tasks);
+            for mut task in own_tasks {
                 task.card.is_third_party = true;
                 replace_or_add(&mut track.tasks, task, |task| &task.id);
             }

@@ -3,6 +3,10 @@
 //!
 //! Architecture Invariant: only programs and names are read from a hand-in, never its progress. This crate runs
 //! nothing and does no I/O, so the page and the command line give the same table.
+//!
+//! A class needs no server: an assignment is a link (`links::Assignment`), and a hand-in is a backup with a name. The page
+//! runs the programs in one worker per core, and the command line in one process per program. Both use the same order of
+//! scenarios and seeds.
 
 mod export;
 mod grade;

@@ -48,14 +48,16 @@ impl JudgedRun<'_> {
     /// Repeats the run to its end, or up to the event `last`.
     pub fn draw(&self, options: PictureOptions<'_>, last: Option<EventId>) -> Result<DrawnRun, String> {
         let program = TaskProgram { spec: self.task.spec(), source: self.source.to_owned() };
-        let (plan, events) =
-            (RunPlan::whole(&self.report.scenario, self.report.seed), self.report.statistics.events);
+        let plan = RunPlan::whole(&self.report.scenario, self.report.seed);
+        let events = self.report.statistics.events;
         let pictures = guarded(|| judge::pictures(&program, &plan, (events, last), options));
         let judge::RunPictures { frames, error, report } =
             pictures.map_err(|errors| format_diagnostics(&errors))?;
-        let (mut history, changes) =
-            (PictureHistory::default(), frames.iter().map(|frame| frame.event).collect());
-        frames.into_iter().for_each(|frame| history.add(frame.event, frame.at, frame.source, frame.part));
+        let changes = frames.iter().map(|frame| frame.event).collect();
+        let mut history = PictureHistory::default();
+        for frame in frames {
+            history.add(frame.event, frame.at, frame.source, frame.part);
+        }
         Ok(DrawnRun { report, changes, error, history })
     }
 }
@@ -78,8 +80,11 @@ pub fn find_figure(
 ) -> Result<(EventId, Value), String> {
     let source = if figure.is_starter { &task.starter } else { &task.solution };
     let report = judge(task, source, &figure.scenario, figure.seed)?;
-    let earliest = figure.at_ms.map(Time::from_ms).or(figure.shows.is_empty().then_some(Time(u64::MAX)));
-    let first = earliest.map_or(EventId(0), |at| event_at(&report, at));
+    let first = match figure.at_ms {
+        Some(ms) => event_at(&report, Time::from_ms(ms)),
+        None if figure.shows.is_empty() => event_at(&report, Time(u64::MAX)),
+        None => EventId(0),
+    };
     let spec: Option<PictureSpec> = task.picture_spec(Some(&figure.picture));
     let options = PictureOptions { spec: spec.as_ref(), exact: &[first], ..PictureOptions::default() };
     let run = JudgedRun { task, source, report: &report }.draw(options, last)?;

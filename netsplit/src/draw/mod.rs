@@ -3,6 +3,7 @@
 pub mod drawn_run;
 
 use crate::course::{self, CourseOption};
+use crate::run::program;
 use crate::verify::demos::step_pictures;
 use crate::{files, judging, report, terminal};
 use drawn_run::{JudgedRun, event_at, failure, find_figure};
@@ -10,8 +11,8 @@ use judge::PictureOptions;
 use picture::{Drawing, DrawingOptions, draw_picture};
 use std::path::PathBuf;
 use trace::{EventId, Time};
-use tracks::Task;
 use tracks::demo::DEMOS_FOLDER;
+use tracks::{LessonFigure, Task};
 
 pub const EXAMPLES: &str = "\
 Examples:
@@ -66,9 +67,9 @@ pub fn command(options: &DrawOptions) -> Result<bool, String> {
         match result {
             Ok((name, heading, drawing)) => {
                 terminal::print_plain(&format!("{heading}\n{}\n\n", drawing.to_text()));
-                let write =
-                    |folder: &PathBuf| files::write(&folder.join(format!("{name}.svg")), drawing.to_svg());
-                options.out.iter().try_for_each(write)?;
+                if let Some(folder) = &options.out {
+                    files::write(&folder.join(format!("{name}.svg")), drawing.to_svg())?;
+                }
             }
             Err(message) => terminal::print_error(message),
         }
@@ -103,33 +104,32 @@ fn draw_tasks(target: &str, options: &DrawOptions) -> Result<Vec<Result<NamedDra
             Err(message) => vec![Err(format!("{}: {message}", task.id))],
         };
         let has_figures = options.out.is_some() && options.file.is_none() && !options.starter;
-        results.extend(task.figures.iter().filter(|_| has_figures).map(|figure| {
-            let heading = format!("{}, figure {}:", task.id, figure.name);
-            let (_, data) =
-                find_figure(task, figure, None).map_err(|message| format!("{heading} {message}"))?;
-            Ok((
-                format!("{}-figure-{}", task.card.slug, figure.name),
-                heading,
-                draw_picture(&data, &DrawingOptions::default()),
-            ))
-        }));
+        if has_figures {
+            results.extend(task.figures.iter().map(|figure| draw_figure(task, figure)));
+        }
         results
     });
     Ok(scan.errors.iter().map(|error| Err(error.to_string())).chain(drawn.into_iter().flatten()).collect())
 }
 
+fn draw_figure(task: &Task, figure: &LessonFigure) -> Result<NamedDrawing, String> {
+    let name = format!("{}-figure-{}", task.card.slug, figure.name);
+    let heading = format!("{}, figure {}:", task.id, figure.name);
+    let (_, data) = find_figure(task, figure, None).map_err(|message| format!("{heading} {message}"))?;
+    Ok((name, heading, draw_picture(&data, &DrawingOptions::default())))
+}
+
 fn draw_run(task: &Task, options: &DrawOptions) -> Result<Vec<NamedDrawing>, String> {
     let source = match &options.file {
-        Some(path) => {
-            crate::run::program::read(task, &crate::run::program::find_main(task, Some(path))?)?.text
-        }
+        Some(path) => program::read(task, &program::find_main(task, Some(path))?)?.text,
         None if options.starter => task.starter.clone(),
         None => task.solution.clone(),
     };
     let report = drawn_run::judge(task, &source, &scenario_name(task, options)?, options.seed)?;
-    let (failure, at) = (failure(&report), options.at.map(|ms| event_at(&report, Time::from_ms(ms.into()))));
-    let moment =
-        at.or(failure.map(|(event, _)| event)).unwrap_or(EventId((report.statistics.events * 2 / 3) as u32));
+    let failure = failure(&report);
+    let at = options.at.map(|ms| event_at(&report, Time::from_ms(ms.into())));
+    let two_thirds = EventId((report.statistics.events * 2 / 3) as u32);
+    let moment = at.or(failure.map(|(event, _)| event)).unwrap_or(two_thirds);
     let mut task = task.clone();
     if let Some(name) = &options.picture {
         task.picture_library = options.course.open()?.picture_library(name)?;
@@ -138,9 +138,9 @@ fn draw_run(task: &Task, options: &DrawOptions) -> Result<Vec<NamedDrawing>, Str
     let pictures = PictureOptions { spec: spec.as_ref(), exact: &[moment], ..PictureOptions::default() };
     let run = JudgedRun { task: &task, source: &source, report: &report }
         .draw(pictures, (!options.frames).then_some(moment))?;
-    run.error
-        .iter()
-        .for_each(|error| terminal::note(&format!("{}: the picture's function fails {error}", task.id)));
+    if let Some(error) = &run.error {
+        terminal::note(&format!("{}: the picture's function fails {error}", task.id));
+    }
     let later = run.changes.iter().copied().filter(|event| Some(*event) >= at);
     let events = if options.frames || run.changes.is_empty() { later.collect() } else { vec![moment] };
     let draw = |event| {

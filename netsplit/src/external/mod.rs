@@ -1,5 +1,7 @@
 //! Programs in other languages than Python. A WASI `module` runs in the simulation. Any other executable runs as child processes:
 //! `child` controls one, and `real_time` makes them nodes.
+//!
+//! A run with child processes is the only kind of run that a seed doesn't decide.
 
 mod child;
 mod module;

@@ -76,12 +76,7 @@ impl LanguageStart {
         let program = self.module.unwrap_or("node");
         let arguments = if self.module.is_some() { "" } else { " --real-time -- main.mjs" };
         let run = format!("netsplit run {project} {program} --stage 1{arguments}");
-        self.build
-            .iter()
-            .copied()
-            .chain([run.as_str()])
-            .map(|line| format!("    {line}"))
-            .collect::<Vec<_>>()
-            .join("\n")
+        let lines = [self.build, &[run.as_str()]].concat();
+        format!("    {}", lines.join("\n    "))
     }
 }

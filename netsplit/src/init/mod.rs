@@ -39,13 +39,14 @@ pub fn command(options: &InitOptions) -> Result<bool, String> {
     let task = options.course.find_task(&options.task)?;
     let folder = options.folder.clone().unwrap_or_else(|| task.card.slug.clone().into());
     let start = options.language.start();
-    let mut contents =
-        start.as_ref().map_or_else(|| Ok(files_of(&task)), |start| files_of_start(&task, start))?;
-    if let Some(base) =
-        task.project.as_ref().and_then(|project| project.starts_from.as_ref()).filter(|_| start.is_none())
-    {
-        contents
-            .extend(project::files_to_build_on(&options.course.find_task(&format!("{PROJECTS}/{base}"))?));
+    let mut contents = match &start {
+        Some(start) => files_of_start(&task, start)?,
+        None => files_of(&task),
+    };
+    let base = task.project.as_ref().and_then(|project| project.starts_from.as_ref());
+    if let (Some(slug), None) = (base, &start) {
+        let base = options.course.find_task(&format!("{PROJECTS}/{slug}"))?;
+        contents.extend(project::files_to_build_on(&base));
     }
     if let Some(taken) = contents.iter().map(|(name, _)| folder.join(name)).find(|path| path.exists()) {
         let (taken, id) = (taken.display(), &task.id);
@@ -56,9 +57,10 @@ pub fn command(options: &InitOptions) -> Result<bool, String> {
     for (name, text) in &contents {
         files::write(&folder.join(name), text)?;
     }
-    terminal::print(
-        &start.map_or_else(|| next_steps(&task, &folder), |start| start.next_steps(&task, &folder)),
-    );
+    match start {
+        Some(start) => terminal::print(&start.next_steps(&task, &folder)),
+        None => terminal::print(&next_steps(&task, &folder)),
+    }
     Ok(true)
 }
 

@@ -1,4 +1,7 @@
 //! `netsplit test`: runs a program in one of Maelstrom's workloads, with Maelstrom's flags.
+//!
+//! It generates a scenario from the flags. The checks hold with any requests or faults left out, so shrinking needs no
+//! reference solution. The page doesn't have that scenario, so `--open` gives it the report itself (`protocol::FinishedRun`).
 
 mod options;
 mod scenario;

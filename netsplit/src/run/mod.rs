@@ -75,18 +75,16 @@ pub fn command(options: &RunOptions) -> Result<bool, String> {
     if options.swap.is_some() && options.program.is_none() {
         // No node runs the learner's program, so there needn't be one.
         let starter = LocalProgram { text: task.starter.clone(), paths: ProgramPaths::single(PROGRAM_FILE) };
-        return run_once(
-            &task,
-            task.with_node_programs(task.spec(), &node_programs),
-            &starter,
-            options,
-            true,
-        );
+        let spec = task.with_node_programs(task.spec(), &node_programs);
+        return run_once(&task, spec, &starter, options, true);
     }
     let path = program::find_main(&task, options.program.as_deref())?;
     let spec = if program::is_mistake(&path) { task.spec_for_mistakes() } else { task.spec() };
     let spec = task.with_node_programs(spec, &node_programs);
-    let read = || read_external(&task, &path, options)?.map_or_else(|| program::read(&task, &path), Ok);
+    let read = || match read_external(&task, &path, options)? {
+        Some(program) => Ok(program),
+        None => program::read(&task, &path),
+    };
     let run = |program: &LocalProgram, is_first| run_once(&task, spec.clone(), program, options, is_first);
     if options.watch { watch::on_every_change(read, run) } else { run(&read()?, true) }
 }
@@ -146,7 +144,7 @@ fn open(
     unrepeatable: Option<ScenarioReport>,
     is_first: bool,
 ) -> Result<(), String> {
-    let Some(report) = unrepeatable else { return page::show(job.task, job, run, is_first) };
+    let Some(report) = unrepeatable else { return page::show(job, run, is_first) };
     page::show_finished(FinishedRun {
         program: job.file.main().to_owned(),
         is_real_time: true,

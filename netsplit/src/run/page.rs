@@ -9,19 +9,13 @@ use links::FailureLink;
 use protocol::failure::FailingRun;
 use protocol::{ExternalFile, FinishedRun};
 use std::path::Path;
-use tracks::Task;
 
 /// The file is in the current folder, because browsers in a sandbox can't read the temporary one.
 const PAGE_FILE: &str = "netsplit-run.html";
 
-pub(super) fn show(
-    task: &Task,
-    job: &RunJob<'_>,
-    run: FailingRun,
-    starts_browser: bool,
-) -> Result<(), String> {
+pub(super) fn show(job: &RunJob<'_>, run: FailingRun, starts_browser: bool) -> Result<(), String> {
     let (site, _) = SiteOption::from(job.options.course.clone()).preview()?;
-    let own = &job.programs.own;
+    let (task, own) = (job.task, &job.programs.own);
     // A mistake builds on the solution.
     let program = if own.spec.given == task.given {
         own.source.clone()

@@ -34,7 +34,9 @@ pub(super) fn run_all(
     let seeds = job.options.seeds_per_scenario();
     let executable = job.options.program.as_deref().filter(|_| job.options.real_time);
     let children = executable.map(|path| ChildCommand::find(path, &job.options.arguments)).transpose()?;
-    children.iter().for_each(|_| terminal::note(external::REAL_TIME));
+    if children.is_some() {
+        terminal::note(external::REAL_TIME);
+    }
     let run_scenario = |name: &String| -> Result<ScenarioVerdict, Vec<Diagnostic>> {
         let run = |seed: u64| match &children {
             Some(command) => external::run_children(command, spec, name, seed),
@@ -62,13 +64,13 @@ pub(super) fn summarize(job: &RunJob<'_>, results: &[ScenarioVerdict]) -> RunRes
     let failed = || reports().filter(|report| !report.passed());
     let mut errors: Vec<&Diagnostic> = Vec::new();
     let mut text = String::new();
-    for (report, error) in
-        failed().flat_map(|report| program_errors(report).map(move |error| (report, error)))
-    {
-        if !errors.iter().any(|earlier| is_same_error(earlier, error)) {
-            text += &format_diagnostics_in(job.file, std::slice::from_ref(error), Some(&report.trace));
-            text.push('\n');
-            errors.push(error);
+    for report in failed() {
+        for error in program_errors(report) {
+            if !errors.iter().any(|earlier| is_same_error(earlier, error)) {
+                text += &format_diagnostics_in(job.file, std::slice::from_ref(error), Some(&report.trace));
+                text.push('\n');
+                errors.push(error);
+            }
         }
     }
     text.extend(results.iter().map(|result| format_result(job, result)));

@@ -144,13 +144,11 @@ impl Guide {
             let end = goal_at.unwrap_or(deadline.max(now));
             if end <= next.unwrap_or(run.known_until()) {
                 let place = Place::new(&run.trace, end, facts.event_count);
-                let result = holds.then(|| result_text(step, scope, end - started.place.at));
-                return Some(
-                    result.map_or(StepOutcome::Missed { place }, |result| StepOutcome::Reached {
-                        place,
-                        result,
-                    }),
-                );
+                if !holds {
+                    return Some(StepOutcome::Missed { place });
+                }
+                let result = result_text(step, scope, end - started.place.at);
+                return Some(StepOutcome::Reached { place, result });
             }
             now = next?;
             facts.seek(run, facts.event_count + 1);

@@ -1,4 +1,6 @@
 //! A demo as one text that needs no course around it: its settings, followed by its program.
+//!
+//! Its slug is a digest of that text.
 
 use super::file::{DemoFile, ProgramTable};
 use super::{Demo, DemoCard, DemoError};
@@ -27,15 +29,17 @@ impl DemoText {
     /// Works even if the settings have errors. A program that can't be read stays in the settings.
     #[must_use]
     pub fn split(text: &str) -> Self {
-        let parts = text.match_indices(PROGRAM_HEADER).find_map(|(start, _)| {
-            let code = toml::from_str::<FileEnd>(&text[start..]).ok()?.program.code;
-            let rest = Some(&text[start + code.span().end..]).filter(|rest| !rest.trim().is_empty());
-            Some(Self {
-                settings: [&text[..start], rest.unwrap_or_default()].concat(),
-                program: code.into_inner(),
-            })
-        });
-        parts.unwrap_or_else(|| Self { settings: text.to_owned(), program: String::new() })
+        for (start, _) in text.match_indices(PROGRAM_HEADER) {
+            if let Ok(FileEnd { program }) = toml::from_str(&text[start..]) {
+                let rest = &text[start + program.code.span().end..];
+                let rest = if rest.trim().is_empty() { "" } else { rest };
+                return Self {
+                    settings: [&text[..start], rest].concat(),
+                    program: program.code.into_inner(),
+                };
+            }
+        }
+        Self { settings: text.to_owned(), program: String::new() }
     }
 
     #[must_use]

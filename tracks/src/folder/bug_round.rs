@@ -10,7 +10,7 @@ fn round_slug(task: &str) -> String {
     format!("bug-in-{task}")
 }
 
-/// Lists the rounds of a course without reading their tasks.
+/// Lists the rounds of a course without reading their tasks. The reader reports a `track.toml` that has errors.
 #[must_use]
 pub fn bug_round_ids(files: &FileTree) -> Vec<String> {
     let bytes = files.read(&format!("{BUG_ROUNDS}/track.toml")).ok();
@@ -28,10 +28,8 @@ impl CourseReader {
             Some(bug_round(track, &task, task.mistakes.iter().find(|mistake| mistake.slug == slug)?))
         });
         if round.is_none() {
-            let (file, message) = (
-                format!("{}/{BUG_ROUNDS}/track.toml", self.course_name),
-                format!("there is no mistake {name:?}"),
-            );
+            let file = format!("{}/{BUG_ROUNDS}/track.toml", self.course_name);
+            let message = format!("there is no mistake {name:?}");
             self.report(AuthorError::new(
                 LintRule::TaskList,
                 file,

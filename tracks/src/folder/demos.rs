@@ -64,14 +64,14 @@ impl CourseReader {
     }
 
     fn parse_demo(&mut self, folder: &str, slug: &str, text: &str) -> Result<(i32, Demo), DemoError> {
-        let (file, error) = (DemoFile::parse(text)?, |message| DemoError { line: None, message });
-        let (order, starter) = (file.order, self.read_starter(folder, slug, &file).map_err(error)?);
+        let error = |message| DemoError { line: None, message };
+        let file = DemoFile::parse(text)?;
+        let order = file.order;
+        let starter = self.read_starter(folder, slug, &file).map_err(error)?;
+        let topic = if file_name(folder) == DEMOS_FOLDER { "" } else { file_name(folder) };
         let card = DemoCard {
             slug: slug.to_owned(),
-            topic: Some(file_name(folder))
-                .filter(|name| *name != DEMOS_FOLDER)
-                .unwrap_or_default()
-                .to_owned(),
+            topic: topic.to_owned(),
             thumbnail: self.read_picture_data(&format!("{folder}/{slug}.json")),
             ..DemoCard::default()
         };

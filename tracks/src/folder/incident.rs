@@ -24,8 +24,8 @@ async def fault_schedule() -> None:
 impl CourseReader {
     pub(super) fn read_incident(&mut self, slug: &str) -> Option<[Task; 2]> {
         let path = format!("{}/{INCIDENTS}/{slug}", self.course_name);
-        let (mut task, toml) =
-            (self.read_unchecked_task(&path, INCIDENTS, &INCIDENT_FILES)?, format!("{path}/task.toml"));
+        let toml = format!("{path}/task.toml");
+        let mut task = self.read_unchecked_task(&path, INCIDENTS, &INCIDENT_FILES)?;
         let [schedule, story] = INCIDENT_FILES.map(|name| self.read_text(&format!("{path}/{name}")));
         let Some(file) = self.read_toml::<TaskFile>(&toml)?.incident else {
             self.report(AuthorError::new(
@@ -79,8 +79,8 @@ impl CourseReader {
 }
 
 fn reproduction_of(task: &Task, file: IncidentFile) -> Task {
-    let (card, program) =
-        (&task.card, GivenFile { name: "server.py".to_owned(), text: task.starter.clone() });
+    let card = &task.card;
+    let program = GivenFile { name: "server.py".to_owned(), text: task.starter.clone() };
     Task {
         id: task.id.clone() + REPRODUCE_SUFFIX,
         card: TaskCard {

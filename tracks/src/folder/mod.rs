@@ -1,6 +1,8 @@
 //! Reads the course from its folders and collects errors for the author.
 //!
 //! Reading continues after an error, so an author can work on one task while another is incomplete.
+//!
+//! An author's own course takes missing `lib` modules and given files from the built-in one ([`CourseSource::base`]).
 
 mod bug_round;
 mod demos;
@@ -103,12 +105,6 @@ impl CourseSource {
 #[must_use]
 pub fn scan_course(root: &Path) -> CourseScan {
     CourseSource::folder(root).scan()
-}
-
-/// Reads a valid course, or returns all its errors.
-pub fn read_course(root: &Path) -> Result<Vec<Track>, Vec<AuthorError>> {
-    let scan = scan_course(root);
-    if scan.errors.is_empty() { Ok(scan.tracks) } else { Err(scan.errors) }
 }
 
 /// Reads one valid track by its folder name, or returns all its errors.

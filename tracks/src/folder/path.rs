@@ -12,16 +12,15 @@ pub const PATHS_FOLDER: &str = "paths";
 impl CourseReader {
     /// A course doesn't need to have any path.
     pub(super) fn read_paths(&mut self, tracks: &[Track]) -> Vec<LearningPath> {
-        let (short, folder) =
-            (format!("{}/{PATH_FILE}", self.course_name), format!("{}/{PATHS_FOLDER}", self.course_name));
-        let mut paths =
-            Vec::from_iter(self.is_file(&short).then(|| self.read_path(&short, "", tracks)).flatten());
+        let short = format!("{}/{PATH_FILE}", self.course_name);
+        let folder = format!("{}/{PATHS_FOLDER}", self.course_name);
+        let mut paths = Vec::new();
+        if self.is_file(&short) {
+            paths.extend(self.read_path(&short, "", tracks));
+        }
         for entry in self.read_optional_folder(&folder) {
-            paths.extend(self.read_path(
-                &format!("{folder}/{}", entry.name),
-                entry.name.trim_end_matches(".toml"),
-                tracks,
-            ));
+            let file = format!("{folder}/{}", entry.name);
+            paths.extend(self.read_path(&file, entry.name.trim_end_matches(".toml"), tracks));
         }
         paths
     }

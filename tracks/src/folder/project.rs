@@ -112,8 +112,8 @@ fn cut_into_stages(
             AuthorError::new(LintRule::Fields, format!("{path}/{name}"), message, fix)
         })
     };
-    let (sections, parts) =
-        (cut("brief.md", brief, "## Stage ")?, cut("scenarios.py", scenarios, "# Stage ")?);
+    let sections = cut("brief.md", brief, "## Stage ")?;
+    let parts = cut("scenarios.py", scenarios, "# Stage ")?;
     let stage = |(index, file): (usize, &StageFile)| {
         let section = &brief[sections[index]..sections[index + 1]];
         let (heading, text) = section.split_once('\n').unwrap_or((section, ""));
@@ -138,7 +138,9 @@ pub(super) fn stage_bounds(text: &str, marker: &str) -> Option<Vec<usize>> {
             line.strip_prefix(marker).and_then(|rest| rest.split(':').next()?.trim().parse::<usize>().ok());
         if let Some(number) = number {
             bounds.push(offset);
-            (bounds.len() == number).then_some(())?;
+            if bounds.len() != number {
+                return None;
+            }
         }
         offset += line.len();
     }

@@ -82,15 +82,19 @@ pub(super) fn apply_edits(
     name: &str,
     program: &str,
 ) -> Result<String, AuthorError> {
-    (1..).zip(edits).try_fold(program.to_owned(), |program, (number, edit)| {
-        match program.matches(&edit.old).count() {
-            1 => Ok(program.replace(&edit.old, &edit.new)),
-            count => Err(AuthorError::new(
+    let mut program = program.to_owned();
+    for (number, edit) in (1..).zip(edits) {
+        let count = program.matches(&edit.old).count();
+        if count != 1 {
+            let message = format!("the text of edit {number} occurs {count} times in {name}");
+            return Err(AuthorError::new(
                 LintRule::Mistakes,
                 path,
-                format!("the text of edit {number} occurs {count} times in {name}"),
+                message,
                 "set `old` to a text that occurs once",
-            )),
+            ));
         }
-    })
+        program = program.replace(&edit.old, &edit.new);
+    }
+    Ok(program)
 }

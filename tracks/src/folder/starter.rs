@@ -35,12 +35,14 @@ impl CourseReader {
             heading = source::take_docstring(own);
         }
         let joined = texts.into_iter().reduce(|earlier, later| source::join(&earlier, &later));
-        file.constants.iter().try_fold(heading + &joined.unwrap_or_default(), |program, (name, value)| {
+        let mut program = heading + &joined.unwrap_or_default();
+        for (name, value) in &file.constants {
             let literal =
                 python_literal(value).ok_or_else(|| format!("{name} must be a number, text or list"))?;
-            source::with_constant(&program, name, &literal)
-                .ok_or_else(|| format!("`constants` names {name}, but no line of the starter sets it"))
-        })
+            program = source::with_constant(&program, name, &literal)
+                .ok_or_else(|| format!("`constants` names {name}, but no line of the starter sets it"))?;
+        }
+        Ok(program)
     }
 
     /// Returns the paths for `<track>/<file>.py` or `<track>/<task>`.

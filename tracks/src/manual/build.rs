@@ -36,9 +36,17 @@ fn link_targets(text: &str) -> impl Iterator<Item = &str> {
 
 /// Returns the path in the checkout for a link in the file `from`.
 fn resolve(from: &str, target: &str) -> String {
+    if target.is_empty() {
+        return from.to_owned();
+    }
     let mut parts: Vec<&str> = from.split('/').collect();
-    for part in [".."].into_iter().chain(target.split('/')).filter(|_| !target.is_empty()) {
-        if part == ".." { _ = parts.pop() } else { parts.push(part) }
+    parts.pop();
+    for part in target.split('/') {
+        if part == ".." {
+            parts.pop();
+        } else {
+            parts.push(part);
+        }
     }
     parts.join("/")
 }

@@ -2,6 +2,8 @@
 //!
 //! Keywords must all be found. A message also has names and numbers that no text of the course contains, so
 //! it is matched by its phrases, and a phrase counts less if many tasks have it.
+//!
+//! The index also has the string literals of the scenarios, and the digests of the messages that known mistakes get.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod build;

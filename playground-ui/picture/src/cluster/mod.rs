@@ -1,7 +1,8 @@
 //! The cluster view: a run at one moment, with the nodes on a circle and the messages between them.
 //!
-//! [`ClusterIndex`] follows a trace that grows and is cut back. A [`Playhead`] moves a cursor through it. For a
-//! cursor, [`ClusterState`] says what to show, [`ClusterLayout`] where, and [`MessageDot`]s what moves.
+//! [`ClusterIndex`] follows a trace that grows and is cut back, so recorded runs and live sessions share one view.
+//! A [`Playhead`] moves a cursor through it. For a cursor, [`ClusterState`] says what to show,
+//! [`ClusterLayout`] where, and [`MessageDot`]s what moves.
 
 mod dots;
 mod flights;

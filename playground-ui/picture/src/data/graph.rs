@@ -153,12 +153,9 @@ impl ShownGraph {
             }
         }
         let layer = |rank| (0..ranks.len()).filter(|node| ranks[*node] == rank).collect();
-        Some(
-            (0..=ranks.iter().copied().max()?)
-                .map(layer)
-                .filter(|layer: &Vec<usize>| !layer.is_empty())
-                .collect(),
-        )
+        let mut layers: Vec<Vec<usize>> = (0..=*ranks.iter().max()?).map(layer).collect();
+        layers.retain(|layer| !layer.is_empty());
+        Some(layers)
     }
 
     /// The layers follow each other from left to right, or else from top to bottom.
@@ -187,8 +184,8 @@ impl ShownGraph {
         let mut areas = vec![LabelArea::default(); self.sizes.len()];
         for (layer, depth) in layers.iter().zip(depths) {
             for node in layer {
-                let ((x, y), (width, height)) =
-                    (turned((along + depth / 2.0, across[*node])), self.sizes[*node]);
+                let (x, y) = turned((along + depth / 2.0, across[*node]));
+                let (width, height) = self.sizes[*node];
                 areas[*node] = LabelArea::around(self.room.x + x, self.room.y + y, width, height);
             }
             along += depth + step;
@@ -216,8 +213,8 @@ impl ShownGraph {
     }
 
     fn on_ellipse(&self) -> Option<Vec<LabelArea>> {
-        let (count, width, height) =
-            (self.sizes.len() as f64, largest(self.sizes.iter().map(|size| size.0)), self.sizes[0].1);
+        let count = self.sizes.len() as f64;
+        let (width, height) = (largest(self.sizes.iter().map(|size| size.0)), self.sizes[0].1);
         let tall = ((self.room.height - height) / 2.0).min(34.0 + 12.0 * count);
         let wide =
             ((self.room.width - width) / 2.0).min(tall * 1.2 + width / 2.0 + self.label / 2.0 + 2.0 * count);
@@ -225,12 +222,8 @@ impl ShownGraph {
         let area = |(index, size): (usize, &(f64, f64))| {
             let at = StagePoint::on_circle(start + index as f64 / count, 1.0);
             let y = if count > 2.0 { tall * (1.0 + at.y) } else { tall.min(10.0) };
-            LabelArea::around(
-                self.room.middle().x + wide * at.x,
-                self.room.y + height / 2.0 + y,
-                size.0,
-                size.1,
-            )
+            let x = self.room.middle().x + wide * at.x;
+            LabelArea::around(x, self.room.y + height / 2.0 + y, size.0, size.1)
         };
         let areas: Vec<LabelArea> = self.sizes.iter().enumerate().map(area).collect();
         let collides =

@@ -131,9 +131,14 @@ impl PictureHistory {
         let mut all = Vec::new();
         for (source, changes) in &self.sources {
             let count = changes.partition_point(|change| change.event.index() < events);
-            all.extend((count > 0).then_some((source.is_some(), &changes[..count])));
+            if count > 0 {
+                all.push((source.is_some(), &changes[..count]));
+            }
         }
-        all.split_off(usize::from(all.len() > 1 && !all[0].0))
+        if let [(false, _), _, ..] = all.as_slice() {
+            all.remove(0);
+        }
+        all
     }
 
     /// Where parts disagree, the running source that has changed last wins.
@@ -143,7 +148,8 @@ impl PictureHistory {
             let is_running = changes.last().is_some_and(|change| change.part.is_some());
             let change = changes.iter().rfind(|change| change.part.is_some());
             let Some(change) = change.filter(|_| is_running || has_crashed_ones) else { continue };
-            let (rank, known) = (change.number as f64 + if is_running { 1e12 } else { 0.0 }, pictures.len());
+            let rank = change.number as f64 + if is_running { 1e12 } else { 0.0 };
+            let known = pictures.len();
             for part in change.part.iter().flat_map(list).filter(|part| **part != Value::Null) {
                 let index = pictures[..known].iter().position(|picture| is_same_picture(picture, part));
                 parts.push((index.unwrap_or(pictures.len()), part, rank));
@@ -154,9 +160,11 @@ impl PictureHistory {
             }
         }
         // The first pass has put everything in the order of the nodes. This one settles the disagreements.
-        for index in order_by(parts.len(), &|index| parts[index].2).into_iter().filter(|_| sources.len() > 1)
-        {
-            join(&mut pictures[parts[index].0], parts[index].1, true);
+        if sources.len() > 1 {
+            for index in order_by(parts.len(), &|index| parts[index].2) {
+                let (picture, part, _) = parts[index];
+                join(&mut pictures[picture], part, true);
+            }
         }
         pictures
     }
@@ -166,16 +174,13 @@ impl PictureHistory {
     pub fn data(&self, trace: &Trace, events: usize) -> Option<Value> {
         let sources = self.changes_until(events);
         let lasts = || sources.iter().filter_map(|(_, changes)| changes.last());
-        let (latest, is_own) = (lasts().map(|change| change.event).max()?, sources[0].0);
-        let (mut pictures, before) =
-            (Self::joined(&sources, true), Self::joined(&self.changes_until(latest.index()), true));
+        let latest = lasts().map(|change| change.event).max()?;
+        let (is_own, _) = sources[0];
+        let mut pictures = Self::joined(&sources, true);
+        let before = Self::joined(&self.changes_until(latest.index()), true);
         let running = lasts().any(|change| change.part.is_none()).then(|| Self::joined(&sources, false));
-        let colors: Vec<Value> = self
-            .colors
-            .iter()
-            .filter(|color| color.0.index() < events)
-            .map(|color| color.1.clone())
-            .collect();
+        let known_colors = self.colors.iter().filter(|(event, _)| event.index() < events);
+        let colors: Vec<Value> = known_colors.map(|(_, color)| color.clone()).collect();
         for picture in &mut pictures {
             let find = |all: &'_ [Value]| all.iter().position(|other| is_same_picture(picture, other));
             let alive =
@@ -183,14 +188,18 @@ impl PictureHistory {
             if let Some(index) = find(&before).filter(|_| *field(picture, "changes") != Value::Bool(false)) {
                 flag_missing(picture, &before[index], "changed");
             }
-            alive.into_iter().for_each(|alive| flag_missing(picture, alive, "down"));
+            if let Some(alive) = alive {
+                flag_missing(picture, alive, "down");
+            }
             let title = field(picture, "title").clone();
             let tracks = |name| {
                 self.tracks.iter().filter(|track| track.belongs_to(name, &title, is_own)).collect::<Vec<_>>()
             };
             add_series(picture, alive, &tracks("values"), trace, events);
             add_stamps(picture, alive, &tracks("stamps"), trace, latest);
-            alive.into_iter().for_each(|alive| note_crashes(picture, alive, trace));
+            if let Some(alive) = alive {
+                note_crashes(picture, alive, trace);
+            }
             if !colors.is_empty() && picture.get("colors").is_none() {
                 set(picture, "colors", Value::List(colors.clone()));
             }

@@ -139,10 +139,9 @@ pub fn flag_missing(picture: &mut Value, other: &Value, name: &str) {
             ("edges" | "arrows", edges) => flag_edges(edges, others, name),
             ("rows" | "nodes" | "keys", items) => {
                 flag_new(items, others, name);
-                moved
-                    .iter()
-                    .filter(|_| key == "keys" && name == "changed")
-                    .for_each(|place| flag(&mut list_mut(items)[*place], name));
+                if key == "keys" && name == "changed" {
+                    moved.iter().for_each(|place| flag(&mut list_mut(items)[*place], name));
+                }
             }
             _ => {}
         }
@@ -178,13 +177,8 @@ fn flag_by_place(items: &mut Value, others: &Value, shift: isize, name: &str) {
         (Value::Map(cells), _) => {
             for (index, (key, cell)) in cells.iter_mut().enumerate() {
                 let same_place = if let Value::Map(others) = others { others.get(index) } else { None };
-                compare(
-                    cell,
-                    same_place
-                        .filter(|other| other.0 == *key)
-                        .map(|other| &other.1)
-                        .or_else(|| others.get(key)),
-                );
+                let same_key = same_place.filter(|(other, _)| other == key).map(|(_, cell)| cell);
+                compare(cell, same_key.or_else(|| others.get(key)));
             }
         }
         (items, _) => {
@@ -232,10 +226,9 @@ fn flag_nodes(nodes: &mut Value, known: &BTreeMap<u64, usize>, name: &str) {
             flag(node, name);
         }
         if let Value::Map(fields) = node {
-            fields
-                .iter_mut()
-                .filter(|(key, _)| key == "children")
-                .for_each(|(_, children)| flag_nodes(children, known, name));
+            for (_, children) in fields.iter_mut().filter(|(key, _)| key == "children") {
+                flag_nodes(children, known, name);
+            }
         }
     }
 }

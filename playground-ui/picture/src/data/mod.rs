@@ -2,6 +2,15 @@
 //!
 //! Text keeps its size, so a picture that is too large is folded. A label is drawn either where the layout has made
 //! room for it, or only if its place is still free. That is why labels never overlap.
+//!
+//! A picture is a plain `Value`, and no part of a trace. It has three sources:
+//!
+//! - The field `picture` of a view. A module adds it only in a live session, so judged runs pay nothing.
+//! - A task's function, which `judge::pictures` calls while it repeats a run.
+//! - The stored figures of lessons and thumbnails of demos.
+//!
+//! [`PictureHistory`] merges the parts of all nodes and marks what has changed, and [`draw_picture`] does the layout. The page,
+//! `netsplit draw` and `verify` share both, so `verify` tests the geometry that the page shows.
 
 mod canvas;
 mod chart;
@@ -76,12 +85,12 @@ pub fn draw_picture(data: &Value, options: &DrawingOptions<'_>) -> Drawing {
         list(data).iter().filter(|picture| **picture != Value::Null).take(PICTURES_MAX).collect();
     let mut reader = PictureReader::default();
     reader.failure = options.failure.unwrap_or("").to_owned();
-    pictures
-        .iter()
-        .flat_map(|picture| list(field(picture, "colors")))
-        .for_each(|color| _ = reader.color(&text_of(color)));
-    let (width, height) =
-        (WIDTH_MIN.max(options.width.floor()).min(4000.0), options.height_max.floor().min(4000.0));
+    // These values get their colours first, in this order.
+    for color in pictures.iter().flat_map(|picture| list(field(picture, "colors"))) {
+        reader.color(&text_of(color));
+    }
+    let width = WIDTH_MIN.max(options.width.floor()).min(4000.0);
+    let height = options.height_max.floor().min(4000.0);
     let is_row = width >= COLUMN_MIN * pictures.len() as f64;
     let own_width = if is_row { (width / pictures.len().max(1) as f64).floor() } else { width };
     let mut parts: Vec<Drawing> =
@@ -168,29 +177,23 @@ fn draw_framed(
     (width, height_max): (f64, f64),
 ) -> Result<Drawing, String> {
     reader.unit = text_of(field(data, "unit"));
-    let (title, note, room) = (
-        text_of(field(data, "title")),
-        PictureReader::default().item(field(data, "note")),
-        width - 2.0 * MARGIN,
-    );
+    let title = text_of(field(data, "title"));
+    let note = PictureReader::default().item(field(data, "note"));
+    let room = width - 2.0 * MARGIN;
     let titles = Font::TITLE.wrap(&title, room, if height_max < 240.0 { 1 } else { 2 });
     let top = MARGIN + if titles.is_empty() { 0.0 } else { 18.0 * titles.len() as f64 + 8.0 };
     let body = kind.map_or(0.0, |kind| kind.height_min);
     let spare = height_max - top - MARGIN - body - 10.0;
-    let notes = Font::NOTE.wrap(
-        &note.label,
-        room,
-        (spare / LINE).clamp(1.0, if kind.is_some() { 4.0 } else { 12.0 }) as usize,
-    );
+    let lines_max = if kind.is_some() { 4.0 } else { 12.0 };
+    let notes = Font::NOTE.wrap(&note.label, room, (spare / LINE).clamp(1.0, lines_max) as usize);
     let footer = if notes.is_empty() { 0.0 } else { LINE * notes.len() as f64 + 10.0 };
-    let (drawing, bottom) =
-        (Drawing { width, ..Drawing::default() }, (height_max - MARGIN - footer).max(top + body));
+    let drawing = Drawing { width, ..Drawing::default() };
+    let bottom = (height_max - MARGIN - footer).max(top + body);
     let mut canvas = PictureCanvas { drawing, reader, right: width - MARGIN, top, bottom, taken: Vec::new() };
     canvas.background("title");
-    titles
-        .iter()
-        .enumerate()
-        .for_each(|(index, line)| canvas.text(Font::TITLE, MARGIN, MARGIN + 7.0 + 18.0 * index as f64, line));
+    for (index, line) in titles.iter().enumerate() {
+        canvas.text(Font::TITLE, MARGIN, MARGIN + 7.0 + 18.0 * index as f64, line);
+    }
     canvas.drawing.lines.extend(Some(title).filter(|title| !title.is_empty()));
     if let Some(kind) = kind {
         (kind.draw)(&mut canvas, data)?;

@@ -75,26 +75,40 @@ pub fn moments(rows: &[PictureRow<'_>], arrows: &[TimelineArrow<'_>]) -> Result<
         let lane = if to.0 < from.0 { 2 * from.0 - 1 } else { 2 * from.0 + 1 };
         let width = Font::SMALL.width(&spaced(&item.label, &item.note)).min(150.0);
         let urgency = if item.tone == ItemTone::Marked { item.urgency() } else { 0 };
-        marks.push((from.1, start, None, Some((index, 0)), (lane, width), 0));
-        marks.push((to.1, end, None, Some((index, 1)), (lane, 0.0), urgency));
+        for (side, at, step, width, urgency) in [(0, from.1, start, width, 0), (1, to.1, end, 0.0, urgency)] {
+            let (arrow, label) = (Some((index, side)), (lane, width));
+            marks.push(TimelineMark { at, step, point: None, arrow, label, urgency });
+        }
     }
     for (row, index, at, before) in points {
         let point = &rows[row].items[index];
         let first = instants[&(row, at.to_bits())].steps.map_or(0, |steps| steps.0);
         let width = Font::TAG.width(&point.label).max(Font::SMALL.width(&point.note)).min(LABEL_MAX);
-        marks.push((at, first + before, Some((row, index)), None, (2 * row, width), point.urgency()));
+        let (step, label, urgency) = (first + before, (2 * row, width), point.urgency());
+        marks.push(TimelineMark { at, step, point: Some((row, index)), arrow: None, label, urgency });
     }
     Ok(gather(&marks))
 }
 
-/// The time and the step of a point or of an arrow's end, then which of the two it is, its label and its urgency.
-type TimelineMark = (f64, usize, Option<(usize, usize)>, Option<(usize, usize)>, (usize, f64), u8);
+/// A point, or one end of an arrow. The fields mean the same as those of a [`TimelineMoment`].
+#[derive(Clone, Copy)]
+struct TimelineMark {
+    at: f64,
+    step: usize,
+    point: Option<(usize, usize)>,
+    arrow: Option<(usize, usize)>,
+    label: (usize, f64),
+    urgency: u8,
+}
 
 fn gather(marks: &[TimelineMark]) -> Vec<TimelineMoment> {
-    let (mut order, mut moments): (Vec<usize>, Vec<TimelineMoment>) =
-        ((0..marks.len()).collect(), Vec::new());
-    sort_indexes(&mut order, &|a, b| marks[a].0.total_cmp(&marks[b].0).then(marks[a].1.cmp(&marks[b].1)));
-    for (at, step, point, arrow, label, urgency) in order.into_iter().map(|index| marks[index]) {
+    let mut order: Vec<usize> = (0..marks.len()).collect();
+    sort_indexes(&mut order, &|a, b| {
+        marks[a].at.total_cmp(&marks[b].at).then(marks[a].step.cmp(&marks[b].step))
+    });
+    let mut moments: Vec<TimelineMoment> = Vec::new();
+    for index in order {
+        let TimelineMark { at, step, point, arrow, label, urgency } = marks[index];
         let mut moment = moments.pop_if(|last| (last.at, last.step) == (at, step)).unwrap_or_default();
         (moment.at, moment.step, moment.urgency) = (at, step, moment.urgency.max(urgency));
         moment.points.extend(point);
@@ -123,21 +137,22 @@ pub fn place(moments: &mut [TimelineMoment], lanes: usize, left: f64, right: f64
 /// Places moments from the right until the room is full, and returns the index of the first one that is shown.
 fn place_latest(moments: &mut [TimelineMoment], lanes: usize, left: f64, right: f64) -> usize {
     moments.iter_mut().for_each(|moment| moment.x = None);
-    let (mut free, mut x, mut edge, mut first) =
-        (vec![right + 4.0; lanes], right + STEP - 8.0, right, moments.len());
+    let mut free = vec![right + 4.0; lanes];
+    let (mut x, mut edge, mut first) = (right + STEP - 8.0, right, moments.len());
     for (index, moment) in moments.iter_mut().enumerate().rev() {
         x = moment.labels.iter().fold(x - STEP, |x, (lane, width)| x.min(free[*lane] - width / 2.0));
         let reach =
             moment.labels.iter().fold(edge.min(x - 8.0), |edge, (_, width)| edge.min(x - width / 2.0));
-        if reach < left + if index > 0 { ELLIPSIS } else { 0.0 } && first < index + 2 && edge < right {
+        let limit = left + if index > 0 { ELLIPSIS } else { 0.0 };
+        if reach < limit && first < index + 2 && edge < right {
             break;
         }
         moment.labels.iter().for_each(|(lane, width)| free[*lane] = free[*lane].min(x - width / 2.0 - 8.0));
         (moment.x, edge, first) = (Some(x), reach, index);
     }
     let spare = (edge - left - if first > 0 { ELLIPSIS } else { 0.0 }).max(0.0);
-    let (start, end) =
-        (moments.get(first).map_or(0.0, |moment| moment.at), moments.last().map_or(0.0, |moment| moment.at));
+    let start = moments.get(first).map_or(0.0, |moment| moment.at);
+    let end = moments.last().map_or(0.0, |moment| moment.at);
     let count = (moments.len() - first).max(2) as f64 - 1.0;
     for (index, moment) in moments[first..].iter_mut().enumerate() {
         let by_order = index as f64 / count;

@@ -81,8 +81,8 @@ struct RingCircle {
 }
 
 pub fn ring(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> {
-    let (mut nodes, mut keys) =
-        (RingItems::read(canvas.reader, data, "nodes")?, RingItems::read(canvas.reader, data, "keys")?);
+    let mut nodes = RingItems::read(canvas.reader, data, "nodes")?;
+    let mut keys = RingItems::read(canvas.reader, data, "keys")?;
     nodes.choose_colors(canvas.reader);
     for (key, turn) in keys.items.iter_mut().zip(&keys.turns) {
         key.color = key.color.or_else(|| nodes.successor(*turn)?.color);
@@ -92,8 +92,8 @@ pub fn ring(canvas: &mut PictureCanvas<'_>, data: &Value) -> Result<(), String> 
     let has_badges =
         height >= 150.0 && nodes.items.len() as f64 * BADGE_ROOM <= height.min(canvas.right).min(380.0);
     let sizes = || nodes.items.iter().map(|node| label_size(node, has_badges));
-    let (wide, tall) =
-        (largest(sizes().map(|size| size.0)) + 12.0, largest(sizes().map(|size| size.1)).max(12.0) + 9.5);
+    let wide = largest(sizes().map(|(width, _)| width)) + 12.0;
+    let tall = largest(sizes().map(|(_, height)| height)).max(12.0) + 9.5;
     let radius = (height / 2.0 - tall).min((canvas.right - MARGIN) / 2.0 - wide).clamp(10.0, 150.0);
     let circle = RingCircle {
         centre: StagePoint::new(canvas.drawing.width / 2.0, canvas.top + tall + radius),
@@ -202,8 +202,8 @@ impl RingCircle {
         let is_crowded = keys.items.len() as f64 > self.radius / 3.0;
         for index in keys.sample() {
             let (key, turn) = (&keys.items[index], keys.turns[index]);
-            let (at, text) =
-                (self.at(turn, 0.0), Font::TAG.shorten(&spaced(&key.label, &key.note), self.radius * 0.8));
+            let at = self.at(turn, 0.0);
+            let text = Font::TAG.shorten(&spaced(&key.label, &key.note), self.radius * 0.8);
             canvas.dot(&format!("key {}", key.id()), key, at.x, at.y);
             let size = (Font::TAG.width(&text), 12.0);
             let places = [-12.0, -29.0].map(|distance| (distance, self.beside(turn, distance, size)));
@@ -226,10 +226,10 @@ impl RingCircle {
         all: [&RingItems<'_>; 2],
     ) -> Result<(), String> {
         let arrows = read_edges(canvas, field(data, "arrows"))?;
-        let items = all
-            .iter()
-            .flat_map(|items| items.items.iter().zip(&items.turns))
-            .take(if arrows.is_empty() { 0 } else { 2000 });
+        if arrows.is_empty() {
+            return Ok(());
+        }
+        let items = all.iter().flat_map(|items| items.items.iter().zip(&items.turns)).take(2000);
         let turns: Vec<(String, f64)> = items.map(|(item, turn)| (item.id(), *turn)).collect();
         let turn = |id: &String| turns.iter().find(|(known, _)| known == id).map(|(_, turn)| *turn);
         for (arrow, [from, to]) in &arrows {

@@ -79,16 +79,18 @@ fn read<'a>(canvas: &mut PictureCanvas<'_>, roots: &'a Value) -> Vec<TreeNode<'a
         for item in canvas.reader.nodes(values) {
             let keys = item.value.get("keys").map(|keys| canvas.reader.items(keys));
             let urgency = keys.iter().flatten().chain([&item]).map(PictureItem::urgency).max().unwrap_or(0);
-            let (has_keys, boxes) =
-                (keys.is_some(), boxes(&item, keys, canvas.right - MARGIN - 2.0 * MARKER - GAP));
+            let has_keys = keys.is_some();
+            let boxes = boxes(&item, keys, canvas.right - MARGIN - 2.0 * MARKER - GAP);
             nodes.push(TreeNode { item, boxes, has_keys, parent, children: 0..0, urgency });
         }
     };
     add(&mut nodes, roots, None);
     let mut index = 0;
-    while let Some((node, start)) = nodes.get(index).map(|node| (node.item.value, nodes.len())) {
+    while index < nodes.len() {
+        let (node, start) = (nodes[index].item.value, nodes.len());
         add(&mut nodes, field(node, "children"), Some(index));
-        (nodes[index].children, index) = (start..nodes.len(), index + 1);
+        nodes[index].children = start..nodes.len();
+        index += 1;
     }
     // The path to one of the deepest nodes stays in view, so that the tree keeps its height.
     let depth_of = |node: usize| std::iter::successors(Some(node), |node| nodes[*node].parent).count();
@@ -196,7 +198,8 @@ fn position(levels: &mut [Vec<TreePlace>], left: f64, right: f64) {
         for (middle, family) in families {
             let mut x = middle - zoom * shares[family.clone()].iter().sum::<f64>() / 2.0;
             for index in family {
-                (level[index].x, x) = (x + zoom * shares[index] / 2.0, x + zoom * shares[index]);
+                level[index].x = x + zoom * shares[index] / 2.0;
+                x += zoom * shares[index];
             }
         }
         families = level.iter().map(|place| (place.x, place.below.clone())).collect();
@@ -240,10 +243,8 @@ fn draw_edges(
 }
 
 fn draw_place(canvas: &mut PictureCanvas<'_>, nodes: &[TreeNode<'_>], place: &TreePlace, height: f64) {
-    let (node, area) = (
-        &nodes[place.nodes[0]],
-        LabelArea::around(place.x, canvas.top + height / 2.0, place.width - GAP, height),
-    );
+    let node = &nodes[place.nodes[0]];
+    let area = LabelArea::around(place.x, canvas.top + height / 2.0, place.width - GAP, height);
     if !place.is_shown {
         canvas.background("hidden");
         let count =
