@@ -1,9 +1,13 @@
 //! Finds the course that a command works on, and tasks by the names that people type.
 
 use crate::{built_in, files};
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use tracks::demo::{DEMOS_FOLDER, Demo, DemoError, DemoText};
-use tracks::{CourseScan, CourseSource, FileTree, INCIDENTS, PROJECTS, REPRODUCE_SUFFIX, Task};
+use tracks::{
+    BUG_ROUND_PREFIX, BUG_ROUNDS, CourseScan, CourseSource, FileTree, FolderEntry, INCIDENTS, PROJECTS,
+    REPRODUCE_SUFFIX, Task,
+};
 
 /// An author's own course is in this folder, unless `--root` names another.
 pub const DEFAULT_ROOT: &str = "tracks";
@@ -26,28 +30,27 @@ impl From<PathBuf> for CourseOption {
 impl CourseOption {
     /// An author's course may use the library and the given code of the built-in one.
     pub fn open(&self) -> Result<CourseSource, String> {
-        match self.own_folder() {
-            Some(root) if !root.is_dir() => {
-                Err(format!("There is no folder {}. Name the course's folder with --root.", root.display()))
-            }
-            Some(root) => Ok(CourseSource { files: FileTree::Folder(root), base: Some(built_in::course()) }),
-            None => Ok(built_in_course()),
+        let Some(root) = self.own_folder()? else { return Ok(built_in_course()) };
+        if entries(&root)?.is_empty() && !root.is_dir() {
+            return Err(format!(
+                "There is no folder {}. Name the course's folder with --root.",
+                root.display()
+            ));
         }
+        Ok(CourseSource { files: FileTree::Folder(root), base: Some(built_in::course()) })
     }
 
     /// Returns the folder of the course, for an option that needs one.
     pub fn folder(&self, option: &str) -> Result<PathBuf, String> {
-        self.own_folder().ok_or_else(|| format!("{option} needs a course in a folder. Name it with --root."))
+        self.own_folder()?.ok_or_else(|| format!("{option} needs a course in a folder. Name it with --root."))
     }
 
-    #[must_use]
-    pub fn own_folder(&self) -> Option<PathBuf> {
-        let files = FileTree::Folder(DEFAULT_ROOT.into());
-        let has_track = folders(&files, "").any(|name| files.is_file(&format!("{name}/track.toml")));
-        // An unpacked archive has this folder too, with nothing but a page of the manual.
-        let mut demos = files.list(DEMOS_FOLDER).unwrap_or_default().into_iter();
-        let has_demo = demos.any(|entry| entry.name != "README.md" && !entry.name.starts_with('.'));
-        self.root.clone().or_else(|| (has_track || has_demo).then(|| DEFAULT_ROOT.into()))
+    /// Returns `None` for the built-in course. Fails if `./tracks` can't be read, because it may hold a course.
+    pub fn own_folder(&self) -> Result<Option<PathBuf>, String> {
+        if self.root.is_some() {
+            return Ok(self.root.clone());
+        }
+        Ok(is_course(Path::new(DEFAULT_ROOT))?.then(|| DEFAULT_ROOT.into()))
     }
 
     /// Finds a task in the author's course or else in the built-in one. The track can be left out of a unique
@@ -55,6 +58,7 @@ impl CourseOption {
     pub fn find_task(&self, name: &str) -> Result<Task, String> {
         let name = normalize(name);
         let sources = [self.open()?, built_in_course()];
+        check_bug_rounds(&sources[0], &name)?;
         let mut ids: Vec<String> = sources.iter().flat_map(|source| task_ids(&source.files)).collect();
         ids.sort();
         ids.dedup();
@@ -62,11 +66,49 @@ impl CourseOption {
         let is_in = |source: &&CourseSource| task_ids(&source.files).iter().any(|other| other == id);
         let source = sources.iter().find(is_in).expect("each ID comes from one of the sources");
         let scan = source.scan_track(id.split('/').next().unwrap_or_default());
-        tasks(&scan).find(|task| task.id == id).cloned().ok_or_else(|| {
-            let errors: Vec<String> = scan.errors.iter().map(ToString::to_string).collect();
-            format!("The task {id} can't be read:\n{}", errors.join("\n"))
-        })
+        tasks(&scan).find(|task| task.id == id).cloned().ok_or_else(|| unreadable_task(id, &scan))
     }
+}
+
+fn is_course(root: &Path) -> Result<bool, String> {
+    let folders: Vec<PathBuf> = entries(root)?.into_iter().map(|entry| root.join(entry.name)).collect();
+    if folders.iter().any(|folder| folder.join("track.toml").is_file()) {
+        return Ok(true);
+    }
+    // An unpacked archive has this folder too, with nothing but a page of the manual.
+    let demos = entries(&root.join(DEMOS_FOLDER))?;
+    if demos.iter().any(|entry| entry.name != "README.md" && !entry.name.starts_with('.')) {
+        return Ok(true);
+    }
+    // A folder that can't be read may be a track.
+    for folder in &folders {
+        entries(folder)?;
+    }
+    Ok(false)
+}
+
+/// Returns no entries if there is no such folder.
+fn entries(folder: &Path) -> Result<Vec<FolderEntry>, String> {
+    match FileTree::Folder(folder.to_owned()).list("") {
+        Ok(entries) => Ok(entries),
+        Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {
+            Ok(Vec::new())
+        }
+        Err(error) => Err(files::read_error(folder, &error)),
+    }
+}
+
+/// A round of "Find the bug" has no folder, so only a readable `track.toml` can tell whether it exists.
+fn check_bug_rounds(source: &CourseSource, name: &str) -> Result<(), String> {
+    if last_part(name).starts_with(BUG_ROUND_PREFIX) && tracks::bug_round_ids(&source.files).is_none() {
+        return Err(unreadable_task(name, &source.scan_track(BUG_ROUNDS)));
+    }
+    Ok(())
+}
+
+fn unreadable_task(id: &str, scan: &CourseScan) -> String {
+    let errors: Vec<String> = scan.errors.iter().map(ToString::to_string).collect();
+    format!("The task {id} can't be read:\n{}", errors.join("\n"))
 }
 
 #[must_use]
@@ -119,7 +161,7 @@ fn case_ids(files: &FileTree) -> Vec<String> {
     let incidents = folders(files, INCIDENTS).map(|slug| format!("{INCIDENTS}/{slug}"));
     let first_steps =
         incidents.filter(|id| files.is_file(&format!("{id}/task.toml"))).map(|id| id + REPRODUCE_SUFFIX);
-    first_steps.chain(tracks::bug_round_ids(files)).collect()
+    first_steps.chain(tracks::bug_round_ids(files).unwrap_or_default()).collect()
 }
 
 fn folders(files: &FileTree, path: &str) -> impl Iterator<Item = String> + use<> {
@@ -135,7 +177,9 @@ pub fn track_and_task_ids(files: &FileTree) -> Vec<String> {
 
 /// Returns the ID of the track or task that a user named.
 pub fn find_track_or_task(source: &CourseSource, name: &str) -> Result<String, String> {
-    resolve("track or task", &normalize(name), &track_and_task_ids(&source.files)).map(str::to_owned)
+    let name = normalize(name);
+    check_bug_rounds(source, &name)?;
+    resolve("track or task", &name, &track_and_task_ids(&source.files)).map(str::to_owned)
 }
 
 /// Removes what shell completion and the page's address add to the ID of a track or a task.

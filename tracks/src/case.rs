@@ -9,6 +9,9 @@ use serde::{Deserialize, Serialize};
 pub const INCIDENTS: &str = "incidents";
 pub const BUG_ROUNDS: &str = "bugs";
 
+/// The name of a round is this prefix and the name of its task.
+pub const BUG_ROUND_PREFIX: &str = "bug-in-";
+
 /// The first step of an incident has the incident's slug with this ending.
 pub const REPRODUCE_SUFFIX: &str = "-reproduce";
 

@@ -35,7 +35,9 @@ pub mod prose;
 #[cfg(not(target_arch = "wasm32"))]
 mod site;
 
-pub use case::{BUG_ROUNDS, CaseCard, CaseTexts, INCIDENTS, REPRODUCE_SUFFIX, is_lesson_track};
+pub use case::{
+    BUG_ROUND_PREFIX, BUG_ROUNDS, CaseCard, CaseTexts, INCIDENTS, REPRODUCE_SUFFIX, is_lesson_track,
+};
 pub use course::{
     Category, Citation, Course, InterviewQuestion, LearningPath, Mistake, Task, TaskCard, Track, TrackCard,
 };

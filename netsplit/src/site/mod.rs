@@ -62,10 +62,8 @@ impl SiteOption {
         if self.alone {
             return self.course.folder("--alone").map(Some);
         }
-        Ok(self
-            .course
-            .own_folder()
-            .filter(|folder| self.course.root.is_some() || !folder.join("Cargo.toml").is_file()))
+        let folder = self.course.own_folder()?;
+        Ok(folder.filter(|folder| self.course.root.is_some() || !folder.join("Cargo.toml").is_file()))
     }
 
     pub fn built_site(&self) -> Result<SiteFiles, String> {

@@ -66,6 +66,16 @@ fn a_round_must_name_a_mistake() {
 }
 
 #[test]
+fn a_broken_list_of_rounds_is_named() {
+    let folder = UserFolder::empty("broken-rounds");
+    folder.write("tracks/bugs/track.toml", "title = \n");
+    folder.write("program.py", crate::echo_solution());
+    folder.expect("run bug-in-echo program.py", 2, "tracks/bugs/track.toml:1:");
+    folder.expect("mutate bugs/bug-in-echo", 2, "tracks/bugs/track.toml:1:");
+    folder.run("run echo program.py", 0);
+}
+
+#[test]
 fn a_retry_limit_survives_without_a_long_outage() {
     let folder = with_copy("limits", "17-transactions/two-phase-commit");
     let (given, scenarios) =

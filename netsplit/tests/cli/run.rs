@@ -128,3 +128,23 @@ fn watch_runs_again_after_a_save_and_survives_a_missing_file() {
     assert!(second.contains("there is no such file"), "{second}");
     assert!(third.ends_with("2 passed, 0 failed"), "{third}");
 }
+
+#[test]
+fn the_manual_pages_of_an_archive_are_no_course() {
+    let folder = UserFolder::empty("archive-tracks");
+    folder.write("tracks/README.md", "# Tasks");
+    folder.write("tracks/demos/README.md", "# Demos");
+    folder.expect("list 01-messages/echo --json", 0, "01-messages/echo");
+    folder.expect("verify --bless", 2, "needs a course in a folder");
+}
+
+#[cfg(unix)]
+#[test]
+fn an_unreadable_course_is_not_replaced_by_the_built_in_one() {
+    let folder = UserFolder::empty("unreadable-tracks");
+    folder.write("program.py", echo_solution());
+    // Even root can't read a link to itself.
+    std::os::unix::fs::symlink("tracks", folder.0.join("tracks")).unwrap();
+    folder.expect("run echo program.py", 2, "tracks: cannot be read");
+    folder.expect("run echo program.py --root tracks", 2, "tracks: cannot be read");
+}

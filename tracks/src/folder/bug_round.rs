@@ -2,21 +2,30 @@
 
 use super::{CourseReader, FileTree};
 use crate::format::TrackFile;
-use crate::{AuthorError, BUG_ROUNDS, CaseCard, CaseTexts, LintRule, Mistake, Task, TaskCard, source};
+use crate::{
+    AuthorError, BUG_ROUND_PREFIX, BUG_ROUNDS, CaseCard, CaseTexts, LintRule, Mistake, Task, TaskCard, source,
+};
+use std::io::ErrorKind;
 
 const MINUTES: u16 = 15;
 
 fn round_slug(task: &str) -> String {
-    format!("bug-in-{task}")
+    format!("{BUG_ROUND_PREFIX}{task}")
 }
 
-/// Lists the rounds of a course without reading their tasks. The reader reports a `track.toml` that has errors.
+/// Lists the rounds of a course without reading their tasks. Returns `None` if their `track.toml` has errors,
+/// which a scan of that track reports.
 #[must_use]
-pub fn bug_round_ids(files: &FileTree) -> Vec<String> {
-    let bytes = files.read(&format!("{BUG_ROUNDS}/track.toml")).ok();
-    let file = bytes.and_then(|bytes| toml::from_str::<TrackFile>(&crate::read_text_file(&bytes).ok()?).ok());
-    let tasks = file.iter().flat_map(|file| &file.tasks).filter_map(|name| name.split('/').nth(1));
-    tasks.map(|task| format!("{BUG_ROUNDS}/{}", round_slug(task))).collect()
+pub fn bug_round_ids(files: &FileTree) -> Option<Vec<String>> {
+    let bytes = match files.read(&format!("{BUG_ROUNDS}/track.toml")) {
+        Err(error) if error.kind() == ErrorKind::NotFound || !files.is_folder(BUG_ROUNDS) => {
+            return Some(Vec::new());
+        }
+        result => result.ok()?,
+    };
+    let file: TrackFile = toml::from_str(&crate::read_text_file(&bytes).ok()?).ok()?;
+    let tasks = file.tasks.iter().filter_map(|name| name.split('/').nth(1));
+    Some(tasks.map(|task| format!("{BUG_ROUNDS}/{}", round_slug(task))).collect())
 }
 
 impl CourseReader {
