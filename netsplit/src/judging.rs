@@ -121,16 +121,13 @@ fn run_exclusively<T>(judge: impl FnOnce() -> T) -> Option<T> {
 fn panic_diagnostic(panic: &Box<dyn std::any::Any + Send>) -> Diagnostic {
     let text = panic.downcast_ref::<String>().map(String::as_str);
     let text = text.or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("no message");
-    Diagnostic {
-        severity: Severity::Fatal,
-        origin: Origin::Playground,
-        process: None,
-        event: None,
-        message: format!("a bug in Netsplit: {text}"),
-        advice: Some("Report it with the task, the program and the seed.".to_owned()),
-        frames: Vec::new(),
-        count: 1,
-    }
+    let advice = "Report it with the task, the program and the seed.";
+    Diagnostic::new(
+        Severity::Fatal,
+        Origin::Playground,
+        format!("a bug in Netsplit: {text}"),
+        Some(advice.to_owned()),
+    )
 }
 
 /// Runs the jobs on all cores and returns the results in job order.

@@ -110,16 +110,8 @@ fn an_unknown_outcome_does_not_count_as_passed() {
 
 #[test]
 fn a_program_that_cannot_be_loaded_runs_nothing() {
-    let diagnostics = vec![Diagnostic {
-        severity: Severity::Fatal,
-        origin: Origin::Program,
-        process: None,
-        event: None,
-        message: "a colon is missing".to_owned(),
-        advice: None,
-        frames: Vec::new(),
-        count: 1,
-    }];
+    let diagnostics =
+        vec![Diagnostic::new(Severity::Fatal, Origin::Program, "a colon is missing".to_owned(), None)];
     let runs = results_after(
         vec![progress("calm", 1, 0), Response::LoadFailed { diagnostics }],
         Some(JobOutcome::Completed),

@@ -128,5 +128,5 @@ fn rejection(message: String) -> ProvidedProgram {
 }
 
 pub fn scenario_error(message: String) -> Diagnostic {
-    python::plain_diagnostic(Severity::Fatal, Origin::Scenario, message, None)
+    Diagnostic::new(Severity::Fatal, Origin::Scenario, message, None)
 }

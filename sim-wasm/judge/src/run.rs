@@ -15,7 +15,7 @@ use crate::prepared::PreparedTask;
 use engine::{Engine, Limits, Random, StopReason, World};
 use protocol::TaskSpec;
 use protocol::failure::{RunPlan, TaskProgram};
-use python::{ScriptDirector, plain_diagnostic};
+use python::ScriptDirector;
 use trace::{Diagnostic, Digest, Origin, ScenarioReport, Severity, Time};
 
 /// Runs a program in a scenario and evaluates the checks.
@@ -89,7 +89,7 @@ pub(crate) fn build_report(
 ) -> ScenarioReport {
     let Engine { mut world, director, .. } = engine;
     if let Some((message, advice)) = early_stop_message(stop_reason, &director) {
-        world.diagnose(plain_diagnostic(Severity::Fatal, Origin::Program, message, Some(advice.to_owned())));
+        world.diagnose(Diagnostic::new(Severity::Fatal, Origin::Program, message, Some(advice.to_owned())));
     }
     let declaration = director.declarations().iter().find(|declaration| declaration.name == scenario);
     let mut checks = check_reports(declaration, &director, stop_reason);

@@ -47,7 +47,6 @@ pub use director::{
     LibraryNodes, PictureFunction, ProgramProvider, ProvidedProgram, ScenarioDeclaration, Scenarios,
     ScriptDirector, outcome_of,
 };
-pub use explain::plain_diagnostic;
 pub use interpreter::{allow_other_memory, set_parallel_runs};
 pub use mutants::{Mutant, mutants};
 pub use node::{NodeRules, ScriptNodes, ScriptProcess};

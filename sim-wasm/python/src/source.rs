@@ -3,7 +3,6 @@
 //! files of a node's program.
 
 use crate::api::{self, Export};
-use crate::explain::plain_diagnostic;
 use crate::imports::Imports;
 use crate::outline::assigned_names;
 use crate::polyfill::{self, LibraryFiles, ProgramFacts, ProgramFeatures};
@@ -95,7 +94,7 @@ impl<'a> SourceText<'a> {
         advice: Option<String>,
     ) -> Diagnostic {
         let frames = vec![self.frame_at_columns(line, columns)];
-        Diagnostic { frames, ..plain_diagnostic(Severity::Fatal, self.origin, message, advice) }
+        Diagnostic { frames, ..Diagnostic::new(Severity::Fatal, self.origin, message, advice) }
     }
 }
 

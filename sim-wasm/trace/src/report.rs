@@ -105,6 +105,12 @@ pub struct Diagnostic {
 }
 
 impl Diagnostic {
+    /// Returns a diagnostic that names no process, event or line.
+    #[must_use]
+    pub const fn new(severity: Severity, origin: Origin, message: String, advice: Option<String>) -> Self {
+        Self { severity, origin, process: None, event: None, message, advice, frames: Vec::new(), count: 1 }
+    }
+
     /// Returns the line to highlight, counted from 1: the innermost one that is not in given code.
     #[must_use]
     pub fn line(&self) -> Option<u32> {

@@ -189,17 +189,7 @@ impl StdioProtocol {
 }
 
 fn diagnostic(severity: Severity, message: String, advice: Option<String>) -> Box<Diagnostic> {
-    let origin = Origin::Program;
-    Box::new(Diagnostic {
-        severity,
-        origin,
-        process: None,
-        event: None,
-        message,
-        advice,
-        frames: Vec::new(),
-        count: 1,
-    })
+    Box::new(Diagnostic::new(severity, Origin::Program, message, advice))
 }
 
 /// Control characters could act on the user's terminal.

@@ -96,16 +96,8 @@ fn replay(
 }
 
 fn invalid_recording(message: String) -> Diagnostic {
-    Diagnostic {
-        severity: Severity::Fatal,
-        origin: Origin::Program,
-        process: None,
-        event: None,
-        message,
-        advice: Some("Record the run again, or run the scenario with a seed.".to_owned()),
-        frames: Vec::new(),
-        count: 1,
-    }
+    let advice = "Record the run again, or run the scenario with a seed.";
+    Diagnostic::new(Severity::Fatal, Origin::Program, message, Some(advice.to_owned()))
 }
 
 struct JudgeJob {

@@ -133,14 +133,5 @@ pub(crate) fn report_violation(context: &mut Context<'_>, message: &str) {
 }
 
 pub(crate) fn diagnostic(message: &str) -> Box<Diagnostic> {
-    Box::new(Diagnostic {
-        severity: Severity::Error,
-        origin: Origin::Program,
-        process: None,
-        event: None,
-        message: message.to_owned(),
-        advice: None,
-        frames: Vec::new(),
-        count: 1,
-    })
+    Box::new(Diagnostic::new(Severity::Error, Origin::Program, message.to_owned(), None))
 }

@@ -182,7 +182,11 @@ impl World {
         self.line_count += 1;
         if self.line_count > limits.lines_max {
             let message = format!("more than {} lines were printed; the rest is not shown", limits.lines_max);
-            self.report_diagnostic(process, event, program_diagnostic(Severity::Note, message, None));
+            self.report_diagnostic(
+                process,
+                event,
+                Diagnostic::new(Severity::Note, Origin::Program, message, None),
+            );
             return;
         }
         if text.len() > limits.line_bytes_max {
@@ -211,18 +215,5 @@ impl World {
 }
 
 fn program_error(message: String, advice: &str) -> Diagnostic {
-    program_diagnostic(Severity::Error, message, Some(advice.to_owned()))
-}
-
-const fn program_diagnostic(severity: Severity, message: String, advice: Option<String>) -> Diagnostic {
-    Diagnostic {
-        severity,
-        origin: Origin::Program,
-        process: None,
-        event: None,
-        message,
-        advice,
-        frames: Vec::new(),
-        count: 1,
-    }
+    Diagnostic::new(Severity::Error, Origin::Program, message, Some(advice.to_owned()))
 }

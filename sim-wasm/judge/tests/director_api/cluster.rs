@@ -119,7 +119,7 @@ impl ProgramProvider for ProgramVersions {
 
 fn unknown_program(name: &str) -> trace::Diagnostic {
     let message = format!("there is no {name}; there is v2");
-    python::plain_diagnostic(Severity::Fatal, Origin::Scenario, message, None)
+    trace::Diagnostic::new(Severity::Fatal, Origin::Scenario, message, None)
 }
 
 #[test]

@@ -5,7 +5,7 @@ use super::mangling::{self, FileNamespace, MissingName};
 use super::script::explain_exception;
 use super::unreadable::NearbyCode;
 use crate::api::DIRECTOR;
-use crate::explain::{plain_diagnostic, shorten_line};
+use crate::explain::shorten_line;
 use crate::polyfill::ProgramFeatures;
 use crate::source::{PythonScript, SourceText};
 use monty_types::MontyException;
@@ -216,5 +216,5 @@ pub fn locate_in_module(mut error: Diagnostic, module: Option<&str>) -> Diagnost
 }
 
 fn scenario_error(message: String, advice: &str) -> Diagnostic {
-    plain_diagnostic(Severity::Fatal, Origin::Scenario, message, Some(advice.to_owned()))
+    Diagnostic::new(Severity::Fatal, Origin::Scenario, message, Some(advice.to_owned()))
 }

@@ -7,7 +7,6 @@ use super::mangling::demangle;
 use super::state::{PendingWait, ScenarioState};
 use super::{ProgramProvider, ScenarioDeclaration};
 use crate::arguments::Arguments;
-use crate::explain::plain_diagnostic;
 use crate::interpreter::{Host, HostResponse, HostResult, PyError};
 use engine::{DirectorInput, ProcessState, World};
 use monty_types::{CallArgs, ExcType, MontyObject, ObjectRef};
@@ -57,7 +56,7 @@ impl Host for DirectorHost<'_> {
             HostCaller::Scenario => trace::Origin::Scenario,
             HostCaller::FaultSchedule => trace::Origin::Program,
         };
-        self.world.diagnose(plain_diagnostic(trace::Severity::Note, origin, demangle(&line), None));
+        self.world.diagnose(trace::Diagnostic::new(trace::Severity::Note, origin, demangle(&line), None));
     }
 
     fn admit_call(&mut self) -> bool {

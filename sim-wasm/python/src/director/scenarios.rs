@@ -7,7 +7,6 @@ use super::functions::generated_prelude;
 use super::host::DirectorHost;
 use super::script::TIME_LIMIT;
 use super::state::ScenarioState;
-use crate::explain::plain_diagnostic;
 use crate::interpreter::Interpreter;
 use crate::node::NodeRules;
 use crate::source::PythonScript;
@@ -88,7 +87,7 @@ struct NoPrograms;
 impl NoPrograms {
     fn reject() -> ProvidedProgram {
         let message = "the top level of a file can't start processes: do it in a scenario";
-        Err(plain_diagnostic(Severity::Fatal, trace::Origin::Scenario, message.to_owned(), None))
+        Err(Diagnostic::new(Severity::Fatal, trace::Origin::Scenario, message.to_owned(), None))
     }
 }
 

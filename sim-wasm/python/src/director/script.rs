@@ -369,5 +369,5 @@ const LIVELOCK_ADVICE: &str = "Wait between two requests, `await sleep(1)`, or g
 
 fn endless_loop_error(message: &str) -> Diagnostic {
     let advice = "Look for a `sleep` in a loop that never ends.";
-    explain::plain_diagnostic(Severity::Fatal, Origin::Scenario, message.to_owned(), Some(advice.to_owned()))
+    Diagnostic::new(Severity::Fatal, Origin::Scenario, message.to_owned(), Some(advice.to_owned()))
 }

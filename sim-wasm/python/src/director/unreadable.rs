@@ -4,7 +4,7 @@
 
 use super::clients::body_of;
 use super::mangling::demangle;
-use crate::explain::{format_exception, plain_diagnostic};
+use crate::explain::format_exception;
 use crate::scan::words_of;
 use engine::World;
 use monty_types::{ExcType, MontyException};
@@ -82,7 +82,7 @@ pub fn blame_message(exception: &MontyException, code: &NearbyCode<'_>, world: &
         format!("the scenario stopped, probably because of {from}'s `{kind}` to {to} at {ms} ms: {problem}");
     let raised = format_exception(&exception.exc_type().to_string(), text);
     let advice = format!("{ADVICE} The scenario raised `{raised}`.");
-    let error = plain_diagnostic(Severity::Error, Origin::Program, message, Some(advice));
+    let error = Diagnostic::new(Severity::Error, Origin::Program, message, Some(advice));
     Some(Diagnostic { process: Some(sent.from), event: Some(sent.event), ..error })
 }
 

@@ -1,7 +1,6 @@
 //! Explains why a limit stopped a program.
 
 use super::RaisedError;
-use super::plain_diagnostic;
 use crate::interpreter::TOO_MANY_CALLS;
 use crate::node::TOO_MANY_WAKEUPS;
 use monty_types::{ExcType, MontyException};
@@ -46,7 +45,7 @@ pub(super) fn mark_loop(error: &mut RaisedError<'_>) -> Option<()> {
 /// Reports a handler whose printed lines exceeded the limit on effects.
 pub fn too_many_effects(max: usize) -> Diagnostic {
     let message = format!("one handler did more than {max} things at once, so the rest was ignored");
-    plain_diagnostic(Severity::Error, Origin::Program, message, Some(TOO_MANY_EFFECTS_ADVICE.to_owned()))
+    Diagnostic::new(Severity::Error, Origin::Program, message, Some(TOO_MANY_EFFECTS_ADVICE.to_owned()))
 }
 
 pub const TOO_MANY_EFFECTS_ADVICE: &str = "Look for a loop that sends or logs forever.";

@@ -93,16 +93,5 @@ pub fn diagnostic(
     let message = format_exception(&kind.to_string(), &error.text);
     let advice = own_files::advice(&error).or_else(|| advice::advice(&error));
     let frames = error.spans.iter().map(|span| span.frame()).collect();
-    Diagnostic { frames, ..plain_diagnostic(Severity::Fatal, origin, message, advice) }
-}
-
-/// Returns a diagnostic that names no process, event or line.
-#[must_use]
-pub const fn plain_diagnostic(
-    severity: Severity,
-    origin: Origin,
-    message: String,
-    advice: Option<String>,
-) -> Diagnostic {
-    Diagnostic { severity, origin, process: None, event: None, message, advice, frames: Vec::new(), count: 1 }
+    Diagnostic { frames, ..Diagnostic::new(Severity::Fatal, origin, message, advice) }
 }

@@ -4,7 +4,6 @@
 use super::NodeRules;
 use super::state::HandlerFailure;
 use crate::explain::format_exception;
-use crate::explain::plain_diagnostic;
 use engine::Effect;
 use monty_types::MontyException;
 use trace::{Diagnostic, Origin, Severity};
@@ -95,5 +94,5 @@ pub fn failure_effect(failure: &HandlerFailure, mut diagnostic: Diagnostic, rule
 
 fn without_traceback(failure: &HandlerFailure) -> Diagnostic {
     let (kind, text) = &failure.exception;
-    plain_diagnostic(Severity::Error, Origin::Program, format_exception(kind, text), None)
+    Diagnostic::new(Severity::Error, Origin::Program, format_exception(kind, text), None)
 }

@@ -2,7 +2,6 @@
 
 use super::NodeHost;
 use crate::arguments::Arguments;
-use crate::explain::plain_diagnostic;
 use crate::interpreter::{HostResponse, HostResult};
 use crate::node::state::{HandlerFailure, SourceLine};
 use crate::values::{self, describe_value, from_python, view_from_python};
@@ -175,7 +174,7 @@ impl NodeHost<'_> {
 }
 
 fn program_diagnostic(severity: Severity, message: String, advice: Option<String>) -> Box<Diagnostic> {
-    Box::new(plain_diagnostic(severity, Origin::Program, message, advice))
+    Box::new(Diagnostic::new(severity, Origin::Program, message, advice))
 }
 
 /// Reads a line number and an optional file name, starting at argument `first`.
