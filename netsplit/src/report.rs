@@ -205,7 +205,7 @@ pub fn diagnostics_as_json(file: &ProgramPaths, diagnostics: &[Diagnostic]) -> J
 /// Formats an event as its time, ID and description.
 #[must_use]
 pub fn event_line(trace: &Trace, event: EventId) -> String {
-    let at = trace.events.get(event.index()).map_or(Time::ZERO, |event| event.at);
+    let at = trace.time_of(event).unwrap_or(Time::ZERO);
     format!("{:>12}  #{:<5} {}", at.to_string(), event.0, event_text(trace, event))
 }
 
@@ -234,11 +234,9 @@ pub fn failure_reason(report: &ScenarioReport) -> String {
         Outcome::Fail { reason, .. } => Some(format!("{}: {reason}", check.name)),
         Outcome::Unknown { reason } => Some(format!("{} is undecided: {reason}", check.name)),
     };
-    let fatal = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
-    let fatal = fatal.map(diagnostic_line);
+    let fatal = report.fatal_error().map(diagnostic_line);
     // A fatal error can leave checks undecided, so it takes priority over them.
-    let has_failed = |check: &&CheckReport| matches!(check.outcome, Outcome::Fail { .. });
-    let first_failed = report.checks.iter().find(has_failed).and_then(describe_check);
+    let first_failed = report.checks.iter().find(|check| check.outcome.is_fail()).and_then(describe_check);
     first_failed
         .or(fatal)
         .or_else(|| report.checks.iter().find_map(describe_check))

@@ -53,9 +53,9 @@ impl GradeFailure {
     /// Returns `None` if the run has passed. An error of the program comes first, because it is the likely cause.
     #[must_use]
     pub fn of_report(report: &ScenarioReport) -> Option<Self> {
-        let fatal = report.diagnostics.iter().find(|found| found.severity == Severity::Fatal);
+        let fatal = report.fatal_error();
         let error = report.diagnostics.iter().find(|found| found.severity == Severity::Error);
-        let failed = || report.checks.iter().filter(|check| matches!(check.outcome, Outcome::Fail { .. }));
+        let failed = || report.checks.iter().filter(|check| check.outcome.is_fail());
         let of_check = failed().chain(&report.checks).find_map(|check| match &check.outcome {
             Outcome::Fail { reason, .. } | Outcome::Unknown { reason } => Some(reason.clone()),
             Outcome::Pass => None,

@@ -68,7 +68,7 @@ impl DrawnRun {
     }
 
     pub fn time_of(&self, event: EventId) -> Time {
-        self.report.trace.events.get(event.index()).map_or(Time::ZERO, |event| event.at)
+        self.report.trace.time_of(event).unwrap_or(Time::ZERO)
     }
 }
 

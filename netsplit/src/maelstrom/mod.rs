@@ -22,7 +22,7 @@ use protocol::{FinishedRun, TaskSpec};
 use scenario::SCENARIO;
 use serde_json::json;
 use std::sync::{Mutex, PoisonError};
-use trace::{Diagnostic, Origin, Outcome, ScenarioReport, Severity};
+use trace::{Diagnostic, Origin, Outcome, ScenarioReport};
 
 /// The summary lists this many of the seeds that fail.
 const SEEDS_LISTED_MAX: usize = 10;
@@ -60,7 +60,7 @@ pub fn command(options: &TestOptions) -> Result<bool, String> {
     if let Some(error) = outcome.report.diagnostics.iter().find(|found| is_bad_option(found)) {
         return Err(format!("The test can't run with these options: {}", error.message));
     }
-    if !options.json && outcome.report.diagnostics.iter().any(|found| found.severity == Severity::Fatal) {
+    if !options.json && outcome.report.fatal_error().is_some() {
         // The error says why no check has a verdict.
         outcome.report.checks.retain(|check| !matches!(check.outcome, Outcome::Unknown { .. }));
     }

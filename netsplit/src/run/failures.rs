@@ -193,9 +193,7 @@ pub(crate) fn tell_story(
     if let Some(shrunk) = &shrunk {
         let size = |RunSize { faults, requests, nodes, delays }| {
             let counts = [(faults, "fault"), (requests, "request"), (nodes, "node"), (delays, "delay")];
-            counts
-                .map(|(count, noun)| format!("{count} {noun}{}", if count == 1 { "" } else { "s" }))
-                .join(", ")
+            counts.map(|(count, noun)| trace::pluralize(count, noun)).join(", ")
         };
         let (before, after) = (size(shrunk.original_size), size(shrunk.size));
         let limit = if shrunk.is_minimal { "" } else { " (stopped at the limit)" };

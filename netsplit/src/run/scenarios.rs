@@ -8,7 +8,7 @@ use crate::report::{self, format_diagnostics, format_diagnostics_in, program_err
 use crate::{release1, terminal};
 use protocol::TaskSpec;
 use protocol::failure::{FailingRun, RunPlan};
-use trace::{Diagnostic, Outcome, ScenarioReport};
+use trace::{Diagnostic, ScenarioReport};
 
 /// The report of the first seed that fails, or else that of the first seed.
 pub(super) struct ScenarioVerdict {
@@ -113,7 +113,7 @@ fn format_result(
 
 /// Names a run and its first failed check, if any.
 pub fn run_of(report: &ScenarioReport) -> FailingRun {
-    let check = report.checks.iter().find(|check| matches!(check.outcome, Outcome::Fail { .. }));
+    let check = report.checks.iter().find(|check| check.outcome.is_fail());
     let check = check.map(|check| check.name.clone()).unwrap_or_default();
     FailingRun { plan: RunPlan::whole(&report.scenario, report.seed), check }
 }

@@ -3,6 +3,7 @@
 use crate::verify::problem::{CheckProblem, MistakeProblem, NoExplanationCause, Problem};
 use crate::verify::signatures::SEEDS_PER_RUN;
 use protocol::NodePrograms;
+use trace::join_with_and;
 use tracks::{INCIDENTS, REPRODUCE_SUFFIX, SIGNATURES_FILE};
 
 const LISTED_SEEDS_MAX: usize = 5;
@@ -224,15 +225,6 @@ fn sentence(message: &str) -> String {
     let message = message.trim();
     let end = if message.is_empty() || message.ends_with(['.', '!', '?', ':']) { "" } else { "." };
     format!("{message}{end}")
-}
-
-/// Returns `a`, `a and b` or `a, b and c`.
-fn join_with_and(names: &[String]) -> String {
-    match names {
-        [] => String::new(),
-        [only] => only.clone(),
-        [first @ .., last] => format!("{} and {last}", first.join(", ")),
-    }
 }
 
 /// Returns a text such as `seed 3` or `seeds 3, 4, 7, 8, 9 and 12 more`.

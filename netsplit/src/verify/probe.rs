@@ -15,7 +15,7 @@ use protocol::{NodePrograms, SOLUTION_FILE, ScenarioInfo, Submission, TaskSpec};
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
-use trace::{Diagnostic, Origin, Outcome, ScenarioReport, Severity};
+use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 use tracks::{FailureSignature, Mistake, SOLUTION_FOLDERS, Task};
 
 /// The data that all probes of a task share.
@@ -290,9 +290,8 @@ impl ProbeRunner<'_> {
                     self.add_mistake_problem(mistake, MistakeProblem::NotRecorded { check, scenario, seed });
                     return self.record_catch(mistake, message);
                 }
-                let failed = report.checks.iter().filter(|check| failure_reason(&check.outcome).is_some());
-                instead.extend(failed.map(|check| check.name.clone()));
-                match find_fatal(&report) {
+                instead.extend(failed_checks(&report).map(str::to_owned));
+                match report.fatal_error() {
                     // The scenario isn't retried: other seeds would stop too, each after using up a run's
                     // limits.
                     Some(error) => _ = fatal_error.get_or_insert(report::diagnostic_line(error)),
@@ -342,25 +341,18 @@ impl ProbeRunner<'_> {
 
 /// Returns the fatal error of a run, unless the program caused it. An idle program can't be the cause.
 fn scenario_error(report: &ScenarioReport, is_idle: bool) -> Option<&Diagnostic> {
-    find_fatal(report).filter(|error| {
+    report.fatal_error().filter(|error| {
         let is_exception = error.message.split(':').next().is_some_and(|kind| !kind.contains(' '));
         (error.origin == Origin::Scenario && is_exception) || (is_idle && error.process.is_none())
     })
 }
 
-pub(super) fn find_fatal(report: &ScenarioReport) -> Option<&Diagnostic> {
-    report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal)
+pub(super) fn failed_checks(report: &ScenarioReport) -> impl Iterator<Item = &str> {
+    report.checks.iter().filter(|check| check.outcome.is_fail()).map(|check| check.name.as_str())
 }
 
 pub(super) fn check_failure<'a>(report: &'a ScenarioReport, name: &str) -> Option<&'a str> {
-    report.checks.iter().find(|check| check.name == name).and_then(|check| failure_reason(&check.outcome))
-}
-
-pub(super) fn failure_reason(outcome: &Outcome) -> Option<&str> {
-    match outcome {
-        Outcome::Fail { reason, .. } => Some(reason),
-        Outcome::Pass | Outcome::Unknown { .. } => None,
-    }
+    report.checks.iter().find(|check| check.name == name).and_then(|check| check.outcome.failure_reason())
 }
 
 /// Converts load errors into a problem. `file` is the program's file, which is used if the error originates

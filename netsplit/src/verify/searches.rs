@@ -9,7 +9,6 @@ use crate::stopwatch::CpuClock;
 use crate::verify::probe::{ProbeResult, TaskContext, load_failure};
 use crate::verify::problem::Problem;
 use protocol::failure::{SearchEnd, TaskProgram};
-use trace::Outcome;
 
 #[must_use]
 pub fn probe(context: &TaskContext<'_>) -> ProbeResult {
@@ -41,7 +40,7 @@ fn find_problem(context: &TaskContext<'_>, name: &str) -> Result<(), String> {
         ));
     }
     let starter = search("starter.py", &context.task.starter)?;
-    if !starter.properties.iter().any(|found| matches!(found.outcome, Outcome::Fail { .. })) {
+    if !starter.properties.iter().any(|found| found.outcome.is_fail()) {
         return Err("starter.py fails no property. Add one that shows what the learner must build, for example with `search.sometimes`.".to_owned());
     }
     Ok(())

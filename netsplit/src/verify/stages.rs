@@ -1,6 +1,6 @@
 //! The probes that only projects have.
 
-use super::probe::{ProbeRunner, check_failure, failure_reason, find_fatal};
+use super::probe::{ProbeRunner, check_failure, failed_checks};
 use super::problem::{MistakeProblem, Problem};
 use super::signatures::SEEDS_PER_RUN;
 use crate::report;
@@ -94,7 +94,7 @@ impl<'a> ProbeRunner<'a> {
                     return self.record_catch(mistake, message);
                 }
                 instead.extend(failed_checks(&report).map(str::to_owned));
-                fatal_error = fatal_error.or_else(|| find_fatal(&report).map(report::diagnostic_line));
+                fatal_error = fatal_error.or_else(|| report.fatal_error().map(report::diagnostic_line));
                 passing.extend(report.passed().then_some(scenario));
             }
         }
@@ -104,9 +104,4 @@ impl<'a> ProbeRunner<'a> {
             MistakeProblem::Survives { check, seeds: SEEDS_PER_RUN, failed_instead, fatal_error },
         );
     }
-}
-
-fn failed_checks(report: &ScenarioReport) -> impl Iterator<Item = &str> {
-    let failed = report.checks.iter().filter(|check| failure_reason(&check.outcome).is_some());
-    failed.map(|check| check.name.as_str())
 }

@@ -1,6 +1,6 @@
 //! The starter must fail with a message. That of an incident must also pass the first scenario, which is its everyday test.
 
-use super::probe::{ProbeRunner, failure_reason};
+use super::probe::ProbeRunner;
 use super::problem::Problem;
 use tracks::ACTIVITY;
 
@@ -19,7 +19,7 @@ impl ProbeRunner<'_> {
                     fails |= !report.passed();
                     explains |= report.checks.iter().any(|check| {
                         check.name != ACTIVITY
-                            && failure_reason(&check.outcome).is_some_and(|reason| !reason.trim().is_empty())
+                            && check.outcome.failure_reason().is_some_and(|reason| !reason.trim().is_empty())
                     });
                 }
             }

@@ -99,7 +99,7 @@ impl IndexBuilder<'_> {
     }
 
     fn time_of(&self, event: EventId) -> Time {
-        self.trace.events.get(event.index()).map_or(Time::ZERO, |event| event.at)
+        self.trace.time_of(event).unwrap_or(Time::ZERO)
     }
 }
 

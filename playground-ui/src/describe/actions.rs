@@ -1,11 +1,10 @@
 //! Describes a viewer's action in the past tense, so that it continues a sentence after "you".
 
-use super::cluster::process_name;
 use protocol::live::LiveAction;
 use trace::{MessageRef, ProcessId, Trace};
 
 pub fn action_phrase(trace: &Trace, action: &LiveAction) -> String {
-    let name = |process: &ProcessId| process_name(trace, *process);
+    let name = |process: &ProcessId| trace.process_name(*process);
     let path =
         |message: &MessageRef| format!("a message from {} to {}", name(&message.from), name(&message.to));
     match action {

@@ -8,10 +8,6 @@ use trace::{EventId, EventKind, FaultKind, OpOutcome, Payload, ProcessId, Stream
 /// These fields say nothing about what a request or a response means.
 const ENVELOPE_FIELDS: [&str; 3] = ["type", "msg_id", "in_reply_to"];
 
-pub fn process_name(trace: &Trace, process: ProcessId) -> &str {
-    trace.processes.get(process.index()).map_or("?", |info| &info.name)
-}
-
 pub fn shorten(text: &str, chars_max: usize) -> String {
     if text.chars().nth(chars_max).is_none() {
         return text.to_owned();
@@ -57,12 +53,12 @@ pub fn call_summary(trace: &Trace, call: ClientCall) -> Option<CallSummary> {
 pub fn fault_name(trace: &Trace, start: EventId) -> String {
     let Some(EventKind::FaultStart { kind, .. }) = kind_of(trace, start) else { return String::new() };
     let label = EventDescriber { trace, trace_index: &TraceIndex::default() }.fault_label(kind);
-    kind.target().map_or(label.clone(), |process| format!("{}: {label}", process_name(trace, process)))
+    kind.target().map_or(label.clone(), |process| format!("{}: {label}", trace.process_name(process)))
 }
 
 /// Returns a sentence that says what happened, and one that says what it means.
 pub fn moment_sentences(trace: &Trace, event: EventId, moment: MomentKind) -> (String, String) {
-    let name = |process| process_name(trace, process);
+    let name = |process| trace.process_name(process);
     match (moment, kind_of(trace, event)) {
         (MomentKind::Down(process, reason), _) => texts::went_down(name(process), reason),
         (MomentKind::Restarted(process), _) => texts::restarted(name(process)),
@@ -80,7 +76,7 @@ pub fn moment_sentences(trace: &Trace, event: EventId, moment: MomentKind) -> (S
 }
 
 fn cut_sentences(trace: &Trace, links: &[(ProcessId, ProcessId)]) -> (String, String) {
-    let name = |process: &ProcessId| process_name(trace, *process);
+    let name = |process: &ProcessId| trace.process_name(*process);
     match (links, classify_cut(links)) {
         ([(from, to)], _) => texts::cut_one_way(name(from), name(to)),
         ([(from, to), _], CutShape::Groups(_)) => texts::cut_link(name(from), name(to)),

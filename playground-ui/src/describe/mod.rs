@@ -39,7 +39,7 @@ impl<'a> EventDescriber<'a> {
 
     /// Returns "?" for an unknown process.
     pub fn name(&self, process: ProcessId) -> &'a str {
-        cluster::process_name(self.trace, process)
+        self.trace.process_name(process)
     }
 
     /// Returns the (sender, receiver, payload) of a message.
@@ -92,7 +92,7 @@ pub fn sentence(trace: &Trace, event: EventId) -> String {
 }
 
 pub fn shape_sentence(trace: &Trace, links: &[(ProcessId, ProcessId)]) -> String {
-    let name = |process: &ProcessId| cluster::process_name(trace, *process);
+    let name = |process: &ProcessId| trace.process_name(*process);
     let links: Vec<String> =
         links.iter().map(|(one, other)| format!("{}–{}", name(one), name(other))).collect();
     crate::strings::cluster::network_shape(&links.join(", "))

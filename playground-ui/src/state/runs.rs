@@ -6,7 +6,7 @@ use crate::supervisor::{JobOutcome, JobUpdate};
 use protocol::failure::ProgramPair;
 use protocol::{ExternalFile, NodePrograms, Response, ScenarioInfo, TaskSpec};
 use std::rc::Rc;
-use trace::{Diagnostic, Figure, Origin, Outcome, ScenarioReport, Severity};
+use trace::{Diagnostic, Figure, Origin, ScenarioReport};
 use tracks::{EarlierSolution, Task};
 
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -133,12 +133,10 @@ struct CurrentScenario {
 
 impl ScenarioStatus {
     pub fn of(report: &ScenarioReport) -> Self {
-        let is_failure = |outcome: &Outcome| matches!(outcome, Outcome::Fail { .. });
-        let has_fatal_error =
-            report.diagnostics.iter().any(|diagnostic| diagnostic.severity == Severity::Fatal);
         if report.passed() {
             Self::Passed
-        } else if has_fatal_error || report.checks.iter().any(|check| is_failure(&check.outcome)) {
+        } else if report.fatal_error().is_some() || report.checks.iter().any(|check| check.outcome.is_fail())
+        {
             Self::Failed
         } else {
             Self::Unknown

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::state::report::sample_report;
-use trace::{CheckReport, Trace};
+use trace::{CheckReport, Outcome, Severity, Trace};
 
 fn info(name: &str) -> ScenarioInfo {
     ScenarioInfo { name: name.to_owned(), title: format!("{name}!"), checks: vec!["echoed".to_owned()] }

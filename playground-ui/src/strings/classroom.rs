@@ -98,7 +98,7 @@ pub mod assignment {
     }
 
     pub fn saved(file: &str, programs: usize, tasks: usize) -> String {
-        let tasks = crate::strings::count(tasks, "task");
+        let tasks = trace::pluralize(tasks, "task");
         format!(
             "Saved {file}, with programs for {programs} of {tasks}. Nothing was sent: upload or mail the file yourself."
         )
@@ -106,7 +106,7 @@ pub mod assignment {
 }
 
 pub mod grade {
-    use crate::strings::count;
+    use trace::pluralize;
 
     pub const TITLE: &str = "Grade hand-ins";
     pub const LEAD: &str = "Every program runs again in this tab, whatever its file claims. Nothing is uploaded or stored, and your \
@@ -134,11 +134,11 @@ pub mod grade {
     pub const TOO_DEEP: &str = "Calls or values in the program are nested too deeply.";
 
     pub fn tasks(title: &str, number: usize) -> String {
-        format!("{}: {}", if title.is_empty() { "To grade" } else { title }, count(number, "task"))
+        format!("{}: {}", if title.is_empty() { "To grade" } else { title }, pluralize(number, "task"))
     }
 
     pub fn status(rows: usize, is_done: bool) -> String {
-        let hand_ins = count(rows, "hand-in");
+        let hand_ins = pluralize(rows, "hand-in");
         if is_done { format!("Graded {hand_ins}") } else { format!("Grading {hand_ins}…") }
     }
 

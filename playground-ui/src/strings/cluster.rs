@@ -1,6 +1,7 @@
 //! The texts of the cluster view.
 
 use picture::DowntimeReason;
+use trace::{join_with_and, pluralize};
 
 pub const STAGE: &str = "The cluster at one moment. Space plays and pauses, the arrow keys step through the events, and \
     Page Up and Page Down jump to key moments. \"As text\" shows the same in words.";
@@ -56,24 +57,20 @@ pub fn slowdown(factor: u32) -> String {
     if factor == 1 { "real time".to_owned() } else { format!("{factor}× slower") }
 }
 
-fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
-}
-
 pub fn bytes(count: usize) -> String {
-    counted(count, "byte")
+    pluralize(count, "byte")
 }
 
 pub fn items(count: usize) -> String {
-    counted(count, "item")
+    pluralize(count, "item")
 }
 
 pub fn votes(count: usize) -> String {
-    counted(count, "vote")
+    pluralize(count, "vote")
 }
 
 pub fn under_way(count: usize) -> String {
-    format!("{} under way", counted(count, MESSAGE))
+    format!("{} under way", pluralize(count, MESSAGE))
 }
 
 pub fn numbers_show(badge: &str) -> String {
@@ -94,11 +91,11 @@ pub fn timeout_at(ms: u64) -> String {
 }
 
 pub fn linked_to(names: &[&str]) -> String {
-    format!("linked to {}", list(names))
+    format!("linked to {}", join_with_and(names))
 }
 
 pub fn cannot_reach(names: &[&str]) -> String {
-    format!("can't reach {}", list(names))
+    format!("can't reach {}", join_with_and(names))
 }
 
 pub fn at_time(ms: u64) -> String {
@@ -142,13 +139,6 @@ pub fn error(code: i64) -> String {
 
 pub fn network_shape(links: &str) -> String {
     format!("the network has only these links: {links}")
-}
-
-fn list(names: &[&str]) -> String {
-    match names {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        _ => names.concat(),
-    }
 }
 
 // ---- key moments: what happened, and what it means ----
@@ -200,7 +190,9 @@ pub fn cut_links() -> (String, String) {
 
 pub fn partitioned(smallest_side: &[&str], sides: usize) -> (String, String) {
     let meaning = match sides {
-        2 if smallest_side.len() <= 5 => format!("{} can't reach the other side.", list(smallest_side)),
+        2 if smallest_side.len() <= 5 => {
+            format!("{} can't reach the other side.", join_with_and(smallest_side))
+        }
         _ => format!("No message passes between its {sides} sides."),
     };
     ("The network is partitioned.".to_owned(), meaning)

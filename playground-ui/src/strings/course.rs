@@ -1,6 +1,6 @@
 //! The texts of the course's overview, its path and its search.
 
-use super::count;
+use trace::pluralize;
 use tracks::search::SearchField;
 
 pub const TITLE: &str = "The course";
@@ -36,18 +36,18 @@ pub fn goal(task: &str) -> String {
 }
 
 pub fn all_demos(demos: usize) -> String {
-    format!("See {}", count(demos, "demo"))
+    format!("See {}", pluralize(demos, "demo"))
 }
 
 pub fn progress(solved: usize, total: usize) -> String {
-    if solved == 0 { count(total, "task") } else { format!("{solved} of {total} solved") }
+    if solved == 0 { pluralize(total, "task") } else { format!("{solved} of {total} solved") }
 }
 
 pub fn found(tasks: usize, has_limits: bool) -> String {
     match (tasks, has_limits) {
         (0, true) => "No task matches. Try more time or another level.".to_owned(),
         (0, false) => "No task matches. Try fewer words, or paste a whole failure message.".to_owned(),
-        _ => format!("Found {}.", count(tasks, "task")),
+        _ => format!("Found {}.", pluralize(tasks, "task")),
     }
 }
 

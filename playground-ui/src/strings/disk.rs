@@ -36,13 +36,13 @@ pub fn span(span: &ByteSpan) -> String {
         ByteState::Garbage => "of garbage",
         ByteState::Lost => "lost",
     };
-    format!("{} {state}", super::count(span.length, "byte"))
+    format!("{} {state}", trace::pluralize(span.length, "byte"))
 }
 
 pub fn more_files(count: usize) -> String {
-    format!("and {}", super::count(count, "more file"))
+    format!("and {}", trace::pluralize(count, "more file"))
 }
 
 pub fn more_spans(count: usize) -> String {
-    format!("and {}", super::count(count, "more part"))
+    format!("and {}", trace::pluralize(count, "more part"))
 }

@@ -1,6 +1,6 @@
 //! The texts about the learner's solutions of earlier tasks.
 
-use super::count;
+use trace::pluralize;
 
 pub const SWITCH: &str = "Run with my solutions of earlier tasks";
 pub const NONE_SOLVED: &str =
@@ -9,12 +9,12 @@ pub const YOURS: &str = "yours";
 pub const OURS: &str = "ours";
 
 pub fn share(own: usize, all: usize) -> String {
-    format!("Your code for {own} of {}", count(all, "earlier task"))
+    format!("Your code for {own} of {}", pluralize(all, "earlier task"))
 }
 
 pub fn passed(own: usize, all: usize) -> String {
     match own {
-        _ if own < all => format!("This run used your code for {own} of {}.", count(all, "earlier task")),
+        _ if own < all => format!("This run used your code for {own} of {}.", pluralize(all, "earlier task")),
         1 => "This run used your solution of the earlier task, too.".to_owned(),
         _ => format!("This run used your solutions of all {all} earlier tasks."),
     }

@@ -55,10 +55,7 @@ pub mod story {
             .filter(|(number, _)| *number > 0)
             .map(|(number, noun)| count(number as u64, noun))
             .collect();
-        match parts.split_last() {
-            Some((last, first)) if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-            _ => parts.concat(),
-        }
+        trace::join_with_and(&parts)
     }
 
     pub fn progress(runs: u32, now: RunSize) -> String {

@@ -25,7 +25,7 @@ pub fn axis(figure: &Figure) -> String {
 }
 
 pub fn label(x: &Figure, y: &Figure, runs: usize) -> String {
-    let runs = super::count(runs, "run");
+    let runs = trace::pluralize(runs, "run");
     format!("{runs} since you opened this page. Horizontal axis: {}. Vertical axis: {}.", x.name, y.name)
 }
 

@@ -23,10 +23,6 @@ pub mod task;
 pub const NAME: &str = "Netsplit";
 pub const TAGLINE: &str = "Learn distributed systems by building them";
 
-fn count(number: usize, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
-}
-
 /// Adds the cause of a failure to the sentences that report it.
 pub fn with_cause(message: &str, cause: &str) -> String {
     format!("{message} ({cause})")
@@ -84,7 +80,7 @@ pub mod home {
     pub const STARTED: &str = "started";
 
     pub fn size(tracks: usize, tasks: usize) -> String {
-        let (tasks, tracks) = (super::count(tasks, "task"), super::count(tracks, "track"));
+        let (tasks, tracks) = (trace::pluralize(tasks, "task"), trace::pluralize(tracks, "track"));
         format!("{tasks} in {tracks}. No account, nothing to install, and your code stays in your browser.")
     }
 
@@ -162,7 +158,7 @@ pub mod track {
     pub const READING: &str = "Further reading";
 
     pub fn size(tasks: usize, minutes: u32) -> String {
-        let (tasks, hours) = (super::count(tasks, "task"), (minutes + 30) / 60);
+        let (tasks, hours) = (trace::pluralize(tasks, "task"), (minutes + 30) / 60);
         match hours {
             0 => format!("{tasks}, about {minutes} minutes"),
             1 => format!("{tasks}, about an hour"),
@@ -181,7 +177,7 @@ pub mod manual {
         match count {
             0 => "No section has all of these words".to_owned(),
             _ if count > shown_max => format!("The first {shown_max} of {count} sections"),
-            _ => super::count(count, "section"),
+            _ => trace::pluralize(count, "section"),
         }
     }
 }
@@ -198,7 +194,7 @@ pub mod glossary {
         if count == 0 {
             "No term matches. Try fewer letters.".to_owned()
         } else {
-            super::count(count, "term")
+            trace::pluralize(count, "term")
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The texts of projects: their list, their stages, their files and their figures.
 
-use super::count;
+use trace::pluralize;
 
 pub const TITLE: &str = "Projects";
 pub const LEAD: &str = "Build a whole system from an empty file, stage by stage. You get the clients' messages and \
@@ -35,11 +35,11 @@ pub fn stage_passed(number: usize) -> String {
 }
 
 pub fn progress(passed: usize, total: usize) -> String {
-    if passed == 0 { count(total, "stage") } else { format!("{passed} of {total} stages passed") }
+    if passed == 0 { pluralize(total, "stage") } else { format!("{passed} of {total} stages passed") }
 }
 
 pub fn scenarios(passed: usize, total: usize, has_run: bool) -> String {
-    if has_run { format!("{passed} of {total} passed") } else { count(total, "scenario") }
+    if has_run { format!("{passed} of {total} passed") } else { pluralize(total, "scenario") }
 }
 
 pub fn duration(minutes: u16) -> String {
@@ -47,7 +47,7 @@ pub fn duration(minutes: u16) -> String {
 }
 
 pub fn hints_intro(hints: usize) -> String {
-    format!("This stage has {}. They lead to the tasks that teach what you need.", count(hints, "hint"))
+    format!("This stage has {}. They lead to the tasks that teach what you need.", pluralize(hints, "hint"))
 }
 
 pub mod empty {

@@ -67,7 +67,7 @@ pub mod lesson {
     pub const COPY: &str = "Copy";
 
     pub fn hints_intro(count: usize) -> String {
-        format!("This task has {}. Each hint tells you a little more.", crate::strings::count(count, "hint"))
+        format!("This task has {}. Each hint tells you a little more.", trace::pluralize(count, "hint"))
     }
 
     pub fn hint(number: usize, total: usize) -> String {
@@ -143,7 +143,7 @@ pub mod run {
     }
 
     pub fn failed(count: usize, total: usize) -> String {
-        format!("{count} of {} did not pass", crate::strings::count(total, "scenario"))
+        format!("{count} of {} did not pass", trace::pluralize(total, "scenario"))
     }
 }
 

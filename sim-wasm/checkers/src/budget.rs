@@ -1,6 +1,6 @@
 //! Limits the cost of a search. The limit counts steps, so that the verdict is the same on every machine.
 
-use crate::phrases::pluralize;
+use trace::pluralize;
 
 /// The number of steps that a search may still take.
 #[derive(Debug, Clone, Copy)]

@@ -235,7 +235,7 @@ impl TraceHistoryBuilder {
             return process;
         }
         *count += 1;
-        let name = trace.processes.get(client.index()).map_or("?", |info| info.name.as_str());
+        let name = trace.process_name(client);
         self.processes.push(if *count == 1 { name.to_owned() } else { format!("{name}/{count}") });
         u32::try_from(self.processes.len() - 1).expect("a history has fewer processes than 2^32")
     }

@@ -2,7 +2,7 @@
 //! operations.
 
 use crate::history::{History, Operation};
-use trace::Time;
+use trace::{Time, join_with};
 
 /// Formats a list as `1`, `1 and 2` or `1, 2 and 3`.
 pub(crate) fn join_and<S: AsRef<str>>(names: &[S], if_empty: &str) -> String {
@@ -14,17 +14,6 @@ pub(crate) fn join_or<S: AsRef<str>>(names: &[S], if_empty: &str) -> String {
     join_with(names, "or", if_empty)
 }
 
-fn join_with<S: AsRef<str>>(names: &[S], conjunction: &str, if_empty: &str) -> String {
-    match names {
-        [] => if_empty.to_owned(),
-        [one] => one.as_ref().to_owned(),
-        [leading @ .., last] => {
-            let leading: Vec<&str> = leading.iter().map(AsRef::as_ref).collect();
-            format!("{} {conjunction} {}", leading.join(", "), last.as_ref())
-        }
-    }
-}
-
 pub(crate) fn format_times(count: usize) -> String {
     match count {
         0 => "never".to_owned(),
@@ -32,12 +21,6 @@ pub(crate) fn format_times(count: usize) -> String {
         2 => "twice".to_owned(),
         _ => format!("{count} times"),
     }
-}
-
-/// Formats a count with its noun: `1 read`, `3 reads`.
-pub(crate) fn pluralize(count: impl TryInto<u64>, noun: &str) -> String {
-    let count = count.try_into().unwrap_or(u64::MAX);
-    if count == 1 { format!("1 {noun}") } else { format!("{count} {noun}s") }
 }
 
 impl History {
@@ -111,11 +94,6 @@ pub(crate) fn node_suffix(operation: &Operation) -> String {
     operation.node.as_ref().map_or_else(String::new, |node| format!(" on {node}"))
 }
 
-pub(crate) fn capitalize(word: &str) -> String {
-    let mut chars = word.chars();
-    chars.next().map_or_else(String::new, |first| first.to_uppercase().chain(chars).collect())
-}
-
 /// Returns the closest candidate if it is close enough for `word` to be a misspelling of it.
 pub fn likely_typo_of<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let nearest = spelling::nearest(word, candidates);
@@ -126,6 +104,7 @@ pub fn likely_typo_of<'a>(word: &str, candidates: impl IntoIterator<Item = &'a s
 mod tests {
     use super::*;
     use crate::formats::netsplit;
+    use trace::pluralize;
 
     fn describe_all(text: &str) -> Vec<String> {
         let history = netsplit::read(text).unwrap().history;

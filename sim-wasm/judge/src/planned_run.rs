@@ -16,7 +16,7 @@ use engine::{Chooser, Engine, Limits, PartChooser, Random, StopReason, World};
 use protocol::failure::RunPlan;
 use python::ScriptDirector;
 use std::collections::BTreeSet;
-use trace::{Diagnostic, EventId, Outcome, PartSelection, RunPart, ScenarioReport, Statistics, Time};
+use trace::{Diagnostic, EventId, PartSelection, RunPart, ScenarioReport, Statistics, Time};
 
 /// Loading a scenario and starting its nodes takes about as long as this many events.
 const START_WORK: u64 = 3_000;
@@ -61,10 +61,7 @@ impl SeededRun {
     }
 
     pub fn failure(&self, check: &str) -> Option<&str> {
-        match self.engine.director.outcomes().get(check)? {
-            Outcome::Fail { reason, .. } => Some(reason),
-            Outcome::Pass | Outcome::Unknown { .. } => None,
-        }
+        self.engine.director.outcomes().get(check)?.failure_reason()
     }
 
     /// Returns each part once, although the log has it again for every retry.

@@ -106,7 +106,7 @@ pub fn is_confirmed(check: &str, own: &SeededRun, reference: &SeededRun) -> bool
     let (needed, director) = (own.engine.director.evaluations(check), &reference.engine.director);
     match director.outcomes().get(check) {
         // Another design evaluates the check more or less often, and may refuse the few requests that are left.
-        Some(outcome) if own.is_project => director.is_done() && !matches!(outcome, Outcome::Fail { .. }),
+        Some(outcome) if own.is_project => director.is_done() && !outcome.is_fail(),
         Some(Outcome::Pass) => director.evaluations(check) >= needed || director.is_done(),
         Some(Outcome::Fail { .. }) => director.evaluations(check) > needed,
         Some(Outcome::Unknown { .. }) | None => false,

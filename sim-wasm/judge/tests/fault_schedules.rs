@@ -2,7 +2,7 @@
 //! Also tests clusters whose nodes run modules.
 
 use protocol::{GivenFile, NodePrograms, Submission, TaskSpec};
-use trace::{Origin, Outcome, ScenarioReport};
+use trace::{Origin, ScenarioReport};
 
 const SCENARIOS: &str = r#"
 from sim import activity, check, client, cluster, gather, heal, scenario, sleep, schedule, trace
@@ -51,8 +51,7 @@ fn run_schedule(schedule: &str) -> ScenarioReport {
 }
 
 fn failed_checks(report: &ScenarioReport) -> Vec<&str> {
-    let is_failed = |outcome: &Outcome| matches!(outcome, Outcome::Fail { .. });
-    report.checks.iter().filter(|check| is_failed(&check.outcome)).map(|check| check.name.as_str()).collect()
+    report.checks.iter().filter(|check| check.outcome.is_fail()).map(|check| check.name.as_str()).collect()
 }
 
 #[test]

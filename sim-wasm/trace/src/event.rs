@@ -14,6 +14,19 @@ pub struct Trace {
     pub events: Vec<Event>,
 }
 
+impl Trace {
+    /// Returns `?` if the trace has no such process.
+    #[must_use]
+    pub fn process_name(&self, process: ProcessId) -> &str {
+        self.processes.get(process.index()).map_or("?", |info| &info.name)
+    }
+
+    #[must_use]
+    pub fn time_of(&self, event: EventId) -> Option<Time> {
+        self.events.get(event.index()).map(|event| event.at)
+    }
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProcessInfo {
     /// The address in messages, such as `n1`, `c1` or `lin-kv`.

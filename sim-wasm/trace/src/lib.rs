@@ -18,6 +18,7 @@ mod report;
 mod time;
 mod value;
 mod view;
+mod words;
 
 pub use describe::{describe, describe_disk_operation, describe_error_code, describe_fault};
 pub use digest::Digest;
@@ -38,3 +39,4 @@ pub use report::{
 pub use time::Time;
 pub use value::{Value, ValueError};
 pub use view::{CurrentViews, FieldChange, ViewChange, ViewSnapshot};
+pub use words::{capitalize, join_with, join_with_and, pluralize};

@@ -23,6 +23,20 @@ impl Outcome {
     pub const fn is_pass(&self) -> bool {
         matches!(self, Self::Pass)
     }
+
+    #[must_use]
+    pub const fn is_fail(&self) -> bool {
+        matches!(self, Self::Fail { .. })
+    }
+
+    /// Returns `None` unless the check has failed.
+    #[must_use]
+    pub fn failure_reason(&self) -> Option<&str> {
+        match self {
+            Self::Fail { reason, .. } => Some(reason),
+            Self::Pass | Self::Unknown { .. } => None,
+        }
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

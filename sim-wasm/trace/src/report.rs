@@ -27,7 +27,13 @@ impl ScenarioReport {
     pub fn passed(&self) -> bool {
         !self.checks.is_empty()
             && self.checks.iter().all(|check| check.outcome.is_pass())
-            && self.diagnostics.iter().all(|diagnostic| diagnostic.severity != Severity::Fatal)
+            && self.fatal_error().is_none()
+    }
+
+    /// Returns the error that aborted the run, if any did.
+    #[must_use]
+    pub fn fatal_error(&self) -> Option<&Diagnostic> {
+        self.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal)
     }
 }
 

@@ -44,9 +44,6 @@ pub fn literal(value: &Value) -> String {
 /// Returns a value as it reads in a sentence: `a, b and c` for a list.
 pub fn in_words(value: &Value) -> String {
     let Value::List(items) = value else { return literal(value) };
-    match items.iter().map(literal).collect::<Vec<_>>().as_slice() {
-        [] => "nothing".to_owned(),
-        [only] => only.clone(),
-        [others @ .., last] => format!("{} and {last}", others.join(", ")),
-    }
+    let words: Vec<String> = items.iter().map(literal).collect();
+    trace::join_with(&words, "and", "nothing")
 }

@@ -291,7 +291,7 @@ impl PictureCanvas<'_> {
     /// Writes a line such as "+3 rows".
     pub fn more(&mut self, count: usize, noun: &str) {
         self.background("more");
-        let text = format!("+{count} {noun}{}", if count == 1 { "" } else { "s" });
+        let text = format!("+{}", trace::pluralize(count, noun));
         self.text(Font::SMALL_START, MARGIN, self.top + 7.0, &text);
         self.top += MORE;
     }

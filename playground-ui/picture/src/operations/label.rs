@@ -1,7 +1,6 @@
 //! Writes an operation in few characters, such as `write x=3 → ok`. A long response keeps the parts that the other
 //! operations of the witness mention, because the contradiction is there.
 
-use super::name_of;
 use super::selection::WitnessOperation;
 use crate::{CutShape, classify_cut};
 use std::collections::BTreeSet;
@@ -197,7 +196,8 @@ fn shorten(text: &str, chars_max: usize) -> String {
 
 /// The event of a fault has its details, such as probabilities and single links.
 pub fn fault(trace: &Trace, kind: &FaultKind) -> String {
-    let names = |group: &Vec<ProcessId>| join(group.iter().map(|node| name_of(trace, *node).to_owned()), " ");
+    let names =
+        |group: &Vec<ProcessId>| join(group.iter().map(|node| trace.process_name(*node).to_owned()), " ");
     let FaultKind::Cut { links } = kind else {
         let text = trace::describe_fault(trace, kind);
         return shorten(text.split(" (").next().unwrap_or_default(), LABEL_CHARS_MAX / 2);

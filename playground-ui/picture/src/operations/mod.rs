@@ -10,7 +10,7 @@ mod selection;
 use scale::OrderScale;
 use selection::{WitnessFault, WitnessOperation};
 use std::ops::Range;
-use trace::{EventId, ProcessId, Time, Trace};
+use trace::{EventId, ProcessId, Trace};
 
 /// Every start and end of a bar needs a column of its own.
 const COLUMNS_MIN: usize = 32;
@@ -80,7 +80,7 @@ impl OperationChart {
         for client in first_appearances(operations.iter().map(|operation| operation.client)) {
             let own = operations.iter().filter(|operation| operation.client == client);
             let bars = own.map(|operation| operation_bar(trace, operation, &operations, &scale));
-            chart.add_row(Some(name_of(trace, client).to_owned()), bars.collect());
+            chart.add_row(Some(trace.process_name(client).to_owned()), bars.collect());
         }
         Some(chart)
     }
@@ -150,7 +150,8 @@ fn operation_bar(
     all: &[WitnessOperation<'_>],
     scale: &OrderScale,
 ) -> ChartBar {
-    let (columns, node) = (scale.span(operation.from, Some(operation.end())), name_of(trace, operation.node));
+    let (columns, node) =
+        (scale.span(operation.from, Some(operation.end())), trace.process_name(operation.node));
     let has_room = columns.len() >= node.chars().count() + 2;
     let [request, response] = label::operation(operation, all);
     ChartBar {
@@ -169,12 +170,4 @@ fn operation_bar(
 fn first_appearances(clients: impl Iterator<Item = ProcessId>) -> Vec<ProcessId> {
     let mut seen = std::collections::BTreeSet::new();
     clients.filter(|client| seen.insert(*client)).collect()
-}
-
-fn name_of(trace: &Trace, process: ProcessId) -> &str {
-    trace.processes.get(process.index()).map_or("?", |info| info.name.as_str())
-}
-
-fn time_of(trace: &Trace, event: EventId) -> Option<Time> {
-    trace.events.get(event.index()).map(|event| event.at)
 }

@@ -1,7 +1,7 @@
 //! Gives each start and end of a bar a column, in the order of their events.
 
+use super::OrderTick;
 use super::selection::{WitnessFault, WitnessOperation};
-use super::{OrderTick, time_of};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use trace::{EventId, Time, Trace};
@@ -49,7 +49,7 @@ impl OrderScale {
         let is_tick = |mark: EventId| operations.iter().any(|bar| bar.from == mark || bar.to == Some(mark));
         let marks = self.marks.iter().filter(|(mark, _)| is_tick(**mark));
         let moments: Vec<_> =
-            marks.filter_map(|(mark, column)| Some((time_of(trace, *mark)?, *column))).collect();
+            marks.filter_map(|(mark, column)| Some((trace.time_of(*mark)?, *column))).collect();
         let is_close =
             |pair: &[(Time, usize)]| pair[0].0 != pair[1].0 && rounded(pair[0].0) == rounded(pair[1].0);
         let is_exact = moments.windows(2).any(is_close);

@@ -3,7 +3,7 @@
 
 use super::scene::PictureText;
 use super::{ClusterPick, ClusterViewProps};
-use crate::describe::cluster::{call_summary, flight_label, process_name};
+use crate::describe::cluster::{call_summary, flight_label};
 use crate::hooks::use_player;
 use crate::strings::cluster as texts;
 use picture::{ClusterState, ClusterTarget, Flight, ProcessPicture};
@@ -27,7 +27,7 @@ pub fn ClusterText(props: &ClusterViewProps) -> Html {
         }
     };
     let item = |flight: &Flight| {
-        let (from, to) = (process_name(trace, flight.from), process_name(trace, flight.to));
+        let (from, to) = (trace.process_name(flight.from), trace.process_name(flight.to));
         let label = format!("{from} → {to}: {}", flight_label(trace, flight));
         html! { <li key={flight.sent.max(flight.content).0}>{ pickable(props, ClusterTarget::Message(*flight), label) }</li> }
     };
@@ -64,8 +64,8 @@ pub fn process_facts(trace: &Trace, state: &ClusterState, process: &ProcessPictu
     let call = process.call.and_then(|call| call_summary(trace, call));
     facts.extend(call.map(|call| format!("{}: {}", call.request, call.response)));
     let peer = |from, to, is_one_way: bool| match process.id {
-        id if id == from => Some(process_name(trace, to)),
-        id if id == to && !is_one_way => Some(process_name(trace, from)),
+        id if id == from => Some(trace.process_name(to)),
+        id if id == to && !is_one_way => Some(trace.process_name(from)),
         _ => None,
     };
     let linked: Vec<_> = state.links.iter().filter_map(|(from, to)| peer(*from, *to, false)).collect();

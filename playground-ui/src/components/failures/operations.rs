@@ -161,7 +161,7 @@ impl<'a> ChartPainter<'a> {
     }
 
     fn describe(&self, bar: &ChartBar, client: Option<&str>) -> String {
-        let time = |event: EventId| self.props.report.trace.events.get(event.index()).map(|event| event.at);
+        let time = |event: EventId| self.props.report.trace.time_of(event);
         let label = bar.label.iter().map(|line| line.concat()).collect::<Vec<_>>().join(" ");
         texts::bar(
             (client, bar.node.as_deref()),

@@ -39,12 +39,12 @@ pub fn CheckRow(props: &CheckRowProps) -> Html {
             <span class="verdict"><Icon {icon} /><span>{ label }</span></span>
             <div class="check-text">
                 <p class="check-description" title={description.clone()}><code>{ name.clone() }</code>
-                    if matches!(outcome, Outcome::Fail { .. }) {
+                    if outcome.is_fail() {
                         { " " }<span>{ render_code_spans(&description) }</span>
                     }
                 </p>
                 { reason(props) }
-                if matches!(outcome, Outcome::Fail { .. }) {
+                if outcome.is_fail() {
                     <OperationBars report={props.report.clone()} check={name.clone()} on_select={&props.on_select} />
                 }
             </div>

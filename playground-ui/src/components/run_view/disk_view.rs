@@ -1,7 +1,6 @@
 //! Shows a node's files before and after the last crash up to the selected event.
 
 use crate::components::controls::icon::{Icon, IconKind};
-use crate::describe::cluster::process_name;
 use crate::state::{RunViewAction, RunViewState};
 use crate::strings::disk as texts;
 use trace::{ByteSpan, ByteState, CrashedFile, Trace};
@@ -31,7 +30,7 @@ pub fn disk_view(trace: &Trace, state: &RunViewState, on_action: &Callback<RunVi
             <div class="disk-crash">
                 { button(IconKind::Left, texts::PREVIOUS, -1) }{ button(IconKind::Right, texts::NEXT, 1) }
                 <h3 aria-live="polite">
-                    { texts::crash(position + 1, crashes.len(), process_name(trace, crash.process), crash.at) }
+                    { texts::crash(position + 1, crashes.len(), trace.process_name(crash.process), crash.at) }
                 </h3>
             </div>
             { for crash.files.iter().map(file) }

@@ -12,7 +12,7 @@ use crate::components::editor::module::{ModuleButtons, module_card};
 use crate::components::editor::versions::SavedVersions;
 use crate::components::results::diagnostics::Diagnostics;
 use crate::describe::actions::action_phrase;
-use crate::describe::cluster::{process_name, shorten};
+use crate::describe::cluster::shorten;
 use crate::editor::{EditorEvent, EditorHandle, EditorMark};
 use crate::hooks::{ProgramSlot, use_session};
 use crate::services::use_services;
@@ -202,7 +202,7 @@ pub fn PrintedLines(SessionProps { session }: &SessionProps) -> Html {
         Some(format!(
             "{} ms {}: {}\n",
             event.at.as_ms(),
-            process_name(trace, *process),
+            trace.process_name(*process),
             shorten(text.trim_end(), 120)
         ))
     });

@@ -2,7 +2,7 @@
 
 use super::controls::{SessionControls, ViewerIntent};
 use super::dialogs::DialogKind;
-use crate::describe::cluster::{flight_label, process_name};
+use crate::describe::cluster::flight_label;
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::session::menu as texts;
 use picture::{ClusterState, ClusterTarget, DowntimeReason, Flight, ProcessPicture};
@@ -48,7 +48,7 @@ impl MenuKind {
     }
 
     pub fn title(self, trace: &Trace) -> String {
-        let name = |process| process_name(trace, process);
+        let name = |process| trace.process_name(process);
         match self {
             Self::All => texts::ALL.to_owned(),
             Self::Processes => texts::NODES.to_owned(),

@@ -12,7 +12,7 @@ use super::frontier::{Frontier, operation_id};
 use super::memo::Memo;
 use super::models::{CallEffect, StateMachine};
 use crate::budget::Budget;
-use crate::phrases::pluralize;
+use trace::pluralize;
 
 /// The memory limit of a search in 64-bit words, chosen to fit in a browser tab.
 const WORDS_MAX: usize = 30_000_000;

@@ -6,10 +6,10 @@ use super::values::{require_int, response_location};
 use crate::budget::{Budget, BudgetExhausted};
 use crate::check::{Check, EvidenceKind};
 use crate::history::{History, Operation};
-use crate::phrases::{join_or, pluralize};
+use crate::phrases::join_or;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use settings::{Setting, Settings, count};
-use trace::Value;
+use trace::{Value, pluralize};
 
 /// The results list at most this many ranges.
 const RANGES_MAX: usize = 256;

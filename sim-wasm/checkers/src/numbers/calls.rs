@@ -4,11 +4,10 @@ use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
-use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use settings::Settings;
-use trace::{EventId, Time};
+use trace::{EventId, Time, pluralize};
 
 /// A witness contains at most this many unsuccessful calls.
 const WITNESS_CALLS_MAX: usize = 3;

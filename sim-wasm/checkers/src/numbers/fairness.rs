@@ -6,11 +6,10 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
 use crate::intern::Interner;
-use crate::phrases::pluralize;
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
 use settings::{Settings, word};
-use trace::Value;
+use trace::{Value, pluralize};
 
 pub const FAIRNESS: Check = Check {
     name: "fairness",

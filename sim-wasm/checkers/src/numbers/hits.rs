@@ -5,11 +5,10 @@ use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
-use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use settings::{Settings, word};
-use trace::Value;
+use trace::{Value, pluralize};
 
 pub const HIT_RATE: Check = Check {
     name: "hit_rate",

@@ -8,11 +8,10 @@ use super::measure::{
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::Operation;
-use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use settings::{Setting, Settings, limit};
-use trace::Time;
+use trace::{Time, pluralize};
 
 const FAILED_MS: Setting = limit(
     "failed_ms",

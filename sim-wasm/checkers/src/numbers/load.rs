@@ -4,12 +4,11 @@ use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio, format_rounded};
 use super::traffic::{describe_among, is_among};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use settings::{Setting, SettingType, Settings, words};
 use std::collections::BTreeMap;
-use trace::{EventId, EventKind, MessageId, ProcessId, ProcessKind, Trace};
+use trace::{EventId, EventKind, MessageId, ProcessId, ProcessKind, Trace, pluralize};
 
 pub const LOAD_BALANCE: Check = Check {
     name: "load_balance",

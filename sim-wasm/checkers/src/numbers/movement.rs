@@ -4,12 +4,11 @@ use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
-use crate::phrases::pluralize;
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
 use settings::{Setting, SettingType, Settings, word};
 use std::collections::BTreeMap;
-use trace::Value;
+use trace::{Value, pluralize};
 
 pub const MOVEMENT: Check = Check {
     name: "movement",

@@ -8,12 +8,11 @@ use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
 use crate::intern::Interner;
-use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use settings::{Settings, word};
 use std::collections::BTreeMap;
-use trace::{Time, Value};
+use trace::{Time, Value, pluralize};
 
 const FUNCTIONS: [&str; 3] = ["read", "write", "cas"];
 

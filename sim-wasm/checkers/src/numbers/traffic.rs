@@ -3,11 +3,10 @@
 use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use settings::{Setting, SettingType, Settings, words};
-use trace::{EventId, EventKind, Payload, ProcessId, ProcessKind, Trace, Value};
+use trace::{EventId, EventKind, Payload, ProcessId, ProcessKind, Trace, Value, pluralize};
 
 pub const AMONG: Setting = Setting {
     name: "among",
@@ -87,9 +86,7 @@ fn counted_messages(evidence: &Evidence, among: &str) -> Vec<CountedMessage> {
 
 /// Returns the length in bytes of the message's JSON line.
 fn encoded_length(trace: &Trace, from: ProcessId, to: ProcessId, payload: &Payload) -> usize {
-    let name =
-        |process: ProcessId| trace.processes.get(process.index()).map_or("?", |info| info.name.as_str());
-    payload.line(name(from), name(to)).len()
+    payload.line(trace.process_name(from), trace.process_name(to)).len()
 }
 
 /// Returns the calls of `functions`, or all calls if that list is empty.

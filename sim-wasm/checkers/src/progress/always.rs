@@ -10,12 +10,11 @@ use super::views::{
 };
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
-use crate::phrases::pluralize;
 use crate::values::int_value;
 use crate::verdict::{Finding, MalformedEvidence};
 use settings::{Setting, Settings, flag};
 use std::collections::BTreeMap;
-use trace::Value;
+use trace::{Value, pluralize};
 
 const FORGETS: Setting = flag(
     "forgets",

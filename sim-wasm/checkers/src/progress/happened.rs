@@ -151,8 +151,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
         let actual = count_events(evidence, counter.matches);
         counts.push((counter.setting.name, actual));
         if actual < minimum {
-            missing
-                .push(format!("{} (expected at least {minimum})", phrases::pluralize(actual, counter.noun)));
+            missing.push(format!("{} (expected at least {minimum})", trace::pluralize(actual, counter.noun)));
         }
     }
     if !text.is_empty() && !has_log_line(evidence, text) {

@@ -6,11 +6,10 @@ use super::views::{
 };
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
-use crate::phrases::pluralize;
 use crate::verdict::{Finding, MalformedEvidence};
 use settings::{Setting, SettingType, Settings, any, count, limit, word};
 use std::collections::BTreeMap;
-use trace::{Time, Value};
+use trace::{Time, Value, pluralize};
 
 const PREFIX: &str = "then_";
 

@@ -154,7 +154,7 @@ fn no_progress_failure(
     (from, deadline): (Time, Time),
     (heal, call): (Location, CallEvent),
 ) -> Finding {
-    let owner = client.map_or_else(String::new, |id| format!(" of {}", process_name(evidence, id)));
+    let owner = client.map_or_else(String::new, |id| format!(" of {}", evidence.trace.process_name(id)));
     let reason = format!(
         "No operation{owner} succeeded between {from} (the end of all faults) and {deadline}. The first open call was {}.",
         describe_call(evidence, call)
@@ -264,7 +264,7 @@ fn long_wait_failure(
     (wait, until): (&ClientWait, Time),
     gap: Time,
 ) -> Finding {
-    let subject = client.map_or("Clients", |id| process_name(evidence, id));
+    let subject = client.map_or("Clients", |id| evidence.trace.process_name(id));
     let began = match wait.trigger.kind {
         CallEventKind::Call => format!("The wait began with {}", describe_call(evidence, wait.trigger)),
         _ => format!(
@@ -285,10 +285,6 @@ fn long_wait_failure(
     Finding::fail(reason, locations)
 }
 
-fn process_name(evidence: &Evidence, process: ProcessId) -> &str {
-    evidence.trace.processes.get(process.index()).map_or("?", |info| info.name.as_str())
-}
-
 fn location(evidence: &Evidence, event: CallEvent) -> Location {
     evidence.location(EventId(u32::try_from(event.index).unwrap_or(u32::MAX)))
 }
@@ -303,5 +299,10 @@ fn describe_call(evidence: &Evidence, call: CallEvent) -> String {
         },
         _ => None,
     };
-    format!("{}'s `{}`, sent at {}", process_name(evidence, call.client), function.unwrap_or("call"), call.at)
+    format!(
+        "{}'s `{}`, sent at {}",
+        evidence.trace.process_name(call.client),
+        function.unwrap_or("call"),
+        call.at
+    )
 }

@@ -3,12 +3,12 @@
 use super::fields::{field, instance_key, live_records, locations, name_suffix};
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
-use crate::phrases::{join_and, pluralize};
+use crate::phrases::join_and;
 use crate::values::{int_value, unquoted};
 use crate::verdict::{Finding, MalformedEvidence};
 use settings::{Settings, count, word};
 use std::collections::BTreeMap;
-use trace::Value;
+use trace::{Value, pluralize};
 
 /// The upper bound of the setting `holders_max`.
 const HOLDERS_MAX: u64 = 1_000;

@@ -3,13 +3,12 @@
 
 use crate::history::{Completion, History, Operation};
 use crate::intern::Interner;
-use crate::phrases::pluralize;
 use crate::verdict::{Location, MalformedEvidence};
 use indexmap::IndexMap;
 use indexmap::map::Entry;
 use rustc_hash::FxBuildHasher;
 use std::ops::Range;
-use trace::Value;
+use trace::{Value, pluralize};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WriteKind {

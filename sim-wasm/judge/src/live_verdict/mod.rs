@@ -42,7 +42,7 @@ fn check_format(load: &EndedLoad) -> Option<LoadCheck> {
 
 fn report(rule: &LoadRule, outcome: Outcome, EndedLoad { trace, .. }: &EndedLoad) -> LoadCheck {
     let last = if let Outcome::Fail { witness, .. } = &outcome { witness.iter().max() } else { None };
-    let place = |id: &EventId| Some(Place::new(trace, trace.events.get(id.index())?.at, id.index() + 1));
+    let place = |id: &EventId| Some(Place::new(trace, trace.time_of(*id)?, id.index() + 1));
     LoadCheck {
         description: rule.description.to_owned(),
         failed_at: last.and_then(place),

@@ -158,7 +158,7 @@ impl SearchSetup {
         if limits.is_empty() {
             return "Messages arrive in any order. No node crashes, and no timer fires.".to_owned();
         }
-        format!("Messages arrive in any order. A run has at most {}.", crate::story::join_with_and(&limits))
+        format!("Messages arrive in any order. A run has at most {}.", trace::join_with_and(&limits))
     }
 }
 

@@ -2,11 +2,11 @@
 //! of disk operations, errors, and variables of the same name.
 
 use super::changes::{differing_part, differing_variables};
-use super::sentences::{StepTeller, describe_message, join_with_and};
+use super::sentences::{StepTeller, describe_message};
 use super::steps::{RunStep, SteppedRun};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
-use trace::{EventKind, Payload, ProcessId, Time, Value};
+use trace::{EventKind, Payload, ProcessId, Time, Value, join_with_and};
 
 const PHRASES_MAX: usize = 4;
 

@@ -14,7 +14,7 @@ mod sentences;
 mod steps;
 
 pub use comparison::compare;
-pub(crate) use sentences::{describe_message, join_with_and};
+pub(crate) use sentences::describe_message;
 
 use crate::prepared::PreparedTask;
 use crate::trial::limits_beyond;

@@ -5,7 +5,9 @@ use super::steps::RunStep;
 use protocol::failure::StoryStep;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use trace::{DiskOp, DropReason, EventId, EventKind, FaultKind, Payload, ProcessId, Time, Trace, Value};
+use trace::{
+    DiskOp, DropReason, EventId, EventKind, FaultKind, Payload, ProcessId, Time, Trace, Value, join_with_and,
+};
 
 const MESSAGE_CHARS_MAX: usize = 150;
 /// A step lists this many changes and this many outputs, or twice as many if it is told in detail.
@@ -29,14 +31,6 @@ pub fn describe_message(payload: &Payload, shows_ids: bool) -> String {
         Payload::Text(text) => text.clone(),
     };
     shorten(text.replace('`', "'"), MESSAGE_CHARS_MAX)
-}
-
-pub fn join_with_and(phrases: &[String]) -> String {
-    match phrases {
-        [] => String::new(),
-        [only] => only.clone(),
-        [first @ .., last] => format!("{} and {last}", first.join(", ")),
-    }
 }
 
 pub struct StepTeller<'a> {

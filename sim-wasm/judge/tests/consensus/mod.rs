@@ -3,7 +3,7 @@
 
 use crate::common::assert_no_error;
 use protocol::{NodePrograms, TaskSpec};
-use trace::{Outcome, ScenarioReport};
+use trace::ScenarioReport;
 
 const RUNS: u64 = 1_000;
 /// Python nodes are slower, so they get only one in this many seeds.
@@ -104,10 +104,7 @@ fn the_faults_expose_planted_bugs() {
         assert!(program.contains(correct), "{module} has no {correct:?}");
         let fails = |seed| {
             let report = run(module, NodePrograms::Learner, &program.replace(correct, wrong), seed);
-            report
-                .checks
-                .iter()
-                .any(|check| check.name == name && matches!(check.outcome, Outcome::Fail { .. }))
+            report.checks.iter().any(|check| check.name == name && check.outcome.is_fail())
         };
         assert!(fails(seed) || (0..50).any(fails), "the check {name} passes without {correct:?}");
     }

@@ -4,7 +4,7 @@
 use crate::resources::{on_worker_stack, own_process, share_process};
 use crate::support::{NODE, assert_passes, spec};
 use protocol::TaskSpec;
-use trace::{Origin, ScenarioReport, Severity};
+use trace::{Origin, ScenarioReport};
 
 /// This code runs before each call.
 const SETUP: &str = "cluster(nodes=3)\nc = client()\nactor('spy', print)\nawait c.rpc('n1', {'type': 'put', 'file': 'wal', 'text': 'abc'})";
@@ -251,7 +251,7 @@ fn every_invalid_call_is_reported_with_its_line_and_the_expected_form() {
         // The call is on the second-to-last line, before `activity`.
         let line = spec.scenarios.lines().count() - 1;
         let report = run(spec, call);
-        let diagnostic = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
+        let diagnostic = report.fatal_error();
         let is_reported = diagnostic.is_some_and(|diagnostic| {
             diagnostic.message.contains(expected)
                 && diagnostic.origin == Origin::Scenario
@@ -273,9 +273,8 @@ fn redundant_and_extreme_calls_are_harmless() {
 }
 
 fn fatal_message(report: &ScenarioReport) -> String {
-    let diagnostic = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
     let diagnostic =
-        diagnostic.unwrap_or_else(|| panic!("no fatal error was reported: {:#?}", report.checks));
+        report.fatal_error().unwrap_or_else(|| panic!("no fatal error was reported: {:#?}", report.checks));
     format!("{} | {}", diagnostic.message, diagnostic.advice.as_deref().unwrap_or_default())
 }
 

@@ -11,7 +11,7 @@ use checkers::{
 };
 use monty_types::{CallArgs, ObjectRef};
 use std::collections::BTreeSet;
-use trace::{EventId, EventKind, Figure, OpId, Outcome, Time, Trace, Value};
+use trace::{EventId, EventKind, Figure, OpId, Outcome, Time, Trace, Value, capitalize};
 
 /// The `of` argument of a check.
 enum CheckSubject<'a> {
@@ -327,9 +327,4 @@ fn read_fact(
 fn read_witness(object: Option<ObjectRef<'_>>) -> Option<Vec<EventId>> {
     let events = object?.items()?;
     Some(events.iter().filter_map(|event| u32::try_from(event.as_int()?).ok()).map(EventId).collect())
-}
-
-fn capitalize(message: &str) -> String {
-    let mut characters = message.chars();
-    characters.next().map_or_else(String::new, |first| first.to_uppercase().chain(characters).collect())
 }

@@ -76,7 +76,7 @@ impl EventText<'_> {
     }
 
     fn name(&self, process: ProcessId) -> &str {
-        self.trace.processes.get(process.index()).map_or("?", |info| info.name.as_str())
+        self.trace.process_name(process)
     }
 
     fn route(&self, from: ProcessId, to: ProcessId, payload: &Payload) -> String {

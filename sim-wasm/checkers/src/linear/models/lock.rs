@@ -4,10 +4,9 @@ use super::id_table::IdTable;
 use super::{CallEffect, ObjectModel, StateMachine, format_value, name_with_key};
 use crate::history::Operation;
 use crate::intern::Interner;
-use crate::phrases::pluralize;
 use crate::verdict::MalformedEvidence;
 use settings::Settings;
-use trace::Value;
+use trace::{Value, pluralize};
 
 const FUNCTIONS: &[&str] = &["acquire", "release"];
 

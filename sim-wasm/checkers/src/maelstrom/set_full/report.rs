@@ -4,10 +4,10 @@ use super::super::values::{describe_values, list_value, response_location, sorte
 use super::SetHistory;
 use super::analysis::{ElementOutcome, ElementStatus, SetAnalysis, UnexpectedCause};
 use crate::history::Operation;
-use crate::phrases::{capitalize, format_times, node_suffix};
+use crate::phrases::{format_times, node_suffix};
 use crate::values::int_value;
 use crate::verdict::{Finding, Location};
-use trace::Value;
+use trace::{Value, capitalize};
 
 /// `worst_stale` describes at most this many elements.
 const WORST_MAX: usize = 8;
