@@ -9,7 +9,6 @@ use trace::{ConnectionId, EventId, ProcessId, StreamEvent};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ConnectionInfo {
-    pub id: ConnectionId,
     /// The process that opened the connection.
     pub from: ProcessId,
     /// The process that received the connection request.
@@ -25,8 +24,8 @@ pub struct ConnectionInfo {
 }
 
 impl ConnectionInfo {
-    const fn new(id: ConnectionId, from: ProcessId, to: ProcessId, requested: EventId) -> Self {
-        Self { id, from, to, requested, accepted: None, ended: [None, None], closed_directions: 0 }
+    const fn new(from: ProcessId, to: ProcessId, requested: EventId) -> Self {
+        Self { from, to, requested, accepted: None, ended: [None, None], closed_directions: 0 }
     }
 
     #[must_use]
@@ -80,7 +79,7 @@ impl IndexBuilder<'_> {
 
     fn connect(&mut self, id: EventId, connection: ConnectionId, from: ProcessId, to: ProcessId) {
         self.trace_index.connection_indices.insert(connection, self.trace_index.connections.len());
-        self.trace_index.connections.push(ConnectionInfo::new(connection, from, to, id));
+        self.trace_index.connections.push(ConnectionInfo::new(from, to, id));
         self.pending_connects.insert(connection, self.trace_index.transmissions.len());
         let request = Transmission { kind: TransmissionKind::Connect, ..Transmission::new(0, from, to, id) };
         self.trace_index.transmissions.push(request);

@@ -1,14 +1,10 @@
 //! Tests the node API under conditions that a director sets up: disk faults, intercepted links, Byzantine
 //! nodes, clock uncertainty, several cores and many waiting handlers.
 
-use crate::common::timeline::{IMPORTS, N1, N2, N3, TimelineDirector, run_timeline, run_with_rules, send_go};
-use engine::{
-    ByzantineRules, Context, CrashMode, Director, DirectorInput, Engine, Input, Limits, Process, Random,
-    World,
-};
-use python::{NodeProgram, NodeRules, ScriptNodes, ScriptProcess};
-use std::sync::{Arc, Mutex};
-use trace::{EventKind, Payload, ProcessKind, Time, Value};
+use crate::common::timeline::{IMPORTS, N1, N2, N3, run_timeline, run_with_rules, send_go};
+use engine::{ByzantineRules, CrashMode, Director, DirectorInput, Engine, Limits, Random, World};
+use python::{NodeProgram, NodeRules, ScriptNodes};
+use trace::{EventKind, ProcessKind, Time};
 
 // ---- disks ---------------------------------------------------------------------------------------
 
@@ -277,47 +273,6 @@ def vote(msg):
         run_timeline(program, &[(0, disable_authentication), (1, send_go)]).log_lines(),
         ["n3 False True"]
     );
-}
-
-// ---- counting ------------------------------------------------------------------------------------
-
-/// A node that the test can still inspect after the engine takes ownership of it.
-struct SharedNode(Arc<Mutex<ScriptProcess>>);
-
-impl Process for SharedNode {
-    fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
-        self.0.lock().unwrap().handle(input, context);
-    }
-
-    fn on_crash(&mut self) {
-        self.0.lock().unwrap().on_crash();
-    }
-
-    fn fork(&self) -> Option<Box<dyn Process>> {
-        None
-    }
-}
-
-#[test]
-fn crypto_calls_are_counted_across_incarnations() {
-    let program = "crypto.sha256(\"a\")\n@node.on(\"go\")\ndef go(msg):\n    crypto.sha256(\"b\")\n    crypto.random_bytes(4)\n";
-    let nodes = ScriptNodes::new(NodeProgram::single(&format!("{IMPORTS}{program}")).unwrap());
-    let node = Arc::new(Mutex::new(nodes.node(&NodeRules::default()).unwrap()));
-    let crash_and_restart = |world: &mut World| {
-        world.kill(N1);
-        world.restart(N1);
-    };
-    let send_request = |world: &mut World| {
-        let to = world.directory().id("n1").expect("the process has joined");
-        let from = world.directory().id("c1").expect("the process has joined");
-        world.send(from, to, Arc::new(Payload::Body(Value::map([("type", Value::text("go"))]))));
-    };
-    let nodes: Vec<Option<Box<dyn Process>>> = vec![Some(Box::new(SharedNode(Arc::clone(&node))))];
-    let director = TimelineDirector { nodes, actions: vec![(1, send_request), (100, crash_and_restart)] };
-    let world = World::new(Box::new(Random { seed: 1 }), Limits::default());
-    Engine::new(world, director).run();
-    let calls: Vec<(&str, u64)> = node.lock().unwrap().crypto_calls().into_iter().collect();
-    assert_eq!(calls, [("crypto.random_bytes", 1), ("crypto.sha256", 3)]);
 }
 
 // ---- connections ---------------------------------------------------------------------------------

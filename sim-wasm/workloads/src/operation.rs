@@ -61,13 +61,6 @@ impl ClientOperation {
     pub const fn is_ok(&self) -> bool {
         matches!(self.outcome, Some(OpOutcome::Ok(_)))
     }
-
-    /// Returns the time from arrival to completion. It includes the wait for an idle client, as a user would
-    /// experience it.
-    #[must_use]
-    pub fn latency(&self) -> Option<Time> {
-        self.completed_at.map(|completed_at| completed_at.since(self.arrived_at))
-    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]

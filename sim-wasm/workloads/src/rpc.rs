@@ -1,4 +1,4 @@
-//! Schemas of requests and responses, which validate responses and generate the documentation. As in
+//! Schemas of requests and responses, which describe each workload and validate its responses. As in
 //! Maelstrom, a response must not have fields that its schema does not list.
 
 use trace::Value;
@@ -20,7 +20,7 @@ pub struct RpcField {
     pub name: &'static str,
     pub field_type: FieldType,
     pub is_optional: bool,
-    /// The text for the documentation, which includes the unit.
+    /// What the field means, with its unit.
     pub description: &'static str,
 }
 
@@ -28,7 +28,6 @@ pub struct RpcField {
 pub enum FieldType {
     Any,
     Int,
-    Bool,
     Text,
     List,
     Map,
@@ -57,7 +56,6 @@ impl FieldType {
         match self {
             Self::Any => true,
             Self::Int => matches!(value, Value::Int(_)),
-            Self::Bool => matches!(value, Value::Bool(_)),
             Self::Text => matches!(value, Value::Text(_)),
             Self::List => matches!(value, Value::List(_)),
             Self::Map | Self::MapOfLists => matches!(value, Value::Map(_)),
@@ -70,7 +68,6 @@ impl FieldType {
         match self {
             Self::Any => "any value",
             Self::Int => "a whole number",
-            Self::Bool => "true or false",
             Self::Text => "text",
             Self::List => "a list",
             Self::Map | Self::MapOfLists => "a map",

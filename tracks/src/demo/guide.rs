@@ -105,16 +105,6 @@ impl Guide {
         })
     }
 
-    /// Forgets a step and everything after it. Returns the place at which it had started.
-    pub fn return_to_step(&self, run: &mut LiveRun, index: usize) -> Option<Place> {
-        let StepStart { place, actions } = run.record().steps.get(index)?.clone();
-        let edited = run.edit(place, |record| {
-            record.actions.truncate(actions.start);
-            record.steps.truncate(index);
-        });
-        edited.ok().map(|()| place)
-    }
-
     /// Reads the run from the start of a step to its end.
     pub fn outcome(&mut self, run: &LiveRun, index: usize) -> StepOutcome {
         self.refresh(run);

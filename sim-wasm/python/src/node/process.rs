@@ -14,7 +14,6 @@ use crate::explain::{self, UnwindPath};
 use crate::program::NodeProgram;
 use engine::{Context, Effect, FieldChange, Input, Process, ViewUpdate};
 use monty_types::MontyException;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Diagnostic, Severity, TracebackFrame, Value, Variable};
 
@@ -49,13 +48,10 @@ pub struct ScriptProcess {
     input_log: Option<InputLog>,
     reads_text: bool,
     accepts_connections: bool,
-    /// The calls of each `crypto` function in earlier incarnations.
-    past_crypto_calls: BTreeMap<&'static str, u64>,
 }
 
 impl ScriptProcess {
     fn new(program: Arc<NodeProgram>, rules: NodeRules) -> Self {
-        let past_crypto_calls = BTreeMap::new();
         Self {
             program,
             rules,
@@ -64,18 +60,7 @@ impl ScriptProcess {
             input_log: None,
             reads_text: false,
             accepts_connections: false,
-            past_crypto_calls,
         }
-    }
-
-    /// Returns the number of calls of each `crypto` function, over all incarnations.
-    #[must_use]
-    pub fn crypto_calls(&self) -> BTreeMap<&'static str, u64> {
-        let mut calls = self.past_crypto_calls.clone();
-        if let Some(runtime) = &self.runtime {
-            add_counts(&mut calls, &runtime.state.crypto_calls);
-        }
-        calls
     }
 
     fn start(&mut self, context: &mut Context<'_>) {
@@ -138,7 +123,7 @@ impl ScriptProcess {
         match result {
             // `node.exit()` aborts the interpreter, which is not an error.
             Err(_) if has_exited => {
-                self.take_runtime();
+                self.runtime = None;
                 effects.push(Effect::Exit);
             }
             Err(exception) => {
@@ -152,13 +137,6 @@ impl ScriptProcess {
         effects
     }
 
-    /// Removes the runtime, but keeps its counts of `crypto` calls.
-    fn take_runtime(&mut self) -> Option<NodeRuntime> {
-        let runtime = self.runtime.take()?;
-        add_counts(&mut self.past_crypto_calls, &runtime.state.crypto_calls);
-        Some(runtime)
-    }
-
     /// Returns a crash if the program raised the exception, or aborts the run if a limit caused it.
     fn termination_effect(
         &mut self,
@@ -168,7 +146,7 @@ impl ScriptProcess {
     ) -> Effect {
         // The interpreter is dropped first, because the replay may need its memory.
         let (script_names, last_job, io_logs) =
-            self.take_runtime().map_or_else(Default::default, |runtime| {
+            self.runtime.take().map_or_else(Default::default, |runtime| {
                 (
                     runtime.script_names.clone(),
                     runtime.job_count(),
@@ -267,12 +245,6 @@ impl ScriptProcess {
     }
 }
 
-fn add_counts(totals: &mut BTreeMap<&'static str, u64>, counts: &BTreeMap<&'static str, u64>) {
-    for (name, count) in counts {
-        *totals.entry(name).or_default() += count;
-    }
-}
-
 /// An inspection may only report errors, so a crash or an abort becomes an error too.
 fn downgrade_to_error(effect: Effect) -> Effect {
     match effect {
@@ -319,7 +291,7 @@ impl Process for ScriptProcess {
     }
 
     fn on_crash(&mut self) {
-        self.take_runtime();
+        self.runtime = None;
         self.input_log = None;
     }
 
@@ -336,7 +308,6 @@ impl Process for ScriptProcess {
             input_log: self.input_log.clone(),
             reads_text: self.reads_text,
             accepts_connections: self.accepts_connections,
-            past_crypto_calls: self.past_crypto_calls.clone(),
         }))
     }
 

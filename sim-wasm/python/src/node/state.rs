@@ -169,8 +169,6 @@ pub struct IncarnationState {
     /// Whether printed lines exceeded the limit on effects.
     pub has_dropped_output: bool,
     pub connect_count: u32,
-    /// The number of calls of each `crypto` function.
-    pub crypto_calls: BTreeMap<&'static str, u64>,
     /// The seed of `crypto.random_bytes`, and the number of blocks generated.
     pub random: (u64, u64),
     pub has_reported_return: bool,

@@ -50,7 +50,6 @@ fn placeholder(field: &RpcField, request: &Value) -> Value {
     let empty = match field.field_type {
         FieldType::Any => Value::Null,
         FieldType::Int => Value::Int(0),
-        FieldType::Bool => Value::Bool(false),
         FieldType::Text => Value::text(""),
         FieldType::List => Value::List(Vec::new()),
         FieldType::Map | FieldType::MapOfLists => Value::Map(Vec::new()),

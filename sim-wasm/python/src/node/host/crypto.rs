@@ -11,7 +11,6 @@ const RANDOM_BYTES_MAX: i64 = 65_536;
 
 impl NodeHost<'_> {
     pub(super) fn crypto(&mut self, primitive: &str, id: u32, arguments: &Arguments<'_>) -> HostResult {
-        *self.state.crypto_calls.entry(arguments.function_name()).or_default() += 1;
         if primitive == "random_bytes" {
             return Ok(HostResponse::Value(MontyObject::bytes(self.random_bytes(arguments)?)));
         }
