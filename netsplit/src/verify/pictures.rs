@@ -3,11 +3,11 @@
 //! `verify --bless` writes `figures.json` and the thumbnails of demos, and `verify` compares them. They are stored because the
 //! site's build has no native interpreter, and compiling one would add minutes to `cargo install`.
 
-use crate::draw::drawn_run::{self, JudgedRun, find_figure};
-use crate::files;
+use crate::draw::drawn_run::{JudgedRun, find_figure};
 use crate::stopwatch::CpuClock;
-use crate::verify::probe::{ProbeResult, TaskContext};
+use crate::verify::probe::{ProbeResult, TaskContext, load_failure};
 use crate::verify::problem::Problem;
+use crate::{files, judging};
 use judge::PictureOptions;
 use picture::{DrawingOptions, draw_picture};
 use std::path::Path;
@@ -57,16 +57,24 @@ pub fn check_run(run: &JudgedRun<'_>, program: &str) -> Result<ScenarioReport, P
 pub fn probe(context: &TaskContext<'_>) -> ProbeResult {
     let (clock, task) = (CpuClock::start(), context.task);
     let scenario = context.scenarios.first().filter(|_| task.picture.is_some());
-    let report = scenario.and_then(|scenario| drawn_run::judge(task, &task.starter, &scenario.name, 1).ok());
-    let starter = report.and_then(|report| {
-        check_run(&JudgedRun { task, source: &task.starter, report: &report }, "starter.py").err()
-    });
+    let starter = scenario.and_then(|scenario| check_starter(task, &scenario.name).err());
     let figures = task.figures.iter().filter_map(|figure| {
         let message = check_figure(task, figure).err()?;
         Some(Problem::Picture(format!("The figure {} {message}", figure.name)))
     });
     let problems = starter.into_iter().chain(figures).collect();
     ProbeResult { problems, cpu_time: clock.elapsed(), ..ProbeResult::default() }
+}
+
+fn check_starter(task: &Task, scenario: &str) -> Result<(), Problem> {
+    match judging::run(&task.spec(), &task.starter, scenario, 1) {
+        Ok(report) => {
+            check_run(&JudgedRun { task, source: &task.starter, report: &report }, "starter.py").map(drop)
+        }
+        // A project has no starter to verify.
+        Err(_) if task.project.is_some() => Ok(()),
+        Err(errors) => Err(load_failure(task, "starter.py", &errors)),
+    }
 }
 
 fn check_figure(task: &Task, figure: &LessonFigure) -> Result<(), String> {
