@@ -3,8 +3,11 @@
 //! `NETSPLIT_SITE` names a built site. Without it, a release build, such as that of `cargo install`, builds the
 //! site first. Other builds embed nothing and read the checkout, so that editing a task recompiles nothing. An
 //! empty `NETSPLIT_SITE` asks for that in any profile.
+//!
+//! It also computes the digest by which `verify --cache` knows that its proofs still hold.
 
 use std::error::Error;
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
@@ -13,6 +16,17 @@ type BuildResult<T> = Result<T, Box<dyn Error>>;
 
 /// These entries of `tracks/` belong to the crate and not to the course.
 const NOT_COURSE: [&str; 2] = ["Cargo.toml", "src"];
+
+/// These sources decide whether a task is valid, with those of the crates in `sim-wasm`. The page is not among them.
+const PROVER_SOURCES: [&str; 7] = [
+    "Cargo.lock",
+    "Cargo.toml",
+    "rust-toolchain.toml",
+    "netsplit/src",
+    "playground-ui/picture/src",
+    "sim-wasm/python/unicode_names2",
+    "tracks/src",
+];
 
 /// Cargo sets variables with these prefixes for this build. They would select the wrong compiler and flags for
 /// the site.
@@ -32,6 +46,7 @@ fn main() -> BuildResult<()> {
     println!("cargo::rerun-if-env-changed=NETSPLIT_SITE");
     let checkout = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?).join("..");
     let output = PathBuf::from(env::var("OUT_DIR")?);
+    println!("cargo::rustc-env=NETSPLIT_PROVER_DIGEST={:x}", prover_digest(&checkout)?);
     let site = match env::var_os("NETSPLIT_SITE") {
         Some(site) => (!site.is_empty()).then(|| checkout.join(site)),
         None if env::var("PROFILE")? == "release" => Some(build_site(&checkout, &output.join("site"))?),
@@ -48,6 +63,34 @@ fn main() -> BuildResult<()> {
         None => "None".to_owned(),
     };
     Ok(fs::write(output.join("embedded.rs"), code)?)
+}
+
+fn prover_digest(checkout: &Path) -> BuildResult<u64> {
+    let mut sources = PROVER_SOURCES.map(|path| checkout.join(path)).to_vec();
+    for entry in fs::read_dir(checkout.join("sim-wasm"))? {
+        let folder = entry?.path();
+        if folder.is_dir() {
+            sources.extend([folder.join("Cargo.toml"), folder.join("src")]);
+        }
+    }
+    sources.sort();
+    let mut hasher = DefaultHasher::new();
+    for source in sources {
+        println!("cargo::rerun-if-changed={}", source.display());
+        hash_files(&source, &mut hasher)?;
+    }
+    Ok(hasher.finish())
+}
+
+fn hash_files(path: &Path, hasher: &mut DefaultHasher) -> BuildResult<()> {
+    path.file_name().hash(hasher);
+    if path.is_file() {
+        fs::read(path)?.hash(hasher);
+        return Ok(());
+    }
+    let mut entries = fs::read_dir(path)?.map(|entry| Ok(entry?.path())).collect::<BuildResult<Vec<_>>>()?;
+    entries.sort();
+    entries.iter().try_for_each(|entry| hash_files(entry, hasher))
 }
 
 fn build_site(checkout: &Path, site: &Path) -> BuildResult<PathBuf> {

@@ -1,5 +1,5 @@
 //! Remembers which tasks were valid. Runs are deterministic, so a proof holds as long as the task's content, the
-//! options and the executable stay the same. Each proof is an empty file, named after a hash of all three.
+//! options and the code that runs it stay the same. Each proof is an empty file, named after a hash of all three.
 
 use super::VerifyOptions;
 use crate::files;
@@ -7,21 +7,20 @@ use sha2::{Digest as _, Sha256};
 use std::path::{Path, PathBuf};
 use tracks::Task;
 
+/// `build.rs` says which sources this digest covers.
+const PROVER_DIGEST: &str = env!("NETSPLIT_PROVER_DIGEST");
+
 pub struct ProofCache {
     folder: PathBuf,
-    /// This hasher has read the executable and the options.
+    /// This hasher has read the digest of the code, and the options.
     context: Sha256,
 }
 
 impl ProofCache {
-    pub fn open(folder: &Path, options: &VerifyOptions) -> Result<Self, String> {
-        let executable = std::env::current_exe().and_then(std::fs::read);
-        let executable = executable.map_err(|error| format!("--cache can't read this program: {error}"))?;
+    pub fn open(folder: &Path, options: &VerifyOptions) -> Self {
         let depth = format!("{:?}", (options.seeds, options.solutions, &options.scenario));
-        Ok(Self {
-            folder: folder.to_owned(),
-            context: Sha256::new().chain_update(executable).chain_update(depth),
-        })
+        let context = Sha256::new().chain_update(PROVER_DIGEST).chain_update(depth);
+        Self { folder: folder.to_owned(), context }
     }
 
     pub fn has(&self, task: &Task) -> bool {

@@ -78,7 +78,7 @@ pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
     let (scan, demos) = (scan_for(&source, options.filter.as_deref()), demos::verify(&source, options)?);
     let mut tasks =
         if demos::selects_only_demos(options) { Vec::new() } else { select_tasks(&scan, options)? };
-    let cache = options.cache.as_deref().map(|folder| ProofCache::open(folder, options)).transpose()?;
+    let cache = options.cache.as_deref().map(|folder| ProofCache::open(folder, options));
     let selected_count = tasks.len();
     tasks.retain(|task| {
         let has_errors = scan.errors.iter().any(|error| belongs_to(error, &task.id));

@@ -38,13 +38,16 @@ pub struct VerifyOptions {
     /// Use 20 seeds for the tasks that differ from the last commit
     #[arg(long)]
     pub changed: bool,
-    /// Verify the tasks that changed since the last release, and N others that depend on the commit
+    /// Verify the tasks that have changed, and N others that depend on the commit
     #[arg(long, value_name = "N")]
     pub sample: Option<usize>,
+    /// Count changes from this commit [default: the latest tag, or else a day before the last commit]
+    #[arg(long, value_name = "COMMIT", requires = "sample")]
+    pub since: Option<String>,
     /// Verify one part of n, for several machines
     #[arg(long, value_name = "i/n", value_parser = Shard::parse, default_value = "1/1")]
     pub shard: Shard,
-    /// Remember valid tasks in DIR, and skip them until their files or this program change
+    /// Remember valid tasks in DIR, and skip them until their files or the simulator change
     #[arg(long, value_name = "DIR", conflicts_with_all = ["changed", "json", "table"])]
     pub cache: Option<PathBuf>,
     /// Print the results as JSON, or write them to FILE

@@ -1,5 +1,6 @@
 //! Selects the tasks to verify: by ID, then by sampling, then by shard.
 
+use crate::terminal;
 use crate::verify::{VerifyOptions, changed};
 use std::path::Path;
 use trace::Digest;
@@ -35,7 +36,8 @@ impl Shard {
     }
 }
 
-/// Returns the selected tasks in course order. Fails if the filter matches no track or task.
+/// Returns the selected tasks in course order. Fails if the filter matches no track or task, or if git
+/// doesn't know the commit of `--since`.
 pub fn select_tasks<'a>(scan: &'a CourseScan, options: &VerifyOptions) -> Result<Vec<&'a Task>, String> {
     let mut tasks: Vec<&Task> = scan.tracks.iter().flat_map(|track| &track.tasks).collect();
     if let Some(filter) = &options.filter {
@@ -55,9 +57,15 @@ pub fn select_tasks<'a>(scan: &'a CourseScan, options: &VerifyOptions) -> Result
     }
     if let Some(size) = options.sample {
         let root = options.course.folder("--sample")?;
-        let commit = changed::head_commit(&root).unwrap_or_default();
-        let is_required = required_tasks(scan, &root);
-        tasks = sample(tasks, size, &commit, is_required);
+        match changes(&root, options.since.as_deref()) {
+            Ok((commit, files)) => {
+                let has_errors = |task: &Task| scan.errors.iter().any(|error| belongs_to(error, &task.id));
+                let is_required = |task: &Task| changed::affects(&files, task) || has_errors(task);
+                tasks = sample(tasks, size, &commit, is_required);
+            }
+            Err(problem) if options.since.is_some() => return Err(problem),
+            Err(problem) => terminal::note(&format!("Every task counts as changed: {problem}")),
+        }
     }
     let in_shard = tasks.into_iter().enumerate().filter(|(position, _)| options.shard.contains(*position));
     Ok(in_shard.map(|(_, task)| task).collect())
@@ -71,14 +79,13 @@ pub fn belongs_to(error: &AuthorError, id: &str) -> bool {
     })
 }
 
-/// Returns a predicate for the tasks that every sample includes: those with file errors or with changes since
-/// the last release. If git fails, every task counts as changed.
-fn required_tasks<'a>(scan: &'a CourseScan, root: &Path) -> impl Fn(&Task) -> bool + use<'a> {
-    let files = changed::last_release(root).and_then(|release| changed::changed_since(root, &release));
-    move |task| {
-        let is_changed = files.as_ref().map_or(true, |files| changed::affects(files, task));
-        is_changed || scan.errors.iter().any(|error| belongs_to(error, &task.id))
-    }
+/// Returns the current commit, and the files that have changed.
+fn changes(root: &Path, since: Option<&str>) -> Result<(String, Vec<String>), String> {
+    let base = match since {
+        Some(commit) => commit.to_owned(),
+        None => changed::default_base(root)?,
+    };
+    Ok((changed::head_commit(root)?, changed::changed_since(root, &base)?))
 }
 
 /// Returns the required tasks and a uniform sample of `size` others. The commit hash seeds the sample.

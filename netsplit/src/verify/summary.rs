@@ -8,6 +8,7 @@ use serde::Serialize;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::time::Duration;
+use trace::pluralize;
 
 /// Formats the report for a terminal. Scripts read the last line, `N passed, M failed`.
 #[must_use]
@@ -77,14 +78,13 @@ fn results_table(report: &CourseReport) -> String {
 fn size_line(tasks: &[TaskReport]) -> String {
     let tracks: BTreeSet<_> = tasks.iter().map(|task| task.id.split('/').next()).collect();
     let sum = |number: fn(&TaskReport) -> usize| tasks.iter().map(number).sum::<usize>();
-    let count = |number: usize, noun: &str| format!("{number} {noun}{}", if number == 1 { "" } else { "s" });
     format!(
         "{} in {}, with {}: {} of {} caught",
-        count(tasks.len(), "task"),
-        count(tracks.len(), "track"),
-        count(sum(|task| task.scenarios), "scenario"),
+        pluralize(tasks.len(), "task"),
+        pluralize(tracks.len(), "track"),
+        pluralize(sum(|task| task.scenarios), "scenario"),
         sum(|task| task.caught),
-        count(sum(|task| task.mistakes), "mistake"),
+        pluralize(sum(|task| task.mistakes), "mistake"),
     )
 }
 
@@ -134,13 +134,13 @@ struct JsonRun {
     seconds: f64,
 }
 
-/// Returns the content of `docs/verified.md`.
+/// Formats the report for `--table`.
 #[must_use]
 pub fn markdown(report: &CourseReport) -> String {
     let seeds: Vec<u64> = report.tasks.iter().map(|task| task.seeds).collect();
     let seeds = seeds.iter().min().copied().unwrap_or_default();
     format!(
-        "# Verification results\n\nThis is what `./dev verify --seeds {seeds} --table docs/verified.md` printed when it last \
+        "# Verification results\n\nThis is what `netsplit verify --seeds {seeds}` printed when it last \
          ran. CPU time is the sum over all cores of that machine.\n\n```\n{}```\n",
         results_table(report)
     )
@@ -156,7 +156,7 @@ pub fn json(report: &CourseReport) -> String {
         tasks: report.tasks.iter().map(json_task).collect(),
         demos: report.demos.clone(),
     };
-    serde_json::to_string_pretty(&report).unwrap_or_default() + "\n"
+    serde_json::to_string_pretty(&report).expect("a report has only texts, numbers and lists") + "\n"
 }
 
 fn json_task(task: &TaskReport) -> JsonTask {

@@ -1,6 +1,7 @@
 //! Tests `new`, `verify` and `mutate` on an author's own course, outside the checkout.
 
 use crate::UserFolder;
+use std::process::Command;
 use tracks::{FileTree, PLACEHOLDER};
 
 const SOLUTION: &str = "tracks/01-mine/double/solution.py";
@@ -38,6 +39,32 @@ fn the_cache_skips_only_what_has_passed_unchanged() {
     std::fs::remove_file(folder.0.join("tracks/01-mine/double/stray.txt")).unwrap();
     folder.write(SOLUTION, folder.read(SOLUTION).replace("2 *", "3 *"));
     assert_eq!([is_skipped("", 1), is_skipped("", 1)], [false, false]);
+}
+
+#[test]
+fn a_sample_has_the_tasks_that_changed_in_any_commit_of_the_last_day() {
+    let folder = with_finished_task("sample");
+    let commit = |time: &str| {
+        let script = "git init -q; git add -A; git -c user.name=A -c user.email=a@example.org commit -qm a --allow-empty";
+        let mut shell = Command::new("sh");
+        shell.args(["-ec", script]).env("GIT_COMMITTER_DATE", format!("2026-01-{time}:00:00Z"));
+        assert!(shell.current_dir(&folder.0).status().unwrap().success());
+    };
+    let has_task = |options: &str| {
+        let mut verify = folder.command(&format!("verify --sample 0 {options}"));
+        let output = verify.env("PATH", std::env::var("PATH").unwrap()).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        String::from_utf8(output.stdout).unwrap().contains("01-mine/double")
+    };
+    commit("01T12");
+    assert!(has_task(""), "a young repository has only new tasks");
+    commit("03T10");
+    assert!(!has_task(""));
+    folder.write(SOLUTION, folder.read(SOLUTION) + "# A change.\n");
+    assert!(has_task("--since HEAD"));
+    commit("03T11");
+    commit("03T12");
+    assert_eq!([has_task(""), has_task("--since HEAD^")], [true, false]);
 }
 
 #[test]
