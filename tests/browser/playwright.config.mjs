@@ -1,6 +1,7 @@
 // The settings of Playwright's runner. NETSPLIT_WORKERS sets how many tests run at once; the default is one per core.
 
 import { OPTIONS } from "./support/chromium.mjs";
+import { tierPattern } from "./support/tier.mjs";
 
 // These limits only end a test that hangs. They are far above what a passing test needs on a busy machine.
 const WAIT_MS_MAX = 120_000;
@@ -10,6 +11,7 @@ export default {
   // ./dev recipes runs the tests of a folder beside this one.
   testDir: `../${process.env.TEST_FOLDER ?? "browser"}`,
   testMatch: "*.test.mjs",
+  grep: tierPattern(),
   outputDir: "../../target/browser-tests",
   reporter: "./support/reporter.mjs",
   fullyParallel: true,

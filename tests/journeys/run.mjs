@@ -1,10 +1,12 @@
 // Runs the same journeys in Chromium, Firefox and WebKit. `node run.mjs WORD` runs only those whose line, such as
-// "webkit: a task goes from red to green", contains WORD. A missing browser is skipped, but fails with CI=true.
+// "webkit: a task goes from red to green", contains WORD. A journey is skipped if a tool that it needs is missing.
 
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { dist } from "../browser/support/paths.mjs";
+import { isQuick } from "../browser/support/sample.mjs";
 import { serve } from "../browser/support/serve.mjs";
+import { skipReason } from "../browser/support/tools.mjs";
 import { differences } from "./differences.mjs";
 import * as chromium from "./drivers/chromium.mjs";
 import * as firefox from "./drivers/firefox.mjs";
@@ -16,6 +18,8 @@ import { unlessStuck } from "./wait.mjs";
 
 const BROWSERS = { chromium, firefox, webkit };
 const JOURNEYS = { ...site, ...embeds, ...differences };
+// The quick tier takes these journeys, and leaves Chromium to the other browser tests.
+const QUICK_LINE = /^(firefox|webkit): (a task goes from red to green|a demo elects a new leader)$/;
 const VIEWPORT = { width: 1280, height: 900 };
 const LABELS = { passed: "ok  ", failed: "FAIL", skipped: "skip" };
 
@@ -53,12 +57,16 @@ async function runJourneys(browser, journeys) {
   }
 }
 
-async function runBrowser(name, { missing, start }, word) {
-  const all = Object.entries(JOURNEYS).map(([title, journey]) => [`${name}: ${title}`, journey]);
-  const journeys = all.filter(([line]) => line.includes(word));
-  if (missing) {
-    for (const [line] of journeys) report(process.env.CI === "true" ? "failed" : "skipped", `${line} (install ${missing})`);
-  } else if (journeys.length) {
+async function runBrowser(name, { start }, word) {
+  const journeys = [];
+  for (const [title, journey] of Object.entries(JOURNEYS)) {
+    const line = `${name}: ${title}`;
+    if (!line.includes(word) || (isQuick && !QUICK_LINE.test(line))) continue;
+    const reason = skipReason(name, journey.needs);
+    if (reason) report("skipped", `${line} (${reason})`);
+    else journeys.push([line, journey]);
+  }
+  if (journeys.length) {
     const browser = await unlessStuck(start(VIEWPORT));
     await runJourneys(browser, journeys);
     await unlessStuck(browser.stop());

@@ -108,14 +108,15 @@ for (const task of DIGEST_TASKS) {
   };
 }
 
-for (const [name, stage] of [["go.wasm", 2], ["rust.wasm", 3]]) {
-  site[`the module ${name} has the digests of the native runner`] = async ({ tab, site }) => {
+for (const [name, stage, needs] of [["go.wasm", 2, "go"], ["rust.wasm", 3]]) {
+  const journey = async ({ tab, site }) => {
     await tab.open(`${site.url}#/${BROADCAST}?stage=${stage}`);
     await tab.see(CODE);
     await tab.evaluate(dropFiles, [guest(name)]);
     await tab.see("[data-test=module-card]", name);
     await compareDigests(tab, nativeRuns(guestPath(name), stage));
   };
+  site[`the module ${name} has the digests of the native runner`] = Object.assign(journey, { needs });
 }
 
 site["dropped programs are graded"] = async ({ tab, site }) => {

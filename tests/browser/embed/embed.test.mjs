@@ -26,7 +26,7 @@ async function post(sender, target, receiver, message) {
   await receiver.evaluate(() => globalThis.delivery).then(() => rendered(receiver));
 }
 
-test("both forms, sandboxed or not, follow all parameters and leave the focus alone", async ({ page, site, open, openArticle }) => {
+test.always("both forms, sandboxed or not, follow all parameters and leave the focus alone", async ({ page, site, open, openArticle }) => {
   const query = "step=2&seed=7&speed=20&theme=dark&accent=fc0&controls=full";
   await openSession({ page, open }, `${RAFT}?step=2&seed=7`);
   const expected = await digest(page);

@@ -56,7 +56,7 @@ test("a bug in Go is found by many seeds, shrunk, told, and gone in the next bui
   await drop(page, guest("go.wasm"));
   await part(page, "focus-pane").getByRole("button", { name: "Run the same faults" }).click();
   await expect(part(page, "focus-pane")).toContainText("Passes now");
-});
+}, { needs: "go" });
 
 const MISBEHAVIOURS = [
   [[0x03, 0x40, 0x0c, 0, 0x0b], "the program is in an endless loop"],
@@ -91,7 +91,7 @@ for (const [kind, script] of Object.entries(BROWSERS)) {
       await expect(part(page, "results")).toContainText(cause);
       await expectNativeDigests(page, join(temporaryFolder({ [name]: bytes }), name), 1);
     }
-  });
+  }, { needs: "go" });
 }
 
 test("a file that can't be a node is refused, and replaces nothing", async ({ page, open, expectProblem }) => {
@@ -137,7 +137,7 @@ test("without a database, a module still runs and can be broken by hand", async 
   await expect(node(page, "n1")).toContainText("crashed");
   await button(page, "Repair everything").click();
   await expect(verdict).toHaveAttribute("data-outcome", "fail");
-});
+}, { needs: "go" });
 
 test("a link to a session with a module needs the same file", async ({ page, open }) => {
   await open("#/sandbox");

@@ -31,7 +31,7 @@ const link = (page, name) => page.getByRole("link", { name });
 const stageResults = (page, number) => page.locator(`.stage-results[data-stage="${number}"]`);
 const expectStage = (page, number) => says(page, "stage-brief", `Stage ${number}:`);
 
-test("a program passes one stage, fails the next, and the progress survives a backup", async ({ page, open }) => {
+test.always("a program passes one stage, fails the next, and the progress survives a backup", async ({ page, open }) => {
   await openTask(page, open, BROADCAST);
   await expectStage(page, 1);
   await expect(part(page, "required-checks").locator("li > code")).toHaveText(["answered", "delivered", "exact"]);

@@ -8,7 +8,7 @@ import { demos, sample } from "../support/sample.mjs";
 import { CLIPBOARD, LAPTOP, RAFT, button, clock, copyLink, digest, keys, leader } from "../support/session.mjs";
 import { openSession, part, phase, playStep, says, settled } from "../support/session.mjs";
 
-test("the home page shows its nodes at once, runs after one click, and loads little", async ({ page, open }) => {
+test.always("the home page shows its nodes at once, runs after one click, and loads little", async ({ page, open }) => {
   const files = [];
   page.on("request", (request) => files.push(request.url()));
   let release;
@@ -37,7 +37,7 @@ const layout = (page) => Promise.all(["proceed", "stage"].map((name) => part(pag
 const overflow = (page) => page.locator(".guide-body").evaluate((body) => body.scrollHeight - body.clientHeight);
 
 for (const slug of sample(demos, 6, "demos/")) {
-  test(`the steps of ${slug} lead to the end, and nothing moves`, async ({ page, open }) => {
+  test.always(`the steps of ${slug} lead to the end, and nothing moves`, async ({ page, open }) => {
     await openSession({ page, open }, `#/demo/${slug}`);
     await page.evaluate(() => document.fonts.ready).then(() => painted(page));
     const [steps, before] = [await page.locator(".guide-progress button").count(), await layout(page)];
@@ -103,7 +103,7 @@ function withOtherDigest(link) {
   return `${route}session=1${deflateSync(bytes).toString("base64url")}`;
 }
 
-test("a link reproduces a session, and a bad link says what is wrong", async ({ page, open }) => {
+test.always("a link reproduces a session, and a bad link says what is wrong", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}?step=3&speed=20`);
   await playStep(page);
   await keys(page, ..."m1d");

@@ -38,7 +38,7 @@ const assertReadable = (page) =>
   }).toPass();
 
 for (const slug of sample(demos, 4, "demos/")) {
-  test(`Page Down leads through ${slug}, readably at 800x600`, async ({ page, open }) => {
+  test.always(`Page Down leads through ${slug}, readably at 800x600`, async ({ page, open }) => {
     await openSession({ page, open }, `#/demo/${slug}${SLOWLY}`);
     await says(page, "progress", "Step 1 of");
     while (await part(page, "progress").innerText()) {

@@ -8,7 +8,7 @@ const MINE = 'from sim import node\n@node.view\ndef view():\n    return {"role":
 const link = (page, name) => page.getByRole("link", { name, exact: true });
 const programField = (page) => page.getByLabel("Program on the nodes");
 
-test("the viewer's own code runs at once, and outlasts a demo's code and a module", async ({ page, open }) => {
+test.always("the viewer's own code runs at once, and outlasts a demo's code and a module", async ({ page, open }) => {
   await open("#/sandbox");
   await link(page, "Write my own code").focus();
   await type(page, "Enter");

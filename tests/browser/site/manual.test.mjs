@@ -4,7 +4,7 @@ import { assertAccessible } from "../support/accessibility.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { link, part } from "../support/session.mjs";
 
-test("the manual is searched, and its links lead to sections and to the licence", async ({ page, open }) => {
+test.always("the manual is searched, and its links lead to sections and to the licence", async ({ page, open }) => {
   await open("#/demos");
   await link(page, "Licence").click();
   await link(page, "MIT License").click();

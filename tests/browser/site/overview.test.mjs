@@ -15,7 +15,7 @@ const results = (page) => part(page, "search").locator("[data-task]");
 const idsOf = (rows) => rows.evaluateAll((rows) => rows.map((row) => row.dataset.task));
 const titleOf = (task) => toml(`${task}/task`).title;
 
-test("all tracks are listed, and only a search loads its index", async ({ page, open, site }) => {
+test.always("all tracks are listed, and only a search loads its index", async ({ page, open, site }) => {
   const downloads = () => site.requests.filter((path) => /search\.pack|\d\d-.*\.pack/.test(path)).length;
   await open();
   await field(page).waitFor();

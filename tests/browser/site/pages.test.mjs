@@ -26,7 +26,7 @@ async function holdWebAssembly(page) {
   return release;
 }
 
-test("every page has its own title, a description and a preview, and its links lead to pages", () => {
+test.always("every page has its own title, a description and a preview, and its links lead to pages", () => {
   const [{ pages }, sitemap, titles] = [JSON.parse(read("files.json")), read("sitemap.xml"), new Set()];
   expect(pages).toEqual(expect.arrayContaining([LESSON, "16-indexes", "projects/broadcast", "demo/paxos", "manual/node", "incidents"]));
   const problems = pages.flatMap((route) => {

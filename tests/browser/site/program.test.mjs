@@ -33,7 +33,7 @@ test("a task is solved on the program's own server", async ({ page, allowOrigin 
 });
 
 for (const [name, testId] of [["starter", "story-reason"], ["solution", "story-passes"]]) {
-  test(`run --open shows the run of the ${name}`, async ({ page, allowOrigin }) => {
+  test.always(`run --open shows the run of the ${name}`, async ({ page, allowOrigin }) => {
     const folder = temporaryFolder();
     writeFileSync(join(folder, "mine.py"), `# from my file\n${program(ECHO, name)}`);
     const { stdout, stderr } = netsplit(folder, "run", ECHO, "mine.py", "--open", "--json");
@@ -65,7 +65,7 @@ test("run --open brings a module and its arguments along", async ({ page, allowO
   const { runs } = await openResult({ page, allowOrigin }, line, guestPath("go.wasm"), "--", "gives-up");
   await expect(part(page, "story-reason")).toContainText(runs[0].checks.find(({ verdict }) => verdict === "fail").reason);
   await expect(part(page, "module-card")).toContainText("go.wasm gives-up");
-});
+}, { needs: "go" });
 
 test("test --open shows the story of a module", async ({ page, allowOrigin }) => {
   const line = "test -w broadcast --node-count 3 --time-limit 6 --nemesis partition --nemesis-interval 3 --seeds 4 --story";
@@ -77,7 +77,7 @@ test("test --open shows the story of a module", async ({ page, allowOrigin }) =>
   await steps.nth(1).click();
   await expect.poll(() => clock(page)).toBeCloseTo(story.steps[1].at_us / 1000, -1);
   await assertAccessible(page);
-});
+}, { needs: "go" });
 
 test("--open shows the trace of a program that ran in real time", async ({ page, allowOrigin }) => {
   const program = [process.execPath, "--", `${root}netsplit/starts/javascript/main.mjs`];

@@ -7,7 +7,7 @@ import { LAPTOP, PHONE, button, link, openSession, part, says } from "../support
 // Points that work for each history, row by row, or null if none can.
 const ANSWERS = [[55, 40], null, [65, 32, 40, 80], null, [78, 20, 90, 70], null, [48, 55, 66, 90, 60], null];
 
-test("the checker accepts exactly the right answer to each history", async ({ page, open }) => {
+test.always("the checker accepts exactly the right answer to each history", async ({ page, open }) => {
   await open("#/course");
   await link(part(page, "theory"), "linearizable").click();
   for (const [index, points] of ANSWERS.entries()) {

@@ -8,7 +8,7 @@ import { sample } from "../support/sample.mjs";
 import { button, part } from "../support/session.mjs";
 
 for (const track of sample(tracks, 4)) {
-  test(`${track}: its page lists tasks, mistakes, comparisons, interview questions and reading`, async ({ page, open }) => {
+  test.always(`${track}: its page lists tasks, mistakes, comparisons, interview questions and reading`, async ({ page, open }) => {
     await open(`#/${track}`);
     await expect(page.locator(".track-part h2")).toHaveText(["Common mistakes", "Comparisons", "Interview questions", "Further reading"]);
     const first = page.locator("[data-test=track-questions] details").first();

@@ -6,6 +6,8 @@ import { join } from "node:path";
 import { temporaryFolder } from "./folders.mjs";
 import { button } from "./session.mjs";
 
+const PYTHON = process.env.PYTHON ?? "python3";
+
 /** Presses a button, and returns the path of the file that it saves. */
 export async function download(page, label) {
   const [file] = await Promise.all([page.waitForEvent("download"), button(page, label).click()]);
@@ -22,12 +24,12 @@ export async function choose(page, label, paths) {
 /** `files` maps paths to their content. Python writes the zip file, so that the page reads another tool's work. */
 export function zipOf(files) {
   const [cwd, path] = [temporaryFolder(files), join(temporaryFolder(), "class.zip")];
-  execFileSync("python3", ["-m", "zipfile", "-c", path, ...readdirSync(cwd)], { cwd });
+  execFileSync(PYTHON, ["-m", "zipfile", "-c", path, ...readdirSync(cwd)], { cwd });
   return path;
 }
 
 export function unzip(path) {
   const folder = temporaryFolder({ "favicon.ico": "" });
-  execFileSync("python3", ["-m", "zipfile", "-e", path, folder]);
+  execFileSync(PYTHON, ["-m", "zipfile", "-e", path, folder]);
   return folder;
 }

@@ -9,6 +9,8 @@ import { dist } from "./paths.mjs";
 import { Problems, reportWorkerViolations } from "./problems.mjs";
 import { serve } from "./serve.mjs";
 import { withoutOfflineCopy } from "./session.mjs";
+import { QUICK_TAG, isSampled } from "./tier.mjs";
+import { skipReason } from "./tools.mjs";
 import { addWorkerScript, limitClockSteps } from "./workers.mjs";
 
 export { expect };
@@ -72,10 +74,20 @@ const withFixtures = base.extend({
   allowProblem: ({ problems }, use) => use((pattern) => problems.allowed.push(pattern)),
 });
 
-/** Registers a test. `options` are those of Playwright, such as `{ colorScheme: "dark" }`, and the three above. */
-export function test(name, body, options = {}) {
+function register(name, body, { needs, ...options }, isInQuickTier) {
   withFixtures.describe(() => {
+    const reason = skipReason("chromium", needs);
+    withFixtures.skip(Boolean(reason), reason);
     withFixtures.use(options);
-    withFixtures(name, body);
+    withFixtures(name, { tag: isInQuickTier ? [QUICK_TAG] : [] }, body);
   });
 }
+
+/**
+ * Registers a test. `options` are those of Playwright, such as `{ colorScheme: "dark" }`, and the three above.
+ * `needs` names a tool that may be missing: "go" or "python".
+ */
+export const test = (name, body, options = {}) => register(name, body, options, isSampled(name));
+
+/** Registers a test that the quick tier runs for every commit: the main path of a page, or work of an earlier release. */
+test.always = (name, body, options = {}) => register(name, body, options, true);

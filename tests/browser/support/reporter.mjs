@@ -11,6 +11,7 @@ function printError({ stack, message, value }) {
 export default class Reporter {
   #passed = 0;
   #failed = 0;
+  #skipped = 0;
   #msByFile = new Map();
 
   printsToStdio = () => true;
@@ -19,6 +20,11 @@ export default class Reporter {
 
   onTestEnd(test, { status, duration, errors }) {
     const file = test.titlePath()[2].replace(".test.mjs", "");
+    if (status === "skipped") {
+      this.#skipped += 1;
+      console.log(`skip ${file}: ${test.title} (${test.annotations[0].description})`);
+      return;
+    }
     this.#msByFile.set(file, (this.#msByFile.get(file) ?? 0) + duration);
     if (status === "passed") this.#passed += 1;
     else this.#failed += 1;
@@ -34,6 +40,6 @@ export default class Reporter {
 
   onEnd() {
     for (const [file, ms] of this.#msByFile) console.log(`${seconds(ms).padStart(9)}  ${file}`);
-    console.log(`${this.#passed} passed, ${this.#failed} failed`);
+    console.log(`${this.#passed} passed, ${this.#failed} failed${this.#skipped ? `, ${this.#skipped} skipped` : ""}`);
   }
 }

@@ -9,7 +9,7 @@ import { LAPTOP, button, link, part, says, settled } from "../support/session.mj
 const INCIDENT = "incidents/twin-pods";
 const { title, incident } = toml(`${INCIDENT}/task`);
 
-test("an incident is reproduced, mended, and then told with its source", async ({ page, open }) => {
+test.always("an incident is reproduced, mended, and then told with its source", async ({ page, open }) => {
   await open("#/incidents");
   await expect(page.locator("[data-case]")).toHaveCount(toml("incidents/track").tasks.length);
   await assertAccessible(page);

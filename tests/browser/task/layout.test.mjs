@@ -77,7 +77,7 @@ test("panes keep the size that keys or the mouse gave them, within the window", 
   await expect.poll(sizes).toEqual([width, height]);
 }, LAPTOP);
 
-test("the lesson's width and its hiding, as earlier versions stored them, apply on a wide screen", async ({ page, open }) => {
+test.always("the lesson's width and its hiding, as earlier versions stored them, apply on a wide screen", async ({ page, open }) => {
   await open("#/course");
   await page.evaluate(() => Object.assign(localStorage, { "netsplit:1:lesson-width": "408", "netsplit:1:lesson-hidden": "true" }));
   await openTask(page, open, tasks[0]);

@@ -70,7 +70,7 @@ async function progressIsSaved({ page, open }, task) {
 }
 
 for (const task of testsAllMistakes ? tasks : sampledTasks) {
-  test(`${task}: the starter fails, mistakes are explained, the solution passes, and determinism holds`, async ({ page, open }) => {
+  test.always(`${task}: the starter fails, mistakes are explained, the solution passes, and determinism holds`, async ({ page, open }) => {
     await openTask(page, open, task);
     await expect(part(page, "similar-mistakes"), "nothing is offered before a run").toHaveCount(0);
     await starterFailsWithReasons(page);

@@ -35,7 +35,7 @@ async function makeAssignment(page, open) {
   return address;
 }
 
-test("an assignment is made, solved without help, handed in and graded", async ({ page, open }) => {
+test.always("an assignment is made, solved without help, handed in and graded", async ({ page, open }) => {
   const address = await makeAssignment(page, open);
   await page.goto(address.slice(0, -9));
   await expect(part(page, "bad-link")).toContainText("incomplete or damaged");
@@ -109,7 +109,7 @@ test("a class gets the command line's grades, and the teacher's work stays untou
   await page.evaluate(dropFiles, Object.entries(hostile).map(([name, text]) => ({ name, base64: btoa(text) })));
   await graded(page, 7);
   await expect(page.locator("[data-grade]")).toHaveText(["fail", "missing", "fail", "fail", "fail", "pass", "fail"]);
-}, LAPTOP);
+}, { ...LAPTOP, needs: "python" });
 
 test("a simulator that doesn't load fails no student", async ({ page, open, expectProblem }) => {
   expectProblem(/ERR_FAILED/);
@@ -122,7 +122,7 @@ test("a simulator that doesn't load fails no student", async ({ page, open, expe
   await page.unrouteAll();
   await button(page, "Try again").click();
   await expect(page.locator("[data-grade]")).toHaveText("pass");
-});
+}, { needs: "python" });
 
 test("each unit of the three syllabi is a ready assignment", async ({ page, open }) => {
   await open("#/course");

@@ -58,7 +58,7 @@ test("the preview follows the file, errors have lines, and a crash by hand becom
   expect([saved.steps[1].do, saved.program.code]).toEqual([[{ crash: "n2" }], "x = '''a'''\ndef broken(:\n"]);
 }, LAPTOP);
 
-test("one of our demos, a file and a link each start a draft of their own", async ({ page, open }) => {
+test.always("one of our demos, a file and a link each start a draft of their own", async ({ page, open }) => {
   const title = (name) => page.getByRole("heading", { name }).waitFor();
   const stranger = `\ufeff${EXAMPLE.replace("Push-sum finds", "<img src=x>").replaceAll("\n", "\r\n")}`;
   const folder = temporaryFolder({ "big.toml": EXAMPLE.repeat(50), "demo (1).toml.txt": Buffer.from(stranger, "utf16le") });
@@ -121,7 +121,7 @@ test("a published folder follows its file, and has only what the demo needs", as
   rmSync(join(blog, FILE));
   await page.reload();
   await page.getByText(`couldn't load ${FILE}: the server responded with status 404`).waitFor();
-}, ARTICLE);
+}, { ...ARTICLE, needs: "python" });
 
 test("a blog plays its own file with a site on another origin", async ({ page, site, serveSite }) => {
   const blog = temporaryFolder({ "index.html": element(site, 'src="ü 1.toml"'), "ü 1.toml": EXAMPLE, "favicon.ico": "" });

@@ -9,7 +9,7 @@ import { ECHO, loadBackup, saveBackup, storeRecords, waitForProgram, waitForSolv
 const backupOf = (tasks, version = 1) => JSON.stringify({ format: "netsplit-backup", version, tasks }, null, 2);
 const work = (current, seeds = 0, others = []) => ({ program: { current, others }, progress: { seeds, tried: true } });
 
-test("all data of the first release opens, and moves to another site in a file", async ({ page, open, serveSite }) => {
+test.always("all data of the first release opens, and moves to another site in a file", async ({ page, open, serveSite }) => {
   await open();
   const [folder, expected] = [new URL("../../drafts/", import.meta.url), {}];
   for (const name of readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".py"))) {

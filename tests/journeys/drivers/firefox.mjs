@@ -2,7 +2,6 @@
 
 import { launch } from "puppeteer-core";
 import { openPage } from "./page.mjs";
-import { findProgram } from "./programs.mjs";
 
 const PREFERENCES = {
   // Without names to look up and without a proxy, Firefox reaches none of Mozilla's services.
@@ -17,12 +16,8 @@ const PREFERENCES = {
   "ui.prefersReducedMotion": 1,
 };
 
-const executablePath = process.env.FIREFOX ?? findProgram("firefox-esr", "firefox");
-
-export const missing = executablePath ? undefined : "firefox-esr";
-
 export async function start(defaultViewport) {
-  const options = { browser: "firefox", executablePath, defaultViewport, extraPrefsFirefox: PREFERENCES };
+  const options = { browser: "firefox", executablePath: process.env.FIREFOX, defaultViewport, extraPrefsFirefox: PREFERENCES };
   // The runner limits the time.
   const browser = await launch({ ...options, timeout: 0, protocolTimeout: 0 });
   return {

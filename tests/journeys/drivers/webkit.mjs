@@ -5,9 +5,8 @@ import { createServer } from "node:net";
 import { text } from "node:stream/consumers";
 import { temporaryFolder } from "../../browser/support/folders.mjs";
 import { until } from "../wait.mjs";
-import { findProgram, startProgram } from "./programs.mjs";
+import { startProgram } from "./programs.mjs";
 
-const PACKAGES = { WebKitWebDriver: "webkit2gtk-driver", Xvfb: "xvfb" };
 // GTK passes this setting on as `prefers-reduced-motion`.
 const HOME_FILES = { ".config/gtk-3.0/settings.ini": "[Settings]\ngtk-enable-animations=false\n" };
 // WebKit gets no proxy and no accessibility bus, and paints without a GPU.
@@ -17,8 +16,6 @@ const ENVIRONMENT = {
   WEBKIT_DISABLE_DMABUF_RENDERER: "1",
   WEBKIT_SKIA_ENABLE_CPU_RENDERING: "1",
 };
-
-export const missing = Object.entries(PACKAGES).find(([program]) => !findProgram(program))?.[1];
 
 async function freePort() {
   const server = createServer().listen(0, "127.0.0.1");
