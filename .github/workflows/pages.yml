@@ -13,12 +13,14 @@ concurrency: pages
 
 jobs:
   test:
+    # A push to a fork without Pages should not fail.
+    if: github.event_name == 'workflow_dispatch' || github.event.repository.has_pages
     uses: ./.github/workflows/test.yml
+    with:
+      all: true
 
   publish:
     needs: test
-    # A push to a fork without Pages should not fail.
-    if: github.event_name == 'workflow_dispatch' || github.event.repository.has_pages
     runs-on: ubuntu-latest
     permissions:
       pages: write

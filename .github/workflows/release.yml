@@ -1,4 +1,4 @@
-# Publishes a release for a tag such as v0.3.0. Every archive holds the site that passed the tests, and is tried on its
+# Publishes a release for a tag with "v" and the version. Every archive holds the site that passed the tests, and is tried on its
 # own system first.
 name: Release
 
@@ -28,6 +28,8 @@ jobs:
   test:
     needs: version
     uses: ./.github/workflows/test.yml
+    with:
+      all: true
 
   archive:
     needs: test

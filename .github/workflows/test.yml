@@ -1,9 +1,16 @@
-# Runs all tests, and keeps the site that passed them. The other workflows call this one before they publish.
+# Runs the quick tier for a change. With `all`, it runs every test, and keeps the site that passed them. The other
+# workflows call it that way.
 name: Test
 
 on:
   pull_request:
+  push:
+    branches: [main]
   workflow_call:
+    inputs:
+      all:
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -15,11 +22,15 @@ jobs:
     container:
       image: rust:1-bookworm
       options: --shm-size=2g --init
-    timeout-minutes: 90
+    timeout-minutes: ${{ inputs.all && 150 || 60 }}
+    env:
+      CACHE_PREFIX: ${{ inputs.all && 'all' || 'quick' }}
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The quick tier asks git which tasks have changed.
+          fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 22
@@ -28,12 +39,16 @@ jobs:
           path: |
             ~/.cache/netsplit
             /usr/local/cargo/registry
-          key: test-${{ hashFiles('Cargo.lock', 'Cargo.toml', 'rust-toolchain.toml', 'Trunk.toml') }}
+          # A cache is saved only under a new key, so the key ends with the commit.
+          key: ${{ env.CACHE_PREFIX }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}-${{ github.sha }}
+          restore-keys: ${{ env.CACHE_PREFIX }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}-
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: ./dev test
+      # Cargo's data for incremental builds would fill GitHub's cache.
+      - run: CARGO_INCREMENTAL=0 NETSPLIT_DIST="$PWD/dist" .ci/run test ${{ inputs.all && '--all' || '' }}
         env:
           NETSPLIT_URL: ${{ vars.NETSPLIT_URL || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
       - uses: actions/upload-artifact@v6
+        if: inputs.all
         with:
           name: site
           path: dist
