@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const UTILITIES: &str = "awk basename bash cat chmod cmp cp dirname find grep gzip head mkdir mktemp mv rm sed sh sha256sum tail tar tee touch tr";
+const UTILITIES: &str = "awk basename bash cat chmod cmp cp dirname env find grep gzip head id ln mkdir mktemp mv rm sed sh sha256sum tail tar tee touch tr";
 
 struct FakeMachine {
     root: PathBuf,
@@ -18,7 +18,7 @@ impl FakeMachine {
         let machine = Self { root };
         machine.shell(&format!(
             r#"mkdir bin xtask node_modules; project="{}/.."
-            for file in dev xtask/setup.sh xtask/stages.sh rust-toolchain.toml; do cp "$project/$file" $file; done
+            for file in dev xtask/rustc xtask/setup.sh xtask/stages.sh xtask/test-tools.sh rust-toolchain.toml; do cp "$project/$file" $file; done
             for name in {UTILITIES}; do ln -s "$(command -v $name)" bin/$name; done
             echo 'trunk-version = "=1.2.3"' >Trunk.toml; echo 'wasm-bindgen = "=4.5.6"' >Cargo.toml
             touch package-lock.json; echo '{os_release}' >os-release"#,
@@ -33,8 +33,9 @@ impl FakeMachine {
         for program in ["rustup", "cc", "npm", "cargo"] {
             machine.install(program, &format!("echo {program} $*"));
         }
-        machine.install("node", "echo v20.1.0; echo $CHROMIUM");
-        machine.install("go", "echo go version go1.22.0");
+        machine.install("node", "[ $1 = --version ] && echo v20.19.0 || echo $CHROMIUM");
+        machine.install("go", "echo go1.22.0");
+        machine.install("python3", "echo Python 3.11.0");
         machine.shell("mkdir -p tests/guests; touch tests/guests/build.sh");
         machine.install("trunk", "echo trunk 1.2.3");
         machine.install("wasm-bindgen", "echo wasm-bindgen 4.5.6");
@@ -52,9 +53,14 @@ impl FakeMachine {
 
     /// Runs a command, checks its exit code and some of its output, and returns all output.
     fn expect(&self, command: &str, code: i32, parts: &[&str]) -> String {
+        self.expect_with(&[], command, code, parts)
+    }
+
+    fn expect_with(&self, variables: &[(&str, &str)], command: &str, code: i32, parts: &[&str]) -> String {
         let output = Command::new(self.root.join("dev"))
-            .arg(command)
+            .args(command.split(' '))
             .env_clear()
+            .envs(variables.iter().copied())
             .envs([("PATH", self.root.join("bin")), ("OS_RELEASE", self.root.join("os-release"))])
             .env("HOME", &self.root)
             .output()
@@ -88,8 +94,8 @@ fn an_old_node_without_npm_and_a_placeholder_compiler_are_reported() {
     machine.install("node", "echo v18.19.0");
     machine.install("cc", "exit 1");
     machine.expect("build", 1, &["Node 18.19.0 is older", "apt install npm", "build-essential"]);
-    machine.install("node", "echo v20.0.0");
-    machine.expect("build", 1, &["older than version 20.1"]);
+    machine.install("node", "echo v20.18.3");
+    machine.expect("build", 1, &["older than version 20.19"]);
 }
 
 #[test]
@@ -140,7 +146,7 @@ fn run_finds_files_in_the_callers_folder_and_in_the_checkout() {
 #[cfg(target_os = "linux")]
 fn the_browser_has_another_name_on_ubuntu() {
     let machine = FakeMachine::equipped("browser", "ID=ubuntu\nID_LIKE=debian");
-    machine.expect("browser", 1, &["apt install chromium-browser"]);
+    machine.expect("pictures", 1, &["apt install chromium-browser"]);
     machine.install("chromium-browser", "true");
     machine.expect("browser", 0, &["bin/chromium-browser"]);
 }
@@ -157,7 +163,63 @@ fn a_failed_installation_of_npm_packages_stops_every_command() {
 #[test]
 fn all_stages_run_and_a_failed_one_fails_the_command() {
     let machine = FakeMachine::equipped("stages", "ID=fedora");
-    machine.expect("test", 1, &["--- fmt", "--- lint", "--- unit", "--- browser", "5 passed, 7 failed"]);
+    let all = [
+        "--- fmt",
+        "--- lint",
+        "--- unit",
+        "--- browser",
+        "--- compiler",
+        "--- archive",
+        "5 passed, 7 failed",
+    ];
+    assert!(machine.expect("test --all", 1, &all).contains("=== ./dev build\n"));
+    let quick = machine.expect("test", 1, &["=== ./dev build --quick", "--sample 16", "--- unit"]);
+    assert!(!quick.contains("compiler") && !quick.contains("archive"), "{quick}");
+    machine.expect("test --al", 1, &["only the option --all"]);
+}
+
+#[test]
+fn a_missing_tool_skips_its_tests_by_name_but_stops_ci() {
+    let machine = FakeMachine::equipped("skips", "ID=fedora");
+    assert!(!machine.expect("unit", 0, &[]).contains("skip"));
+    machine.install("go", "echo go1.21.9");
+    let test = "a_go_program_grows_from_its_start_and_its_bug_is_found_and_told";
+    assert!(include_str!("../netsplit/tests/cli/modules.rs").contains(&format!("fn {test}()")));
+    let line = format!("unit: {test} (needs go: sudo dnf install golang)");
+    machine.expect("unit", 0, &[&line, &format!("--skip {test}")]);
+    machine.expect("test", 1, &[&format!("\nskipped: {line}"), "0 passed, 0 failed, 1 skipped"]);
+    machine.expect_with(&[("CI", "true")], "unit", 1, &["CI skips no tests, but go is missing"]);
+}
+
+#[test]
+fn go_is_downloaded_without_root() {
+    let machine = FakeMachine::equipped("go", "ID=fedora");
+    machine.shell("mkdir -p go/bin; mv bin/go go/bin; tar -czf go.tgz go; sha256sum go.tgz >go.sha256");
+    machine.install("curl", r#"case "$*" in *.sha256) cat go.sha256 ;; *) cat go.tgz ;; esac"#);
+    let address = "linux-amd64.tar.gz";
+    assert!(
+        !machine.expect_with(&[("NETSPLIT_BUILD_TOOLS", "1")], "unit", 0, &["needs go"]).contains(address)
+    );
+    assert!(!machine.expect("unit", 0, &[address]).contains("needs go"));
+    assert!(!machine.expect("unit", 0, &[]).contains(address));
+}
+
+#[test]
+fn cargo_builds_the_same_way_in_ci() {
+    let machine = FakeMachine::equipped("ci", "ID=fedora");
+    machine.install("cargo", "echo CI is ${CI:-not set}");
+    machine.expect_with(&[("CI", "true")], "clippy", 0, &["CI is not set"]);
+}
+
+#[test]
+fn all_texts_name_the_version_of_node_that_dev_checks() {
+    let setup = include_str!("../xtask/setup.sh");
+    let version = setup.lines().find_map(|line| line.strip_prefix("NODE_MIN=")).unwrap();
+    assert!(include_str!("../package.json").contains(&format!("\">={version}\"")));
+    let manual = include_str!("../docs/command-line.md");
+    for text in [include_str!("../README.md"), include_str!("../CONTRIBUTING.md"), manual] {
+        assert!(text.contains(&format!("Node {version} or later")));
+    }
 }
 
 #[test]

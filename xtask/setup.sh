@@ -2,6 +2,9 @@
 # Finds or installs the tools that `dev` needs. Each `need_` function does nothing if its tool is already there.
 # Like `dev`, this file must run under bash 3.2, which macOS ships.
 
+# The linter oxlint needs this version.
+NODE_MIN=20.19
+
 system_name() {
   case "$(uname -s)" in
     Darwin) echo macos && return ;;
@@ -30,16 +33,38 @@ install_advice() {
     "npm debian" | "npm ubuntu") echo "sudo apt install npm" ;;
     "npm fedora") echo "sudo dnf install npm" ;;
     "node macos" | "npm macos") echo "brew install node" ;;
-    "node "* | "npm "*) echo "install Node 20.1 or later from https://nodejs.org" ;;
+    "node "* | "npm "*) echo "install Node $NODE_MIN or later from https://nodejs.org" ;;
     "chromium ubuntu") echo "sudo apt install chromium-browser" ;;
+    "chromium debian") echo "sudo apt install chromium" ;;
     "chromium fedora") echo "sudo dnf install chromium" ;;
     "chromium macos") echo "brew install --cask google-chrome" ;;
-    "chromium "*) echo "install one of them, and set CHROMIUM to its path" ;;
+    "chromium "*) echo "npx playwright-core install --with-deps chromium" ;;
+    "firefox debian") echo "sudo apt install firefox-esr" ;;
+    "firefox ubuntu") echo "sudo snap install firefox" ;;
+    "firefox fedora") echo "sudo dnf install firefox" ;;
+    "firefox macos") echo "brew install --cask firefox" ;;
+    "webkit debian" | "webkit ubuntu") echo "sudo apt install webkit2gtk-driver xvfb" ;;
+    "webkit "*) echo "on Debian or Ubuntu, sudo apt install webkit2gtk-driver xvfb" ;;
+    "go fedora") echo "sudo dnf install golang" ;;
+    "go ubuntu") echo "sudo snap install go --classic" ;;
+    "go macos") echo "brew install go" ;;
+    "python debian" | "python ubuntu") echo "sudo apt install python3" ;;
+    "python fedora") echo "sudo dnf install python3" ;;
+    "python macos") echo "brew install python" ;;
+    *) echo "conda install --channel conda-forge $1" ;;
   esac
 }
 
 # Being on the PATH is not enough: macOS has a `cc`, and Ubuntu a `chromium-browser`, that only ask to be installed.
 works() { "$1" --version >/dev/null 2>&1; }
+
+# `is_at_least 1.22 1.24.3` compares the first two numbers of the versions.
+is_at_least() {
+  local major_min minor_min major minor
+  IFS=. read -r major_min minor_min <<<"$1"
+  IFS=. read -r major minor _ <<<"$2"
+  ((major > major_min || (major == major_min && minor >= minor_min)))
+}
 
 # Prints why a program can't be used, or nothing.
 problem_with() {
@@ -51,8 +76,7 @@ problem_with() {
     npm) ! works node || command -v npm >/dev/null || echo "npm is missing" ;;
     node)
       version=$(node --version 2>/dev/null) || { echo "Node is missing" && return; }
-      version=${version#v}
-      [[ ${version%%.*} -ge 20 && $version != 20.0.* ]] || echo "Node $version is older than version 20.1"
+      is_at_least "$NODE_MIN" "${version#v}" || echo "Node ${version#v} is older than version $NODE_MIN"
       ;;
   esac
 }
@@ -90,10 +114,18 @@ has_rust() {
 # that takes over the cache marks its sources as new.
 claim_cache() {
   local stamp="$cache/last-checkout"
-  [ "$(cat "$stamp" 2>/dev/null)" != "$PWD" ] || return 0
   mkdir -p "$cache"
+  cmp -s xtask/rustc "$cache/rustc" || cp xtask/rustc "$cache/rustc"
+  [ "$(cat "$stamp" 2>/dev/null)" != "$PWD" ] || return 0
   find . -name node_modules -prune -o -name '*.rs' -exec touch {} +
   echo "$PWD" >"$stamp"
+}
+
+# Makes Cargo compile our crates with xtask/rustc. The wrapper's path is part of the names of Cargo's output, so all
+# checkouts use the copy that `claim_cache` makes.
+lint_while_compiling() {
+  [ "$(system_name)" != windows ] || return 0
+  export RUSTC_WORKSPACE_WRAPPER="$cache/rustc"
 }
 
 need_rust() {
@@ -130,22 +162,29 @@ fetch() { curl --fail --silent --show-error --location --proto =https --connect-
 
 sha256_of() { { sha256sum "$1" 2>/dev/null || shasum -a 256 "$1"; } | awk '{ print $1 }'; }
 
-# Each release publishes a checksum beside its archive. Nothing is unpacked or run unless it matches.
-download_tool() {
-  local binary=$1 version=$2 folder="$cache/tools-target/download" url suffix=sha256sum expected file
-  [ -z "${NETSPLIT_BUILD_TOOLS:-}" ] || return 1
-  url=$(release_url "$binary" "$version") || return 1
-  [ "$binary" != trunk ] || suffix=sha256
+may_download() { [ -z "${NETSPLIT_BUILD_TOOLS:-}" ]; }
+
+# `download_archive URL SUFFIX FOLDER` unpacks an archive only if it matches the checksum in URL.SUFFIX.
+download_archive() {
+  local url=$1 archive="$cache/tools-target/archive" expected
+  may_download || return 1
   info "downloading $url"
-  mkdir -p "$folder" "$tools/bin"
-  fetch "$url" >"$folder/archive" && expected=$(fetch "$url.$suffix" | awk '{ print $1; exit }') || return 1
-  if [ -z "$expected" ] || [ "$(sha256_of "$folder/archive")" != "$expected" ]; then
+  mkdir -p "$cache/tools-target" "$3"
+  fetch "$url" >"$archive" && expected=$(fetch "$url.$2" | awk '{ print $1; exit }') || return 1
+  if [ -z "$expected" ] || [ "$(sha256_of "$archive")" != "$expected" ]; then
     info "the download doesn't match its checksum"
     return 1
   fi
-  tar -xzf "$folder/archive" -C "$folder" || return 1
+  tar -xzf "$archive" -C "$3"
+}
+
+download_tool() {
+  local binary=$1 version=$2 folder="$cache/tools-target/download" url suffix=sha256sum file
+  url=$(release_url "$binary" "$version") || return 1
+  [ "$binary" != trunk ] || suffix=sha256
+  download_archive "$url" "$suffix" "$folder" || return 1
   file=$(find "$folder" -type f -name "$binary")
-  has_tool "$file" "$version" && mv "$file" "$tools/bin/"
+  has_tool "$file" "$version" && mkdir -p "$tools/bin" && mv "$file" "$tools/bin/"
 }
 
 # The tools run for seconds per build, so optimising them would cost more time than it saves.
@@ -154,12 +193,21 @@ cargo_install() {
     cargo install --debug --force --no-default-features --root "$tools" "$@"
 }
 
+# `conda_install BINARY PACKAGE` installs a package of conda-forge into the cache. It needs micromamba, but not root.
+conda_install() {
+  command -v micromamba >/dev/null || return 1
+  info "installing $2 from conda-forge"
+  micromamba create --quiet --yes --prefix "$tools/$1" --override-channels --channel conda-forge "$2" >&2 || return 1
+  mkdir -p "$tools/bin" && ln -sf "$tools/$1/bin/$1" "$tools/bin/"
+}
+
 need_tool() {
   local crate=$1 binary=$2 version=$3
   shift 3
   # An outdated copy in the cache would hide a suitable one further down the PATH.
   has_tool "$tools/bin/$binary" "$version" || rm -f "$tools/bin/$binary"
   if has_tool "$binary" "$version" || download_tool "$binary" "$version"; then return; fi
+  if [ "$binary" = trunk ] && conda_install trunk "trunk=$version"; then return; fi
   info "building $crate $version (once; this takes a few minutes)"
   set -- "$crate" --version "=$version" --bin "$binary" "$@"
   # A tool's own lockfile can name a version that the registry no longer has, so retry without it.
@@ -182,63 +230,6 @@ need_npm() {
   info "installing the npm packages of package-lock.json"
   npm ci --no-fund --no-audit
   cp package-lock.json "$stamp"
-}
-
-as_root() {
-  if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
-}
-
-apt_install() {
-  as_root apt-get update -qq
-  as_root env DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-install-recommends "$@"
-}
-
-# The tests compare random programs with CPython.
-need_python() {
-  if works "${PYTHON:-python3}"; then return; fi
-  [ "$(system_name)" = debian ] || die "the tests need Python 3.11 or later: install it, or set PYTHON to its path"
-  info "installing Python for the tests"
-  apt_install python3
-}
-
-# The tests build nodes in Go and Rust as WASI modules. Go has that target since 1.21, and the programs need 1.22.
-need_wasi_compilers() {
-  rustup target list --installed | grep -qx wasm32-wasip1 || rustup target add wasm32-wasip1
-  if go version 2>/dev/null | grep -Eq ' go1\.(2[2-9]|[3-9][0-9])'; then return; fi
-  command -v micromamba >/dev/null || die "the tests need Go 1.22 or later: install it from https://go.dev/dl"
-  info "installing Go for the tests"
-  micromamba create --quiet --yes --prefix "$tools/go" --channel conda-forge 'go-nocgo>=1.22'
-  mkdir -p "$tools/bin" && ln -sf "$tools/go/bin/go" "$tools/go/bin/gofmt" "$tools/bin/"
-}
-
-find_chromium() {
-  local name
-  for name in chromium chromium-browser google-chrome \
-    "/Applications/Chromium.app/Contents/MacOS/Chromium" \
-    "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome"; do
-    if works "$name"; then command -v "$name" && return; fi
-  done
-  return 1
-}
-
-need_chromium() {
-  export CHROMIUM="${CHROMIUM:-$(find_chromium)}"
-  if [ -x "$CHROMIUM" ]; then return; fi
-  [ -z "$CHROMIUM" ] || die "CHROMIUM is set to $CHROMIUM, which is not a program"
-  [ "$(system_name)" = debian ] || die "the browser tests need Chromium or Chrome: $(install_advice chromium)"
-  info "installing Chromium for the browser tests"
-  apt_install chromium chromium-headless-shell fonts-dejavu-core fonts-liberation
-  CHROMIUM=$(find_chromium)
-}
-
-# Without the parts that draw windows, each test takes about half a second less of CPU time.
-prefer_headless_shell() { export CHROMIUM="${CHROMIUM:-$(command -v chromium-headless-shell || true)}"; }
-
-# Elsewhere than on Debian, the journeys of a missing browser are skipped.
-need_other_browsers() {
-  if [ "$(system_name)" != debian ] || type firefox-esr WebKitWebDriver Xvfb >/dev/null 2>&1; then return; fi
-  info "installing Firefox and WebKit for the journeys"
-  apt_install firefox-esr webkit2gtk-driver xvfb
 }
 
 need_site() {

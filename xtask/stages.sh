@@ -1,8 +1,11 @@
 # shellcheck shell=bash disable=SC2154
 # `./dev test`. Every stage is a `./dev` command of its own, so that each can be run alone. Stages run in two lanes,
 # because linking and browsers often leave a core idle.
+#
+# The quick tier tests the site of `./dev serve`, and samples the tasks and the browser tests. `--all` leaves nothing out.
 
-STAGES="fmt clippy tidy unit verify clippy-wasm compiler lint build browser journeys archive"
+# The quick tier proves this many tasks besides the changed ones.
+SAMPLED_TASKS=16
 
 elapsed() { printf '%dm%02ds' $(($1 / 60)) $(($1 % 60)); }
 
@@ -10,7 +13,7 @@ elapsed() { printf '%dm%02ds' $(($1 / 60)) $(($1 % 60)); }
 count_results() {
   local name=$1 log=$2 code=$3
   case "$name" in
-    unit | compiler) awk '/^test result:/ { p += $4; f += $6; s += $8 } END { print p + 0, f + 0, s + 0 }' "$log" ;;
+    unit | compiler) awk '/^test result:/ { p += $4; f += $6; s += $8 } /^skip / { s++ } END { print p + 0, f + 0, s + 0 }' "$log" ;;
     archive | verify | browser | journeys)
       awk '/^[0-9]+ passed, [0-9]+ failed/ { p = $1; f = $3; s = $5 } END { print p + 0, f + 0, s + 0 }' "$log"
       ;;
@@ -26,7 +29,7 @@ stage() {
   { time ./dev "$@" >"$log" 2>&1 </dev/null || code=$?; } 2>"$log.time"
   read -r wall user system <<<"$(tail -n 1 "$log.time")"
   read -r passed failed skipped <<<"$(count_results "$name" "$log" "$code")"
-  if [ "$failed" = 0 ] && { [ "$code" != 0 ] || [ "$passed" = 0 ]; }; then failed=1; fi
+  if [ "$failed" = 0 ] && { [ "$code" != 0 ] || [ $((passed + skipped)) = 0 ]; }; then failed=1; fi
   printf '%-12s %7s %7s CPU   %s passed, %s failed, %s skipped\n' \
     "$name" "$(elapsed "$wall")" "$(elapsed $((user + system)))" "$passed" "$failed" "$skipped" >"$log.summary"
   { sed 's/^/    /' "$log" && echo "--- $(cat "$log.summary")"; } >"$log.shown"
@@ -35,15 +38,34 @@ stage() {
 
 has_passed() { grep -q ' 0 failed' "$logs/$1.summary"; }
 
-# Sets up xtask/cached-test. CI runs every test.
+is_git_checkout() { git rev-parse HEAD >/dev/null 2>&1; }
+
+# Prints a digest of the names and contents of the files under these paths, whether they are committed or not.
+digest_of() {
+  local files
+  files=$(git ls-files --cached --others --exclude-standard -- "$@" | grep -vxFf <(git ls-files --deleted))
+  { echo "$files" && git hash-object --stdin-paths <<<"$files"; } | git hash-object --stdin
+}
+
+# Sets up xtask/cached-test.
 unit_stage() {
-  if [ -n "${CI:-}${BLESS:-}" ] || ! type git >/dev/null 2>&1; then stage unit && return; fi
+  if [ -n "${BLESS:-}" ] || ! is_git_checkout; then stage unit && return; fi
   local inputs
-  inputs=$(find tests/golden tests/cpython sim-wasm/judge/tests docs www/editor/api.json -type f | sort | tee "$logs/inputs" | git hash-object --stdin-paths)
+  inputs=$(digest_of tests/golden tests/cpython sim-wasm/judge/tests '*/node.mjs' docs/{checks,director,modules,node}.md www/editor/api.json)
   mkdir -p "$cache/tested"
-  NETSPLIT_TEST_INPUTS=$(echo "$inputs" | cat - "$logs/inputs" | git hash-object --stdin) \
-    NETSPLIT_TEST_CACHE="$cache/tested" NETSPLIT_CHECKOUT=$(pwd -P) \
+  NETSPLIT_TEST_INPUTS=$inputs NETSPLIT_TEST_CACHE="$cache/tested" \
     stage unit --config "target.'cfg(unix)'.runner = ['$PWD/xtask/cached-test']"
+}
+
+# The quick tier counts changes from the last commit whose tasks have passed on this machine.
+verify_stage() {
+  local flags=(--cache "$cache/verified") record="$cache/verified/last-commit" commit
+  if [ "$tier" = quick ]; then
+    flags+=(--sample "$SAMPLED_TASKS")
+    if commit=$(cat "$record" 2>/dev/null) && git cat-file -e "$commit" 2>/dev/null; then flags+=(--since "$commit"); fi
+  fi
+  stage verify "${flags[@]}"
+  if has_passed verify && is_git_checkout && [ -z "$(git status --porcelain -- tracks)" ]; then git rev-parse HEAD >"$record"; fi
 }
 
 native_lane() {
@@ -51,33 +73,94 @@ native_lane() {
   stage clippy
   stage tidy
   unit_stage
-  stage verify --cache "$cache/verified"
-  stage clippy-wasm
-  stage compiler
+  verify_stage
+  [ "$tier" = quick ] || stage compiler
 }
 
-site_lane() {
-  stage lint
-  stage build
+site_stages() {
+  stage build "$@"
   has_passed build || return 0
   stage browser
   stage journeys
 }
 
-print_summary() {
+# Covers all files, except the folders of tasks that no browser test names. `verify` proves those.
+digest_of_site_inputs() {
+  local named
+  named=$(git grep -Eoh '[0-9]{2}-[a-z-]+/[a-z0-9-]+' tests/browser tests/journeys | sort -u | sed 's|.*|:(glob)tracks/&/**|')
+  # shellcheck disable=SC2086
+  {
+    digest_of . ':(exclude,glob)tracks/[0-9]*/*/**'
+    digest_of ':(glob)tracks/*/given/**' ':(glob)tracks/*/lib/**' $named
+    env | grep -E '^NETSPLIT_(NO_|SAMPLE)' || true
+  } | git hash-object --stdin
+}
+
+# Repeats the results of the last run, if nothing that they depend on has changed.
+quick_site_stages() {
+  local record="$cache/site-passed" inputs name
+  inputs=$(digest_of_site_inputs)
+  if [ "$(cat "$record/inputs" 2>/dev/null)" = "$inputs" ]; then
+    for name in build browser journeys; do
+      cp "$record/$name" "$logs/"
+      printf '%-12s %7s %7s CPU   %s (unchanged)\n' "$name" - - "$(sed 's/.* CPU *//' "$record/$name.summary")" >"$logs/$name.summary"
+    done
+    return
+  fi
+  site_stages --quick
+  if has_passed build && has_passed browser && has_passed journeys; then
+    mkdir -p "$record"
+    cp "$logs"/{build,browser,journeys}{,.summary} "$record/"
+    echo "$inputs" >"$record/inputs"
+  fi
+}
+
+site_lane() {
+  NETSPLIT_LINTED="$cache/linted" stage lint
+  stage clippy-wasm
+  if [ "$tier" = all ]; then
+    site_stages
+  elif is_git_checkout; then
+    quick_site_stages
+  else
+    site_stages --quick
+  fi
+}
+
+print_skipped() {
   local name
-  for name in $STAGES; do
+  for name in "$@"; do
+    [ ! -f "$logs/$name" ] || sed -n -e 's/^skip /skipped: /p' -e 's/^test \(.*\) \.\.\. ignored, \(.*\)/skipped: unit: \1 (\2)/p' "$logs/$name"
+  done
+}
+
+print_summary() {
+  local name stages=(fmt clippy tidy unit verify lint clippy-wasm build browser journeys)
+  [ "$tier" = quick ] || stages+=(compiler archive)
+  print_skipped "${stages[@]}"
+  for name in "${stages[@]}"; do
     cat "$logs/$name.summary" 2>/dev/null || printf '%-12s %7s %7s CPU   0 passed, 1 failed, 0 skipped (not run)\n' "$name" - -
   done | tee "$logs/summary"
   echo "all stages   $(elapsed "$SECONDS")"
   awk '{ p += $5; f += $7; s += $9 } END { print p " passed, " f " failed" (s ? ", " s " skipped" : ""); exit f > 0 }' "$logs/summary"
 }
 
-test_all() {
+run_tests() {
+  case "$*" in
+    "") tier=quick ;;
+    --all) tier=all ;;
+    *) die "./dev test takes only the option --all. ./dev help lists the stages that you can run alone" ;;
+  esac
+  export NETSPLIT_TIER=$tier
   need_programs rustup cc node npm
   # Both lanes need these, and only one may install them.
   need_rust
-  need_wasi_compilers
+  need_wasi_target
+  need_npm
+  # Each stage finds its own kind of Chromium, so only the advice for missing tools is kept.
+  local chosen_chromium=${CHROMIUM:-}
+  find_tools go python chromium firefox webkit
+  CHROMIUM=$chosen_chromium
   logs=$(mktemp -d)
   trap 'rm -rf "$logs"' EXIT
   # A lane in the background ignores Ctrl-C.
@@ -86,6 +169,6 @@ test_all() {
   native_lane
   wait
   # This stage replaces the program that the others use.
-  if has_passed build; then stage archive; fi
+  if [ "$tier" = all ] && has_passed build; then stage archive; fi
   print_summary
 }

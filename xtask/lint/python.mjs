@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import ruff from "@astral-sh/ruff-wasm-nodejs";
+import { notYetPassed, rememberAsPassed } from "./passed.mjs";
 import { libraryOwners, programs } from "./programs.mjs";
 
 // These files have no annotations. Learners' saved drafts and older scenarios build on them as they are.
@@ -66,9 +67,11 @@ function checkTypes(sources) {
 }
 
 const all = programs(process.argv.slice(2)).filter(({ paths }) => !UNTYPED.test(paths.at(-1)));
-const sources = new Map(all.filter(({ kind }) => TYPE_CHECKED.has(kind)).map((program) => [program.text, program]));
-const findings = [...lint(all), ...checkTypes([...sources.values()])];
+const unproved = notYetPassed(all);
+const sources = new Map(unproved.filter(({ kind }) => TYPE_CHECKED.has(kind)).map((program) => [program.text, program]));
+const findings = [...lint(unproved), ...checkTypes([...sources.values()])];
 const lines = new Set(findings.map(({ path, line, message }) => `${path}:${line}: ${message}`));
 for (const line of lines) console.log(line);
-console.log(`${all.length} Python programs, ${lines.size} problems`);
+if (lines.size === 0) rememberAsPassed(all);
+console.log(`${all.length} Python programs, of which ${all.length - unproved.length} passed before, ${lines.size} problems`);
 process.exitCode = all.length > 0 && lines.size === 0 ? 0 : 1;
