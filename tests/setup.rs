@@ -205,6 +205,16 @@ fn go_is_downloaded_without_root() {
 }
 
 #[test]
+#[cfg(target_os = "linux")]
+fn a_hook_of_the_preview_reaches_the_real_cargo() {
+    let machine = FakeMachine::equipped("hook", "ID=fedora");
+    machine.shell(&format!("cp -R {}/../xtask/preview xtask", env!("CARGO_MANIFEST_DIR")));
+    machine.shell("ln -s $(command -v timeout) bin");
+    machine.install("trunk", "[ $1 = --version ] && echo trunk 1.2.3 || timeout 60 bash dev site-tool a b");
+    machine.expect("serve", 0, &["cargo run --quiet --profile tool --package a"]);
+}
+
+#[test]
 fn cargo_builds_the_same_way_in_ci() {
     let machine = FakeMachine::equipped("ci", "ID=fedora");
     machine.install("cargo", "echo CI is ${CI:-not set}");

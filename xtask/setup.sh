@@ -38,7 +38,7 @@ install_advice() {
     "chromium debian") echo "sudo apt install chromium" ;;
     "chromium fedora") echo "sudo dnf install chromium" ;;
     "chromium macos") echo "brew install --cask google-chrome" ;;
-    "chromium "*) echo "npx playwright-core install --with-deps chromium" ;;
+    "chromium "*) echo "install Chromium or Chrome, and set CHROMIUM to its path" ;;
     "firefox debian") echo "sudo apt install firefox-esr" ;;
     "firefox ubuntu") echo "sudo snap install firefox" ;;
     "firefox fedora") echo "sudo dnf install firefox" ;;

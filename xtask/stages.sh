@@ -47,13 +47,25 @@ digest_of() {
   { echo "$files" && git hash-object --stdin-paths <<<"$files"; } | git hash-object --stdin
 }
 
+# Covers the whole checkout, except the folders of tasks that nothing in tests/ and no demo names. `verify` proves those.
+digest_of_checkout() {
+  local named
+  named=$({ git ls-files tests && git grep -Ih '' tests tracks/demos; } | grep -Eo '[0-9]{2}-[a-z-]+/[a-z0-9-]+' | sort -u)
+  # shellcheck disable=SC2046,SC2086
+  {
+    digest_of . ':(exclude,glob)tracks/[0-9]*/*/**'
+    digest_of ':(glob)tracks/*/given/**' ':(glob)tracks/*/lib/**' $(printf 'tracks/%s ' $named)
+    env | grep -E '^NETSPLIT_(NO_|SAMPLE)' | sort || true
+  } | git hash-object --stdin
+}
+
 # Sets up xtask/cached-test.
 unit_stage() {
   if [ -n "${BLESS:-}" ] || ! is_git_checkout; then stage unit && return; fi
   local inputs
   inputs=$(digest_of tests/golden tests/cpython sim-wasm/judge/tests '*/node.mjs' docs/{checks,director,modules,node}.md www/editor/api.json)
   mkdir -p "$cache/tested"
-  NETSPLIT_TEST_INPUTS=$inputs NETSPLIT_TEST_CACHE="$cache/tested" \
+  NETSPLIT_TEST_INPUTS=$inputs NETSPLIT_CHECKOUT_DIGEST=$(digest_of_checkout) NETSPLIT_TEST_CACHE="$cache/tested" \
     stage unit --config "target.'cfg(unix)'.runner = ['$PWD/xtask/cached-test']"
 }
 
@@ -84,22 +96,10 @@ site_stages() {
   stage journeys
 }
 
-# Covers all files, except the folders of tasks that no browser test names. `verify` proves those.
-digest_of_site_inputs() {
-  local named
-  named=$(git grep -Eoh '[0-9]{2}-[a-z-]+/[a-z0-9-]+' tests/browser tests/journeys | sort -u | sed 's|.*|:(glob)tracks/&/**|')
-  # shellcheck disable=SC2086
-  {
-    digest_of . ':(exclude,glob)tracks/[0-9]*/*/**'
-    digest_of ':(glob)tracks/*/given/**' ':(glob)tracks/*/lib/**' $named
-    env | grep -E '^NETSPLIT_(NO_|SAMPLE)' || true
-  } | git hash-object --stdin
-}
-
 # Repeats the results of the last run, if nothing that they depend on has changed.
 quick_site_stages() {
   local record="$cache/site-passed" inputs name
-  inputs=$(digest_of_site_inputs)
+  inputs=$(digest_of_checkout)
   if [ "$(cat "$record/inputs" 2>/dev/null)" = "$inputs" ]; then
     for name in build browser journeys; do
       cp "$record/$name" "$logs/"

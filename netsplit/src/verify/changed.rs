@@ -55,8 +55,7 @@ fn git(root: &Path, arguments: &[&str]) -> Result<Vec<String>, String> {
     Ok(String::from_utf8_lossy(&output.stdout).lines().map(str::to_owned).collect())
 }
 
-/// Returns whether one of the files is in a folder that the task is made from, or is a `lib` module or a track's
-/// given file with a name that the task uses.
+/// Returns whether the task uses one of the files. `lib` modules and a track's given files are compared only by name.
 #[must_use]
 pub fn affects(files: &[String], task: &Task) -> bool {
     let imports = |file: &String| {
