@@ -4,7 +4,7 @@
 use crate::CheckFamilies;
 use checkers::formats::Format;
 use checkers::{Check, likely_typo_of};
-use settings::SettingType;
+use settings::{Setting, SettingType};
 use trace::Value;
 
 #[derive(Debug, Clone)]
@@ -35,7 +35,7 @@ impl<'a> SelectedCheck<'a> {
         // Maelstrom's names contain dashes, which Python names can't.
         let spellings = [word.to_owned(), word.replace('-', "_")];
         if let Some(check) = spellings.iter().find_map(|name| find(checks, name)) {
-            return Ok(Self { check, options: options.to_vec() });
+            return Ok(Self { check, options: with_lists(check, options) });
         }
         let models = models(checks);
         let spellings = [word.to_owned(), word.replace('_', "-")];
@@ -49,6 +49,21 @@ impl<'a> SelectedCheck<'a> {
         let suggestion = suggestion.map_or(String::new(), |name| format!(" did you mean \"{name}\"?"));
         Err(format!("there is no check or model \"{word}\";{suggestion} --help lists them"))
     }
+}
+
+/// `--set models=a,b` is easier to type in a shell than a list in JSON.
+fn with_lists(check: &Check, options: &[(String, Value)]) -> Vec<(String, Value)> {
+    let mut options = options.to_vec();
+    for (name, value) in &mut options {
+        let takes_words =
+            |setting: &Setting| setting.name == name && matches!(setting.value_type, SettingType::Words);
+        if let Some(text) = value.as_text().filter(|_| check.settings.iter().any(takes_words)) {
+            // A shell removes the quotes from `["a","b"]`.
+            let words = text.split([',', ' ', '[', ']']).filter(|word| !word.is_empty());
+            *value = Value::List(words.map(Value::text).collect());
+        }
+    }
+    options
 }
 
 fn find<'a>(checks: CheckFamilies<'a>, name: &str) -> Option<&'a Check> {

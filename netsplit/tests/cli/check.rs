@@ -46,3 +46,34 @@ fn a_closed_pipe_does_not_change_the_verdict() {
         with_histories("check-pipe").command("check cas-register stale.log").stdout(writer).output().unwrap();
     assert_eq!((output.status.code(), output.stderr), (Some(1), Vec::new()));
 }
+
+#[test]
+fn elles_names_of_anomalies_work_as_plain_words() {
+    let folder = UserFolder::empty("check-anomalies");
+    let read_skew = "{:process 0 :type :invoke :f :txn :value [[:append 1 7] [:append 2 7]]}
+        {:process 0 :type :ok :f :txn :value [[:append 1 7] [:append 2 7]]}
+        {:process 1 :type :invoke :f :txn :value [[:r 1 nil] [:r 2 nil]]}
+        {:process 1 :type :ok :f :txn :value [[:r 1 [7]] [:r 2 []]]}";
+    folder.write("skew.edn", read_skew);
+    for (setting, code, part) in [
+        ("anomalies=G0,G-SI", 1, "G-single"),
+        ("anomalies=GSIb", 1, "G-single"),
+        ("anomalies=PL-3-cycle-exists", 1, "serializable"),
+        ("anomalies=G-SIa", 2, "doesn't look for G-SIa"),
+        ("models=read-committed", 0, "pass"),
+    ] {
+        folder.expect(&format!("check list-append skew.edn --set {setting}"), code, part);
+    }
+}
+
+#[test]
+fn two_transactions_that_read_each_other_after_writing_are_not_read_committed() {
+    let folder = UserFolder::empty("check-later-reads");
+    let history = "{:process 0 :type :invoke :f :txn :value [[:w 1 5] [:r 1 nil]]}
+        {:process 1 :type :invoke :f :txn :value [[:w 1 6] [:r 1 nil]]}
+        {:process 0 :type :ok :f :txn :value [[:w 1 5] [:r 1 6]]}
+        {:process 1 :type :ok :f :txn :value [[:w 1 6] [:r 1 5]]}";
+    folder.write("cycle.edn", history);
+    let text = folder.run("check rw-register cycle.edn --set models=read-committed --long", 1);
+    assert!(text.contains("(G1c)") && text.contains("T2 read 5 from"), "{text}");
+}

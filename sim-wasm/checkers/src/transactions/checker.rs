@@ -221,7 +221,7 @@ impl IsolationChecker<'_> {
         let required = self.requirements.describe();
         if reported.contains(EMPTY_GRAPH) {
             return Some(
-                "no two committed transactions are related by a key or by time, so there is nothing to judge"
+                "the history shows no order between any two transactions, so there is nothing to judge"
                     .to_owned(),
             );
         }
@@ -235,6 +235,10 @@ impl IsolationChecker<'_> {
             return Some(format!(
                 "this check can't judge {models}, because no anomaly of transactions violates it"
             ));
+        }
+        if !self.requirements.unjudged_anomalies.is_empty() {
+            let anomalies = join_and(&self.requirements.unjudged_anomalies, "");
+            return Some(format!("this check doesn't look for {anomalies}; nothing else is wrong"));
         }
         is_untimed.then(|| {
             format!(

@@ -2,6 +2,7 @@
 //! cycles.
 
 mod anomalies;
+mod anomaly_names;
 mod bank;
 mod checker;
 pub mod component;

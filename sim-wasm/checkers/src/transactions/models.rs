@@ -5,7 +5,7 @@
 //! (Highly Available Transactions, VLDB 2014), Cerone, Bernardi, Gotsman (CONCUR 2015), Cerone, Gotsman (PODC
 //! 2016), Daudjee, Salem (ICDE 2004, VLDB 2006).
 
-use spelling::nearest;
+use crate::phrases::likely_typo_of;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
@@ -172,17 +172,15 @@ pub fn canonical_model(name: &str) -> Result<&'static str, String> {
         return Ok(known);
     }
     let all = MODELS.iter().map(|(known, ..)| *known).chain(ALIASES.iter().map(|(alias, _)| *alias));
-    Err(format!("there is no consistency model \"{name}\"; did you mean \"{}\"?", nearest(name, all)))
+    let advice = match likely_typo_of(name, all) {
+        Some(model) => format!("did you mean \"{model}\"?"),
+        None => "common ones are read-committed, snapshot-isolation and serializable".to_owned(),
+    };
+    Err(format!("there is no consistency model \"{name}\"; {advice}"))
 }
 
-/// Checks that an anomaly exists. The error for an unknown name suggests the closest one.
-pub fn validate_anomaly(name: &str) -> Result<(), String> {
-    let all = &TABLES.anomalies;
-    if all.iter().any(|known| known == name) {
-        return Ok(());
-    }
-    let suggestion = nearest(name, all.iter().map(String::as_str));
-    Err(format!("there is no anomaly \"{name}\"; did you mean \"{suggestion}\"?"))
+pub fn anomaly_names() -> impl Iterator<Item = &'static str> {
+    TABLES.anomalies.iter().map(String::as_str)
 }
 
 /// The suffixes of cycles that need no time order, process order, and real-time order.
@@ -377,10 +375,6 @@ mod tests {
         assert_eq!(
             canonical_model("strict-serialisable").unwrap_err(),
             "there is no consistency model \"strict-serialisable\"; did you mean \"strict-serializable\"?"
-        );
-        assert_eq!(
-            validate_anomaly("G1d").unwrap_err(),
-            "there is no anomaly \"G1d\"; did you mean \"G1c\"?"
         );
     }
 }

@@ -3,7 +3,7 @@
 use super::anomalies::FoundAnomalies;
 use super::checker::Dependencies;
 use super::graph::{AdjacencyList, DependencyGraph, Relation};
-use super::parse::{INITIAL, MicroAction, TransactionStatus, Transactions};
+use super::parse::{INITIAL, MicroAction, MicroOp, TransactionStatus, Transactions};
 use super::versions::{KeyAccess, VersionCycle, VersionId, Versions};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -157,6 +157,31 @@ impl RegisterAnalysis<'_> {
             linked.dedup();
             linked.into_iter().for_each(|version| self.link_to_next_writers(graph, &next, key, version));
         }
+        self.link_later_reads(graph);
+    }
+
+    /// The versions know only a read that comes first in its transaction. A later read depends on its writer too.
+    fn link_later_reads(&self, graph: &mut DependencyGraph) {
+        for txn in
+            (0..graph.transactions).filter(|txn| self.txns.status(*txn) == TransactionStatus::Committed)
+        {
+            let micro_ops = self.txns.micro_ops_of(txn);
+            for (position, micro_op) in micro_ops.iter().enumerate() {
+                if micro_ops[..position].iter().any(|earlier| earlier.key == micro_op.key)
+                    && let Some((writer, _)) = self.source_of(micro_op).filter(|(writer, _)| *writer != txn)
+                {
+                    graph.link(writer, txn, Relation::WriteRead, micro_op.key);
+                }
+            }
+        }
+    }
+
+    /// Returns the transaction that installed the value of a read, and that value.
+    fn source_of(&self, micro_op: &MicroOp<'_>) -> Option<(u32, Value)> {
+        let MicroAction::Read(Some(read)) = micro_op.action else { return None };
+        let writer = self.txns.write_info(self.txns.write_of(micro_op.key, read)?);
+        let is_installed = writer.is_last && self.txns.status(writer.txn) != TransactionStatus::Aborted;
+        is_installed.then(|| (writer.txn, read.clone()))
     }
 
     /// Links the writer and the readers of `version` to the writers of its successors.
@@ -211,7 +236,12 @@ impl Dependencies for RegisterAnalysis<'_> {
         let written = other.and_then(|access| access.write);
         let (earlier, verb) = match relation {
             Relation::WriteRead => {
-                let read = value(other.and_then(|access| access.read));
+                let of_key = self.txns.micro_ops_of(to).iter().filter(|micro_op| micro_op.key == key);
+                let found = of_key
+                    .filter_map(|micro_op| self.source_of(micro_op))
+                    .find(|(writer, _)| *writer == from);
+                let read =
+                    found.map_or_else(|| value(other.and_then(|access| access.read)), |(_, read)| read);
                 return format!("{b} read {read} from {name}, which {a} had written");
             }
             Relation::ReadWrite => (one.and_then(|access| access.read), "read"),

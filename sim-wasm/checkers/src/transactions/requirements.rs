@@ -1,5 +1,6 @@
 //! The settings that both transaction checks share, and the isolation requirements that they select.
 
+use super::anomaly_names::NamedAnomaly;
 use super::graph::Relation;
 use super::models::{self, NameSet, SUFFIXES};
 use crate::phrases::join_and;
@@ -41,6 +42,10 @@ pub struct IsolationRequirements {
     models: Vec<&'static str>,
     /// The anomalies that the settings name explicitly.
     pub anomalies: NameSet,
+    /// The settings name these, but the checks never find them.
+    pub unjudged_anomalies: Vec<&'static str>,
+    /// These sentences name the anomalies of which the checks find only some cases.
+    blind_spots: Vec<String>,
     /// All anomalies that violate `models` or imply one of `anomalies`.
     pub proscribed: NameSet,
     pub budget: u64,
@@ -51,13 +56,22 @@ pub struct IsolationRequirements {
 impl IsolationRequirements {
     /// Fails if the settings name an unknown model or anomaly.
     pub fn from_settings(settings: &Settings) -> Result<Self, MalformedEvidence> {
-        let mut models = Vec::new();
-        for name in settings.words("models") {
-            models.push(models::canonical_model(name).map_err(MalformedEvidence::new)?);
-        }
+        let models = settings.words("models").into_iter().map(models::canonical_model);
+        let mut models = models.collect::<Result<Vec<_>, _>>().map_err(MalformedEvidence::new)?;
         let mut anomalies = NameSet::new();
+        let (mut unjudged_anomalies, mut blind_spots) = (Vec::new(), Vec::new());
         for name in settings.words("anomalies") {
-            models::validate_anomaly(name).map_err(MalformedEvidence::new)?;
+            match NamedAnomaly::parse(name).map_err(MalformedEvidence::new)? {
+                NamedAnomaly::Judged => {}
+                NamedAnomaly::ProvedBy(proof) => {
+                    anomalies.insert(proof.to_owned());
+                    blind_spots.push(format!(
+                        "The check looked only for those cases of {name} that are also {proof}."
+                    ));
+                }
+                NamedAnomaly::Unjudged(name) => unjudged_anomalies.push(name),
+                NamedAnomaly::OfModel(model) => models.push(model),
+            }
             anomalies.insert(name.to_owned());
         }
         if models.is_empty() && anomalies.is_empty() {
@@ -70,7 +84,15 @@ impl IsolationRequirements {
         }
         proscribed.extend(models::implying(&anomalies));
         let cases_max = usize::try_from(settings.count("cycles_max")).unwrap_or(usize::MAX);
-        Ok(Self { models, anomalies, proscribed, budget: settings.count("budget"), cases_max })
+        Ok(Self {
+            models,
+            anomalies,
+            unjudged_anomalies,
+            blind_spots,
+            proscribed,
+            budget: settings.count("budget"),
+            cases_max,
+        })
     }
 
     /// Returns the time order that the requirements depend on. Real-time order includes process order.
@@ -107,6 +129,8 @@ impl IsolationRequirements {
             "The check didn't look for all violations of {}; the stronger model `serializable` covers them.",
             join_and(&partly, "")
         );
+        let finding =
+            self.blind_spots.iter().fold(finding, |finding, text| finding.with_blind_spot(true, text));
         finding.with_blind_spot(is_partial, &partial).with_blind_spot(
             !self.proscribed.contains("G-single-item-realtime"),
             "The check didn't look for stale reads; it does with the model `strict-serializable`.",

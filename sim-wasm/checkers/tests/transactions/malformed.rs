@@ -60,7 +60,15 @@ fn invalid_settings_are_reported_with_a_suggestion() {
             "there is no consistency model \"serialisable\"; did you mean \"serializable\"?",
         ),
         (r#"{"models": ["PL-4"]}"#, "there is no consistency model \"PL-4\"; did you mean \"PL-1\"?"),
-        (r#"{"anomalies": ["G3"]}"#, "there is no anomaly \"G3\"; did you mean \"G0\"?"),
+        (
+            r#"{"anomalies": ["G3"]}"#,
+            "there is no anomaly \"G3\"; common ones are G0, G1a, G1b, G1c, G-single, G2-item and lost-update",
+        ),
+        (r#"{"anomalies": ["P4"]}"#, "there is no anomaly \"P4\"; did you mean \"lost-update\"?"),
+        (
+            r#"{"anomalies": ["g-singel-item"]}"#,
+            "there is no anomaly \"g-singel-item\"; did you mean \"G-single-item\"?",
+        ),
         (r#"{"versions": [1]}"#, "`versions` must be a map from keys to lists of values, not [1]"),
         (r#"{"versions": {"x": 1}}"#, "`versions` of x must be a list of values, not 1"),
         (r#"{"versions": {"x": [1, 2]}}"#, "`versions` of x contains 2 twice, or no transaction wrote 2"),
