@@ -39,6 +39,10 @@ pub fn command(CheckOptions { arguments, json }: CheckOptions) -> Result<bool, S
         return Ok(true);
     }
     if arguments.list {
+        terminal::note_unused(
+            "with --list",
+            &[("--json", json.is_some()), ("a check", !arguments.check.is_empty())],
+        );
         terminal::print(&histories::list_checks(checkers::FAMILIES));
         return Ok(true);
     }

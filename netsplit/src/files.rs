@@ -13,6 +13,9 @@ pub fn read(path: &Path) -> Result<String, String> {
 pub fn read_error(path: &Path, error: &std::io::Error) -> String {
     match error.kind() {
         std::io::ErrorKind::NotFound => format!("{}: there is no such file.", path.display()),
+        std::io::ErrorKind::IsADirectory => {
+            format!("{}: this is a folder. Name a file in it.", path.display())
+        }
         _ => format!("{}: cannot be read: {error}", path.display()),
     }
 }

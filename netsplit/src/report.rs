@@ -31,6 +31,23 @@ pub fn format_report(file: &ProgramPaths, report: &ScenarioReport) -> String {
     out
 }
 
+/// Names a run that hasn't passed, so that nobody has to wait for the end of a long command.
+pub fn note_failure(report: &ScenarioReport) {
+    let failed = report
+        .checks
+        .iter()
+        .find(|check| check.outcome.is_fail())
+        .map(|check| format!("{} fails", check.name));
+    let cause = report.fatal_error().map(|error| error.message.clone()).or(failed);
+    if !report.passed() {
+        note_found(&report.scenario, report.seed, cause.as_deref().unwrap_or("a check has no verdict"));
+    }
+}
+
+pub fn note_found(scenario: &str, seed: u64, cause: &str) {
+    crate::terminal::note(&format!("Found in {scenario} with seed {seed}: {cause}"));
+}
+
 fn format_statistics(statistics: &Statistics) -> String {
     let Statistics { duration, events, sent, delivered, dropped, operations, succeeded } = statistics;
     format!(

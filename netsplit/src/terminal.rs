@@ -4,10 +4,11 @@
 
 use crate::files;
 use clap::builder::styling::{AnsiColor, Style};
-use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
+use indicatif::{MultiProgress, ProgressBar, ProgressFinish, ProgressStyle};
 use serde::Serialize;
 use std::io::{ErrorKind, Write as _};
 use std::path::Path;
+use std::sync::LazyLock;
 
 const GOOD: Style = AnsiColor::Green.on_default();
 const BAD: Style = AnsiColor::Red.on_default().bold();
@@ -18,6 +19,9 @@ const PIPE_CLOSED: i32 = 141;
 
 /// This file name stands for standard output.
 pub const STDOUT: &str = "-";
+
+/// A note clears the bars while it is printed.
+static BARS: LazyLock<MultiProgress> = LazyLock::new(MultiProgress::new);
 
 /// Prints lines, with the verdict at the start of each line in colour.
 pub fn print(text: &str) {
@@ -53,7 +57,15 @@ pub fn print_error(message: &str) {
 
 /// Prints a remark that is no part of the result, so that it doesn't disturb JSON.
 pub fn note(message: &str) {
-    _ = writeln!(std::io::stderr(), "{message}");
+    let lines: Vec<String> = message.split('\n').map(escape_controls).collect();
+    _ = BARS.suspend(|| writeln!(std::io::stderr(), "{}", lines.join("\n")));
+}
+
+/// Names each flag that is set, but has no effect in this situation. Earlier releases accepted these, so they are no errors.
+pub fn note_unused(situation: &str, flags: &[(&str, bool)]) {
+    for (flag, _) in flags.iter().filter(|(_, is_set)| *is_set) {
+        note(&format!("note: {flag} has no effect {situation}."));
+    }
 }
 
 /// Returns a bar that shows the time left. It appears only on a terminal, and vanishes when it is dropped.
@@ -61,7 +73,7 @@ pub fn note(message: &str) {
 pub fn progress(unit: &str, total: usize) -> ProgressBar {
     let template = format!("{{wide_bar}} {{pos}} of {{len}} {unit}, {{eta}} left");
     let style = ProgressStyle::with_template(&template).expect("the template has only known keys");
-    ProgressBar::new(total as u64).with_style(style).with_finish(ProgressFinish::AndClear)
+    BARS.add(ProgressBar::new(total as u64).with_style(style).with_finish(ProgressFinish::AndClear))
 }
 
 /// Works like [`progress`], for work of unknown length.

@@ -14,11 +14,15 @@ fn main() {
     let mode = std::env::args().nth(1).unwrap_or_default();
     let mut node = MaelstromNode::start();
     match mode.as_str() {
-        "system" => try_files().and_then(|()| try_the_rest()).unwrap(),
+        "system" => try_files().and_then(|()| try_modes_and_folders()).and_then(|()| try_the_rest()).unwrap(),
         "thread" => drop(std::thread::spawn(|| ())),
         _ => {}
     }
-    fs::create_dir_all("data").unwrap();
+    // Only the first start creates the folders, so the empty one must survive a crash.
+    if fs::metadata("data/log").is_err() {
+        fs::create_dir_all("data/snapshots").unwrap();
+    }
+    assert!(fs::metadata("data/snapshots").unwrap().is_dir());
     let mut log = File::options().create(true).append(true).open("data/log").unwrap();
     loop {
         let Some(msg) = node.receive_until(Instant::now() + Duration::from_secs(1)) else { continue };
@@ -67,6 +71,21 @@ fn try_files() -> std::io::Result<()> {
     fs::remove_file("a/new").and_then(|()| fs::remove_dir("a"))?;
     assert_eq!(names("."), ["tmp"]);
     Ok(())
+}
+
+fn try_modes_and_folders() -> std::io::Result<()> {
+    fs::write("file", "hello")?;
+    assert!(File::open("file")?.write(b"J").is_err() && File::open("file")?.set_len(1).is_err());
+    assert!(File::options().append(true).open("file")?.read(&mut [0]).is_err());
+    assert_eq!(fs::read(fs::canonicalize("file")?)?, b"hello");
+    for result in [fs::write("missing/a", ""), fs::create_dir("missing/a"), fs::rename("file", "missing/a")] {
+        assert_eq!(result.unwrap_err().kind(), ErrorKind::NotFound);
+    }
+    assert_eq!(fs::write("file/a", "").unwrap_err().kind(), ErrorKind::NotADirectory);
+    fs::create_dir_all("x/y")?;
+    fs::remove_dir("x/y")?;
+    assert_eq!(File::create("x").unwrap_err().kind(), ErrorKind::IsADirectory);
+    File::open("x")?.sync_all()
 }
 
 fn try_the_rest() -> std::io::Result<()> {

@@ -78,6 +78,15 @@ pub fn command(options: &DrawOptions) -> Result<bool, String> {
 }
 
 fn draw_demos(target: &str, options: &DrawOptions) -> Result<Vec<Result<NamedDrawing, String>>, String> {
+    let of_tasks = [
+        ("a program", options.file.is_some()),
+        ("--scenario", options.scenario.is_some()),
+        ("--seed", options.seed != protocol::FIRST_SEED),
+        ("--at", options.at.is_some()),
+        ("--frames", options.frames),
+        ("--picture", options.picture.is_some()),
+    ];
+    terminal::note_unused("for a demo", &of_tasks);
     let (demos, errors) = options.course.open()?.scan_demos();
     let mut results: Vec<_> = errors.iter().map(|error| Err(error.to_string())).collect();
     for demo in demos {

@@ -9,6 +9,9 @@ const CHUNK_BYTES: usize = 32 * 1024;
 /// A child that is this far ahead of its reader waits, as it does on any full pipe.
 const CHUNKS_MAX: usize = 64;
 
+pub const START_ADVICE: &str =
+    "Check that it was built for this computer, or that its first line names an installed interpreter.";
+
 #[derive(Debug, Clone)]
 pub struct ChildCommand {
     program: PathBuf,
@@ -16,26 +19,52 @@ pub struct ChildCommand {
 }
 
 impl ChildCommand {
-    /// Looks for a file of that name first, and then in the folders of `PATH`.
     pub fn find(program: &Path, arguments: &[String]) -> Result<Self, String> {
-        let folders =
-            std::env::var_os("PATH").filter(|_| program.components().count() == 1).unwrap_or_default();
-        let mut installed = program.as_os_str().to_owned();
-        installed.push(std::env::consts::EXE_SUFFIX);
-        let mut places = [Path::new(".").join(program)]
-            .into_iter()
-            .chain(std::env::split_paths(&folders).map(|folder| folder.join(&installed)));
         let name = program.display();
-        let found =
-            places.find(|path| path.is_file()).ok_or_else(|| format!("{name}: there is no such file."))?;
+        let problem = if program.is_dir() {
+            "this is a folder. Name the program in it"
+        } else {
+            "there is no such file"
+        };
+        let found = locate(program).ok_or_else(|| format!("{name}: {problem}."))?;
         #[cfg(unix)]
         if found.metadata().is_ok_and(|file| std::os::unix::fs::MetadataExt::mode(&file) & 0o111 == 0) {
             return Err(format!(
                 "{name} isn't executable. Run `chmod +x` on it, or name its interpreter: --bin node -- FILE"
             ));
         }
+        if let Some(problem) = script_problem(&found).filter(|_| cfg!(unix)) {
+            return Err(format!("{name} can't be started, because {problem}."));
+        }
         Ok(Self { program: found, arguments: arguments.to_vec() })
     }
+}
+
+/// The system blames the script itself if its interpreter is missing. A file that can't be read may still be run.
+fn script_problem(path: &Path) -> Option<String> {
+    let start = super::module::read_start(path, 256).ok()?;
+    let start = String::from_utf8_lossy(&start);
+    let line = start.strip_prefix("#!")?.split('\n').next()?;
+    if line.ends_with('\r') {
+        return Some("it has the line ends of Windows. Save it with LF line ends".to_owned());
+    }
+    let interpreter = match line.split_whitespace().collect::<Vec<_>>()[..] {
+        ["/usr/bin/env", name] if !name.starts_with('-') => name,
+        [name, ..] => name,
+        [] => return None,
+    };
+    locate(Path::new(interpreter))
+        .is_none()
+        .then(|| format!("its first line names {interpreter}, which isn't installed"))
+}
+
+/// Looks for a file of that name first, and then in the folders of `PATH`.
+fn locate(program: &Path) -> Option<PathBuf> {
+    let folders = std::env::var_os("PATH").filter(|_| program.components().count() == 1).unwrap_or_default();
+    let mut installed = program.as_os_str().to_owned();
+    installed.push(std::env::consts::EXE_SUFFIX);
+    let in_folders = std::env::split_paths(&folders).map(|folder| folder.join(&installed));
+    [Path::new(".").join(program)].into_iter().chain(in_folders).find(|path| path.is_file())
 }
 
 pub enum ChildOutput {

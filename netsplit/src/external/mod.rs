@@ -4,6 +4,7 @@
 //! A run with child processes is the only kind of run that a seed doesn't decide.
 
 mod child;
+pub mod cpython;
 mod module;
 mod real_time;
 
@@ -22,4 +23,12 @@ pub const NO_ARGUMENTS: &str =
 pub fn expect_project(task: &tracks::Task) -> Result<(), String> {
     let reason = "Only projects take other languages, because a task calls your Python functions.";
     task.project.as_ref().map(|_| ()).ok_or_else(|| format!("{} isn't a project. {reason}", task.id))
+}
+
+/// Fails if the system refused to start the program, because such a run has tested nothing.
+pub fn expect_started(report: &trace::ScenarioReport) -> Result<(), String> {
+    match report.fatal_error().filter(|error| error.advice.as_deref() == Some(child::START_ADVICE)) {
+        Some(error) => Err(format!("{}. {}", error.message, child::START_ADVICE)),
+        None => Ok(()),
+    }
 }

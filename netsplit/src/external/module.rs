@@ -35,7 +35,7 @@ pub fn module_bytes(path: &Path) -> Result<Vec<u8>, String> {
     ExternalFile::check_size(&path.display().to_string(), bytes.len()).map(|()| bytes)
 }
 
-fn read_start(path: &Path, length: usize) -> std::io::Result<Vec<u8>> {
+pub fn read_start(path: &Path, length: usize) -> std::io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     File::open(path)?.take(length as u64).read_to_end(&mut bytes).map(|_| bytes)
 }

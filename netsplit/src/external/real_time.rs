@@ -1,9 +1,9 @@
 //! Runs child processes as the nodes of a scenario. The simulation follows the real clock, and a child's output wakes its node.
 
-use super::child::{ChildCommand, ChildOutput, ChildProcess};
+use super::child::{ChildCommand, ChildOutput, ChildProcess, START_ADVICE};
 use crate::judging::guarded;
 use crate::stopwatch::Stopwatch;
-use engine::{Context, Effect, Input, Process, ProcessState, World};
+use engine::{Context, Effect, INIT_TIME_MAX, Input, Process, ProcessState, World};
 use protocol::TaskSpec;
 use protocol::failure::TaskProgram;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,7 +11,7 @@ use std::sync::mpsc::{Sender, TrySendError, channel};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use trace::{Diagnostic, ProcessId, ScenarioReport, Time};
-use wasi::{INIT_TIME_MAX, StdioProtocol};
+use wasi::{SILENCE_TOKEN, StdioProtocol};
 
 const TICK: Duration = Duration::from_millis(1);
 /// If the simulation itself was held up for longer, that time doesn't count against the nodes.
@@ -21,7 +21,6 @@ const EXIT_TIME_MAX: Duration = Duration::from_millis(500);
 const CHUNKS_PER_TURN_MAX: usize = 64;
 const EFFECTS_PER_TURN_MAX: usize = 1_000;
 const WAKE_TOKEN: u64 = 0;
-const INIT_TOKEN: u64 = 1;
 
 /// The nodes of a run share this state.
 struct ChildCluster {
@@ -94,8 +93,7 @@ impl ChildNode {
         let process = match ChildProcess::spawn(&self.cluster.command, move || _ = has_output.send(me)) {
             Ok(process) => process,
             Err(error) => {
-                let advice = "Check that it was built for this computer, or that its first line names an installed interpreter.";
-                return stdio.abort(format!("the program can't be started: {error}"), advice, context);
+                return stdio.abort(format!("the program can't be started: {error}"), START_ADVICE, context);
             }
         };
         let mut child = RunningChild { process, stdio, is_paused: false };
@@ -103,7 +101,7 @@ impl ChildNode {
             child.wait_for_init(context);
         }
         if !child.stdio.is_initialised() {
-            context.effects.push(Effect::SetTimer { token: INIT_TOKEN, after: INIT_TIME_MAX });
+            context.effects.push(Effect::SetTimer { token: SILENCE_TOKEN, after: INIT_TIME_MAX });
         }
         self.cluster.children().insert(me, child);
     }
@@ -118,13 +116,12 @@ impl Process for ChildNode {
         let Some(child) = children.get_mut(&context.me) else { return };
         match input {
             Input::Message(delivery) => child.stdio.deliver(delivery, context),
-            Input::Timer { token: INIT_TOKEN } if !child.stdio.is_initialised() => {
-                child.stdio.fail_to_initialise(context)
-            }
+            Input::Timer { token: SILENCE_TOKEN } => child.stdio.report_silence(context),
             _ => {}
         }
         // Output during a delivery may be older than the message, so it would get the wrong cause.
         let has_more = !matches!(input, Input::Message(_)) && child.read(context);
+        child.stdio.time_unfinished_line(context);
         if child.write() || has_more {
             context.effects.push(Effect::SetTimer { token: WAKE_TOKEN, after: Time::from_ms(1) });
         }
@@ -162,7 +159,7 @@ impl RunningChild {
             match left.and_then(|left| self.process.output.recv_timeout(left).ok()) {
                 Some(ChildOutput::Closed) => return self.finish(context),
                 Some(output) => self.accept(output, context),
-                None => self.stdio.fail_to_initialise(context),
+                None => self.stdio.report_silence(context),
             }
         }
     }

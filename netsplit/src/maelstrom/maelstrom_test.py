@@ -5,15 +5,18 @@ from sim import activity, check, clock, cluster, constant, disks, exponential, f
 from sim import service, sleep, start, trace, uniform
 
 SERVICES = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"]
+# A node has 10 s to respond to `init`.
+INIT_OVER_MS = 10_001
+SILENCE = "Every request timed out. A response needs the request's `msg_id` as its `in_reply_to`, a newline, and a flush of stdout."
 QUANTILES = {"0.5": "median", "0.95": "95th percentile", "0.99": "99th percentile", "1": "highest"}
 
 
-def begin(count: int, from_zero: bool, distribution: str, mean: int) -> list:
+def begin(names: list, distribution: str, mean: int) -> list:
     """Starts the nodes and Maelstrom's services, and returns the nodes."""
     latency = constant(mean)
     if mean and distribution != "constant":
         latency = uniform(0, 2 * mean) if distribution == "uniform" else exponential(mean)
-    nodes = cluster(nodes=count, latency=latency, workers=512, from_zero=from_zero)
+    nodes = cluster(nodes=len(names), latency=latency, workers=512, names=names)
     for name in SERVICES:
         service(name)
     disks.rules(crash="torn")
@@ -28,6 +31,11 @@ def start_fault(kind: str, nodes: list) -> Any:
         shapes = ["one"] + ["minority-third", "majority"] * (len(nodes) > 2) + ["ring"] * (len(nodes) > 3)
         cut = net.partition(random.choice(shapes))
         return lambda: net.heal(cut)
+    if kind == "one-way":
+        is_deaf = random.choice([True, False])
+        links = [(other, node) if is_deaf else (node, other) for other in nodes if other != node]
+        cuts = [net.cut_one_way(source, dest) for source, dest in links]
+        return lambda: [net.heal(cut) for cut in cuts]
     if kind == "kill":
         fault.kill(node)
         return lambda: fault.restart(node)
@@ -50,8 +58,9 @@ def start_fault(kind: str, nodes: list) -> Any:
 
 async def nemesis(kind: str, nodes: list, interval: int, until: int) -> None:
     """Starts and ends a fault in turns, at random times with a mean distance of `interval`."""
-    # Maelstrom's first fault can come after the end of the test, which then proves nothing.
-    await sleep(random.randint(0, min(2 * interval, until // 2)))
+    # As in Maelstrom, the first partition starts with the load. Other faults start in the first half, so a short test has them too.
+    if kind != "partition":
+        await sleep(random.randint(0, min(2 * interval, until // 2)))
     while now() < until and (len(nodes) > 1 or kind != "partition"):
         end_fault = start_fault(kind, nodes)
         await sleep(min(random.randint(1, 2 * interval), until - now()))
@@ -65,22 +74,31 @@ async def nemesis(kind: str, nodes: list, interval: int, until: int) -> None:
 
 async def play(load: Any, nodes: list, faults: list, interval: int, until: int) -> None:
     """Runs the workload and the faults. The workload itself waits for the recovery before its final requests."""
+    # A fault during the setup could fail a right program.
+    while faults and load.counts()["arrived"] == 0 and now() < min(until, INIT_OVER_MS):
+        await sleep(1)
     for kind in faults:
         start(nemesis(kind, nodes, interval, until))
     await load.run()
     await heal(0)
     await load.finish()
+    # A short test must not end before a missing `init_ok` shows.
+    if now() < INIT_OVER_MS and not trace.errors() and any([op["code"] == 0 for op in load.ops()]):
+        await sleep(INIT_OVER_MS - now())
 
 
-def judge(load: Any, result: dict, availability: float | None) -> None:
+def judge(load: Any, result: dict, availability: float | None, faults: list) -> None:
     """Adds the checks and figures that all workloads have. `result` is that of the workload's own check."""
     ops = load.ops()
     for op in ops:
         if op["malformed"]:
             check("responses", False, op["malformed"], op["events"])
             break
-    check("responses", True)
     errors = trace.errors()
+    if "kill" not in faults and "pause" not in faults:
+        require_every_echo(ops)
+        check("responses", bool(errors) or not ops or any([op["code"] != 0 for op in ops]), SILENCE)
+    check("responses", True)
     check("no-errors", not errors, "".join([f"{error['process']}: {error['message']}" for error in errors[:1]]))
     stats = check.stats("stats", load)
     if availability is not None:
@@ -88,6 +106,15 @@ def judge(load: Any, result: dict, availability: float | None) -> None:
     activity(len(ops) > 0, "No client sent a request.")
     count = len([op for op in ops if op["kind"] != "follow-up" and op["type"] != "topology"])
     show_figures(stats, count, result.get("stable_latencies") or {})
+
+
+def require_every_echo(ops: list) -> None:
+    """Maelstrom counts an `echo` without a result as wrong."""
+    for op in ops:
+        if op["type"] == "echo" and not op["ok"] and not op["malformed"]:
+            outcome = "timed out" if op["code"] == 0 else f"got an error with the code {op['code']}"
+            check("echo", False, f"The `echo` from {op['client']} to {op['node']} {outcome}. Every `echo` must succeed.", op["events"])
+            return
 
 
 def show_figures(stats: dict, count: int, latencies: dict) -> None:

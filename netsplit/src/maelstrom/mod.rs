@@ -3,6 +3,7 @@
 //! It generates a scenario from the flags. The checks hold with any requests or faults left out, so shrinking needs no
 //! reference solution. The page doesn't have that scenario, so `--open` gives it the report itself (`protocol::FinishedRun`).
 
+mod nodes;
 mod options;
 mod scenario;
 
@@ -22,7 +23,7 @@ use protocol::{FinishedRun, TaskSpec};
 use scenario::SCENARIO;
 use serde_json::json;
 use std::sync::{Mutex, PoisonError};
-use trace::{Diagnostic, Origin, Outcome, ScenarioReport};
+use trace::{Diagnostic, Outcome, ScenarioReport};
 
 /// The summary lists this many of the seeds that fail.
 const SEEDS_LISTED_MAX: usize = 10;
@@ -30,13 +31,15 @@ const SEEDS_LISTED_MAX: usize = 10;
 /// The run of the first seed that fails, or else that of the first seed.
 struct SeedsOutcome {
     report: ScenarioReport,
+    /// These include the seeds without a verdict.
     failed_seeds: Vec<u64>,
     is_real_time: bool,
 }
 
-/// Returns whether the program passed. Fails if it can't be started, or the options don't fit the workload.
+/// Returns whether the program passed. Fails if it can't be started, or if the test has no verdict.
 pub fn command(options: &TestOptions) -> Result<bool, String> {
     let spec = spec(options)?;
+    options.note_unused();
     let simulated = read_simulated(options)?;
     python::allow_other_memory(wasi::RUN_MEMORY_MAX + judge::MAELSTROM_RETAINED_BYTES_MAX);
     let (program, outcome) = match simulated {
@@ -50,16 +53,11 @@ pub fn command(options: &TestOptions) -> Result<bool, String> {
     let mut outcome = match outcome {
         Ok(outcome) => outcome,
         Err(errors) => {
-            terminal::print(&format!(
-                "{}The program can't be run.",
-                format_diagnostics_in(&program.paths, &errors, None)
-            ));
+            print_refusal(options, &program, &errors);
             return Ok(false);
         }
     };
-    if let Some(error) = outcome.report.diagnostics.iter().find(|found| is_bad_option(found)) {
-        return Err(format!("The test can't run with these options: {}", error.message));
-    }
+    external::expect_started(&outcome.report)?;
     if !options.json && outcome.report.fatal_error().is_some() {
         // The error says why no check has a verdict.
         outcome.report.checks.retain(|check| !matches!(check.outcome, Outcome::Unknown { .. }));
@@ -69,17 +67,56 @@ pub fn command(options: &TestOptions) -> Result<bool, String> {
         outcome.report.diagnostics.retain(|found| !found.message.contains("lines were printed"));
     }
     present(options, &spec, &program, &outcome)?;
-    Ok(outcome.failed_seeds.is_empty())
+    advise_cpython(options, &program, &outcome.report.diagnostics);
+    if is_undecided(&outcome.report) { Err(String::new()) } else { Ok(outcome.failed_seeds.is_empty()) }
 }
 
-/// The workloads and checks know best which values they take.
-fn is_bad_option(diagnostic: &Diagnostic) -> bool {
-    diagnostic.origin == Origin::Scenario && diagnostic.message.starts_with("ValueError")
+fn print_refusal(options: &TestOptions, program: &LocalProgram, errors: &[Diagnostic]) {
+    if options.json {
+        terminal::print_json(
+            &json!({"passed": false, "errors": report::diagnostics_as_json(&program.paths, errors)}),
+        );
+    } else {
+        terminal::print(&format!(
+            "{}The program can't be run.",
+            format_diagnostics_in(&program.paths, errors, None)
+        ));
+    }
+    advise_cpython(options, program, errors);
+}
+
+/// Repeats the user's command, without what needs the simulator.
+fn advise_cpython(options: &TestOptions, program: &LocalProgram, errors: &[Diagnostic]) {
+    if !errors.iter().any(python::is_missing_feature) {
+        return;
+    }
+    let mut words = Vec::new();
+    let mut typed = std::env::args_os().skip(1).map(|word| word.to_string_lossy().into_owned());
+    while let Some(word) = typed.next() {
+        match word.split('=').next() {
+            Some("--bin" | "--nemesis") if !word.contains('=') => _ = typed.next(),
+            Some("--bin" | "--nemesis" | "--story" | "--") => {}
+            _ => words.push(word),
+        }
+    }
+    for fault in options.nemesis.iter().filter(|fault| *fault != "clock") {
+        words.extend(["--nemesis".to_owned(), fault.clone()]);
+    }
+    words.push("--bin".to_owned());
+    external::cpython::advise(words, program);
+}
+
+/// A test without requests has shown no fault either.
+fn is_undecided(report: &ScenarioReport) -> bool {
+    let has_failed =
+        report.checks.iter().any(|check| check.outcome.is_fail() && check.name != judge::ACTIVITY);
+    !report.passed() && !has_failed && report.fatal_error().is_none()
 }
 
 /// Returns `None` for a program that can only run in real time.
 fn read_simulated(options: &TestOptions) -> Result<Option<LocalProgram>, String> {
     if let Some(module) = external::read_module(&options.bin, &options.arguments)? {
+        terminal::note_unused("for a WASI module", &[("--real-time", options.real_time)]);
         return Ok(Some(module));
     }
     let is_python = options.bin.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("py"));
@@ -116,9 +153,14 @@ fn try_seeds(
 ) -> SeedsResult {
     let seeds: Vec<u64> = (0..options.seeds).map(|offset| options.seed.wrapping_add(offset.into())).collect();
     let kept: Mutex<Option<ScenarioReport>> = Mutex::new(None);
-    let rank = |report: &ScenarioReport| (report.passed(), report.seed.wrapping_sub(options.seed));
+    let rank = |report: &ScenarioReport| {
+        (report.passed(), is_undecided(report), report.seed.wrapping_sub(options.seed))
+    };
     let verdicts = with_progress_on(threads, "seeds", &seeds, |seed| {
         let report = run(*seed)?;
+        if options.seeds > 1 && !options.json {
+            report::note_failure(&report);
+        }
         let (passed, mut kept) = (report.passed(), kept.lock().unwrap_or_else(PoisonError::into_inner));
         *kept = kept.take().into_iter().chain([report]).min_by_key(rank);
         Ok(passed)
@@ -165,17 +207,18 @@ fn print(options: &TestOptions, paths: &ProgramPaths, outcome: &SeedsOutcome, to
     }
     let events = if options.trace { report::transcript(&report.trace) } else { String::new() };
     let story = told.map(|told| format!("\n{}", told.text)).unwrap_or_default();
-    let verdict = verdict(options.seeds, failed_seeds);
+    let verdict = verdict(options.seeds, failed_seeds, is_undecided(report));
     terminal::print(&format!("{events}{}{story}\n{verdict}", report::format_report(paths, report)));
 }
 
-fn verdict(seeds: u32, failed: &[u64]) -> String {
+fn verdict(seeds: u32, failed: &[u64], is_undecided: bool) -> String {
+    let result = if is_undecided { "has no verdict" } else { "failed" };
     let listed: Vec<String> = failed.iter().take(SEEDS_LISTED_MAX).map(u64::to_string).collect();
     let more = if failed.len() > SEEDS_LISTED_MAX { ", ..." } else { "" };
     match (seeds, failed.len()) {
         (1, 0) => "The test passed.".to_owned(),
-        (1, _) => "The test failed.".to_owned(),
+        (1, _) => format!("The test {result}."),
         (_, 0) => format!("The test passed with all {seeds} seeds."),
-        (_, count) => format!("The test failed with {count} of {seeds} seeds: {}{more}", listed.join(", ")),
+        (_, count) => format!("The test {result} with {count} of {seeds} seeds: {}{more}", listed.join(", ")),
     }
 }

@@ -1,5 +1,7 @@
 //! The command line of `netsplit test`. Its flags and their defaults are Maelstrom's.
 
+use super::nodes::NodeOptions;
+use crate::terminal;
 use clap::{ValueEnum, value_parser};
 use protocol::FIRST_SEED;
 use std::path::PathBuf;
@@ -14,7 +16,7 @@ Examples:
 A WASI module and a Python file run in simulated time, and a seed always gives the same run. Any other program runs as
 child processes in real time, so its runs can't be replayed.";
 
-const NODES_MAX: u32 = 100;
+const FAULTS: [&str; 8] = ["partition", "one-way", "kill", "pause", "clock", "loss", "duplicate", "reorder"];
 const CLIENTS_MAX: u32 = 100;
 /// A run has one hour, and needs the rest to recover.
 const SECONDS_MAX: f64 = 3_000.0;
@@ -28,12 +30,10 @@ pub struct TestOptions {
     /// Your program: a WASI module, a Python file, or any executable
     #[arg(long, value_name = "FILE")]
     pub bin: PathBuf,
-    /// The arguments of your program
-    #[arg(last = true)]
+    /// The arguments of your program; put -- before them if one begins with a dash
     pub arguments: Vec<String>,
-    /// Run the nodes n0, n1, ... [default: five nodes, n1 to n5]
-    #[arg(long, value_name = "N", value_parser = value_parser!(u32).range(1..=i64::from(NODES_MAX)))]
-    pub node_count: Option<u32>,
+    #[command(flatten)]
+    pub nodes: NodeOptions,
     /// The number of clients, such as 4, or 2n for two per node [default: 1n, and 2n for lin-kv]
     #[arg(long, value_name = "N")]
     pub concurrency: Option<String>,
@@ -41,7 +41,7 @@ pub struct TestOptions {
     #[arg(long, value_name = "SECONDS", default_value = "60", value_parser = |text: &str| positive(text, SECONDS_MAX))]
     pub time_limit: f64,
     /// Requests per second
-    #[arg(long, value_name = "N", default_value = "5", value_parser = |text: &str| positive(text, RATE_MAX))]
+    #[arg(long, value_name = "N", default_value = "5", value_parser = |text: &str| zero_or_positive(text, RATE_MAX))]
     pub rate: f64,
     /// The mean latency between nodes
     #[arg(long, value_name = "MS", default_value = "0", value_parser = value_parser!(u32).range(..=60_000))]
@@ -49,15 +49,15 @@ pub struct TestOptions {
     /// How the latencies vary
     #[arg(long, value_name = "KIND", default_value = "constant", value_parser = ["constant", "uniform", "exponential"])]
     pub latency_dist: String,
-    /// The faults, separated by commas
+    /// The faults, separated by commas: partition, one-way, kill, pause, clock, loss, duplicate, reorder
     #[arg(long, value_name = "FAULTS", value_delimiter = ',')]
-    #[arg(value_parser = ["partition", "kill", "pause", "clock", "loss", "duplicate", "reorder"])]
+    #[arg(value_parser = fault)]
     pub nemesis: Vec<String>,
     /// The mean time until a fault starts or ends
     #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = |text: &str| positive(text, SECONDS_MAX))]
     pub nemesis_interval: f64,
     /// The share of requests that must succeed: total, or a number up to 1
-    #[arg(long, value_name = "SHARE", value_parser = |text: &str| if text == "total" { Ok(1.0) } else { positive(text, 1.0) })]
+    #[arg(long, value_name = "SHARE", value_parser = |text: &str| if text == "total" { Ok(1.0) } else { zero_or_positive(text, 1.0) })]
     pub availability: Option<f64>,
 
     /// The neighbours in broadcast
@@ -66,15 +66,19 @@ pub struct TestOptions {
     pub topology: String,
     /// The models that transactions must satisfy [default: strict-serializable]
     #[arg(long, value_name = "MODELS", value_delimiter = ',', help_heading = "Workloads")]
-    pub consistency_models: Vec<String>,
+    #[arg(value_parser = |name: &str| checkers::transactions::models::canonical_model(name.trim()))]
+    pub consistency_models: Vec<&'static str>,
     /// The keys in use at the same time, in kafka and transactions [default: 10]
     #[arg(long, value_name = "N", help_heading = "Workloads")]
+    #[arg(value_parser = value_parser!(u32).range(1..))]
     pub key_count: Option<u32>,
     /// The most operations in a transaction [default: 4]
     #[arg(long, value_name = "N", help_heading = "Workloads")]
+    #[arg(value_parser = value_parser!(u32).range(1..=100))]
     pub max_txn_length: Option<u32>,
     /// The writes after which a new key replaces a key [default: 16]
     #[arg(long, value_name = "N", help_heading = "Workloads")]
+    #[arg(value_parser = value_parser!(u32).range(1..))]
     pub max_writes_per_key: Option<u32>,
 
     /// Decides all random choices
@@ -105,6 +109,11 @@ pub struct TestOptions {
     /// Print the results as JSON
     #[arg(long)]
     pub json: bool,
+    /// Maelstrom inherits these flags from Jepsen, where they concern real machines.
+    #[arg(long, hide = true, aliases = ["leave-db-running", "logging-json", "strict-host-key-checking"])]
+    no_ssh: bool,
+    #[arg(long, hide = true, aliases = ["password", "ssh-private-key"])]
+    username: Option<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -132,16 +141,51 @@ fn positive(text: &str, highest: f64) -> Result<f64, String> {
     number.ok_or_else(|| format!("expected a number from 0.001 to {highest}"))
 }
 
+fn zero_or_positive(text: &str, highest: f64) -> Result<f64, String> {
+    if text.parse() == Ok(0.0) { Ok(0.0) } else { positive(text, highest).map_err(|error| error + ", or 0") }
+}
+
+fn fault(name: &str) -> Result<String, String> {
+    let name = name.trim();
+    FAULTS
+        .contains(&name)
+        .then(|| name.to_owned())
+        .ok_or_else(|| format!("the faults are {}", FAULTS.join(", ")))
+}
+
 impl TestOptions {
-    pub fn nodes(&self) -> u32 {
-        self.node_count.unwrap_or(5)
+    pub const fn has_transactions(&self) -> bool {
+        matches!(self.workload, MaelstromWorkload::TxnListAppend | MaelstromWorkload::TxnRwRegister)
     }
 
-    pub fn clients(&self) -> Result<u32, String> {
+    pub fn note_unused(&self) {
+        let has_keys = self.has_transactions() || self.workload == MaelstromWorkload::Kafka;
+        let of_workloads = [
+            ("--topology", self.topology != "grid" && self.workload != MaelstromWorkload::Broadcast),
+            ("--consistency-models", !self.consistency_models.is_empty() && !self.has_transactions()),
+            ("--max-txn-length", self.max_txn_length.is_some() && !self.has_transactions()),
+            ("--key-count", self.key_count.is_some() && !has_keys),
+            ("--max-writes-per-key", self.max_writes_per_key.is_some() && !has_keys),
+        ];
+        terminal::note_unused(&format!("in the workload {}", self.workload.name()), &of_workloads);
+        terminal::note_unused(
+            "without --latency",
+            &[("--latency-dist", self.latency == 0 && self.latency_dist != "constant")],
+        );
+        terminal::note_unused(
+            "without --nemesis",
+            &[("--nemesis-interval", self.nemesis.is_empty() && self.nemesis_interval != 10.0)],
+        );
+        terminal::note_unused(
+            "here",
+            &[("a flag for Jepsen's machines or logs", self.no_ssh || self.username.is_some())],
+        );
+    }
+
+    pub fn clients(&self, nodes: u32) -> Result<u32, String> {
         let per_node = if self.workload == MaelstromWorkload::LinKv { 2 } else { 1 };
-        let Some(text) = &self.concurrency else { return Ok(CLIENTS_MAX.min(per_node * self.nodes())) };
-        let (number, factor) =
-            text.strip_suffix('n').map_or((text.as_str(), 1), |number| (number, self.nodes()));
+        let Some(text) = &self.concurrency else { return Ok(CLIENTS_MAX.min(per_node * nodes)) };
+        let (number, factor) = text.strip_suffix('n').map_or((text.as_str(), 1), |number| (number, nodes));
         let clients = number.parse::<u32>().ok().map(|number| number.saturating_mul(factor));
         (clients.filter(|clients| (1..=CLIENTS_MAX).contains(clients))).ok_or_else(|| {
             format!("--concurrency {text} must mean 1 to {CLIENTS_MAX} clients, such as 4 or 2n.")

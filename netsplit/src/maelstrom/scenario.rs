@@ -6,6 +6,11 @@ use serde_json::json;
 
 pub const SCENARIO: &str = "test";
 
+/// Each key is used half as often as the one before, so no run would reach a further one.
+const KEYS_MAX: u32 = 32;
+/// No run has this many writes, because each takes several events.
+const WRITES_MAX: u32 = 1_000_000;
+
 const LIBRARY: &str = include_str!("maelstrom_test.py");
 
 pub fn spec(options: &TestOptions) -> Result<TaskSpec, String> {
@@ -25,12 +30,12 @@ pub fn spec(options: &TestOptions) -> Result<TaskSpec, String> {
 /// JSON's texts and lists are valid Python, so the user's words stay text.
 fn source(options: &TestOptions, checks: &[String]) -> Result<String, String> {
     let TestOptions { rate, latency, latency_dist, .. } = options;
-    let (name, nodes, clients) = (options.workload.name(), options.nodes(), options.clients()?);
-    let (function, title) = (name.replace('-', "_"), json!(title(options)));
-    let (checks, faults) = (json!(checks), json!(faults(options)));
+    let (name, nodes) = (options.workload.name(), options.nodes.names()?);
+    let clients = options.clients(nodes.len() as u32)?;
+    let (function, title) = (name.replace('-', "_"), json!(title(options, nodes.len())));
+    let (nodes, checks, faults) = (json!(nodes), json!(checks), json!(faults(options)));
     let [until, interval] =
         [options.time_limit, options.nemesis_interval].map(|seconds| (seconds * 1000.0).ceil());
-    let from_zero = if options.node_count.is_some() { "True" } else { "False" };
     let availability = options.availability.map_or("None".to_owned(), |share| format!("{share:?}"));
     let (load_options, check_options) = (load_options(options), check_options(options));
     Ok(format!(
@@ -39,10 +44,10 @@ from sim import check, scenario, workload
 
 @scenario({title}, checks={checks})
 async def {SCENARIO}():
-    nodes = begin({nodes}, {from_zero}, "{latency_dist}", {latency})
+    nodes = begin({nodes}, "{latency_dist}", {latency})
     load = workload.{function}(clients={clients}, rate={rate}, until={until}, maelstrom=True{load_options})
     await play(load, nodes, {faults}, {interval}, {until})
-    judge(load, check.{function}("{name}", load{check_options}), {availability})
+    judge(load, check.{function}("{name}", load{check_options}), {availability}, {faults})
 "#
     ))
 }
@@ -52,11 +57,8 @@ fn faults(options: &TestOptions) -> std::collections::BTreeSet<&str> {
     options.nemesis.iter().map(String::as_str).collect()
 }
 
-fn title(options: &TestOptions) -> String {
-    let nodes = match options.nodes() {
-        1 => "1 node".to_owned(),
-        count => format!("{count} nodes"),
-    };
+fn title(options: &TestOptions, node_count: usize) -> String {
+    let nodes = trace::pluralize(node_count, "node");
     let faults = Vec::from_iter(faults(options)).join(", ");
     let faults = if faults.is_empty() { faults } else { format!(", with the faults {faults}") };
     format!("{} on {nodes} for {} s{faults}", options.workload.name(), options.time_limit)
@@ -64,22 +66,26 @@ fn title(options: &TestOptions) -> String {
 
 /// As in Maelstrom, a workload ignores the flags of the others.
 fn load_options(options: &TestOptions) -> String {
-    let keys = [("key_count", options.key_count), ("max_writes_per_key", options.max_writes_per_key)];
+    let keys = [
+        ("key_count", options.key_count.map(|count| count.min(KEYS_MAX))),
+        ("max_writes_per_key", options.max_writes_per_key.map(|count| count.min(WRITES_MAX))),
+    ];
     let numbers = match options.workload {
         MaelstromWorkload::Broadcast => return format!(", topology={}", json!(options.topology)),
         MaelstromWorkload::LinKv => vec![("latency_ms", Some(options.latency))],
         MaelstromWorkload::Kafka => keys.to_vec(),
-        _ if has_transactions(options) => [&keys[..], &[("max_txn_length", options.max_txn_length)]].concat(),
+        _ if options.has_transactions() => {
+            [&keys[..], &[("max_txn_length", options.max_txn_length)]].concat()
+        }
         _ => Vec::new(),
     };
     numbers.into_iter().filter_map(|(name, number)| Some(format!(", {name}={}", number?))).collect()
 }
 
 fn check_options(options: &TestOptions) -> String {
-    let models: Vec<&str> = options.consistency_models.iter().map(|model| model.trim()).collect();
-    if has_transactions(options) { format!(", models={}", json!(models)) } else { String::new() }
-}
-
-const fn has_transactions(options: &TestOptions) -> bool {
-    matches!(options.workload, MaelstromWorkload::TxnListAppend | MaelstromWorkload::TxnRwRegister)
+    if options.has_transactions() {
+        format!(", models={}", json!(options.consistency_models))
+    } else {
+        String::new()
+    }
 }

@@ -1,12 +1,12 @@
 //! The options that find and explain failures, as the page does: `--seeds`, `--story` and `--search`.
 
-use super::scenarios::{run_all, run_of, select, summarize};
-use super::{RunError, RunJob, RunResult};
+use super::scenarios::{list_failed, run_all, run_of, select, summarize};
+use super::{RunError, RunJob, RunOptions, RunResult};
 use crate::course::did_you_mean;
 use crate::judging::{cores, guarded, in_parallel, on_judge_thread};
 use crate::operation_chart::format_operations;
 use crate::program_paths::ProgramPaths;
-use crate::report::{format_diagnostics_in, program_errors};
+use crate::report::{format_diagnostics_in, note_found, program_errors};
 use crate::terminal;
 use judge::SeedRunner;
 use protocol::failure::{
@@ -14,8 +14,9 @@ use protocol::failure::{
 };
 use protocol::{ScenarioInfo, TaskSpec};
 use serde_json::{Value as Json, json};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
+use std::sync::{Mutex, PoisonError};
 use trace::{Diagnostic, Outcome, ScenarioReport};
 
 fn judged<T: Send>(work: impl Fn() -> Result<T, Vec<Diagnostic>> + Sync) -> Result<T, Vec<Diagnostic>> {
@@ -24,7 +25,8 @@ fn judged<T: Send>(work: impl Fn() -> Result<T, Vec<Diagnostic>> + Sync) -> Resu
 
 /// Reports the first failure of each check.
 pub(super) fn many_seeds(job: &RunJob<'_>, count: u32) -> Result<RunResult, RunError> {
-    let results = try_seeds(&job.programs, job.options.first_seed(), count)?;
+    let programs = with_scenarios_of(&select(job)?.0, &job.programs);
+    let results = try_seeds(&programs, job.options, count)?;
     let mut firsts = BTreeMap::new();
     for (run, reason) in results.iter().flat_map(|result| &result.failures) {
         firsts.entry(&run.check).or_insert((run, reason, 0)).2 += 1;
@@ -32,28 +34,51 @@ pub(super) fn many_seeds(job: &RunJob<'_>, count: u32) -> Result<RunResult, RunE
     let mut result = RunResult { passed: firsts.is_empty(), ..RunResult::default() };
     let mut failures = Vec::new();
     for (check, (run, reason, count)) in &firsts {
-        let RunPlan::Seeded { scenario, seed, .. } = &run.plan else { continue };
+        let Some((scenario, seed)) = seeded(run) else { continue };
         result.text +=
             &format!("{check} fails in {count} runs, first in {scenario} with seed {seed}: {reason}\n");
-        let story =
-            if job.options.story { add_story(job, &job.programs, run, &mut result)? } else { Json::Null };
+        let story = if job.options.story { add_story(job, &programs, run, &mut result)? } else { Json::Null };
         result.shown.get_or_insert_with(|| (*run).clone());
         failures.push(
             json!({"check": check, "runs": count, "scenario": scenario, "seed": seed, "reason": reason, "story": story}),
         );
     }
+    let plans = results.iter().flat_map(|result| &result.failures).filter_map(|(run, _)| seeded(run));
+    result.text += &list_failed(plans.map(|(scenario, _)| scenario).collect::<BTreeSet<_>>());
     let runs: u32 = results.iter().map(|result| result.runs).sum();
     result.text += &format!("{runs} runs, {} checks failed", firsts.len());
     result.details = vec![("run_count", runs.into()), ("failures", failures.into())];
     Ok(result)
 }
 
-fn try_seeds(programs: &ProgramPair, first: u64, count: u32) -> Result<Vec<SeedResult>, Vec<Diagnostic>> {
-    let seeds: Vec<u64> = (0..count).map(|offset| first.wrapping_add(offset.into())).collect();
+fn seeded(run: &FailingRun) -> Option<(&str, u64)> {
+    if let RunPlan::Seeded { scenario, seed, .. } = &run.plan { Some((scenario, *seed)) } else { None }
+}
+
+fn try_seeds(
+    programs: &ProgramPair,
+    options: &RunOptions,
+    count: u32,
+) -> Result<Vec<SeedResult>, Vec<Diagnostic>> {
+    let seeds: Vec<u64> = (0..count).map(|offset| options.first_seed().wrapping_add(offset.into())).collect();
     let progress = terminal::progress("seeds", seeds.len());
+    let found = Mutex::new(BTreeSet::new());
+    let announce = |result: &SeedResult| {
+        progress.inc(1);
+        for (run, _) in result.failures.iter().filter(|_| !options.json) {
+            let Some((scenario, seed)) = seeded(run) else { continue };
+            if found
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner)
+                .insert((scenario.to_owned(), run.check.clone()))
+            {
+                note_found(scenario, seed, &format!("{} fails", run.check));
+            }
+        }
+    };
     let run_part = |seeds: &&[u64]| -> Result<Vec<SeedResult>, Vec<Diagnostic>> {
-        let runner = guarded(|| SeedRunner::new(programs.clone()))?;
-        seeds.iter().map(|seed| guarded(|| runner.run(*seed)).inspect(|_| progress.inc(1))).collect()
+        let runner = guarded(|| SeedRunner::for_scenario(programs.clone(), options.scenario.as_deref()))?;
+        seeds.iter().map(|seed| guarded(|| runner.run(*seed)).inspect(announce)).collect()
     };
     let parts = in_parallel(&seeds.chunks(seeds.len().div_ceil(cores())).collect::<Vec<_>>(), run_part);
     Ok(parts.into_iter().collect::<Result<Vec<_>, _>>()?.concat())

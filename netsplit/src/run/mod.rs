@@ -47,6 +47,8 @@ struct RunResult {
     shown: Option<FailingRun>,
     /// The report of that run, if it ran in real time.
     unrepeatable: Option<ScenarioReport>,
+    /// Whether the program uses a part of Python that the simulator lacks.
+    needs_cpython: bool,
 }
 
 enum RunError {
@@ -71,6 +73,7 @@ impl From<String> for RunError {
 /// Returns whether the program passed. Fails if the task, program or scenario doesn't exist.
 pub fn command(options: &RunOptions) -> Result<bool, String> {
     let task = stages::select(options.course.find_task(&options.task)?, options.stage)?;
+    options.note_unused();
     let node_programs = swapping::node_programs(&task, options)?;
     if options.swap.is_some() && options.program.is_none() {
         // No node runs the learner's program, so there needn't be one.
@@ -119,6 +122,7 @@ fn run_once(
         Err(RunError::Program(errors)) => RunResult {
             text: format!("{}The program can't be run.", format_diagnostics_in(job.file, &errors, None)),
             details: vec![("errors", diagnostics_as_json(job.file, &errors))],
+            needs_cpython: errors.iter().any(python::is_missing_feature),
             ..RunResult::default()
         },
     };
@@ -128,6 +132,10 @@ fn run_once(
         terminal::print_json(&fields.collect::<Json>());
     } else {
         terminal::print(&result.text);
+    }
+    // A task calls the learner's functions, so only a project can run elsewhere.
+    if result.needs_cpython && task.project.is_some() {
+        external::cpython::advise(options.in_real_time(), program);
     }
     if is_assisted && result.passed {
         terminal::note(swapping::NOT_SOLVED);

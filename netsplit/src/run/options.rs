@@ -1,6 +1,7 @@
 //! The command line of `netsplit run`.
 
 use crate::course::CourseOption;
+use crate::terminal;
 use protocol::{FIRST_SEED, SEEDS_PER_RUN};
 use std::path::PathBuf;
 
@@ -85,6 +86,45 @@ pub struct RunOptions {
 }
 
 impl RunOptions {
+    /// Of the ways to run, the first one here wins.
+    pub(super) fn note_unused(&self) {
+        let (search, seeds) = (("--search", self.search), ("--seeds", self.seeds.is_some()));
+        let (record, trace) = (("--record", self.record.is_some()), ("--trace", self.trace));
+        let seed = ("--seed", self.seed.is_some());
+        if self.replay.is_some() {
+            let others = [
+                search,
+                seeds,
+                record,
+                seed,
+                ("--story", self.story),
+                ("--scenario", self.scenario.is_some()),
+            ];
+            terminal::note_unused("with --replay", &others);
+        } else if self.search {
+            terminal::note_unused("with --search", &[seeds, record, seed, trace]);
+        } else if self.seeds.is_some() {
+            terminal::note_unused("with --seeds", &[record, trace]);
+        } else if self.story {
+            terminal::note_unused("with --story", &[record, ("--trace", self.trace && !self.json)]);
+        }
+        terminal::note_unused("without --search", &[("--no-reductions", self.no_reductions && !self.search)]);
+    }
+
+    /// Returns the command that runs the same scenarios with an executable, up to that executable's name.
+    pub(super) fn in_real_time(&self) -> Vec<String> {
+        let flags = [
+            self.stage.map(|stage| format!("--stage={stage}")),
+            self.scenario.as_ref().map(|name| format!("--scenario={name}")),
+            self.course.root.as_ref().map(|root| format!("--root={}", root.display())),
+        ];
+        ["run", &self.task, "--real-time"]
+            .map(str::to_owned)
+            .into_iter()
+            .chain(flags.into_iter().flatten())
+            .collect()
+    }
+
     pub(super) fn first_seed(&self) -> u64 {
         self.seed.unwrap_or(FIRST_SEED)
     }

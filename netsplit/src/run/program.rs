@@ -1,4 +1,4 @@
-//! Reads the learner's program: its main file, and the files beside it that it imports.
+//! Reads the learner's program: its main file, and the files of its project that it imports.
 
 use crate::files;
 use crate::init::PROGRAM_FILE;
@@ -9,6 +9,8 @@ use std::path::{Path, PathBuf};
 use tracks::{PROJECT_FILE, SOLUTION_FOLDERS, Task};
 
 const MAIN_FILES: [&str; 2] = [PROGRAM_FILE, "main.py"];
+/// One of these lies at the top of a project.
+const PROJECT_MARKERS: [&str; 5] = [".git", ".hg", "pyproject.toml", "setup.py", "requirements.txt"];
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct LocalProgram {
@@ -78,13 +80,27 @@ fn project_program(task: &Task, main: &Path) -> Result<Option<LocalProgram>, Str
 
 fn join(main: &Path, text: &str) -> Result<Option<String>, String> {
     let mut errors = Vec::new();
+    let levels = levels_in_project(main).map_err(|error| files::read_error(main, &error))?;
     let read = |path: &str| {
+        if path.matches("../").count() > levels {
+            return None;
+        }
         let path = Some(main.with_file_name(path)).filter(|path| is_file(path))?;
         files::read(&path).map_err(|error| errors.push(error)).ok()
     };
     let joined =
         python::join_imported_files(&main.file_name().unwrap_or_default().to_string_lossy(), text, read);
     errors.into_iter().next().map_or(Ok(joined), Err)
+}
+
+/// Counts the folders above the main file's that belong to its project. Without a marker, the project is the current folder,
+/// and reaches at least one level up.
+fn levels_in_project(main: &Path) -> std::io::Result<usize> {
+    let folder = main.with_file_name(".").canonicalize()?;
+    let current = Path::new(".").canonicalize()?;
+    let marked =
+        PROJECT_MARKERS.iter().find_map(|name| folder.ancestors().position(|top| top.join(name).exists()));
+    Ok(marked.unwrap_or_else(|| folder.ancestors().position(|top| top == current).unwrap_or(1).max(1)))
 }
 
 /// Python tells `Ring.py` from `ring.py`, even if the file system doesn't.

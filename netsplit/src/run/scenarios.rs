@@ -22,8 +22,16 @@ pub(super) fn run(job: &RunJob<'_>) -> Result<RunResult, RunError> {
     let mut result = summarize(job, &results);
     let passed = results.iter().filter(|result| result.report.passed()).count();
     result.text += &stages::overview(job.task, &results);
+    let failed = results.iter().filter(|result| !result.report.passed());
+    result.text += &list_failed(failed.map(|result| result.report.scenario.as_str()));
     result.text += &format!("{passed} passed, {} failed", results.len() - passed);
     Ok(result)
+}
+
+/// Returns a line with these names, unless there are none.
+pub(super) fn list_failed<'a>(scenarios: impl IntoIterator<Item = &'a str>) -> String {
+    let names = Vec::from_iter(scenarios);
+    if names.is_empty() { String::new() } else { format!("Failed scenarios: {}\n", names.join(", ")) }
 }
 
 pub(super) fn run_all(
@@ -52,10 +60,17 @@ pub(super) fn run_all(
                 report => result = ScenarioVerdict { report, other_passing_seeds: Vec::new() },
             }
         }
+        // Only projects take long enough for anybody to wait.
+        if job.task.project.is_some() && names.len() > 1 && !job.options.json {
+            report::note_failure(&result.report);
+        }
         Ok(result)
     };
     let threads = if children.is_some() { external::RUNS_AT_ONCE } else { judging::cores() };
-    Ok(with_progress_on(threads, "scenarios", names, run_scenario).into_iter().collect::<Result<_, _>>()?)
+    let results: Vec<_> =
+        with_progress_on(threads, "scenarios", names, run_scenario).into_iter().collect::<Result<_, _>>()?;
+    results.iter().try_for_each(|result| external::expect_started(&result.report))?;
+    Ok(results)
 }
 
 /// Puts the errors of the program first, because they are the likely cause of every failed check in their run.
@@ -80,6 +95,7 @@ pub(super) fn summarize(job: &RunJob<'_>, results: &[ScenarioVerdict]) -> RunRes
         passed: failed().next().is_none(),
         text,
         details: vec![("runs", runs.collect())],
+        needs_cpython: errors.into_iter().any(python::is_missing_feature),
         shown: shown.map(run_of),
         unrepeatable: shown.filter(|_| job.options.real_time).cloned(),
     }

@@ -70,6 +70,15 @@ pub fn command(options: &VerifyOptions) -> Result<bool, String> {
 /// Verifies the selected tasks. Fails if the course or task doesn't exist, or if git can't list the changes.
 pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
     if let Some(file) = options.filter.as_ref().filter(|name| crate::course::is_demo_file(name)) {
+        let of_course = [
+            ("--solutions", options.solutions),
+            ("--scenario", options.scenario.is_some()),
+            ("--pictures", options.pictures),
+            ("--changed", options.changed),
+            ("--sample", options.sample.is_some()),
+            ("--cache", options.cache.is_some()),
+        ];
+        terminal::note_unused("for a demo's file", &of_course);
         let demos = vec![demos::verify_file(file, options.seeds.unwrap_or(1))];
         return Ok(CourseReport { course_errors: Vec::new(), tasks: Vec::new(), demos, proved_before: 0 });
     }

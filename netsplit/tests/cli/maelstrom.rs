@@ -125,7 +125,7 @@ fn the_figures_are_those_of_maelstrom_and_every_fault_happens() {
 fn all_faults_together_work_in_clusters_of_any_size() {
     let folder = UserFolder::empty("all-faults");
     folder.write("node.py", SINGLE_NODE);
-    let faults = "--nemesis partition,kill,pause,clock,loss,duplicate,reorder --nemesis-interval 0.2";
+    let faults = "--nemesis partition,one-way,kill,pause,clock,loss,duplicate,reorder --nemesis-interval 0.2";
     for nodes in 1..=6 {
         let test = format!(
             "test -w echo --bin node.py --node-count {nodes} --time-limit 4 --rate 20 {faults} --seeds 8"
@@ -140,7 +140,7 @@ fn options_that_make_no_sense_are_refused() {
     folder.write("node.py", "");
     folder.expect("test --bin missing", 2, "missing: there is no such file.");
     folder.expect("test --bin node.py --concurrency 30n", 2, "1 to 100 clients");
-    folder.expect("test --bin node.py --rate 0", 2, "expected a number");
+    folder.expect("test --bin node.py --rate 1e9", 2, "expected a number");
     folder.expect(
         "test --bin node.py -w txn-list-append --time-limit 1 --consistency-models \"nice",
         2,
@@ -156,7 +156,7 @@ fn in_real_time(folder: &UserFolder, line: &str) -> Command {
     command
 }
 
-fn expect_in_real_time(folder: &UserFolder, line: &str, code: i32, part: &str) {
+pub fn expect_in_real_time(folder: &UserFolder, line: &str, code: i32, part: &str) {
     let output = in_real_time(folder, line).output().unwrap();
     let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
     assert_eq!(output.status.code(), Some(code), "{text}");

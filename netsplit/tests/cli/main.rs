@@ -15,6 +15,7 @@ mod maelstrom;
 mod modules;
 mod pictures;
 mod projects;
+mod protocol_rules;
 mod run;
 mod several_files;
 mod shell;

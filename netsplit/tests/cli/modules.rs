@@ -75,7 +75,7 @@ fn module(body: &str) -> Vec<u8> {
         (import "wasi_snapshot_preview1" "sched_yield" (func $yield (result i32)))
         (import "wasi_snapshot_preview1" "proc_exit" (func $exit (param i32)))
         (memory (export "memory") 1)
-        (data (i32.const 100) "{{\"src\":\"n0\",\"dest\":\"c0\",\"body\":{{\"type\":\"init_ok\"}}}}\n")
+        (data (i32.const 100) "{{\"src\":\"n0\",\"dest\":\"c0\",\"body\":{{\"type\":\"init_ok\",\"in_reply_to\":1}}}}\n")
         (data (i32.const 200) "{{\"src\":\"n0\",\"dest\":\"n0\",\"body\":{{\"type\":\"flooded\"}}}}\n")
         (data (i32.const 300) "Starting\1b[2J\n")
         (func $print (param $to i32) (param $at i32) (param $length i32)
@@ -83,7 +83,7 @@ fn module(body: &str) -> Vec<u8> {
             (drop (call $write (local.get $to) (i32.const 0) (i32.const 1) (i32.const 8))))
         (func $receive (i32.store (i32.const 0) (i32.const 1000)) (i32.store (i32.const 4) (i32.const 1000))
             (drop (call $read (i32.const 0) (i32.const 0) (i32.const 1) (i32.const 8))))
-        (func $init (call $receive) (call $print (i32.const 1) (i32.const 100) (i32.const 51)))
+        (func $init (call $receive) (call $print (i32.const 1) (i32.const 100) (i32.const 67)))
         (func $sleep (i64.store (i32.const 424) (i64.const -1))
             (drop (call $poll (i32.const 400) (i32.const 500) (i32.const 1) (i32.const 8))))
         (func $recurse (call $recurse) (call $recurse))
@@ -129,7 +129,7 @@ const MISBEHAVIOURS: &[(&str, &str)] = &[
     ("(call $print (i32.const 1) (i32.const 300) (i32.const 13))", "it is not JSON"),
     ("(loop (call $receive) (br 0))", "didn't respond to `init` within 10 s"),
     (
-        "(call $receive) (call $print (i32.const 1) (i32.const 100) (i32.const 50)) (call $sleep)",
+        "(call $receive) (call $print (i32.const 1) (i32.const 100) (i32.const 66)) (call $sleep)",
         "but no newline",
     ),
     ("(loop (drop (call $yield)) (br 0))", "doesn't read its messages"),
@@ -142,6 +142,18 @@ fn a_module_that_misbehaves_fails_with_its_cause() {
     for (body, cause) in MISBEHAVIOURS {
         folder.write("node.wasm", module(body));
         folder.expect(ECHO, 1, cause);
+    }
+}
+
+#[test]
+fn a_short_test_still_names_a_missing_response_or_newline() {
+    let folder = UserFolder::empty("short-module");
+    for (start, cause) in [
+        ("", "didn't respond to `init`"),
+        ("(call $init) (call $print (i32.const 1) (i32.const 200) (i32.const 50))", "but no newline"),
+    ] {
+        folder.write("node.wasm", module(&format!("{start} (loop (call $receive) (br 0))")));
+        folder.expect(&format!("{ECHO} --time-limit 1"), 1, cause);
     }
 }
 
@@ -203,7 +215,11 @@ fn an_unsigned_id_of_64_bits_works_in_init_and_with_a_service() {
         "(loop (call $receive) (call $print (i32.const 2) (i32.const 1000) (i32.load (i32.const 8))) (br 0))";
     folder.write(
         "node.wasm",
-        module(&(send("c0", r#""type":"init_ok""#) + &send("lin-tso", r#""type":"ts""#) + log_input)),
+        module(
+            &(send("c0", r#""type":"init_ok","in_reply_to":1"#)
+                + &send("lin-tso", r#""type":"ts""#)
+                + log_input),
+        ),
     );
     folder.expect(&format!("{ECHO} --trace"), 1, &format!(": {}", u64::MAX));
 }

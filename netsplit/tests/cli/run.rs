@@ -148,3 +148,18 @@ fn an_unreadable_course_is_not_replaced_by_the_built_in_one() {
     folder.expect("run echo program.py", 2, "tracks: cannot be read");
     folder.expect("run echo program.py --root tracks", 2, "tracks: cannot be read");
 }
+
+#[test]
+fn many_seeds_keep_to_the_scenario_and_name_it() {
+    let folder = UserFolder::empty("seeds-of-scenario");
+    folder.write("mine.py", checkout_file("tracks/01-messages/call/starter.py"));
+    let text = folder.run("run call mine.py --seeds 4 --scenario slow_network --no-reductions", 1);
+    for part in [
+        "Failed scenarios: slow_network\n4 runs",
+        "Found in slow_network with seed",
+        "--no-reductions has no effect",
+    ] {
+        assert!(text.contains(part), "{text}");
+    }
+    folder.expect("run call mine.py --seeds 4 --scenario typo", 2, "There is no scenario called");
+}

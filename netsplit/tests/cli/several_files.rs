@@ -75,3 +75,19 @@ fn watch_runs_again_when_an_imported_file_appears_or_changes() {
         assert!(output.contains(part), "{output}");
     }
 }
+
+#[test]
+fn a_program_imports_from_the_folders_above_it_within_its_project() {
+    let folder = UserFolder::empty("parent-imports");
+    folder.write("project/.git/HEAD", "");
+    folder.write("project/json.py", "raise ValueError('hides a standard module')");
+    folder.write("project/shared/util.py", "def fail():\n    return 1 / 0\n");
+    folder.write("outside.py", "");
+    let run = |start: &str, code, part| {
+        folder.write("project/labs/one/main.py", format!("import json\n{start}\n{}", echo_solution()));
+        folder.expect("run echo project/labs/one", code, part);
+    };
+    run("from shared.util import fail", 0, "0 failed");
+    run("from shared.util import fail\nfail()", 1, "../../shared/util.py:2");
+    run("import outside", 1, "ModuleNotFoundError");
+}

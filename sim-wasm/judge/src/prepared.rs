@@ -16,6 +16,8 @@ pub const MAELSTROM_TASK: &str = "projects/maelstrom";
 /// Maelstrom has no limits, so its programs send whole logs and sets. These runs needn't fit into a browser's tab.
 pub const MAELSTROM_RETAINED_BYTES_MAX: usize = 1024 * 1024 * 1024;
 const MAELSTROM_MESSAGE_BYTES_MAX: usize = 2 * 1024 * 1024;
+/// The tutorial's broadcast among 25 nodes that are all neighbours has more than a million messages.
+const MAELSTROM_EVENTS_MAX: u64 = 4_000_000;
 
 pub struct PreparedTask {
     scenarios: Scenarios,
@@ -79,6 +81,10 @@ impl PreparedTask {
         mut limits: Limits,
     ) -> Engine<ScriptDirector> {
         if self.is_maelstrom {
+            limits.follows_maelstrom = true;
+            if limits.events_max == Limits::default().events_max {
+                limits.events_max = MAELSTROM_EVENTS_MAX;
+            }
             limits.retained_bytes_max = MAELSTROM_RETAINED_BYTES_MAX;
             limits.message_bytes_max = MAELSTROM_MESSAGE_BYTES_MAX;
             limits.message_values_max = MAELSTROM_MESSAGE_BYTES_MAX / "0,".len();

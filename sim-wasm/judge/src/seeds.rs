@@ -21,8 +21,17 @@ impl SeedRunner {
     /// # Errors
     /// Fails like [`crate::run`].
     pub fn new(programs: ProgramPair) -> Result<Self, Vec<Diagnostic>> {
+        Self::for_scenario(programs, None)
+    }
+
+    /// Works like [`Self::new`], but runs only the scenario that `only` names.
+    ///
+    /// # Errors
+    /// Fails like [`crate::run`].
+    pub fn for_scenario(programs: ProgramPair, only: Option<&str>) -> Result<Self, Vec<Diagnostic>> {
         let (own, reference) = (PreparedTask::of(&programs.own)?, PreparedTask::of(&programs.reference)?);
         let mut declarations = own.declarations()?;
+        declarations.retain(|declaration| only.is_none_or(|name| declaration.name == name));
         let has_random = declarations.iter().any(|declaration| declaration.seeds > 1);
         declarations.retain(|declaration| !declaration.is_search && (declaration.seeds > 1 || !has_random));
         let scenarios = declarations.into_iter().map(|declaration| {

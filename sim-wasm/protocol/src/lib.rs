@@ -17,7 +17,7 @@ mod task;
 
 pub use external::{ExternalFile, FinishedRun, MODULE_BYTES_MAX};
 pub use picture::{PICTURE_FIELD, PictureFrame, PictureSpec};
-pub use program_files::{ProgramFile, join_files, split_files};
+pub use program_files::{IMPORT_LEVELS_MAX, PROGRAM_BYTES_MAX, ProgramFile, join_files, split_files};
 pub use register::{RegisterAccess, TimedAccess};
 pub use task::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 

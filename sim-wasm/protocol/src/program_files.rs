@@ -5,6 +5,11 @@
 
 const MARKER: &str = "# file: ";
 
+/// This limits all files of a program together.
+pub const PROGRAM_BYTES_MAX: usize = 256 * 1024;
+/// A program can import from this many folders above that of its main file.
+pub const IMPORT_LEVELS_MAX: usize = 4;
+
 /// One file in the text of a program.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ProgramFile<'a> {
@@ -54,7 +59,7 @@ pub(crate) fn marked_path(line: &str) -> Option<&str> {
     let path = line.trim_start_matches('\u{FEFF}').strip_prefix(MARKER)?.trim_end();
     let is_name =
         |name: &str| !name.is_empty() && name.chars().all(|next| next.is_alphanumeric() || next == '_');
-    path.strip_suffix(".py")?.split('/').all(is_name).then_some(path)
+    path.trim_start_matches("../").strip_suffix(".py")?.split('/').all(is_name).then_some(path)
 }
 
 /// Returns each line with its line break, and with its path if it is a marker.
@@ -111,8 +116,8 @@ mod tests {
 
     #[test]
     fn a_marker_is_a_whole_line_with_the_path_of_a_module() {
-        let program = " # file: a.py\nx # file: b.py\n# file: ../c.py\n# file: d.txt\n# file: e.py too\n# file: f.py \r\n";
-        assert_eq!(paths(program), ["f.py"]);
+        let program = " # file: a.py\nx # file: b.py\n# file: c/../c.py\n# file: d.txt\n# file: e.py too\n# file: f.py \r\n# file: ../g.py\n";
+        assert_eq!(paths(program), ["f.py", "../g.py"]);
     }
 
     #[test]

@@ -47,6 +47,7 @@ pub use director::{
     LibraryNodes, PictureFunction, ProgramProvider, ProvidedProgram, ScenarioDeclaration, Scenarios,
     ScriptDirector, outcome_of,
 };
+pub use explain::is_missing_feature;
 pub use interpreter::{allow_other_memory, set_parallel_runs};
 pub use mutants::{Mutant, mutants};
 pub use node::{NodeRules, ScriptNodes, ScriptProcess};

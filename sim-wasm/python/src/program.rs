@@ -122,6 +122,13 @@ impl NodeProgram {
         self.files.iter().flat_map(|file| file.notes.iter().cloned())
     }
 
+    /// Returns whether the first line starts Python without a buffer for stdout.
+    pub(crate) fn is_unbuffered(&self) -> bool {
+        let turns_off =
+            |word: &str| word.starts_with('-') && word.contains('u') || word.starts_with("PYTHONUNBUFFERED=");
+        self.line(None, 1).strip_prefix("#!").is_some_and(|command| command.split_whitespace().any(turns_off))
+    }
+
     pub(crate) fn has_event_loop(&self) -> bool {
         self.files.iter().any(|file| file.polyfills.has_event_loop())
     }
@@ -150,7 +157,7 @@ impl ParsedFiles<'_> {
         let awaited = awaitable_names(self.modules.iter().map(|module| module.body.as_slice()), &local_names);
         let features =
             ProgramFeatures::find_in_node(&self.sources.iter().map(|source| source.text).collect::<Vec<_>>());
-        let facts = ProgramFacts::of(self.modules, features);
+        let facts = ProgramFacts::of(self.modules, features).with_given(self.sources);
         let module_count = self.own.module_count();
         let shared_facts = facts.for_namespace(&self.modules[module_count..]);
         let with_edits = imports.into_iter().enumerate().map(|(index, imports)| {

@@ -15,8 +15,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 
-pub const SOURCE_BYTES_MAX: usize = 256 * 1024;
-
 /// A source before any rewriting.
 #[derive(Debug, Clone, Copy)]
 pub struct SourceText<'a> {
@@ -32,8 +30,8 @@ impl<'a> SourceText<'a> {
     }
 
     pub fn check_length(self) -> Result<(), Diagnostic> {
-        if self.text.len() > SOURCE_BYTES_MAX {
-            let message = format!("this program is longer than {} kB", SOURCE_BYTES_MAX / 1024);
+        if self.text.len() > protocol::PROGRAM_BYTES_MAX {
+            let message = format!("this program is longer than {} kB", protocol::PROGRAM_BYTES_MAX / 1024);
             return Err(self.diagnostic(1, (1, 1), message, None));
         }
         Ok(())

@@ -121,7 +121,9 @@ fn convert(object: ObjectRef<'_>, depth: usize, budget: &mut SizeBudget) -> Resu
     if depth > Value::DEPTH_MAX {
         return Err(format!("values nested deeper than {} levels", Value::DEPTH_MAX));
     }
-    match object.type_name() {
+    let type_name =
+        if matches!(node(object), MontyNode::NamedTuple { .. }) { "tuple" } else { object.type_name() };
+    match type_name {
         "NoneType" => Ok(Value::Null),
         "bool" => Ok(Value::Bool(object.as_bool().unwrap_or_default())),
         "int" => object

@@ -19,4 +19,4 @@ mod system;
 
 pub use errno::Errno;
 pub use node::{RUN_MEMORY_MAX, WasiProgram};
-pub use stdio::{INIT_TIME_MAX, StdioProtocol};
+pub use stdio::{SILENCE_TOKEN, StdioProtocol};

@@ -1,9 +1,10 @@
 //! A WASI module as a process. Each input resumes the guest until it waits. Computing takes no simulated time.
 
 use crate::runtime::{Guest, GuestEnd, PAGE_BYTES, Runtime, SystemCall};
-use crate::stdio::{INIT_TIME_MAX, StdioProtocol};
+use crate::stdio::{SILENCE_TOKEN, StdioProtocol};
 use crate::system::{Interruption, SystemFunction, SystemState};
-use engine::{Context, Effect, Input, Process};
+use engine::{Context, Effect, INIT_TIME_MAX, Input, Process};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use trace::Time;
 
@@ -28,7 +29,6 @@ const REST: Time = Time::from_ms(1);
 const UNREAD_TIME_MAX: Time = Time::from_ms(30_000);
 
 const WAKE_TOKEN: u64 = 0;
-const INIT_TOKEN: u64 = 1;
 
 /// A checked module with its arguments.
 #[derive(Clone)]
@@ -52,30 +52,34 @@ impl WasiProgram {
 
     #[must_use]
     pub fn node(&self) -> Box<dyn Process> {
-        Box::new(WasiNode { program: self.clone(), running: None })
+        Box::new(WasiNode { program: self.clone(), running: None, directories: BTreeSet::new() })
     }
 }
 
 struct WasiNode {
     program: WasiProgram,
     running: Option<RunningGuest>,
+    /// The disk has only files, so the directories wait here during a crash.
+    directories: BTreeSet<String>,
 }
 
 impl Process for WasiNode {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         if matches!(input, Input::Start) {
-            self.running = RunningGuest::start(&self.program, context);
+            self.running = RunningGuest::start(&self.program, &self.directories, context);
         }
         let Some(running) = &mut self.running else { return };
         running.accept(input, context);
         if let Err(end) = running.run(&self.program.functions, context) {
             report_end(end, &mut running.system.stdio, context);
-            self.running = None;
+            self.on_crash();
         }
     }
 
     fn on_crash(&mut self) {
-        self.running = None;
+        if let Some(running) = self.running.take() {
+            self.directories = running.system.directories;
+        }
     }
 
     /// No runtime can copy a suspended stack.
@@ -122,8 +126,16 @@ struct RunningGuest {
 }
 
 impl RunningGuest {
-    fn start(program: &WasiProgram, context: &mut Context<'_>) -> Option<Self> {
+    fn start(
+        program: &WasiProgram,
+        directories: &BTreeSet<String>,
+        context: &mut Context<'_>,
+    ) -> Option<Self> {
         let mut system = SystemState::new(Arc::clone(&program.arguments), context);
+        // A disk without files may have been wiped.
+        if context.disk.disk().list().next().is_some() {
+            system.directories.extend(directories.iter().cloned());
+        }
         let pages_max = (memory_bytes_max(context) / PAGE_BYTES) as u32;
         let fits = program.runtime.needs().pages <= pages_max;
         let guest = if fits { program.runtime.instantiate(pages_max) } else { Err(GuestEnd::OutOfMemory) };
@@ -134,7 +146,7 @@ impl RunningGuest {
                 return None;
             }
         };
-        context.effects.push(Effect::SetTimer { token: INIT_TOKEN, after: INIT_TIME_MAX });
+        context.effects.push(Effect::SetTimer { token: SILENCE_TOKEN, after: INIT_TIME_MAX });
         Some(Self { guest, system, pending: None, wakes_at: None, is_resting: false, read_at: context.now })
     }
 
@@ -149,9 +161,7 @@ impl RunningGuest {
                 }
                 stdio.deliver(delivery, context);
             }
-            Input::Timer { token: INIT_TOKEN } if !stdio.is_initialised() => {
-                stdio.fail_to_initialise(context)
-            }
+            Input::Timer { token: SILENCE_TOKEN } => stdio.report_silence(context),
             Input::Timer { token: WAKE_TOKEN } => self.wakes_at = None,
             Input::Synced { ok, .. } => self.system.finish_sync(ok),
             _ => {}
@@ -167,8 +177,9 @@ impl RunningGuest {
             self.read_at = context.now;
         }
         if !was_initialised && self.system.stdio.is_initialised() {
-            context.effects.push(Effect::CancelTimer { token: INIT_TOKEN });
+            context.effects.push(Effect::CancelTimer { token: SILENCE_TOKEN });
         }
+        self.system.stdio.time_unfinished_line(context);
         if std::mem::replace(&mut self.wakes_at, wakes_at) != wakes_at {
             context.effects.push(match wakes_at {
                 Some(at) => Effect::SetTimer { token: WAKE_TOKEN, after: at.since(context.now) },

@@ -47,7 +47,11 @@ const fn is_known_refusal(code: i64) -> bool {
 /// Returns whether the operation definitely had no effect. Unknown codes are indefinite.
 #[must_use]
 pub fn is_definite(code: i64) -> bool {
-    is_known_refusal(code) || ERRORS.iter().any(|error| error.code == code && error.is_definite)
+    is_known_refusal(code) || is_definite_in_maelstrom(code)
+}
+
+pub fn is_definite_in_maelstrom(code: i64) -> bool {
+    ERRORS.iter().any(|error| error.code == code && error.is_definite)
 }
 
 /// Returns whether sending the same request again may succeed.

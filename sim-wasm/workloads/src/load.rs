@@ -11,8 +11,9 @@ use crate::workload::{ClientInfo, PlannedRequest, Workload};
 use engine::{ChooserRng, Draw, DrawKind, World};
 use rand::RngCore;
 use std::collections::VecDeque;
-use trace::{ProcessId, Time};
+use trace::{ProcessId, Time, Value};
 
+mod diagnostics;
 mod phases;
 mod requests;
 
@@ -92,6 +93,10 @@ struct ClientSlot {
     client_index: usize,
     session: u32,
     last_msg_id: i64,
+    /// The `msg_id` of the latest request that timed out. Responses up to this one may simply be late.
+    timed_out_msg_id: i64,
+    /// A message that arrived during the current request, and fits no request.
+    dropped: Option<Value>,
     final_count: u32,
     state: SlotState,
 }
@@ -302,6 +307,8 @@ impl ClientSlot {
             client_index,
             session: 0,
             last_msg_id: 0,
+            timed_out_msg_id: 0,
+            dropped: None,
             final_count: 0,
             state: SlotState::Idle,
         }

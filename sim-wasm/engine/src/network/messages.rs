@@ -278,7 +278,7 @@ impl World {
             self.network.interceptors.get(&(from, to)).is_some_and(|interceptor| interceptor.by == process);
         let can_forge =
             self.processes[process.index()].byzantine.is_some() && self.network.unauthenticated.is_some();
-        process == from || is_intercepted || can_forge
+        process == from || is_intercepted || can_forge || self.limits.follows_maelstrom
     }
 }
 

@@ -3,13 +3,14 @@
 //!
 //! The `table` holds the state of each process, with its `clock`, its `cores` and its `inbox`. `effect` applies
 //! the effects, `views` records the state that checks see, `signer` provides signatures, and `envelope` reads a message
-//! that a program wrote as text.
+//! that a program wrote as text. `lines` has the rest of Maelstrom's protocol.
 
 pub mod clock;
 pub mod cores;
 pub mod effect;
 mod envelope;
 pub mod inbox;
+pub mod lines;
 pub mod signer;
 pub mod table;
 pub mod views;
@@ -131,7 +132,7 @@ pub enum Effect {
         payload: Arc<Payload>,
     },
     /// Sends a message with a forged sender. This is allowed for the link's interceptor, and for a Byzantine
-    /// process while authentication is off.
+    /// process while authentication is off. Maelstrom's rules allow it for every node.
     SendAs {
         from: ProcessId,
         to: ProcessId,

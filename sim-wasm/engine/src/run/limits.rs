@@ -29,6 +29,8 @@ pub struct Limits {
     pub processes_max: usize,
     /// Bytes per disk.
     pub disk_bytes_max: usize,
+    /// Whether Maelstrom's rules decide which messages are valid, as in `netsplit test`. The course has its own rules.
+    pub follows_maelstrom: bool,
 }
 
 impl Default for Limits {
@@ -46,6 +48,7 @@ impl Default for Limits {
             diagnostics_max: 50,
             processes_max: 200,
             disk_bytes_max: 16 * 1024 * 1024,
+            follows_maelstrom: false,
         }
     }
 }

@@ -146,7 +146,7 @@ fn depending_on_a_detail_of_objects_gets_a_note() {
 class Session:
     def close(self, listeners, code):
         listeners.append(self.close)
-        listeners.remove(self.close)  # note: equals no other
+        listeners.remove(self.close)
         return code is 1000  # note: identity
     def __exit__(self, kind, error, traceback):
         if traceback is not None:  # note: always `None`
@@ -229,13 +229,7 @@ def work(flag):
 fn depending_on_a_detail_of_functions_gets_a_note() {
     assert_notes(
         r#"
-def constant(value):
-    return lambda result=value: result
-def closure(value):
-    return lambda: value
-def work(callbacks, name, msg):
-    callbacks.remove(constant(1))  # note: are equal here
-    callbacks.remove(closure(1))
+def work(name, msg):
     items = []
     found = hasattr(items, name)  # note: is a literal
     found = hasattr(items, "append") or hasattr(msg, name)
@@ -244,4 +238,34 @@ def work(callbacks, name, msg):
     return eval(name)  # note: without Netsplit's additions
 "#,
     );
+}
+
+#[test]
+fn an_iterator_that_cannot_be_lazy_gets_a_note() {
+    assert_notes(
+        r#"
+def work(batches, seen):
+    seen.extend(value for value in batches[0] if value not in seen)  # note: all its items at once
+    for value in (value for batch in batches for value in batch if value not in seen):  # note: all its items at once
+        seen.append(value)
+    return (send(peer, {}) for peer in seen)  # note: all its items at once
+"#,
+    );
+}
+
+#[test]
+fn a_key_that_may_replace_an_equal_one_gets_a_note() {
+    let program = r#"
+from dataclasses import dataclass, field
+@dataclass(frozen=True)
+class Request:
+    id: int
+    attempt: int = field(compare=False)
+def work(requests, pending, request):
+    pending["count"] = pending[request.id] = 1
+    pending[request] = 1  # note: keeps the first one
+    return dict.fromkeys(requests)  # note: keeps the first one
+"#;
+    assert_notes(program);
+    assert_notes(&program.replace("compare=False", "default=0").replace("# note:", "#"));
 }

@@ -142,3 +142,11 @@ fn unittest_runs_each_test_after_its_set_up() {
     let expected = ["FAIL: Cases.test_b: AssertionError: [1] != [2]", "Ran 2 tests", "FAILED (failures=1)"];
     assert_eq!(lines.collect::<Vec<_>>(), expected);
 }
+
+#[test]
+fn a_message_holds_a_named_tuple_as_a_list() {
+    let top_level = "from collections import namedtuple\nPoint = namedtuple('Point', 'x y')";
+    let report = run(&program(top_level, "send(msg['src'], {'at': Point(1, 2)})"), "go");
+    let has_list = |kind: &EventKind| matches!(kind, EventKind::Send { payload, .. } if payload.line("a", "b").contains("[1, 2]"));
+    assert!(report.trace.events.iter().any(|event| has_list(&event.kind)), "{:?}", report.diagnostics);
+}

@@ -29,8 +29,8 @@ impl<S: RpcService> Process for ServiceProcess<S> {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         let Input::Message(delivery) = input else { return };
         let Payload::Body(body) = &**delivery.payload else { return };
-        let outcome =
-            ServiceRequest::parse(delivery.from, body).and_then(|request| self.0.serve(&request, context));
+        let request = ServiceRequest::parse(delivery.from, body, context.limits.follows_maelstrom);
+        let outcome = request.and_then(|request| self.0.serve(&request, context));
         let payload = Arc::new(Payload::Body(response_body(body.get("msg_id"), outcome)));
         context.effects.push(Effect::Send { to: delivery.from, payload });
     }
@@ -60,10 +60,12 @@ pub(super) struct ServiceRequest<'a> {
     /// The `type` field of the body.
     pub kind: &'a str,
     body: &'a Value,
+    /// Maelstrom takes any `msg_id` and any flag, and reads a missing field as null. The course names such mistakes instead.
+    is_lenient: bool,
 }
 
 impl<'a> ServiceRequest<'a> {
-    pub fn parse(from: ProcessId, body: &'a Value) -> Result<Self, ServiceError> {
+    pub fn parse(from: ProcessId, body: &'a Value, is_lenient: bool) -> Result<Self, ServiceError> {
         if !matches!(body, Value::Map(_)) {
             return Err(malformed(format!("a request is a map, and this is {}", quote(body))));
         }
@@ -74,8 +76,8 @@ impl<'a> ServiceRequest<'a> {
                 quote(kind)
             )));
         };
-        match body.get("msg_id") {
-            None | Some(Value::Int(_)) => Ok(Self { from, kind, body }),
+        match body.get("msg_id").filter(|_| !is_lenient) {
+            None | Some(Value::Int(_)) => Ok(Self { from, kind, body, is_lenient }),
             Some(other) => {
                 Err(malformed(format!(r#"a "msg_id" is a whole number, and this is {}"#, quote(other))))
             }
@@ -84,7 +86,8 @@ impl<'a> ServiceRequest<'a> {
 
     /// Returns a required field, whose value may be null.
     pub fn field(&self, name: &str) -> Result<&'a Value, ServiceError> {
-        self.body.get(name).ok_or_else(|| malformed(format!(r#"a {} needs a "{name}""#, self.kind)))
+        let value = self.body.get(name).or(self.is_lenient.then_some(&Value::Null));
+        value.ok_or_else(|| malformed(format!(r#"a {} needs a "{name}""#, self.kind)))
     }
 
     /// Returns an optional boolean field, which defaults to false.
@@ -92,6 +95,7 @@ impl<'a> ServiceRequest<'a> {
         match self.body.get(name) {
             None => Ok(false),
             Some(Value::Bool(flag)) => Ok(*flag),
+            Some(other) if self.is_lenient => Ok(*other != Value::Null),
             Some(other) => {
                 Err(malformed(format!(r#""{name}" is true or false, and this is {}"#, quote(other))))
             }

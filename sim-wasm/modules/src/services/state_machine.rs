@@ -10,7 +10,7 @@ use trace::{ProcessId, Value};
 /// Runs the body of a request on `node`, and returns the body of the response. Keys become text, because JSON
 /// allows no others in a view or a snapshot.
 pub fn execute_kv(store: &mut BTreeMap<String, Value>, node: ProcessId, body: &Value) -> Value {
-    let outcome = ServiceRequest::parse(node, body).and_then(|request| {
+    let outcome = ServiceRequest::parse(node, body, false).and_then(|request| {
         let command = KvCommand::parse(&request)?;
         let key = to_text(command.raw_key);
         let (response, written) = RULES.apply(&command, store.get(&key))?;

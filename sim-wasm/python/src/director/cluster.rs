@@ -85,12 +85,7 @@ impl DirectorHost<'_> {
         if let Some(latency) = clients {
             self.world.set_client_latency(latency);
         }
-        for index in 0..nodes {
-            let name = if index == 0 && arguments.flag("from_zero", false)? {
-                "n0".to_owned()
-            } else {
-                next_name("n", &mut self.state.participants.node_count, self.world)
-            };
+        for name in self.new_node_names(arguments, nodes as usize)? {
             if !self.world.includes(RunPart::Node { name: name.clone() }) {
                 continue;
             }
@@ -105,6 +100,19 @@ impl DirectorHost<'_> {
         }
         self.set_neighbours(arguments, &joined)?;
         Ok(HostResponse::Value(MontyObject::list(joined.into_iter().map(|node| self.name_of(node)))))
+    }
+
+    fn new_node_names(&mut self, arguments: &Arguments<'_>, count: usize) -> Result<Vec<String>, PyError> {
+        let given = arguments.items("names", "a list of names")?.unwrap_or_default();
+        let names: Option<Vec<String>> = given.iter().map(|name| name.as_str().map(str::to_owned)).collect();
+        let names = names.filter(|names| names.len() <= count);
+        let mut names = names
+            .ok_or_else(|| arguments.expected_error("names", "a list with at most one name per node"))?;
+        if names.is_empty() && arguments.flag("from_zero", false)? {
+            names.push("n0".to_owned());
+        }
+        names.resize_with(count, || next_name("n", &mut self.state.participants.node_count, self.world));
+        Ok(names)
     }
 
     pub(super) fn join(&mut self, arguments: &Arguments<'_>) -> HostResult {

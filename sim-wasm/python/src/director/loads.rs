@@ -317,6 +317,14 @@ fn read_pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
 }
 
 fn read_rate(arguments: &Arguments<'_>, name: &str) -> Result<Option<Rate>, PyError> {
+    let fraction =
+        arguments.get(name).filter(|rate| rate.as_int().is_none()).and_then(|rate| rate.as_float());
+    if let Some(per_second) = fraction.filter(|rate| (0.001..=f64::from(RATE_MAX)).contains(rate)) {
+        return Ok(Some(Rate {
+            operations: (per_second * 1_000.0).round() as u64,
+            per: Time::from_ms(1_000_000),
+        }));
+    }
     Ok(arguments.count(name, 0, RATE_MAX)?.map(|per_second| Rate::per_second(u64::from(per_second))))
 }
 

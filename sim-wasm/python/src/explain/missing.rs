@@ -7,6 +7,7 @@ use super::RaisedError;
 use super::names::similar;
 use crate::polyfill::{class_members, module_names};
 use crate::scan::has_word;
+use trace::{Diagnostic, Severity};
 
 /// The modules of CPython 3.14 that may be missing, besides those in [`REPLACEMENTS`].
 const STANDARD_MODULES: &str = "__future__ __main__ _thread abc annotationlib antigravity ast atexit bdb builtins \
@@ -50,7 +51,10 @@ const REPLACEMENTS: &[(&str, &str)] = &[
         "asyncio.open_connection asyncio.start_server ftplib http imaplib poplib smtplib socket socketserver ssl urllib wsgiref xmlrpc",
         "Nodes talk with `send` and `rpc` from `sim`, or over the streams of `connect`.",
     ),
-    ("selectors input", "Netsplit calls a handler under `@node.on(type)` for each message."),
+    (
+        "selectors input",
+        "Netsplit calls a handler under `@node.on(type)` for each message. You can also call `sys.stdin.readline()`.",
+    ),
     (
         "concurrent multiprocessing subprocess os.fork os.system threading.Barrier",
         "Each node is one process. To do several things at once, use `asyncio`.",
@@ -95,6 +99,21 @@ fn missing(name: &str) -> String {
     format!("`{name}` is missing from this playground's Python. {}", advice.unwrap_or_default())
         .trim_end()
         .to_owned()
+}
+
+/// Returns whether an error comes from something that the simulator lacks, but the user's own CPython may have.
+#[must_use]
+pub fn is_missing_feature(error: &Diagnostic) -> bool {
+    const PHRASES: [&str; 6] = [
+        "playground's Python",
+        "can't install packages here",
+        "threads don't take turns",
+        "would wait forever",
+        "would block the whole node",
+        "an integer outside",
+    ];
+    let mut texts = [&error.message].into_iter().chain(&error.advice);
+    error.severity != Severity::Note && texts.any(|text| PHRASES.iter().any(|phrase| text.contains(phrase)))
 }
 
 pub fn builtin_advice(name: &str) -> Option<String> {

@@ -25,9 +25,10 @@ mod syntax;
 mod traceback;
 mod warnings;
 
-pub use differences::differences;
+pub use differences::FileDifferences;
 pub use limits::{limit_explanation, too_many_effects};
 pub use message::{format_exception, shorten_line};
+pub use missing::is_missing_feature;
 pub use syntax::syntax_error;
 pub use warnings::warnings;
 

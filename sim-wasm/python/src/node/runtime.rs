@@ -74,7 +74,10 @@ impl NodeRuntime {
 
     fn on_message(&mut self, delivery: Delivery<'_>, context: &mut Context<'_>) {
         if self.state.reads_text {
-            let line = context.directory.line(delivery.from, context.me, delivery.payload);
+            let line = match &self.state.lines {
+                Some(lines) => lines.line_of(delivery, context),
+                None => context.directory.line(delivery.from, context.me, delivery.payload),
+            };
             return self
                 .enqueue(HandlerJob { kind: "raw", key: Value::Null, argument: Value::Text(line) }, context);
         }

@@ -146,6 +146,10 @@ pub struct IncarnationState {
     pub inspection_io_log: IoLog,
     /// Whether a `@node.raw` handler receives messages as undecoded text.
     pub reads_text: bool,
+    /// This is set once a program reads `sys.stdin` under Maelstrom's rules.
+    pub lines: Option<engine::LineProtocol>,
+    /// Whether the first line of the program starts Python with `-u`, so that it needs no flush.
+    pub is_unbuffered: bool,
     pub accepts_connections: bool,
     /// Whether the program called `node.exit()`.
     pub has_exited: bool,

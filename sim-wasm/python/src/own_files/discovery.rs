@@ -71,7 +71,10 @@ impl<'a> ModuleFinder<'a> {
             return Ok(());
         }
         let stem = name.replace('.', "/");
-        let mut paths = [format!("{stem}/__init__.py"), format!("{stem}.py")].into_iter();
+        // A file in a folder above never hides a standard module.
+        let levels = if module_names().contains(&top_name(name)) { 0 } else { protocol::IMPORT_LEVELS_MAX };
+        let stems = (0..=levels).map(|level| "../".repeat(level) + &stem);
+        let mut paths = stems.flat_map(|stem| [format!("{stem}/__init__.py"), format!("{stem}.py")]);
         let Some((text, path)) = paths.find_map(|path| Some(((self.read)(&path)?, path))) else {
             return Ok(());
         };

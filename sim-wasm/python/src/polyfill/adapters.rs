@@ -23,6 +23,7 @@ impl Polyfiller<'_> {
         let adapter = match name {
             "timedelta" => "dates.with_fractions",
             "dumps" if call.arguments.find_keyword("default").is_some() => "encoding.with_default",
+            "dump" | "dumps" if self.facts.features.has_named_tuples => "encoding.with_default",
             _ if self.facts.features.has_bytearrays && has_word(BYTE_FUNCTIONS, name) => "buffers.accepting",
             _ => return,
         };

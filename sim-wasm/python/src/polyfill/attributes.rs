@@ -19,7 +19,7 @@ fn attribute_targets<'e>(target: &'e Expr, found: &mut Vec<&'e ExprAttribute>) {
 }
 
 impl<'a> Polyfiller<'a> {
-    fn is_module(&self, receiver: &Expr) -> bool {
+    pub(super) fn is_module(&self, receiver: &Expr) -> bool {
         receiver.as_name_expr().is_some_and(|name| {
             name.id.starts_with("_sim_") || self.module_aliases.contains_key(name.id.as_str())
         })
@@ -43,7 +43,7 @@ impl<'a> Polyfiller<'a> {
         false
     }
 
-    /// This edit must be the innermost one around the receiver.
+    /// This edit must be the innermost one around the receiver, except for that of a plain method.
     pub(super) fn redirect_reading(&mut self, attribute: &ExprAttribute) {
         let (receiver, name) = (&*attribute.value, attribute.attr.as_str());
         if self.facts.features.objects.manages(name) && name != "__class__" && !self.is_module(receiver) {

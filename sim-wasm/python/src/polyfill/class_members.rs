@@ -46,6 +46,7 @@ impl<'a> Polyfiller<'a> {
             self.edits.append(method.end(), &format!("\r{indentation}{name}={value}"));
         }
         self.mangle(&method.name, method.name.range);
+        self.statements.push(stmt);
         method.decorator_list.iter().for_each(|decorator| self.visit_decorator(decorator));
         self.visit_parameters(&method.parameters);
         let receiver = method.parameters.iter().next().map(|parameter| parameter.name().as_str());
@@ -53,6 +54,7 @@ impl<'a> Polyfiller<'a> {
         let depth = self.scopes.enter_statement(stmt);
         self.visit_body(&method.body);
         self.scopes.leave(depth);
+        self.statements.pop();
         self.enclosing = outer;
     }
 

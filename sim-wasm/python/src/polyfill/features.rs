@@ -21,6 +21,7 @@ pub struct ProgramFeatures {
     pub(super) has_enums: bool,
     pub(super) has_dates: bool,
     pub(super) has_bytearrays: bool,
+    pub(super) has_named_tuples: bool,
     pub(super) has_sets: bool,
     pub(super) has_floats: bool,
     /// Whether an `except` clause can name an `AssertionError`.
@@ -57,6 +58,7 @@ impl ProgramFeatures {
         for text in texts {
             found.own_special_names.extend(special_names(text));
             found.reads_assertions |= text.contains("AssertionError") || text.contains("Exception as");
+            found.has_named_tuples |= text.contains("namedtuple") || text.contains("NamedTuple");
             found.has_order |= super::uuids::may_keep_uuid(text);
             found.search(text);
         }

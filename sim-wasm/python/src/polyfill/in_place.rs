@@ -2,7 +2,7 @@
 //! only the right side, so the target is still evaluated once. The wrapper's reflected operator does the work.
 
 use super::Polyfiller;
-use super::kinds::ValueKind::{Container, Iterator, List, ListOfSet, Number, Set};
+use super::kinds::ValueKind::{Container, Iterator, List, ListOfSet, Number, Set, Unknown};
 use super::kinds::is_set_operator;
 use super::library::PREFIX;
 use ruff_python_ast::{Expr, Operator, StmtAugAssign};
@@ -33,7 +33,17 @@ impl Polyfiller<'_> {
                 || is_view(&assignment.value))
         {
             self.wrap_right_side(assignment, "list_operand(");
+        } else if operator == Operator::Add && self.may_be_lazy(&assignment.value) {
+            self.edits.wrap(&*assignment.value, "lazy.listed");
         }
+    }
+
+    /// The interpreter adds only a list to a list.
+    fn may_be_lazy(&self, value: &Expr) -> bool {
+        self.is_learners()
+            && self.facts.kinds.keeps_iterators
+            && !value.is_tuple_expr()
+            && matches!(self.kinds.kind(value), Iterator | Unknown)
     }
 
     fn may_be_set(&self, value: &Expr) -> bool {

@@ -40,7 +40,7 @@ impl Polyfiller<'_> {
         }
     }
 
-    fn may_define(&self, container: &Expr, method: &str) -> bool {
+    pub(super) fn may_define(&self, container: &Expr, method: &str) -> bool {
         self.facts.features.program_mentions(method) && self.kinds.kind(container) == ValueKind::Unknown
     }
 

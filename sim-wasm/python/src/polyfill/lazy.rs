@@ -1,6 +1,6 @@
 //! The interpreter computes generator expressions, `map`, `filter`, `zip` and `enumerate` as lists. These edits make
-//! them real iterators where a list can't do: if the source never ends, if the program calls `next` on them, and
-//! for `map` and `filter` in `any` and `all`. Elsewhere they stay lists, which are much faster.
+//! them real iterators where a list can't do: if the source never ends, if the program calls `next` on them,
+//! for `map` and `filter` in `any` and `all`, and where `deferred` asks for it. Elsewhere they stay lists, which are much faster.
 //!
 //! ```text
 //! (x * x for x in count())
@@ -70,7 +70,7 @@ impl Polyfiller<'_> {
     }
 
     /// Marks a generator expression, or the name of a called function, for its edit.
-    fn make_lazy(&mut self, expr: &Expr) {
+    pub(super) fn make_lazy(&mut self, expr: &Expr) {
         let sources = self.kinds.sources(expr);
         match expr {
             Expr::Generator(_) if can_be_lambda(expr) => self.lazy.push(expr.range()),
@@ -83,6 +83,6 @@ impl Polyfiller<'_> {
     }
 }
 
-fn can_be_lambda(expr: &Expr) -> bool {
+pub(super) fn can_be_lambda(expr: &Expr) -> bool {
     !any_over_expr(expr, |part| part.is_await_expr() || part.is_named_expr())
 }

@@ -4,7 +4,8 @@
 //! No edit moves a line or changes the order of evaluation. A built-in name is redirected only where the
 //! program doesn't rebind it, and a method only after a run-time check of the receiver's type.
 //!
-//! Scenarios get the same edits as programs. Each feature has one file of edits and one of support, and both can be
+//! Scenarios get the same edits as programs, except those of `deferred` and `identity`.
+//! Each feature has one file of edits and one of support, and both can be
 //! deleted when the interpreter learns the feature. `features` first finds what the whole program uses, so other
 //! programs get neither the edits nor the files.
 //!
@@ -33,6 +34,7 @@ mod class_patterns;
 mod classes;
 mod comparisons;
 mod containers;
+mod deferred;
 mod display;
 mod editor;
 mod event_loop;
@@ -42,6 +44,7 @@ mod files;
 mod formatting;
 mod functions;
 mod generators;
+mod identity;
 mod in_place;
 mod items;
 mod kinds;
@@ -71,6 +74,7 @@ pub use object_features::{ObjectFeature, ObjectFeatures, last_name};
 pub use scopes::for_clauses;
 
 use crate::bindings::ScopeBindings;
+use crate::explain::FileDifferences;
 use crate::rewrite::TextEdit;
 use crate::source::SourceText;
 use classes::EnclosingClass;
@@ -81,12 +85,12 @@ use ruff_python_ast::visitor::{
 };
 use ruff_python_ast::{
     Arguments, Comprehension, ExceptHandler, Expr, ExprAttribute, ExprCall, InterpolatedStringElement,
-    ModModule, Pattern, Stmt,
+    ModModule, Pattern, Stmt, StmtFunctionDef,
 };
-use ruff_text_size::TextRange;
+use ruff_text_size::{TextRange, TextSize};
 use scopes::ScopeStack;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::Diagnostic;
+use trace::{Diagnostic, Origin};
 
 /// Facts about a whole program that decide how each of its files is edited.
 #[derive(Debug, Clone, Default)]
@@ -95,6 +99,8 @@ pub struct ProgramFacts {
     may_have_big_integers: bool,
     features: ProgramFeatures,
     kinds: kinds::ProgramKinds,
+    /// The texts of the given files.
+    given: Vec<std::rc::Rc<str>>,
     /// Set if a file of `stdlib/` is edited.
     file: Option<files::PolyfillFile>,
 }
@@ -109,6 +115,12 @@ impl ProgramFacts {
             facts.may_have_big_integers |= any_over_body(&module.body, modules::may_be_big_integer);
         }
         facts
+    }
+
+    #[must_use]
+    pub fn with_given(self, sources: &[SourceText<'_>]) -> Self {
+        let given = sources.iter().filter(|source| source.file.is_some());
+        Self { given: given.map(|source| source.text.into()).collect(), ..self }
     }
 
     /// Returns the facts for those files of the program that share a namespace.
@@ -136,6 +148,11 @@ pub fn collect(
     module: &ModModule,
     facts: &ProgramFacts,
 ) -> (Vec<TextEdit>, Vec<Diagnostic>) {
+    let kinds = FileKinds::of(module, facts.kinds.clone());
+    let mut differences = match facts.file {
+        None => FileDifferences::find(source, &module.body, &kinds, &facts.features.objects),
+        Some(_) => FileDifferences::default(),
+    };
     let mut polyfiller = Polyfiller {
         source,
         facts,
@@ -143,15 +160,16 @@ pub fn collect(
         scopes: ScopeStack::default(),
         module_aliases: BTreeMap::new(),
         enclosing: None,
-        kinds: FileKinds::of(module, facts.kinds.clone()),
+        kinds,
         lazy: Vec::new(),
+        eager: Vec::new(),
+        noted: std::mem::take(&mut differences.iterators),
+        functions: std::mem::take(&mut differences.functions),
+        statements: Vec::new(),
+        uncompared: BTreeSet::new(),
     };
     polyfiller.visit_body(&module.body);
-    let notes = match facts.file {
-        None => crate::explain::differences(source, &module.body, &polyfiller.kinds, &facts.features.objects),
-        Some(_) => Vec::new(),
-    };
-    (polyfiller.edits.finish(), notes)
+    (polyfiller.edits.finish(), differences.into_notes(source, polyfiller.eager))
 }
 
 struct Polyfiller<'a> {
@@ -165,6 +183,15 @@ struct Polyfiller<'a> {
     kinds: FileKinds,
     /// The generator expressions and the names of called functions that [`lazy`] redirects.
     lazy: Vec<TextRange>,
+    /// The iterators that should be lazy, but can't be.
+    eager: Vec<TextRange>,
+    /// The iterators and their variables that have a note.
+    noted: Vec<&'a Expr>,
+    functions: Vec<&'a StmtFunctionDef>,
+    /// The statements around the current place, outermost first.
+    statements: Vec<&'a Stmt>,
+    /// The starts of the expressions that [`identity`] leaves alone.
+    uncompared: BTreeSet<TextSize>,
 }
 
 impl<'a> Polyfiller<'a> {
@@ -174,12 +201,23 @@ impl<'a> Polyfiller<'a> {
         (!self.facts.globals.contains(name) && !self.scopes.binds(name)).then_some(name)
     }
 
+    /// Scenarios, given code and the library are tested on this interpreter, so they skip the slower edits.
+    fn is_learners(&self) -> bool {
+        self.source.origin == Origin::Program && self.source.file.is_none() && self.facts.file.is_none()
+    }
+
+    /// A lambda doesn't see the names of a class, so it can't enclose a member's value.
+    fn is_class_member(&self) -> bool {
+        matches!(self.statements[..], [.., Stmt::ClassDef(_), _])
+    }
+
     /// Applies the edits that change what a statement does, as opposed to those that make it load.
     fn redirect_statement(&mut self, stmt: &Stmt) {
         match stmt {
             Stmt::Assert(assertion) => self.keep_assertion_message(assertion),
             Stmt::Assign(assignment) => self.redirect_item_assignment(assignment),
             Stmt::AugAssign(assignment) => self.redirect_in_place(assignment),
+            Stmt::FunctionDef(function) => self.distinguish_function(function),
             Stmt::ClassDef(class) => {
                 self.iterate_by_index(class);
                 self.return_iterator(class);
@@ -194,12 +232,15 @@ impl<'a> Polyfiller<'a> {
         self.expose_attribute(call);
         self.translate_pattern(call);
         self.show_arguments(call);
+        self.defer_in_call(call);
+        self.skip_uncompared(call);
     }
 
     fn visit_call(&mut self, call: &'a ExprCall) {
         self.redirect_exception_call(call);
         self.redirect_construction(&call.func);
         self.adapt_function(call);
+        self.keep_method_by_name(call);
         self.redirect_bisection(call);
         self.redirect_arguments(call);
         match &*call.func {
@@ -224,6 +265,9 @@ impl<'a> Polyfiller<'a> {
         self.redirect_function_attribute(&attribute.value, &attribute.attr);
         if attribute.ctx.is_load() {
             self.redirect_reading(attribute);
+            if arguments.is_none() {
+                self.keep_bound_method(attribute);
+            }
         }
         self.visit_expr(&attribute.value);
     }
@@ -244,11 +288,14 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
             _ => {}
         }
         self.redirect_statement(stmt);
+        self.statements.push(stmt);
+        self.defer_in_statement(stmt);
         let depth = self.scopes.enter_statement(stmt);
         match stmt {
             Stmt::ClassDef(class) if self.has(ObjectFeature::Classes) => self.visit_class(class, ""),
             _ => walk_stmt(self, stmt),
         }
+        self.statements.pop();
         self.scopes.leave(depth);
     }
 
@@ -260,6 +307,7 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
         self.redirect_iterator(expr);
         self.redirect_await(expr);
         self.name_handler(expr);
+        self.distinguish_lambda(expr);
         match expr {
             Expr::Call(call) => return self.visit_call(call),
             Expr::Name(name) if name.id.starts_with("__") && self.is_in_class_body() => {

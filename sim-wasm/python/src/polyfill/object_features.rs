@@ -37,6 +37,8 @@ pub struct ObjectFeatures {
     managed: BTreeSet<String>,
     /// Members of classes that aren't plain methods or constants.
     possible_descriptors: BTreeSet<String>,
+    /// The plain methods of all classes, also those of `stdlib/`.
+    methods: BTreeSet<String>,
     class_names: BTreeSet<String>,
     bases: BTreeSet<String>,
     exception_variables: BTreeSet<String>,
@@ -77,6 +79,10 @@ impl ObjectFeatures {
             || self.managed.contains(attribute)
             || (self.has(ObjectFeature::Descriptors) && self.possible_descriptors.contains(attribute))
             || (self.has(ObjectFeature::Exceptions) && attribute == "__name__")
+    }
+
+    pub fn has_method(&self, name: &str) -> bool {
+        self.methods.contains(name)
     }
 
     pub fn is_base(&self, class: &str) -> bool {
@@ -184,6 +190,7 @@ impl ObjectFeatures {
             "__post_init__" | "__set_name__" => self.add(ObjectFeature::Classes),
             _ => {}
         }
+        self.methods.extend(method.decorator_list.is_empty().then(|| method.name.to_string()));
         for decorator in &method.decorator_list {
             match last_name(&decorator.expression) {
                 Some("property") => self.managed.insert(method.name.to_string()),

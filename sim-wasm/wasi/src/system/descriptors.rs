@@ -7,11 +7,15 @@ use std::collections::BTreeMap;
 /// The guest finds the root directory here.
 pub const ROOT: u32 = 3;
 pub const FROM_POSITION: u32 = 1;
+const FROM_START: u32 = 0;
 const FROM_END: u32 = 2;
 const APPENDS: u32 = 1;
 /// `O_DSYNC` and `O_SYNC`.
 const SYNCS_WRITES: u32 = 2 | 16;
 const NEVER_BLOCKS: u32 = 4;
+const MAY_READ: u64 = 1 << 1;
+pub const MAY_WRITE: u64 = 1 << 6;
+const ALL_RIGHTS: u64 = (1 << 30) - 1;
 const BUFFERS_MAX: usize = 1_024;
 const SYNC_TOKEN: u64 = 2;
 
@@ -41,6 +45,8 @@ pub struct Descriptor {
     pub kind: DescriptorKind,
     pub flags: u32,
     pub position: u64,
+    /// Only the rights to read and to write a file are enforced.
+    pub rights: u64,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -53,7 +59,7 @@ pub enum SyncProgress {
 pub fn at_start() -> BTreeMap<u32, Descriptor> {
     use DescriptorKind::{Directory, Stderr, Stdin, Stdout};
     let kinds = [Stdin, Stdout, Stderr, Directory(String::new())];
-    (0..).zip(kinds.map(|kind| Descriptor { kind, flags: 0, position: 0 })).collect()
+    (0..).zip(kinds.map(|kind| Descriptor { kind, flags: 0, position: 0, rights: ALL_RIGHTS })).collect()
 }
 
 impl CallInProgress<'_, '_> {
@@ -70,6 +76,11 @@ impl CallInProgress<'_, '_> {
             DescriptorKind::Deleted => Err(Errno::Io),
             _ => Err(Errno::NotSeekable),
         }
+    }
+
+    fn file_with_right(&mut self, right: u64, refusal: Errno) -> Result<String, Errno> {
+        let name = self.file_name()?;
+        if self.descriptor()?.rights & right == 0 { Err(refusal) } else { Ok(name) }
     }
 
     /// Returns the address and length of each buffer of a read or write. A long transfer is cut short, which programs must expect.
@@ -105,7 +116,8 @@ impl CallInProgress<'_, '_> {
         let bytes = if self.descriptor()?.kind == DescriptorKind::Stdin {
             self.read_stdin(wanted)?
         } else {
-            let (name, offset) = (self.file_name()?, self.file_offset(offset)?);
+            let name = self.file_with_right(MAY_READ, Errno::BadDescriptor)?;
+            let offset = self.file_offset(offset)?;
             self.context.disk.read_at(&name, offset, wanted, self.context.effects)?
         };
         let mut rest = &bytes[..];
@@ -144,7 +156,8 @@ impl CallInProgress<'_, '_> {
     }
 
     fn write_file(&mut self, bytes: &[u8], offset: Option<u64>) -> CallResult {
-        let (name, flags) = (self.file_name()?, self.descriptor()?.flags);
+        let name = self.file_with_right(MAY_WRITE, Errno::BadDescriptor)?;
+        let flags = self.descriptor()?.flags;
         // If a sync is under way, this is a repeated call whose bytes are written already.
         if self.state.sync == SyncProgress::Idle {
             let size = self.context.disk.disk().size(&name)?;
@@ -180,7 +193,8 @@ impl CallInProgress<'_, '_> {
         let base = match from {
             FROM_POSITION => self.descriptor()?.position,
             FROM_END => self.context.disk.disk().size(&name)? as u64,
-            _ => 0,
+            FROM_START => 0,
+            _ => return Err(Errno::Invalid.into()),
         };
         let position = base.checked_add_signed(distance).filter(|at| i64::try_from(*at).is_ok());
         self.descriptor()?.position = position.ok_or(Errno::Invalid)?;
@@ -188,8 +202,15 @@ impl CallInProgress<'_, '_> {
         Ok(self.guest.write(result, &position.to_le_bytes())?)
     }
 
-    pub(super) fn resize(&mut self) -> CallResult {
-        let (name, length) = (self.file_name()?, self.file_offset(Some(self.arguments[1]))?);
+    pub(super) fn allocate(&mut self) -> CallResult {
+        let name = self.file_with_right(MAY_WRITE, Errno::BadDescriptor)?;
+        let end = self.arguments[1].saturating_add(self.arguments[2]);
+        if end > self.context.disk.disk().size(&name)? as u64 { self.resize(end) } else { Ok(()) }
+    }
+
+    pub(super) fn resize(&mut self, length: u64) -> CallResult {
+        let name = self.file_with_right(MAY_WRITE, Errno::Invalid)?;
+        let length = self.file_offset(Some(length))?;
         let (disk, effects) = (&mut *self.context.disk, &mut *self.context.effects);
         if length > disk.disk().size(&name)? {
             return Ok(disk.write_at(&name, &[0], length - 1, effects)?);
@@ -202,11 +223,9 @@ impl CallInProgress<'_, '_> {
         Ok(())
     }
 
-    /// Every descriptor has all rights.
     pub(super) fn describe(&mut self) -> CallResult {
-        const ALL_RIGHTS: u64 = (1 << 30) - 1;
-        let Descriptor { kind, flags, .. } = self.descriptor()?;
-        let words = [kind.file_type() | u64::from(*flags) << 16, ALL_RIGHTS, ALL_RIGHTS];
+        let Descriptor { kind, flags, rights, .. } = self.descriptor()?;
+        let words = [kind.file_type() | u64::from(*flags) << 16, *rights, ALL_RIGHTS];
         Ok(self.guest.write(self.number(1), &record(&words))?)
     }
 

@@ -58,7 +58,8 @@ impl SystemFunction {
             "fd_close" => |call| call.close(),
             "fd_fdstat_get" => |call| call.describe(),
             "fd_fdstat_set_flags" => |call| call.set_flags(),
-            "fd_filestat_set_size" => |call| call.resize(),
+            "fd_filestat_set_size" => |call| call.resize(call.arguments[1]),
+            "fd_allocate" => |call| call.allocate(),
             "fd_filestat_get" => |call| call.stat_descriptor(),
             "fd_prestat_get" => |call| call.describe_root(&[0, 0, 0, 0, 1, 0, 0, 0]),
             "fd_prestat_dir_name" => |call| call.describe_root(b"/"),
@@ -68,6 +69,7 @@ impl SystemFunction {
             "path_create_directory" => |call| call.create_directory(),
             "path_remove_directory" => |call| call.remove_directory(),
             "path_unlink_file" => |call| call.unlink(),
+            "path_readlink" => |call| call.read_link(),
             "path_rename" => |call| call.rename(),
             _ => |_| Err(Errno::NotImplemented.into()),
         })
@@ -84,7 +86,7 @@ pub struct SystemState {
     random: u64,
     descriptors: BTreeMap<u32, Descriptor>,
     /// The disk has only files, so these are the directories that the guest has created.
-    directories: BTreeSet<String>,
+    pub directories: BTreeSet<String>,
     sync: SyncProgress,
     /// Relative timeouts count from the first attempt of a call.
     call_began: Option<Time>,
@@ -145,7 +147,7 @@ struct CallInProgress<'a, 'b> {
     began: Time,
 }
 
-/// No call handles more bytes than this.
+/// No call copies more bytes than this at once.
 const TRANSFER_BYTES_MAX: usize = 64 * 1024;
 
 impl CallInProgress<'_, '_> {
@@ -171,12 +173,15 @@ impl CallInProgress<'_, '_> {
 
     fn write_random_bytes(&mut self) -> CallResult {
         let length = self.number(1) as usize;
-        if length > TRANSFER_BYTES_MAX {
-            return Err(Errno::Invalid.into());
+        // An endless loop of large requests would otherwise take hours to reach the limit on calls.
+        self.state.output_bytes += length.saturating_sub(TRANSFER_BYTES_MAX);
+        for start in (0..length).step_by(TRANSFER_BYTES_MAX) {
+            let at = self.number(0).checked_add(start as u32).ok_or(Errno::BadAddress)?;
+            let words = std::iter::repeat_with(|| self.state.next_random().to_le_bytes());
+            let bytes: Vec<u8> = words.flatten().take(TRANSFER_BYTES_MAX.min(length - start)).collect();
+            self.guest.write(at, &bytes)?;
         }
-        let words = std::iter::repeat_with(|| self.state.next_random().to_le_bytes());
-        let bytes: Vec<u8> = words.flatten().take(length).collect();
-        Ok(self.guest.write(self.number(0), &bytes)?)
+        Ok(())
     }
 }
 

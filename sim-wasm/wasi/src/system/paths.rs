@@ -1,13 +1,13 @@
 //! The calls that take a path. The simulated disk has no directories, so a file's name is its whole path. A directory exists if it has
-//! a file, or if this incarnation has created it.
+//! a file, or if the node has created it.
 
-use super::descriptors::{Descriptor, DescriptorKind};
+use super::descriptors::{Descriptor, DescriptorKind, MAY_WRITE};
 use super::{CallInProgress, CallResult, record};
 use crate::errno::Errno;
 use std::collections::BTreeSet;
 
 const PATH_BYTES_MAX: usize = 1_024;
-/// The limit on open descriptors, and on empty directories.
+/// The limit on open descriptors, and on directories.
 const ENTRIES_MAX: usize = 1_024;
 
 const CREATES: u32 = 1;
@@ -26,6 +26,13 @@ fn join(directory: &str, path: &str) -> String {
         }
     }
     parts.join("/")
+}
+
+/// The disk knows files only by name, so this is the FNV-1a hash of the path.
+fn inode(kind: &DescriptorKind) -> u64 {
+    let (DescriptorKind::File(path) | DescriptorKind::Directory(path)) = kind else { return 0 };
+    path.bytes()
+        .fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
 }
 
 impl CallInProgress<'_, '_> {
@@ -54,9 +61,25 @@ impl CallInProgress<'_, '_> {
         } else if path.is_empty() || self.state.directories.contains(path) || !self.children(path).is_empty()
         {
             Ok(DescriptorKind::Directory(path.to_owned()))
+        } else if path.match_indices('/').any(|(end, _)| self.context.disk.disk().exists(&path[..end])) {
+            Err(Errno::NotDirectory)
         } else {
             Err(Errno::NoEntry)
         }
+    }
+
+    fn expect_parent(&self, path: &str) -> Result<(), Errno> {
+        match self.find(&join(path, ".."))? {
+            DescriptorKind::Directory(_) => Ok(()),
+            _ => Err(Errno::NotDirectory),
+        }
+    }
+
+    /// There are no links, and `realpath` asks for each part of a path.
+    pub(super) fn read_link(&mut self) -> CallResult {
+        let path = self.path(0, 1)?;
+        self.find(&path)?;
+        Err(Errno::Invalid.into())
     }
 
     pub(super) fn open(&mut self) -> CallResult {
@@ -64,8 +87,12 @@ impl CallInProgress<'_, '_> {
         let is_free = |number: &u32| !self.state.descriptors.contains_key(number);
         let number = (0..ENTRIES_MAX as u32).find(is_free).ok_or(Errno::TooManyFiles)?;
         let has = |flag: u32| mode & flag != 0;
+        let rights = self.arguments[5];
+        let writes = has(CREATES) || has(TRUNCATES) || (rights & MAY_WRITE != 0 && !has(NEEDS_DIRECTORY));
+        self.expect_parent(&path)?;
         match self.find(&path) {
             Ok(_) if has(CREATES) && has(IS_EXCLUSIVE) => return Err(Errno::Exists.into()),
+            Ok(DescriptorKind::Directory(_)) if writes => return Err(Errno::IsDirectory.into()),
             Ok(DescriptorKind::File(_)) if has(NEEDS_DIRECTORY) => return Err(Errno::NotDirectory.into()),
             Ok(DescriptorKind::File(_)) if has(TRUNCATES) => {
                 self.context.disk.truncate(&path, 0, self.context.effects)?
@@ -73,7 +100,8 @@ impl CallInProgress<'_, '_> {
             Err(_) if has(CREATES) => self.context.disk.write(&path, &[], self.context.effects)?,
             _ => {}
         }
-        let descriptor = Descriptor { kind: self.find(&path)?, flags: self.number(7) & 0xffff, position: 0 };
+        let descriptor =
+            Descriptor { kind: self.find(&path)?, flags: self.number(7) & 0xffff, position: 0, rights };
         self.guest.write_size(self.number(8), number as usize)?;
         self.state.descriptors.insert(number, descriptor);
         Ok(())
@@ -82,7 +110,7 @@ impl CallInProgress<'_, '_> {
     fn write_status(&mut self, kind: &DescriptorKind, at: u32) -> CallResult {
         let size =
             if let DescriptorKind::File(name) = kind { self.context.disk.disk().size(name)? } else { 0 };
-        Ok(self.guest.write(at, &record(&[0, 0, kind.file_type(), 1, size as u64, 0, 0, 0]))?)
+        Ok(self.guest.write(at, &record(&[0, inode(kind), kind.file_type(), 1, size as u64, 0, 0, 0]))?)
     }
 
     pub(super) fn stat_descriptor(&mut self) -> CallResult {
@@ -103,9 +131,11 @@ impl CallInProgress<'_, '_> {
         let mut bytes = Vec::new();
         for (next, name) in (1..).zip(self.children(&directory)).filter(|(next, _)| *next > self.arguments[3])
         {
-            let file_type = self.find(&join(&directory, name))?.file_type();
+            let kind = self.find(&join(&directory, name))?;
             bytes.extend(
-                record(&[next, next, name.len() as u64 | file_type << 32]).into_iter().chain(name.bytes()),
+                record(&[next, inode(&kind), name.len() as u64 | kind.file_type() << 32])
+                    .into_iter()
+                    .chain(name.bytes()),
             );
         }
         bytes.truncate(self.number(2) as usize);
@@ -115,6 +145,7 @@ impl CallInProgress<'_, '_> {
 
     pub(super) fn create_directory(&mut self) -> CallResult {
         let path = self.path(0, 1)?;
+        self.expect_parent(&path)?;
         if self.find(&path).is_ok() {
             return Err(Errno::Exists.into());
         } else if self.state.directories.len() >= ENTRIES_MAX {
@@ -135,7 +166,8 @@ impl CallInProgress<'_, '_> {
         Ok(())
     }
 
-    fn expect_no_directory(&self, path: &str) -> Result<(), Errno> {
+    fn expect_place_of_file(&self, path: &str) -> Result<(), Errno> {
+        self.expect_parent(path)?;
         if matches!(self.find(path), Ok(DescriptorKind::Directory(_))) {
             Err(Errno::IsDirectory)
         } else {
@@ -152,7 +184,7 @@ impl CallInProgress<'_, '_> {
 
     pub(super) fn unlink(&mut self) -> CallResult {
         let path = self.path(0, 1)?;
-        self.expect_no_directory(&path)?;
+        self.expect_place_of_file(&path)?;
         self.context.disk.delete(&path, self.context.effects)?;
         self.redirect_descriptors(path, &DescriptorKind::Deleted);
         Ok(())
@@ -161,7 +193,7 @@ impl CallInProgress<'_, '_> {
     /// Only files can be renamed.
     pub(super) fn rename(&mut self) -> CallResult {
         let (from, to) = (self.path(0, 1)?, self.path(3, 4)?);
-        self.expect_no_directory(&from).and_then(|()| self.expect_no_directory(&to))?;
+        self.expect_place_of_file(&from).and_then(|()| self.expect_place_of_file(&to))?;
         self.context.disk.rename(&from, &to, self.context.effects)?;
         if from != to {
             self.redirect_descriptors(to.clone(), &DescriptorKind::Deleted);

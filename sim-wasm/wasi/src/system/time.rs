@@ -6,6 +6,8 @@ use crate::errno::Errno;
 use trace::Time;
 
 const WALL_CLOCK: u32 = 0;
+/// The two clocks for CPU time read as the monotonic clock.
+const CLOCK_COUNT: u32 = 4;
 /// Go aborts if its monotonic clock starts at zero.
 const MONOTONIC_START: Time = Time::from_ms(1_000);
 const NANOSECONDS: u64 = 1_000;
@@ -23,12 +25,17 @@ impl CallInProgress<'_, '_> {
         if id == WALL_CLOCK { self.context.clock } else { self.context.now + MONOTONIC_START }
     }
 
+    fn clock_id(&self) -> Result<u32, Errno> {
+        Some(self.number(0)).filter(|id| *id < CLOCK_COUNT).ok_or(Errno::Invalid)
+    }
+
     pub(super) fn write_resolution(&mut self) -> CallResult {
+        self.clock_id()?;
         Ok(self.guest.write(self.number(1), &NANOSECONDS.to_le_bytes())?)
     }
 
     pub(super) fn read_clock(&mut self) -> CallResult {
-        let nanoseconds = self.clock(self.number(0)).0.saturating_mul(NANOSECONDS);
+        let nanoseconds = self.clock(self.clock_id()?).0.saturating_mul(NANOSECONDS);
         self.guest.write(self.number(2), &nanoseconds.to_le_bytes())?;
         self.do_nothing()
     }

@@ -38,7 +38,9 @@ impl Load {
         for slot in self.client_count..self.nodes.len() {
             self.clients.push(self.clients[slot % self.client_count].clone());
         }
-        for client in 0..self.clients.len() {
+        // Maelstrom sets up each node once, however many clients it has.
+        let count = if world.limits().follows_maelstrom { self.nodes.len() } else { self.clients.len() };
+        for client in 0..count {
             if let Some(body) = self.workload.setup_request(&self.client_info(client, world.now())) {
                 self.invoke(client, OperationPurpose::Setup, body, world.now(), world);
             }
@@ -49,6 +51,9 @@ impl Load {
     pub(super) fn run_if_setup_done(&mut self, world: &mut World) {
         if self.phase != LoadPhase::SettingUp || !self.clients.iter().all(ClientSlot::is_idle) {
             return;
+        }
+        if world.limits().follows_maelstrom {
+            self.report_failed_setup(world);
         }
         self.clients.truncate(self.client_count);
         self.phase = LoadPhase::Running;

@@ -4,7 +4,7 @@ use super::{
     ClientSlot, DrawPurpose, InFlightRequest, Load, LoadTimer, OperationPurpose, SlotState, client_info,
     decision_rng,
 };
-use crate::errors::{MALFORMED_RESPONSE, TIMEOUT, is_definite, is_retryable};
+use crate::errors::{MALFORMED_RESPONSE, TIMEOUT, is_definite, is_definite_in_maelstrom, is_retryable};
 use crate::operation::ClientOperation;
 use crate::workload::{body, type_of};
 use engine::World;
@@ -29,7 +29,12 @@ impl Load {
                 self.timers.remove(request.timer);
                 self.on_response(client, request, response, payload, world);
             }
-            None => self.counts.stale += 1,
+            None => {
+                self.counts.stale += 1;
+                if world.limits().follows_maelstrom {
+                    self.remember_dropped(client, response);
+                }
+            }
         }
         true
     }
@@ -93,6 +98,7 @@ impl Load {
         let until = deadline.map_or(timeout_at, |deadline| timeout_at.min(deadline));
         request.timer = self.timers.add(world, until, LoadTimer::Timeout(client));
         self.clients[client].state = SlotState::Waiting(request);
+        self.clients[client].dropped = None;
         self.counts.requests += 1;
 
         let node = self.node_for(client, request);
@@ -145,6 +151,7 @@ impl Load {
 
     pub(super) fn on_timeout(&mut self, client: usize, world: &mut World) {
         let SlotState::Waiting(request) = self.clients[client].state else { return };
+        self.explain_timeout(client, request, world);
         let error =
             body("error", [("code", Value::Int(TIMEOUT)), ("text", Value::text("no answer in time"))]);
         self.on_failure(client, request, TIMEOUT, Arc::new(Payload::Body(error)), world);
@@ -164,12 +171,17 @@ impl Load {
             let payload = Arc::new(Payload::Body(response.clone()));
             return self.on_response(client, request, &response, &payload, world);
         }
-        let code = response.get("code").and_then(Value::as_int);
+        let follows_maelstrom = world.limits().follows_maelstrom;
+        // Maelstrom's library for Go leaves out a code of 0.
+        let code = response.get("code").and_then(Value::as_int).or(follows_maelstrom.then_some(TIMEOUT));
         let violation = match (type_of(response), code) {
             ("error", Some(code)) => {
                 return self.on_failure(client, request, code, Arc::clone(payload), world);
             }
             ("error", None) => Some("an error needs a \"code\"".to_owned()),
+            _ if follows_maelstrom && !response.get("msg_id").is_none_or(is_whole_number) => {
+                Some("\"msg_id\" must be a whole number, or be left out".to_owned())
+            }
             _ => rpc.and_then(|rpc| rpc.validation_error(response)),
         };
         match violation {
@@ -195,6 +207,8 @@ impl Load {
         world: &mut World,
     ) {
         request.msg_id = NO_MESSAGE;
+        let is_definite =
+            if world.limits().follows_maelstrom { is_definite_in_maelstrom } else { is_definite };
         request.is_indefinite |= !is_definite(code);
         let attempts = self.operation(request).attempts;
         let retry_at = world.now() + self.plan.retries.backoff_after(attempts);
@@ -246,6 +260,12 @@ impl Load {
             (_, None) => self.on_client_idle(client, request.index, world),
         }
     }
+}
+
+/// An integer that doesn't fit into 64 signed bits arrives as a text.
+fn is_whole_number(value: &Value) -> bool {
+    let is_large = |text: &str| text.parse::<u128>().is_ok() && text.parse::<i64>().is_err();
+    value.as_int().is_some() || value.as_text().is_some_and(is_large)
 }
 
 fn is_response_to(msg_id: i64, response: &Value) -> bool {

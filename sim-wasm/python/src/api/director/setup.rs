@@ -18,7 +18,7 @@ pub const SCENARIO: ApiSection = ApiSection {
         function(
             "cluster",
             "(nodes=3, latency=None, clients=None, without=(), crash_on_error=False, neighbours=None, \
-             cores=1, workers=64, program=None, programs=None, from_zero=False)",
+             cores=1, workers=64, program=None, programs=None, from_zero=False, names=None)",
             "Starts the nodes `n1`, `n2`, ... (1 to 100) and returns their names. Another call adds more \
              nodes. `latency` is the latency between nodes (1 ms by default), and `clients` the latency \
              between clients and nodes (0 by default). `without` lists the functions of `sim` that the task \
@@ -28,7 +28,8 @@ pub const SCENARIO: ApiSection = ApiSection {
              wait at the same time (at most 512). Further messages queue, and the report has a note about it. \
              `program` makes all nodes run another program than the learner's: one \
              of the [modules](modules.md), or a file of the course such as `\"lib/worker.py\"`. `programs` \
-             does this for single nodes: `{\"n2\": \"lib/worker.py\"}`. With `from_zero`, the first node is `n0`, as \
+             does this for single nodes: `{\"n2\": \"lib/worker.py\"}`. `names` lists your own names for the nodes. \
+             With `from_zero`, the first node is `n0`, as \
              in Maelstrom. A run has at most 200 processes: nodes, services, clients and actors.",
             "cluster(nodes=5, latency=exponential(20), neighbours=\"grid\")",
         ),

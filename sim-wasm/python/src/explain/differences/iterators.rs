@@ -25,6 +25,11 @@ const EXTRA_EFFECTS: Difference = (
     "Its calls have side effects, so write a `for` loop.",
 );
 
+pub const COMPUTED_AT_ONCE: Difference = (
+    "this iterator computes all its items at once here, but in CPython one at a time, and only for one pass",
+    "If that is what you want, create it with `list(...)` or square brackets. Otherwise write a `for` loop.",
+);
+
 const AWAITS: Difference = (
     "in CPython, `await` makes this an asynchronous generator, which an ordinary function can't read",
     "Write a list comprehension in square brackets.",

@@ -15,7 +15,7 @@ use super::index::SyntaxIndex;
 use crate::polyfill::{FileKinds, ObjectFeatures, ValueKind};
 use crate::source::SourceText;
 use names::FileNames;
-use ruff_python_ast::{Expr, ExprAttribute, ExprCall, Stmt, StmtClassDef};
+use ruff_python_ast::{Expr, ExprAttribute, ExprCall, Stmt, StmtClassDef, StmtFunctionDef};
 use ruff_text_size::{Ranged, TextRange};
 use trace::{Diagnostic, Origin, Severity};
 
@@ -30,38 +30,66 @@ const LOGGING_FUNCTIONS: [&str; 7] = ["debug", "error", "exception", "info", "lo
 /// A message and its advice.
 type Difference = (&'static str, &'static str);
 
-/// Returns at most one note per line. A scenario gets only those about its classes.
-pub fn differences(
-    source: SourceText<'_>,
-    body: &[Stmt],
-    kinds: &FileKinds,
-    objects: &ObjectFeatures,
-) -> Vec<Diagnostic> {
-    let file = SyntaxIndex::new(source, body);
-    let mut found = classes::differences(&file, objects);
-    if source.origin == Origin::Program {
-        let names = FileNames::of(&file, kinds);
-        let mut ancestors: Vec<&Expr> = Vec::new();
-        for expr in &file.expressions {
-            while ancestors.pop_if(|outer| !outer.range().contains_range(expr.range())).is_some() {}
-            let site =
-                ExpressionSite { file: &file, kinds, objects, names: &names, expr, ancestors: &ancestors };
-            found.extend(site.difference().map(|difference| (expr.range(), difference)));
-            ancestors.push(expr);
-            if found.len() >= FINDINGS_MAX {
-                break;
+#[derive(Default)]
+pub struct FileDifferences<'a> {
+    found: Vec<(TextRange, Difference)>,
+    /// The iterators and their variables among the findings.
+    pub iterators: Vec<&'a Expr>,
+    /// All functions and methods of the file.
+    pub functions: Vec<&'a StmtFunctionDef>,
+}
+
+impl<'a> FileDifferences<'a> {
+    /// A scenario gets only those about its classes.
+    pub fn find(
+        source: SourceText<'a>,
+        body: &'a [Stmt],
+        kinds: &FileKinds,
+        objects: &ObjectFeatures,
+    ) -> Self {
+        let mut iterators = Vec::new();
+        let file = SyntaxIndex::new(source, body);
+        let mut found = classes::differences(&file, objects);
+        if source.origin == Origin::Program {
+            let names = FileNames::of(&file, kinds);
+            let mut ancestors: Vec<&Expr> = Vec::new();
+            for expr in &file.expressions {
+                while ancestors.pop_if(|outer| !outer.range().contains_range(expr.range())).is_some() {}
+                let site = ExpressionSite {
+                    file: &file,
+                    kinds,
+                    objects,
+                    names: &names,
+                    expr,
+                    ancestors: &ancestors,
+                };
+                if let Some(difference) = site.difference() {
+                    found.push((expr.range(), difference));
+                    iterators.extend((kinds.kind(expr) == ValueKind::Iterator).then_some(*expr));
+                }
+                ancestors.push(expr);
+                if found.len() >= FINDINGS_MAX {
+                    break;
+                }
             }
         }
+        Self { found, iterators, functions: file.functions }
     }
-    found.sort_by_key(|(range, _)| range.start());
-    found.dedup_by(|later, earlier| {
-        !source.text[TextRange::new(earlier.0.start(), later.0.start())].contains('\n')
-    });
-    let note = |(range, (message, advice)): (TextRange, Difference)| Diagnostic {
-        severity: Severity::Note,
-        ..source.diagnostic_at(range, message.to_owned(), advice.to_owned())
-    };
-    found.into_iter().take(NOTES_MAX).map(note).collect()
+
+    /// Returns at most one note per line. `eager` has the iterators that `polyfill` couldn't make lazy.
+    pub fn into_notes(self, source: SourceText<'_>, eager: Vec<TextRange>) -> Vec<Diagnostic> {
+        let mut found = self.found;
+        found.extend(eager.into_iter().map(|range| (range, iterators::COMPUTED_AT_ONCE)));
+        found.sort_by_key(|(range, _)| range.start());
+        found.dedup_by(|later, earlier| {
+            !source.text[TextRange::new(earlier.0.start(), later.0.start())].contains('\n')
+        });
+        let note = |(range, (message, advice)): (TextRange, Difference)| Diagnostic {
+            severity: Severity::Note,
+            ..source.diagnostic_at(range, message.to_owned(), advice.to_owned())
+        };
+        found.into_iter().take(NOTES_MAX).map(note).collect()
+    }
 }
 
 /// An expression with the code around it.
@@ -98,19 +126,6 @@ impl<'a> ExpressionSite<'a> {
         self.ancestors.iter().any(|outer| is_logging(outer))
             || self.statements().next().is_some_and(is_shown_by)
             || self.file.span(self.expr.range()).functions().any(|function| is_representation(&function.name))
-    }
-
-    /// Returns whether the value is searched for, or compared with another one.
-    fn is_compared(&self) -> bool {
-        match self.ancestor(0) {
-            Some(Expr::Compare(test)) => !test.operands.iter().any(Expr::is_literal_expr),
-            Some(Expr::Call(call)) if !self.is(&call.func) => {
-                let name = called_name(call);
-                matches!(name, "count" | "discard" | "index" | "off" | "unregister" | "unsubscribe")
-                    || name.starts_with("remove")
-            }
-            _ => false,
-        }
     }
 
     /// The parent is at level 0.

@@ -1,15 +1,10 @@
-//! Finds code that depends on the identity of methods and numbers, or on details that the interpreter leaves out.
+//! Finds code that depends on the identity of keys and numbers, or on details that the interpreter leaves out.
 
 use super::{Difference, ExpressionSite, called_name};
 use crate::polyfill::{ValueKind, last_name};
-use crate::scan::{methods_of, words_of};
+use crate::scan::words_of;
 use ruff_python_ast::{CmpOp, ExceptHandler, Expr, ExprAttribute, ExprCall, ExprName, Stmt, StmtClassDef};
 use ruff_text_size::{Ranged, TextRange};
-
-const BOUND_METHOD: Difference = (
-    "each mention of a method makes a new object here, so this one equals no other",
-    "Store the method in a variable once, and use that variable everywhere.",
-);
 
 const IDENTITY: Difference =
     ("`is` compares identity, and equal values have the same identity only by chance", "Use `==` or `!=`.");
@@ -31,9 +26,9 @@ const DELETED: Difference = (
     "Assign `None` instead of using `del`, and test for that.",
 );
 
-const EQUAL_FUNCTIONS: Difference = (
-    "two functions from the same `def` or `lambda` are equal here, unless they use a variable of the function around them",
-    "Keep each function in a dict, under a key of its own.",
+const REPLACED_OBJECT: Difference = (
+    "if this key equals one in the dict, it replaces that key here, but CPython keeps the first one",
+    "One of your classes compares only some of its fields. Use those fields as the key, and the object as the value.",
 );
 
 const METHOD_BY_NAME: Difference = (
@@ -49,9 +44,6 @@ const EVALUATED: Difference = (
 impl<'a> ExpressionSite<'a> {
     pub(super) fn object_model(&self) -> Option<Difference> {
         match self.expr {
-            Expr::Attribute(attribute) if self.is_compared() && self.is_method(attribute) => {
-                Some(BOUND_METHOD)
-            }
             Expr::Name(name) if name.id == "__doc__" && name.ctx.is_load() => Some(DOCSTRING),
             Expr::Name(name) if self.is_tested_traceback(name) => Some(TRACEBACK),
             Expr::Attribute(field) if field.ctx.is_store() && self.lacks_slot(field) => Some(SLOTS),
@@ -61,11 +53,7 @@ impl<'a> ExpressionSite<'a> {
             }
             Expr::Call(call) if self.asks_for_method(call) => Some(METHOD_BY_NAME),
             _ if self.is_unedited_field() => Some(EVALUATED),
-            _ if self.is_compared()
-                && self.names.holds(self.expr, |value| self.makes_plain_function(value)) =>
-            {
-                Some(EQUAL_FUNCTIONS)
-            }
+            _ if self.kinds.has_lookalike_keys() && self.may_store_object_key() => Some(REPLACED_OBJECT),
             Expr::Compare(test) if matches!(&*test.ops, [CmpOp::Is | CmpOp::IsNot]) => {
                 let is_value = |side: &Expr| side.is_number_literal_expr() || side.is_string_literal_expr();
                 test.operands.iter().any(is_value).then_some(IDENTITY)
@@ -74,18 +62,28 @@ impl<'a> ExpressionSite<'a> {
         }
     }
 
-    /// A property or a field of the same name could be meant instead, and a class gives the plain function.
-    fn is_method(&self, attribute: &ExprAttribute) -> bool {
-        let classes = self.file.statements.iter().filter_map(|stmt| stmt.as_class_def_stmt());
-        let mut methods = classes.flat_map(methods_of);
-        let is_field = |expr: &&Expr| {
-            expr.as_attribute_expr()
-                .is_some_and(|other| other.ctx.is_store() && other.attr.id == attribute.attr.id)
+    fn may_store_object_key(&self) -> bool {
+        let may_be_object = |key: &Expr| match key {
+            Expr::Name(_) => self.kinds.kind(key) == ValueKind::Unknown,
+            Expr::Call(call) => called_name(call).starts_with(char::is_uppercase),
+            _ => false,
         };
-        methods.any(|method| method.name.id == attribute.attr.id && method.decorator_list.is_empty())
-            && !self.file.expressions.iter().any(is_field)
-            && !self.text(&*attribute.value).starts_with(char::is_uppercase)
-            && !attribute.attr.starts_with("__")
+        let is_learners = self.file.source.file.is_none();
+        is_learners
+            && match self.expr {
+                Expr::Subscript(item) => {
+                    item.ctx.is_store()
+                        && self.kinds.kind(&item.value) != ValueKind::List
+                        && may_be_object(&item.slice)
+                }
+                Expr::DictComp(dict) => dict.key.as_deref().is_some_and(may_be_object),
+                Expr::Dict(dict) => dict.len() > 1 && dict.iter_keys().flatten().any(may_be_object),
+                Expr::Call(call) => {
+                    matches!(called_name(call), "fromkeys" | "dict" | "Counter" | "update")
+                        && !call.arguments.args.is_empty()
+                }
+                _ => false,
+            }
     }
 
     fn lacks_slot(&self, field: &'a ExprAttribute) -> bool {
@@ -156,26 +154,6 @@ impl<'a> ExpressionSite<'a> {
         self.ancestor(0).is_some_and(Expr::is_f_string_expr)
             && self.text_after().trim_start().starts_with('=')
             && self.text(self.expr).contains(['\\', '\n', '{'])
-    }
-
-    /// Recognizes the call of a function that returns a new function, which uses none of its variables.
-    fn makes_plain_function(&self, value: &Expr) -> bool {
-        let Some(name) = value.as_call_expr().map(called_name) else { return false };
-        let Some(factory) = self.file.functions.iter().find(|function| &function.name == name) else {
-            return false;
-        };
-        let result = factory.body.last().and_then(|last| last.as_return_stmt()?.value.as_deref());
-        let mut inner = factory.body.iter().filter_map(Stmt::as_function_def_stmt);
-        let body = match result {
-            Some(Expr::Lambda(lambda)) => Some(lambda.body.range()),
-            Some(Expr::Name(name)) => {
-                inner.find(|inner| inner.name.id == name.id).map(|inner| super::range_of(&inner.body))
-            }
-            _ => None,
-        };
-        let scope = format!("@{}", factory.start().to_u32());
-        let is_captured = |part: &Expr| self.kinds.place(part).is_some_and(|place| place.ends_with(&scope));
-        body.is_some_and(|body| !self.expressions_in(body).any(is_captured))
     }
 
     fn is_tested_traceback(&self, name: &ExprName) -> bool {

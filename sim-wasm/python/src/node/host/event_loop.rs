@@ -1,6 +1,6 @@
 //! The host's part of `polyfill/library/scheduler.py`: it resumes tasks, interrupts their calls, and wakes the event loop.
 
-use super::{NodeHost, unknown_function};
+use super::NodeHost;
 use crate::interpreter::{HostResponse, HostResult};
 use crate::node::state::{SocketInterest, TimerPurpose};
 use monty_types::{CallArgs, ExcType, MontyObject};
@@ -28,7 +28,7 @@ impl NodeHost<'_> {
                 self.state.is_unwound = true;
                 self.state.wake_event_loop();
             }
-            other => return Err(unknown_function(other)),
+            other => return self.call_stdout(other, raw_args),
         }
         Ok(HostResponse::none())
     }

@@ -72,7 +72,7 @@ impl NodeHost<'_> {
         };
         self.check_effect_limit(1)?;
         match self.directory.parse_line(self.me, line, self.limits) {
-            Ok((to, body)) => self.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(body)) }),
+            Ok(effect) => self.effects.push(effect),
             Err((severity, reason)) => {
                 let message = format!("a line was not sent: {reason}");
                 let advice = Some(format!("The line was: {}", line.chars().take(200).collect::<String>()));

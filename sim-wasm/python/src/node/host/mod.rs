@@ -8,6 +8,7 @@ mod event_loop;
 mod messages;
 mod output;
 mod pure;
+mod stdout;
 mod streams;
 mod time;
 

@@ -24,6 +24,7 @@ impl NodeRuntime {
         count_iterations: bool,
         context: &mut Context<'_>,
     ) -> Result<(), MontyException> {
+        self.state.is_unbuffered = program.is_unbuffered();
         self.feed(&PRELUDE, context)?;
         if let Some(recorder) = &program.recorder {
             self.feed(&recorder.tracer, context)?;

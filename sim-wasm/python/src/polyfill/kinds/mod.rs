@@ -3,11 +3,14 @@
 //!
 //! Architecture Invariant: in doubt, a kind is `Unknown`. The inference doesn't follow values into calls.
 
+mod classes;
 mod evident;
 
 pub use evident::is_set_operator;
 
+use super::object_features::last_name;
 use crate::bindings::ScopeBindings;
+use crate::scan::has_word;
 use evident::kind_of_type;
 use ruff_python_ast::visitor::{Visitor, walk_expr, walk_stmt};
 use ruff_python_ast::{
@@ -18,6 +21,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The modules whose functions are known by their names.
 const MODULES: [&str; 6] = ["collections", "heapq", "itertools", "json", "random", "re"];
+/// The common functions that use up an iterator at once.
+const CONSUMERS: &str =
+    "all any bytes dict extend frozenset join list max min next set sorted sum tuple update";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ValueKind {
@@ -48,11 +54,40 @@ pub struct ProgramKinds {
     stepped: BTreeSet<Holder>,
     /// The attributes that the program assigns to functions.
     pub function_attributes: BTreeSet<String>,
+    /// The names of methods, without properties.
+    pub methods: BTreeSet<String>,
+    /// The names of all functions, methods and classes.
+    defined: BTreeSet<String>,
+    /// Counts how often each name is read without being called.
+    uncalled: BTreeMap<String, isize>,
+    /// Whether two keys of a dict can be equal, and still have different fields.
+    pub has_lookalike_keys: bool,
+    /// Whether a value of an unknown kind can be an iterator that the program has stored, returned or passed on.
+    pub keeps_iterators: bool,
 }
 
 impl ProgramKinds {
     pub fn of(modules: &[ModModule]) -> Self {
         modules.iter().fold(Self::default(), |program, module| FileKinds::of(module, program).program)
+    }
+
+    pub fn defines(&self, name: &str) -> bool {
+        self.defined.contains(name)
+    }
+
+    pub fn has_field(&self, name: &str) -> bool {
+        self.assigned.contains_key(&format!(".{name}"))
+    }
+
+    pub fn is_passed_around(&self, function: &str) -> bool {
+        self.uncalled.get(function).is_some_and(|count| *count > 0)
+    }
+
+    fn count_use(&mut self, expr: &Expr) {
+        let (used, change) = expr.as_call_expr().map_or((expr, 1), |call| (&call.func, -1));
+        if let Some(name) = used.as_name_expr().filter(|name| self.defines(&name.id)) {
+            *self.uncalled.entry(name.id.to_string()).or_default() += change;
+        }
     }
 }
 
@@ -78,6 +113,10 @@ impl FileKinds {
 
     pub fn place(&self, expr: &Expr) -> Option<&str> {
         self.found.get(&(expr.start(), expr.end()))?.1.as_deref()
+    }
+
+    pub const fn has_lookalike_keys(&self) -> bool {
+        self.program.has_lookalike_keys
     }
 
     /// Returns whether the program passes this variable or field to `next`.
@@ -163,6 +202,7 @@ impl FileKinds {
     }
 
     fn assign(&mut self, place: Holder, kind: ValueKind) {
+        self.program.keeps_iterators |= kind == ValueKind::Iterator;
         let known = self.program.assigned.entry(place).or_insert(kind);
         if *known != kind {
             *known = ValueKind::Unknown;
@@ -208,7 +248,16 @@ impl FileKinds {
         }
     }
 
+    fn notice_iterators<'e>(&mut self, values: impl IntoIterator<Item = &'e Expr>) {
+        self.program.keeps_iterators |=
+            values.into_iter().any(|value| self.kind(value) == ValueKind::Iterator);
+    }
+
     fn visit_effects(&mut self, call: &ExprCall) {
+        if !last_name(&call.func).is_some_and(|name| has_word(CONSUMERS, name)) {
+            let keywords = call.arguments.keywords.iter().map(|keyword| &keyword.value);
+            self.notice_iterators(call.arguments.args.iter().chain(keywords));
+        }
         let method = call.func.as_attribute_expr().map(|method| (&*method.attr, &*method.value));
         match (self.standard_function(call), method, &*call.arguments.args) {
             (Some("next"), _, [iterator, ..]) if !iterator.is_call_expr() => {
@@ -235,6 +284,7 @@ impl FileKinds {
     }
 
     fn visit_function(&mut self, function: &StmtFunctionDef) {
+        self.program.defined.insert(function.name.to_string());
         let place = self.place_of_name(&function.name);
         // Calling a coroutine function doesn't give its result.
         self.results.push(format!("{place}(){}", if function.is_async { "!" } else { "" }));
@@ -255,6 +305,7 @@ impl Visitor<'_> for FileKinds {
         match stmt {
             Stmt::FunctionDef(function) => self.visit_function(function),
             Stmt::ClassDef(class) => {
+                self.program.add_class(class);
                 self.assign(self.place_of_name(&class.name), ValueKind::Unknown);
                 self.scopes.push((ScopeBindings::of(&class.body).bound, None));
                 self.visit_body(&class.body);
@@ -295,9 +346,11 @@ impl Visitor<'_> for FileKinds {
         }
         walk_expr(self, expr);
         self.scopes.truncate(depth);
+        self.program.count_use(expr);
         self.record(expr);
         match expr {
             Expr::Call(call) => self.visit_effects(call),
+            Expr::If(choice) => self.notice_iterators([&*choice.body, &*choice.orelse]),
             _ if is_assigned(expr) => self.assign_to(expr, "", ValueKind::Unknown),
             _ => {}
         }

@@ -242,4 +242,5 @@ class _Generic:
 
 # `Stack[int]` runs as `generic(Stack)[int]`.
 def generic(value: object) -> object:
-    return _Generic(value) if type(value) is CLASS and hasattr(value, "_sim_mro") else value
+    is_class = type(value) is CLASS and (hasattr(value, "_sim_mro") or hasattr(value, "_fields"))
+    return _Generic(value) if is_class or hasattr(value, "_sim_is_generic") else value

@@ -10,8 +10,9 @@ def attributes(value: object) -> object:
     if value not in _attributes:
         _attributes[value] = type("function", (), {})()
         if kind == "function":
+            named = value(_sim_unwrap=True) if "'_sim_distinct'" in repr(value) else value
             # A scenario's names end with invisible characters (see ../../director/mangling.rs).
-            _attributes[value].__name__ = repr(value).split("'")[1].rstrip("\U000e0100")
+            _attributes[value].__name__ = repr(named).split("'")[1].rstrip("\U000e0100")
         else:
             copy_name(value.__wrapped__, value)
     return _attributes[value]

@@ -1,5 +1,8 @@
 # Iterators that compute an item only when it is needed (see ../lazy.rs).
+from itertools import compress, count, zip_longest
+
 _END = ["end"]
+_CONTAINERS = (list, tuple, str, bytes, range, dict, set, frozenset, type({}.keys()), type({}.values()), type({}.items()))
 
 iter_ = iter
 
@@ -28,6 +31,13 @@ def next_(items: Iterator, *default: object) -> object:
         if not default:
             raise
     return default[0]
+
+
+_ITERATORS = (_Lazy, type(compress([], [])), type(iter([])))
+
+
+def listed(value: Any) -> object:
+    return list(value) if type(value) in _ITERATORS else value
 
 
 def _find(items: Iterable, wanted: bool) -> bool:
@@ -64,9 +74,18 @@ def generate(comprehension: Callable) -> _Lazy:
     return _Lazy(lambda: comprehension(source))
 
 
+# Ends the rows with the shortest container. The interpreter's own `itertools` are lazy, and much faster than `_Lazy`.
+def _cut(rows: Iterator, containers: Iterable) -> Iterator:
+    for items in containers:
+        rows = compress(rows, zip_longest(items))
+    return rows
+
+
 def zip_(*iterables: Iterable, strict: bool = False) -> Iterator:
     if strict or not iterables:
         return iter(zip(*iterables, strict=strict))
+    if all([type(items) in _CONTAINERS for items in iterables]):
+        return _cut(zip_longest(*iterables), iterables)
     sources = [iter(items) for items in iterables]
     return _Lazy(lambda: [tuple([next_(source) for source in sources])])
 
@@ -82,6 +101,6 @@ def filter_(function: Callable | None, iterable: Iterable) -> _Lazy:
 
 
 def enumerate_(iterable: Iterable, start: int = 0) -> Iterator:
-    from itertools import count
-
+    if type(iterable) in _CONTAINERS:
+        return _cut(zip_longest(count(start), iterable), [iterable])
     return map_(lambda item, index: (index, item), iterable, count(start))

@@ -126,6 +126,8 @@ class StreamHandler(Handler):
         # As in CPython, a mistake in a message doesn't stop the program.
         try:
             self.stream.write(self.format(record) + self.terminator)
+            if hasattr(self.stream, "flush"):
+                self.stream.flush()
         except Exception:
             details = f"Message: {record.msg!r}\nArguments: {record.args}\n"
             sys.stderr.write(f"--- Logging error ---\n{traceback.format_exc()}{details}")

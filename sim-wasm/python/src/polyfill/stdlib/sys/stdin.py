@@ -14,6 +14,9 @@ _STARTER = "c0"
 # instant, the next one waits for up to 1 ms.
 _EMPTY_POLLS_MAX = 3
 
+# CPython holds back this many characters if stdout is a pipe.
+_BUFFER_SIZE = 8192
+
 
 async def _await(future: asyncio.Future) -> None:
     await future
@@ -39,6 +42,44 @@ def _is_for_starter(line: str) -> bool:
         return False
 
 
+class _CheckedOutput:
+    """Stdout in `netsplit test`: it waits for a flush, and the host checks its lines (see node/host/stdout.rs)."""
+
+    def __init__(self, receive: Callable, init_ms: int, unsent_ms: int, is_unbuffered: bool) -> None:
+        self._receive, self._unsent_ms, self._is_unbuffered = receive, unsent_ms, is_unbuffered
+        self._unsent = ""
+        # Requests wait here until the program has responded to `init`.
+        self._early: list[str] | None = []
+        self._timer = _sim_py_scheduler.call_later(init_ms / 1000, self._report)
+
+    def deliver(self, line: str) -> None:
+        if self._early is None or "in_reply_to" in json.loads(line)["body"]:
+            self._receive(line)
+        else:
+            self._early.append(line)
+
+    def write(self, text: str) -> None:
+        self._unsent += text
+        if self._is_unbuffered or sys.stdout.line_buffering or len(self._unsent) > _BUFFER_SIZE:
+            self.flush()
+
+    def flush(self) -> None:
+        *lines, self._unsent = self._unsent.split("\n")
+        for line in lines:
+            if _sim_stdout_send(line) and self._timer is not None:
+                self._timer.cancel()
+                for request in self._early or []:
+                    self._receive(request)
+                self._timer = self._early = None
+
+    def time_unsent(self) -> None:
+        if self._unsent and self._timer is None:
+            self._timer = _sim_py_scheduler.call_later(self._unsent_ms / 1000, self._report)
+
+    def _report(self) -> None:
+        _sim_stdout_silence(self._unsent)
+
+
 class _StandardInput:
     def __init__(self) -> None:
         self._is_open = False
@@ -46,6 +87,7 @@ class _StandardInput:
         self._waiting: list[asyncio.Future] = []
         self._unsent = ""
         self._empty_polls = (0, 0)
+        self._output: _CheckedOutput | None = None
 
     def readline(self) -> str:
         self._wait(None)
@@ -71,6 +113,8 @@ class _StandardInput:
         """Returns whether a line has arrived in time."""
         if not self._is_open:
             self._open()
+        if self._output is not None:
+            self._output.time_unsent()
         while not self._lines and seconds != 0:
             signal = asyncio.Future()
             self._waiting.append(signal)
@@ -83,9 +127,14 @@ class _StandardInput:
         return bool(self._lines)
 
     def _open(self) -> None:
-        _sim_node.raw(self._receive)
         self._is_open = True
-        sys.stdout._print = self._send
+        if rules := _sim_stdout_open():
+            self._output = _CheckedOutput(self._receive, *rules)
+            _sim_node.raw(self._output.deliver)
+            sys.stdout._print, sys.stdout._flush = self._output.write, self._output.flush
+        else:
+            _sim_node.raw(self._receive)
+            sys.stdout._print = self._send
         _sim_py_blocking.sleepers.append(_sleep)
         # If a task withholds the names, its scenario sends `init`.
         if hasattr(_sim_node, "id") and hasattr(_sim_node, "ids"):

@@ -5,9 +5,11 @@ import sys
 class _TextIOWrapper:
     encoding = "utf-8"
     closed = False
+    line_buffering = False
 
     def __init__(self, name: str, marker: object) -> None:
         self.name, self._print = name, _sim_py_printing.writer(marker)
+        self._flush = lambda: None
 
     def write(self, text: str) -> int:
         if not isinstance(text, str):
@@ -20,10 +22,11 @@ class _TextIOWrapper:
             self.write(line)
 
     def flush(self) -> None:
-        pass
+        self._flush()
 
-    def reconfigure(self, **buffering: object) -> None:
-        pass
+    def reconfigure(self, line_buffering: bool | None = None, **options: object) -> None:
+        if line_buffering is not None:
+            self.line_buffering = line_buffering
 
     def isatty(self) -> bool:
         return False

@@ -5,6 +5,8 @@ from typing import Any
 
 
 class _Base:
+    _sim_is_generic = True
+
     def __init__(self, cls: type, call: Callable) -> None:
         self._sim_class, self.call, self.__annotations__ = cls, call, getattr(cls, "__annotations__")
 
