@@ -1,7 +1,7 @@
 //! The table of students by tasks.
 
 use crate::hand_in::read_hand_ins;
-use crate::{Grade, HandIn, Upload};
+use crate::{Grade, HandIn, Roster, Upload};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use tracks::{Task, stage_id};
@@ -41,6 +41,8 @@ pub struct StudentRow {
     pub hand_in: HandIn,
     /// One grade per task.
     pub grades: Vec<Grade>,
+    /// The student to whom the grades go in the [`Roster`].
+    pub(crate) roster_position: Option<usize>,
 }
 
 impl StudentRow {
@@ -66,25 +68,27 @@ pub struct Gradebook {
 }
 
 impl Gradebook {
-    #[must_use]
-    pub fn new<'a>(tasks: Vec<GradedTask>, uploads: impl IntoIterator<Item = &'a Upload>) -> Self {
+    /// Fails if the class as a whole can't be read. A fault in a hand-in only gives a note in its row.
+    pub fn new(tasks: Vec<GradedTask>, upload: &Upload, roster: Option<&Roster>) -> Result<Self, String> {
         let ids = Vec::from_iter(tasks.iter().map(|graded| graded.task.id.as_str()).collect::<BTreeSet<_>>());
-        let mut hand_ins: Vec<HandIn> =
-            uploads.into_iter().flat_map(|upload| read_hand_ins(upload, &ids)).collect();
-        hand_ins.iter_mut().for_each(|hand_in| hand_in.files.sort());
-        hand_ins.sort_by_cached_key(|hand_in| (hand_in.student.to_lowercase(), hand_in.files.clone()));
-        hand_ins
-            .chunk_by_mut(|a, b| a.student.to_lowercase() == b.student.to_lowercase())
-            .for_each(note_duplicates);
-        let row = |hand_in: HandIn| {
+        let hand_ins = read_hand_ins(upload, &ids)?;
+        let hand_ins = match roster {
+            Some(roster) => roster.join(hand_ins),
+            None => hand_ins.into_iter().map(|hand_in| (hand_in, None)).collect(),
+        };
+        let row = |(hand_in, roster_position): (HandIn, _)| {
             let has = |graded: &GradedTask| hand_in.programs.contains_key(&graded.task.id);
             let grades = tasks
                 .iter()
                 .map(|graded| if has(graded) { Grade::Waiting } else { Grade::Missing })
                 .collect();
-            StudentRow { hand_in, grades }
+            StudentRow { hand_in, grades, roster_position }
         };
-        Self { rows: hand_ins.into_iter().map(row).collect(), tasks }
+        let mut rows: Vec<StudentRow> = hand_ins.into_iter().map(row).collect();
+        let student = |row: &StudentRow| (row.hand_in.student.to_lowercase(), row.hand_in.id.clone());
+        rows.sort_by_cached_key(student);
+        rows.chunk_by_mut(|a, b| student(a) == student(b)).for_each(note_duplicates);
+        Ok(Self { tasks, rows })
     }
 
     /// Returns the row and the column of each program that has yet to run.
@@ -120,13 +124,13 @@ impl Gradebook {
     }
 }
 
-/// All rows of one name are graded, because only the teacher knows which one counts.
-fn note_duplicates(namesakes: &mut [HandIn]) {
+/// Without IDs, only the teacher knows whether two hand-ins of one name are from one person.
+fn note_duplicates(namesakes: &mut [StudentRow]) {
     let count = namesakes.len();
     if count > 1 {
-        let are_equal = namesakes.iter().all(|hand_in| hand_in.programs == namesakes[0].programs);
+        let are_equal = namesakes.iter().all(|row| row.hand_in.programs == namesakes[0].hand_in.programs);
         let programs = if are_equal { "the same" } else { "different" };
-        for hand_in in namesakes {
+        for StudentRow { hand_in, .. } in namesakes {
             hand_in
                 .notes
                 .push(format!("Duplicate: {count} hand-ins have this name, with {programs} programs."));

@@ -1,238 +1,250 @@
-//! Sorts uploaded files into hand-ins.
+//! Turns an upload into one hand-in per student: first the students, then their latest attempts, then the programs.
 
-use crate::names::{FileOwner, find_task, is_main, platform_owner, stem};
+use crate::attempts::split_latest;
+use crate::content::{AttemptFile, UploadedContent, read_attempt};
+use crate::names::{file_name, name_words};
+use crate::programs::{candidates, imports, named_task, without_tests};
 use crate::saved_work::NAME_CHARS_MAX;
-use crate::upload::{Upload, UploadedContent};
-use std::collections::BTreeMap;
+use crate::students::{NamedBy, Student, StudentFile, sort_by_student};
+use crate::upload::Upload;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// A folder with more programs holds installed packages, which would fill the table.
-const OWNER_FILES_MAX: usize = 200;
+/// These keep a row within what a spreadsheet can show.
+const LISTED_MAX: usize = 20;
+const PATH_CHARS_MAX: usize = 300;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct HandIn {
     pub student: String,
-    /// The paths are kept because a student can type any name.
+    /// The student's ID on the learning platform. It is empty if there is none.
+    pub id: String,
+    /// The paths of the graded files. Each main file comes before its imports.
     pub files: Vec<String>,
+    /// The paths of the student's other files.
+    pub skipped: Vec<String>,
     /// The program of each task, by the task's ID.
     pub programs: BTreeMap<String, String>,
     /// Sentences for the teacher, such as why a file couldn't be read.
     pub notes: Vec<String>,
 }
 
-struct StudentFile<'a> {
-    path: &'a str,
-    /// The part of the path that the student has chosen.
-    own_path: String,
-    content: &'a UploadedContent,
-}
-
 /// `tasks` has the ID of each task or project once.
-pub fn read_hand_ins(upload: &Upload, tasks: &[&str]) -> Vec<HandIn> {
-    let folder = common_folder(upload);
-    let is_task = |name: &str| find_task(stem(name), tasks).is_some_and(|(_, rest)| rest.is_empty());
-    let (packages, shared) = (top_imports(upload, folder), folder.matches('/').count());
-    let by_folder = |path: &String| {
-        let (name, _) = path.strip_prefix(folder)?.split_once('/')?;
-        let owner = FileOwner { name: stem(name).to_owned(), id: name.to_owned() };
-        (!is_task(name) && !packages.contains(&name)).then(|| (owner, path.clone()))
-    };
-    let mut groups: BTreeMap<Option<FileOwner>, Vec<StudentFile<'_>>> = BTreeMap::new();
-    for (path, content) in &upload.files {
-        let (owner, own_path) = platform_owner(path, shared).or_else(|| by_folder(path)).unzip();
-        let own_path = own_path.unwrap_or_else(|| path.clone());
-        groups.entry(owner).or_default().push(StudentFile { path, own_path, content });
-    }
-    let of_platform = platform_owner(folder, 0).map(|(owner, _)| owner.name).unwrap_or_default();
-    let mut names = [of_platform.as_str(), &upload.name].into_iter().chain(folder.rsplit('/'));
-    let fallback = names.find(|name| !name.trim_matches('.').is_empty() && !is_task(name)).map(stem);
-    let read = |(owner, files): (&Option<FileOwner>, &Vec<StudentFile<'_>>)| {
-        FileGroup { owner: owner.as_ref().map(|owner| owner.name.as_str()), fallback, files, tasks }
-            .hand_ins()
-    };
-    groups.iter().flat_map(read).collect()
-}
-
-/// Returns what a main file directly in `folder` imports. A folder of such a name is a package, and no student.
-fn top_imports<'a>(upload: &'a Upload, folder: &str) -> Vec<&'a str> {
-    let imports = |(path, content): &'a (String, UploadedContent)| match content {
-        UploadedContent::Python(text) if is_main(path) && !path[folder.len()..].contains('/') => {
-            imported_modules(text)
-        }
-        _ => Vec::new(),
-    };
-    upload.files.iter().flat_map(imports).collect()
-}
-
-/// Returns the deepest folder that holds all files, with its last slash. Loose files beside the only folder with work
-/// don't count, if they are no work themselves.
-fn common_folder(upload: &Upload) -> &str {
-    let is_beside =
-        |path: &str, folder: &str| folder.starts_with(path.trim_end_matches(|letter| letter != '/'));
-    let holds_all = |folder: &&str| {
-        let mut files = upload.files.iter();
-        files.all(|(path, content)| {
-            path.starts_with(folder) || (!content.is_work() && is_beside(path, folder))
-        })
-    };
-    let first =
-        upload.files.iter().min_by_key(|(_, content)| !content.is_work()).map_or("", |(path, _)| path);
-    first.rmatch_indices('/').map(|(end, _)| &first[..=end]).find(holds_all).unwrap_or_default()
-}
-
-/// The files of one owner, or all files that have none.
-struct FileGroup<'a> {
-    owner: Option<&'a str>,
-    /// The student of a file whose name says nothing but the task.
-    fallback: Option<&'a str>,
-    files: &'a [StudentFile<'a>],
-    tasks: &'a [&'a str],
-}
-
-impl FileGroup<'_> {
-    fn hand_ins(&self) -> Vec<HandIn> {
-        if let (Some(owner), count) =
-            (self.owner, self.files.iter().filter(|file| file.content.is_work()).count())
-            && count > OWNER_FILES_MAX
-        {
-            let note = format!("This hand-in has {count} programs, but the limit is {OWNER_FILES_MAX}.");
-            return vec![HandIn { student: owner.to_owned(), notes: vec![note], ..HandIn::default() }];
-        }
-        let imported: Vec<&str> =
-            self.files.iter().flat_map(|file| self.imports(file)).map(|(path, ..)| path).collect();
-        let work =
-            || self.files.iter().filter(|file| file.content.is_work() && !imported.contains(&file.path));
-        // A report beside a program needs no note, but a student who hands in only a report needs a row.
-        let is_one_student =
-            self.owner.is_some() || work().all(|file| Some(&*self.student_of(file)) == self.fallback);
-        let needs_row = |file: &&StudentFile<'_>| match is_one_student {
-            true => work().next().is_none(),
-            false => ![".md", ".pyi", ".csv"].iter().any(|end| file.path.ends_with(end)),
-        };
-        let parts = work().chain(self.files.iter().filter(|file| !file.content.is_work()).filter(needs_row));
-        let (programs, problems): (Vec<_>, Vec<_>) =
-            parts.map(|file| self.read(file)).partition(|part| !part.programs.is_empty());
-        programs.into_iter().chain(problems).fold(Vec::new(), |rows, part| self.merge(rows, part))
-    }
-
-    /// Adds one file to its student's row. A second program for the same task starts another row.
-    fn merge(&self, mut rows: Vec<HandIn>, part: HandIn) -> Vec<HandIn> {
-        // The owner's only row may have the name that the student has typed.
-        let is_of_owner = rows.len() == 1 && part.programs.is_empty() && self.owner == Some(&part.student);
-        let fits = |row: &&mut HandIn| {
-            (is_of_owner || row.student == part.student)
-                && part.programs.keys().all(|task| !row.programs.contains_key(task))
-        };
-        match rows.iter_mut().find(fits) {
-            Some(row) => {
-                row.files.extend(part.files);
-                row.programs.extend(part.programs);
-                row.notes.extend(part.notes);
+pub fn read_hand_ins(upload: &Upload, tasks: &[&str]) -> Result<Vec<HandIn>, String> {
+    let (mut hand_ins, mut loose) = (Vec::new(), Vec::<HandIn>::new());
+    for ((student, named_by), files) in sort_by_student(upload, tasks)? {
+        for hand_in in read_student(&student, &named_by, &files, tasks) {
+            match (&named_by, loose.last_mut()) {
+                (NamedBy::File { .. }, Some(last)) if last.agrees_with(&hand_in) => last.merge(hand_in),
+                (NamedBy::File { .. }, _) => loose.push(hand_in),
+                _ => hand_ins.push(hand_in),
             }
-            None => rows.push(part),
-        }
-        rows
-    }
-
-    fn read(&self, file: &StudentFile<'_>) -> HandIn {
-        let mut programs = BTreeMap::new();
-        let problem = match (file.content, self.task_of(file)) {
-            (UploadedContent::Saved(work), _) => {
-                programs.extend(
-                    self.tasks.iter().filter_map(|task| Some(((*task).to_owned(), work.program(task)?))),
-                );
-                "this file has no program for any of these tasks"
-            }
-            (UploadedContent::Python(text), task) => {
-                let others: Vec<_> =
-                    self.imports(file).into_iter().map(|(_, name, text)| (name, text)).collect();
-                let program =
-                    if others.is_empty() { text.clone() } else { protocol::join_files(text, others) };
-                programs.extend(task.map(|task| (task.to_owned(), program)));
-                let example = self.tasks.first().map(|task| task.replace('/', "-")).unwrap_or_default();
-                &format!("the name doesn't say which of the tasks this is; rename the file like {example}.py")
-            }
-            (UploadedContent::Other, _) => "this is neither a .py file nor a file that Netsplit saved",
-            (UploadedContent::Refused(reason), _) => reason,
-        };
-        let note = programs
-            .is_empty()
-            .then(|| format!("{}: {problem}.", file.path.rsplit('/').next().unwrap_or_default()));
-        let student = self
-            .student_of(file)
-            .chars()
-            .map(|letter| if letter.is_control() { ' ' } else { letter })
-            .take(NAME_CHARS_MAX)
-            .collect();
-        HandIn { student, files: vec![file.path.to_owned()], programs, notes: Vec::from_iter(note) }
-    }
-
-    fn student_of(&self, file: &StudentFile<'_>) -> String {
-        let name = stem(file.path);
-        let rest = find_task(name, self.tasks).map_or_else(|| name.to_owned(), |(_, rest)| rest);
-        match (file.content, self.owner) {
-            (UploadedContent::Saved(work), _) if !work.student.trim().is_empty() => {
-                work.student.trim().to_owned()
-            }
-            (_, Some(owner)) => owner.to_owned(),
-            (UploadedContent::Saved(_), _) if name.starts_with("netsplit-") => {
-                // All backups of one day have the same name, so only the browser's number tells several apart.
-                let numbered = file.path.rsplit('/').next().unwrap_or_default().trim_end_matches(".json");
-                self.fallback.filter(|_| self.files.len() == 1).unwrap_or(numbered).to_owned()
-            }
-            _ if rest.is_empty() || is_main(name) || name == "solution" => {
-                self.fallback.unwrap_or(name).to_owned()
-            }
-            _ => rest,
         }
     }
-
-    /// If only one task is graded, a file needn't name it, unless another file of its owner does.
-    fn task_of(&self, file: &StudentFile<'_>) -> Option<&str> {
-        let named = |file: &StudentFile<'_>| {
-            let mut names = file
-                .own_path
-                .rsplit('/')
-                .take(2)
-                .filter(|_| matches!(file.content, UploadedContent::Python(_)));
-            names.find_map(|name| find_task(stem(name), self.tasks)).map(|(task, _)| task)
-        };
-        let is_taken = || self.owner.is_some() && self.files.iter().any(|other| named(other).is_some());
-        named(file).or_else(|| (self.tasks.len() == 1 && !is_taken()).then(|| self.tasks[0]))
+    hand_ins.extend(loose);
+    for hand_in in &mut hand_ins {
+        shorten(&mut hand_in.skipped);
+        shorten(&mut hand_in.notes);
     }
+    Ok(hand_ins)
+}
 
-    /// Returns the files that a main file imports, also through each other: the whole path, the path from the main
-    /// file, and the text. A loose file can't import the file of another student.
-    fn imports(&self, main: &StudentFile<'_>) -> Vec<(&str, &str, &str)> {
-        let (mut found, mut done) = (Vec::new(), 0);
-        let is_root = is_main(&main.own_path)
-            || (self.owner.is_some() && find_task(stem(&main.own_path), self.tasks).is_some());
-        let (UploadedContent::Python(text), true) = (main.content, is_root) else { return found };
-        let (folder, mut next) =
-            (main.own_path.trim_end_matches(|letter| letter != '/'), Some(text.as_str()));
-        while let Some(modules) = next.map(imported_modules) {
-            for file in self.files.iter().filter(|file| file.path != main.path && !is_main(&file.own_path)) {
-                if let (UploadedContent::Python(text), Some(name)) =
-                    (file.content, file.own_path.strip_prefix(folder))
-                    && modules.contains(&name.split(['/', '.']).next().unwrap_or_default())
-                    && found.iter().all(|(_, known, _)| *known != name)
-                {
-                    found.push((file.path, name, text.as_str()));
+/// Returns the tasks and stages that hand-ins name. Without hand-ins, backups and the names of programs count.
+pub fn named_tasks(upload: &Upload, course: &[&str]) -> Result<Vec<String>, String> {
+    let (mut assigned, mut others) = (BTreeSet::new(), BTreeSet::new());
+    for files in sort_by_student(upload, course)?.values() {
+        // The student's row will name the limit.
+        let Ok(files) = read_attempt(split_latest(files).0) else { continue };
+        let programs = without_tests(&files, course);
+        let helpers: Vec<_> = programs.iter().flat_map(|file| imports(file, &files)).collect();
+        for file in programs {
+            match &file.content {
+                UploadedContent::Saved(work) if file.content.typed_name().is_some() => {
+                    assigned.extend(work.task_ids())
                 }
+                UploadedContent::Saved(work) => others.extend(work.task_ids()),
+                _ if helpers.iter().any(|(_, helper)| std::ptr::eq(*helper, file)) => {}
+                _ => others.extend(named_task(file, course).map(str::to_owned)),
             }
-            (next, done) = (found.get(done).map(|(.., text)| *text), done + 1);
         }
-        found
+    }
+    let position = |id: &String| course.iter().position(|known| *known == tracks::split_stage(id).0);
+    let mut ids = Vec::from_iter(if assigned.is_empty() { others } else { assigned });
+    ids.retain(|id| position(id).is_some());
+    ids.sort_by_key(position);
+    Ok(ids)
+}
+
+/// A folder with hand-ins of several names is a teacher's, unless it has one of them. Each name then gets a row.
+fn read_student(student: &Student, named_by: &NamedBy, files: &[StudentFile], tasks: &[&str]) -> Vec<HandIn> {
+    let mut hand_in = HandIn::of(&student.name, &student.id);
+    let (latest, earlier) = split_latest(files);
+    hand_in.skipped = earlier.iter().filter(|own| !own.file.is_folder()).map(shown_path).collect();
+    if !hand_in.skipped.is_empty() {
+        let names = earlier.iter().filter(|own| !own.file.is_folder()).map(shown_name);
+        hand_in
+            .notes
+            .push(format!("Only the latest attempt counts. Skipped from earlier attempts: {}.", list(names)));
+    }
+    let files = match read_attempt(latest) {
+        Ok(files) => files,
+        Err(note) => {
+            hand_in.notes.push(note);
+            return vec![hand_in];
+        }
+    };
+    let typed: BTreeSet<_> =
+        files.iter().filter_map(|file| file.content.typed_name()).map(name_words).collect();
+    if typed.len() < 2 || *named_by == NamedBy::Platform || typed.contains(&name_words(&student.name)) {
+        return vec![hand_in.with_programs(&files, tasks)];
+    }
+    let mut by_name: BTreeMap<String, Vec<AttemptFile>> = BTreeMap::new();
+    for file in files.into_iter().filter(|file| file.content.is_work()) {
+        by_name.entry(file.content.typed_name().unwrap_or(&student.name).to_owned()).or_default().push(file);
+    }
+    by_name.iter().map(|(name, files)| HandIn::of(name, "").with_programs(files, tasks)).collect()
+}
+
+impl HandIn {
+    pub(crate) fn of(student: &str, id: &str) -> Self {
+        Self { student: one_line(student), id: one_line(id), ..Self::default() }
+    }
+
+    /// Returns the student's name, with the ID if that says more.
+    #[must_use]
+    pub fn label(&self) -> String {
+        if self.student.contains(&self.id) {
+            self.student.clone()
+        } else {
+            format!("{} ({})", self.student, self.id)
+        }
+    }
+
+    /// Says which files were graded, and which were skipped.
+    #[must_use]
+    pub fn file_lines(&self) -> Vec<String> {
+        let lists = [("Graded", &self.files), ("Skipped", &self.skipped)];
+        let lists = lists.iter().filter(|(_, paths)| !paths.is_empty());
+        lists.map(|(label, paths)| format!("{label}: {}", paths.join(", "))).collect()
+    }
+
+    fn with_programs(mut self, files: &[AttemptFile], tasks: &[&str]) -> Self {
+        tasks.iter().for_each(|task| self.choose_program(files, task, tasks));
+        let unnamed = without_tests(files, tasks);
+        let is_complete = self.programs.len() == tasks.len();
+        for file in files {
+            let path = shown_path(&file.place);
+            let is_graded = self.files.contains(&path);
+            let lacks_task = || {
+                unnamed.iter().any(|other| std::ptr::eq(*other, file)) && named_task(file, tasks).is_none()
+            };
+            match &file.content {
+                UploadedContent::Refused(reason) => self.note(file, reason),
+                _ if is_graded => self.compare_typed_name(file),
+                _ if is_complete => {}
+                UploadedContent::Saved(work) if tasks.iter().all(|task| work.program(task).is_none()) => {
+                    self.note(file, "this file has no program for any of these tasks");
+                }
+                UploadedContent::Python { .. } if tasks.len() > 1 && lacks_task() => {
+                    let example = tasks[0].replace('/', "-");
+                    self.note(file, &format!("the name doesn't say which of the tasks this is; rename the file like {example}.py"));
+                }
+                UploadedContent::Other(reason) if unnamed.is_empty() => self.note(file, reason),
+                _ => {}
+            }
+            self.skipped.extend((!is_graded).then_some(path));
+        }
+        if files.is_empty() {
+            self.notes.push("This hand-in has no files.".to_owned());
+        }
+        self
+    }
+
+    /// If the best file can't be read, no other one takes its place.
+    fn choose_program(&mut self, files: &[AttemptFile], task: &str, tasks: &[&str]) {
+        let candidates = candidates(files, task, tasks);
+        let Some((best, others)) = candidates.split_first() else { return };
+        let program = match best.program(task) {
+            Ok(program) => program,
+            Err(reason) => return self.note(best.file, &reason),
+        };
+        for file in [best.file].into_iter().chain(best.imports.iter().map(|(_, file)| *file)) {
+            let path = shown_path(&file.place);
+            if !self.files.contains(&path) {
+                self.files.push(path);
+            }
+        }
+        let rivals = others.iter().filter(|other| other.program(task).as_ref() != Ok(&program));
+        let rivals = rivals.filter(|other| !self.files.contains(&shown_path(&other.file.place)));
+        let rivals = list(rivals.map(|other| shown_name(&other.file.place)));
+        if !rivals.is_empty() {
+            let (task, graded) = (file_name(task), shown_name(&best.file.place));
+            self.notes.push(format!(
+                "Several files could be the program for {task}. Graded: {graded}. Skipped: {rivals}."
+            ));
+        }
+        self.programs.insert(task.to_owned(), program);
+    }
+
+    /// Canvas joins the words of a name, so they needn't stand apart.
+    fn compare_typed_name(&mut self, file: &AttemptFile) {
+        let known = self.student.to_lowercase();
+        if let Some(typed) = file.content.typed_name().map(one_line)
+            && !known.is_empty()
+            && !name_words(&typed).iter().all(|word| known.contains(word))
+        {
+            self.note(file, &format!("this file was saved under the name {typed}"));
+        }
+    }
+
+    fn note(&mut self, file: &AttemptFile, text: &str) {
+        let note = format!("{}: {text}.", shown_name(&file.place));
+        if !self.notes.contains(&note) {
+            self.notes.push(note);
+        }
+    }
+
+    /// Two people can have one name, so different programs for a task keep their own rows.
+    fn agrees_with(&self, other: &Self) -> bool {
+        let agrees = |(task, program)| self.programs.get(task).is_none_or(|own| own == program);
+        self.student == other.student && other.programs.iter().all(agrees)
+    }
+
+    fn merge(&mut self, other: Self) {
+        self.files.extend(other.files);
+        self.skipped.extend(other.skipped);
+        self.programs.extend(other.programs);
+        self.notes.extend(other.notes);
     }
 }
 
-/// The page has no parser for Python, so this reads the lines that begin with `import` or `from`.
-fn imported_modules(program: &str) -> Vec<&str> {
-    let lists = program.lines().filter_map(|line| match line.trim().split_once(' ')? {
-        ("import", list) => Some(list),
-        ("from", rest) => rest.split_whitespace().next(),
-        _ => None,
-    });
-    let names =
-        lists.flat_map(|list| list.split(',')).filter_map(|name| name.trim().split(['.', ' ']).next());
-    names.filter(|name| *name != "sim").collect()
+fn one_line(name: &str) -> String {
+    name.chars().map(|letter| if letter.is_control() { ' ' } else { letter }).take(NAME_CHARS_MAX).collect()
+}
+
+fn shown_path(own: &StudentFile) -> String {
+    end_of(&own.file.path)
+}
+
+fn shown_name(own: &StudentFile) -> String {
+    end_of(&own.file.path[own.download.len()..])
+}
+
+fn end_of(path: &str) -> String {
+    match path.char_indices().nth_back(PATH_CHARS_MAX) {
+        Some((start, _)) => format!("…{}", &path[start..]),
+        None => path.to_owned(),
+    }
+}
+
+fn shorten(items: &mut Vec<String>) {
+    if items.len() > LISTED_MAX {
+        let more = items.split_off(LISTED_MAX).len();
+        items.push(format!("and {more} more"));
+    }
+}
+
+fn list(items: impl Iterator<Item = String>) -> String {
+    let mut items = items.collect();
+    shorten(&mut items);
+    items.join(", ")
 }

@@ -1,23 +1,31 @@
-//! Grades a class. [`Upload`] unpacks what a teacher has collected, [`Gradebook`] sorts it into students and tasks,
-//! and a [`Grade`] sums up the runs of one program.
+//! Grades a class. An [`Upload`] holds what a teacher has collected. [`Gradebook`] sorts it into `students`, keeps the latest
+//! of their `attempts`, reads its `content`, and chooses the `programs`. A [`Grade`] sums up the runs of one program.
 //!
 //! Architecture Invariant: only programs and names are read from a hand-in, never its progress. This crate runs
-//! nothing and does no I/O, so the page and the command line give the same table.
+//! nothing and opens no file itself, so the page and the command line give the same table.
 //!
 //! A class needs no server: an assignment is a link (`links::Assignment`), and a hand-in is a backup with a name. The page
 //! runs the programs in one worker per core, and the command line in one process per program. Both use the same order of
 //! scenarios and seeds.
 
+mod archives;
+mod attempts;
+mod content;
 mod export;
 mod grade;
 mod gradebook;
 mod hand_in;
 mod names;
+mod platforms;
+mod programs;
+mod roster;
 mod saved_work;
+mod students;
 mod upload;
 
 pub use grade::{Grade, GradeFailure};
 pub use gradebook::{CommonFailure, Gradebook, GradedTask, SEEDS_MAX, StudentRow};
-pub use hand_in::HandIn;
+pub use hand_in::{HandIn, named_tasks};
+pub use roster::Roster;
 pub use saved_work::{BACKUP_FORMAT, BACKUP_VERSION, NAME_CHARS_MAX};
-pub use upload::Upload;
+pub use upload::{Upload, UploadedFile};

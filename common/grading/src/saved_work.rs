@@ -14,6 +14,8 @@ pub struct SavedWork {
     version: u32,
     /// A backup has no name.
     pub student: String,
+    /// The tasks and stages of a hand-in's assignment. Version 0.3 didn't save them.
+    assigned: Vec<String>,
     tasks: BTreeMap<String, SavedTask>,
 }
 
@@ -41,6 +43,10 @@ impl SavedWork {
             Ok(work) => Ok(work),
             Err(error) => Err(format!("this file is damaged or incomplete at line {}", error.line())),
         }
+    }
+
+    pub fn task_ids(&self) -> Vec<String> {
+        if self.assigned.is_empty() { self.tasks.keys().cloned().collect() } else { self.assigned.clone() }
     }
 
     /// Returns the version that the student's editor showed.

@@ -1,167 +1,141 @@
-//! Collects files, and unpacks zip files in memory. A file that breaks a limit is kept as its reason.
+//! The files that a teacher has collected. A file is read only when its student's turn comes, so its size costs no other
+//! student anything.
 
-use crate::saved_work::SavedWork;
-use std::io::{Cursor, Read as _};
-use tracks::{is_clutter, read_text_file};
+use std::cell::RefCell;
+use std::io::{self, Cursor, Read, Seek};
+use std::rc::Rc;
+use tracks::is_clutter;
 use zip::ZipArchive;
 
-const MB: u64 = 1_000_000;
-/// This is more than a browser stores for a site.
-const FILE_BYTES_MAX: u64 = 10 * MB;
-const CLASS_ZIP_BYTES_MAX: u64 = 500 * MB;
-/// The numbers of files and of unpacked bytes: in the zip of a class, and in a student's zip inside it.
-const ZIP_LIMITS: [(usize, u64); 2] = [(20_000, CLASS_ZIP_BYTES_MAX), (1_000, FILE_BYTES_MAX)];
-/// Learning platforms, editors and `netsplit init` put these beside the work.
-const IGNORED_NAMES: [&str; 6] =
-    ["given", "venv", "node_modules", "index.html", "pyrightconfig.json", "submission_metadata.yml"];
+pub const MB: u64 = 1_000_000;
 
-pub enum UploadedContent {
-    Saved(SavedWork),
-    Python(String),
-    /// A file such as a report or a receipt.
-    Other,
+/// Learning platforms, package managers and `netsplit init` put these beside the work.
+const IGNORED_NAMES: [&str; 8] = [
+    "given",
+    "venv",
+    "site-packages",
+    "dist-packages",
+    "node_modules",
+    "index.html",
+    "pyrightconfig.json",
+    "Feedback Attachment(s)",
+];
+
+pub trait ReadSeek: Read + Seek {}
+impl<T: Read + Seek> ReadSeek for T {}
+
+/// Making an `Rc<[u8]>` would copy the bytes, and the page has no room for a large file twice.
+#[derive(Clone)]
+struct SharedBytes(Rc<Vec<u8>>);
+
+impl AsRef<[u8]> for SharedBytes {
+    fn as_ref(&self) -> &[u8] {
+        &self.0
+    }
+}
+
+#[derive(Clone)]
+pub enum UploadSource {
+    Opener(Rc<dyn Fn() -> io::Result<Box<dyn ReadSeek>>>),
+    ZipEntry(Rc<RefCell<ZipArchive<Box<dyn ReadSeek>>>>, usize),
     Refused(String),
 }
 
-impl UploadedContent {
-    pub const fn is_work(&self) -> bool {
-        !matches!(self, Self::Other)
+#[derive(Clone)]
+pub struct UploadedFile {
+    /// The path of a folder ends with a slash.
+    pub(crate) path: String,
+    /// An archive may declare a wrong number of bytes.
+    pub(crate) size: u64,
+    pub(crate) source: UploadSource,
+}
+
+impl UploadedFile {
+    pub fn new<R: Read + Seek + 'static>(
+        path: &str,
+        size: u64,
+        open: impl Fn() -> io::Result<R> + 'static,
+    ) -> Self {
+        let source = UploadSource::Opener(Rc::new(move || Ok(Box::new(open()?))));
+        Self { path: path.to_owned(), size, source }
+    }
+
+    #[must_use]
+    pub fn of_bytes(path: &str, bytes: Vec<u8>) -> Self {
+        let bytes = SharedBytes(Rc::new(bytes));
+        Self::new(path, bytes.0.len() as u64, move || Ok(Cursor::new(bytes.clone())))
+    }
+
+    /// Stands for a folder, so that a student without files gets a row.
+    #[must_use]
+    pub fn folder(path: &str) -> Self {
+        Self::of_bytes(&format!("{}/", path.trim_end_matches('/')), Vec::new())
+    }
+
+    /// Stands for a file that can't be read. The reason becomes a note.
+    #[must_use]
+    pub fn refused(path: &str, reason: &str) -> Self {
+        Self { path: path.to_owned(), size: 0, source: UploadSource::Refused(reason.to_owned()) }
+    }
+
+    /// A symbolic link in a student's repository could lead to another student's work, so none is followed.
+    #[must_use]
+    pub fn link(path: &str) -> Self {
+        Self::refused(path, "this is a symbolic link, which isn't followed")
+    }
+
+    pub(crate) fn is_folder(&self) -> bool {
+        self.path.ends_with('/')
+    }
+
+    /// Reads at most this many bytes from the start.
+    pub(crate) fn head(&self, bytes: u64) -> Result<Vec<u8>, String> {
+        let mut content = Vec::new();
+        let result = match &self.source {
+            UploadSource::Opener(open) => open().and_then(|file| file.take(bytes).read_to_end(&mut content)),
+            UploadSource::ZipEntry(archive, index) => match archive.borrow_mut().by_index(*index) {
+                Ok(entry) => entry.take(bytes).read_to_end(&mut content),
+                Err(error) => return Err(format!("this file can't be unpacked ({error})")),
+            },
+            UploadSource::Refused(reason) => return Err(reason.clone()),
+        };
+        result.map(|_| content).map_err(unreadable)
+    }
+
+    pub(crate) fn read(&self, bytes_max: u64) -> Result<Vec<u8>, String> {
+        if self.size > bytes_max {
+            return Err(format!(
+                "this file has {} MB, but the limit is {} MB",
+                self.size.div_ceil(MB),
+                bytes_max / MB
+            ));
+        }
+        let content = self.head(self.size + 1)?;
+        if content.len() as u64 > self.size {
+            return Err("this file is damaged, because it is larger than it declares".to_owned());
+        }
+        Ok(content)
     }
 }
 
-/// One folder, one zip file, or several loose files.
-#[derive(Default)]
+pub fn unreadable(error: io::Error) -> String {
+    format!("this file can't be read ({error})")
+}
+
+/// Everything that a teacher has named or dropped, in any order.
+#[derive(Clone, Default)]
 pub struct Upload {
-    /// The name of the folder or zip file.
-    pub(crate) name: String,
-    pub(crate) files: Vec<(String, UploadedContent)>,
+    pub files: Vec<UploadedFile>,
+    /// The path of each folder, and all files below it.
+    pub folders: Vec<(String, Vec<UploadedFile>)>,
+    /// All files belong to one student, as in a submission to Gradescope.
+    pub is_one_student: bool,
 }
 
 impl Upload {
-    #[must_use]
-    pub fn named(name: &str) -> Self {
-        Self { name: name.to_owned(), files: Vec::new() }
-    }
-
-    #[must_use]
-    pub fn is_zip(path: &str) -> bool {
-        path.to_ascii_lowercase().ends_with(".zip")
-    }
-
+    /// Returns whether a file or folder of this name is never a student's work.
     #[must_use]
     pub fn ignores(name: &str) -> bool {
         name != "." && name != ".." && (is_clutter(name) || IGNORED_NAMES.contains(&name))
-    }
-
-    /// Fails if a file of this size must not be read.
-    pub fn check_size(path: &str, bytes: u64) -> Result<(), String> {
-        check_size(bytes, if Self::is_zip(path) { CLASS_ZIP_BYTES_MAX } else { FILE_BYTES_MAX })
-    }
-
-    /// Takes the files that a teacher has named one by one, each with its content or the reason why it has none.
-    pub fn of_files(files: impl IntoIterator<Item = (String, Result<Vec<u8>, String>)>) -> Vec<Self> {
-        let mut uploads = vec![Self::default()];
-        for (path, bytes) in files {
-            if Self::is_zip(&path) {
-                let mut upload = Self::named(path.rsplit('/').next().unwrap_or_default());
-                upload.add(&path, bytes);
-                uploads.push(upload);
-            } else if !Self::ignores(path.rsplit('/').next().unwrap_or_default()) {
-                uploads[0].add(&path, bytes);
-            }
-        }
-        uploads
-    }
-
-    pub fn add(&mut self, path: &str, bytes: Result<Vec<u8>, String>) {
-        self.add_at_depth(path, bytes, 0);
-    }
-
-    fn add_at_depth(&mut self, path: &str, bytes: Result<Vec<u8>, String>, depth: usize) {
-        let known = self.files.len();
-        let content = match bytes {
-            Ok(bytes) if Self::is_zip(path) => {
-                // Half a zip file could pass for the whole work of a student or a class.
-                let refusal = self.unpack(path, &bytes, depth).err();
-                refusal.inspect(|_| self.files.truncate(known)).map(UploadedContent::Refused)
-            }
-            _ => Some(
-                bytes.and_then(|bytes| content_of(path, &bytes)).unwrap_or_else(UploadedContent::Refused),
-            ),
-        };
-        self.files.extend(content.map(|content| (path.to_owned(), content)));
-    }
-
-    fn unpack(&mut self, path: &str, bytes: &[u8], depth: usize) -> Result<(), String> {
-        let &(files_max, bytes_max) =
-            ZIP_LIMITS.get(depth).ok_or("this zip file is inside two others; unpack it first")?;
-        let mut archive =
-            ZipArchive::new(Cursor::new(bytes)).or(Err("this zip file is damaged or incomplete"))?;
-        if archive.len() > files_max {
-            return Err(format!("this zip file holds {} files, but the limit is {files_max}", archive.len()));
-        }
-        let (mut total, known) = (0, self.files.len());
-        for index in 0..archive.len() {
-            let name = entry_name(&mut archive, index).unwrap_or_else(|| format!("file {}", index + 1));
-            if name.ends_with('/') || name.split('/').any(Self::ignores) {
-                continue;
-            }
-            let mut content = Vec::new();
-            let result = read_entry(&mut archive, index, &mut content);
-            total += content.len() as u64;
-            if total > bytes_max {
-                return Err(format!(
-                    "this zip file unpacks to more than {} MB, which is the limit",
-                    bytes_max / MB
-                ));
-            }
-            self.add_at_depth(&format!("{path}/{name}"), result.map(|()| content), depth + 1);
-        }
-        (self.files.len() > known).then_some(()).ok_or_else(|| "this zip file is empty".to_owned())
-    }
-}
-
-/// macOS writes names in UTF-8 without saying so, and PowerShell writes backslashes.
-fn entry_name(archive: &mut ZipArchive<Cursor<&[u8]>>, index: usize) -> Option<String> {
-    let entry = archive.by_index_raw(index).ok()?;
-    let name = str::from_utf8(entry.name_raw()).map(Into::into).or_else(|_| entry.name()).ok()?;
-    Some(name.replace('\\', "/"))
-}
-
-/// The size that an entry declares may be wrong, so the limit is checked again.
-fn read_entry(
-    archive: &mut ZipArchive<Cursor<&[u8]>>,
-    index: usize,
-    content: &mut Vec<u8>,
-) -> Result<(), String> {
-    let entry = archive.by_index(index).map_err(|error| format!("this file can't be unpacked ({error})"))?;
-    check_size(entry.size(), FILE_BYTES_MAX)?;
-    entry
-        .take(FILE_BYTES_MAX + 1)
-        .read_to_end(content)
-        .or(Err("this file is damaged inside its zip file"))?;
-    check_size(content.len() as u64, FILE_BYTES_MAX)
-}
-
-fn check_size(bytes: u64, max: u64) -> Result<(), String> {
-    (bytes <= max)
-        .then_some(())
-        .ok_or_else(|| format!("this file has {} MB, but the limit is {} MB", bytes.div_ceil(MB), max / MB))
-}
-
-/// Saved work is recognised by its content, because browsers and editors change its extension.
-fn content_of(path: &str, bytes: &[u8]) -> Result<UploadedContent, String> {
-    let name = path.rsplit('/').next().unwrap_or_default().to_ascii_lowercase();
-    let has_extension = |extension| name.split('.').skip(1).any(|part| part == extension);
-    match read_text_file(bytes) {
-        Ok(text) if SavedWork::is_in(&text) => SavedWork::parse(&text).map(UploadedContent::Saved),
-        _ if !has_extension("py") && !has_extension("json") => Ok(UploadedContent::Other),
-        Ok(text) if has_extension("py") => Ok(UploadedContent::Python(text)),
-        Ok(text) if text.trim().is_empty() => Err("this file is empty".to_owned()),
-        Ok(_) => Err("this file is damaged, or Netsplit didn't save it".to_owned()),
-        Err(error) => {
-            let line = error.line.map(|line| format!(" (line {line})")).unwrap_or_default();
-            Err(format!("{}{line}; {}", error.message, error.fix))
-        }
     }
 }

@@ -1,29 +1,33 @@
 //! `netsplit grade`: runs the programs of a class again, and writes the table of results.
 
 pub mod child;
+mod outputs;
 mod uploads;
 
 use crate::course::CourseOption;
 use crate::verify::Shard;
 use crate::{files, judging, report, table, terminal};
-use grading::{Gradebook, GradedTask, SEEDS_MAX};
+use grading::{Gradebook, GradedTask, Roster, SEEDS_MAX, Upload};
 use links::Assignment;
+use outputs::GradeOutput;
 use protocol::{FIRST_SEED, SEEDS_PER_RUN};
 use std::path::{Path, PathBuf};
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
-use uploads::read_uploads;
+use uploads::list_upload;
 
 pub const EXAMPLES: &str = "\
 Examples:
   netsplit grade submissions.zip --assignment link.txt --csv grades.csv
   netsplit grade hand-ins --task echo --task projects/broadcast:2 --seed 4711
+  netsplit grade submissions.zip --task echo --roster export.csv --roster-csv import.csv
   netsplit grade submission --task echo --gradescope results.json
 
 The exit code is 1 unless every hand-in passes every task.";
 
 #[derive(Debug, clap::Args)]
 pub struct GradeOptions {
-    /// Hand-ins, backups, Python files, and zip files or folders that hold them
+    /// Hand-ins, backups, Python files, and archives or folders that hold them
     #[arg(required = true)]
     files: Vec<PathBuf>,
     /// The link of the assignment, or a file that holds the link
@@ -47,6 +51,12 @@ pub struct GradeOptions {
     /// Write Gradescope's results.json; all files then count as one student's
     #[arg(long, value_name = "FILE", conflicts_with = "shard")]
     gradescope: Option<PathBuf>,
+    /// The export of the class from Canvas or Moodle; each of its students gets a row
+    #[arg(long, value_name = "FILE", conflicts_with = "gradescope")]
+    roster: Option<PathBuf>,
+    /// Write the grades as that platform imports them; - prints them
+    #[arg(long, value_name = "FILE", requires = "roster")]
+    roster_csv: Option<PathBuf>,
     /// Grade one part of n, for several machines
     #[arg(long, value_name = "i/n", value_parser = Shard::parse, default_value = "1/1")]
     shard: Shard,
@@ -55,89 +65,96 @@ pub struct GradeOptions {
 }
 
 pub fn command(options: &GradeOptions) -> Result<bool, String> {
-    let outputs = || options.csv.iter().chain(&options.gradescope);
-    // A forgotten name in `--csv *.json` would otherwise overwrite the first hand-in.
-    if let Some(path) = outputs().find(|path| is_hand_in(path)) {
-        return Err(format!(
-            "{} looks like a hand-in, so it wasn't overwritten. Name another file.",
-            path.display()
-        ));
-    }
-    let mut book = Gradebook::new(find_tasks(options)?, &read_uploads(&options.files)?);
+    let assignment = read_assignment(options)?;
+    let roster = options.roster.as_deref().map(read_roster).transpose()?;
+    let for_platform = |book: &Gradebook| {
+        roster.as_ref().expect("--roster-csv requires --roster").to_csv(book, &assignment.title)
+    };
+    let outputs = [
+        options.csv.as_deref().map(|path| GradeOutput { path, format: &Gradebook::to_csv }),
+        options.gradescope.as_deref().map(|path| GradeOutput { path, format: &Gradebook::to_gradescope }),
+        options.roster_csv.as_deref().map(|path| GradeOutput { path, format: &for_platform }),
+    ];
+    let outputs: Vec<_> = outputs.into_iter().flatten().collect();
+    outputs.iter().try_for_each(GradeOutput::refuse_hand_in)?;
+    let tasks: Vec<_> =
+        assignment.tasks.iter().map(|name| find_task(name, options)).collect::<Result<_, _>>()?;
+    // The interpreter's memory limit counts the whole process, so the scenarios load before the hand-ins.
+    let scenarios: Vec<_> =
+        judging::in_parallel(&tasks, scenario_names).into_iter().collect::<Result<_, _>>()?;
+    let upload = Upload { is_one_student: options.gradescope.is_some(), ..list_upload(&options.files)? };
+    let mut book = Gradebook::new(tasks, &upload, roster.as_ref())?;
     if book.rows.is_empty() && options.gradescope.is_none() {
         return Err("There are no hand-ins in these files.".to_owned());
     }
     let rows = book.rows.into_iter().enumerate().filter(|(position, _)| options.shard.contains(*position));
     book.rows = rows.map(|(_, row)| row).collect();
-    grade_all(&mut book, options)?;
-    options.csv.iter().try_for_each(|path| terminal::write_or_print(path, &book.to_csv()))?;
-    options.gradescope.iter().try_for_each(|path| terminal::write_or_print(path, &book.to_gradescope()))?;
-    if outputs().all(|path| path != terminal::STDOUT) {
+    grade_all(&mut book, &scenarios, options, &outputs)?;
+    outputs.iter().try_for_each(|output| output.finish(&book))?;
+    if outputs.iter().all(|output| output.path != terminal::STDOUT) {
         terminal::print(&summary(&book));
     }
     Ok(book.rows.iter().all(|row| row.passed() == book.tasks.len()))
 }
 
-fn is_hand_in(path: &Path) -> bool {
-    let is_saved_work =
-        || files::read(path).is_ok_and(|text| text.contains(&format!("\"{}\"", grading::BACKUP_FORMAT)));
-    path.is_file() && (path.extension().is_some_and(|end| end == "py" || end == "zip") || is_saved_work())
+fn read_assignment(options: &GradeOptions) -> Result<Assignment, String> {
+    let Some(text) = &options.assignment else {
+        return Ok(Assignment { tasks: options.task.clone(), ..Assignment::default() });
+    };
+    let link = if text.contains('#') { text.clone() } else { files::read(Path::new(text))? };
+    Assignment::decode(&link).map_err(|error| format!("--assignment: {error}"))
 }
 
-fn find_tasks(options: &GradeOptions) -> Result<Vec<GradedTask>, String> {
-    let names = match &options.assignment {
-        Some(text) => {
-            let link = if text.contains('#') { text.clone() } else { files::read(Path::new(text))? };
-            Assignment::decode(&link).map_err(|error| format!("--assignment: {error}"))?.tasks
-        }
-        None => options.task.clone(),
-    };
-    let find = |name: &String| {
-        let short =
-            name.rsplit_once(':').and_then(|(project, stage)| Some((project, Some(stage.parse().ok()?))));
-        let (name, stage) = short.unwrap_or_else(|| tracks::split_stage(name));
-        GradedTask::new(&options.course.find_task(name)?, stage)
-    };
-    names.iter().map(find).collect()
+fn read_roster(path: &Path) -> Result<Roster, String> {
+    let bytes = std::fs::read(path).map_err(|error| files::read_error(path, &error))?;
+    Roster::parse(&bytes).map_err(|reason| format!("{}: {reason}", path.display()))
 }
 
-fn grade_all(book: &mut Gradebook, options: &GradeOptions) -> Result<(), String> {
-    let load = |graded: &GradedTask| {
-        let broken = |errors: Vec<_>| {
-            format!(
-                "The scenarios of {} can't be loaded:\n{}",
-                graded.id,
-                report::format_diagnostics(&errors)
-            )
-        };
-        judging::list(&graded.task.spec()).map_err(broken)
-    };
-    let scenarios: Vec<_> = judging::in_parallel(&book.tasks, load).into_iter().collect::<Result<_, _>>()?;
+fn find_task(name: &str, options: &GradeOptions) -> Result<GradedTask, String> {
+    let short = name.rsplit_once(':').and_then(|(project, stage)| Some((project, Some(stage.parse().ok()?))));
+    let (name, stage) = short.unwrap_or_else(|| tracks::split_stage(name));
+    GradedTask::new(&options.course.find_task(name)?, stage)
+}
+
+fn scenario_names(graded: &GradedTask) -> Result<Vec<String>, String> {
+    let scenarios = judging::list(&graded.task.spec()).map_err(|errors| {
+        format!("The scenarios of {} can't be loaded:\n{}", graded.id, report::format_diagnostics(&errors))
+    })?;
+    Ok(scenarios.into_iter().map(|scenario| scenario.name).collect())
+}
+
+fn grade_all(
+    book: &mut Gradebook,
+    scenarios: &[Vec<String>],
+    options: &GradeOptions,
+    outputs: &[GradeOutput<'_>],
+) -> Result<(), String> {
+    let write = |book: &Gradebook| outputs.iter().try_for_each(|output| output.update(book));
+    write(book)?;
     let cells = book.waiting();
-    let grades = judging::with_progress("programs", &cells, |&(row, column)| {
-        let job = child::ProgramJob {
-            spec: book.tasks[column].task.spec(),
-            scenarios: scenarios[column].iter().map(|scenario| scenario.name.clone()).collect(),
-            program: book.program((row, column)).to_owned(),
-            seed: options.seed,
-            seeds: options.seeds,
-        };
-        job.grade(Duration::from_secs(options.timeout.into()))
-    });
-    for ((row, column), grade) in cells.into_iter().zip(grades) {
+    let book = Mutex::new(book);
+    let lock = || book.lock().unwrap_or_else(PoisonError::into_inner);
+    let results = judging::with_progress("programs", &cells, |&(row, column)| {
+        let spec = lock().tasks[column].task.spec();
+        let program = lock().program((row, column)).to_owned();
+        let scenarios = scenarios[column].clone();
+        let job = child::ProgramJob { spec, scenarios, program, seed: options.seed, seeds: options.seeds };
+        let grade = job.grade(Duration::from_secs(options.timeout.into()));
+        let mut book = lock();
         book.rows[row].grades[column] =
             grade.map_err(|error| format!("A process for grading can't be started: {error}"))?;
-    }
-    Ok(())
+        write(&book)
+    });
+    results.into_iter().collect()
 }
 
 fn summary(book: &Gradebook) -> String {
-    let mut rows =
-        vec![["student".to_owned()].into_iter().chain(book.tasks.iter().map(GradedTask::label)).collect()];
+    let labels = book.tasks.iter().map(GradedTask::label);
+    let mut rows = vec![["student".to_owned()].into_iter().chain(labels).collect()];
     let mut notes = String::new();
     for row in &book.rows {
-        let (student, grades) =
-            (&row.hand_in.student, row.grades.iter().map(|grade| grade.word().to_owned()));
+        let student = row.hand_in.label();
+        let grades = row.grades.iter().map(|grade| grade.word().to_owned());
         rows.push([student.clone()].into_iter().chain(grades).collect());
         notes.extend(row.hand_in.notes.iter().map(|note| format!("note: {student}: {note}\n")));
     }
@@ -150,5 +167,9 @@ fn summary(book: &Gradebook) -> String {
         );
     }
     let passed = book.rows.iter().filter(|row| row.passed() == book.tasks.len()).count();
-    format!("{}\n{notes}{passed} of {total} hand-ins passed every task.", table::table(&rows))
+    let files =
+        [String::new()].into_iter().chain(book.rows.iter().map(|row| row.hand_in.file_lines().join(". ")));
+    let with_files = |(line, files)| format!("{line}  {files}").trim_end().to_owned() + "\n";
+    let table: String = table::table(&rows).lines().zip(files).map(with_files).collect();
+    format!("{table}\n{notes}{passed} of {total} hand-ins passed every task.")
 }

@@ -40,11 +40,11 @@ fn a_bad_hand_in_costs_only_its_own_row() {
         ("e.py", b"while True:\n    pass\n"),
         ("f.py", b"x = 1\n# caf\xe9\n"),
         ("g.py", b"def broken(:\n"),
-        ("h.zip", &zip(&[("1.bin", &filler[..6_000_000]), ("2.bin", &filler[..6_000_000])])),
+        ("h.zip", &zip(&[("work.json", &filler)])),
         ("i.zip", b"PK"),
         ("j.pdf", b"%PDF"),
         ("k.json", &saved("k", &echo_solution())),
-        ("k (1).json", &saved("k", &echo_solution())),
+        ("k (1).json", &saved("k", &(echo_solution() + "#"))),
     ];
     folder.write("class.zip", zip(&files));
     folder.expect("grade class.zip --task echo --csv out.csv", 1, "3 of 12 hand-ins passed");
@@ -52,15 +52,15 @@ fn a_bad_hand_in_costs_only_its_own_row() {
         ("a,pass,1", ""),
         ("b,fail,0", "fails with seed 1"),
         ("c,missing", "incomplete at line"),
-        ("d,missing", "11 MB, but the limit is 10 MB"),
+        ("d,missing", "10743 kB, but the limit is 256 kB"),
         ("e,fail", "computed for too long"),
         ("f,missing", "not UTF-8 text (line 2)"),
         ("g,fail", "Line 1: "),
-        ("h,missing", "unpacks to more than 10 MB"),
+        ("h,missing", "11 MB, but the limit is 10 MB"),
         ("i,missing", "damaged"),
         ("j.pdf,missing", "neither a .py file"),
         ("k,pass", "Duplicate"),
-        ("k,pass", "the same programs"),
+        ("k,pass", "different programs"),
     ];
     assert_rows(&folder.read("out.csv"), &expected);
 }
@@ -107,6 +107,42 @@ fn an_operation_that_cannot_be_interrupted_is_stopped() {
         &folder.run("grade stuck.py --task echo --timeout 1 --csv -", 1),
         &[("stuck,fail", "more than 1 s")],
     );
+}
+
+#[cfg(unix)]
+#[test]
+fn results_are_written_while_a_slow_program_still_runs() {
+    use std::os::unix::process::CommandExt as _;
+    let folder = UserFolder::empty("grade-early");
+    folder.write("submission/echo.py", echo_solution());
+    folder.write("submission/init.py", "while True:\n    x = 7 ** 30_000_000");
+    let mut command = folder.command("grade submission --task echo,init --seeds 1 --gradescope out.json");
+    let mut child = command.process_group(0).spawn().unwrap();
+    let has_result = || {
+        std::fs::read_to_string(folder.0.join("out.json"))
+            .is_ok_and(|text| text.contains("All checks passed"))
+    };
+    while !has_result() && child.try_wait().unwrap().is_none() {
+        std::thread::yield_now();
+    }
+    let results = folder.read("out.json");
+    rustix::process::kill_process_group(
+        rustix::process::Pid::from_child(&child),
+        rustix::process::Signal::KILL,
+    )
+    .unwrap();
+    child.wait().unwrap();
+    assert!(results.contains("All checks passed") && results.contains("ran out"), "{results}");
+}
+
+#[test]
+fn an_export_of_the_class_gets_its_grades_back() {
+    let folder = UserFolder::empty("grade-roster");
+    folder.write("export.csv", "Student,ID,Section\nStudent A,101,S\nStudent B,102,S\n");
+    folder.write("class/studenta_101_501_echo.py", echo_solution());
+    let table = folder.run("grade class --task echo --roster export.csv --roster-csv import.csv --csv -", 1);
+    assert_rows(&table, &[("Student A,pass", ",101,"), ("Student B,missing", "No hand-in")]);
+    assert!(folder.read("import.csv").ends_with("Student A,101,S,1\r\n"));
 }
 
 #[test]

@@ -16,6 +16,9 @@ pub struct Backup {
     /// A hand-in is a backup with its student's name.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     student: String,
+    /// The tasks and stages of a hand-in's assignment, so that grading needs no link.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    assigned: Vec<String>,
     /// Tasks that this site doesn't have are kept too, because another copy of Netsplit may have them.
     tasks: BTreeMap<String, TaskBackup>,
 }
@@ -69,7 +72,7 @@ impl Backup {
         let tasks: BTreeMap<_, _> = tasks.filter(|(_, backup)| *backup != TaskBackup::default()).collect();
         let version =
             if tasks.values().all(|task| task.best.is_empty()) { VERSION_WITHOUT_BEST } else { VERSION };
-        Self::to_json(version, String::new(), tasks)
+        Self::to_json(version, String::new(), &[], tasks)
     }
 
     /// Returns the text of a file that has only the current programs of these tasks and stages.
@@ -77,11 +80,21 @@ impl Backup {
         let program = |task: &str| DraftVersions { others: Vec::new(), ..DraftVersions::load(task) };
         let entry =
             |task: &str| (task.to_owned(), TaskBackup { program: program(task), ..TaskBackup::default() });
-        Self::to_json(VERSION_WITHOUT_BEST, student, ids.iter().map(|id| entry(split_stage(id).0)).collect())
+        Self::to_json(
+            VERSION_WITHOUT_BEST,
+            student,
+            ids,
+            ids.iter().map(|id| entry(split_stage(id).0)).collect(),
+        )
     }
 
-    fn to_json(version: u32, student: String, tasks: BTreeMap<String, TaskBackup>) -> String {
-        let backup = Self { format: FORMAT.to_owned(), version, student, tasks };
+    fn to_json(
+        version: u32,
+        student: String,
+        assigned: &[String],
+        tasks: BTreeMap<String, TaskBackup>,
+    ) -> String {
+        let backup = Self { format: FORMAT.to_owned(), version, student, assigned: assigned.to_vec(), tasks };
         serde_json::to_string_pretty(&backup).expect("all keys of a backup are strings") + "\n"
     }
 

@@ -115,10 +115,11 @@ pub mod grade {
     pub const SEEDS: &str = "Seeds per scenario";
     pub const SEED_ADVICE: &str =
         "Students practise on seeds 1 to 3. Other seeds catch programs that pass by luck.";
-    pub const DROP: &str = "Drop hand-ins, .py files, or the zip file from your learning platform.";
+    pub const DROP: &str = "Drop hand-ins, .py files, or the zip file from your learning platform. To import the grades into \
+        Canvas or Moodle, also drop its export of the class.";
     pub const CHOOSE: &str = "Choose files";
     pub const CLEAR: &str = "Remove all files";
-    pub const NO_TASKS: &str = "Choose the tasks to grade, in the list above.";
+    pub const NO_TASKS: &str = "These files name no task. Choose the tasks to grade, in the list above.";
     pub const UNREADABLE: &str = "the browser can't read this; if it is a folder, drop it as a zip file";
     pub const PROGRESS: &str = "Programs that have run";
     pub const SAVE: &str = "Save as CSV";
@@ -135,6 +136,14 @@ pub mod grade {
 
     pub fn tasks(title: &str, number: usize) -> String {
         format!("{}: {}", if title.is_empty() { "To grade" } else { title }, pluralize(number, "task"))
+    }
+
+    pub fn too_large(megabytes_max: u32) -> String {
+        format!("the page takes {megabytes_max} MB in all; grade larger files with netsplit grade")
+    }
+
+    pub fn save_for(platform: &str) -> String {
+        format!("Save for {platform}")
     }
 
     pub fn status(rows: usize, is_done: bool) -> String {

@@ -35,6 +35,14 @@ async function makeAssignment(page, open) {
   return address;
 }
 
+// The hand-in names its tasks and stages.
+async function gradeWithoutLink(page, open, handIn) {
+  await open("#/grade");
+  await page.getByText("To grade: 0 tasks").waitFor();
+  await choose(page, "Choose files", handIn);
+  await page.locator('th[title="projects/broadcast?stage=2"]').waitFor();
+}
+
 test.always("an assignment is made, solved without help, handed in and graded", async ({ page, open }) => {
   const address = await makeAssignment(page, open);
   await page.goto(address.slice(0, -9));
@@ -59,7 +67,8 @@ test.always("an assignment is made, solved without help, handed in and graded", 
   expect(await loadBackup(page, readFileSync(handIn))).toContain("already has everything");
 
   await link(page, "Grade hand-ins").click();
-  await choose(page, "Choose files", handIn);
+  await page.getByText("Lab</b> 1: 2 tasks").waitFor();
+  await gradeWithoutLink(page, open, handIn);
   await expect(rowOf(page, "学生 <1>").getByRole("cell")).toHaveText(["pass", "missing", "1 of 2"]);
   expect(netsplit(".", "grade", handIn, "--assignment", address, "--csv", "-").stdout).toContain("学生 <1>,pass,missing,1");
 
@@ -97,7 +106,7 @@ test("a class gets the command line's grades, and the teacher's work stays untou
   expect(readFileSync(await download(page, "Save as CSV"), "utf8")).toBe(stdout);
   await assertAccessible(page);
 
-  await rowOf(page, "forger").getByRole("button").click();
+  await rowOf(page, "forger (2)").getByRole("button").click();
   const [tab] = await Promise.all([context.waitForEvent("page"), link(page, "Open this run").click()]);
   await expect(part(tab, "story-reason")).toContainText("expected: echo_ok");
   await expect(part(tab, "editor").locator(".cm-content")).toContainText("# forged");
@@ -109,6 +118,19 @@ test("a class gets the command line's grades, and the teacher's work stays untou
   await page.evaluate(dropFiles, Object.entries(hostile).map(([name, text]) => ({ name, base64: btoa(text) })));
   await graded(page, 7);
   await expect(page.locator("[data-grade]")).toHaveText(["fail", "missing", "fail", "fail", "fail", "pass", "fail"]);
+}, { ...LAPTOP, needs: "python" });
+
+test("a download and an export of the class give the file that Canvas imports", async ({ page, open }) => {
+  const right = program(ECHO, "solution");
+  const zip = zipOf({ "a_1_101_echo.py": right, "a_1_201_echo-1.py": "pass", "b_2_102_main.py": right, "b_2_103_test_echo.py": "pass" });
+  await open("#/grade");
+  await choose(page, "Choose files", zip);
+  await page.evaluate(dropFiles, [{ name: "export.csv", base64: btoa("Student,ID,Section\nA,1,S\nB,2,S\nC,3,S\n") }]);
+  await graded(page, 3);
+  await expect(page.locator("[data-grade]")).toHaveText(["fail", "pass", "missing"]);
+  await expect(rowOf(page, "B (2)")).toContainText("Skipped: class.zip/b_2_103_test_echo.py");
+  expect(readFileSync(await download(page, "Save for Canvas"), "utf8")).toMatch(/A,1,S,0\r\nB,2,S,1\r\n$/);
+  await assertAccessible(page);
 }, { ...LAPTOP, needs: "python" });
 
 test("a simulator that doesn't load fails no student", async ({ page, open, expectProblem }) => {

@@ -1,21 +1,23 @@
 //! The page on which a teacher drops hand-ins. Any change of files, tasks or seeds grades them again.
 
+use super::dropped_files::{DroppedFiles, use_drop_zone};
 use super::grade_table::{common_failures, details, table};
 use super::grader::Grader;
 use super::picker::TaskPicker;
 use super::{AssignmentFormProps, bad_link, unknown_tasks, use_addressed_assignment};
 use crate::components::form::{FormValues, number_field};
-use crate::components::{FileButton, file_stem, load_failure, save_or_alert};
-use crate::hooks::{read_file, use_course_progress, use_file_drops, use_graded_tasks, use_page};
+use crate::components::{Notice, NoticeLevel, file_stem, load_failure, save_or_alert};
+use crate::hooks::{use_course_progress, use_graded_tasks, use_page};
 use crate::pages::frame::{page_frame, when_loaded};
 use crate::services::use_services;
+use crate::state::CourseProgress;
 use crate::strings::classroom::grade as texts;
 use crate::strings::session::problems;
 use crate::supervisor::JobOutcome;
-use grading::{Grade, Gradebook, GradedTask, SEEDS_MAX, Upload};
+use grading::{Grade, Gradebook, GradedTask, SEEDS_MAX};
+use links::Assignment;
 use protocol::{FIRST_SEED, SEEDS_PER_RUN};
 use std::rc::Rc;
-use web_sys::{File, FileList};
 use yew::prelude::*;
 
 #[component]
@@ -32,38 +34,19 @@ pub fn GradePage() -> Html {
     page_frame(texts::TITLE, texts::LEAD, content)
 }
 
-/// The files of all drops so far.
-#[derive(Default)]
-struct DroppedFiles(Vec<Rc<Upload>>);
-
-impl PartialEq for DroppedFiles {
-    fn eq(&self, other: &Self) -> bool {
-        std::ptr::eq(self, other)
-    }
-}
-
-impl Reducible for DroppedFiles {
-    /// `None` removes all files.
-    type Action = Option<Vec<Upload>>;
-
-    fn reduce(self: Rc<Self>, added: Self::Action) -> Rc<Self> {
-        let all = added.map(|added| self.0.iter().cloned().chain(added.into_iter().map(Rc::new)).collect());
-        Rc::new(Self(all.unwrap_or_default()))
-    }
-}
-
 #[component]
 fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> Html {
     let (assignment, files) = (use_state(|| (**start).clone()), use_reducer(DroppedFiles::default));
     let (seeds, form) = (use_state_eq(|| (FIRST_SEED, SEEDS_PER_RUN)), use_node_ref());
     let (tasks, drop_zone) = (use_graded_tasks(assignment.tasks.clone()), use_drop_zone(&files));
+    use_named_tasks(&files, &assignment, progress);
     let onchange = use_callback((seeds.setter(), form.clone()), |_: Event, (seeds, form)| {
         let Some(values) = FormValues::read(form) else { return };
         if let (Some(first), Some(count)) = (values.number(texts::SEED), values.number(texts::SEEDS)) {
             seeds.set((first, count));
         }
     });
-    let results = when_loaded(&tasks, |tasks| match (files.0.is_empty(), tasks.is_empty()) {
+    let results = when_loaded(&tasks, |tasks| match (files.is_empty(), tasks.is_empty()) {
         (true, _) => Html::default(),
         (_, true) => html! { <p role="status">{ texts::NO_TASKS }</p> },
         _ => {
@@ -87,34 +70,27 @@ fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> H
     }
 }
 
+/// Ticks the tasks that the files name, unless the teacher has chosen others.
 #[hook]
-fn use_drop_zone(files: &UseReducerHandle<DroppedFiles>) -> Html {
-    let on_files = use_callback(files.dispatcher(), |list: FileList, files| {
-        let (added, files) = ((0..).map_while(|index| list.get(index)).collect(), files.clone());
-        wasm_bindgen_futures::spawn_local(async move { files.dispatch(Some(read_uploads(added).await)) });
+fn use_named_tasks(
+    files: &UseReducerHandle<DroppedFiles>,
+    assignment: &UseStateHandle<Assignment>,
+    progress: &Rc<CourseProgress>,
+) {
+    let last_named = use_mut_ref(Vec::new);
+    let (assignment, progress) = (assignment.clone(), Rc::clone(progress));
+    use_effect_with(files.clone(), move |files| {
+        if !assignment.tasks.is_empty() && assignment.tasks != *last_named.borrow() {
+            return;
+        }
+        let course = progress.tasks.iter().chain(&progress.cases).chain(&progress.projects);
+        let ids: Vec<&str> = course.map(|task| task.id.as_str()).collect();
+        // The results show the same error as soon as a task is ticked.
+        let Ok(mut tasks) = grading::named_tasks(&files.upload, &ids) else { return };
+        tasks.retain(|id| progress.find(id).is_some());
+        last_named.replace(tasks.clone());
+        assignment.set(Assignment { tasks, ..(*assignment).clone() });
     });
-    let (is_dragging, dispatcher) = (use_file_drops(on_files.clone(), false), files.dispatcher());
-    html! {
-        <div class="drop-zone" data-dragging={is_dragging.to_string()}>
-            <p>{ texts::DROP }</p>
-            <FileButton label={texts::CHOOSE} multiple=true {on_files} />
-            <button type="button" class="button is-quiet" hidden={files.0.is_empty()} onclick={move |_| dispatcher.dispatch(None)}>
-                { texts::CLEAR }
-            </button>
-        </div>
-    }
-}
-
-async fn read_uploads(files: Vec<File>) -> Vec<Upload> {
-    let mut contents = Vec::new();
-    for file in files {
-        let bytes = match Upload::check_size(&file.name(), file.size() as u64) {
-            Ok(()) => read_file(&file).await.ok_or_else(|| texts::UNREADABLE.to_owned()),
-            Err(reason) => Err(reason),
-        };
-        contents.push((file.name(), bytes));
-    }
-    Upload::of_files(contents)
 }
 
 #[derive(Properties, PartialEq, Clone)]
@@ -130,13 +106,15 @@ fn GradeResults(props: &GradeResultsProps) -> Html {
     let (services, update) = (use_services(), use_force_update());
     let (attempt, open_cell) = (use_state(|| 0), use_state(|| None));
     let grader = use_memo((props.clone(), *attempt), |(props, _)| {
-        let book = Gradebook::new(props.tasks.to_vec(), props.files.0.iter().map(|upload| &**upload));
+        let book = Gradebook::new(props.tasks.to_vec(), &props.files.upload, props.files.roster.as_ref());
         let redraw = Callback::from(move |()| update.force_update());
-        Grader::start(book, props.seeds, &services.supervisor, redraw)
+        book.map(|book| Grader::start(book, props.seeds, &services.supervisor, redraw))
     });
+    let grader = match &*grader {
+        Ok(grader) => grader,
+        Err(reason) => return html! { <Notice level={NoticeLevel::Error} title={reason.clone()} /> },
+    };
     let book = grader.book.borrow();
-    let saved = Rc::clone(&grader);
-    let name = file_stem(&format!("grades {}", props.title)) + ".csv";
     let total =
         book.rows.iter().flat_map(|row| &row.grades).filter(|grade| **grade != Grade::Missing).count();
     let (done, set_cell) = (total - book.waiting().len(), open_cell.setter());
@@ -151,10 +129,23 @@ fn GradeResults(props: &GradeResultsProps) -> Html {
             <div class="grades-head">
                 <h2 aria-live="polite">{ texts::status(book.rows.len(), done == total) }</h2>
                 <progress hidden={done == total} aria-label={texts::PROGRESS} max={total.to_string()} value={done.to_string()} />
-                <button type="button" class="button is-primary" disabled={done < total}
-                    onclick={move |_| _ = save_or_alert(&name, saved.book.borrow().to_csv().as_bytes())}>{ texts::SAVE }</button>
+                { save_buttons(grader, props, done < total) }
             </div>
             { outage }{ common_failures(&book) }{ table(&book, &on_open) }{ details(&book, *open_cell, &on_open) }
         </section>
     }
+}
+
+fn save_buttons(grader: &Rc<Grader>, props: &GradeResultsProps, disabled: bool) -> Html {
+    let for_platform = props.files.roster.clone().map(|roster| {
+        let (grader, title, label) =
+            (Rc::clone(grader), props.title.clone(), texts::save_for(roster.platform()));
+        let name = file_stem(&format!("{} {title}", roster.platform())) + ".csv";
+        let onclick =
+            move |_| _ = save_or_alert(&name, roster.to_csv(&grader.book.borrow(), &title).as_bytes());
+        html! { <button type="button" class="button" {disabled} {onclick}>{ label }</button> }
+    });
+    let (grader, name) = (Rc::clone(grader), file_stem(&format!("grades {}", props.title)) + ".csv");
+    let onclick = move |_| _ = save_or_alert(&name, grader.book.borrow().to_csv().as_bytes());
+    html! { <>{ for_platform }<button type="button" class="button is-primary" {disabled} {onclick}>{ texts::SAVE }</button></> }
 }

@@ -16,7 +16,7 @@ type OpenCell = Option<(usize, usize)>;
 pub fn table(book: &Gradebook, on_open: &Callback<OpenCell>) -> Html {
     let head = |(column, graded): (usize, &GradedTask)| {
         let passed = book.rows.iter().filter(|row| row.grades[column].has_passed()).count();
-        html! { <th scope="col" title={graded.title.clone()}>{ graded.label() }<small>{ texts::share(passed, book.rows.len()) }</small></th> }
+        html! { <th scope="col" title={graded.id.clone()}>{ &graded.title }<small>{ texts::share(passed, book.rows.len()) }</small></th> }
     };
     let row = |(index, row): (usize, &StudentRow)| {
         let cells = row
@@ -26,8 +26,10 @@ pub fn table(book: &Gradebook, on_open: &Callback<OpenCell>) -> Html {
             .map(|(column, grade)| cell(grade, on_open.reform(move |_| Some((index, column)))));
         html! {
             <tr>
-                <th scope="row" title={row.hand_in.files.join("\n")}>
-                    <bdi>{ &row.hand_in.student }</bdi>{ for row.hand_in.notes.iter().map(|note| html! { <small>{ note }</small> }) }
+                <th scope="row">
+                    <bdi>{ row.hand_in.label() }</bdi>
+                    { for row.hand_in.file_lines().into_iter().map(|line| html! { <small>{ line }</small> }) }
+                    { for row.hand_in.notes.iter().map(|note| html! { <small><b>{ note }</b></small> }) }
                 </th>
                 { for cells }<td class="numeric">{ texts::share(row.passed(), book.tasks.len()) }</td>
             </tr>
@@ -64,7 +66,7 @@ pub fn common_failures(book: &Gradebook) -> Html {
         html! {
             <li>
                 <b class="numeric">{ texts::share(*count, book.rows.len()) }</b>
-                <span>{ task.label() }{ ", " }<code>{ *check }</code>{ ": " }{ render_code_spans(description) }</span>
+                <span>{ &task.title }{ ", " }<code>{ *check }</code>{ ": " }{ render_code_spans(description) }</span>
             </li>
         }
     };

@@ -6,6 +6,7 @@
 
 mod assign;
 mod assignment;
+mod dropped_files;
 mod grade;
 mod grade_table;
 mod grader;

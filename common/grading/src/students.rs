@@ -1,0 +1,344 @@
+//! Sorts an upload into students. Only the top of a class names them, so no file inside one student's folder or archive
+//! can reach another's row.
+
+use crate::archives::{self, is_archive};
+use crate::attempts::AttemptMark;
+use crate::content::{STUDENT_BYTES_MAX, UploadedContent};
+use crate::names::{file_name, folder_of, is_main, is_part_of_work, stem, without_task};
+use crate::platforms::{PlatformName, PlatformNames};
+use crate::upload::{MB, Upload, UploadedFile};
+use std::collections::{BTreeMap, BTreeSet};
+
+const STUDENTS_MAX: usize = 20_000;
+/// This applies only to an archive of a class that has to be unpacked as a whole.
+const CLASS_BYTES_MAX: u64 = 200 * MB;
+/// A class may lie this deep in folders and archives that hold nothing else.
+const WRAPPERS_MAX: usize = 32;
+/// Platforms and teachers keep such files beside the hand-ins.
+const LIST_EXTENSIONS: [&str; 7] = [".md", ".pyi", ".csv", ".xls", ".xlsx", ".yml", ".html"];
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Student {
+    pub name: String,
+    /// The ID on the learning platform. It is empty if there is none.
+    pub id: String,
+}
+
+/// The source of a student's name. The paths keep students of one name apart.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum NamedBy {
+    Platform,
+    Folder { class: String },
+    File { place: String },
+}
+
+#[derive(Clone)]
+pub struct StudentFile {
+    pub file: UploadedFile,
+    /// The part of the path that the student has chosen.
+    pub own_path: String,
+    /// The folder or archive of the class.
+    pub download: String,
+    pub attempt: AttemptMark,
+}
+
+pub type FilesByStudent = BTreeMap<(Student, NamedBy), Vec<StudentFile>>;
+
+/// `tasks` has the ID of each task or project once.
+pub fn sort_by_student(upload: &Upload, tasks: &[&str]) -> Result<FilesByStudent, String> {
+    let mut named = upload.files.clone();
+    named.retain(|file| !Upload::ignores(file_name(&file.path)));
+    let mut classes = Vec::new();
+    for (path, files) in &upload.folders {
+        if is_surely_hand_in(file_name(path)) {
+            named.extend(files.iter().cloned().chain([UploadedFile::folder(path)]));
+        } else {
+            classes.push(ClassFolder::new(path, files.clone()));
+        }
+    }
+    let mut sorter = StudentSorter { tasks, students: BTreeMap::new() };
+    if upload.is_one_student {
+        for class in classes.iter().chain([&ClassFolder::of_named(named)]) {
+            class.entries.values().for_each(|files| sorter.add("", NamedBy::Platform, class, files));
+        }
+        return Ok(sorter.students);
+    }
+    classes.extend(classes_of_named(named));
+    let is_alone = classes.len() == 1;
+    for class in classes {
+        let outer = class.path.clone();
+        let class = class.innermost();
+        let owner = sorter.sole_owner(&outer, &class.path, is_alone);
+        sorter.sort(class, &owner)?;
+    }
+    if sorter.students.len() > STUDENTS_MAX {
+        return Err(format!(
+            "There are {} hand-ins, but the limit is {STUDENTS_MAX}.",
+            sorter.students.len()
+        ));
+    }
+    sorter
+        .students
+        .values_mut()
+        .for_each(|files| files.sort_by_key(|own| (own.file.path.clone(), own.file.size)));
+    Ok(sorter.students)
+}
+
+/// Each archive counts as a class, unless a platform has named it. The name of a class can look like Canvas's, so that
+/// takes two such files.
+fn classes_of_named(files: Vec<UploadedFile>) -> Vec<ClassFolder> {
+    let is_hand_in =
+        |file: &UploadedFile| file.path.rsplit('/').take(2).any(|name| platform_name(name).is_some());
+    let has_hand_ins = files.iter().filter(|file| is_hand_in(file)).count() > 1;
+    let (mut classes, mut loose) = (Vec::new(), Vec::new());
+    for file in files {
+        let is_class =
+            is_archive(&file.path) && !is_surely_hand_in(&file.path) && !(has_hand_ins && is_hand_in(&file));
+        match is_class.then(|| archives::list(&file, &mut { CLASS_BYTES_MAX })) {
+            Some(Ok(inner)) => classes.push(ClassFolder::new(&file.path, inner)),
+            Some(Err(reason)) => loose.push(UploadedFile::refused(&file.path, &reason)),
+            None => loose.push(file),
+        }
+    }
+    classes.extend((!loose.is_empty()).then(|| ClassFolder::of_named(loose)));
+    classes
+}
+
+fn is_surely_hand_in(path: &str) -> bool {
+    path.split('/').filter_map(platform_name).any(|name| name.attempt.file_id().is_none())
+}
+
+fn platform_name(name: &str) -> Option<PlatformName> {
+    PlatformNames::default().parse(name)
+}
+
+/// A folder or an archive that may hold several students.
+struct ClassFolder {
+    /// It ends with a slash, unless it is empty.
+    path: String,
+    /// Each file or folder at the top, with all files below it.
+    entries: BTreeMap<String, Vec<UploadedFile>>,
+}
+
+impl ClassFolder {
+    fn new(path: &str, files: Vec<UploadedFile>) -> Self {
+        Self::at(format!("{}/", path.trim_end_matches('/')), files)
+    }
+
+    fn of_named(files: Vec<UploadedFile>) -> Self {
+        Self::at(String::new(), files)
+    }
+
+    fn at(path: String, files: Vec<UploadedFile>) -> Self {
+        let mut entries: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for file in files.into_iter().filter(|file| file.path.len() > path.len()) {
+            let name = file.path[path.len()..].split('/').next().unwrap_or_default();
+            entries.entry(name.to_owned()).or_default().push(file);
+        }
+        Self { path, entries }
+    }
+
+    fn is_folder(&self, name: &str) -> bool {
+        self.entries[name].iter().any(|file| file.path.len() > self.path.len() + name.len())
+    }
+
+    fn is_container(&self, name: &str) -> bool {
+        self.is_folder(name) || is_archive(name)
+    }
+
+    fn content(&self, name: &str) -> UploadedContent {
+        UploadedContent::of(&self.entries[name][0])
+    }
+
+    /// An archive that can't be opened stays a student's file, and its row gives the reason.
+    fn open(&self, name: &str) -> Option<Self> {
+        let files = match (self.is_folder(name), is_archive(name)) {
+            (true, _) => self.entries[name].clone(),
+            (_, true) => archives::list(&self.entries[name][0], &mut { STUDENT_BYTES_MAX }).ok()?,
+            _ => return None,
+        };
+        Some(Self::at(format!("{}{name}/", self.path), files))
+    }
+
+    /// Goes down as long as one folder or archive holds all the work.
+    fn innermost(mut self) -> Self {
+        for _ in 0..WRAPPERS_MAX {
+            let Some(inner) = self.only_container() else { break };
+            self = inner;
+        }
+        self
+    }
+
+    fn only_container(&self) -> Option<Self> {
+        let matters = |name: &&String| {
+            self.is_container(name) || platform_name(name).is_some() || self.content(name).is_work()
+        };
+        let [only] = self.entries.keys().filter(matters).take(2).collect::<Vec<_>>()[..] else { return None };
+        let inner = self.open(only).filter(|inner| !inner.entries.is_empty())?;
+        // `StudentSorter::sort` reports a list that can't be read.
+        let is_student = PlatformNames::read(&self.entries).ok()?.parse(only).is_some_and(|named| {
+            named.attempt.file_id().is_none() || is_archive(only) && !inner.is_download()
+        });
+        (!is_student).then_some(inner)
+    }
+
+    /// One file that looks like Canvas's may have that name by chance.
+    fn is_download(&self) -> bool {
+        let names: Vec<_> = self.entries.keys().filter_map(|name| platform_name(name)).collect();
+        let students: BTreeSet<_> = names.iter().map(|name| &name.students).collect();
+        let is_certain = students.len() > 1 || names.iter().any(|name| name.attempt.file_id().is_none());
+        is_certain && 2 * names.len() > self.entries.len()
+    }
+}
+
+struct StudentSorter<'a> {
+    tasks: &'a [&'a str],
+    students: FilesByStudent,
+}
+
+impl StudentSorter<'_> {
+    fn is_nameless(&self, name: &str) -> bool {
+        is_part_of_work(&without_task(name, self.tasks))
+    }
+
+    /// Returns the student of the files that name none. Several students' archives can all hold a folder `lab1`, so a
+    /// folder inside names the student only if the upload is alone.
+    fn sole_owner(&self, outer: &str, inner: &str, is_alone: bool) -> Student {
+        let given = file_name(outer.trim_end_matches('/'));
+        if let Some(mut named) = platform_name(given) {
+            return named.students.remove(0);
+        }
+        let inside = inner[outer.len()..].split('/').filter(|name| stem(name) != stem(given));
+        let inside = inside.filter(|_| is_alone && !outer.is_empty());
+        let name = inside.chain([given]).chain(inner.rsplit('/')).find(|name| !self.is_nameless(name));
+        Student { name: stem(name.unwrap_or(given)).to_owned(), id: String::new() }
+    }
+
+    fn sort(&mut self, mut class: ClassFolder, owner: &Student) -> Result<(), String> {
+        self.take_platform_files(&mut class)?;
+        for name in Vec::from_iter(class.entries.keys().cloned()) {
+            if let Some(mut download) = class.open(&name).filter(ClassFolder::is_download) {
+                self.take_platform_files(&mut download)?;
+                self.sort_by_names(&download, &Student { name: stem(&name).to_owned(), id: String::new() });
+                class.entries.remove(&name);
+            }
+        }
+        self.sort_by_names(&class, owner);
+        Ok(())
+    }
+
+    fn take_platform_files(&mut self, class: &mut ClassFolder) -> Result<(), String> {
+        let names = PlatformNames::read(&class.entries)?;
+        class.entries.retain(|name, files| {
+            let Some(named) = names.parse(name) else { return true };
+            let own_files = files.iter().map(|file| {
+                let own_path = named.own_name.clone() + &file.path[class.path.len() + name.len()..];
+                let own_path = own_path.trim_start_matches('/').to_owned();
+                StudentFile {
+                    file: file.clone(),
+                    own_path,
+                    download: class.path.clone(),
+                    attempt: named.attempt.clone(),
+                }
+            });
+            for student in &named.students {
+                self.students
+                    .entry((student.clone(), NamedBy::Platform))
+                    .or_default()
+                    .extend(own_files.clone());
+            }
+            false
+        });
+        Ok(())
+    }
+
+    fn sort_by_names(&mut self, class: &ClassFolder, owner: &Student) {
+        let own = self.own_entries(class);
+        let mut others = Vec::new();
+        let (mut has_folders, mut has_loose_work) = (false, false);
+        for (name, files) in &class.entries {
+            if own.contains(name.as_str()) {
+                let mut owner = owner.clone();
+                if owner.name.is_empty() {
+                    owner.name = own.first().map_or("", |name| stem(name)).to_owned();
+                }
+                self.add_for(owner, NamedBy::Folder { class: class.path.clone() }, class, files);
+            } else if class.is_container(name) {
+                has_folders = true;
+                self.add(stem(name), NamedBy::Folder { class: class.path.clone() }, class, files);
+            } else if class.content(name).is_work() {
+                has_loose_work = true;
+                files.iter().for_each(|file| self.add_loose(class, file, owner));
+            } else if !LIST_EXTENSIONS.iter().any(|extension| name.ends_with(extension)) {
+                others.extend(files);
+            }
+        }
+        // Among students' single files, a report is a student's too. Among folders, it is the teacher's.
+        if has_loose_work || (!has_folders && self.students.is_empty()) {
+            others.into_iter().for_each(|file| self.add_loose(class, file, owner));
+        }
+    }
+
+    /// Returns the entries that make the folder itself one student's work, such as `main.py` with its imports and `tests`.
+    fn own_entries<'c>(&self, class: &'c ClassFolder) -> BTreeSet<&'c str> {
+        let names = || class.entries.keys().map(String::as_str);
+        let is_unsigned_work = |name: &str| {
+            let content = class.content(name);
+            content.is_work() && content.typed_name().is_none()
+        };
+        let nameless = names().filter(|name| self.is_nameless(name));
+        let mut own: BTreeSet<&str> =
+            nameless.filter(|name| class.is_container(name) || is_unsigned_work(name)).collect();
+        let has_program = own.iter().any(|name| is_main(name) || without_task(name, self.tasks).is_empty());
+        if !has_program && names().any(|name| class.is_container(name) && !own.contains(name)) {
+            return BTreeSet::new();
+        }
+        let mut unread: Vec<&str> = own.iter().copied().collect();
+        while let Some(importer) = unread.pop() {
+            for content in class.entries[importer].iter().map(UploadedContent::of) {
+                let imported =
+                    names().filter(|name| content.imports(stem(name)) && !self.is_hand_in(class, name));
+                unread.extend(imported.filter(|name| own.insert(name)));
+            }
+        }
+        own
+    }
+
+    /// An import must not turn another student's folder into a package.
+    fn is_hand_in(&self, class: &ClassFolder, name: &str) -> bool {
+        let is_program = |path: &str| is_main(path) || without_task(path, self.tasks) != stem(path);
+        class.is_folder(name) && class.entries[name].iter().any(|file| is_program(&file.path))
+    }
+
+    fn add_loose(&mut self, class: &ClassFolder, file: &UploadedFile, owner: &Student) {
+        let content = UploadedContent::of(file);
+        let is_saved = matches!(content, UploadedContent::Saved(_));
+        // All backups of one day have the same name, so only the browser's number tells several apart.
+        let is_backup = is_saved && file_name(&file.path).starts_with("netsplit-");
+        let name = match content.typed_name() {
+            Some(name) => name.to_owned(),
+            None if is_backup && class.entries.len() == 1 && !owner.name.is_empty() => owner.name.clone(),
+            None if is_backup => file_name(&file.path).trim_end_matches(".json").to_owned(),
+            None => without_task(&file.path, self.tasks),
+        };
+        let name = if name.is_empty() { stem(&file.path) } else { &name };
+        let place = if is_saved { file.path.clone() } else { class.path.clone() };
+        self.add(name, NamedBy::File { place }, class, std::slice::from_ref(file));
+    }
+
+    fn add(&mut self, name: &str, named_by: NamedBy, class: &ClassFolder, files: &[UploadedFile]) {
+        self.add_for(Student { name: name.to_owned(), id: String::new() }, named_by, class, files);
+    }
+
+    /// The own path begins with the class's name, which can be a task's.
+    fn add_for(&mut self, student: Student, named_by: NamedBy, class: &ClassFolder, files: &[UploadedFile]) {
+        let start = folder_of(class.path.trim_end_matches('/')).len();
+        let own_files = files.iter().map(|file| StudentFile {
+            file: file.clone(),
+            own_path: file.path[start..].to_owned(),
+            download: class.path.clone(),
+            attempt: AttemptMark::None,
+        });
+        self.students.entry((student, named_by)).or_default().extend(own_files);
+    }
+}

@@ -1,0 +1,50 @@
+//! The exports of Canvas and Moodle, and the files that go back to them.
+
+use crate::{CALL, ECHO, book, zipped};
+use grading::{Grade, Roster};
+
+/// Every program passes. Returns the students of the table, and the lines to import.
+fn import(export: &str, paths: &[&str]) -> (Vec<String>, Vec<String>) {
+    let roster = Roster::parse(export.as_bytes()).unwrap();
+    let mut book =
+        book(&zipped(&Vec::from_iter(paths.iter().map(|path| (path, "x")))), &[ECHO, CALL], Some(&roster));
+    for (row, column) in book.waiting() {
+        book.rows[row].grades[column] = Grade::Judged(Vec::new());
+    }
+    let students = book.rows.iter().map(|row| row.hand_in.label()).collect();
+    (students, roster.to_csv(&book, "Lab 1").lines().map(str::to_owned).collect())
+}
+
+#[test]
+fn canvas_gets_the_points_of_its_assignment_by_id() {
+    let export = "\u{feff}Student;ID;SIS User ID;Section;Lab 1 (77);Final Score\r\n;;;;Manual Posting;\r\n    Points Possible;;;;10,00;(read only)\r\n\
+                  A, Student;101;007;=1;;\r\nA, Student;102;008;S;3;\r\n";
+    let (students, lines) = import(export, &["astudent_101_501_echo.py", "astudent_999_502_echo.py"]);
+    assert_eq!(students, ["A, Student (101)", "A, Student (102)", "astudent (999)"]);
+    assert_eq!(
+        lines,
+        [
+            "Student,ID,SIS User ID,Section,Lab 1 (77)",
+            "Points Possible,,,,10",
+            "\"A, Student\",101,007,'=1,5"
+        ]
+    );
+}
+
+#[test]
+fn moodles_worksheet_works_with_blind_marking() {
+    let export = "Identifier,Status,Grade,\"Maximum Grade\",\"Last modified (grade)\"\n\"Participant 13\",Submitted,,100.00,-\n";
+    let (_, lines) = import(export, &["Participant_13_assignsubmission_file/echo.py"]);
+    assert_eq!(lines, ["Identifier,Maximum Grade,Last modified (grade),Grade", "Participant 13,100.00,-,50"]);
+}
+
+#[test]
+fn a_name_that_two_students_have_gives_neither_a_grade() {
+    let export = "First name,Last name,Email address\nStudent,A,a@example.edu\nStudent,B,b@example.edu\nStudent,B,c@example.edu\n";
+    let (_, lines) = import(
+        export,
+        &["Student A_1_assignsubmission_file/echo.py", "Student B_2_assignsubmission_file/echo.py"],
+    );
+    assert_eq!(lines, ["First name,Last name,Email address,Lab 1", "Student,A,a@example.edu,1"]);
+    assert!(Roster::parse(b"student,passed").unwrap_err().contains("an export of a class"));
+}
