@@ -35,11 +35,22 @@ jobs:
     needs: test
     strategy:
       matrix:
-        # A program from an old Linux also runs on newer ones.
-        system: [ubuntu-22.04, ubuntu-22.04-arm, macos-latest, macos-15-intel, windows-latest]
+        include:
+          # A program from an old Linux also runs on newer ones. This image is Ubuntu 22.04, like Gradescope's.
+          - { system: ubuntu-24.04, image: "buildpack-deps:jammy" }
+          - { system: ubuntu-24.04-arm, image: "buildpack-deps:jammy" }
+          - { system: macos-latest }
+          - { system: macos-15-intel }
+          - { system: windows-latest }
     runs-on: ${{ matrix.system }}
+    container: ${{ matrix.image }}
     timeout-minutes: 60
     steps:
+      - name: Install rustup in the container
+        if: matrix.image
+        run: |
+          curl --fail --silent --show-error --proto '=https' https://sh.rustup.rs | sh -s -- -y --default-toolchain none
+          echo "$HOME/.cargo/bin" >>"$GITHUB_PATH"
       - run: git config --global core.autocrlf false
       - uses: actions/checkout@v5
         with:
@@ -73,7 +84,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
         run: |
           mkdir release
-          cp downloads/*/*.tar.gz downloads/archive-ubuntu-22.04/*.zip release
+          cp downloads/*/*.tar.gz downloads/archive-ubuntu-24.04/*.zip release
           (cd release && sha256sum netsplit-* >SHA256SUMS)
           awk -v version="${GITHUB_REF_NAME#v}" '/^## / { is_wanted = $2 == version; next } is_wanted' CHANGELOG.md >notes.md
           gh release create "$GITHUB_REF_NAME" --verify-tag --title "Netsplit ${GITHUB_REF_NAME#v}" --notes-file notes.md release/*

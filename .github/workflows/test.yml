@@ -34,6 +34,11 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
+      # The image has no Go, and CI skips no tests.
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.24"
+          cache: false
       - uses: actions/cache@v5
         with:
           path: |
