@@ -6,6 +6,8 @@
 
 # The quick tier proves this many tasks besides the changed ones.
 SAMPLED_TASKS=16
+# It replays this many of the random sessions in tests/live.
+SAMPLED_SESSIONS=1000
 
 elapsed() { printf '%dm%02ds' $(($1 / 60)) $(($1 % 60)); }
 
@@ -152,6 +154,7 @@ run_tests() {
     *) die "./dev test takes only the option --all. ./dev help lists the stages that you can run alone" ;;
   esac
   export NETSPLIT_TIER=$tier
+  [ "$tier" = all ] || export LIVE_CASES=$SAMPLED_SESSIONS
   need_programs rustup cc node npm
   # Both lanes need these, and only one may install them.
   need_rust

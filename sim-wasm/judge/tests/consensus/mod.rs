@@ -6,6 +6,7 @@ use protocol::{NodePrograms, TaskSpec};
 use trace::ScenarioReport;
 
 const RUNS: u64 = 1_000;
+const QUICK_TIER_RUNS: u64 = 100;
 /// Python nodes are slower, so they get only one in this many seeds.
 const PYTHON_SHARE: u64 = 50;
 /// The variants of Raft share most of its code, so each gets one in this many seeds.
@@ -44,7 +45,9 @@ fn run(scenario: &str, node_programs: NodePrograms, program: &str, seed: u64) ->
 }
 
 fn run_count() -> u64 {
-    std::env::var("NETSPLIT_RUNS").map_or(RUNS, |runs| runs.parse().unwrap())
+    let is_quick = std::env::var("NETSPLIT_TIER").is_ok_and(|tier| tier == "quick");
+    let default = if is_quick { QUICK_TIER_RUNS } else { RUNS };
+    std::env::var("NETSPLIT_RUNS").map_or(default, |runs| runs.parse().unwrap())
 }
 
 fn assert_module_passes(scenario: &str, module: &str, runs: u64) {
