@@ -11,6 +11,9 @@ const POINTS_POSSIBLE: &str = "Points Possible";
 const NAME_COLUMNS: [&str; 7] =
     ["Student", "Full name", "FirstName", "LastName", "First name", "Last name", "Surname"];
 const LOGIN_COLUMNS: [&str; 5] = ["SIS User ID", "SIS Login ID", "ID number", "Username", "Email address"];
+/// Canvas imports its columns only in this order and spelling.
+const CANVAS_COLUMNS: [&str; 7] =
+    ["Student", "LastName", "FirstName", "ID", "SIS User ID", "SIS Login ID", "Section"];
 const WORKSHEET_COLUMNS: [&str; 3] = ["Identifier", "Maximum grade", "Last modified (grade)"];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -38,12 +41,42 @@ impl Roster {
         for delimiter in *b",;\t" {
             let mut rows = read_rows(&text, delimiter).into_iter();
             let Some((format, header)) = rows.find_map(|row| Some((format_of(&row)?, row))) else { continue };
-            let (mut points, mut students): (Vec<_>, Vec<_>) =
-                rows.partition(|row| row[0] == POINTS_POSSIBLE);
-            students.retain(|row| !row[0].is_empty() && *row != header);
-            return Ok(Self { format, header, points: points.pop().unwrap_or_default(), students });
+            let mut roster = Self { format, header, points: Vec::new(), students: Vec::new() };
+            rows.for_each(|row| roster.add_row(row));
+            return roster.check_numbers().map(|()| roster);
         }
         Err("this isn't an export of a class. Use the gradebook of Canvas or Moodle, or Moodle's grading worksheet, with English headings.".to_owned())
+    }
+
+    fn add_row(&mut self, row: Vec<String>) {
+        if row.iter().any(|cell| cell.eq_ignore_ascii_case(POINTS_POSSIBLE)) {
+            self.points = row;
+        } else if !self.id(&row).is_empty() && row != self.header {
+            self.students.push(row);
+        }
+    }
+
+    /// A number that a spreadsheet has mangled would lose a student, or scale every grade wrongly.
+    fn check_numbers(&self) -> Result<(), String> {
+        let refuse =
+            |problem: String| Err(format!("{problem}. Export the class again, and use that file unchanged."));
+        let mut maxima = Vec::new();
+        for row in &self.students {
+            if self.format != RosterFormat::MoodleGradebook && !is_number(self.id(row)) {
+                return refuse(format!("the ID {:?} isn't a whole number", self.id(row)));
+            }
+            maxima.push(self.cell(row, "Maximum grade"));
+        }
+        for heading in self.header.iter().filter(|heading| assignment_title(heading).is_some()) {
+            if self.format == RosterFormat::Canvas && self.points.is_empty() {
+                return refuse(format!("the row {POINTS_POSSIBLE:?} is missing"));
+            }
+            maxima.push(self.cell(&self.points, heading));
+        }
+        match maxima.iter().find(|text| !text.is_empty() && parse_points(text).is_none()) {
+            Some(text) => refuse(format!("the maximum {text:?} isn't a number of points")),
+            None => Ok(()),
+        }
     }
 
     #[must_use]
@@ -69,7 +102,7 @@ impl Roster {
 
     fn id<'a>(&self, row: &'a [String]) -> &'a str {
         match self.format {
-            RosterFormat::Canvas => self.cell(row, "ID"),
+            RosterFormat::Canvas => self.cell(row, "ID").trim_end_matches(".0"),
             RosterFormat::MoodleWorksheet => self.cell(row, "Identifier").trim_start_matches("Participant "),
             RosterFormat::MoodleGradebook => self.cell(row, "Email address"),
         }
@@ -121,15 +154,10 @@ impl Roster {
     /// Writes the file to import. It leaves out the students without a finished grade, so theirs stay as they are.
     #[must_use]
     pub fn to_csv(&self, book: &Gradebook, title: &str) -> String {
-        let is_kept = |heading: &&str| {
-            let mut kept = [&NAME_COLUMNS[..], &LOGIN_COLUMNS, &WORKSHEET_COLUMNS, &["ID", "Section"]]
-                .into_iter()
-                .flatten();
-            kept.any(|known| known.eq_ignore_ascii_case(heading))
-        };
-        let headings: Vec<&str> = self.header.iter().map(String::as_str).filter(is_kept).collect();
+        let headings = self.kept_headings();
         let write = |row: &[String], grade: &str| {
-            line(headings.iter().map(|heading| self.cell(row, heading)).chain([grade]), without_formula)
+            let cell = |heading: &&str| if *heading == "ID" { self.id(row) } else { self.cell(row, heading) };
+            line(headings.iter().map(cell).chain([grade]), without_formula)
         };
         let column = self.grade_column(if title.is_empty() { "Netsplit" } else { title });
         let tasks = book.tasks.len() as f64;
@@ -137,9 +165,11 @@ impl Roster {
             let texts = [self.cell(row, "Maximum grade"), self.cell(&self.points, column)];
             texts.into_iter().find_map(parse_points).unwrap_or(tasks)
         };
-        let mut csv = write(&self.header, column);
+        let mut csv = line(headings.iter().copied().chain([column]), without_formula);
         if self.format == RosterFormat::Canvas {
-            csv += &write(&[POINTS_POSSIBLE.to_owned()], &maximum(&[]).to_string());
+            let gap = headings.iter().skip(1).map(|_| "");
+            let points = maximum(&[]).to_string();
+            csv += &line([POINTS_POSSIBLE].into_iter().chain(gap).chain([points.as_str()]), without_formula);
         }
         let is_finished = |row: &&StudentRow| !row.grades.contains(&Grade::Waiting);
         for row in book.rows.iter().filter(is_finished) {
@@ -152,10 +182,23 @@ impl Roster {
         csv
     }
 
-    /// Canvas heads the column of an existing assignment with `TITLE (ID)`.
+    /// Returns the columns by which the platform recognises its students.
+    fn kept_headings(&self) -> Vec<&str> {
+        if self.format == RosterFormat::Canvas {
+            return CANVAS_COLUMNS
+                .into_iter()
+                .filter(|heading| !self.cell(&self.header, heading).is_empty())
+                .collect();
+        }
+        let kept = [&NAME_COLUMNS[..], &LOGIN_COLUMNS, &WORKSHEET_COLUMNS].concat();
+        let is_kept = |heading: &&str| kept.iter().any(|known| known.eq_ignore_ascii_case(heading));
+        self.header.iter().map(String::as_str).filter(is_kept).collect()
+    }
+
     fn grade_column<'a>(&'a self, title: &'a str) -> &'a str {
-        let is_assignment =
-            |heading: &&String| heading.rsplit_once(" (").is_some_and(|(name, _)| name == title);
+        let is_assignment = |heading: &&String| {
+            assignment_title(heading).is_some_and(|name| name.eq_ignore_ascii_case(title))
+        };
         match self.format {
             RosterFormat::Canvas => self.header.iter().find(is_assignment).map_or(title, String::as_str),
             RosterFormat::MoodleWorksheet => "Grade",
@@ -164,11 +207,17 @@ impl Roster {
     }
 }
 
+/// Canvas heads the column of an existing assignment with `TITLE (ID)`.
+fn assignment_title(heading: &str) -> Option<&str> {
+    let (title, id) = heading.strip_suffix(')')?.rsplit_once(" (")?;
+    is_number(id).then_some(title)
+}
+
 /// Reads `1,000.00` and `1.000,00`. Both platforms write at most two decimals.
 fn parse_points(text: &str) -> Option<f64> {
     let decimal = text.rsplit_once(['.', ',']).filter(|(_, fraction)| fraction.len() != 3);
     let (whole, fraction) = decimal.unwrap_or((text, ""));
-    format!("{}.{fraction}", whole.replace(['.', ','], "")).parse().ok()
+    format!("{}.{fraction}", whole.replace(['.', ',', ' '], "")).parse().ok()
 }
 
 fn read_rows(text: &str, delimiter: u8) -> Vec<Vec<String>> {
@@ -181,7 +230,8 @@ fn read_rows(text: &str, delimiter: u8) -> Vec<Vec<String>> {
         length += written;
         match result {
             ReadFieldResult::Field { record_end } => {
-                row.push(String::from_utf8_lossy(&field[..length]).trim().to_owned());
+                let cell = String::from_utf8_lossy(&field[..length]);
+                row.push(cell.trim().replace(char::is_whitespace, " "));
                 length = 0;
                 rows.extend(record_end.then(|| std::mem::take(&mut row)));
             }

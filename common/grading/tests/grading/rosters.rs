@@ -48,3 +48,18 @@ fn a_name_that_two_students_have_gives_neither_a_grade() {
     assert_eq!(lines, ["First name,Last name,Email address,Lab 1", "Student,A,a@example.edu,1"]);
     assert!(Roster::parse(b"student,passed").unwrap_err().contains("an export of a class"));
 }
+
+#[test]
+fn an_export_from_a_spreadsheet_gives_the_same_import_or_names_its_damage() {
+    let export = "LAB 1 (77),SECTION,id,student\n10,,,Points\u{a0}Possible\n,S,101.0,A\n";
+    let (_, lines) = import(export, &["a_101_501_echo.py"]);
+    assert_eq!(lines, ["Student,ID,Section,LAB 1 (77)", "Points Possible,,,10", "A,101,S,5"]);
+    for (right, wrong, cause) in
+        [("10,", "n/a,", "the maximum"), ("101.0", "1.01E+14", "the ID"), ("Points", "", "is missing")]
+    {
+        assert!(
+            Roster::parse(export.replace(right, wrong).as_bytes()).unwrap_err().contains(cause),
+            "{cause}"
+        );
+    }
+}
