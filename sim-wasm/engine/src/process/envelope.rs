@@ -46,7 +46,7 @@ impl Directory {
             for (key, value) in pairs {
                 match (key.as_str(), value) {
                     ("src" | "dest" | "body", _) | ("id", Value::Int(_)) => {}
-                    ("id", _) => return Err("its \"id\" is no whole number".to_owned()),
+                    ("id", _) => return Err("its \"id\" isn't a whole number".to_owned()),
                     _ => {
                         return Err(format!(
                             "it has the key {:?} outside of its \"body\"",
