@@ -48,14 +48,15 @@ pub fn read_hand_ins(upload: &Upload, tasks: &[&str]) -> Result<Vec<HandIn>, Str
     Ok(hand_ins)
 }
 
-/// Returns the tasks and stages that hand-ins name. Without hand-ins, backups and the names of programs count.
+/// Returns the tasks and stages that most hand-ins name. Without hand-ins, backups and the names of programs count.
 pub fn named_tasks(upload: &Upload, course: &[&str]) -> Result<Vec<String>, String> {
-    let (mut assigned, mut others) = (BTreeSet::new(), BTreeSet::new());
+    let (mut votes, mut others) = (BTreeMap::<String, usize>::new(), BTreeSet::new());
     for files in sort_by_student(upload, course)?.values() {
         // The student's row will name the limit.
         let Ok(files) = read_attempt(split_latest(files).0) else { continue };
         let programs = without_tests(&files, course);
         let helpers: Vec<_> = programs.iter().flat_map(|file| imports(file, &files)).collect();
+        let mut assigned = BTreeSet::new();
         for file in programs {
             match &file.content {
                 UploadedContent::Saved(work) if file.content.typed_name().is_some() => {
@@ -66,9 +67,13 @@ pub fn named_tasks(upload: &Upload, course: &[&str]) -> Result<Vec<String>, Stri
                 _ => others.extend(named_task(file, course).map(str::to_owned)),
             }
         }
+        assigned.into_iter().for_each(|id| *votes.entry(id).or_default() += 1);
     }
+    // A hand-in for another assignment would add its tasks to every row, and so lower every grade.
+    let most = votes.values().copied().max().unwrap_or(0);
+    votes.retain(|_, count| 2 * *count > most);
     let position = |id: &String| course.iter().position(|known| *known == tracks::split_stage(id).0);
-    let mut ids = Vec::from_iter(if assigned.is_empty() { others } else { assigned });
+    let mut ids = Vec::from_iter(if votes.is_empty() { others } else { votes.into_keys().collect() });
     ids.retain(|id| position(id).is_some());
     ids.sort_by_key(position);
     Ok(ids)

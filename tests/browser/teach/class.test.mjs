@@ -41,6 +41,7 @@ async function gradeWithoutLink(page, open, handIn) {
   await page.getByText("To grade: 0 tasks").waitFor();
   await choose(page, "Choose files", handIn);
   await page.locator('th[title="projects/broadcast?stage=2"]').waitFor();
+  await expect(rowOf(page, "学生 <1>").getByRole("cell")).toHaveText(["pass", "missing", "1 of 2"]);
 }
 
 test.always("an assignment is made, solved without help, handed in and graded", async ({ page, open }) => {
@@ -67,9 +68,9 @@ test.always("an assignment is made, solved without help, handed in and graded", 
   expect(await loadBackup(page, readFileSync(handIn))).toContain("already has everything");
 
   await link(page, "Grade hand-ins").click();
-  await page.getByText("Lab</b> 1: 2 tasks").waitFor();
-  await gradeWithoutLink(page, open, handIn);
+  await choose(page, "Choose files", handIn);
   await expect(rowOf(page, "学生 <1>").getByRole("cell")).toHaveText(["pass", "missing", "1 of 2"]);
+  await gradeWithoutLink(page, open, handIn);
   expect(netsplit(".", "grade", handIn, "--assignment", address, "--csv", "-").stdout).toContain("学生 <1>,pass,missing,1");
 
   await open("#/course");

@@ -127,4 +127,6 @@ fn hand_ins_and_file_names_give_the_tasks() {
         saved("a", "").replacen('{', r#"{"assigned": ["projects/broadcast?stage=2", "gone/task"],"#, 1);
     assert_eq!(named(&[("a.json", &with_stage)]), ["projects/broadcast?stage=2"]);
     assert_eq!(named(&[("a.json", &saved("a", ""))]), [ECHO]);
+    let with_stray = [("a.json", &*with_stage), ("b.json", &saved("b", "")), ("c.json", &saved("c", ""))];
+    assert_eq!(named(&with_stray), [ECHO]);
 }
