@@ -14,8 +14,8 @@ use std::ptr::null_mut;
 const SIZE_STEP: usize = 16;
 const ALIGNMENT: usize = 2 * size_of::<usize>();
 const CLASS_COUNT: usize = 64;
-/// A thread keeps this many bytes per size class, and so at most 8 MiB.
-const CLASS_BYTES_MAX: usize = 128 * 1024;
+/// A thread keeps this many bytes per size class, and so at most 16 MiB.
+const CLASS_BYTES_MAX: usize = 256 * 1024;
 
 #[global_allocator]
 static ALLOCATOR: CachingAllocator = CachingAllocator;

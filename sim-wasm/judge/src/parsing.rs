@@ -4,6 +4,7 @@
 use protocol::{GivenFile, TaskSpec};
 use python::{NodeProgram, Scenarios};
 use std::cell::RefCell;
+use std::sync::Mutex;
 use trace::Diagnostic;
 
 type ScenarioTexts = (String, Vec<(String, String)>);
@@ -17,10 +18,19 @@ thread_local! {
     static LAST_PROGRAM: RefCell<Option<(ProgramTexts, NotedProgram)>> = const { RefCell::new(None) };
 }
 
+/// The threads of one Run take the scenarios from the thread that has listed them.
+static SHARED_SCENARIOS: Mutex<Option<(ScenarioTexts, Scenarios)>> = Mutex::new(None);
+
 pub fn parse_scenarios(spec: &TaskSpec) -> Result<Scenarios, Diagnostic> {
-    let sources = (spec.scenarios.clone(), spec.library.clone());
-    LAST_SCENARIOS
-        .with_borrow_mut(|last| reuse(last, sources, || Scenarios::parse(&spec.scenarios, &spec.library)))
+    let sources = || (spec.scenarios.clone(), spec.library.clone());
+    let shared = || SHARED_SCENARIOS.lock().expect("nothing panics with the lock");
+    let share_or_parse = || {
+        let mut last = shared().clone();
+        let scenarios = reuse(&mut last, sources(), || Scenarios::parse(&spec.scenarios, &spec.library));
+        *shared() = last;
+        scenarios
+    };
+    LAST_SCENARIOS.with_borrow_mut(|last| reuse(last, sources(), share_or_parse))
 }
 
 pub fn parse_program(spec: &TaskSpec, source: &str) -> Result<NotedProgram, Diagnostic> {

@@ -23,5 +23,6 @@ mod pictures;
 mod programs;
 mod python_language;
 mod recording;
+mod shared_code;
 mod storage;
 mod uncaught;

@@ -195,7 +195,7 @@ impl Interpreter {
             return Err(terminated_error());
         };
         let mut printer = PrintBuffer::new(None, host);
-        let progress = repl.feed_start(source, vec![], printer.writer());
+        let progress = repl.feed_start_cached(source, printer.writer());
         self.drive(progress, printer, host)
     }
 
@@ -295,7 +295,7 @@ impl Interpreter {
             let request = match progress.map_err(|failure| record_exceeded_limit(failure.error))? {
                 blocked @ ReplProgress::ResolveFutures(_) => break blocked,
                 ReplProgress::Complete { repl, .. } => {
-                    self.state = InterpreterState::Idle(Box::new(repl));
+                    self.state = InterpreterState::Idle(repl);
                     return Ok(());
                 }
                 request => request,

@@ -334,3 +334,34 @@ print(re.findall(r"\b\w", "éa b", re.ASCII), re.findall(r"\B\w", "éab", re.A),
 ## sum is the same for numbers of a similar size and of different sizes
 print(sum([0.1] * 10), sum([0.1, 0, 3, 0.2, 0.7]), sum([1e15, 0.0625, 1e-20]), sum([0.3, -0.1, -0.2]), sum([0.1] * 3, 1))
 #> 1.0 4.0 1000000000000000.0 -2.7755575615628914e-17 1.3
+
+## truth and order work in every place, and their exceptions reach the right handler
+class Bag:
+    def __init__(self, size):
+        self.size = size
+    def __len__(self):
+        return 6 // self.size - 1
+    def __lt__(self, other):
+        return self.size < other.size
+empty, full, broken = Bag(6), Bag(2), Bag(0)
+print((empty and 1) is empty, (full or 1) is full, not empty, [len(bag) for bag in (empty, full) if bag])
+print(broken < full < empty, (1, empty) > (1, full), max(full, empty) is empty, min(full, Bag(2)) is full)
+assert full < empty
+try:
+    assert empty
+except AssertionError:
+    print("empty")
+try:
+    while broken:
+        pass
+except ZeroDivisionError:
+    print("raised")
+try:
+    full <= empty
+except TypeError as error:
+    print(error)
+#> True True True [2]
+#> True True True True
+#> empty
+#> raised
+#> '<=' not supported between instances of 'Bag' and 'Bag'

@@ -3,7 +3,7 @@
 //! Each node has one interpreter from its start to its crash. The prelude, the task's given code, the learner's source
 //! and a driver load as separate sources into one namespace. So every error names the right file and line.
 //!
-//! The driver starts 64 workers by default, so a handler that waits blocks only its own worker. After a handler that
+//! The driver starts up to 64 workers by default, so a handler that waits blocks only its own worker. After a handler that
 //! didn't wait, the same worker takes the next job without a switch.
 //!
 //! An exception that a worker catches has lost its line numbers. So the node records all its inputs since its start, and

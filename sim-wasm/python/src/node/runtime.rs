@@ -199,6 +199,8 @@ impl NodeRuntime {
                 && let Some(job) = self.state.backlog.pop_front()
             {
                 (self.state.idle_workers.pop_front().unwrap_or_default(), self.assign_job(job))
+            } else if let Some(request) = self.request_workers() {
+                request
             } else {
                 if !self.state.backlog.is_empty() {
                     host(&mut self.state, context).report_backlog(self.workers);
@@ -208,6 +210,15 @@ impl NodeRuntime {
             (self.state.iterations, self.state.recursive_calls, self.state.last_loop) = (0, 0, None);
             self.interpreter.resolve(call, response, &mut host(&mut self.state, context))?;
         }
+    }
+
+    /// Doubles the workers if a job waits for one. Most nodes need only a few, and each takes time to start.
+    fn request_workers(&mut self) -> Option<(u32, HostResponse)> {
+        let state = &mut self.state;
+        let count = state.worker_count.max(1).min(self.workers - state.worker_count);
+        let call = state.worker_starter.take_if(|_| count > 0 && !state.backlog.is_empty())?;
+        state.worker_count += count;
+        Some((call, HostResponse::Value(MontyObject::int(count as i64))))
     }
 
     fn assign_job(&mut self, job: HandlerJob) -> HostResponse {
@@ -269,7 +280,7 @@ impl NodeRuntime {
         let is_periodic = |(token, purpose): (&u64, &TimerPurpose)| {
             *token <= self.start_tokens && matches!(purpose, TimerPurpose::Callback { period: Some(_) })
         };
-        if state.idle_workers.len() < self.workers || !state.timers.iter().all(is_periodic) {
+        if state.idle_workers.len() < state.worker_count || !state.timers.iter().all(is_periodic) {
             return None;
         }
         let counters = (state.next_msg_id, state.random.1, state.connect_count);

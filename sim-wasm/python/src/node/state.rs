@@ -108,6 +108,9 @@ impl HandlerFailure {
 pub struct IncarnationState {
     /// The pending calls of the workers that wait for a job.
     pub idle_workers: VecDeque<u32>,
+    pub worker_count: usize,
+    /// The pending call of the coroutine that starts more workers.
+    pub worker_starter: Option<u32>,
     /// The pending call of the inspector coroutine, while it is idle.
     pub inspector: Option<u32>,
     pub is_inspecting: bool,

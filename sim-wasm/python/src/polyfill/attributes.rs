@@ -2,6 +2,7 @@
 //! program's properties decide which these are, so other attributes keep their speed.
 
 use super::Polyfiller;
+use super::files::PolyfillFile;
 use super::library::PREFIX;
 use super::object_features::{ObjectFeature, last_name};
 use ruff_python_ast::visitor::Visitor;
@@ -25,6 +26,11 @@ impl<'a> Polyfiller<'a> {
         })
     }
 
+    /// Tasks and futures have only plain fields, and every `await` uses them.
+    fn is_plain(&self, receiver: &Expr) -> bool {
+        self.is_module(receiver) || self.facts.file.is_some_and(PolyfillFile::defines_tasks)
+    }
+
     /// Rewrites the attribute, and returns whether that also covers its receiver.
     pub(super) fn redirect_object_attribute(&mut self, attribute: &'a ExprAttribute) -> bool {
         let (receiver, name) = (&*attribute.value, attribute.attr.as_str());
@@ -46,7 +52,7 @@ impl<'a> Polyfiller<'a> {
     /// This edit must be the innermost one around the receiver, except for that of a plain method.
     pub(super) fn redirect_reading(&mut self, attribute: &ExprAttribute) {
         let (receiver, name) = (&*attribute.value, attribute.attr.as_str());
-        if self.facts.features.objects.manages(name) && name != "__class__" && !self.is_module(receiver) {
+        if self.facts.features.objects.manages(name) && name != "__class__" && !self.is_plain(receiver) {
             self.edits.wrap_with(receiver, "attributes.reading", &format!("'{}'", self.mangled(name)));
         }
     }
@@ -94,6 +100,6 @@ impl<'a> Polyfiller<'a> {
         let may_be_class = self.has(ObjectFeature::Inheritance) && last_name(&target.value) != Some("self");
         let is_managed =
             self.facts.features.objects.manages(&target.attr) || self.has(ObjectFeature::Namespaces);
-        (may_be_class || is_managed) && !self.is_module(&target.value)
+        (may_be_class || is_managed) && !self.is_plain(&target.value)
     }
 }

@@ -7,12 +7,14 @@ use super::library::PREFIX;
 use super::object_features::ObjectFeature;
 use crate::scan::has_word;
 use ruff_python_ast::helpers::any_over_expr;
-use ruff_python_ast::{Arguments, Expr, Operator};
+use ruff_python_ast::{Arguments, Expr, ExprCall, Operator};
 use ruff_text_size::Ranged;
 
 /// Built-ins that are common in keys and never call the host.
 const SELF_CONTAINED_BUILTINS: [&str; 9] =
     ["abs", "float", "int", "len", "list", "repr", "str", "sum", "tuple"];
+
+const DATA_TYPES: &str = "bool dict float int list set str tuple";
 
 pub const BUILTIN_NAMES: &str = "abs all any bin bool bytes chr complex dict divmod enumerate eval exec filter float \
     format frozenset getattr hasattr hash hex id int isinstance iter len list locals map max min next object \
@@ -42,12 +44,40 @@ impl Polyfiller<'_> {
             self.edits.replace(expr.range(), &format!("{PREFIX}standard_output.print_"));
         } else if name == "print" && arguments.is_none_or(may_name_a_file) {
             self.edits.replace(expr.range(), &format!("{PREFIX}printing.print_"));
+        } else if let Some(function) = arguments.and_then(|arguments| self.shortcut(name, arguments)) {
+            self.edits.replace(expr.range(), &function);
         } else if let Some(file) =
             lazy.or_else(|| self.file_for_name(name)).or_else(|| self.file_for_call(name, arguments?))
         {
             self.edits.replace(expr.range(), &format!("{PREFIX}{file}.{name}_"));
         } else if let Some(file) = self.file_adding("builtins", name) {
             self.edits.replace(expr.range(), &format!("{}.{name}", file.variable()));
+        }
+    }
+
+    /// `filter(bool, queues)` and `key=bool` must ask the objects too. Elsewhere, `bool` may stand for the type.
+    pub(super) fn redirect_bool_callback(&mut self, call: &ExprCall) {
+        let takes_function = matches!(self.builtin_name(&call.func), Some("filter" | "map"));
+        let first = call.arguments.args.first().filter(|_| takes_function);
+        let callback = first.or_else(|| Some(&call.arguments.find_keyword("key")?.value));
+        if let Some(callback) = callback.filter(|callback| self.builtin_name(callback) == Some("bool"))
+            && self.facts.features.has_truth
+        {
+            self.edits.replace(callback.range(), &format!("{PREFIX}truth.bool_"));
+        }
+    }
+
+    /// Returns a quicker function than the library's general one, if that is enough for these arguments.
+    fn shortcut(&self, name: &str, arguments: &Arguments) -> Option<String> {
+        let ([first, second], []) = (&*arguments.args, &*arguments.keywords) else { return None };
+        let features = &self.facts.features;
+        let extends_builtins = self.has(ObjectFeature::Containers) || features.has_enums;
+        let is_builtin_type = self.builtin_name(second).is_some_and(|kind| has_word(DATA_TYPES, kind));
+        match name {
+            _ if first.is_starred_expr() || second.is_starred_expr() => None,
+            "min" | "max" if features.has_order => Some(format!("{PREFIX}sorting.{name}_of_two")),
+            "isinstance" if is_builtin_type && !extends_builtins => Some(name.to_owned()),
+            _ => None,
         }
     }
 
@@ -73,7 +103,6 @@ impl Polyfiller<'_> {
                 Some("items")
             }
             "hash" => Some("hashing"),
-            "len" if special.has_truth || special.has_enums => Some("truth"),
             "any" | "all" | "filter" if special.has_truth => Some("truth"),
             "sorted" | "min" | "max" if special.has_order => Some("sorting"),
             _ => self.file_for_object_builtin(name),

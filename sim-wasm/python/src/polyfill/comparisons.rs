@@ -1,18 +1,19 @@
-//! The interpreter ignores `__lt__`, `__ne__` and their relatives, and calls `__eq__` only in a nested loop. If a program
-//! defines such a method, its comparisons go through the library.
+//! The interpreter ignores `__ne__`, and calls `__eq__` only in a nested loop. If a program defines such a method, its
+//! tests for equality go through the library. `<` and its relatives need no edit, because the library sets a hook.
 
 use super::Polyfiller;
 use super::kinds::ValueKind;
 use super::library::PREFIX;
-use ruff_python_ast::{CmpOp, Expr, ExprCall, ExprCompare};
+use ruff_python_ast::{CmpOp, Expr, ExprCall};
 use ruff_text_size::{TextRange, TextSize};
 
 const BISECTIONS: [&str; 6] =
     ["bisect", "bisect_left", "bisect_right", "insort", "insort_left", "insort_right"];
 
 impl Polyfiller<'_> {
-    /// `a < b <= c` becomes `(link(lt, a, b) and le(middle(), c))`.
-    pub(super) fn redirect_comparison(&mut self, comparison: &ExprCompare) {
+    /// `a == b <= c` becomes `(link(eq, a, b) and le(middle(), c))`.
+    pub(super) fn redirect_equality(&mut self, expr: &Expr) {
+        let Expr::Compare(comparison) = expr else { return };
         let Some(functions) = comparison.ops.iter().map(function_for).collect::<Option<Vec<_>>>() else {
             return;
         };
@@ -39,7 +40,7 @@ impl Polyfiller<'_> {
         match operator {
             CmpOp::Eq => may_be_equal_objects,
             CmpOp::NotEq => may_be_equal_objects || features.mentions("__ne__"),
-            _ => features.has_order,
+            _ => false,
         }
     }
 

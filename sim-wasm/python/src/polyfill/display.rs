@@ -2,7 +2,7 @@
 
 use super::Polyfiller;
 use super::kinds::ValueKind;
-use ruff_python_ast::{Expr, ExprCall, StmtAssert};
+use ruff_python_ast::{CmpOp, Expr, ExprCall, StmtAssert};
 
 impl Polyfiller<'_> {
     pub(super) fn show_arguments(&mut self, call: &ExprCall) {
@@ -21,7 +21,14 @@ impl Polyfiller<'_> {
     /// The interpreter adds the compared values to the message, unless the test is a plain `False`. They help in a
     /// traceback, so they stay if the program can't read the message.
     pub(super) fn keep_assertion_message(&mut self, assertion: &StmtAssert) {
-        if self.facts.features.reads_assertions {
+        let features = &self.facts.features;
+        // The instruction for `assert` also ignores the special methods for order and truth.
+        let may_call_method = match assertion.test.as_compare_expr().map(|test| &*test.ops) {
+            Some([CmpOp::Lt | CmpOp::LtE | CmpOp::Gt | CmpOp::GtE]) => features.has_order,
+            Some(_) => false,
+            None => features.has_truth,
+        };
+        if features.reads_assertions || may_call_method {
             self.edits.surround(&*assertion.test, "(not not (", "))");
         }
     }

@@ -20,10 +20,10 @@ impl Polyfiller<'_> {
         if self.lazy.contains(&argument.range()) {
             return;
         }
-        let (stop, is_condition) = match self.builtin_name(&call.func) {
-            Some("any") => (") and not _sim_search.clear() ", true),
-            Some("all") => (") or _sim_search.clear() ", true),
-            Some("next") => (", _sim_search.clear())[0] ", false),
+        let stop = match self.builtin_name(&call.func) {
+            Some("any") => ") and not _sim_search.clear() ",
+            Some("all") => ") or _sim_search.clear() ",
+            Some("next") => ", _sim_search.clear())[0] ",
             _ => return,
         };
         let Some((outer, inner)) = generator.generators.split_first() else { return };
@@ -38,9 +38,6 @@ impl Polyfiller<'_> {
             return;
         }
         self.edits.surround(&*generator.elt, "(", stop);
-        if is_condition {
-            self.redirect_condition(&generator.elt);
-        }
         self.edits.replace(outer.target.range(), "_sim_search ");
         let after_items = self.edits.token_after(&outer.iter).min(outer.end());
         self.edits.append(after_items, &format!(" for {target} in _sim_search.pop() "));

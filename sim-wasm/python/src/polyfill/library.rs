@@ -22,7 +22,12 @@ pub struct LibraryFiles(Vec<(PolyfillFile, Arc<str>)>);
 impl LibraryFiles {
     pub fn used_by(text: &str, facts: &ProgramFacts) -> Self {
         let mut files = Self::default();
-        files.add_used_by(text, &facts.features, &mut BTreeSet::new());
+        let mut seen = BTreeSet::new();
+        if facts.features.has_order {
+            // No edit refers to this file's hook.
+            files.add_used_by(&format!("{PREFIX}comparisons"), &facts.features, &mut seen);
+        }
+        files.add_used_by(text, &facts.features, &mut seen);
         files
     }
 

@@ -13,6 +13,7 @@
 //! | --- | --- |
 //! | `stdlib/` | Each file is a module, or adds names to one. The files are ordinary Python, and are rewritten like a program. |
 //! | `classes`, `attributes` | A class gets a copy of each inherited member. Only attributes with the name of a property are redirected. |
+//! | `library/comparisons.py` | Orders objects through a hook, which a patch in `sim-wasm/monty` adds to the interpreter. |
 //! | `exceptions` | The program sees objects. Each is raised as a built-in exception whose text holds the object's number. |
 //! | `library/scheduler.py` | The event loop of `asyncio`. A task is a coroutine of the interpreter that waits for a host call. |
 //! | `library/clocks.py` | A method that the interpreter itself calls can't reach the host, so it reads the clocks through `print`. |
@@ -58,7 +59,6 @@ mod object_features;
 mod patterns;
 mod private_names;
 mod scopes;
-mod special_methods;
 mod statements;
 mod uuids;
 
@@ -276,7 +276,6 @@ impl<'a> Polyfiller<'a> {
 impl<'a> Visitor<'a> for Polyfiller<'a> {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
         self.redirect_async_statement(stmt);
-        self.redirect_conditions(stmt);
         match stmt {
             Stmt::Import(import) => self.redirect_import(import),
             Stmt::ImportFrom(import) => self.redirect_import_from(import),
@@ -300,7 +299,7 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
     }
 
     fn visit_expr(&mut self, expr: &'a Expr) {
-        self.redirect_operators(expr);
+        self.redirect_equality(expr);
         self.convert_containers(expr);
         self.record_key(expr);
         self.redirect_item_access(expr);

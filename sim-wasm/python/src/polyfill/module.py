@@ -8,7 +8,7 @@ def _sim_py_module(name: str, variables: dict) -> object:
 
     # A name such as `functools` may also be a variable of the program, which keeps its own attributes.
     def if_module(value: object, type: type = type, hasattr: object = hasattr) -> object:
-        return module if hasattr(value, "_sim_is_module") or type(value).__name__ == "module" else value
+        return module if value is module or type(value).__name__ == "module" or hasattr(value, "_sim_is_module") else value
 
     module._if_module = if_module
     return module

@@ -1,4 +1,4 @@
-//! A `UUID` has an order, which would send all comparisons of a program through the library. Most programs turn each
+//! A `UUID` has an order, which would send the `sorted`, `min` and `max` of a program through the library. Most programs turn each
 //! new UUID into text at once, so they never compare one.
 
 const MAKERS: [&str; 5] = ["UUID", "uuid1", "uuid3", "uuid4", "uuid5"];

@@ -2,8 +2,8 @@
 # Internal names start with `_sim_`, so they can't clash with a learner's names. Those that are not defined
 # here are host functions (see ../node/host/mod.rs).
 #
-# A node is one long-lived coroutine. Its workers, 64 by default, wait for jobs, so a handler that waits
-# doesn't block the next one.
+# A node is one long-lived coroutine. Its workers wait for jobs, so a handler that waits
+# doesn't block the next one. The host asks for more workers when all are busy.
 import asyncio as _sim_asyncio
 import hashlib as _sim_hashlib
 
@@ -22,7 +22,7 @@ _sim_tuple, _sim_bytes, _sim_builtin_hash = tuple, bytes, hash
 _sim_missing = ["missing"]
 
 # The interpreter has no `callable`, so these types are rejected as handlers by name.
-_sim_uncallable_types = ["NoneType", "bool", "int", "float", "str", "bytes", "list", "tuple", "dict", "set", "coroutine", "type"]
+_sim_uncallable_types = {"NoneType", "bool", "int", "float", "str", "bytes", "list", "tuple", "dict", "set", "coroutine", "type"}
 
 
 def _sim_check_handler(handler, usage):
@@ -289,8 +289,8 @@ async def _sim_finish(kind, key, result):
         _sim_returned(kind, key)
 
 
-# A call of a host function builds an object for it each time, unless the name has been read once.
-_sim_frequent = [_sim_send, _sim_next, _sim_next_at_once, _sim_next_inspection, _sim_view]
+# A call of a host function searches for its object each time, unless the name has been read once.
+_sim_frequent = [_sim_send, _sim_timer, _sim_next, _sim_next_at_once, _sim_next_inspection, _sim_view]
 
 
 async def _sim_worker():
@@ -313,9 +313,14 @@ async def _sim_worker():
             _sim_failed(number, _sim_type(error).__name__, _sim_str(error), handler)
 
 
-async def _sim_main(workers, worker=_sim_worker):
+async def _sim_add_workers(worker):
+    count = await _sim_next_shortage()
+    await _sim_asyncio.gather(_sim_add_workers(worker), *[worker() for _ in _sim_range(count)])
+
+
+async def _sim_main(worker=_sim_worker):
     _sim_starts(_sim_len(_sim_node._starts))
-    await _sim_asyncio.gather(_sim_inspector(), *[worker() for _ in _sim_range(workers)])
+    await _sim_asyncio.gather(_sim_inspector(), _sim_add_workers(worker))
 
 
 _sim_node = _SimNode()

@@ -13,7 +13,15 @@ impl NodeHost<'_> {
     pub(super) fn call_event_loop(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> HostResult {
         let number = raw_args.arg(0).and_then(|number| number.as_int());
         match name {
-            "_sim_microseconds" => return Ok(HostResponse::Value(MontyObject::int(self.now.0 as i64))),
+            "_sim_microseconds" => return Ok(self.microseconds()),
+            "_sim_doze" => {
+                self.state.has_loaded = true;
+                return self.enqueue_start_handlers(raw_args).map(|_| self.microseconds());
+            }
+            "_sim_end_doze" => {
+                self.state.has_loaded = false;
+                return Ok(self.microseconds());
+            }
             "_sim_park" => return Ok(HostResponse::Pending),
             "_sim_switch" => return Ok(self.switch(id, number.and_then(|call| call.try_into().ok()))),
             "_sim_idle" => return Ok(self.idle(id, number.map(|at| Time(at.try_into().unwrap_or_default())))),
@@ -31,6 +39,10 @@ impl NodeHost<'_> {
             other => return self.call_stdout(other, raw_args),
         }
         Ok(HostResponse::none())
+    }
+
+    fn microseconds(&self) -> HostResponse {
+        HostResponse::Value(MontyObject::int(self.now.0 as i64))
     }
 
     /// Resumes the coroutine that waits for `call`, and then the caller. Unless the call already has a result, it gets `...`.

@@ -21,8 +21,9 @@ use crate::arguments::{Arguments, PySignature, integer_at};
 use crate::interpreter::{Host, HostResponse, HostResult, PyError};
 use crate::values::data_of;
 use engine::{Directory, Drive, Effect, Limits, Signer, Streams};
+use indexmap::IndexMap;
 use monty_types::{CallArgs, ExcType, MontyObject};
-use std::collections::BTreeMap;
+use rustc_hash::FxBuildHasher;
 use std::sync::LazyLock;
 use std::time::Duration;
 use trace::{ProcessId, Time, Value};
@@ -39,7 +40,7 @@ const BYTES_PER_CALL: usize = 1024;
 const START_HANDLERS_MAX: i64 = 1_000;
 
 /// The signatures of the public functions, by the names of their host functions.
-static SIGNATURES: LazyLock<BTreeMap<String, PySignature>> = LazyLock::new(|| {
+static SIGNATURES: LazyLock<IndexMap<String, PySignature, FxBuildHasher>> = LazyLock::new(|| {
     NODE_PAGE
         .entries()
         .map(|entry| {
@@ -65,10 +66,12 @@ pub struct NodeHost<'a> {
 
 impl Host for NodeHost<'_> {
     fn call(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> HostResponse {
+        if let Some(response) = self.await_work(id, name) {
+            return response;
+        }
         let bytes = raw_args.args().map(|value| data_of(value).map_or(0, <[u8]>::len)).sum();
         self.charge_bytes(bytes);
-        // Every handler ends with such a call, so it skips the search.
-        let result = match (!name.starts_with("_sim_next")).then(|| SIGNATURES.get(name)).flatten() {
+        let result = match SIGNATURES.get(name) {
             Some(_) if name == "_sim_log" => self.log(raw_args),
             Some(signature) => self.call_public(signature, id, raw_args),
             None => self.call_internal(id, name, raw_args),
@@ -107,6 +110,22 @@ impl Host for NodeHost<'_> {
 }
 
 impl NodeHost<'_> {
+    /// Serves the calls with which the prelude's coroutines wait for work. Every handler ends with one.
+    fn await_work(&mut self, id: u32, name: &str) -> Option<HostResponse> {
+        match name {
+            // A handler that didn't await can't have woken another coroutine.
+            "_sim_next_at_once" => {
+                self.state.idle_workers.push_front(id);
+                return Some(HostResponse::Held);
+            }
+            "_sim_next" => self.state.idle_workers.push_back(id),
+            "_sim_next_shortage" => self.state.worker_starter = Some(id),
+            "_sim_next_inspection" => self.state.inspector = Some(id),
+            _ => return None,
+        }
+        Some(HostResponse::Pending)
+    }
+
     /// Calls a function that the reference page documents.
     fn call_public(&mut self, signature: &PySignature, id: u32, raw_args: &CallArgs) -> HostResult {
         let name = signature.entry.name;
@@ -146,19 +165,6 @@ impl NodeHost<'_> {
     /// Calls a function that only the prelude uses.
     fn call_internal(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> HostResult {
         match name {
-            "_sim_next" => {
-                self.state.idle_workers.push_back(id);
-                Ok(HostResponse::Pending)
-            }
-            // A handler that didn't await can't have woken another coroutine.
-            "_sim_next_at_once" => {
-                self.state.idle_workers.push_front(id);
-                Ok(HostResponse::Held)
-            }
-            "_sim_next_inspection" => {
-                self.state.inspector = Some(id);
-                Ok(HostResponse::Pending)
-            }
             "_sim_identity" => Ok(HostResponse::Value(self.identity())),
             "_sim_timer" => self.set_callback_timer(raw_args),
             "_sim_mailbox_id" => Ok(HostResponse::Value(self.new_mailbox_id())),

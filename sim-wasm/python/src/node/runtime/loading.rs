@@ -38,14 +38,14 @@ impl NodeRuntime {
         let variables = variables_source(program);
         if let Some((last, earlier)) = texts.split_last().filter(|_| program.has_event_loop()) {
             // The interpreter ends all coroutines with their source, so the last file has to keep the node running.
-            self.feed(&(variables + &event_loop_setup(self.workers, self.uncaught_job)), context)?;
+            self.feed(&(variables + &event_loop_setup(self.uncaught_job)), context)?;
             earlier.iter().try_for_each(|text| self.run_file_to_end(text, context))?;
             self.script_names.push(self.interpreter.next_script_name());
             self.feed(&format!("{last}{RUN_FOREVER}"), context)?;
         } else {
             texts.iter().try_for_each(|text| self.run_file_to_end(text, context))?;
             self.state.has_loaded = true;
-            self.feed(&format!("{variables}await _sim_main({})\n", self.workers), context)?;
+            self.feed(&format!("{variables}await _sim_main()\n"), context)?;
         }
         let result = self.run_until_blocked(context);
         self.start_tokens = self.state.next_token;

@@ -6,7 +6,7 @@ def _searcher(goes_before: Callable) -> Callable:
     def search(a: list, x: object, lo: int = 0, hi: int | None = None, *, key: Callable | None = None) -> int:
         if lo < 0:
             raise ValueError("lo must be non-negative")
-        end: int = _sim_py_truth.len_(a) if hi is None else hi
+        end: int = len(a) if hi is None else hi
         while lo < end:
             middle = (lo + end) // 2
             if goes_before(x, a[middle] if key is None else key(a[middle])):

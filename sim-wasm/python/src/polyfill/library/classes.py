@@ -7,6 +7,7 @@ from functools import partial
 
 # The name `type` is only a function in the interpreter.
 CLASS = type(int)
+_FUNCTION = type(lambda: None)
 _stand_ins = {}
 
 
@@ -112,8 +113,13 @@ def inherit(cls: type, own: dict, bases: list[type], public: object = None) -> t
     names = {name: None for base in cls._sim_mro[:-1] for name in base._sim_own} | {"__init__": None}
     is_checked = look_up(cls._sim_mro, "_sim_is_abc")
     cls.__abstractmethods__ = frozenset([name for name in names if is_checked and _is_abstract(look_up(cls._sim_mro, name))])
-    for name in names:
-        refresh(cls, name)
+    for base in reversed(cls._sim_mro[:-1]):
+        names.update(base._sim_own)
+    for name, member in names.items():
+        if type(member) is _FUNCTION and name != "__init__":
+            setattr(cls, name, member)
+        else:
+            refresh(cls, name)
     return cls
 
 
@@ -147,7 +153,7 @@ def define(place: str, names: str, *builders: Callable, records_fields: bool = F
 
 def _announce(cls: type, options: dict) -> object:
     for name, member in cls._sim_own.items():
-        if hasattr(type(member), "__set_name__"):
+        if type(member) is not _FUNCTION and hasattr(type(member), "__set_name__"):
             member.__set_name__(cls, name)
     hook = look_up(cls._sim_mro[1:], "__init_subclass__")
     getattr(hook, "__func__", hook)(cls, **options)

@@ -1,29 +1,28 @@
-# Calls `__lt__`, `__le__`, `__gt__` and `__ge__`, which the interpreter ignores.
-def _operator(method: str, reflected: str, builtin: Callable) -> Callable:
-    def compare(a: object, b: object) -> bool:
-        try:
-            return builtin(a, b)
-        except TypeError:
-            pass
-        for left, name, right in ((a, method, b), (b, reflected, a)):
-            result = getattr(left, name)(right) if hasattr(left, name) else NotImplemented
-            if result is not NotImplemented:
-                return result
-        for kind in (tuple, list):
-            if isinstance(a, kind) and isinstance(b, kind):
-                for left, right in zip(a, b):
-                    if left is not right and left != right:
-                        return compare(left, right)
-                return builtin(len(a), len(b))
-        return builtin(a, b)
+# Calls `__lt__`, `__le__`, `__gt__` and `__ge__`. The interpreter runs the hook for values that it can't order.
+_ORDERS = {
+    "<": ("__lt__", "__gt__", lambda a, b: a < b),
+    "<=": ("__le__", "__ge__", lambda a, b: a <= b),
+    ">": ("__gt__", "__lt__", lambda a, b: a > b),
+    ">=": ("__ge__", "__le__", lambda a, b: a >= b),
+}
+lt, le, gt, ge = [compare for _, _, compare in _ORDERS.values()]
 
-    return compare
+global __order_hook__
 
 
-lt = _operator("__lt__", "__gt__", lambda a, b: a < b)
-le = _operator("__le__", "__ge__", lambda a, b: a <= b)
-gt = _operator("__gt__", "__lt__", lambda a, b: a > b)
-ge = _operator("__ge__", "__le__", lambda a, b: a >= b)
+def __order_hook__(operator: str, a: object, b: object, message: str) -> bool:
+    method, reflected, compare = _ORDERS[operator]
+    for left, name, right in ((a, method, b), (b, reflected, a)):
+        result = getattr(left, name)(right) if hasattr(left, name) else NotImplemented
+        if result is not NotImplemented:
+            return result
+    for kind in (tuple, list):
+        if isinstance(a, kind) and isinstance(b, kind):
+            for left, right in zip(a, b):
+                if left is not right and left != right:
+                    return compare(left, right)
+            return compare(len(a), len(b))
+    raise TypeError(message)
 
 
 def _ask(a: object, b: object, method: str) -> object:
@@ -54,7 +53,7 @@ def ne(a: object, b: object) -> bool:
     return result
 
 
-# `a < b < c` runs as `link(lt, a, b) and lt(middle(), c)`. No other code can run in between.
+# `a == b < c` runs as `link(eq, a, b) and lt(middle(), c)`. No other code can run in between.
 _middles = []
 
 

@@ -40,9 +40,11 @@ def mapping(value: object) -> object:
 
 
 def deep_data(value: object) -> object:
+    if type(value) is str or type(value) is int:
+        return value
     value = data(value)
     if isinstance(value, dict):
-        return {data(key): deep_data(item) for key, item in value.items()}
+        return {key if type(key) is str else data(key): deep_data(item) for key, item in value.items()}
     return [deep_data(item) for item in value] if isinstance(value, (list, tuple)) else value
 
 

@@ -158,6 +158,18 @@ def wait_for_work() -> None:
     state.is_idle = False
 
 
+def doze(seconds: float) -> float:
+    """Lets the top level wait without the loop, until that has work. Returns the seconds that are left."""
+    has_work = state.ready or state.timers or state.when_idle or state.serve or state.fatal or state.is_stopping
+    if has_work or state.is_running or not 1e-6 <= seconds <= 1:
+        return seconds
+    state.is_running = state.is_idle = True
+    end = _sim_doze(len(_sim_node._starts)) + round(seconds * 1e6)
+    block_on(_sim_idle(end))
+    state.is_running = state.is_idle = False
+    return max(end - _sim_end_doze(), 0) / 1e6
+
+
 def run_once() -> None:
     if not state.ready and not state.is_stopping:
         wait_for_work()

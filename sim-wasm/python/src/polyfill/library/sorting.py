@@ -4,6 +4,8 @@ def sorted_(items: Iterable, /, *, key: Callable | None = None, reverse: bool = 
     keys = items if key is None else [key(item) for item in items]
     order = None
     try:
+        if key is None:
+            return sorted(items, reverse=reverse)
         order = sorted(range(len(keys)), key=lambda index: keys[index], reverse=reverse)
     except TypeError:
         pass
@@ -41,6 +43,14 @@ def _extreme(builtin: Callable, beats: Callable) -> Callable:
 
 min_ = _extreme(min, _sim_py_comparisons.lt)
 max_ = _extreme(max, _sim_py_comparisons.gt)
+
+
+def min_of_two(a: Any, b: Any) -> object:
+    return b if b < a else a
+
+
+def max_of_two(a: Any, b: Any) -> object:
+    return b if b > a else a
 
 
 class _List:

@@ -6,7 +6,8 @@ import sys
 
 
 def select(rlist: list, wlist: list, xlist: list, timeout: float | None = None, /) -> tuple[list, list, list]:
-    if list(rlist) != [sys.stdin] or wlist:
+    stdin = sys.stdin
+    if wlist or [*rlist] != [stdin]:
         raise NotImplementedError("This playground's Python does not have `select` for anything but `sys.stdin`")
-    is_ready = sys.stdin._poll() if timeout == 0 else sys.stdin._wait(timeout)
-    return [sys.stdin] if is_ready else [], [], []
+    is_ready = stdin._poll() if timeout == 0 else stdin._wait(timeout)
+    return [stdin] if is_ready else [], [], []

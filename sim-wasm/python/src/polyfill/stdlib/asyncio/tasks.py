@@ -323,8 +323,16 @@ async def _call_handler(kind: str, key: object, argument: object) -> None:
 
 async def _worker() -> None:
     """Replaces the worker of the prelude, so that a handler runs as a task."""
+    receiver = _HandlerTask(0, "message")
+    receiver._is_done = True
     while True:
-        kind, key, argument, number, _ = await _sim_next()
+        kind, key, argument, number, is_uncaught = await _sim_next()
+        if kind == "message" and _sim_node._fallback is not None and not _sim_node._handlers and not is_uncaught:
+            # Maelstrom's library starts a task of its own for each request, so one finished task can stand for all calls.
+            _state.task = receiver
+            _scheduler.call_or_report(number, f"{kind} {key}", _sim_node._fallback, argument)
+            _state.task = None
+            continue
         task = _HandlerTask(number, kind if kind == "after" else f"{kind} {key}")
         await task._run(_call_handler(kind, key, argument))
         if task._is_cancelled and task._error is not None and task._cancel_count == 0:

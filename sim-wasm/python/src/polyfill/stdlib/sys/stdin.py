@@ -30,6 +30,8 @@ def _block_until(future: asyncio.Future) -> None:
 
 
 def _sleep(seconds: float) -> None:
+    if seconds > 0 and (seconds := _sim_py_scheduler.doze(seconds)) == 0:
+        return
     alarm = asyncio.Future()
     _sim_py_scheduler.call_later(seconds, alarm._release)
     _block_until(alarm)
@@ -73,7 +75,7 @@ class _CheckedOutput:
                 self._timer = self._early = None
 
     def time_unsent(self) -> None:
-        if self._unsent and self._timer is None:
+        if self._timer is None:
             self._timer = _sim_py_scheduler.call_later(self._unsent_ms / 1000, self._report)
 
     def _report(self) -> None:
@@ -82,11 +84,12 @@ class _CheckedOutput:
 
 class _StandardInput:
     def __init__(self) -> None:
-        self._is_open = False
+        self._is_open = self._is_dozing = False
         self._lines: list[str] = []
         self._waiting: list[asyncio.Future] = []
         self._unsent = ""
-        self._empty_polls = (0, 0)
+        # The times of the latest polls, as long as they are equal.
+        self._empty_polls: list[int] = []
         self._output: _CheckedOutput | None = None
 
     def readline(self) -> str:
@@ -103,18 +106,25 @@ class _StandardInput:
         return False
 
     def _poll(self) -> bool:
-        if self._wait(0):
+        is_quiet = self._is_open and not self._lines and not (self._output is not None and self._output._unsent)
+        if not is_quiet and self._wait(0):
             return True
-        (instant, count), now = self._empty_polls, _sim_microseconds()
-        self._empty_polls = (now, count + 1 if instant == now else 1)
-        return self._empty_polls[1] > _EMPTY_POLLS_MAX and self._wait(0.001)
+        polls, now = self._empty_polls, _sim_microseconds()
+        if now not in polls:
+            polls.clear()
+        polls.append(now)
+        return len(polls) > _EMPTY_POLLS_MAX and self._wait(0.001)
 
     def _wait(self, seconds: float | None) -> bool:
         """Returns whether a line has arrived in time."""
         if not self._is_open:
             self._open()
-        if self._output is not None:
+        if self._output is not None and self._output._unsent:
             self._output.time_unsent()
+        if seconds and not self._lines:
+            self._is_dozing = True
+            seconds = _sim_py_scheduler.doze(seconds)
+            self._is_dozing = False
         while not self._lines and seconds != 0:
             signal = asyncio.Future()
             self._waiting.append(signal)
@@ -124,7 +134,7 @@ class _StandardInput:
             if timer is not None:
                 timer.cancel()
                 break
-        return bool(self._lines)
+        return len(self._lines) > 0
 
     def _open(self) -> None:
         self._is_open = True
@@ -143,6 +153,8 @@ class _StandardInput:
 
     def _receive(self, line: str) -> None:
         self._lines.append(line + "\n")
+        if self._is_dozing:
+            _sim_py_scheduler.wake()
         for signal in self._waiting:
             signal._release()
 
