@@ -6,8 +6,10 @@ use crate::external::{self, ChildCommand};
 use crate::judging::{self, with_progress_on};
 use crate::report::{self, format_diagnostics, format_diagnostics_in, program_errors};
 use crate::{release1, terminal};
-use protocol::TaskSpec;
 use protocol::failure::{FailingRun, RunPlan};
+use protocol::{FLOOD, TaskSpec};
+use std::io::IsTerminal as _;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use trace::{Diagnostic, ScenarioReport};
 
 /// The report of the first seed that fails, or else that of the first seed.
@@ -24,6 +26,11 @@ pub(super) fn run(job: &RunJob<'_>) -> Result<RunResult, RunError> {
     result.text += &stages::overview(job.task, &results);
     let failed = results.iter().filter(|result| !result.report.passed());
     result.text += &list_failed(failed.map(|result| result.report.scenario.as_str()));
+    if let Some(last) = results.last().filter(|_| results.len() < names.len()) {
+        let (flooded, count, total) = (&last.report.scenario, results.len(), names.len());
+        result.text +=
+            &format!("Stopped after {count} of {total} scenarios, because {FLOOD} in {flooded}.\n");
+    }
     result.text += &format!("{passed} passed, {} failed", results.len() - passed);
     Ok(result)
 }
@@ -39,38 +46,67 @@ pub(super) fn run_all(
     spec: &TaskSpec,
     names: &[String],
 ) -> Result<Vec<ScenarioVerdict>, RunError> {
-    let seeds = job.options.seeds_per_scenario();
     let executable = job.options.program.as_deref().filter(|_| job.options.real_time);
     let children = executable.map(|path| ChildCommand::find(path, &job.options.arguments)).transpose()?;
     if children.is_some() {
         terminal::note(external::REAL_TIME);
     }
-    let run_scenario = |name: &String| -> Result<ScenarioVerdict, Vec<Diagnostic>> {
-        let run = |seed: u64| match &children {
-            Some(command) => external::run_children(command, spec, name, seed),
-            None => judging::run(spec, &job.programs.own.source, name, seed),
-        };
-        let mut result = ScenarioVerdict { report: run(seeds[0])?, other_passing_seeds: Vec::new() };
-        for &seed in &seeds[1..] {
-            if !result.report.passed() || spec.single_seed.contains(name) {
-                break;
-            }
-            match run(seed)? {
-                report if report.passed() => result.other_passing_seeds.push(seed),
-                report => result = ScenarioVerdict { report, other_passing_seeds: Vec::new() },
-            }
+    let first_flood = AtomicUsize::new(usize::MAX);
+    let run_scenario = |&(index, name): &(usize, &String)| -> Result<_, Vec<Diagnostic>> {
+        if index > first_flood.load(Ordering::Relaxed) {
+            return Ok(None);
         }
-        // Only projects take long enough for anybody to wait.
-        if job.task.project.is_some() && names.len() > 1 && !job.options.json {
-            report::note_failure(&result.report);
+        let result = run_seeds(job, spec, name, children.as_ref())?;
+        if protocol::is_flood(&result.report) {
+            first_flood.fetch_min(index, Ordering::Relaxed);
         }
-        Ok(result)
+        if names.len() > 1 && !job.options.json {
+            show_early(job, &result.report);
+        }
+        Ok(Some(result))
     };
     let threads = if children.is_some() { external::RUNS_AT_ONCE } else { judging::cores() };
-    let results: Vec<_> =
-        with_progress_on(threads, "scenarios", names, run_scenario).into_iter().collect::<Result<_, _>>()?;
+    let numbered: Vec<_> = names.iter().enumerate().collect();
+    let mut results = with_progress_on(threads, "scenarios", &numbered, run_scenario);
+    // Other cores may have begun later scenarios, but the output must not depend on that.
+    results.truncate(first_flood.into_inner().saturating_add(1));
+    let results: Vec<_> = results.into_iter().filter_map(Result::transpose).collect::<Result<_, _>>()?;
     results.iter().try_for_each(|result| external::expect_started(&result.report))?;
     Ok(results)
+}
+
+fn run_seeds(
+    job: &RunJob<'_>,
+    spec: &TaskSpec,
+    name: &String,
+    children: Option<&ChildCommand>,
+) -> Result<ScenarioVerdict, Vec<Diagnostic>> {
+    let run = |seed: u64| match children {
+        Some(command) => external::run_children(command, spec, name, seed),
+        None => judging::run(spec, &job.programs.own.source, name, seed),
+    };
+    let seeds = job.options.seeds_per_scenario();
+    let mut result = ScenarioVerdict { report: run(seeds[0])?, other_passing_seeds: Vec::new() };
+    for &seed in &seeds[1..] {
+        if !result.report.passed() || spec.single_seed.contains(name) {
+            break;
+        }
+        match run(seed)? {
+            report if report.passed() => result.other_passing_seeds.push(seed),
+            report => result = ScenarioVerdict { report, other_passing_seeds: Vec::new() },
+        }
+    }
+    Ok(result)
+}
+
+/// A terminal shows each scenario as it ends. A log gets only the failures of projects, which take long.
+fn show_early(job: &RunJob<'_>, report: &ScenarioReport) {
+    let is_watched = std::io::stderr().is_terminal();
+    if is_watched && report.passed() {
+        terminal::note(&format!("{} passes", report.scenario));
+    } else if is_watched || job.task.project.is_some() {
+        report::note_failure(report);
+    }
 }
 
 /// Puts the errors of the program first, because they are the likely cause of every failed check in their run.

@@ -163,3 +163,19 @@ fn many_seeds_keep_to_the_scenario_and_name_it() {
     }
     folder.expect("run call mine.py --seeds 4 --scenario typo", 2, "There is no scenario called");
 }
+
+#[test]
+fn a_failed_scenario_with_a_flood_ends_the_run() {
+    let folder = UserFolder::empty("flood");
+    let flood = "from sim import after, node, send\n\
+                 for ms in range(4):\n    after(ms, lambda: [send(node.id, {'type': 'again'}) for _ in range(3000)] and None)\n";
+    folder.write("mine.py", flood);
+    let text = folder.run("run projects/broadcast mine.py --stage 2", 1);
+    for part in
+        ["flood the network: n1 sent 12000 messages to n1", "Stopped after 1 of", "0 passed, 1 failed"]
+    {
+        assert!(text.contains(part), "{text}");
+    }
+    folder.write("mine.py", "");
+    assert!(!folder.run("run projects/broadcast mine.py --stage 2", 1).contains("Stopped after"));
+}

@@ -11,6 +11,7 @@ mod badges;
 mod debug;
 mod disk_crashes;
 mod external;
+mod flood;
 mod history;
 mod inspector;
 mod list;

@@ -26,7 +26,7 @@ pub struct PreparedTask {
     notes: Vec<Diagnostic>,
     /// The program of a project has a design of its own, so it shares no message or variable with the reference.
     pub is_project: bool,
-    is_maelstrom: bool,
+    pub is_maelstrom: bool,
 }
 
 impl PreparedTask {

@@ -48,7 +48,11 @@ pub fn run_for_verdict(
 fn run_prepared(task: &PreparedTask, scenario: &str, seed: u64) -> ScenarioReport {
     let mut engine = task.engine(scenario, Box::new(Random { seed }), Limits::default());
     let stop_reason = engine.run();
-    build_report(engine, &stop_reason, scenario, seed)
+    let mut report = build_report(engine, &stop_reason, scenario, seed);
+    if task.is_project && !task.is_maelstrom {
+        report.diagnostics.extend(crate::flood::note(&report));
+    }
+    report
 }
 
 /// Like [`run`], but `pace` decides how time passes. It returns the time up to which the run may continue.

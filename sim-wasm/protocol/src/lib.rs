@@ -37,6 +37,15 @@ pub const FIRST_SEED: u64 = 1;
 /// A report has this check only if an uncaught programming error is the run's only problem.
 pub const UNCAUGHT_ERROR: &str = "uncaught-error";
 
+/// The note on a failed run with far too many messages begins like this.
+pub const FLOOD: &str = "your nodes flood the network";
+
+/// Returns whether a Run should skip the scenarios after this one.
+#[must_use]
+pub fn is_flood(report: &ScenarioReport) -> bool {
+    report.diagnostics.iter().any(|note| note.message.starts_with(FLOOD))
+}
+
 /// A message from the page to the worker. `program` is the learner's source, and scenarios are identified by
 /// name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
