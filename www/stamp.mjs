@@ -4,7 +4,7 @@
 // before it replaces dist/.
 
 import { createHash } from "node:crypto";
-import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { copyFileSync, cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { fileHash } from "./browser/file-hash.js";
 import { singleFileTemplate } from "./single/template.mjs";
@@ -15,6 +15,7 @@ if (!staging) throw new Error("www/stamp.mjs is run by Trunk, see Trunk.toml");
 
 // A site that is stamped again has its bundle already.
 if (existsSync(join(staging, "netsplit-runtime.js"))) bundleWorker(staging);
+if (process.env.NETSPLIT_PARTS) cpSync(process.env.NETSPLIT_PARTS, join(staging, "parts"), { recursive: true });
 const files = readdirSync(staging, { recursive: true })
   .filter((name) => statSync(join(staging, name)).isFile())
   .map((name) => name.replaceAll(sep, "/"))

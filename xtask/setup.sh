@@ -223,6 +223,14 @@ need_site_tools() {
   rm -rf "$cache/tools-target"
 }
 
+# Only the published site is split. The tool can't print its version, so this asks Cargo.
+need_splitter() {
+  local crate=wasm_split_cli_support version=0.2.4
+  [[ $(cargo install --list --root "$tools") != *"$crate v$version:"* ]] || return 0
+  info "building $crate $version (once)"
+  cargo_install "$crate" --version "=$version" --features build-binary --locked
+}
+
 need_npm() {
   need_programs node npm
   local stamp=node_modules/.netsplit-lock

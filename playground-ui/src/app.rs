@@ -3,9 +3,8 @@
 use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_theme_root, use_unload_warning};
 use crate::pages::{
-    AssignPage, AssignmentPage, CasesPage, CoursePage, DemoList, DemoPage, FinishedRunPage, GlossaryPage,
-    GradePage, Home, LinearizablePage, MakeDemoPage, ManualPage, NotFound, ProjectsPage, SandboxPage,
-    SharedDemoPage, TaskPage, TeachPage, TrackPage,
+    AppPart, AssignmentPage, CasesPage, CoursePage, DemoList, DemoPage, FinishedRunPage, GlossaryPage, Home,
+    Lazy, NotFound, ProjectsPage, SharedDemoPage, TaskPage, TrackPage,
 };
 use crate::route::{CurrentFragment, Route};
 use crate::services::AppServices;
@@ -101,17 +100,17 @@ fn site_page(route: Route) -> Html {
         Route::Course => html! { <CoursePage key="course" /> },
         Route::Projects => html! { <ProjectsPage key="projects" /> },
         Route::Demos => html! { <DemoList key="demos" /> },
-        Route::Sandbox => html! { <SandboxPage key="sandbox" /> },
+        Route::Sandbox => html! { <Lazy key="sandbox" part={AppPart::Sandbox} /> },
         Route::FinishedRun => html! { <FinishedRunPage key="finished-run" /> },
-        Route::MakeDemo => html! { <MakeDemoPage key="make-demo" /> },
-        Route::Teach => html! { <TeachPage key="teach" /> },
-        Route::Assign => html! { <AssignPage key="assign" /> },
+        Route::MakeDemo => html! { <Lazy key="make-demo" part={AppPart::DemoEditor} /> },
+        Route::Teach => html! { <Lazy key="teach" part={AppPart::Teach} /> },
+        Route::Assign => html! { <Lazy key="assign" part={AppPart::Assign} /> },
         Route::Assignment => html! { <AssignmentPage key="assignment" /> },
-        Route::Grade => html! { <GradePage key="grade" /> },
-        Route::Manual => html! { <ManualPage key="manual" slug={String::new()} /> },
-        Route::Chapter { slug } => html! { <ManualPage key="manual" {slug} /> },
+        Route::Grade => html! { <Lazy key="grade" part={AppPart::Grading} /> },
+        Route::Manual => html! { <Lazy key="manual" part={AppPart::Manual} /> },
+        Route::Chapter { slug } => html! { <Lazy key="manual" part={AppPart::Manual} {slug} /> },
         Route::Glossary => html! { <GlossaryPage key="glossary" /> },
-        Route::Linearizable => html! { <LinearizablePage key="linearizable" /> },
+        Route::Linearizable => html! { <Lazy key="linearizable" part={AppPart::Linearizable} /> },
         Route::Track { track } if !tracks::is_lesson_track(&track) => {
             html! { <CasesPage key={track.clone()} track={track.clone()} /> }
         }

@@ -44,6 +44,7 @@ pub fn is_needed_by(demo: &Demo, path: &str) -> bool {
         ("netsplit-home-worker", is_home),
         ("netsplit-runtime", false),
         ("generated/ruff.", false),
+        ("parts/", false),
         (tracks::PACKS_FOLDER, false),
     ];
     optional.iter().all(|(prefix, is_needed)| *is_needed || !path.starts_with(prefix))

@@ -27,7 +27,7 @@ pub use controls::notice::{Notice, NoticeLevel, elective_tag, load_failure, thir
 pub use controls::pane::{maximize_button, pane_tab};
 pub use controls::splitter::{PaneEdge, Splitter};
 pub use controls::{dom, form, markdown};
-pub use debugger::{Debugger, debug_button, traced_lines};
+pub use debugger::{Debugger, DebuggerProps, debug_button, traced_lines};
 pub use drawing::DataDrawing;
 pub use editor::Editor;
 pub use editor::files::FilesPane;

@@ -45,7 +45,7 @@ impl<T> Clone for FetchState<T> {
 }
 
 #[hook]
-fn use_load<T, F, Fut>(key: String, fetch: F) -> (FetchState<T>, Callback<()>)
+pub fn use_load<T, F, Fut>(key: String, fetch: F) -> (FetchState<T>, Callback<()>)
 where
     T: PartialEq + 'static,
     F: Fn(String) -> Fut + 'static,

@@ -20,8 +20,8 @@ pub use drops::{read_file, use_file_drops};
 pub use job::{ExtraWorker, use_job};
 pub use latest::use_latest;
 pub use load::{
-    FetchState, use_course_progress, use_demo, use_demo_list, use_finished_run, use_graded_tasks, use_pack,
-    use_search_index, use_track,
+    FetchState, use_course_progress, use_demo, use_demo_list, use_finished_run, use_graded_tasks, use_load,
+    use_pack, use_search_index, use_track,
 };
 pub use module::{ModuleInput, ModuleStatus, use_module_check};
 pub use page::{HEADING_ID, has_navigated, use_page};

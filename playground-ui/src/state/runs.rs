@@ -5,6 +5,7 @@ use super::report::SharedReport;
 use crate::supervisor::{JobOutcome, JobUpdate};
 use protocol::failure::ProgramPair;
 use protocol::{ExternalFile, NodePrograms, Response, ScenarioInfo, TaskSpec};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use trace::{Diagnostic, Figure, Origin, ScenarioReport};
 use tracks::{EarlierSolution, Task};
@@ -15,13 +16,16 @@ pub struct RunResults {
     /// The worker has been silent for a while, and the learner hasn't dismissed the warning.
     pub is_slow: bool,
     pub scenarios: Vec<ScenarioResult>,
+    /// Whether `scenarios` is complete. Otherwise it has only those that a run has reached.
+    pub is_listed: bool,
     pub searches: Vec<ScenarioInfo>,
     /// Errors that prevented loading the program or the scenarios.
     pub load_errors: Vec<Diagnostic>,
     pub config: Option<RunConfig>,
     /// The figures of the runs since the page was opened, oldest first.
     pub figures: Vec<RunFigures>,
-    current: Option<CurrentScenario>,
+    /// What each worker is running, by its number.
+    current: BTreeMap<usize, CurrentScenario>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -199,7 +203,7 @@ impl RunResults {
         self.is_slow = false;
         self.load_errors.clear();
         self.config = Some(config);
-        self.current = None;
+        self.current.clear();
         for result in &mut self.scenarios {
             (result.status, result.seeds_passed) = (ScenarioStatus::Waiting, 0);
         }
@@ -223,6 +227,7 @@ impl RunResults {
         let status = if self.is_busy() { ScenarioStatus::Waiting } else { ScenarioStatus::NotRun };
         let new_result = |info| ScenarioResult { info, status, seeds_passed: 0, report: None };
         if self.scenarios.is_empty() {
+            self.is_listed = !scenarios.is_empty();
             self.scenarios = scenarios.into_iter().map(new_result).collect();
         }
     }
@@ -232,42 +237,43 @@ impl RunResults {
             JobUpdate::Slow => self.is_slow = true,
             JobUpdate::Finished(outcome) => self.finish(outcome),
             JobUpdate::Response(response) => {
-                self.is_slow = false;
-                self.handle_response(*response);
+                if let Response::Judged { passed } = *response {
+                    self.status = RunStatus::Finished { outcome: JobOutcome::Completed, passed };
+                }
+                self.handle_response(0, *response);
             }
         }
     }
 
-    fn handle_response(&mut self, response: Response) {
+    /// A worker's verdict covers only its own scenarios, so it doesn't end the run.
+    pub fn handle_response(&mut self, worker: usize, response: Response) {
+        self.is_slow = false;
         match response {
             Response::Progress { scenario, done, total, .. } => {
-                self.finish_current();
+                self.finish_current(worker);
                 self.status = RunStatus::Running { done, total };
                 let result = self.scenario_mut(&scenario);
                 if result.seeds_passed == 0 {
                     result.status = ScenarioStatus::Running;
                 }
-                self.current = Some(CurrentScenario { scenario, has_report: false });
+                self.current.insert(worker, CurrentScenario { scenario, has_report: false });
             }
-            Response::Report(report) => self.handle_report(SharedReport::from(*report)),
-            Response::Judged { passed } => {
-                self.finish_current();
-                self.status = RunStatus::Finished { outcome: JobOutcome::Completed, passed };
-            }
+            Response::Report(report) => self.handle_report(worker, SharedReport::from(*report)),
+            Response::Judged { .. } => self.finish_current(worker),
             Response::LoadFailed { diagnostics } => self.load_errors = diagnostics,
             _ => {}
         }
     }
 
     /// A seed without a report has passed, because the worker reports only first seeds and failures.
-    fn finish_current(&mut self) {
-        if let Some(CurrentScenario { scenario, has_report: false }) = self.current.take() {
+    fn finish_current(&mut self, worker: usize) {
+        if let Some(CurrentScenario { scenario, has_report: false }) = self.current.remove(&worker) {
             self.scenario_mut(&scenario).seeds_passed += 1;
         }
     }
 
-    fn handle_report(&mut self, report: SharedReport) {
-        if let Some(current) = &mut self.current {
+    fn handle_report(&mut self, worker: usize, report: SharedReport) {
+        if let Some(current) = self.current.get_mut(&worker) {
             current.has_report = true;
         }
         self.record_figures(&report);
@@ -307,7 +313,7 @@ impl RunResults {
 
     fn finish(&mut self, outcome: JobOutcome) {
         self.is_slow = false;
-        self.current = None;
+        self.current.clear();
         let passed = matches!(self.status, RunStatus::Finished { passed: true, .. });
         self.status = RunStatus::Finished { outcome, passed };
         for result in &mut self.scenarios {

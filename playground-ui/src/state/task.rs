@@ -103,6 +103,7 @@ pub enum TaskAction {
     KeepWaiting,
     ListUpdate(JobUpdate),
     RunUpdate(JobUpdate),
+    WorkerResponse(usize, Box<Response>),
     InspectUpdate(EventId, JobUpdate),
     /// The learner clicked the lesson's figure of this name.
     OpenFigure(String),
@@ -201,6 +202,7 @@ impl TaskState {
             TaskAction::KeepWaiting => self.runs.is_slow = false,
             TaskAction::ListUpdate(update) => self.runs.handle_list_update(update),
             TaskAction::RunUpdate(update) => self.handle_run_update(update),
+            TaskAction::WorkerResponse(worker, response) => self.runs.handle_response(worker, *response),
             TaskAction::InspectUpdate(event, update) => self.handle_inspect_update(event, update),
             TaskAction::Workbench(action) => self.workbench.apply(action),
             TaskAction::OpenStage(number, progress) => self.open_stage(number, progress),

@@ -61,6 +61,8 @@ pub mod common {
     pub const HELP: &str = "Help and shortcuts";
     pub const CLOSE: &str = "Close";
     pub const CANCEL: &str = "Cancel";
+    pub const PART_MISSING: &str =
+        "A part of the app is missing. If the site was updated meanwhile, reload the page.";
     pub const RETRY: &str = "Try again";
     pub const RELOAD: &str = "Reload the page";
     pub const STORAGE_BLOCKED: &str = "This browser doesn't let the page save anything. Your programs and \

@@ -48,6 +48,7 @@ impl WorkerSession {
                 self.simulator = None;
                 let known = self.listed.as_ref().filter(|(listed, _)| *listed == spec);
                 let all = known.map_or_else(|| judge::list(&spec), |(_, all)| Ok(all.clone()))?;
+                self.listed = Some((spec.clone(), all.clone()));
                 judge_all(&JudgeJob { spec, program, seed, seeds }, all, &scenarios, post);
             }
             Request::Record { spec, program, scenario, seed } => {

@@ -143,3 +143,21 @@ test("the home page, a track and its last task lead to projects, which the cours
   await open("#/");
   await says(page, "start", "Continue: Broadcast");
 }, PHONE);
+
+test.always("a Run on four cores gives the same results as on one", async ({ page, open }) => {
+  await openTask(page, open, `${BROADCAST}?stage=4`);
+  await setProgram(page, projectSolution("broadcast"));
+  await page.locator("[data-scenario]").first().waitFor({ state: "attached" });
+  async function runOn(cores) {
+    const started = [];
+    page.on("worker", (worker) => started.push(worker));
+    await page.evaluate((value) => void Object.defineProperty(navigator, "hardwareConcurrency", { value, configurable: true }), cores);
+    await run(page);
+    await says(page, "solved", "Stage 4 passed.");
+    const digests = await page.locator("[data-scenario]").evaluateAll((rows) => rows.map((row) => row.dataset.digest));
+    return { digests, workers: started.length };
+  }
+  const [four, one] = [await runOn(4), await runOn(1)];
+  expect(four.digests).toEqual(one.digests);
+  expect(four.workers).toBeGreaterThanOrEqual(3);
+});

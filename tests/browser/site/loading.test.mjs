@@ -1,5 +1,6 @@
 // Tests how the page loads the simulator.
 
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { run } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
@@ -25,3 +26,19 @@ test("the simulator loads from a host that sends the wrong content type", async 
     route.fulfill({ path: join(dist, "netsplit-worker_bg.wasm"), contentType: "application/octet-stream" }));
   await assertRuns(page, open);
 }, { ...WITH_COPY, serviceWorkers: "block" });
+
+// Only the published site is split.
+if (existsSync(join(dist, "parts"))) {
+  test("a task needs no lazy part, and a part that fails to load can be tried again", async ({ page, open, allowProblem }) => {
+    const requested = [];
+    await page.route("**/parts/*", (route) => requested.push(route.abort()));
+    allowProblem(/parts\/|Failed to fetch/);
+    await assertRuns(page, open);
+    expect(requested).toHaveLength(0);
+    await page.locator("[data-test=debug-button]").click();
+    await expect(page.locator("[data-test=load-failed]")).toContainText("A part of the app is missing");
+    await page.unroute("**/parts/*");
+    await page.locator("[data-test=load-failed] button").click();
+    await expect(page.locator("[data-test=debugger]")).toBeVisible();
+  });
+}

@@ -2,20 +2,22 @@
 
 use super::badges::use_badges;
 use super::debugger_jobs::{use_debugger_jobs, use_traced_file};
-use super::failure_jobs::use_failure_jobs;
+use super::failure_jobs::{use_failure_jobs, worker_count};
 use super::layout::initial_workbench;
+use super::parallel_run::ParallelRun;
 use super::stages::{addressed_stage, load_progress, use_saved_progress};
 use crate::hooks::use_storage_revision;
 use crate::route::use_fragment;
 use crate::services::use_services;
 use crate::session::SessionOptions;
-use crate::state::{Inspection, RunViewAction, StageProgress, TaskAction, TaskState, with_whole_reports};
+use crate::state::{Inspection, RunConfig, RunViewAction, StageProgress, TaskAction, TaskState};
 use crate::store::{self, BestResults, Draft};
-use crate::supervisor::{JobId, JobUpdate, Supervisor};
+use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
 use crate::view::{PageView, fragment, has_tab_storage, parameter};
 use links::FailureLink;
 use protocol::{ExternalFile, FIRST_SEED, Request, SEEDS_PER_RUN, TaskSpec};
 use std::cell::RefCell;
+use std::collections::VecDeque;
 use std::rc::Rc;
 use trace::EventId;
 use tracks::Task;
@@ -44,7 +46,7 @@ pub struct TaskController {
 /// The jobs to cancel when the learner leaves the page.
 #[derive(Default)]
 struct SubmittedJobs {
-    run: Option<JobId>,
+    run: Option<Rc<ParallelRun>>,
     others: Vec<JobId>,
     is_listing: bool,
 }
@@ -72,28 +74,16 @@ impl PageJobs {
         self.submitted.borrow_mut().others.push(job);
     }
 
-    fn submit_run(&self, request: &Request, dispatch: UseReducerDispatcher<TaskState>) {
-        let submitted = Rc::clone(&self.submitted);
-        let on_update = Callback::from(move |update| {
-            if matches!(update, JobUpdate::Finished(_)) {
-                submitted.borrow_mut().run = None;
-            }
-            dispatch.dispatch(TaskAction::RunUpdate(update));
-        });
-        let job = self.supervisor.submit(request, with_whole_reports(on_update));
-        self.submitted.borrow_mut().run = Some(job);
-    }
-
     fn cancel_run(&self) {
-        let run = self.submitted.borrow().run;
-        if let Some(job) = run {
-            self.supervisor.cancel(job);
+        let run = self.submitted.borrow_mut().run.take();
+        if let Some(run) = run {
+            run.end(JobOutcome::Cancelled);
         }
     }
 
     fn cancel_all(&self) {
-        let SubmittedJobs { run, others, .. } = self.submitted.take();
-        for job in run.into_iter().chain(others) {
+        self.cancel_run();
+        for job in self.submitted.take().others {
             self.supervisor.cancel(job);
         }
     }
@@ -208,16 +198,29 @@ fn run_callback(task: &Rc<Task>, state: &UseReducerHandle<TaskState>, jobs: Page
             // The simulator may have failed to load when the page was opened.
             jobs.list_scenarios(task.spec(), state.dispatcher());
         }
-        let request = Request::Judge {
-            spec: config.spec(&task),
-            program: config.program.to_string(),
-            scenarios: Vec::new(),
-            seed: config.seed,
-            seeds: SEEDS_PER_RUN,
-        };
+        let (requests, workers) = (run_requests(&task, &state, &config), worker_count(&config));
         state.dispatch(TaskAction::RunRequested(config));
-        jobs.submit_run(&request, state.dispatcher());
+        let dispatcher = state.dispatcher();
+        let dispatch = Callback::from(move |action| dispatcher.dispatch(action));
+        let run = ParallelRun::start(requests, &jobs.supervisor, workers, dispatch);
+        jobs.submitted.borrow_mut().run = Some(run);
     })
+}
+
+/// Returns one request per scenario, or one for all if their list hasn't arrived yet.
+fn run_requests(task: &Task, state: &TaskState, config: &RunConfig) -> VecDeque<Request> {
+    let spec = config.spec(task);
+    let request = |scenarios| Request::Judge {
+        spec: spec.clone(),
+        program: config.program.to_string(),
+        scenarios,
+        seed: config.seed,
+        seeds: SEEDS_PER_RUN,
+    };
+    if !state.runs.is_listed {
+        return [request(Vec::new())].into();
+    }
+    state.runs.scenarios.iter().map(|result| request(vec![result.info.name.clone()])).collect()
 }
 
 fn inspect_callback(

@@ -3,7 +3,7 @@
 use crate::hooks::{ExtraWorker, use_job};
 use crate::route::use_fragment;
 use crate::services::use_services;
-use crate::state::{FailureAction, FailureFocus, SeedSweep, TaskAction, TaskState};
+use crate::state::{FailureAction, FailureFocus, RunConfig, SeedSweep, TaskAction, TaskState};
 use crate::supervisor::{JobOutcome, JobUpdate, Supervisor};
 use crate::view::{fragment, parameter};
 use gloo::timers::callback::Interval;
@@ -20,6 +20,11 @@ const WORKERS_MAX: usize = 16;
 const MODULE_WORKERS_MAX: usize = 2;
 /// The page shows the results of a sweep this often. Painting after each seed can cost more than the seed itself.
 const PROGRESS_MS: u32 = 1_000;
+
+pub fn worker_count(config: &RunConfig) -> usize {
+    let cores = crate::view::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
+    cores.clamp(1, if config.is_external() { MODULE_WORKERS_MAX } else { WORKERS_MAX })
+}
 
 #[hook]
 pub fn use_failure_jobs(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
@@ -97,7 +102,7 @@ fn use_sweep(task: &Rc<Task>, sweep: Option<Rc<SeedSweep>>, job: u32, dispatch: 
     let (services, task) = (use_services(), Rc::clone(task));
     use_effect_with(sweep.is_some().then_some(job), move |_| {
         let (mut workers, mut timer) = (Vec::new(), None);
-        if let (Some(sweep), Some(window)) = (sweep, crate::view::window()) {
+        if let Some(sweep) = sweep {
             let queue = Rc::new(SeedQueue {
                 programs: sweep.config.programs(&task),
                 first_seed: sweep.config.seed,
@@ -106,8 +111,7 @@ fn use_sweep(task: &Rc<Task>, sweep: Option<Rc<SeedSweep>>, job: u32, dispatch: 
                 started_ms: js_sys::Date::now(),
                 updates: RefCell::default(),
             });
-            let most = if sweep.config.is_external() { MODULE_WORKERS_MAX } else { WORKERS_MAX };
-            let cores = (window.navigator().hardware_concurrency() as usize).clamp(1, most);
+            let cores = worker_count(&sweep.config);
             workers.extend((0..cores).map(|_| ExtraWorker(services.supervisor.sibling())));
             workers.iter().for_each(|worker| Rc::clone(&queue).feed(worker.0.clone()));
             let show = move || queue.updates.take().into_iter().for_each(|update| dispatch.emit(update));

@@ -11,6 +11,7 @@ mod layout;
 mod lesson_figures;
 mod navigation;
 mod panes;
+mod parallel_run;
 mod stages;
 
 use super::NotFound;

@@ -4,12 +4,13 @@ use super::controller::TaskController;
 use super::figures::ProjectFigures;
 use super::navigation::{Itinerary, next_links};
 use crate::components::{
-    ApiReference, Debugger, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart,
+    ApiReference, DebuggerProps, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart,
     FigureContext, FilesPane, FocusPane, FunctionList, Hints, Icon, IconKind, Lesson, ModuleDrop,
     NodeProgramsSelect, Output, RareFailures, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView,
     SeedField, SolutionDialogs, ToolContext, debug_button, maximize_button, pane_tab, traced_lines,
 };
 use crate::editor::{EditorHandle, EditorMark};
+use crate::pages::{AppPart, Lazy};
 use crate::route::Route;
 use crate::state::{
     FailureAction, FailureFocus, FileLines, Pane, Reading, ResultsTab, RunConfig, RunStatus, StageProgress,
@@ -264,17 +265,16 @@ impl Panes<'_> {
         let button = can_debug.then(|| debug_button(is_open, &on_action));
         let on_inspect =
             state.shown_run().filter(|(config, _)| !config.is_external()).map(|_| inspect.clone());
-        let debugger = html! {
-            if is_open {
-                { self.with_lines(state.shown_run().map(|(config, _)| config).as_ref(), html! {
-                    <Debugger debugger={state.debugger.clone()} has_given={!self.task.given.is_empty()}
-                        is_edited={state.is_shown_run_edited()} {on_action} />
-                }) }
-            }
-        };
+        let debugger = is_open.then(|| {
+            let (has_given, is_edited) = (!self.task.given.is_empty(), state.is_shown_run_edited());
+            let debugger =
+                DebuggerProps { debugger: state.debugger.clone(), has_given, is_edited, on_action };
+            let config = state.shown_run().map(|(config, _)| config);
+            self.with_lines(config.as_ref(), html! { <Lazy part={AppPart::Debugger} {debugger} /> })
+        });
         html! {
             <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} {on_inspect}
-                {origin} {has_picture} {debugger} tools={html! { <>{ button }{ self.maximize(Pane::Run, texts::RUN) }</> }} />
+                {origin} {has_picture} debugger={debugger.unwrap_or_default()} tools={html! { <>{ button }{ self.maximize(Pane::Run, texts::RUN) }</> }} />
         }
     }
 

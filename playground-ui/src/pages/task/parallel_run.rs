@@ -1,0 +1,115 @@
+//! Spreads the scenarios of one Run over workers. Each worker takes the next scenario when it has finished one.
+
+use crate::hooks::ExtraWorker;
+use crate::state::{TaskAction, with_whole_reports};
+use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
+use gloo::timers::callback::Timeout;
+use protocol::{Request, Response};
+use std::cell::{Cell, RefCell};
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+use yew::Callback;
+
+/// A shorter Run would end before another worker has parsed the program.
+const MORE_WORKERS_AFTER_MS: u32 = 300;
+
+pub struct ParallelRun {
+    queue: RefCell<VecDeque<Request>>,
+    /// The job of each busy worker, by the worker's number.
+    running: RefCell<BTreeMap<usize, (Supervisor, JobId)>>,
+    extra_workers: RefCell<Vec<ExtraWorker>>,
+    /// The number of requests that haven't passed, which includes those that never ran.
+    unpassed: Cell<usize>,
+    /// The runs of a scenario with a seed: how many have begun, and how many there can be.
+    begun: Cell<u32>,
+    total: u32,
+    has_ended: Cell<bool>,
+    dispatch: Callback<TaskAction>,
+}
+
+impl ParallelRun {
+    /// `requests` must not be empty.
+    pub fn start(
+        requests: VecDeque<Request>,
+        supervisor: &Supervisor,
+        workers_max: usize,
+        dispatch: Callback<TaskAction>,
+    ) -> Rc<Self> {
+        let run = Rc::new(Self {
+            unpassed: Cell::new(requests.len()),
+            begun: Cell::new(0),
+            total: requests.iter().map(seed_count).sum(),
+            queue: RefCell::new(requests),
+            running: RefCell::default(),
+            extra_workers: RefCell::default(),
+            has_ended: Cell::new(false),
+            dispatch,
+        });
+        run.feed(0, supervisor);
+        let (later, supervisor) = (Rc::clone(&run), supervisor.clone());
+        Timeout::new(MORE_WORKERS_AFTER_MS, move || later.add_workers(&supervisor, workers_max)).forget();
+        run
+    }
+
+    fn add_workers(self: &Rc<Self>, first: &Supervisor, workers_max: usize) {
+        for number in (1..workers_max).take_while(|_| !self.queue.borrow().is_empty()) {
+            let worker = first.sibling();
+            self.extra_workers.borrow_mut().push(ExtraWorker(worker.clone()));
+            self.feed(number, &worker);
+        }
+    }
+
+    fn feed(self: &Rc<Self>, number: usize, worker: &Supervisor) {
+        self.running.borrow_mut().remove(&number);
+        let request = self.queue.borrow_mut().pop_front();
+        if let Some(request) = request {
+            let (run, same) = (Rc::clone(self), worker.clone());
+            let on_update = Callback::from(move |update| run.on_update(number, &same, update));
+            let job = worker.submit(&request, with_whole_reports(on_update));
+            self.running.borrow_mut().insert(number, (worker.clone(), job));
+        } else if self.running.borrow().is_empty() {
+            let verdict = Response::Judged { passed: self.unpassed.get() == 0 };
+            self.dispatch.emit(TaskAction::RunUpdate(JobUpdate::Response(Box::new(verdict))));
+            self.end(JobOutcome::Completed);
+        }
+    }
+
+    fn on_update(self: &Rc<Self>, number: usize, worker: &Supervisor, update: JobUpdate) {
+        match update {
+            _ if self.has_ended.get() => {}
+            JobUpdate::Finished(JobOutcome::Completed) => self.feed(number, worker),
+            JobUpdate::Finished(outcome) => self.end(outcome),
+            JobUpdate::Slow => self.dispatch.emit(TaskAction::RunUpdate(update)),
+            JobUpdate::Response(mut response) => {
+                match &mut *response {
+                    Response::Progress { done, total, .. } => {
+                        (*done, *total) = (self.begun.get(), self.total.max(*total));
+                        self.begun.update(|count| count + 1);
+                    }
+                    Response::Judged { passed: true } => self.unpassed.update(|count| count - 1),
+                    Response::LoadFailed { .. } => self.queue.borrow_mut().clear(),
+                    Response::Report(report) if protocol::is_flood(report) => self.queue.borrow_mut().clear(),
+                    _ => {}
+                }
+                self.dispatch.emit(TaskAction::WorkerResponse(number, response));
+            }
+        }
+    }
+
+    /// Stops all workers, and reports the outcome, unless the Run has ended already.
+    pub fn end(&self, outcome: JobOutcome) {
+        if self.has_ended.replace(true) {
+            return;
+        }
+        self.queue.borrow_mut().clear();
+        drop(self.extra_workers.take());
+        self.running.take().into_values().for_each(|(worker, job)| worker.cancel(job));
+        self.dispatch.emit(TaskAction::RunUpdate(JobUpdate::Finished(outcome)));
+    }
+}
+
+/// A request for all scenarios counts as 0, because only its worker knows their number.
+fn seed_count(request: &Request) -> u32 {
+    let Request::Judge { spec, scenarios, seeds, .. } = request else { return 0 };
+    scenarios.iter().map(|name| if spec.single_seed.contains(name) { 1 } else { *seeds }).sum()
+}

@@ -1,0 +1,52 @@
+// `node parts.mjs GLUE OUTPUT FOLDER` joins the app's glue script and the splitter's loader into one script, and writes the
+// app's lazy parts into FOLDER. A part fits only its own build, so its name contains a hash.
+
+import { createHash } from "node:crypto";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { buildSync } from "esbuild";
+
+const HEADER_BYTES = 8;
+const CUSTOM_SECTION = 0;
+const PART_URL = /new URL\("\.\/(\w+)\.wasm", import\.meta\.url\)/g;
+const STREAMING = "WebAssembly.instantiateStreaming(src, imports)";
+// Streaming fails on a host that sends the wrong content type.
+const BUFFERED = "WebAssembly.instantiate(await (await src).arrayBuffer(), imports)";
+
+const [glue, output, folder] = process.argv.slice(2);
+
+/** Returns where a section ends. Its size follows its type, with seven bits per byte. */
+function sectionEnd(module, start) {
+  let [size, position] = [0, start];
+  do {
+    size += (module[position + 1] & 127) * 128 ** (position - start);
+    position += 1;
+  } while (module[position] > 127);
+  return position + 1 + size;
+}
+
+function withoutNames(module) {
+  const kept = [module.subarray(0, HEADER_BYTES)];
+  for (let start = HEADER_BYTES; start < module.length; start = sectionEnd(module, start)) {
+    if (module[start] !== CUSTOM_SECTION) kept.push(module.subarray(start, sectionEnd(module, start)));
+  }
+  return Buffer.concat(kept);
+}
+
+/** Returns the code for the part's address. */
+function writePart(name) {
+  const module = withoutNames(readFileSync(join(dirname(glue), `${name}.wasm`)));
+  const file = `${name}-${createHash("sha256").update(module).digest("hex").slice(0, 12)}.wasm`;
+  writeFileSync(join(folder, file), module);
+  return `netsplitAddress.fileUrl("parts/${file}")`;
+}
+
+rmSync(folder, { recursive: true, force: true });
+mkdirSync(folder, { recursive: true });
+const loaderFile = join(dirname(glue), "__wasm_split.js");
+const loader = readFileSync(loaderFile, "utf8");
+if (!loader.includes(STREAMING) || loader.search(PART_URL) < 0) throw new Error("the splitter's loader has changed");
+writeFileSync(loaderFile, loader.replace(PART_URL, (_, name) => writePart(name)).replaceAll(STREAMING, BUFFERED));
+// The glue names the loader once per part.
+const logOverride = { "duplicate-object-key": "silent" };
+buildSync({ entryPoints: [glue], outfile: output, bundle: true, format: "esm", minifyWhitespace: true, logOverride });
