@@ -12,18 +12,19 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
-type BuildResult<T> = Result<T, Box<dyn Error>>;
+type EmbedResult<T> = Result<T, Box<dyn Error>>;
 
 /// These entries of `tracks/` belong to the crate and not to the course.
 const NOT_COURSE: [&str; 2] = ["Cargo.toml", "src"];
 
 /// These sources decide whether a task is valid, with those of the crates in `sim-wasm`. The page is not among them.
-const PROVER_SOURCES: [&str; 7] = [
+const PROVER_SOURCES: [&str; 8] = [
     "Cargo.lock",
     "Cargo.toml",
     "rust-toolchain.toml",
     "netsplit/src",
     "playground-ui/picture/src",
+    "sim-wasm/monty",
     "sim-wasm/python/unicode_names2",
     "tracks/src",
 ];
@@ -42,7 +43,7 @@ const BUILD_VARIABLES: [&str; 9] = [
     "RUSTUP_TOOLCHAIN",
 ];
 
-fn main() -> BuildResult<()> {
+fn main() -> EmbedResult<()> {
     println!("cargo::rerun-if-env-changed=NETSPLIT_SITE");
     let checkout = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?).join("..");
     let output = PathBuf::from(env::var("OUT_DIR")?);
@@ -65,7 +66,7 @@ fn main() -> BuildResult<()> {
     Ok(fs::write(output.join("embedded.rs"), code)?)
 }
 
-fn prover_digest(checkout: &Path) -> BuildResult<u64> {
+fn prover_digest(checkout: &Path) -> EmbedResult<u64> {
     let mut sources = PROVER_SOURCES.map(|path| checkout.join(path)).to_vec();
     for entry in fs::read_dir(checkout.join("sim-wasm"))? {
         let folder = entry?.path();
@@ -82,18 +83,18 @@ fn prover_digest(checkout: &Path) -> BuildResult<u64> {
     Ok(hasher.finish())
 }
 
-fn hash_files(path: &Path, hasher: &mut DefaultHasher) -> BuildResult<()> {
+fn hash_files(path: &Path, hasher: &mut DefaultHasher) -> EmbedResult<()> {
     path.file_name().hash(hasher);
     if path.is_file() {
         fs::read(path)?.hash(hasher);
         return Ok(());
     }
-    let mut entries = fs::read_dir(path)?.map(|entry| Ok(entry?.path())).collect::<BuildResult<Vec<_>>>()?;
+    let mut entries = fs::read_dir(path)?.map(|entry| Ok(entry?.path())).collect::<EmbedResult<Vec<_>>>()?;
     entries.sort();
     entries.iter().try_for_each(|entry| hash_files(entry, hasher))
 }
 
-fn build_site(checkout: &Path, site: &Path) -> BuildResult<PathBuf> {
+fn build_site(checkout: &Path, site: &Path) -> EmbedResult<PathBuf> {
     for source in ["common", "playground-ui", "sim-wasm", "www"] {
         println!("cargo::rerun-if-changed={}", checkout.join(source).display());
     }
@@ -108,17 +109,25 @@ fn build_site(checkout: &Path, site: &Path) -> BuildResult<PathBuf> {
     if status.success() { Ok(site.to_owned()) } else { Err("the site couldn't be built".into()) }
 }
 
-/// Returns Rust code for a sorted table of the folder's files.
-fn table(folder: &Path) -> BuildResult<String> {
+/// Returns Rust code for a sorted table of the folder's files. Of a file and its compressed copies, only one has
+/// its content, and `site::copies` restores the others.
+fn table(folder: &Path) -> EmbedResult<String> {
     println!("cargo::rerun-if-changed={}", folder.display());
     let mut paths = Vec::new();
     collect_paths(folder, "", &mut paths)?;
     paths.sort();
-    let row = |path: &String| format!("({path:?}, include_bytes!({:?})),\n", folder.join(path));
+    let has = |path: &str| paths.binary_search(&path.to_owned()).is_ok();
+    let row = |path: &String| {
+        if path.strip_suffix(".gz").is_some_and(has) || has(&format!("{path}.br")) {
+            format!("({path:?}, &[]),\n")
+        } else {
+            format!("({path:?}, include_bytes!({:?})),\n", folder.join(path))
+        }
+    };
     Ok(format!("&[\n{}]", paths.iter().map(row).collect::<String>()))
 }
 
-fn collect_paths(folder: &Path, prefix: &str, paths: &mut Vec<String>) -> BuildResult<()> {
+fn collect_paths(folder: &Path, prefix: &str, paths: &mut Vec<String>) -> EmbedResult<()> {
     for entry in fs::read_dir(folder.join(prefix))? {
         let path = format!("{prefix}{}", entry?.file_name().display());
         if NOT_COURSE.contains(&path.as_str()) {

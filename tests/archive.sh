@@ -16,6 +16,9 @@ failed=0
 
 netsplit() { PATH=$folder/nothing "$program" "$@"; }
 
+# The program makes these copies again, with another compressor. So only their names and contents must be the same.
+gzip_copies() { (cd "$1" && find . -name '*.gz' | sort | while read -r file; do echo "$file" && gzip -dc "$file"; done | cksum); }
+
 # expect CODE TEXT COMMAND...
 expect() {
   local code=$1 text=$2 output actual=0
@@ -46,7 +49,8 @@ expect 0 "pass" netsplit check cas-register "$checkout/tests/golden/histories/fo
 expect 1 "fail" netsplit check cas-register "$checkout/tests/golden/histories/formats/etcd-stale.log"
 
 expect 0 "Wrote" netsplit site public
-expect 0 "" diff -r -x .trunk-lock public "$site"
+expect 0 "" diff -r -x .trunk-lock -x '*.gz' public "$site"
+expect 0 "$(gzip_copies "$site")" gzip_copies public
 expect 0 "opens at demo/gossip" netsplit single gossip
 
 expect 0 "caught" netsplit mutate echo

@@ -6,8 +6,11 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync,
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { Resvg, initWasm } from "@resvg/resvg-wasm";
+import UPNG from "upng-js";
 
 const [WIDTH, HEIGHT, MARGIN] = [800, 420, 24];
+// With a palette, the hundreds of previews take a third of the space.
+const COLOURS = 64;
 
 const [site, cache] = process.argv.slice(2);
 const folder = join(site, "previews");
@@ -27,7 +30,7 @@ function framed(svg) {
 function toPng(svg) {
   const renderer = new Resvg(svg, { font });
   const image = renderer.render();
-  const png = image.asPng();
+  const png = new Uint8Array(UPNG.encode([image.pixels.buffer], WIDTH, HEIGHT, COLOURS));
   image.free();
   renderer.free();
   return png;
@@ -38,7 +41,7 @@ for (const path of [folder, cache]) mkdirSync(path, { recursive: true });
 writeFileSync(join(folder, "netsplit.svg"), source("icons/netsplit.svg"));
 for (const name of readdirSync(folder).filter((name) => name.endsWith(".svg"))) {
   const svg = framed(readFileSync(join(folder, name), "utf8"));
-  const cached = join(cache, `${createHash("sha256").update(svg).digest("hex")}.png`);
+  const cached = join(cache, `${createHash("sha256").update(COLOURS + svg).digest("hex")}.png`);
   if (!existsSync(cached)) writeFileSync(cached, toPng(svg));
   copyFileSync(cached, join(folder, name.replace(/svg$/, "png")));
   rmSync(join(folder, name));

@@ -27,7 +27,7 @@ impl SiteFiles {
     pub fn read(&self, path: &str) -> Result<Cow<'static, [u8]>, String> {
         let content = match self.changes.get(path) {
             Some(content) => content.clone().map(Cow::Owned).ok_or(std::io::ErrorKind::NotFound.into()),
-            None => self.built.read(path),
+            None => super::copies::read(&self.built, path),
         };
         content.map_err(|error| format!("The site's file {path} can't be read: {error}"))
     }

@@ -1,5 +1,6 @@
 //! The commands that hand out the built site: [`serve`], [`export`] and [`single`].
 
+mod copies;
 pub mod export;
 mod files;
 mod own_course;
