@@ -50,30 +50,35 @@ pub fn read_hand_ins(upload: &Upload, tasks: &[&str]) -> Result<Vec<HandIn>, Str
 
 /// Returns the tasks and stages that most hand-ins name. Without hand-ins, backups and the names of programs count.
 pub fn named_tasks(upload: &Upload, course: &[&str]) -> Result<Vec<String>, String> {
-    let (mut votes, mut others) = (BTreeMap::<String, usize>::new(), BTreeSet::new());
+    let (mut votes, mut others) = (BTreeMap::<String, usize>::new(), BTreeMap::<String, usize>::new());
     for files in sort_by_student(upload, course)?.values() {
         // The student's row will name the limit.
         let Ok(files) = read_attempt(split_latest(files).0) else { continue };
         let programs = without_tests(&files, course);
         let helpers: Vec<_> = programs.iter().flat_map(|file| imports(file, &files)).collect();
-        let mut assigned = BTreeSet::new();
+        let (mut assigned, mut named) = (BTreeSet::new(), BTreeSet::new());
         for file in programs {
             match &file.content {
                 UploadedContent::Saved(work) if file.content.typed_name().is_some() => {
                     assigned.extend(work.task_ids())
                 }
-                UploadedContent::Saved(work) => others.extend(work.task_ids()),
+                UploadedContent::Saved(work) => named.extend(work.task_ids()),
                 _ if helpers.iter().any(|(_, helper)| std::ptr::eq(*helper, file)) => {}
-                _ => others.extend(named_task(file, course).map(str::to_owned)),
+                _ => named.extend(named_task(file, course).map(str::to_owned)),
             }
         }
         assigned.into_iter().for_each(|id| *votes.entry(id).or_default() += 1);
+        named.into_iter().for_each(|id| *others.entry(id).or_default() += 1);
     }
     // A hand-in for another assignment would add its tasks to every row, and so lower every grade.
     let most = votes.values().copied().max().unwrap_or(0);
     votes.retain(|_, count| 2 * *count > most);
+    // Students leave out the files of hard tasks, so only a task that a single student of a class names is a stray.
+    if others.values().any(|count| *count > 2) {
+        others.retain(|_, count| *count > 1);
+    }
     let position = |id: &String| course.iter().position(|known| *known == tracks::split_stage(id).0);
-    let mut ids = Vec::from_iter(if votes.is_empty() { others } else { votes.into_keys().collect() });
+    let mut ids = Vec::from_iter(if votes.is_empty() { others.into_keys() } else { votes.into_keys() });
     ids.retain(|id| position(id).is_some());
     ids.sort_by_key(position);
     Ok(ids)

@@ -123,10 +123,23 @@ fn hand_ins_and_file_names_give_the_tasks() {
         named(&[("a/call.py", "import broadcast"), ("a/broadcast.py", ""), ("b/echo.py", "")]),
         [ECHO, CALL]
     );
+    assert_eq!(named(&["a/echo.py", "b/echo.py", "c/echo.py", "c/call.py"].map(|path| (path, ""))), [ECHO]);
     let with_stage =
         saved("a", "").replacen('{', r#"{"assigned": ["projects/broadcast?stage=2", "gone/task"],"#, 1);
     assert_eq!(named(&[("a.json", &with_stage)]), ["projects/broadcast?stage=2"]);
     assert_eq!(named(&[("a.json", &saved("a", ""))]), [ECHO]);
     let with_stray = [("a.json", &*with_stage), ("b.json", &saved("b", "")), ("c.json", &saved("c", ""))];
     assert_eq!(named(&with_stray), [ECHO]);
+}
+
+#[test]
+fn a_hand_in_of_release_0_3_gives_its_tasks_and_programs() {
+    let upload = zipped(&[("work.json", include_str!("hand-in-ee4c9253.json"))]);
+    let tasks = [ECHO, "projects/broadcast"];
+    assert_eq!(named_tasks(&upload, &[ECHO, CALL, tasks[1]]).unwrap(), tasks);
+    let hand_in = &book(&upload, &tasks, None).rows[0].hand_in;
+    assert_eq!(hand_in.student, "Student A");
+    for task in tasks {
+        assert_eq!(hand_in.programs[task], format!("print(\"{task}\")\n"));
+    }
 }
