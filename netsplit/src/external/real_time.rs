@@ -18,6 +18,8 @@ const TICK: Duration = Duration::from_millis(1);
 const STEP_MAX: Duration = Duration::from_millis(20);
 /// A child that has closed stdout gets this long to finish its log and to exit.
 const EXIT_TIME_MAX: Duration = Duration::from_millis(500);
+/// Starting the nodes and checking the run may take this long, besides the run itself.
+const DELAY_SECONDS_MAX: u64 = 15;
 const CHUNKS_PER_TURN_MAX: usize = 64;
 const EFFECTS_PER_TURN_MAX: usize = 1_000;
 const WAKE_TOKEN: u64 = 0;
@@ -69,14 +71,22 @@ pub fn run_children(
         judge::register_program(&file, Ok(Arc::new(create_node)));
         let program = TaskProgram { spec: spec.clone(), source: file.text() };
         let (stopwatch, mut passed) = (Stopwatch::start(), 0);
-        judge::run_paced(&program, scenario, seed, |world| {
+        let report = judge::run_paced(&program, scenario, seed, |world| {
             cluster.follow_pauses(world);
             let nodes: BTreeSet<ProcessId> =
                 with_output.recv_timeout(TICK).into_iter().chain(with_output.try_iter()).collect();
             nodes.into_iter().for_each(|node| world.wake(node, WAKE_TOKEN));
             let now = stopwatch.elapsed().as_micros();
             world.now() + Time((now - std::mem::replace(&mut passed, now)).min(STEP_MAX.as_micros()) as u64)
-        })
+        })?;
+        let (real, simulated) = (stopwatch.elapsed().as_secs(), report.statistics.duration.as_ms() / 1_000);
+        if !report.passed() && real > 2 * simulated + DELAY_SECONDS_MAX {
+            crate::terminal::note(&format!(
+                "note: {simulated} s of {scenario} took {real} s, so this computer couldn't keep up. The failure may \
+                 come from that: try fewer nodes or a lower rate."
+            ));
+        }
+        Ok(report)
     })
 }
 
