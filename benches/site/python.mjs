@@ -27,7 +27,7 @@ async function withPages(sites, use) {
 
 export const steps = (sites) => withPages(sites, async ([nowPage, oldPage]) => {
   const inWorker = (page, fields) => async () => (await timeRunInWorker(page, judgeRequest(source("scenarios"), source("rally"), fields))) / STEPS;
-  const inCPython = () => 1 / execFileSync(process.env.PYTHON ?? "python3", ["benches/python/cpython.py"], { encoding: "utf8" });
+  const inCPython = () => +execFileSync(process.env.PYTHON ?? "python3", ["benches/python/cpython.py", "benches/python/rally.py", "rally", `${STEPS}`], { encoding: "utf8" });
   const [now, old, cpython] = await inTurn([inWorker(nowPage), inWorker(oldPage, 6), inCPython], async (seconds) => ({ us: 1e6 * (await seconds()) }));
   return [ratioRow("Python step, µs, beside 0.2", now.us, old.us, 1 / 2), ratioRow("Python step, µs, beside CPython", now.us, cpython.us)];
 });

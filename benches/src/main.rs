@@ -2,6 +2,7 @@
 //! release build, and run in the root of the repository.
 
 mod browser;
+mod costs;
 mod engine;
 mod histories;
 mod modules;
@@ -36,6 +37,7 @@ struct BenchArguments {
 enum BenchmarkName {
     Engine,
     Python,
+    Costs,
     Search,
     Histories,
     Peers,
@@ -48,6 +50,7 @@ impl BenchmarkName {
         match self {
             Self::Engine => engine::rows(),
             Self::Python => python::row().map(|row| vec![row]),
+            Self::Costs => costs::rows(),
             Self::Search => search::row().map(|row| vec![row]),
             Self::Histories => histories::rows(),
             Self::Peers => peers::rows(),
