@@ -4,7 +4,7 @@
 use crate::archives::{self, is_archive};
 use crate::attempts::AttemptMark;
 use crate::content::{STUDENT_BYTES_MAX, UploadedContent};
-use crate::names::{file_name, folder_of, is_main, is_part_of_work, stem, without_task};
+use crate::names::{file_name, folder_of, is_main, is_part_of_work, is_set_aside, stem, without_task};
 use crate::platforms::{PlatformName, PlatformNames};
 use crate::upload::{MB, Upload, UploadedFile};
 use std::collections::{BTreeMap, BTreeSet};
@@ -118,6 +118,8 @@ struct ClassFolder {
     path: String,
     /// Each file or folder at the top, with all files below it.
     entries: BTreeMap<String, Vec<UploadedFile>>,
+    /// Whether the teacher has chosen these files one by one.
+    is_chosen: bool,
 }
 
 impl ClassFolder {
@@ -126,7 +128,7 @@ impl ClassFolder {
     }
 
     fn of_named(files: Vec<UploadedFile>) -> Self {
-        Self::at(String::new(), files)
+        Self { is_chosen: true, ..Self::at(String::new(), files) }
     }
 
     fn at(path: String, files: Vec<UploadedFile>) -> Self {
@@ -135,7 +137,7 @@ impl ClassFolder {
             let name = file.path[path.len()..].split('/').next().unwrap_or_default();
             entries.entry(name.to_owned()).or_default().push(file);
         }
-        Self { path, entries }
+        Self { path, entries, is_chosen: false }
     }
 
     fn is_folder(&self, name: &str) -> bool {
@@ -157,7 +159,8 @@ impl ClassFolder {
             (_, true) => archives::list(&self.entries[name][0], &mut { STUDENT_BYTES_MAX }).ok()?,
             _ => return None,
         };
-        Some(Self::at(format!("{}{name}/", self.path), files))
+        let is_chosen = self.is_chosen && self.is_folder(name);
+        Some(Self { is_chosen, ..Self::at(format!("{}{name}/", self.path), files) })
     }
 
     /// Goes down as long as one folder or archive holds all the work.
@@ -290,7 +293,11 @@ impl StudentSorter<'_> {
         let mut own: BTreeSet<&str> =
             nameless.filter(|name| class.is_container(name) || is_unsigned_work(name)).collect();
         let has_program = own.iter().any(|name| is_main(name) || without_task(name, self.tasks).is_empty());
-        if !has_program && names().any(|name| class.is_container(name) && !own.contains(name)) {
+        let has_students = names().any(|name| class.is_container(name) && !own.contains(name));
+        // A teacher who chooses `solution.py` and `starter.py` wants a grade for each.
+        let is_trial =
+            class.is_chosen && own.iter().any(|name| is_set_aside(name) && !class.is_container(name));
+        if !has_program && (has_students || is_trial) {
             return BTreeSet::new();
         }
         let mut unread: Vec<&str> = own.iter().copied().collect();

@@ -1,7 +1,7 @@
 //! Students, attempts and programs in classes as they really arrive.
 
 use crate::{CALL, ECHO, book, hand_ins, rows, saved, zip, zipped};
-use grading::{Upload, named_tasks};
+use grading::{Upload, UploadedFile, named_tasks};
 
 /// The text of each file is its position.
 fn numbered(paths: &[&str]) -> Upload {
@@ -48,6 +48,16 @@ fn each_student_gets_one_row_with_the_latest_program() {
     for (paths, expected) in CLASSES {
         assert_eq!(rows(&numbered(paths)), *expected, "{paths:?}");
     }
+}
+
+#[test]
+fn a_starter_gets_its_own_row_only_if_the_teacher_has_chosen_it() {
+    for folder in ["", "course/double/"] {
+        let file = |name: &str| UploadedFile::of_bytes(&format!("{folder}{name}.py"), name.into());
+        let chosen = Upload { files: vec![file("solution"), file("starter")], ..Upload::default() };
+        assert_eq!(rows(&chosen), ["solution: solution", "starter: starter"]);
+    }
+    assert_eq!(rows(&numbered(&["a/solution.py", "a/starter.py"])), ["a: 0"]);
 }
 
 #[test]
