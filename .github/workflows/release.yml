@@ -84,7 +84,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
         run: |
           mkdir release
-          cp downloads/*/*.tar.gz downloads/archive-ubuntu-24.04/*.zip release
+          cp downloads/*/*.tar.* downloads/archive-ubuntu-24.04/*.zip release
           (cd release && sha256sum netsplit-* >SHA256SUMS)
           awk -v version="${GITHUB_REF_NAME#v}" '/^## / { is_wanted = $2 == version; next } is_wanted' CHANGELOG.md >notes.md
           gh release create "$GITHUB_REF_NAME" --verify-tag --title "Netsplit ${GITHUB_REF_NAME#v}" --notes-file notes.md release/*
