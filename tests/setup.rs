@@ -30,9 +30,11 @@ impl FakeMachine {
 
     fn equipped(name: &str, os_release: &str) -> Self {
         let machine = Self::fresh(name, "Linux", os_release);
-        for program in ["rustup", "cc", "npm", "cargo"] {
+        for program in ["rustup", "cc", "npm"] {
             machine.install(program, &format!("echo {program} $*"));
         }
+        machine
+            .install("cargo", r#"[ "$2" = --list ] && echo wasm_split_cli_support v0.2.4: || echo cargo $*"#);
         machine.install("node", "[ $1 = --version ] && echo v20.19.0 || echo $CHROMIUM");
         machine.install("go", "echo go1.22.0");
         machine.install("python3", "echo Python 3.11.0");
@@ -105,6 +107,8 @@ fn tools_on_the_path_are_used_only_in_the_pinned_version() {
     assert!(!machine.expect("build", 0, &["built dist/"]).contains("cargo install"));
     machine.install("trunk", "echo trunk 1.2.30");
     assert!(!machine.expect("build", 0, &["trunk --version =1.2.3 "]).contains("wasm-bindgen-cli"));
+    machine.install("cargo", "echo wasm_split_cli_support v0.2.40:");
+    machine.expect("build", 0, &["building wasm_split_cli_support"]);
 }
 
 #[test]

@@ -16,4 +16,6 @@ export async function waitUntilSaved(page, file = "./") {
   };
   const build = await buildOf(page);
   await expect.poll(() => page.evaluate(isSaved, [file, build]), { message: `${file} is saved`, intervals: [250] }).toBe(true);
+  // The tasks are saved after the simulator, and this file is their last.
+  if (file === SIMULATOR) await waitUntilSaved(page, "generated/packs/search.pack");
 }

@@ -1,6 +1,6 @@
 // Tests making a demo in the page, and each way of publishing it.
 
-import { readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parse } from "smol-toml";
@@ -10,7 +10,7 @@ import { choose, download, unzip } from "../support/files.mjs";
 import { temporaryFolder } from "../support/folders.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { ARTICLE, demoFrame, element } from "../support/host.mjs";
-import { root } from "../support/paths.mjs";
+import { dist, root } from "../support/paths.mjs";
 import { netsplit } from "../support/program.mjs";
 import { CLIPBOARD, LAPTOP, button, copyLink, digest, keys, link, node, openSession } from "../support/session.mjs";
 import { part, phase, playStep, replayWith, says, settled } from "../support/session.mjs";
@@ -129,7 +129,9 @@ test("a blog plays its own file with a site on another origin", async ({ page, s
   expect(await averageOf(await demoFrame(page))).toBe("30");
 }, ARTICLE);
 
-test("one HTML file has only its demo, and plays without a network", async ({ page, context, open, allowOrigin }) => {
+test("one HTML file has only its demo, and plays without a network", async ({ page, context, open, allowOrigin, expectProblem }) => {
+  // Only the published site has compressed copies. Without them, the page compresses the files itself.
+  if (!existsSync(join(dist, "netsplit-worker.js.gz"))) expectProblem(/404.*\.gz\?v=/);
   await open("#/make");
   await button(page, "Publish").click();
   const [fromPage, folder] = [await download(page, "Save as HTML"), temporaryFolder({ "own.toml": EXAMPLE })];
