@@ -15,9 +15,10 @@ function assetUrl(name) {
   return showsOnlyDemos ? fileUrl(PLAYER[name]) : new URL(boot.dataset[name], root).href;
 }
 
-// This is the second attempt, which can tell what went wrong.
+// This is the second attempt, which can tell what went wrong. It avoids the cache: in a private window, Chromium breaks
+// downloads that several frames share if the file is too large for its cache.
 async function fetchWasm() {
-  const response = await fetch(assetUrl("wasm")).catch((error) => {
+  const response = await fetch(assetUrl("wasm"), { cache: "no-store" }).catch((error) => {
     throw new FetchError(`${assetUrl("wasm")}: ${error.message}`);
   });
   if (!response.ok) throw new FetchError(`${response.url}: ${response.status} ${response.statusText}`);
