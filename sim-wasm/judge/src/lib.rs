@@ -1,8 +1,8 @@
 //! The entry point of the simulator: runs a submission in one scenario of a task with one seed, and returns a
 //! report. The command-line tool and the browser's worker both call it, so a task behaves the same in both.
 //!
-//! The rest helps to find and understand a failure: `seeds` tries many seeds, `orders` tries all orders of events,
-//! `shrink` makes a failing run small, `story` tells it, and `debug` shows its lines.
+//! The rest helps to find and understand a failure: `hunt` and `seeds` try many seeds, `orders` tries all orders of
+//! events, `shrink` makes a failing run small, `story` tells it, and `debug` shows its lines.
 //!
 //! Architecture Invariant: judging never fails. Any input from a learner or an author results in a report or
 //! a diagnostic, so a panic is a bug in Netsplit. This crate renders nothing and measures no time.
@@ -13,6 +13,7 @@ mod disk_crashes;
 mod external;
 mod flood;
 mod history;
+mod hunt;
 mod inspector;
 mod list;
 mod live_programs;
@@ -39,8 +40,9 @@ pub use badges::badges;
 pub use debug::{debug, debugged_report};
 pub use external::{ExternalProgram, find_program, register_program};
 pub use history::check_histories;
+pub use hunt::{HUNT_EVENTS, HuntReport, Hunter};
 pub use inspector::{NodeVariables, RunInspector};
-pub use list::{list, list_all, list_searches};
+pub use list::{list, list_all, list_hunts, list_searches};
 pub use live_programs::live_simulator;
 pub use live_verdict::judge_load;
 pub use mixing::can_mix;

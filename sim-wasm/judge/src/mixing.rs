@@ -27,7 +27,9 @@ pub fn can_mix(spec: &TaskSpec) -> Result<bool, Vec<Diagnostic>> {
         Engine::new(World::new(Box::new(Random { seed: FIRST_SEED }), limits), director).run();
         census.halves.iter().all(|has_node| has_node.load(Ordering::Relaxed))
     };
-    Ok(declarations.iter().any(|declaration| !declaration.is_search && has_both_halves(&declaration.name)))
+    Ok(declarations.iter().any(|declaration| {
+        declaration.kind == python::ScenarioKind::Run && has_both_halves(&declaration.name)
+    }))
 }
 
 #[derive(Clone)]

@@ -4,6 +4,7 @@ use crate::prepared::PreparedTask;
 use crate::trial::{Trial, failures, is_confirmed};
 use engine::Limits;
 use protocol::failure::{FailingRun, ProgramPair, RunPlan, SeedResult};
+use python::ScenarioKind;
 use trace::{Diagnostic, Origin, PartSelection, Severity};
 
 /// Keeps the parsed programs between seeds.
@@ -31,9 +32,13 @@ impl SeedRunner {
     pub fn for_scenario(programs: ProgramPair, only: Option<&str>) -> Result<Self, Vec<Diagnostic>> {
         let (own, reference) = (PreparedTask::of(&programs.own)?, PreparedTask::of(&programs.reference)?);
         let mut declarations = own.declarations()?;
-        declarations.retain(|declaration| only.is_none_or(|name| declaration.name == name));
+        declarations.retain(|declaration| {
+            only.map_or(declaration.kind == ScenarioKind::Run, |name| declaration.name == name)
+        });
         let has_random = declarations.iter().any(|declaration| declaration.seeds > 1);
-        declarations.retain(|declaration| !declaration.is_search && (declaration.seeds > 1 || !has_random));
+        declarations.retain(|declaration| {
+            declaration.kind != ScenarioKind::Search && (declaration.seeds > 1 || !has_random)
+        });
         let scenarios = declarations.into_iter().map(|declaration| {
             let whole = Trial::new(&declaration.name, 1, PartSelection::All);
             // One program may send far more messages than the other, or end the scenario early.

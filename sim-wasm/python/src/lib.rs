@@ -44,8 +44,8 @@ mod withheld;
 pub use api::{ApiEntry, ApiPage, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NODE_PAGE, reference};
 pub use debug::{ConditionError, LineRecorder, NodeCondition, RecordingScope};
 pub use director::{
-    LibraryNodes, PictureFunction, ProgramProvider, ProvidedProgram, ScenarioDeclaration, Scenarios,
-    ScriptDirector, outcome_of,
+    LibraryNodes, PictureFunction, ProgramProvider, ProvidedProgram, ScenarioDeclaration, ScenarioKind,
+    Scenarios, ScriptDirector, outcome_of,
 };
 pub use explain::is_missing_feature;
 pub use interpreter::{allow_other_memory, set_parallel_runs};

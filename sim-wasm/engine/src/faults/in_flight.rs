@@ -1,9 +1,9 @@
 //! Drops or delays one chosen message while it is in flight. If the network has duplicated the message, only
-//! the copy that would arrive first is affected.
+//! the copy that would arrive first is affected. An old message can also arrive once more.
 
-use crate::run::scheduled::{InFlightMessage, ScheduledEvent};
+use crate::run::scheduled::{DeliveryOutcome, InFlightMessage, ScheduledEvent};
 use crate::world::World;
-use trace::{DropReason, MessageRef, Time};
+use trace::{DropReason, EventId, EventKind, MessageRef, Time};
 
 impl World {
     /// Drops a message now. Returns `false` if it isn't in flight.
@@ -20,6 +20,28 @@ impl World {
         let Some((due, arrival)) = self.take_in_flight(message) else { return false };
         self.queue.push(due + delay, ScheduledEvent::Arrive(arrival));
         true
+    }
+
+    /// Makes a copy of the message that was sent at this event, and lets it arrive before anything else happens.
+    /// The message must have no copy yet, and its receiver must run a program.
+    pub fn deliver_late_copy(&mut self, sent: EventId) {
+        let event = self.recorder.log.get(sent).map(|event| event.kind.clone());
+        let Some(EventKind::Send { message, from, to, payload }) = event else { return };
+        let cause = self.recorder.cause;
+        self.duplicate_count += 1;
+        self.recorder.record_uncaused(self.now, || EventKind::Copy { message, copy: 1 });
+        let outcome = DeliveryOutcome::Forwarded;
+        self.on_message_arrival(InFlightMessage {
+            message,
+            from,
+            to,
+            payload,
+            sent,
+            copy: 1,
+            altered: false,
+            outcome,
+        });
+        self.recorder.cause = cause;
     }
 
     /// A message that waits in the inbox of a paused process counts too, because the trace doesn't show it as

@@ -47,8 +47,11 @@ pub fn load(
 ) -> Result<(SearchSetup, Engine<ScriptDirector>), Vec<Diagnostic>> {
     let mut engine = task.engine(name, Box::new(Random { seed: 1 }), Limits::default());
     engine.run_to(0);
-    let declaration =
-        engine.director.declarations().iter().find(|found| found.name == name && found.is_search);
+    let declaration = engine
+        .director
+        .declarations()
+        .iter()
+        .find(|found| found.name == name && found.kind == python::ScenarioKind::Search);
     let title = declaration.map(|declaration| declaration.title.clone());
     let (Some(title), Some(description)) = (title, engine.director.take_search_setup()) else {
         let mut diagnostics = engine.world.recorder().diagnostics.clone();

@@ -5,6 +5,7 @@ mod background;
 mod checks;
 mod cluster;
 mod forks;
+mod hunts;
 mod imports;
 mod machines;
 mod maelstrom;

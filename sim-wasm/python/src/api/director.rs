@@ -4,6 +4,7 @@
 mod checks;
 mod faults;
 mod hardware;
+mod hunts;
 mod searches;
 mod setup;
 
@@ -13,6 +14,7 @@ use super::{ApiPage, Export, name};
 pub const DIRECTOR: &[Export] = &[
     name("scenario", "_sim_scenario"),
     name("search", "_sim_search_object"),
+    name("hunt", "_sim_hunt"),
     name("cluster", "_sim_cluster"),
     name("join", "_sim_join"),
     name("service", "_sim_service"),
@@ -84,6 +86,7 @@ pub const DIRECTOR_PAGE: ApiPage = ApiPage {
         faults::FAULT_SCHEDULES,
         checks::LOAD,
         checks::CHECKS,
+        hunts::HUNTS,
         searches::SEARCHES,
     ],
     example: include_str!("director/example.py"),

@@ -27,8 +27,9 @@ const ALLOWED_OBJECTS: [&str; 4] = ["net.", "fault.", "clock.", "disks."];
 
 const TIME_FUNCTIONS: [&str; 3] = ["sleep", "now", "wait_for"];
 
-/// These functions could break any protocol, so they would make the task trivial.
-pub const FORBIDDEN: [&str; 8] = [
+/// These functions would make the task trivial. Most of them could break any protocol.
+pub const FORBIDDEN: [&str; 9] = [
+    "net.replay",
     "net.authenticated",
     "net.tap",
     "net.through",

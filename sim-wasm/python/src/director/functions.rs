@@ -124,6 +124,9 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("schedule.run", |host, call, arguments| host.run_fault_schedule(call, arguments)),
     ("schedule.actions", |host, _, _| host.fault_schedule_actions()),
     ("trace.faults", |host, _, _| host.faults()),
+    // Hunts
+    ("trace.unusual", |host, call, arguments| host.wait_for_unusual(call, arguments)),
+    ("net.replay", |host, _, arguments| host.replay_messages(arguments)),
     // Workloads
     ("workload.NAME", |host, _, arguments| host.start_load(arguments)),
     ("w.run", |host, call, arguments| host.run_load(call, arguments)),
@@ -266,6 +269,7 @@ mod tests {
         "activity",
         "heal",
         "client",
+        "hunt",
         "search",
         "search.request",
         "search.always",

@@ -5,7 +5,7 @@ use super::fault_schedule::{HostCaller, tag_call};
 use super::functions::host_function;
 use super::mangling::demangle;
 use super::state::{PendingWait, ScenarioState};
-use super::{ProgramProvider, ScenarioDeclaration};
+use super::{ProgramProvider, ScenarioDeclaration, ScenarioKind};
 use crate::arguments::Arguments;
 use crate::interpreter::{Host, HostResponse, HostResult, PyError};
 use engine::{DirectorInput, ProcessState, World};
@@ -87,7 +87,8 @@ impl DirectorHost<'_> {
                 self.state.add_idle_worker(id);
                 Ok(HostResponse::Pending)
             }
-            "_sim_declare" => self.declare(raw_args),
+            "_sim_declare" => self.declare(raw_args, ScenarioKind::Run),
+            "_sim_declare_hunt" => self.declare(raw_args, ScenarioKind::Hunt),
             "_sim_declare_search" => self.declare_search(raw_args),
             "_sim_next_state" => self.exchange_with_search(id, raw_args),
             "_sim_done" => {
@@ -118,7 +119,7 @@ impl DirectorHost<'_> {
         }
     }
 
-    fn declare(&mut self, raw_args: &CallArgs) -> HostResult {
+    fn declare(&mut self, raw_args: &CallArgs, kind: ScenarioKind) -> HostResult {
         let checks = raw_args.arg(2).and_then(|list| list.items()).unwrap_or_default();
         let checks = checks
             .into_iter()
@@ -133,7 +134,7 @@ impl DirectorHost<'_> {
             title: required_text(raw_args.arg(1), "a scenario's title")?,
             checks,
             seeds: seeds.unwrap_or(3).max(1),
-            is_search: false,
+            kind,
         });
         Ok(HostResponse::Value(MontyObject::string(name)))
     }
@@ -168,6 +169,8 @@ impl DirectorHost<'_> {
             }
             Some(PendingWait::SocketTimeout { call }) => self.on_socket_timeout(call),
             Some(PendingWait::ScheduleTimeout) => self.finish_fault_schedule(),
+            Some(PendingWait::Action(trigger)) => self.on_action(trigger),
+            Some(PendingWait::ActionTimeout) => self.end_wait_for_unusual(MontyObject::none()),
             None => self.on_load_timer(token),
         }
     }

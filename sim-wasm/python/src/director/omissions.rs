@@ -14,11 +14,12 @@ use trace::{RunPart, Time, Value};
 const CUTS: [&str; 7] =
     ["net.partition", "net.isolate", "net.cut", "net.cut_one_way", "net.only", "net.flap", "net.drop"];
 
-const OTHER_FAULTS: [&str; 21] = [
+const OTHER_FAULTS: [&str; 22] = [
     "net.loss",
     "net.duplicate",
     "net.corrupt",
     "net.reorder",
+    "net.replay",
     "net.reset",
     "fault.kill",
     "fault.power_cut",

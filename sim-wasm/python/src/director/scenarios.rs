@@ -16,7 +16,7 @@ use trace::{Diagnostic, Severity, Value};
 
 pub(super) const PRELUDE: &str = include_str!("../prelude/director.py");
 
-/// The arguments of one `@scenario` or `@search` decorator.
+/// The arguments of one `@scenario`, `@search` or `hunt`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ScenarioDeclaration {
     /// The name of the decorated function.
@@ -25,9 +25,17 @@ pub struct ScenarioDeclaration {
     pub title: String,
     /// The checks that the scenario must evaluate, not including `activity`.
     pub checks: Vec<String>,
-    /// The number of seeds to run it with.
+    /// The number of seeds to run it with. For a hunt, this is its share of the seeds.
     pub seeds: u32,
-    pub is_search: bool,
+    pub kind: ScenarioKind,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ScenarioKind {
+    /// A part of every Run.
+    Run,
+    Search,
+    Hunt,
 }
 
 /// A task's `scenarios.py` and the library modules it imports, parsed.

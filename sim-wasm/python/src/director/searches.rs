@@ -3,7 +3,7 @@
 
 use super::host::{DirectorHost, required_text};
 use super::mangling::demangle;
-use super::scenarios::ScenarioDeclaration;
+use super::scenarios::{ScenarioDeclaration, ScenarioKind};
 use crate::interpreter::{HostResponse, HostResult};
 use crate::values::view_from_python;
 use monty_types::{CallArgs, ExcType, MontyObject};
@@ -21,8 +21,13 @@ impl DirectorHost<'_> {
     pub(super) fn declare_search(&mut self, raw_args: &CallArgs) -> HostResult {
         let name = demangle(&required_text(raw_args.arg(0), "a search's name")?);
         let title = required_text(raw_args.arg(1), "a search's title")?;
-        let declaration =
-            ScenarioDeclaration { name: name.clone(), title, checks: Vec::new(), seeds: 1, is_search: true };
+        let declaration = ScenarioDeclaration {
+            name: name.clone(),
+            title,
+            checks: Vec::new(),
+            seeds: 1,
+            kind: ScenarioKind::Search,
+        };
         self.state.declarations.push(declaration);
         Ok(HostResponse::Value(MontyObject::string(name)))
     }

@@ -4,6 +4,7 @@ use super::ScenarioDeclaration;
 use super::clients::ClientRequests;
 use super::cluster::Participants;
 use super::fault_schedule::FaultScheduleState;
+use super::hunts::ActionWatch;
 use super::loads::ScenarioLoads;
 use super::omissions::PartCounts;
 use super::searches::SearchExchange;
@@ -22,6 +23,8 @@ pub(super) enum PendingWait {
     TriggerTimeout { trigger_token: u64 },
     SocketTimeout { call: u32 },
     ScheduleTimeout,
+    Action(engine::Trigger),
+    ActionTimeout,
 }
 
 #[derive(Debug, Default, Clone)]
@@ -53,6 +56,7 @@ pub struct ScenarioState {
     pub(super) schedule: FaultScheduleState,
     pub(super) part_counts: PartCounts,
     pub(super) search: SearchExchange,
+    pub(super) actions: ActionWatch,
     pub figures: Vec<Figure>,
     call_count: u32,
     wakeups: u32,

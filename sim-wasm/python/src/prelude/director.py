@@ -24,6 +24,14 @@ def _sim_scenario(title, checks=(), seeds=3):
     return register
 
 
+def _sim_hunt(name, title, checks, play, *arguments, weight=1):
+    if not str(name).replace("_", "").isalnum() or name in _sim_scenarios:
+        raise ValueError(f"hunt: {name!r} must be a new name of letters, digits and underscores")
+    if weight not in range(1, 101):
+        raise ValueError("hunt: `weight` must be a whole number from 1 to 100")
+    _sim_scenarios[_sim_declare_hunt(name, title, list(checks), weight)] = lambda: play(*arguments)
+
+
 class _SimSearch:
     def __init__(self):
         self._requests = []

@@ -1,0 +1,33 @@
+# A hunt that checks the adversary instead of the program.
+from lib.adversary import Adversary, Callers
+from lib.contracts import Contract
+from sim import check, cluster, hunt, trace
+
+CONTRACT = Contract(
+    groups=[["n2", "n3"]], entries=["n2", "n3"], outages=["partition", "pause", "down"], crashes=["one"],
+    outage_ms=700, calm_ms=500, startup_ms=100, faults=3, waiting=5,
+)
+
+
+async def play():
+    nodes, callers, ops = cluster(nodes=3), Callers(), []
+
+    async def write(node):
+        op = await callers.call(node, {"type": "relay", "to": "n1"})
+        ops.append(op)
+        return op.ok
+
+    await Adversary(nodes, CONTRACT, write).run()
+    episodes, end = 0, -500
+    for fault in trace.faults():
+        check("kinds", fault["kind"] == "cut" or (fault["kind"] in ("down", "pause") and "n1" not in fault["nodes"]))
+        check("length", fault["ended_at"] - fault["at"] <= 700)
+        check("calm", fault["at"] >= end + 500 or (fault["at"] == end and fault["kind"] == "down"))
+        episodes, end = episodes + (fault["at"] > end), fault["ended_at"]
+    check("calm", episodes <= 3)
+    check("requests", len(callers.idle) <= 5)
+    for op in ops:
+        check("requests", op.node != "n1" and not any(at < op.sent_at < at + 99.9 for at in trace.starts(op.node)[1:]))
+
+
+hunt("contract", "The adversary keeps its contract", ["kinds", "length", "calm", "requests"], play)

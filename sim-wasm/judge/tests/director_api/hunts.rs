@@ -1,0 +1,52 @@
+//! Tests the adversary's two functions, and that the adversary keeps its contract.
+
+use crate::director_api::support::assert_passes;
+use judge::{HuntReport, Hunter};
+use protocol::failure::TaskProgram;
+
+#[test]
+fn an_action_is_unusual_only_after_a_quiet_time() {
+    assert_passes(
+        r"
+cluster(nodes=2)
+c, seen = client(), []
+for pause in (5, 5, 300):
+    await sleep(pause)
+    c.send('n1', {'type': 'notify', 'to': ['n2'], 'msg_id': 1})
+    seen.append(await trace.unusual(timeout=10))
+first = {'node': 'n1', 'peer': 'n2', 'kind': 'message', 'shape': 'note', 'count': 1}
+works(seen == [first, None, {**first, 'count': 3}], seen)
+",
+    );
+}
+
+#[test]
+fn a_replay_copies_the_last_message_of_a_shape_and_each_only_once() {
+    assert_passes(
+        r"
+cluster(nodes=2)
+await client().call('n1', {'type': 'notify', 'to': ['n2'], 'n': 2})
+await sleep(50)
+net.replay('n2', since=10)
+net.replay('n2', senders=['n2'])
+for expected in ([1, 1], [1, 2], [2, 2], [2, 2]):
+    counts = [len(note['delivered']) for note in trace.messages(type='note')]
+    works(counts == expected, counts)
+    net.replay('n2')
+",
+    );
+}
+
+#[test]
+fn the_adversary_keeps_its_contract() {
+    let mut spec = crate::common::spec(include_str!("hunts.py"));
+    spec.library = vec![
+        ("contracts".to_owned(), include_str!("../../../../tracks/lib/contracts.py").to_owned()),
+        ("adversary".to_owned(), include_str!("../../../../tracks/lib/adversary.py").to_owned()),
+    ];
+    let program = TaskProgram { spec, source: include_str!("node.py").to_owned() };
+    let (hunter, mut total) = (Hunter::new(&program, &[]).unwrap().unwrap(), HuntReport::default());
+    (1..=150).for_each(|seed| total.add(hunter.run(seed)));
+    assert_eq!((total.find, total.undecided), (None, Vec::new()));
+    assert!([total.crashes, total.cuts, total.pauses].iter().all(|count| *count > 10));
+}

@@ -1,0 +1,36 @@
+//! Reference entries for hunts.
+
+use crate::api::{ApiSection, function};
+
+pub const HUNTS: ApiSection = ApiSection {
+    title: "Hunts",
+    description: "A hunt is a scenario that only `--hunt` runs, with seed after seed. Its checks must hold for every \
+        right program. [Hunting for rare failures](hunt.md) shows how to write one.",
+    entries: &[
+        function(
+            "hunt",
+            "(name, title, checks, play, *arguments, weight=1)",
+            "Declares a hunt. Each run calls the `async` function `play` with the `arguments`. A hunt with \
+             `weight=2` gets twice as many runs as the others.",
+            "hunt(\"hunt_crashes\", \"Nodes crash at any moment\", [\"kept\"], play, contract)",
+        ),
+        function(
+            "trace.unusual",
+            "await (quiet=250, timeout=1000)",
+            "Waits until a node does something that it hasn't done for `quiet` ms, and continues right after that \
+             handler. Returns None after `timeout` ms, and otherwise a dict. It has the `node`, the receiver as \
+             `peer`, and the `kind`: `message`, `response` or `disk`. A message's `shape` is its type, with its flags \
+             and which of its lists are empty. A disk operation's is its name and its file. `count` says how often \
+             the run has had this shape. Only one call can wait at a time.",
+            "action = await trace.unusual(timeout=100)",
+        ),
+        function(
+            "net.replay",
+            "(name, senders=None, since=0, until=None)",
+            "Copies of old messages arrive at this node at once, unless their link is cut. For each sender and shape, \
+             it copies the last message from between these two times that has no copy yet. `senders` is a list, by \
+             default of all nodes.",
+            "net.replay(\"n2\", until=now() - 500)",
+        ),
+    ],
+};
