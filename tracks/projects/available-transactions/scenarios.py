@@ -1,10 +1,12 @@
 """Clients run transactions at nodes that must respond even when they're cut off."""
+from lib.adversary import Adversary
 from lib.available import LONG_PARTITION_MS, RECOVERY_MS, changing_partitions, unreliable_network, without_storm
+from lib.available import PARTITIONS, UNRELIABLE
 from lib.available_stores import Clients, agree, arrived, intermediate_read, name, newest_wins, no_dirty_write
 from lib.available_stores import results, shown
 from lib.evidence import happened
 from lib.outside import show_costs, show_recovery
-from sim import check, clock, cluster, constant, gather, heal, net, now, random, scenario, sleep, start, uniform
+from sim import check, clock, cluster, constant, gather, heal, hunt, net, now, random, scenario, sleep, start, uniform
 
 CHECKS = ["answered", "reads"]
 
@@ -81,6 +83,28 @@ async def partition():
     await play(clients, work(), operations=6, cuts=1)
 
 
+async def attack(clients, contract):
+    """Returns whether the history is fit for further checks."""
+    keys = list(range(100, 100 + random.choice([2, 5, 30, 90])))
+
+    def some_keys():
+        return [random.choice(keys) for _ in range(random.randint(1, min(30, len(keys) + 1)))]
+
+    async def write(node):
+        steps = [["r", key, None] for key in some_keys()]
+        for step in random.sample(steps, random.randint(1, len(steps))):
+            clients.last_value += 1
+            step[0], step[2] = "w", clients.last_value
+        return (await clients.run(node, steps)).ok
+
+    await write("n1")
+    await Adversary(clients.nodes, contract.but(waiting_per_node=1), write, lambda node: clients.read(node, some_keys())).run()
+    return clients.judge()
+
+
+hunt("hunt_partitions", "Partitions come at any moment", CHECKS, lambda: attack(begin(2), PARTITIONS))
+
+
 # Stage 3
 
 
@@ -107,6 +131,14 @@ async def intermediate_values():
             check("read-committed", False, *problem)
         else:
             check.txn_rw_register("read-committed", models=["read-committed"])
+
+
+async def hunt_committed():
+    if await attack(begin(2), PARTITIONS):
+        check.txn_rw_register("read-committed", models=["read-committed"])
+
+
+hunt("hunt_anomalies", "Transactions meet while partitions come and go", [*CHECKS, "read-committed"], hunt_committed)
 
 
 # Stage 4
@@ -175,6 +207,17 @@ async def unreliable():
     await play(clients, unreliable_load(clients, max_writes_per_key=6), operations=20, cuts=1)
 
 
+async def hunt_agreement(is_atomic):
+    clients = begin_with_wrong_clocks()
+    if await attack(clients, UNRELIABLE):
+        await recover(clients)
+        if is_atomic:
+            check.read_atomic("read-atomic")
+
+
+hunt("hunt_network", "The network fails at any moment", [*CHECKS, *AGREEMENT], hunt_agreement, False, weight=2)
+
+
 # Stage 5
 
 
@@ -211,3 +254,6 @@ async def few_keys():
     work = unreliable_load(clients, key_count=5, min_txn_length=3, max_txn_length=6)
     if await play(clients, work, operations=20, cuts=1):
         check.read_atomic("read-atomic")
+
+
+hunt("hunt_fractures", "Clients read while the network fails", [*CHECKS, *AGREEMENT, "read-atomic"], hunt_agreement, True, weight=4)

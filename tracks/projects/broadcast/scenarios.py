@@ -1,11 +1,13 @@
 """Clients broadcast numbers, and every number must reach every node."""
+from lib.adversary import Adversary
 from lib.available import LONG_PARTITION_MS, RECOVERY_MS, changing_partitions, unreliable_network, without_storm
+from lib.available import UNRELIABLE
 from lib.broadcasts import Clients
 from lib.evidence import happened
 from lib.outside import show_recovery
 from lib.requests import open_loop
-from sim import check, cluster, constant, fault, figure, gather, heal, measure, net, now, random, scenario, sleep, start
-from sim import uniform, wait_for
+from sim import check, cluster, constant, fault, figure, gather, heal, hunt, measure, net, now, random, scenario, sleep
+from sim import start, uniform, wait_for
 
 CHECKS = ["answered", "delivered", "exact"]
 
@@ -114,6 +116,22 @@ async def long_partition():
         show_recovery(await recover(clients), at_most=RECOVERY_MS)
 
     await play(clients, work(), operations=40, cuts=1)
+
+
+async def hunt_values():
+    clients, values = begin(5), random.sample(range(1000), random.choice([2, 10, 100]))
+
+    async def broadcast(node):
+        return bool(values) and await clients.broadcast(node, values.pop())
+
+    await clients.send_grid()
+    await Adversary(clients.nodes, UNRELIABLE, broadcast).run()
+    await recover(clients)
+    clients.judge()
+    check("exact", True)
+
+
+hunt("hunt_network", "The network fails at any moment", CHECKS, hunt_values)
 
 
 # Stage 4

@@ -1,10 +1,12 @@
 """Clients add to a counter at all nodes, and all nodes must end up with the right total."""
+from lib.adversary import Adversary
 from lib.available import LONG_PARTITION_MS, RECOVERY_MS, changing_partitions, unreliable_network, without_storm
+from lib.available import PARTITIONS, UNRELIABLE
 from lib.counters import Clients
 from lib.evidence import happened
 from lib.outside import show_costs, show_recovery
-from sim import check, cluster, constant, disks, fault, figure, gather, heal, measure, net, random, scenario, service
-from sim import sleep, start, uniform, wait_for, workload
+from sim import check, cluster, constant, disks, fault, figure, gather, heal, hunt, measure, net, random, scenario
+from sim import service, sleep, start, uniform, wait_for, workload
 
 CHECKS = ["answered", "total", "traffic"]
 
@@ -65,6 +67,23 @@ async def three_nodes():
     await play(clients, work(), operations=20, cuts=1)
 
 
+async def hunt_total(contract, lowest=0, has_store=False):
+    clients = begin(3 if has_store else random.choice([2, 3, 3, 5]), sync_ms=10 if contract.terms["crashes"] else 1)
+    if has_store:
+        service("seq-kv")
+
+    def add(node):
+        return clients.add(node, random.randint(lowest, 9))
+
+    await Adversary(clients.nodes, contract.but(waiting_per_node=3), add, lambda node: clients.read([node])).run()
+    await recover(clients)
+    clients.judge(bounded=lowest == 0 and not has_store)
+
+
+HUNTED = ["answered", "total"]
+hunt("hunt_partitions", "Partitions come at any moment", HUNTED, hunt_total, PARTITIONS.but(outages=["partition", "link"]), 0, True)
+
+
 # Stage 3
 
 
@@ -96,6 +115,9 @@ async def long_partition():
     await play(clients, work(), bounded=True, operations=12, cuts=1)
 
 
+hunt("hunt_network", "The network fails at any moment", [*HUNTED, "reads"], hunt_total, UNRELIABLE)
+
+
 # Stage 4
 
 
@@ -115,6 +137,9 @@ async def up_and_down():
         await recover(clients)
 
     await play(clients, work(), operations=6)
+
+
+hunt("hunt_negative", "The counter goes up and down while the network fails", HUNTED, hunt_total, UNRELIABLE, -9)
 
 
 # Stage 5
@@ -174,6 +199,11 @@ async def crashes_while_adding():
         await recover(clients)
 
     await play(clients, work(), bounded=True, operations=6, kills=3)
+
+
+RESTARTS = UNRELIABLE.but(crashes=["one", "several", "all"], outage_ms=2000)
+hunt("hunt_crashes", "Nodes crash at any moment", [*HUNTED, "reads"], hunt_total, RESTARTS, weight=3)
+hunt("hunt_everything", "The counter goes up and down while nodes crash", HUNTED, hunt_total, RESTARTS, -9)
 
 
 # Stage 6

@@ -1,13 +1,13 @@
 """Transactions span several nodes, which crash, pause and lose messages."""
+from lib.adversary import Adversary
+from lib.contracts import Contract
 from lib.evidence import happened
 from lib.faults import crash
 from lib.outside import outcome, show_costs, show_recovery
 from lib.traffic import busiest, bytes_to
 from lib.txn_clients import QUIET_MS, Transactions, reads
-from sim import (
-    check, clock, cluster, disks, fault, gather, heal, measure, net, now, random, scenario, service, sleep, start,
-    uniform, wait_for, workload,
-)
+from sim import check, clock, cluster, disks, fault, gather, heal, hunt, measure, net, now, random, scenario, service
+from sim import sleep, start, uniform, wait_for, workload
 
 START_MS, RECOVER_MS = 1500, 3000
 BASIC = ["responses", "commits"]
@@ -64,6 +64,34 @@ async def three_shards():
     happened(operations=5, cuts=2)
 
 
+async def hunt_transactions(contract, is_strict=False):
+    groups = contract.terms["groups"]
+    nodes, clients = await (begin(6, 2) if groups else begin(3, 3))
+    keys, timeout = clients.new_keys(*list(range(clients.groups)) * 20), random.choice([500, 3000])
+    uses_per_key = random.choice([1, 2, 6])
+    for node in nodes if is_strict else []:
+        clock.jump(node, random.choice([-3000, 0, 3000]))
+
+    def some_keys():
+        # A fault may block a key, so the clients keep moving on to new ones.
+        first = len(clients.history) // uses_per_key % (len(keys) - 4)
+        return random.sample(keys[first : first + 4], random.randint(1, 3))
+
+    async def write(node):
+        return (await clients.run(node, [*reads(some_keys()[1:]), *clients.appends(some_keys())], timeout)).ok
+
+    await write("n1")
+    adversary = Adversary(nodes, contract, write, lambda node: clients.run(node, reads(some_keys()), timeout))
+    working = await adversary.run()
+    await clients.audit(working, now() + RECOVER_MS, f"{adversary.situation()} More than 3 s later,")
+    if is_strict:
+        check.txn_list_append("serializable", models=["strict-serializable"])
+
+
+CUTS = Contract(outages=["isolation"], waiting=1, faults=6)
+hunt("hunt_partitions", "A node is cut off at any step of a transaction", [*BASIC, "atomic"], hunt_transactions, CUTS)
+
+
 # Stage 3
 
 
@@ -99,6 +127,10 @@ async def crashes():
     await sleep(RECOVER_MS)
     await clients.audit(nodes, now(), "All nodes have been running for 3 s, but")
     happened(operations=10, kills=10)
+
+
+CRASHES = CUTS.but(outages=["down", "isolation"], crashes=["one", "all"])
+hunt("hunt_crashes", "Nodes crash at any step of a transaction", [*BASIC, "atomic"], hunt_transactions, CRASHES, weight=2)
 
 
 # Stage 4
@@ -203,6 +235,11 @@ async def unreliable():
     happened(operations=20, faults=3)
 
 
+UNRELIABLE = Contract(outages=["pause"], loss=(1, 20), duplicates=(1, 10), delays=(1, 10), late_ms=300)
+hunt("hunt_network", "Nodes pause, and messages fail", STRICT, hunt_transactions, UNRELIABLE, True, weight=2)
+hunt("hunt_conflicts", "Nodes crash among many transactions", STRICT, hunt_transactions, CRASHES.but(waiting=30), True, weight=2)
+
+
 # Stage 6
 
 
@@ -227,3 +264,7 @@ async def replicated():
     await clients.audit(nodes, now() + RECOVER_MS, "All nodes restarted more than 3 s ago, but")
     check.txn_list_append("serializable", models=["strict-serializable"])
     happened(operations=8, kills=6)
+
+
+FAILOVER = Contract(groups=[["n1", "n2", "n3"], ["n4", "n5", "n6"]], crashes=["all"], tolerated=["down"], faults=3)
+hunt("hunt_groups", "The power fails, and each group loses a node", STRICT, hunt_transactions, FAILOVER, True)

@@ -1,9 +1,10 @@
 """Clients put and get values while nodes crash, lose their disks, are cut off and join."""
+from lib.adversary import Adversary
+from lib.contracts import Contract
 from lib.outside import show_costs
 from lib.sibling_clients import Clients
-from sim import (
-    check, clock, cluster, disks, fault, figure, gather, heal, join, net, now, random, scenario, sleep, trace, uniform,
-)
+from sim import check, clock, cluster, disks, fault, figure, gather, heal, hunt, join, net, now, random, scenario, sleep
+from sim import trace, uniform
 
 CHECKS = ["responses", "kept", "current", "available"]
 STARTUP_MS = 1000
@@ -131,6 +132,37 @@ async def large_values():
     clients.finish()
 
 
+async def attack(nodes, clients, contract):
+    """Returns the keys, and the nodes outside of the last outage. A fault may hit any request, so none must succeed."""
+    keys, size = clients.new_keys(random.choice([2, 6, 20])), random.choice([0, 0, LARGE_CHARACTERS])
+    gets = {key: [None] for key in keys}
+
+    async def get(node):
+        key = random.choice(keys)
+        gets[key].append(await clients.get(node, key))
+
+    def put(node):
+        key = random.choice(keys)
+        source = gets[key][-1] if random.random() < 0.7 else random.choice(gets[key])
+        # Many large siblings wouldn't fit into a message.
+        return clients.put(node, key, source, size if len(clients.puts[key]) < 4 else 0)
+
+    clients.may_refuse = nodes
+    return keys, await Adversary(nodes, contract, put, get).run()
+
+
+async def hunt_up_to_date(contract):
+    nodes, clients = await begin()
+    keys, working = await attack(nodes, clients, contract)
+    clients.expect_up_to_date(f"No fault began or ended after {now():,.0f} ms.")
+    await gather(*[clients.update(random.choice(working), key) for key in keys])
+    await clients.read_all(working, keys)
+
+
+POWER_CUTS = Contract(crashes=["all"], calm_ms=STARTUP_MS, startup_ms=STARTUP_MS, faults=3, waiting=40)
+hunt("hunt_power_cuts", "The power fails at any moment", CHECKS, hunt_up_to_date, POWER_CUTS)
+
+
 # Stage 3
 
 
@@ -155,6 +187,10 @@ async def one_down():
         clients.expect_up_to_date(f"{victim} was down, and restarted at {now() - STARTUP_MS:,.0f} ms.")
         await clients.read_all([victim], keys)
     clients.finish()
+
+
+ONE_DOWN = POWER_CUTS.but(crashes=["one"], outages=["down"], tolerated=["down"], victims=1, loses_last_messages=True)
+hunt("hunt_crashes", "A node crashes at any moment", CHECKS, hunt_up_to_date, ONE_DOWN)
 
 
 # Stage 4
@@ -199,6 +235,22 @@ async def partitions():
     clients.finish()
 
 
+async def hunt_agreement(contract):
+    nodes, clients = await begin()
+    clients.allow_stale_gets("")
+    keys, working = await attack(nodes, clients, contract)
+    if working != nodes:
+        clients.expect_within_groups([working, [node for node in nodes if node not in working]])
+        await gather(*[clients.update(random.choice(nodes), key) for key in keys])
+    await settle(clients)
+    for key in keys:
+        await clients.compare(nodes, key)
+
+
+SPLITS = POWER_CUTS.but(outages=["partition"], tolerated=["partition"], crashes=["one", "several", "all"], outage_ms=4000)
+hunt("hunt_partitions", "The network splits at any moment", CHECKS + ["agree"], hunt_agreement, SPLITS)
+
+
 # Stage 5
 
 
@@ -225,6 +277,10 @@ async def lost_disks():
     clients.expect_up_to_date("Every node has lost its disk once, at least 5 s after the one before.")
     await clients.read_all(nodes, unread + busy)
     clients.finish()
+
+
+LOST_DISKS = SPLITS.but(crashes=["one"], disk="erase", tolerated=[], loses_last_messages=True, calm_ms=SETTLE_MS, faults=5)
+hunt("hunt_lost_disks", "Nodes lose their disks at any moment", CHECKS + ["agree"], hunt_agreement, LOST_DISKS)
 
 
 # Stage 6

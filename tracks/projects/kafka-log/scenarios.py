@@ -1,10 +1,9 @@
 """Clients send, poll and commit while brokers crash, lose their disks and are cut off."""
 from lib.kafka_clients import PROBE_MS, RECOVERY_MS, STARTUP_MS, Clients
+from lib.kafka_hunts import EVERYTHING, FAILOVER, LOST_DISKS, POWER_CUTS, hunt_log
 from lib.outside import all_served, show_recovery
-from sim import (
-    check, client, cluster, crypto, disks, fault, figure, gather, heal, measure, net, now, random, scenario, service, sleep,
-    start, trace, uniform, wait_for, workload,
-)
+from sim import check, client, cluster, crypto, disks, fault, figure, gather, heal, hunt, measure, net, now, random
+from sim import scenario, service, sleep, start, trace, uniform, wait_for, workload
 
 CHECKS = ["responses", "offsets", "kept", "committed", "available"]
 
@@ -211,6 +210,9 @@ async def power_cuts():
     clients.check_history()
 
 
+hunt("hunt_power_cuts", "The power fails at any moment", CHECKS, hunt_log, warm_up, POWER_CUTS)
+
+
 # Stage 5
 
 
@@ -268,6 +270,9 @@ async def lost_disks():
     clients.check_history()
 
 
+hunt("hunt_lost_disks", "Brokers lose their disks at any moment", CHECKS, hunt_log, warm_up, LOST_DISKS)
+
+
 # Stage 6
 
 
@@ -309,6 +314,9 @@ async def stale_broker():
     fault.restart(first)
     await clients.expect_recovery([stale, first], f"{stale} and {first} have been up since {now():,.0f} ms.")
     clients.check_history()
+
+
+hunt("hunt_failover", "Brokers crash and return at any moment", CHECKS, hunt_log, warm_up, FAILOVER)
 
 
 # Stage 7
@@ -383,3 +391,6 @@ async def all_faults():
     await sending
     await clients.expect_recovery(clients.nodes, f"All faults have been over since {now():,.0f} ms.")
     clients.check_history()
+
+
+hunt("hunt_everything", "Brokers are cut off or paused at any moment", CHECKS, hunt_log, warm_up, EVERYTHING, weight=3)

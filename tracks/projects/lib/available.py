@@ -1,6 +1,7 @@
 # For systems in which every node must respond, whatever the network does: the faults, and the checks of responses.
 from typing import Any
 
+from lib.contracts import Contract
 from lib.evidence import limited
 from lib.outside import calls, outcome, well_formed
 from sim import check, net, random, sleep, trace
@@ -9,6 +10,12 @@ RESPONSE_MS = 1000
 RECOVERY_MS = 10_000
 LONG_PARTITION_MS = 20_000
 STORM_MESSAGES = 5000
+
+PARTITIONS = Contract(outages=["partition", "isolation", "link"], victims=2, recovery_ms=500)
+UNRELIABLE = PARTITIONS.but(
+    outages=["partition", "isolation", "link", "one-way"], outage_ms=LONG_PARTITION_MS,
+    loss=(1, 4), duplicates=(1, 5), delays=(1, 3), late_ms=300,
+)
 
 
 async def without_storm(work: Any) -> bool:

@@ -33,9 +33,10 @@ class Clients:
         grid = GRID if len(self.nodes) == len(GRID) else {"n1": []}
         self.ops += await ask_all(self.caller, self.nodes, {"type": "topology", "topology": grid})
 
-    async def broadcast(self, node: str, value: int) -> None:
+    async def broadcast(self, node: str, value: int) -> bool:
         op = await self.caller.call(node, {"type": "broadcast", "message": value}, timeout=RESPONSE_MS)
         self.ops.append(op)
+        return op.ok
 
     async def load(self, **options: Any) -> None:
         """Runs Maelstrom's workload, which begins with the topology."""

@@ -39,11 +39,14 @@ class Clients:
         caller = self.idle.pop() if self.idle else client()
         op = await caller.call(node, body, timeout=SERVE_MS)
         self.idle.append(caller)
+        self.record(op)
+        return op
+
+    def record(self, op: Any) -> None:
         self.history.append(op)
-        kind = body["type"]
+        body, kind = op.request, op.request["type"]
         if well_formed("responses", op, {"value": None} if kind == "read" else None, ERRORS[kind]) and kind != "read":
             self.latest[body["key"]] = body["value" if kind == "write" else "to"]
-        return op
 
     async def serve(self, node: str, body: dict, context: str = "") -> Any:
         """Sends a request that must be served. `context` begins the failure message."""

@@ -94,3 +94,18 @@ async def work_during(clients: Clients, nodes: list[str], keys: Any, task: Any) 
 
     await gather(run(), *[work(node) for node in nodes])
     return results[0], ops
+
+
+class Operator:
+    """Moves one group out and in. It repeats a change until that is confirmed, so it has only one under way."""
+
+    def __init__(self, group: str) -> None:
+        self.group, self.kind, self.caller, self.is_busy = group, "leave", client(), False
+
+    async def send(self, node: str) -> bool:
+        self.is_busy = True
+        op = await self.caller.call(node, {"type": self.kind, "group": self.group}, timeout=CHANGE_MS)
+        self.is_busy = False
+        if op.ok:
+            self.kind = "join" if self.kind == "leave" else "leave"
+        return op.ok

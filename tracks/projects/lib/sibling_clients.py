@@ -78,7 +78,7 @@ class Clients:
             all_served("available", [op], self.situation)
         return op
 
-    async def put(self, node: str, key: str, source: Any = None, size: int = 0, value: str = "") -> None:
+    async def put(self, node: str, key: str, source: Any = None, size: int = 0, value: str = "") -> bool:
         """Puts a new value, with the context of the get `source`, and padded to `size` characters."""
         self.value_count += 1
         value = value or f"v{self.value_count}"
@@ -86,7 +86,7 @@ class Clients:
         self.puts[key][put.value] = put
         context = source.body["context"] if source else None
         put.op = await self.call(node, {"type": "put", "key": key, "value": put.value, "context": context})
-        well_formed("responses", put.op)
+        return well_formed("responses", put.op)
 
     async def get(self, node: str, key: str) -> Any:
         """Returns the operation if it has values that were put, and otherwise None."""

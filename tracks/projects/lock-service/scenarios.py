@@ -1,10 +1,14 @@
 """Scripts try to get a lock at the worst moments. The checks of the history decide whether a success was too early."""
+from lib.contracts import Contract
 from lib.elected import SLOW_SYNC_MS, expect, finish
 from lib.lock_clients import REFUSED, LockService, acquire, events_of, longest, release, revision_of, sleep_until
 from lib.lock_clients import token_of, watch
+from lib.lock_requests import LockRequests
 from lib.outside import all_served, outcome, show_recovery
 from lib.requests import describe
-from sim import check, client, clock, constant, disks, figure, gather, now, random, scenario, sleep, start, trace, workload
+from lib.store_hunts import RESTARTS, attack
+from sim import check, client, clock, constant, disks, figure, gather, hunt, now, random, scenario, sleep, start, trace
+from sim import workload
 
 LOCKS = ["responses", "tokens", "exclusive", "progress"]
 PUTS = [*LOCKS, "fenced", "events"]
@@ -72,6 +76,24 @@ async def leases():
         await gather(renews(), releases())
 
 
+def set_clocks(nodes):
+    for node in nodes:
+        clock.skew(node, random.randint(-300000, 300000))
+        clock.drift(node, random.choice([0, FAST_PPM]))
+
+
+async def hunt_locks(sizes, checks, contract, has_watches=False):
+    async with LockService(random.choice(sizes), checks) as service:
+        set_clocks(service.nodes)
+        requests = LockRequests(service, has_watches)
+        await attack(service, contract.but(waiting=10 if has_watches else 30), requests.write, requests.read)
+        await requests.audit()
+
+
+JUMPS = Contract(jump_ms=120000)
+hunt("hunt_leases", "The clock jumps at any moment", LOCKS, hunt_locks, [1], LOCKS, JUMPS)
+
+
 # Stage 3
 
 
@@ -103,13 +125,10 @@ async def fencing():
         await put()
 
 
+hunt("hunt_fencing", "Owners write with new and old tokens", PUTS, hunt_locks, [1], PUTS, JUMPS)
+
+
 # Stage 4
-
-
-def set_clocks(nodes):
-    for node in nodes:
-        clock.skew(node, random.randint(-300000, 300000))
-        clock.drift(node, random.choice([0, FAST_PPM]))
 
 
 @scenario("The leader is cut off right after a renewal, and the owner stays with it", checks=[*LOCKS, "expires"])
@@ -180,6 +199,9 @@ async def workers():
         await service.serve(service.put())
 
 
+hunt("hunt_failover", "Nodes and messages fail at any moment", PUTS, hunt_locks, [3, 3, 3, 5], PUTS, RESTARTS, weight=4)
+
+
 # Stage 5
 
 
@@ -243,3 +265,6 @@ async def watchers():
         await service.serve(service.put())
         await service.during(service.storm(3), [writer(client()), writer(client()), service.follow(), service.follow()])
         await service.watch_all()
+
+
+hunt("hunt_watches", "Clients watch during all faults", PUTS, hunt_locks, [3, 3, 3, 5], PUTS, RESTARTS, True, weight=3)

@@ -1,9 +1,10 @@
 """A client runs jobs while workers crash or slow down, and the coordinator restarts."""
+from lib.adversary import Adversary
+from lib.contracts import Contract
 from lib.job_runner import Job, Runner, random_job
 from lib.outside import show_costs, show_recovery
-from sim import (
-    check, cluster, fault, figure, gather, heal, net, now, random, scenario, sleep, start, trace, uniform, wait_for,
-)
+from sim import check, cluster, fault, figure, gather, heal, hunt, net, now, random, scenario, sleep, start, trace
+from sim import uniform, wait_for
 
 CHECKS = ["responses", "result", "finishes"]
 SMALL_JOB_MS = 10_000
@@ -153,6 +154,30 @@ async def bad_network():
     await heal(0)
 
 
+def any_job():
+    return standard_job() if random.random() < 0.5 else random_job("small", random.choice([2, 4, 6]), 6, 4)
+
+
+async def attack(job, contract):
+    await sleep(random.randint(0, 130 * len(job.splits)))
+    await Adversary(["n1", *WORKERS], contract.but(recovery_ms=500)).run()
+
+
+async def hunt_job(contract):
+    runner, job = await begin(), any_job()
+    running = start(runner.run(job, HUNT_MS))
+    await attack(job, contract)
+    await running
+
+
+# A hunt looks for jobs that are wrong or stuck, so it allows more time than the budgets.
+HUNT_MS = 30_000
+CRASHES = Contract(groups=[WORKERS], outages=["down"], tolerated=["down"], crashes=["one"], disk="erase", calm_ms=1, faults=2)
+CUT_OFF = Contract(groups=[WORKERS], outages=["partition"], loss=(1, 10), calm_ms=1, faults=1)
+hunt("hunt_workers", "Workers crash at any moment", CHECKS, hunt_job, CRASHES, weight=2)
+hunt("hunt_network", "A worker is cut off at any moment", CHECKS, hunt_job, CUT_OFF)
+
+
 # Stage 5
 
 # Three workers need 3.3 s. That leaves 5.7 s to notice the straggler and to repeat its task.
@@ -180,6 +205,17 @@ async def slow_map():
 @scenario("A worker becomes a straggler during the reduce calls", checks=CHECKS + ["thrifty"])
 async def slow_reduce():
     await run_with_straggler("reduce", random.randint(4, 12))
+
+
+async def hunt_straggler():
+    runner, job = await begin(), standard_job()
+    running = start(runner.run(job, 2 * STRAGGLER_JOB_MS))
+    await sleep(random.randint(0, 3000))
+    runner.stragglers.append(random.choice(WORKERS))
+    await running
+
+
+hunt("hunt_stragglers", "A worker slows down at any moment", CHECKS, hunt_straggler)
 
 
 # Stage 6
@@ -211,3 +247,17 @@ async def repeated_request():
     await sleep(500)
     await runner.run(job, CRASHES_MS, since=began)
     runner.check_waste(job)
+
+
+async def hunt_restarts():
+    runner, job = await begin(), any_job()
+    for _ in range(random.randint(1, 2)):
+        start(runner.request(job, HUNT_MS))
+        await attack(job, Contract(groups=[["n1"]], crashes=["one"], down_ms=500, faults=1))
+    first = start(runner.run(job, HUNT_MS))
+    await sleep(random.randint(0, 130 * len(job.splits)))
+    await runner.run(job, HUNT_MS)
+    await first
+
+
+hunt("hunt_coordinator", "The coordinator crashes at any moment", CHECKS, hunt_restarts, weight=2)

@@ -1,12 +1,13 @@
 """Servers crash, pause and get cut off, while the coordinator n1 stays up."""
+from lib.adversary import Adversary
+from lib.contracts import Contract
 from lib.evidence import happened
 from lib.kv_clients import Clients, Retries, check_meaning, check_twins, read, send_duplicates, write
+from lib.kv_requests import KvRequests
 from lib.outside import all_served, outcome, serves_again, show_costs, show_recovery, time_to_recover
 from lib.traffic import bytes_to
-from sim import (
-    check, client, cluster, constant, fault, gather, heal, net, now, random, scenario, sleep, start, uniform, wait_for,
-    workload,
-)
+from sim import check, client, cluster, constant, fault, gather, heal, hunt, net, now, random, scenario, sleep, start
+from sim import uniform, wait_for, workload
 
 RECOVER_MS, BETWEEN_FAULTS_MS = 1500, 2000
 LATENCY = uniform(2, 8)
@@ -126,6 +127,32 @@ async def other_crashes():
     await fail_over(1)
 
 
+async def attack(count, contract):
+    """Returns the servers that must work, the clients, and the adversary's requests."""
+    servers, clients = await begin(count)
+    requests = KvRequests(clients.record, has_retries=True)
+    contract = contract.but(groups=[servers], entries=servers, disk="erase", waiting=12)
+    working = await Adversary(["n1", *servers], contract, requests.write, requests.read).run()
+    return [name for name in servers if name in working], clients, requests
+
+
+async def hunt_store(count, contract):
+    servers, clients, requests = await attack(count, contract)
+    # With all other copies gone, a read shows what one server really has.
+    while contract.terms["crashes"] and len(servers) > 1 and random.random() < 0.7:
+        await sleep(BETWEEN_FAULTS_MS)
+        fault.kill(servers.pop(random.randrange(len(servers))), disk="erase")
+    context = f"No fault began or ended after {now():,.0f} ms."
+    await sleep(RECOVER_MS)
+    await clients.read_all(servers, requests.keys(), context)
+    await requests.audit_retries(servers)
+    clients.judge()
+
+
+HUNTED = [*BASIC, "once"]
+hunt("hunt_failover", "A server crashes at any moment", HUNTED, hunt_store, 2, Contract(tolerated=["down"], faults=1))
+
+
 # Stage 4
 
 
@@ -196,6 +223,10 @@ async def growing_partition():
     happened(operations=10, cuts=2)
 
 
+SPLITS = Contract(outages=["partition", "link", "pause"], tolerated=["partition"], calm_ms=BETWEEN_FAULTS_MS, faults=2)
+hunt("hunt_split_brain", "A server is cut off or paused at any moment", HUNTED, hunt_store, 2, SPLITS, weight=3)
+
+
 # Stage 5
 
 
@@ -241,6 +272,10 @@ async def quick_restarts():
     await recover(clients, servers, f"Each server crashed and restarted, and the last one was {servers[0]}")
     clients.judge()
     happened(operations=10, restarts=3)
+
+
+RESTARTS = Contract(outages=["down"], tolerated=["down"], crashes=["one"], calm_ms=BETWEEN_FAULTS_MS, faults=4)
+hunt("hunt_transfers", "One server after the other loses its memory", HUNTED, hunt_store, 3, RESTARTS, weight=2)
 
 
 # Stage 6
@@ -292,3 +327,18 @@ async def all_lost():
     await heal(0)
     await read_after_loss(clients, servers)
     happened(operations=10, kills=3)
+
+
+async def hunt_safety(contract):
+    servers, clients, requests = await attack(3, contract)
+    await sleep(RECOVER_MS)
+    await clients.read_all(servers, requests.keys(), None)
+    await requests.audit_retries(servers)
+    check("responses", True)
+    clients.judge()
+
+
+UNRELIABLE = Contract(tolerated=["down"], loss=(1, 20), duplicates=(1, 10), delays=(1, 10), late_ms=300)
+TOO_FAST = Contract(outages=["link", "partition", "pause", "down"], tolerated=["down"], crashes=["one", "several"], faults=4)
+hunt("hunt_network", "A server crashes on an unreliable network", HUNTED, hunt_store, 3, UNRELIABLE, weight=2)
+hunt("hunt_bad_days", "Faults come too fast", ["responses", "linearizable", "once"], hunt_safety, TOO_FAST, weight=4)

@@ -4,8 +4,9 @@ from lib.evidence import most_within
 from lib.outside import all_served, outcome, show_recovery
 from lib.replicated_store import CAS_OK, Election, Store, cas, error, holds, read, write
 from lib.requests import describe
-from sim import actor, check, client, constant, disks, fault, gather, net, now, random, scenario, sleep, start, trace
-from sim import workload
+from lib.store_hunts import BAD_NETWORK, RESTARTS, SPLITS, hunt_leaders, hunt_store
+from sim import actor, check, client, constant, disks, fault, gather, hunt, net, now, random, scenario, sleep, start
+from sim import trace, workload
 
 ELECTION = ["responses", "one-leader", "progress"]
 STORE = ["responses", "linearizable", "progress"]
@@ -79,6 +80,9 @@ async def no_majority():
 async def rivals():
     async with Election(5) as group:
         await group.stage_rivals(power_cut=False)
+
+
+hunt("hunt_elections", "One majority after the other chooses a leader", ELECTION, hunt_leaders, SPLITS)
 
 
 # Stage 3
@@ -228,6 +232,9 @@ async def maelstrom():
         await store.serve(read(0))
 
 
+hunt("hunt_partitions", "One majority after the other serves the clients", STORE, hunt_store, BAD_NETWORK, weight=5)
+
+
 # Stage 4
 
 
@@ -274,6 +281,10 @@ async def churn():
         await store.under_load(store.storm(4, delay_ms=2000), clients=3)
 
 
+hunt("hunt_votes", "Nodes restart at any moment of an election", ELECTION, hunt_leaders, RESTARTS, weight=2)
+hunt("hunt_crashes", "Nodes restart at any moment", STORE, hunt_store, RESTARTS, weight=5)
+
+
 # Stage 5
 from lib.store_retries import RetryStore, Session
 
@@ -303,6 +314,9 @@ async def retries():
 async def counters():
     async with RetryStore(3) as store:
         await store.count_under(store.storm(3, everywhere=True), 3)
+
+
+hunt("hunt_retries", "Clients retry during all faults", [*STORE, "once"], hunt_store, RESTARTS, True, weight=3)
 
 
 # Stage 6
@@ -361,6 +375,9 @@ async def everything():
     async with RetryStore(7) as store:
         disks.rules(crash="torn", sector=16)
         await store.count_under(store.storm(3, everywhere=True), 2, store.keep_filling())
+
+
+hunt("hunt_snapshots", "Disks fill during all faults", [*STORE, "once"], hunt_store, RESTARTS, True, True, weight=5)
 
 
 # Stage 7

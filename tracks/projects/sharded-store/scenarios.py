@@ -1,16 +1,17 @@
 """An operator adds and removes groups, while clients work and nodes fail."""
+from lib.adversary import Adversary
+from lib.contracts import Contract
 from lib.evidence import happened
 from lib.faults import crash
 from lib.kv_clients import Clients, Retries, check_meaning, check_twins, send_duplicates
+from lib.kv_requests import KvRequests
 from lib.outside import all_served, outcome, show_costs, show_recovery
 from lib.shard_operator import (
-    CHANGE_MS, SHARDS, change, check_disk_freed, group_of, query_owners, work_during, write_large_values,
+    CHANGE_MS, SHARDS, Operator, change, check_disk_freed, group_of, query_owners, work_during, write_large_values,
 )
 from lib.traffic import busiest
-from sim import (
-    actor, actor_send, check, client, cluster, disks, fault, gather, heal, net, now, random, scenario, service, sleep,
-    start, uniform, wait_for,
-)
+from sim import actor, actor_send, check, client, cluster, disks, fault, gather, heal, hunt, net, now, random, scenario
+from sim import service, sleep, start, uniform, wait_for
 
 START_MS, RECOVER_MS = 1500, 3000
 BASIC = ["responses", "available", "linearizable"]
@@ -87,6 +88,37 @@ async def restarts():
     await retried.repeat(nodes, "Then all nodes restarted.")
     clients.judge()
     happened(operations=20, restarts=4)
+
+
+async def attack(nodes, clients, contract, groups):
+    """Each of these groups has an operator."""
+    requests, operators = KvRequests(clients.record, has_retries=True), [Operator(group) for group in groups]
+    size = random.choice([0, 0, 3000])
+
+    async def write(node):
+        if size and random.random() < 0.3:
+            # Large values make a store compact its files. They would flood a failure message, so no check sees them.
+            filler = {"type": "write", "key": 120 + random.choice(SHARDS), "value": clients.new_value(size)}
+            return (await requests.callers.call(node, filler)).ok
+        idle = [operator for operator in operators if not operator.is_busy]
+        return await (random.choice(idle).send(node) if idle and random.random() < 0.3 else requests.write(node))
+
+    adversary = Adversary(nodes, contract, write, requests.read)
+    working = await adversary.run()
+    context, keys = adversary.situation(), {*SHARDS, *requests.keys()}
+    await clients.insist(working, "read", sorted(keys), now() + RECOVER_MS + len(groups) * CHANGE_MS, context)
+    await requests.audit_retries(working)
+    clients.judge()
+
+
+async def hunt_store(contract, operators=0, count=3):
+    nodes, clients = await begin(count)
+    await attack(nodes, clients, contract, random.sample(["g1", "g2"] if count == 6 else groups_of(nodes), operators))
+
+
+HUNTED = [*BASIC, "once"]
+RESTARTS = Contract(outages=["down"], crashes=["one", "all"], faults=6)
+hunt("hunt_restarts", "Nodes restart at any moment", HUNTED, hunt_store, RESTARTS)
 
 
 # Stage 3
@@ -183,6 +215,10 @@ async def unreliable():
     happened(operations=20, faults=3)
 
 
+UNRELIABLE = Contract(loss=(1, 20), duplicates=(1, 10), delays=(1, 10), late_ms=300)
+hunt("hunt_moves", "Shards move on an unreliable network", HUNTED, hunt_store, UNRELIABLE, 1)
+
+
 # Stage 5
 
 
@@ -228,6 +264,9 @@ async def crashes():
     show_recovery(longest)
     clients.judge()
     happened(operations=20, kills=6)
+
+
+hunt("hunt_crashes", "Nodes crash at any step of a change", HUNTED, hunt_store, RESTARTS, 1, weight=2)
 
 
 # Stage 6
@@ -293,6 +332,17 @@ async def old_controller():
     happened(operations=20)
 
 
+async def hunt_outsider():
+    others, clients, is_ready = await begin_with_outsider()
+    contract = Contract(groups=[["n1"]], outages=["pause", "down"], tolerated=["down"], late_ms=10_000)
+    if is_ready:
+        await attack(["n1", *others], clients, contract, ["g3"])
+
+
+hunt("hunt_operators", "Three operators send changes at any moment", HUNTED, hunt_store, Contract(), 3, 4)
+hunt("hunt_controller", "A controller stops, and its old messages arrive", HUNTED, hunt_outsider, weight=2)
+
+
 # Stage 7
 
 
@@ -314,3 +364,8 @@ async def replicated():
         await recover(clients, nodes, "All nodes lost power, and restarted")
     clients.judge()
     happened(operations=20, cuts=1, kills=6)
+
+
+GROUPS = [["n1", "n2", "n3"], ["n4", "n5", "n6"]]
+FAILOVER = Contract(groups=GROUPS, outages=["isolation", "down"], tolerated=["isolation", "down"], crashes=["all"], faults=4)
+hunt("hunt_groups", "Each group loses a node at any moment", HUNTED, hunt_store, FAILOVER, 1, 6)

@@ -1,8 +1,10 @@
 """Clients request IDs while nodes are partitioned and crash, and while their clocks jump."""
+from lib.adversary import Adversary
+from lib.available import PARTITIONS
 from lib.evidence import happened
 from lib.generated_ids import Clients
 from lib.outside import show_costs
-from sim import clock, cluster, constant, disks, fault, heal, net, random, scenario, sleep, start, wait_for
+from sim import clock, cluster, constant, disks, fault, heal, hunt, net, random, scenario, sleep, start, wait_for
 
 CHECKS = ["answered", "unique"]
 
@@ -48,6 +50,25 @@ async def twelve_nodes():
     happened(operations=44)
 
 
+async def attack(clients, contract):
+    async def generate(node):
+        await clients.generate([node])
+        return clients.ops[-1].ok
+
+    await Adversary(clients.nodes, contract, generate).run()
+    await clients.generate(clients.nodes)
+
+
+async def hunt_unique(contract):
+    clients = begin(random.choice([3, 3, 12]))
+    disks.rules(sync_ms=1, crash="lost")
+    await attack(clients, contract)
+    clients.judge()
+
+
+hunt("hunt_partitions", "Partitions come at any moment", CHECKS, hunt_unique, PARTITIONS)
+
+
 # Stage 3
 
 
@@ -71,6 +92,10 @@ async def restarts():
     await clients.generate(clients.nodes * 3)
     clients.judge()
     happened(operations=45, kills=4)
+
+
+RESTARTS = PARTITIONS.but(crashes=["one", "all"], down_ms=10)
+hunt("hunt_restarts", "Nodes restart at any moment", CHECKS, hunt_unique, RESTARTS)
 
 
 # Stage 4
@@ -114,6 +139,18 @@ async def sortable_restart():
     happened(operations=38, kills=2)
 
 
+async def hunt_sorted(contract, sync_ms=1, crash="lost"):
+    clients = begin(3)
+    disks.rules(sync_ms=sync_ms, sector=4, crash=random.choice(["lost", crash]))
+    for node in clients.nodes:
+        clock.skew(node, random.choice([-50, 0, 50]))
+    await attack(clients, contract.but(waiting=random.choice([30, 30, 300]), waiting_per_node=300))
+    clients.judge_sortable(in_cluster=not contract.terms["jump_ms"])
+
+
+hunt("hunt_order", "IDs stay in order while nodes restart", SORTABLE, hunt_sorted, RESTARTS.but(calm_ms=2000))
+
+
 # Stage 5
 
 HOUR_MS = 3_600_000
@@ -132,6 +169,9 @@ async def clock_jumps():
     await clients.one_by_one(node, 2)
     clients.judge_sortable(in_cluster=False)
     happened(operations=70, clock_faults=5)
+
+
+hunt("hunt_clocks", "Clocks jump at any moment", SORTABLE, hunt_sorted, PARTITIONS.but(jump_ms=HOUR_MS))
 
 
 # Stage 6
@@ -185,3 +225,7 @@ async def torn_writes():
     await clients.generate(["n1"])
     clients.judge_sortable(in_cluster=False)
     happened(operations=25, kills=7)
+
+
+EVERYTHING = RESTARTS.but(jump_ms=HOUR_MS)
+hunt("hunt_everything", "Nodes crash and clocks jump at any moment", SORTABLE, hunt_sorted, EVERYTHING, 10, "torn", weight=4)

@@ -1,0 +1,38 @@
+# The hunt of the Kafka-style log, and the faults that its stages allow.
+from typing import Any
+
+from lib.adversary import Adversary, Callers, chance
+from lib.contracts import Contract
+from lib.kafka_clients import RECOVERY_MS
+from sim import fault, heal, now, random
+
+POWER_CUTS = Contract(crashes=["all"], recovery_ms=RECOVERY_MS, faults=4, waiting=12)
+LOST_DISKS = POWER_CUTS.but(outages=["partition"], crashes=["one"], disk="erase", loses_last_messages=True, calm_ms=RECOVERY_MS)
+FAILOVER = POWER_CUTS.but(outages=["down"], tolerated=["down"], crashes=["one", "several", "all"], loses_last_messages=True, faults=6)
+EVERYTHING = FAILOVER.but(
+    outages=["partition", "isolation", "pause", "down"], tolerated=["partition", "isolation", "down"], outage_ms=4000, loss=(1, 10),
+)
+
+
+async def hunt_log(begin: Any, contract: Contract) -> None:
+    clients, callers = await begin(), Callers()
+
+    async def write(node: str) -> bool:
+        key = random.choice(clients.keys)
+        if key in clients.ends and chance(0.3):
+            body = {"type": "commit_offsets", "offsets": {key: clients.ends[key][0]}}
+            return await clients.call(node, body, callers.timeout, callers) is not None
+        return await clients.send(node, key, callers.timeout, callers) is not None
+
+    async def read(node: str) -> None:
+        await random.choice([clients.poll_ends, clients.list_offsets])(node, callers.timeout, callers)
+
+    adversary = Adversary(clients.nodes, contract, write, read)
+    await clients.expect_recovery(await adversary.run(), adversary.situation())
+    if chance(0.5):
+        # What the brokers have just returned and repaired must be on their disks.
+        await heal(contract.terms["calm_ms"])
+        fault.power_cut(clients.nodes)
+        await heal(0)
+        await clients.expect_recovery(clients.nodes, f"All brokers have been up since {now():,.0f} ms.")
+    clients.check_history()

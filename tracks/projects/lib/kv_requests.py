@@ -1,0 +1,98 @@
+# The requests that an adversary sends to a key-value store with `read`, `write` and `cas`.
+from typing import Any
+
+from lib.adversary import Callers, chance
+from lib.outside import is_served, outcome
+from lib.replicated_store import cas, read, write
+from sim import check, client, random, start
+
+KEYS_MAX = 48
+
+
+class RetryingCounter:
+    """A client that counts up its own key with numbered requests. A second execution would get error 22."""
+
+    def __init__(self, key: int) -> None:
+        self.key, self.caller, self.seq, self.is_busy = key, client(), 0, False
+        self.confirmed: Any = None
+
+    def count(self) -> int:
+        return self.confirmed.request["seq"] if self.confirmed else 0
+
+    async def send(self, node: str, timeout: float, may_advance: bool) -> bool:
+        """Sends the latest request again, or the next one."""
+        if self.seq == 0 or (may_advance and self.count() == self.seq):
+            self.seq += 1
+        body = write(self.key, 1) if self.seq == 1 else cas(self.key, self.seq - 1, self.seq)
+        if self.seq > 1 and chance(0.1):
+            # This is a late copy of the first request, so its response doesn't count.
+            start(self.caller.call(node, {**write(self.key, 1), "client": self.caller.name, "seq": 1}, timeout=timeout))
+        self.is_busy = True
+        op = await self.caller.call(node, {**body, "client": self.caller.name, "seq": self.seq}, timeout=timeout)
+        self.is_busy = False
+        if op.ok:
+            self.confirmed = op
+        elif is_served(op) and self.confirmed:
+            reason = f"Only {op.client} changes this key, and {outcome(self.confirmed)}. Then {outcome(op)} "
+            check("once", False, reason + "(expected: cas_ok). A request ran twice, or a confirmed write was lost.", [self.confirmed, op])
+        return op.ok
+
+    async def audit(self, node: str) -> None:
+        """Repeats the latest request, and then sends one that needs its effect. Some clients skip the repeat."""
+        for may_advance in (chance(0.5), True):
+            await self.send(node, 500, may_advance)
+
+
+class KvRequests:
+    """`record` adds an operation to the history. The keys change often, so that few writes hide a lost one."""
+
+    def __init__(self, record: Any, has_retries: bool) -> None:
+        self.record, self.callers = record, Callers()
+        self.writes, self.writes_per_key = 0, random.choice([1, 3, 8])
+        self.latest: dict = {}
+        self.last_confirmed, self.key_count, self.value = 0, 1, 1000
+        count = random.choice([0, 1, 4]) if has_retries else 0
+        self.counters = [RetryingCounter(key) for key in random.sample(range(KEYS_MAX, 2 * KEYS_MAX), count)]
+        if has_retries:
+            check("once", True)
+
+    def key(self) -> int:
+        return self.writes // self.writes_per_key % KEYS_MAX
+
+    def keys(self) -> list[int]:
+        return list(range(self.key_count))
+
+    async def call(self, node: str, body: dict) -> Any:
+        op = await self.callers.call(node, body)
+        self.record(op)
+        return op
+
+    async def write(self, node: str) -> bool:
+        idle = [counter for counter in self.counters if not counter.is_busy]
+        if idle and chance(0.6):
+            counter = max(random.sample(idle, len(idle)), key=lambda it: it.count() < it.seq)
+            return await counter.send(node, random.choice([10, 100, 500]), chance(0.8))
+        return await self.change(node, self.key(), chance(0.4))
+
+    async def change(self, node: str, key: int, compares: bool) -> bool:
+        self.value += 1
+        value = self.value
+        self.writes += 1
+        self.key_count = max(self.key_count, key + 1)
+        op = await self.call(node, cas(key, self.latest[key], value) if compares and key in self.latest else write(key, value))
+        if op.code == 11 and op.took() == 0:
+            self.writes -= 1
+        if op.ok:
+            self.latest[key], self.last_confirmed = value, key
+        return op.ok
+
+    async def read(self, node: str) -> None:
+        if self.latest and chance(0.1):
+            # A `cas` that is refused has read the key too.
+            await self.change(node, self.last_confirmed, True)
+        else:
+            await self.call(node, read(self.last_confirmed if chance(0.6) else random.choice(self.keys()[-4:])))
+
+    async def audit_retries(self, nodes: list[str]) -> None:
+        for counter in self.counters:
+            await counter.audit(random.choice(nodes))

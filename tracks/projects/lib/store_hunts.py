@@ -1,0 +1,54 @@
+# The hunts of the project raft-store, and the faults that its stages allow.
+from typing import Any
+
+from lib.adversary import Adversary, chance
+from lib.contracts import Contract
+from lib.elected import PROGRESS_MS, SLOW_SYNC_MS, SYNC_MS, Cluster
+from lib.kv_requests import KvRequests
+from lib.outside import retry
+from lib.replicated_store import Election, read
+from lib.store_retries import RetryStore
+from sim import constant, disks, gather, net, random
+
+SPLITS = Contract(outages=["partition", "pause"], tolerated=["partition", "down"], duplicates=(1, 1), waiting=50)
+BAD_NETWORK = SPLITS.but(outages=["partition", "pause", "link", "one-way"], loss=(1, 10), delays=(1, 5), late_ms=5000)
+RESTARTS = BAD_NETWORK.but(outages=["partition", "pause", "one-way", "down"], crashes=["one", "several", "all"], down_ms=1)
+
+
+async def attack(group: Cluster, contract: Contract, write: Any, look: Any) -> None:
+    if chance(0.5):
+        net.latency(constant(2))
+    if contract.terms["crashes"]:
+        for node in group.nodes:
+            disks.rules([node], sync_ms=random.choice([SYNC_MS, SYNC_MS, SLOW_SYNC_MS]))
+    working = await Adversary(group.nodes, contract, write, look).run()
+    group.note(working, f"the faults were over for {', '.join(working)}")
+
+
+async def hunt_leaders(contract: Contract) -> None:
+    async def is_new_leader(node: str) -> bool:
+        term = group.term
+        await group.ask([node])
+        return group.term > term
+
+    async with Election(random.choice([3, 3, 4, 5, 5])) as group:
+        await attack(group, contract.but(waiting=10), is_new_leader, is_new_leader)
+        await group.agree()
+
+
+async def hunt_store(contract: Contract, has_retries: bool = False, has_large_values: bool = False) -> None:
+    async def write(node: str) -> bool:
+        if has_large_values and chance(0.7):
+            return (await requests.call(node, store.filler())).ok
+        return await requests.write(node)
+
+    can_crash = bool(contract.terms["crashes"])
+    async with RetryStore(random.choice([3, 3, 3, 3, 5, 1 if can_crash else 4])) as store:
+        disks.rules(crash=random.choice(["lost", "lost", "torn"]), sector=16)
+        requests = KvRequests(store.record, has_retries)
+        await attack(store, contract, write, requests.read)
+        # A node may have missed more writes than the brief's 5 s allow for, so the store gets extra time.
+        await retry(store.caller, store.connected, read("ready"), 2 * PROGRESS_MS)
+        await store.serve(store.fresh("end"))
+        await gather(*[store.serve(read(key)) for key in requests.keys()])
+        await requests.audit_retries([await store.leader()])
