@@ -15,6 +15,7 @@ pub mod draw;
 mod external;
 pub mod files;
 mod grade;
+pub mod hunt;
 mod init;
 pub mod judging;
 mod list;

@@ -1,14 +1,18 @@
 //! Grades one program in a process of its own, as the page does in a worker. The interpreter can't interrupt every
 //! operation, such as the power of a huge number, and one hand-in must not hold up the class.
 
+use crate::hunt::HuntPlan;
 use crate::{judging, terminal};
 use grading::{Grade, GradeFailure};
+use judge::{HuntReport, Hunter};
 use protocol::TaskSpec;
+use protocol::failure::TaskProgram;
 use serde::{Deserialize, Serialize};
 use std::io::{self, BufReader, Write as _};
 use std::process::{Command, Stdio};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
+use trace::Diagnostic;
 
 /// The hidden command with which `netsplit` starts itself.
 pub const COMMAND: &str = "grade-one";
@@ -20,6 +24,7 @@ pub struct ProgramJob {
     pub program: String,
     pub seed: u64,
     pub seeds: u32,
+    pub hunt: Option<HuntPlan>,
 }
 
 /// Reads a job from standard input. After each run, it prints the failure or `null` as JSON.
@@ -84,5 +89,24 @@ impl ProgramJob {
                 None => {}
             }
         }
+        if let Some(plan) = self.hunt.filter(|_| failed.is_empty()) {
+            terminal::print_json(
+                &self.hunt(plan).unwrap_or_else(|errors| Some(GradeFailure::of_load(&errors))),
+            );
+        }
+    }
+
+    /// Uses one core, because the others grade other programs.
+    fn hunt(&self, plan: HuntPlan) -> Result<Option<GradeFailure>, Vec<Diagnostic>> {
+        let program = TaskProgram { spec: self.spec.clone(), source: self.program.clone() };
+        let Some(hunter) = judging::guarded(|| Hunter::new(&program, &[]))? else { return Ok(None) };
+        let mut total = HuntReport::default();
+        while !total.is_over(plan.budget) {
+            let seed = plan.first_seed.wrapping_add(total.runs);
+            total.add(judging::guarded(|| Ok(hunter.run(seed)))?);
+            terminal::print_json(&None::<GradeFailure>);
+        }
+        let Some((scenario, seed)) = total.find else { return Ok(None) };
+        Ok(GradeFailure::of_report(&judging::run(&self.spec, &self.program, &scenario, seed)?))
     }
 }

@@ -5,6 +5,7 @@ mod outputs;
 mod uploads;
 
 use crate::course::CourseOption;
+use crate::hunt::HuntOptions;
 use crate::verify::Shard;
 use crate::{files, judging, report, table, terminal};
 use grading::{Gradebook, GradedTask, Roster, SEEDS_MAX, Upload};
@@ -62,6 +63,8 @@ pub struct GradeOptions {
     shard: Shard,
     #[command(flatten)]
     course: CourseOption,
+    #[command(flatten)]
+    hunting: HuntOptions,
 }
 
 pub fn command(options: &GradeOptions) -> Result<bool, String> {
@@ -138,7 +141,9 @@ fn grade_all(
         let spec = lock().tasks[column].task.spec();
         let program = lock().program((row, column)).to_owned();
         let scenarios = scenarios[column].clone();
-        let job = child::ProgramJob { spec, scenarios, program, seed: options.seed, seeds: options.seeds };
+        let hunt = options.hunting.plan(options.seed, None);
+        let job =
+            child::ProgramJob { spec, scenarios, program, hunt, seed: options.seed, seeds: options.seeds };
         let grade = job.grade(Duration::from_secs(options.timeout.into()));
         let mut book = lock();
         book.rows[row].grades[column] =

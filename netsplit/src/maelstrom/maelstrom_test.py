@@ -1,12 +1,16 @@
 # The scenario of `netsplit test`: one of Maelstrom's workloads, with its schedule of faults, its checks and its figures.
 from typing import Any
 
+from lib.adversary import Adversary
+from lib.contracts import Contract
 from sim import activity, check, clock, cluster, constant, disks, exponential, fault, figure, heal, measure, net, now, random
 from sim import service, sleep, start, trace, uniform
 
 SERVICES = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"]
 # A node has 10 s to respond to `init`.
 INIT_OVER_MS = 10_001
+# After the last fault of a hunt, the clients go on for this long, to see what was lost.
+RECOVERY_MS = 3000
 SILENCE = "Every request timed out. A response needs the request's `msg_id` as its `in_reply_to`, a newline, and a flush of stdout."
 QUANTILES = {"0.5": "median", "0.95": "95th percentile", "0.99": "99th percentile", "1": "highest"}
 
@@ -87,19 +91,50 @@ async def play(load: Any, nodes: list, faults: list, interval: int, until: int) 
         await sleep(INIT_OVER_MS - now())
 
 
-def judge(load: Any, result: dict, availability: float | None, faults: list) -> None:
-    """Adds the checks and figures that all workloads have. `result` is that of the workload's own check."""
-    ops = load.ops()
+def contract_of(faults: list) -> Contract:
+    """Returns what these values of `--nemesis` allow."""
+    outages = {"partition": ["partition", "link"], "one-way": ["one-way"], "kill": ["down"], "pause": ["pause"]}
+    return Contract(
+        outages=[kind for name in faults for kind in outages.get(name, [])],
+        crashes=["one", "several", "all"] if "kill" in faults else [],
+        jump_ms=2**16 if "clock" in faults else 0,
+        loss=(1, 4) if "loss" in faults else None,
+        duplicates=(1, 4) if "duplicate" in faults else None,
+        delays=(1, 3) if "reorder" in faults else None,
+        late_ms=5000 if "duplicate" in faults and "reorder" in faults else 0,
+    )
+
+
+async def play_adversary(load: Any, nodes: list, faults: list) -> None:
+    """Runs the workload under an adversary. A run is too short to demand that each type of request succeeds."""
+    while load.counts()["arrived"] == 0 and now() < INIT_OVER_MS:
+        await sleep(1)
+    # Nothing says how long an election takes, so the seed chooses how long the adversary waits for one.
+    await Adversary(nodes, contract_of(faults or ["partition"]).but(recovery_ms=random.choice([1500, 5000]))).run()
+    await sleep(RECOVERY_MS)
+    load.stop()
+    await load.run()
+    await load.finish()
+    judge_protocol(load.ops())
+
+
+def judge_protocol(ops: list) -> None:
     for op in ops:
         if op["malformed"]:
             check("responses", False, op["malformed"], op["events"])
             break
+    check("responses", True)
     errors = trace.errors()
+    check("no-errors", not errors, "".join([f"{error['process']}: {error['message']}" for error in errors[:1]]))
+
+
+def judge(load: Any, result: dict, availability: float | None, faults: list) -> None:
+    """Adds the checks and figures that all workloads have. `result` is that of the workload's own check."""
+    ops = load.ops()
+    judge_protocol(ops)
     if "kill" not in faults and "pause" not in faults:
         require_every_echo(ops)
-        check("responses", bool(errors) or not ops or any([op["code"] != 0 for op in ops]), SILENCE)
-    check("responses", True)
-    check("no-errors", not errors, "".join([f"{error['process']}: {error['message']}" for error in errors[:1]]))
+        check("responses", bool(trace.errors()) or not ops or any([op["code"] != 0 for op in ops]), SILENCE)
     stats = check.stats("stats", load)
     if availability is not None:
         check.availability("availability", load, at_least=availability)

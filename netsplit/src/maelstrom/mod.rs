@@ -17,10 +17,11 @@ use crate::report::{self, format_diagnostics_in};
 use crate::run::failures::{self, ToldStory};
 use crate::run::program::{self, LocalProgram};
 use crate::run::{page, run_of};
-use crate::terminal;
+use crate::{hunt, terminal};
+use judge::HuntReport;
 use protocol::failure::{ProgramPair, TaskProgram};
 use protocol::{FinishedRun, TaskSpec};
-use scenario::SCENARIO;
+use scenario::{HUNT, SCENARIO};
 use serde_json::json;
 use std::sync::{Mutex, PoisonError};
 use trace::{Diagnostic, Outcome, ScenarioReport};
@@ -34,6 +35,7 @@ struct SeedsOutcome {
     /// These include the seeds without a verdict.
     failed_seeds: Vec<u64>,
     is_real_time: bool,
+    hunt: Option<HuntReport>,
 }
 
 /// Returns whether the program passed. Fails if it can't be started, or if the test has no verdict.
@@ -45,7 +47,8 @@ pub fn command(options: &TestOptions) -> Result<bool, String> {
     let (program, outcome) = match simulated {
         Some(program) => {
             let run = |seed| judging::run(&spec, &program.text, SCENARIO, seed);
-            let outcome = try_seeds(options, judging::cores(), run);
+            let outcome = try_seeds(options, judging::cores(), run)
+                .and_then(|outcome| add_hunt(options, &spec, &program, outcome));
             (program, outcome)
         }
         None => run_in_real_time(options, &spec)?,
@@ -94,8 +97,8 @@ fn advise_cpython(options: &TestOptions, program: &LocalProgram, errors: &[Diagn
     let mut typed = std::env::args_os().skip(1).map(|word| word.to_string_lossy().into_owned());
     while let Some(word) = typed.next() {
         match word.split('=').next() {
-            Some("--bin" | "--nemesis") if !word.contains('=') => _ = typed.next(),
-            Some("--bin" | "--nemesis" | "--story" | "--") => {}
+            Some("--bin" | "--nemesis" | "--budget" | "--shard") if !word.contains('=') => _ = typed.next(),
+            Some("--bin" | "--nemesis" | "--budget" | "--shard" | "--hunt" | "--story" | "--") => {}
             _ => words.push(word),
         }
     }
@@ -130,9 +133,12 @@ type SeedsResult = Result<SeedsOutcome, Vec<Diagnostic>>;
 
 fn run_in_real_time(options: &TestOptions, spec: &TaskSpec) -> Result<(LocalProgram, SeedsResult), String> {
     let command = ChildCommand::find(&options.bin, &options.arguments)?;
-    if options.story || options.nemesis.iter().any(|fault| fault == "clock") {
-        let (flag, need) =
-            if options.story { ("--story", "repeat the run") } else { ("--nemesis clock", "set the clocks") };
+    let needs = [
+        (options.hunting.hunt, "--hunt", "control the time"),
+        (options.story, "--story", "repeat the run"),
+        (options.nemesis.iter().any(|fault| fault == "clock"), "--nemesis clock", "set the clocks"),
+    ];
+    if let Some((_, flag, need)) = needs.into_iter().find(|(is_set, ..)| *is_set) {
         return Err(format!(
             "{flag} must {need}, and this program runs in real time. Build it as a WASI module."
         ));
@@ -170,7 +176,25 @@ fn try_seeds(
         seeds.iter().zip(verdicts).filter(|(_, passed)| !passed).map(|(seed, _)| *seed).collect();
     let report =
         kept.into_inner().unwrap_or_else(PoisonError::into_inner).expect("a test has at least one seed");
-    Ok(SeedsOutcome { report, failed_seeds, is_real_time: false })
+    Ok(SeedsOutcome { report, failed_seeds, is_real_time: false, hunt: None })
+}
+
+fn add_hunt(
+    options: &TestOptions,
+    spec: &TaskSpec,
+    program: &LocalProgram,
+    mut outcome: SeedsOutcome,
+) -> SeedsResult {
+    if let Some(plan) = options.hunting.plan(options.seed, options.shard).filter(|_| outcome.report.passed())
+    {
+        let hunted = plan.run(&TaskProgram { spec: spec.clone(), source: program.text.clone() }, &[])?;
+        if let Some((_, seed)) = hunted.find {
+            outcome.report = judging::on_judge_thread(|| judging::run(spec, &program.text, HUNT, seed))?;
+            outcome.failed_seeds.push(seed);
+        }
+        outcome.hunt = Some(hunted);
+    }
+    Ok(outcome)
 }
 
 fn present(
@@ -186,7 +210,7 @@ fn present(
         failures::tell_story(&programs, &failing, &program.paths)
     });
     let told = told.transpose().map_err(|errors| format_diagnostics_in(&program.paths, &errors, None))?;
-    print(options, &program.paths, outcome, told.as_ref());
+    print(options, &program.paths, outcome, told.as_ref())?;
     if !options.open {
         return Ok(());
     }
@@ -196,19 +220,32 @@ fn present(
     page::show_finished(FinishedRun { program, is_real_time: outcome.is_real_time, report, story })
 }
 
-fn print(options: &TestOptions, paths: &ProgramPaths, outcome: &SeedsOutcome, told: Option<&ToldStory>) {
+fn print(
+    options: &TestOptions,
+    paths: &ProgramPaths,
+    outcome: &SeedsOutcome,
+    told: Option<&ToldStory>,
+) -> Result<(), String> {
     let SeedsOutcome { report, failed_seeds, .. } = outcome;
+    let verdict = match &outcome.hunt {
+        Some(hunted) => hunt::summary(hunted)?,
+        None => verdict(options.seeds, failed_seeds, is_undecided(report)),
+    };
     if options.json {
         let (run, story) =
             (report::report_as_json(paths, report, options.trace), told.map(|told| &told.json));
-        return terminal::print_json(
-            &json!({"passed": report.passed(), "failed_seeds": failed_seeds, "run": run, "story": story}),
-        );
+        let mut fields =
+            json!({"passed": report.passed(), "failed_seeds": failed_seeds, "run": run, "story": story});
+        if let Some(hunted) = &outcome.hunt {
+            fields["hunt"] = hunt::as_json(hunted);
+        }
+        terminal::print_json(&fields);
+        return Ok(());
     }
     let events = if options.trace { report::transcript(&report.trace) } else { String::new() };
     let story = told.map(|told| format!("\n{}", told.text)).unwrap_or_default();
-    let verdict = verdict(options.seeds, failed_seeds, is_undecided(report));
     terminal::print(&format!("{events}{}{story}\n{verdict}", report::format_report(paths, report)));
+    Ok(())
 }
 
 fn verdict(seeds: u32, failed: &[u64], is_undecided: bool) -> String {

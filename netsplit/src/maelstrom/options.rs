@@ -1,7 +1,9 @@
 //! The command line of `netsplit test`. Its flags and their defaults are Maelstrom's.
 
 use super::nodes::NodeOptions;
+use crate::hunt::HuntOptions;
 use crate::terminal;
+use crate::verify::Shard;
 use clap::{ValueEnum, value_parser};
 use protocol::FIRST_SEED;
 use std::path::PathBuf;
@@ -94,6 +96,11 @@ pub struct TestOptions {
     )]
     #[arg(value_parser = value_parser!(u32).range(1..=1_000_000))]
     pub seeds: u32,
+    #[command(flatten)]
+    pub hunting: HuntOptions,
+    /// Hunt with one part of n of the budget, for several machines
+    #[arg(long, value_name = "i/n", value_parser = Shard::parse, requires = "hunt", help_heading = "Finding failures")]
+    pub shard: Option<Shard>,
     /// Shrink the failure, and tell it step by step
     #[arg(long, help_heading = "Finding failures")]
     pub story: bool,

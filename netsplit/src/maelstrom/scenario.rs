@@ -5,13 +5,21 @@ use protocol::TaskSpec;
 use serde_json::json;
 
 pub const SCENARIO: &str = "test";
+pub const HUNT: &str = "hunt_faults";
+
+/// A run of a hunt lasts only seconds, so it needs at least this many requests per second.
+const HUNT_RATE_MIN: f64 = 30.0;
 
 /// Each key is used half as often as the one before, so no run would reach a further one.
 const KEYS_MAX: u32 = 32;
 /// No run has this many writes, because each takes several events.
 const WRITES_MAX: u32 = 1_000_000;
 
-const LIBRARY: &str = include_str!("maelstrom_test.py");
+const LIBRARY: [(&str, &str); 3] = [
+    ("contracts", include_str!("../../../tracks/lib/contracts.py")),
+    ("adversary", include_str!("../../../tracks/lib/adversary.py")),
+    ("maelstrom_test", include_str!("maelstrom_test.py")),
+];
 
 pub fn spec(options: &TestOptions) -> Result<TaskSpec, String> {
     let name = options.workload.name();
@@ -21,7 +29,7 @@ pub fn spec(options: &TestOptions) -> Result<TaskSpec, String> {
     Ok(TaskSpec {
         task: judge::MAELSTROM_TASK.to_owned(),
         scenarios: source(options, &checks)?,
-        library: vec![("maelstrom_test".to_owned(), LIBRARY.to_owned())],
+        library: LIBRARY.map(|(name, text)| (name.to_owned(), text.to_owned())).to_vec(),
         checks,
         ..TaskSpec::default()
     })
@@ -38,9 +46,10 @@ fn source(options: &TestOptions, checks: &[String]) -> Result<String, String> {
         [options.time_limit, options.nemesis_interval].map(|seconds| (seconds * 1000.0).ceil());
     let availability = options.availability.map_or("None".to_owned(), |share| format!("{share:?}"));
     let (load_options, check_options) = (load_options(options), check_options(options));
+    let hunt_rate = rate.max(HUNT_RATE_MIN);
     Ok(format!(
-        r#"from lib.maelstrom_test import begin, judge, play
-from sim import check, scenario, workload
+        r#"from lib.maelstrom_test import begin, judge, play, play_adversary
+from sim import check, hunt, scenario, workload
 
 @scenario({title}, checks={checks})
 async def {SCENARIO}():
@@ -48,6 +57,14 @@ async def {SCENARIO}():
     load = workload.{function}(clients={clients}, rate={rate}, until={until}, maelstrom=True{load_options})
     await play(load, nodes, {faults}, {interval}, {until})
     judge(load, check.{function}("{name}", load{check_options}), {availability}, {faults})
+
+async def hunted():
+    nodes = begin({nodes}, "{latency_dist}", {latency})
+    load = workload.{function}(clients={clients}, rate={hunt_rate}, until=60000, maelstrom=True{load_options})
+    await play_adversary(load, nodes, {faults})
+    check.{function}("{name}", load{check_options})
+
+hunt("{HUNT}", "An adversary chooses the moments of the faults", ["no-errors", "responses", "{name}"], hunted)
 "#
     ))
 }

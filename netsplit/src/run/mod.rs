@@ -4,6 +4,7 @@
 //! failures. Each returns a [`RunResult`], which this module prints, as text or as JSON, and shows in the page.
 
 pub mod failures;
+mod hunt;
 mod options;
 pub(crate) mod page;
 pub(crate) mod program;
@@ -162,6 +163,9 @@ fn open(
 }
 
 fn judge(job: &RunJob<'_>) -> Result<RunResult, RunError> {
+    if let Some(plan) = job.options.hunting.plan(job.options.first_seed(), job.options.shard) {
+        return hunt::run(job, plan);
+    }
     match job.options {
         RunOptions { replay: Some(file), .. } => recording::replay(job, file),
         RunOptions { search: true, .. } => failures::all_orders(job),

@@ -1,7 +1,9 @@
 //! The command line of `netsplit run`.
 
 use crate::course::CourseOption;
+use crate::hunt::HuntOptions;
 use crate::terminal;
+use crate::verify::Shard;
 use protocol::{FIRST_SEED, SEEDS_PER_RUN};
 use std::path::PathBuf;
 
@@ -12,6 +14,7 @@ Examples:
   netsplit run echo --open                        show the first failure in the page
   netsplit run projects/broadcast --stage 2       run the first two stages of a project
   netsplit run projects/broadcast node.wasm       run a program in Go, Rust or C
+  netsplit run projects/counter --hunt            run, and then hunt for a rare failure
   netsplit run flood mine.py --mix solution       run the reference solution on every second node
   netsplit run persistent-vote mine.py --story    shrink the first failure, and tell it step by step
   netsplit run call mine.py --scenario slow_network --record run.json
@@ -30,7 +33,7 @@ pub struct RunOptions {
     pub arguments: Vec<String>,
     /// In a project, run any executable as child processes. Such a run can't be replayed
     #[arg(long, requires = "program", help_heading = "Other programs")]
-    #[arg(conflicts_with_all = ["watch", "swap", "story", "seeds", "search", "record", "replay"])]
+    #[arg(conflicts_with_all = ["watch", "swap", "hunt", "story", "seeds", "search", "record", "replay"])]
     pub real_time: bool,
     /// Run stages 1 to N of a project [default: all stages]
     #[arg(long, value_name = "N")]
@@ -63,25 +66,36 @@ pub struct RunOptions {
     #[arg(long, value_name = "NAME", help_heading = "Other programs")]
     pub mix: Option<String>,
 
+    #[command(flatten)]
+    pub hunting: HuntOptions,
+    /// Hunt with one part of n of the budget, for several machines
+    #[arg(long, value_name = "i/n", value_parser = Shard::parse, requires = "hunt", help_heading = "Finding failures")]
+    pub shard: Option<Shard>,
     /// Shrink the first failure, and tell it step by step
     #[arg(long, help_heading = "Finding failures")]
     pub story: bool,
     /// Try N seeds, each with a subset of the faults, and print the first failure of each check
     #[arg(long, value_name = "N", help_heading = "Finding failures")]
-    #[arg(value_parser = clap::value_parser!(u32).range(1..=SEEDS_MAX))]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=SEEDS_MAX), conflicts_with = "hunt")]
     pub seeds: Option<u32>,
     /// Try all orders of events in the task's searches
-    #[arg(long, help_heading = "Finding failures")]
+    #[arg(long, conflicts_with = "hunt", help_heading = "Finding failures")]
     pub search: bool,
     /// Search without sleep sets and symmetry
     #[arg(long, help_heading = "Finding failures")]
     pub no_reductions: bool,
     /// Record the random choices of one run, such as losses and latencies
-    #[arg(long, value_name = "FILE", help_heading = "Finding failures")]
+    #[arg(long, conflicts_with = "hunt", value_name = "FILE", help_heading = "Finding failures")]
     pub record: Option<PathBuf>,
     /// Run with recorded choices
     // `--storm` is the name in the first release.
-    #[arg(long, alias = "storm", value_name = "FILE", help_heading = "Finding failures")]
+    #[arg(
+        long,
+        alias = "storm",
+        conflicts_with = "hunt",
+        value_name = "FILE",
+        help_heading = "Finding failures"
+    )]
     pub replay: Option<PathBuf>,
 }
 

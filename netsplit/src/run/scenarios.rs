@@ -7,7 +7,7 @@ use crate::judging::{self, with_progress_on};
 use crate::report::{self, format_diagnostics, format_diagnostics_in, program_errors};
 use crate::{release1, terminal};
 use protocol::failure::{FailingRun, RunPlan};
-use protocol::{FLOOD, TaskSpec};
+use protocol::{FLOOD, ScenarioInfo, TaskSpec};
 use std::io::IsTerminal as _;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use trace::{Diagnostic, ScenarioReport};
@@ -176,7 +176,7 @@ pub(super) fn select(job: &RunJob<'_>) -> Result<(TaskSpec, Vec<String>), String
     let spec = job.programs.own.spec.clone();
     let names = names_in(&spec)?;
     let Some(name) = &job.options.scenario else { return Ok((spec, names)) };
-    if names.contains(name) {
+    if names.contains(name) || names_of(|| judging::guarded(|| judge::list_hunts(&spec)))?.contains(name) {
         return Ok((spec, vec![name.clone()]));
     }
     let all = names.join(", ");
@@ -194,7 +194,13 @@ pub(super) fn select(job: &RunJob<'_>) -> Result<(TaskSpec, Vec<String>), String
 }
 
 fn names_in(spec: &TaskSpec) -> Result<Vec<String>, String> {
-    let scenarios = judging::on_judge_thread(|| judging::list(spec))
+    names_of(|| judging::list(spec))
+}
+
+fn names_of(
+    list: impl Fn() -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> + Sync,
+) -> Result<Vec<String>, String> {
+    let scenarios = judging::on_judge_thread(list)
         .map_err(|errors| format!("scenarios.py can't be loaded:\n{}", format_diagnostics(&errors)))?;
     Ok(scenarios.into_iter().map(|scenario| scenario.name).collect())
 }

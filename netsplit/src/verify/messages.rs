@@ -66,6 +66,7 @@ impl Problem {
                 module_fails_message(node_programs, scenario, *seed, reason)
             }
             Self::Search(search, problem) => format!("In the search {search}, {problem}"),
+            Self::Hunt(hunt, problem) => format!("In the hunt {hunt}, {problem}"),
             Self::Picture(problem) => sentence(problem),
             Self::Check(check, problem) => problem.message(check),
             Self::Mistake(file, problem) => problem.message(task, file),

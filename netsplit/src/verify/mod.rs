@@ -9,7 +9,8 @@ mod cases;
 pub mod changed;
 pub mod coverage;
 pub mod demos;
-pub mod messages;
+pub mod hunts;
+mod messages;
 mod options;
 mod pictures;
 pub mod probe;
@@ -205,7 +206,7 @@ fn probes<'a>(context: &'a TaskContext<'a>) -> Vec<TaskProbe<'a>> {
     probes.extend(context.task.project.is_none().then_some(TaskProbe::Starter));
     probes.extend((1..=context.task.stages().len()).map(TaskProbe::Stage));
     probes.extend(solution);
-    probes.push(TaskProbe::Searches);
+    probes.extend([TaskProbe::Searches, TaskProbe::Hunts]);
     probes.extend(stub::STUBS.map(TaskProbe::Stub));
     probes.extend(context.task.mistakes.iter().map(TaskProbe::Mistake));
     for module in &context.task.modules {

@@ -60,6 +60,8 @@ pub enum TaskProbe<'a> {
     Stage(usize),
     /// Every search must prove the solution, and find fault with the starter.
     Searches,
+    /// The solution must pass the first runs of every hunt.
+    Hunts,
     /// The starter's run must have a picture, and the figures must be up to date.
     Pictures,
     /// The mistake must fail its check.
@@ -106,6 +108,7 @@ pub fn run_probe(context: &TaskContext<'_>, probe: &TaskProbe<'_>) -> ProbeResul
             runner.check_staged_mistake(mistake, *stage)
         }
         TaskProbe::Searches => return super::searches::probe(context),
+        TaskProbe::Hunts => return super::hunts::probe(context),
         TaskProbe::Pictures => return super::pictures::probe(context),
         TaskProbe::Mistake(mistake) => runner.check_mistake(mistake),
         TaskProbe::Module { node_programs, scenario, seeds } => {

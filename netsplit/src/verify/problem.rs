@@ -71,6 +71,8 @@ pub enum Problem {
     },
     /// The strings are the name of a search, and what is wrong with its result.
     Search(String, String),
+    /// The name of the hunt, and the rest of the sentence.
+    Hunt(String, String),
     /// A picture or a figure can't be drawn, or is out of date.
     Picture(String),
     /// The string is the name of the check.

@@ -10,6 +10,7 @@ mod course_notes;
 mod debugged_course;
 mod earlier_code;
 mod grade;
+mod hunt;
 mod init;
 mod maelstrom;
 mod modules;

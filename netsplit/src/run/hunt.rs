@@ -1,0 +1,34 @@
+//! `run --hunt`: the ordinary run, and then the hunt.
+
+use super::{RunError, RunJob, RunOptions, RunResult, failures, scenarios};
+use crate::hunt::{self, HuntPlan};
+
+pub(super) fn run(job: &RunJob<'_>, plan: HuntPlan) -> Result<RunResult, RunError> {
+    let mut result = if job.options.story { failures::first_story(job)? } else { scenarios::run(job)? };
+    if !result.passed {
+        return Ok(result);
+    }
+    let report = plan.run(&job.programs.own, job.options.scenario.as_slice())?;
+    result.details.push(("hunt", hunt::as_json(&report)));
+    if report.runs == 0 {
+        result.text += "\nThere is no hunt here. Only the stages of projects that have faults have one.";
+        return Ok(result);
+    }
+    result.text += &format!("\n\n{}", hunt::summary(&report)?);
+    let Some((scenario, seed)) = report.find else { return Ok(result) };
+    let options = RunOptions { scenario: Some(scenario.clone()), seed: Some(seed), ..job.options.clone() };
+    let again = RunJob { options: &options, programs: job.programs.clone(), ..*job };
+    let found = if options.story {
+        failures::first_story(&again)?
+    } else {
+        let verdicts = scenarios::run_all(&again, &job.programs.own.spec, std::slice::from_ref(&scenario))?;
+        scenarios::summarize(&again, &verdicts)
+    };
+    result.text += &format!("\n{}\n\n", found.text.trim_end());
+    result.text += &format!("To repeat this run, replace --hunt with --scenario {scenario} --seed {seed}.");
+    if !options.story {
+        result.text += " Add --story to shrink it.";
+    }
+    result.details.push(("find", found.details.into_iter().collect()));
+    Ok(RunResult { passed: false, shown: found.shown, ..result })
+}

@@ -1,0 +1,61 @@
+//! Tests `--hunt` in `run`, `grade` and `test`.
+
+use crate::{UserFolder, checkout_file};
+
+/// No scenario of the first two stages asks one node for 90 IDs.
+const WRAPPING_IDS: &str = r#"
+from sim import node, reply
+sent = []
+
+@node.on("generate")
+def generate(msg):
+    sent.append(1)
+    reply(msg, {"type": "generate_ok", "id": f"{node.id}-{len(sent) % 90}"})
+"#;
+
+const RUN: &str = "run projects/unique-ids --stage 2";
+
+fn with_programs(test: &str) -> UserFolder {
+    let folder = UserFolder::empty(test);
+    folder.write("wrong.py", WRAPPING_IDS);
+    folder.write("right.py", WRAPPING_IDS.replace(" % 90", ""));
+    folder
+}
+
+#[test]
+fn a_hunt_finds_what_a_run_misses_and_names_the_run() {
+    let folder = with_programs("hunt-find");
+    folder.run(&format!("{RUN} wrong.py"), 0);
+    let result = folder.json(&format!("{RUN} wrong.py --hunt --json"), 1);
+    let flags = format!("--scenario hunt_partitions --seed {}", result["hunt"]["find"]["seed"]);
+    folder.expect(&format!("{RUN} wrong.py --hunt"), 1, &flags);
+    assert_eq!(folder.json(&format!("{RUN} wrong.py {flags} --json"), 1)["runs"], result["find"]["runs"]);
+}
+
+#[test]
+fn a_right_program_survives_and_shards_divide_the_budget() {
+    let folder = with_programs("hunt-shards");
+    folder.expect(&format!("{RUN} right.py --hunt --budget 5k"), 0, "Survived ");
+    let hunt = |flags| folder.json(&format!("{RUN} right.py --hunt --json {flags}"), 0)["hunt"].clone();
+    assert_eq!(hunt("--budget 10k --shard 1/2"), hunt("--budget 5k"));
+    assert_ne!(hunt("--budget 10k --shard 2/2"), hunt("--budget 5k"));
+    folder.expect("run projects/unique-ids right.py --stage 1 --hunt", 0, "There is no hunt here");
+    folder.expect(&format!("{RUN} right.py --hunt --seeds 5"), 2, "cannot be used with");
+}
+
+#[test]
+fn grading_fails_only_the_program_in_which_the_hunt_has_a_find() {
+    let folder = with_programs("hunt-grade");
+    let grade = "grade right.py wrong.py --task projects/unique-ids:2";
+    folder.run(grade, 0);
+    folder.expect(&format!("{grade} --hunt --budget 50k"), 1, "1 of 2 fail the check unique");
+}
+
+#[test]
+fn a_test_hunts_with_partitions_unless_it_names_other_faults() {
+    let folder = UserFolder::empty("hunt-test");
+    folder.write("flood.py", checkout_file("tests/guests/flood.py"));
+    let test = "test -w broadcast --bin flood.py --node-count 3 --time-limit 3 --hunt --budget 10k";
+    folder.expect(test, 1, "The hunt found a failure");
+    folder.expect(&format!("{test} --nemesis reorder"), 0, "Survived ");
+}
