@@ -5,6 +5,7 @@ mod browser;
 mod costs;
 mod engine;
 mod histories;
+mod hunt;
 mod modules;
 mod peers;
 mod programs;
@@ -26,7 +27,7 @@ use std::process::ExitCode;
     after_help = "Exit code: 0 if all budgets are met, 1 if one is missed, 2 if a benchmark can't run."
 )]
 struct BenchArguments {
-    /// The benchmarks to run (default: all)
+    /// The benchmarks to run (default: all but those of the hunt)
     benchmarks: Vec<BenchmarkName>,
     /// Also write the results as JSON
     #[arg(long, value_name = "FILE")]
@@ -43,9 +44,16 @@ enum BenchmarkName {
     Peers,
     Modules,
     Browser,
+    Hunt,
+    HuntBaseline,
+    HuntAlarms,
 }
 
 impl BenchmarkName {
+    const fn is_long(self) -> bool {
+        matches!(self, Self::Hunt | Self::HuntBaseline | Self::HuntAlarms)
+    }
+
     fn measure(self) -> Result<Vec<BenchRow>, String> {
         match self {
             Self::Engine => engine::rows(),
@@ -56,6 +64,9 @@ impl BenchmarkName {
             Self::Peers => peers::rows(),
             Self::Modules => modules::rows(),
             Self::Browser => browser::rows(),
+            Self::Hunt => hunt::mistake_rows(false),
+            Self::HuntBaseline => hunt::mistake_rows(true),
+            Self::HuntAlarms => hunt::false_alarm_row().map(|row| vec![row]),
         }
     }
 }
@@ -75,7 +86,8 @@ fn main() -> ExitCode {
 
 /// Returns whether every budget was met. If a benchmark can't run, the others are still reported.
 fn run(BenchArguments { benchmarks, json }: &BenchArguments) -> Result<bool, String> {
-    let benchmarks = if benchmarks.is_empty() { BenchmarkName::value_variants() } else { benchmarks };
+    let usual = BenchmarkName::value_variants().iter().copied().filter(|name| !name.is_long());
+    let benchmarks = if benchmarks.is_empty() { usual.collect() } else { benchmarks.clone() };
     let (mut rows, mut errors) = (Vec::new(), Vec::new());
     for benchmark in benchmarks {
         match benchmark.measure() {

@@ -39,7 +39,9 @@ pub struct BenchedRun {
 
 impl BenchedRun {
     pub fn of_raft_store(program: &Path) -> Result<Self, String> {
-        Self::new(temporary_folder()?, "tracks".into(), "projects/raft-store", program, None)
+        // An earlier release can't load today's scenarios, so both builds get its course.
+        let course = std::env::var_os("BASELINE_COURSE").unwrap_or_else(|| "tracks".into());
+        Self::new(temporary_folder()?, course.into(), "projects/raft-store", program, None)
     }
 
     pub fn of_scenario(program: &Path, scenario: &str, count: u32) -> Result<Self, String> {
