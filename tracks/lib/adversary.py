@@ -14,6 +14,8 @@ QUIET_MS = 250
 # Only a burst sends more to a node that doesn't respond.
 USUAL_WAITING = 4
 REQUESTS_PER_ROUND = 80
+# A right program may keep a handler waiting for each request whose client has given up. So give this to `cluster`.
+HUNT_WORKERS = 512
 
 # What ends a round: a confirmed write, a long stream of them, the n-th unusual action, the n-th action of any kind after
 # a request, an action that the run has hardly seen, or a timer.
@@ -77,7 +79,7 @@ class Adversary:
         self.seed, self.began = random.randrange(2**40), now()
         self.strikes: list[float] = []
         self.waiting: list[str] = []
-        self.server = None  # The node that has confirmed the last write.
+        self.server: Any = None  # The node that has confirmed the last write.
         self.choose_moment(0)
 
     async def run(self) -> list[str]:

@@ -1,7 +1,7 @@
 """Clients run transactions at nodes that must respond even when they're cut off."""
 from lib.adversary import Adversary
-from lib.available import LONG_PARTITION_MS, RECOVERY_MS, changing_partitions, unreliable_network, without_storm
-from lib.available import PARTITIONS, UNRELIABLE
+from lib.available import LONG_PARTITION_MS, PARTITIONS, RECOVERY_MS, UNRELIABLE
+from lib.available import changing_partitions, unreliable_network, without_storm
 from lib.available_stores import Clients, agree, arrived, intermediate_read, name, newest_wins, no_dirty_write
 from lib.available_stores import results, shown
 from lib.evidence import happened

@@ -1,7 +1,7 @@
 """Clients broadcast numbers, and every number must reach every node."""
 from lib.adversary import Adversary
-from lib.available import LONG_PARTITION_MS, RECOVERY_MS, changing_partitions, unreliable_network, without_storm
-from lib.available import UNRELIABLE
+from lib.available import LONG_PARTITION_MS, RECOVERY_MS, UNRELIABLE
+from lib.available import changing_partitions, unreliable_network, without_storm
 from lib.broadcasts import Clients
 from lib.evidence import happened
 from lib.outside import show_recovery

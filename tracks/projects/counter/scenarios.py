@@ -1,7 +1,7 @@
 """Clients add to a counter at all nodes, and all nodes must end up with the right total."""
 from lib.adversary import Adversary
-from lib.available import LONG_PARTITION_MS, RECOVERY_MS, changing_partitions, unreliable_network, without_storm
-from lib.available import PARTITIONS, UNRELIABLE
+from lib.available import LONG_PARTITION_MS, PARTITIONS, RECOVERY_MS, UNRELIABLE
+from lib.available import changing_partitions, unreliable_network, without_storm
 from lib.counters import Clients
 from lib.evidence import happened
 from lib.outside import show_costs, show_recovery

@@ -1,5 +1,5 @@
 """Transactions span several nodes, which crash, pause and lose messages."""
-from lib.adversary import Adversary
+from lib.adversary import HUNT_WORKERS, Adversary
 from lib.contracts import Contract
 from lib.evidence import happened
 from lib.faults import crash
@@ -13,8 +13,8 @@ START_MS, RECOVER_MS = 1500, 3000
 BASIC = ["responses", "commits"]
 
 
-async def begin(count, groups):
-    nodes = cluster(nodes=count, latency=uniform(2, 8))
+async def begin(count, groups, workers=64):
+    nodes = cluster(nodes=count, latency=uniform(2, 8), workers=workers)
     service("lin-tso")
     disks.rules(sync_ms=1, crash="lost")
     await sleep(START_MS)
@@ -66,7 +66,7 @@ async def three_shards():
 
 async def hunt_transactions(contract, is_strict=False):
     groups = contract.terms["groups"]
-    nodes, clients = await (begin(6, 2) if groups else begin(3, 3))
+    nodes, clients = await (begin(6, 2, HUNT_WORKERS) if groups else begin(3, 3, HUNT_WORKERS))
     keys, timeout = clients.new_keys(*list(range(clients.groups)) * 20), random.choice([500, 3000])
     uses_per_key = random.choice([1, 2, 6])
     for node in nodes if is_strict else []:

@@ -1,5 +1,5 @@
 """Clients put and get values while nodes crash, lose their disks, are cut off and join."""
-from lib.adversary import Adversary
+from lib.adversary import HUNT_WORKERS, Adversary
 from lib.contracts import Contract
 from lib.outside import show_costs
 from lib.sibling_clients import Clients
@@ -11,8 +11,8 @@ STARTUP_MS = 1000
 SETTLE_MS = 5000
 
 
-async def begin(count=5):
-    nodes = cluster(nodes=count, latency=uniform(1, 10))
+async def begin(count=5, workers=64):
+    nodes = cluster(nodes=count, latency=uniform(1, 10), workers=workers)
     disks.rules(sync_ms=2, crash="lost")
     for node in nodes:
         clock.skew(node, random.randint(-120_000, 120_000))
@@ -152,7 +152,7 @@ async def attack(nodes, clients, contract):
 
 
 async def hunt_up_to_date(contract):
-    nodes, clients = await begin()
+    nodes, clients = await begin(5, HUNT_WORKERS)
     keys, working = await attack(nodes, clients, contract)
     clients.expect_up_to_date(f"No fault began or ended after {now():,.0f} ms.")
     await gather(*[clients.update(random.choice(working), key) for key in keys])
@@ -236,7 +236,7 @@ async def partitions():
 
 
 async def hunt_agreement(contract):
-    nodes, clients = await begin()
+    nodes, clients = await begin(5, HUNT_WORKERS)
     clients.allow_stale_gets("")
     keys, working = await attack(nodes, clients, contract)
     if working != nodes:

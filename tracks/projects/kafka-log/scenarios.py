@@ -108,16 +108,16 @@ LARGE_MESSAGES = 60
 LARGE_CHARACTERS = 4000
 
 
-def three_brokers():
-    nodes = cluster(nodes=3, latency=uniform(1, 10))
+def three_brokers(workers=64):
+    nodes = cluster(nodes=3, latency=uniform(1, 10), workers=workers)
     service("lin-kv")
     disks.rules(sync_ms=2, crash="torn", sector=16)
     return Clients(nodes)
 
 
-async def warm_up():
+async def warm_up(workers=64):
     """Starts three brokers, and gives each of them messages and commits to lose."""
-    clients = three_brokers()
+    clients = three_brokers(workers)
     await sleep(STARTUP_MS)
     await gather(*[clients.use(node) for node in clients.nodes])
     all_served("available", clients.ops)

@@ -1,7 +1,7 @@
 # The hunt of the Kafka-style log, and the faults that its stages allow.
 from typing import Any
 
-from lib.adversary import Adversary, Callers, chance
+from lib.adversary import HUNT_WORKERS, Adversary, Callers, chance
 from lib.contracts import Contract
 from lib.kafka_clients import RECOVERY_MS
 from sim import fault, heal, now, random
@@ -15,7 +15,7 @@ EVERYTHING = FAILOVER.but(
 
 
 async def hunt_log(begin: Any, contract: Contract) -> None:
-    clients, callers = await begin(), Callers()
+    clients, callers = await begin(HUNT_WORKERS), Callers()
 
     async def write(node: str) -> bool:
         key = random.choice(clients.keys)

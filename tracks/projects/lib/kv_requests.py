@@ -12,7 +12,8 @@ KEYS_MAX = 48
 class RetryingCounter:
     """A client that counts up its own key with numbered requests. A second execution would get error 22."""
 
-    def __init__(self, key: int) -> None:
+    def __init__(self, key: int, has_late_copies: bool) -> None:
+        self.has_late_copies = has_late_copies
         self.key, self.caller, self.seq, self.is_busy = key, client(), 0, False
         self.confirmed: Any = None
 
@@ -24,7 +25,7 @@ class RetryingCounter:
         if self.seq == 0 or (may_advance and self.count() == self.seq):
             self.seq += 1
         body = write(self.key, 1) if self.seq == 1 else cas(self.key, self.seq - 1, self.seq)
-        if self.seq > 1 and chance(0.1):
+        if self.has_late_copies and self.seq > 1 and chance(0.1):
             # This is a late copy of the first request, so its response doesn't count.
             start(self.caller.call(node, {**write(self.key, 1), "client": self.caller.name, "seq": 1}, timeout=timeout))
         self.is_busy = True
@@ -46,13 +47,13 @@ class RetryingCounter:
 class KvRequests:
     """`record` adds an operation to the history. The keys change often, so that few writes hide a lost one."""
 
-    def __init__(self, record: Any, has_retries: bool) -> None:
+    def __init__(self, record: Any, has_retries: bool, has_late_copies: bool = True) -> None:
         self.record, self.callers = record, Callers()
         self.writes, self.writes_per_key = 0, random.choice([1, 3, 8])
         self.latest: dict = {}
         self.last_confirmed, self.key_count, self.value = 0, 1, 1000
         count = random.choice([0, 1, 4]) if has_retries else 0
-        self.counters = [RetryingCounter(key) for key in random.sample(range(KEYS_MAX, 2 * KEYS_MAX), count)]
+        self.counters = [RetryingCounter(key, has_late_copies) for key in random.sample(range(KEYS_MAX, 2 * KEYS_MAX), count)]
         if has_retries:
             check("once", True)
 

@@ -1,5 +1,5 @@
 """Servers crash, pause and get cut off, while the coordinator n1 stays up."""
-from lib.adversary import Adversary
+from lib.adversary import HUNT_WORKERS, Adversary
 from lib.contracts import Contract
 from lib.evidence import happened
 from lib.kv_clients import Clients, Retries, check_meaning, check_twins, read, send_duplicates, write
@@ -14,9 +14,9 @@ LATENCY = uniform(2, 8)
 BASIC = ["responses", "available", "linearizable"]
 
 
-async def begin(servers):
+async def begin(servers, workers=64):
     """Starts the cluster, and gives it its time to get ready. Returns the servers and their clients."""
-    nodes = cluster(nodes=servers + 1, latency=LATENCY)
+    nodes = cluster(nodes=servers + 1, latency=LATENCY, workers=workers)
     await sleep(RECOVER_MS)
     return nodes[1:], Clients()
 
@@ -129,7 +129,7 @@ async def other_crashes():
 
 async def attack(count, contract):
     """Returns the servers that must work, the clients, and the adversary's requests."""
-    servers, clients = await begin(count)
+    servers, clients = await begin(count, HUNT_WORKERS)
     requests = KvRequests(clients.record, has_retries=True)
     contract = contract.but(groups=[servers], entries=servers, disk="erase", waiting=12)
     working = await Adversary(["n1", *servers], contract, requests.write, requests.read).run()

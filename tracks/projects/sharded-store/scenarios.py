@@ -1,5 +1,5 @@
 """An operator adds and removes groups, while clients work and nodes fail."""
-from lib.adversary import Adversary
+from lib.adversary import HUNT_WORKERS, Adversary
 from lib.contracts import Contract
 from lib.evidence import happened
 from lib.faults import crash
@@ -17,9 +17,9 @@ START_MS, RECOVER_MS = 1500, 3000
 BASIC = ["responses", "available", "linearizable"]
 
 
-async def begin(count):
+async def begin(count, workers=64):
     """Starts the cluster, and writes one key in each shard. Returns the nodes and their clients."""
-    nodes, clients = cluster(nodes=count, latency=uniform(2, 8)), Clients()
+    nodes, clients = cluster(nodes=count, latency=uniform(2, 8), workers=workers), Clients()
     service("lin-kv")
     disks.rules(sync_ms=1, crash="lost")
     await sleep(START_MS)
@@ -92,7 +92,8 @@ async def restarts():
 
 async def attack(nodes, clients, contract, groups):
     """Each of these groups has an operator."""
-    requests, operators = KvRequests(clients.record, has_retries=True), [Operator(group) for group in groups]
+    requests = KvRequests(clients.record, has_retries=True, has_late_copies=False)
+    operators = [Operator(group) for group in groups]
     size = random.choice([0, 0, 3000])
 
     async def write(node):
@@ -112,7 +113,7 @@ async def attack(nodes, clients, contract, groups):
 
 
 async def hunt_store(contract, operators=0, count=3):
-    nodes, clients = await begin(count)
+    nodes, clients = await begin(count, HUNT_WORKERS)
     await attack(nodes, clients, contract, random.sample(["g1", "g2"] if count == 6 else groups_of(nodes), operators))
 
 
@@ -222,9 +223,9 @@ hunt("hunt_moves", "Shards move on an unreliable network", HUNTED, hunt_store, U
 # Stage 5
 
 
-async def begin_with_outsider():
+async def begin_with_outsider(workers=64):
     """n1 leaves, so that it can be a controller that holds no shards. The scenario then moves g3 in and out."""
-    nodes, clients = await begin(3)
+    nodes, clients = await begin(3, workers)
     return nodes[1:], clients, await change(nodes, "leave", "g1")
 
 
@@ -333,7 +334,7 @@ async def old_controller():
 
 
 async def hunt_outsider():
-    others, clients, is_ready = await begin_with_outsider()
+    others, clients, is_ready = await begin_with_outsider(HUNT_WORKERS)
     contract = Contract(groups=[["n1"]], outages=["pause", "down"], tolerated=["down"], late_ms=10_000)
     if is_ready:
         await attack(["n1", *others], clients, contract, ["g3"])
