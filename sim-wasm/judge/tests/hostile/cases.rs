@@ -47,8 +47,9 @@ def look():
 
 const IMPORTS: &str = "from sim import node, send, reply, rpc, emit, sleep, every, after, now, clock, interval, work, mailbox, disk, connect, sign, verify, pack, unpack, compress, decompress, crypto, log, metric";
 
-/// Filling the memory takes seconds on a busy machine, and the time limit must not come first.
-const MEMORY_TIME_FACTOR: u32 = 30;
+/// Reaching these limits takes seconds on a busy machine, and the time limit must not come first.
+const SLOW_LIMITS: [&str; 2] = ["out of memory", "calls without waiting"];
+const SLOW_TIME_FACTOR: u32 = 30;
 
 #[derive(Debug, Clone)]
 pub struct HostileCase {
@@ -100,7 +101,8 @@ pub fn parse_cases(text: &str) -> Vec<HostileCase> {
 /// Runs a case on its own thread. Returns the trace digest unless there was a fatal error.
 pub fn check_case(case: &HostileCase) -> Option<Digest> {
     let program = case.program.clone();
-    let time_factor = if case.expected.contains("out of memory") { MEMORY_TIME_FACTOR } else { 1 };
+    let is_slow = SLOW_LIMITS.iter().any(|limit| case.expected.contains(limit));
+    let time_factor = if is_slow { SLOW_TIME_FACTOR } else { 1 };
     let run = move || python::with_time_factor(time_factor, || run_program(&program)).0;
     let result = on_worker_stack(&case.name, run);
     assert_diagnostic(case, &result);
