@@ -17,8 +17,8 @@ REQUESTS_PER_ROUND = 80
 # A right program may keep a handler waiting for each request whose client has given up. So give this to `cluster`.
 HUNT_WORKERS = 512
 
-# What ends a round: a confirmed write, a long stream of them, the n-th unusual action, the n-th action of any kind after
-# a request, an action that the run has hardly seen, or a timer.
+# One of these moments ends a round. A stream is a long series of confirmed writes, and a step is any action after a request.
+# An action is unusual if its node hasn't lately done it, and rare if the whole run has hardly seen it.
 MOMENTS = ["confirmed", "stream", "unusual", "step", "rare", "timer"]
 # These disk operations destroy old content, so a crash right after them can lose the most.
 REWRITES = ["rename", "truncate", "delete", "write"]
@@ -46,7 +46,7 @@ class Callers:
 
 
 class Habits:
-    """What the adversary tends to do in one run. The fractions are probabilities."""
+    """The adversary's tendencies in one run. The fractions are probabilities."""
 
     def __init__(self, terms: dict) -> None:
         self.rounds = min(terms["faults"], random.choice([1, 2, 3, 4, 6, 8, 12]))

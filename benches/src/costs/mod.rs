@@ -1,4 +1,4 @@
-//! What the way from a Python handler to the engine and back costs, natively and in Chromium.
+//! Measures the way from a Python handler to the engine and back, natively and in Chromium.
 //!
 //! The floor is CPython. `BASELINE_PROGRAM` and `BASELINE_SITE` name the builds of an earlier release, to compare with.
 

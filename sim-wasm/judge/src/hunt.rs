@@ -16,7 +16,7 @@ const RUN_EVENTS_MAX: u64 = 200_000;
 /// A shorter run takes about as long, because of its start.
 const RUN_EVENTS_MIN: u64 = 300;
 
-/// What some runs have tried and found.
+/// The counts and the result of some runs.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct HuntReport {
     pub runs: u64,

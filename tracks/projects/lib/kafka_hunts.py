@@ -30,7 +30,7 @@ async def hunt_log(begin: Any, contract: Contract) -> None:
     adversary = Adversary(clients.nodes, contract, write, read)
     await clients.expect_recovery(await adversary.run(), adversary.situation())
     if chance(0.5):
-        # What the brokers have just returned and repaired must be on their disks.
+        # The messages that the brokers have just returned and repaired must be on their disks.
         await heal(contract.terms["calm_ms"])
         fault.power_cut(clients.nodes)
         await heal(0)

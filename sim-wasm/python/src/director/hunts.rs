@@ -1,4 +1,4 @@
-//! What the adversary of a hunt sees and does for each message. `tracks/lib/adversary.py` has its strategy.
+//! Watches and copies messages for the adversary of a hunt. `tracks/lib/adversary.py` has its strategy.
 //!
 //! It tells messages apart by their shape, and gives them no meaning. So it works for any design and any language.
 
