@@ -264,7 +264,7 @@ class Adversary:
                 self.send(self.write, node, self.terms["waiting"])
 
     def send(self, request: Any, node: str, most: int = USUAL_WAITING) -> None:
-        is_full = len(self.waiting) >= self.terms["waiting"] or self.requests >= REQUESTS_PER_ROUND
+        is_full = len(self.waiting) >= self.terms["waiting"] or self.requests >= max(most, REQUESTS_PER_ROUND)
         is_busy = self.waiting.count(node) >= min(most, self.terms["waiting_per_node"])
         if request is not None and node in self.entries and not is_full and not is_busy:
             self.waiting.append(node)
