@@ -42,7 +42,7 @@ fn is_selected(name: &str) -> bool {
     env::var("HUNT_ONLY").ok().is_none_or(|parts| parts.split(',').any(|part| name.contains(part)))
 }
 
-/// Prints each result at once, because all of them take hours.
+/// Prints each result at once, because all of them take long.
 fn hunt(name: &str, task: &Task, source: &str, scenarios: &[String]) -> Result<HuntReport, String> {
     let budget = env::var("HUNT_BUDGET").map_or(Ok(judge::HUNT_EVENTS), |text| parse_budget(&text))?;
     let program = TaskProgram { spec: task.spec(), source: source.to_owned() };
@@ -56,7 +56,7 @@ fn hunt(name: &str, task: &Task, source: &str, scenarios: &[String]) -> Result<H
     Ok(report)
 }
 
-/// Returns the mistake's stage, unless no hunt there has its check. Such a mistake needs no fault, or misses a budget.
+/// Returns the mistake's stage, unless no hunt there has its check.
 fn hunted_stage(project: &Task, mistake: &Mistake) -> Result<Option<Task>, String> {
     let task = project.at_stage(mistake.stage.ok_or("a mistake of a project has no stage")?);
     let hunts =
@@ -152,6 +152,7 @@ pub fn false_alarm_row() -> Result<BenchRow, String> {
             let name = format!("{}/{folder}", task.id);
             if is_selected(&name) {
                 let report = hunt(&name, &task, source, &[])?;
+                netsplit::hunt::summary(&report).map_err(|problem| format!("{name}: {problem}"))?;
                 runs += report.runs;
                 alarms += u32::from(report.find.is_some());
             }
@@ -163,6 +164,6 @@ pub fn false_alarm_row() -> Result<BenchRow, String> {
         unit: "finds".to_owned(),
         baseline: None,
         budget: Some("none".to_owned()),
-        within_budget: Some(alarms == 0),
+        within_budget: Some(runs > 0 && alarms == 0),
     })
 }

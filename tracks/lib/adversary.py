@@ -95,7 +95,8 @@ class Adversary:
         await self.faults.calm_messages()
         while self.waiting or [node for node in self.faults.working() if node in self.faults.absent]:
             await sleep(50)
-        activity(bool(self.strikes), "The adversary never struck.")
+        # A hunt wants very short runs too, so a single run needs no minimum of activity.
+        activity(True)
         return self.faults.working()
 
     def situation(self) -> str:

@@ -25,7 +25,8 @@ pub(super) fn run(job: &RunJob<'_>, plan: HuntPlan) -> Result<RunResult, RunErro
         scenarios::summarize(&again, &verdicts)
     };
     result.text += &format!("\n{}\n\n", found.text.trim_end());
-    result.text += &format!("To repeat this run, replace --hunt with --scenario {scenario} --seed {seed}.");
+    result.text +=
+        &format!("To repeat this run, replace the hunt's options with --scenario {scenario} --seed {seed}.");
     if !options.story {
         result.text += " Add --story to shrink it.";
     }

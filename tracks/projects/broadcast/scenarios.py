@@ -128,7 +128,9 @@ async def hunt_values():
     await Adversary(clients.nodes, UNRELIABLE, broadcast).run()
     await recover(clients)
     clients.judge()
-    check("exact", True)
+    if not clients.confirmed():
+        # The shortest runs broadcast nothing, so they have no values to judge.
+        check("exact", True)
 
 
 hunt("hunt_network", "The network fails at any moment", CHECKS, hunt_values)

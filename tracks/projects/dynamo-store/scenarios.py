@@ -133,7 +133,7 @@ async def large_values():
 
 
 async def attack(nodes, clients, contract):
-    """Returns the keys, and the nodes outside of the last outage. A fault may hit any request, so none must succeed."""
+    """Returns the keys, and the nodes outside of the last outage. A fault may hit any request, so each may fail."""
     keys, size = clients.new_keys(random.choice([2, 6, 20])), random.choice([0, 0, LARGE_CHARACTERS])
     gets = {key: [None] for key in keys}
 
