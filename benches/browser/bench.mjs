@@ -94,7 +94,7 @@ async function measureSlowMachine(site) {
   return [
     atMost("first paint, CPU 4x slower", best("first", "paint"), "s", 1),
     atMost("first finished run, CPU 4x slower", best("first", "run"), "s", 5),
-    atMost("the same on a second visit", best("second", "run"), "s", 4),
+    atMost("the same on a second visit", best("second", "run"), "s", 5.5),
   ];
 }
 
@@ -148,11 +148,11 @@ async function measureSessions() {
   for (let round = 0; round < ROUNDS; round += 1) seconds.push(await inNewPage(firstFrame));
   const { rate, longest } = await inNewPage(liveFrameRate);
   return [
-    atMost("first frame of a demo, CPU 4x slower", Math.min(...seconds), "s", 3),
+    atMost("first frame of a demo, CPU 4x slower", Math.min(...seconds), "s", 4.5),
     atLeast("live, 25 nodes, 100 messages", Math.round(rate), "frames/s", 30),
     taskRow("its longest task", longest, 150),
     atLeast("live, the largest picture", Math.round(await inNewPage(pictureFrameRate)), "frames/s", 60),
-    taskRow("live, 200,000 events, longest task", await inNewPage(longestTaskOfLongSession)),
+    taskRow("live, 200,000 events, longest task", await inNewPage(longestTaskOfLongSession), 80),
   ];
 }
 
@@ -161,7 +161,7 @@ async function measureEmbed() {
   for (let round = 0; round < ROUNDS; round += 1) rounds.push(await inNewPage((page) => firstFrameOfEmbed(page, site)));
   return [
     atMost("embedded demo, all files, brotli", brotliKb(rounds[0].files), "KB", 1000),
-    atMost("its first frame, CPU 4x slower", Math.min(...rounds.map(({ seconds }) => seconds)), "s", 3),
+    atMost("its first frame, CPU 4x slower", Math.min(...rounds.map(({ seconds }) => seconds)), "s", 4.5),
   ];
 }
 

@@ -3,12 +3,11 @@
 //! `HUNT_BUDGET` sets the events per program. `HUNT_ONLY` lists parts of the programs' names, with commas between them.
 
 use crate::rows::{Baseline, BenchRow};
-use judge::HuntReport;
 use netsplit::course::{CourseOption, scan_for, tasks};
-use netsplit::hunt::{HuntPlan, parse_budget};
+use netsplit::hunt::parse_budget;
 use netsplit::judging::on_judge_thread;
 use netsplit::report::format_diagnostics;
-use protocol::failure::TaskProgram;
+use protocol::failure::{HUNT_EVENTS, HuntPlan, HuntReport, TaskProgram};
 use std::env;
 use tracks::{Mistake, PROJECTS, Task};
 
@@ -44,15 +43,16 @@ fn is_selected(name: &str) -> bool {
 
 /// Prints each result at once, because all of them take long.
 fn hunt(name: &str, task: &Task, source: &str, scenarios: &[String]) -> Result<HuntReport, String> {
-    let budget = env::var("HUNT_BUDGET").map_or(Ok(judge::HUNT_EVENTS), |text| parse_budget(&text))?;
+    let budget = env::var("HUNT_BUDGET").map_or(Ok(HUNT_EVENTS), |text| parse_budget(&text))?;
     let program = TaskProgram { spec: task.spec(), source: source.to_owned() };
     let plan = HuntPlan { first_seed: protocol::FIRST_SEED, budget };
-    let report = plan.run(&program, scenarios).map_err(|errors| format_diagnostics(&errors))?;
+    let report =
+        netsplit::hunt::run(plan, &program, scenarios).map_err(|errors| format_diagnostics(&errors))?;
     let place = report
         .find
         .as_ref()
         .map_or_else(String::new, |(scenario, seed)| format!(" ({scenario}, seed {seed})"));
-    eprintln!("{name}: {}{place}", netsplit::hunt::summary(&report).unwrap_or_else(|problem| problem));
+    eprintln!("{name}: {}{place}", report.summary().unwrap_or_else(|problem| problem));
     Ok(report)
 }
 
@@ -152,7 +152,7 @@ pub fn false_alarm_row() -> Result<BenchRow, String> {
             let name = format!("{}/{folder}", task.id);
             if is_selected(&name) {
                 let report = hunt(&name, &task, source, &[])?;
-                netsplit::hunt::summary(&report).map_err(|problem| format!("{name}: {problem}"))?;
+                report.summary().map_err(|problem| format!("{name}: {problem}"))?;
                 runs += report.runs;
                 alarms += u32::from(report.find.is_some());
             }

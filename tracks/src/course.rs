@@ -193,6 +193,8 @@ pub struct Mistake {
     pub signatures: Vec<FailureSignature>,
     /// In a project, the first stage that the program fails.
     pub stage: Option<usize>,
+    /// In a project, a run of a hunt that the program fails.
+    pub find: Option<protocol::failure::HuntRun>,
 }
 
 impl Mistake {
@@ -226,7 +228,6 @@ impl Task {
             submission: self.submission,
             node_programs: NodePrograms::Learner,
             solution: String::new(),
-            single_seed: self.earlier_scenarios(),
         }
     }
 

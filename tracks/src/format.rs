@@ -145,6 +145,7 @@ pub struct MistakeFile {
     pub why: String,
     /// The folder of the solution that the edits change. The default is the reference.
     pub of: Option<String>,
+    pub find: Option<protocol::failure::HuntRun>,
     pub edits: Vec<Replacement>,
 }
 

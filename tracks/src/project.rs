@@ -25,8 +25,6 @@ pub struct ProjectCard {
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Project {
     pub stages: Vec<Stage>,
-    /// The number of stages before the one that [`Task::at_stage`] has chosen.
-    pub stages_before: usize,
     /// The slug of a project whose program can be the start of this one.
     pub starts_from: Option<String>,
     pub live: ProjectSession,
@@ -86,18 +84,11 @@ impl Task {
         if let Some(stage) = number.checked_sub(1).and_then(|index| self.stages().get(index)) {
             task.scenarios.truncate(stage.scenarios_end);
             task.hints.clone_from(&stage.hints);
-            task.project.iter_mut().for_each(|project| project.stages_before = number - 1);
         }
         task
     }
 
-    pub(crate) fn earlier_scenarios(&self) -> Vec<String> {
-        let stages =
-            self.project.iter().flat_map(|project| project.stages.iter().take(project.stages_before));
-        stages.flat_map(|stage| stage.scenarios.clone()).collect()
-    }
-
-    /// Returns the number of the stage that adds a scenario, from 1.
+    /// Returns the number of the stage that adds a scenario or a hunt, from 1.
     #[must_use]
     pub fn stage_of(&self, scenario: &str) -> Option<usize> {
         let adds = |stage: &Stage| stage.scenarios.iter().any(|name| name == scenario);

@@ -290,6 +290,7 @@ mod tests {
     fn hints_checks_and_mistakes_are_checked_too() {
         let mistake = crate::Mistake {
             stage: None,
+            find: None,
             slug: "late".to_owned(),
             failing_check: "c".to_owned(),
             explanation: sentence(33),

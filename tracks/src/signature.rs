@@ -166,6 +166,7 @@ mod tests {
             program: String::new(),
             signatures,
             stage: None,
+            find: None,
         }
     }
 

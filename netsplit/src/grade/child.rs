@@ -1,12 +1,11 @@
 //! Grades one program in a process of its own, as the page does in a worker. The interpreter can't interrupt every
 //! operation, such as the power of a huge number, and one hand-in must not hold up the class.
 
-use crate::hunt::HuntPlan;
 use crate::{judging, terminal};
 use grading::{Grade, GradeFailure};
-use judge::{HuntReport, Hunter};
+use judge::Hunter;
 use protocol::TaskSpec;
-use protocol::failure::TaskProgram;
+use protocol::failure::{HuntPlan, HuntReport, TaskProgram};
 use serde::{Deserialize, Serialize};
 use std::io::{self, BufReader, Write as _};
 use std::process::{Command, Stdio};
@@ -70,8 +69,7 @@ impl ProgramJob {
 
     /// Keeps the order of the page's worker: all scenarios on the first seed, and then each one on the others.
     fn run(&self) {
-        let repeated = self.scenarios.iter().filter(|name| !self.spec.single_seed.contains(name));
-        let later = repeated.flat_map(|name| (1..self.seeds).map(move |offset| (name, offset)));
+        let later = self.scenarios.iter().flat_map(|name| (1..self.seeds).map(move |offset| (name, offset)));
         let mut failed = Vec::new();
         for (name, offset) in self.scenarios.iter().map(|name| (name, 0)).chain(later) {
             if failed.contains(&name) {
@@ -106,7 +104,7 @@ impl ProgramJob {
             total.add(judging::guarded(|| Ok(hunter.run(seed)))?);
             terminal::print_json(&None::<GradeFailure>);
         }
-        let Some((scenario, seed)) = total.find else { return Ok(None) };
+        let Some((scenario, seed)) = total.find else { return Ok(GradeFailure::of_undecided(&total)) };
         Ok(GradeFailure::of_report(&judging::run(&self.spec, &self.program, &scenario, seed)?))
     }
 }

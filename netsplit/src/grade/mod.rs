@@ -11,6 +11,7 @@ use crate::{files, judging, report, table, terminal};
 use grading::{Gradebook, GradedTask, Roster, SEEDS_MAX, Upload};
 use links::Assignment;
 use outputs::GradeOutput;
+use protocol::failure::{HUNT_EVENTS, HuntPlan};
 use protocol::{FIRST_SEED, SEEDS_PER_RUN};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
@@ -92,7 +93,10 @@ pub fn command(options: &GradeOptions) -> Result<bool, String> {
     }
     let rows = book.rows.into_iter().enumerate().filter(|(position, _)| options.shard.contains(*position));
     book.rows = rows.map(|(_, row)| row).collect();
-    grade_all(&mut book, &scenarios, options, &outputs)?;
+    let demanded =
+        assignment.demands_hunt.then_some(HuntPlan { first_seed: options.seed, budget: HUNT_EVENTS });
+    let hunt = options.hunting.plan(options.seed, None).or(demanded);
+    grade_all(&mut book, &scenarios, hunt, options, &outputs)?;
     outputs.iter().try_for_each(|output| output.finish(&book))?;
     if outputs.iter().all(|output| output.path != terminal::STDOUT) {
         terminal::print(&summary(&book));
@@ -129,6 +133,7 @@ fn scenario_names(graded: &GradedTask) -> Result<Vec<String>, String> {
 fn grade_all(
     book: &mut Gradebook,
     scenarios: &[Vec<String>],
+    hunt: Option<HuntPlan>,
     options: &GradeOptions,
     outputs: &[GradeOutput<'_>],
 ) -> Result<(), String> {
@@ -141,7 +146,6 @@ fn grade_all(
         let spec = lock().tasks[column].task.spec();
         let program = lock().program((row, column)).to_owned();
         let scenarios = scenarios[column].clone();
-        let hunt = options.hunting.plan(options.seed, None);
         let job =
             child::ProgramJob { spec, scenarios, program, hunt, seed: options.seed, seeds: options.seeds };
         let grade = job.grade(Duration::from_secs(options.timeout.into()));

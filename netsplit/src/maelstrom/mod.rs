@@ -18,8 +18,7 @@ use crate::run::failures::{self, ToldStory};
 use crate::run::program::{self, LocalProgram};
 use crate::run::{page, run_of};
 use crate::{hunt, terminal};
-use judge::HuntReport;
-use protocol::failure::{ProgramPair, TaskProgram};
+use protocol::failure::{HuntReport, ProgramPair, TaskProgram};
 use protocol::{FinishedRun, TaskSpec};
 use scenario::{HUNT, SCENARIO};
 use serde_json::json;
@@ -187,7 +186,7 @@ fn add_hunt(
 ) -> SeedsResult {
     if let Some(plan) = options.hunting.plan(options.seed, options.shard).filter(|_| outcome.report.passed())
     {
-        let hunted = plan.run(&TaskProgram { spec: spec.clone(), source: program.text.clone() }, &[])?;
+        let hunted = hunt::run(plan, &TaskProgram { spec: spec.clone(), source: program.text.clone() }, &[])?;
         if let Some((_, seed)) = hunted.find {
             outcome.report = judging::on_judge_thread(|| judging::run(spec, &program.text, HUNT, seed))?;
             outcome.failed_seeds.push(seed);
@@ -228,7 +227,7 @@ fn print(
 ) -> Result<(), String> {
     let SeedsOutcome { report, failed_seeds, .. } = outcome;
     let verdict = match &outcome.hunt {
-        Some(hunted) => hunt::summary(hunted)?,
+        Some(hunted) => hunted.summary()?,
         None => verdict(options.seeds, failed_seeds, is_undecided(report)),
     };
     if options.json {

@@ -1,6 +1,6 @@
 //! The options that find and explain failures, as the page does: `--seeds`, `--story` and `--search`.
 
-use super::scenarios::{list_failed, run_all, run_of, select, summarize};
+use super::scenarios::{failing_find, list_failed, run_all, run_of, select, summarize};
 use super::{RunError, RunJob, RunOptions, RunResult};
 use crate::course::did_you_mean;
 use crate::judging::{cores, guarded, in_parallel, on_judge_thread};
@@ -87,7 +87,8 @@ fn try_seeds(
 /// Tells the story of the first failed check. A run that fails without one, or only with an exception, is reported as usual.
 pub(super) fn first_story(job: &RunJob<'_>) -> Result<RunResult, RunError> {
     let (spec, names) = select(job)?;
-    let results = run_all(job, &spec, &names)?;
+    let mut results = Vec::from_iter(failing_find(job)?);
+    results.extend(run_all(job, &spec, &names)?);
     let mut result = summarize(job, &results);
     let mut runs = results.iter().map(|result| (&result.report, run_of(&result.report)));
     if let Some((report, failing)) =

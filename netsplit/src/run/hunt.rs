@@ -1,21 +1,35 @@
 //! `run --hunt`: the ordinary run, and then the hunt.
 
+use super::finds::FindsFile;
 use super::{RunError, RunJob, RunOptions, RunResult, failures, scenarios};
-use crate::hunt::{self, HuntPlan};
+use crate::hunt;
+use protocol::failure::{HuntPlan, HuntRun};
+
+/// Returns an earlier find that still fails, unless the options ask for particular runs.
+pub(super) fn repeat_finds(job: &RunJob<'_>) -> Result<Option<HuntRun>, RunError> {
+    if job.options.scenario.is_some() || job.options.seed.is_some() || job.options.real_time {
+        return Ok(None);
+    }
+    let Some(file) = FindsFile::open(job)? else { return Ok(None) };
+    Ok(hunt::repeat(&job.programs.own, &file.finds()?)?)
+}
 
 pub(super) fn run(job: &RunJob<'_>, plan: HuntPlan) -> Result<RunResult, RunError> {
     let mut result = if job.options.story { failures::first_story(job)? } else { scenarios::run(job)? };
     if !result.passed {
         return Ok(result);
     }
-    let report = plan.run(&job.programs.own, job.options.scenario.as_slice())?;
+    let report = hunt::run(plan, &job.programs.own, job.options.scenario.as_slice())?;
     result.details.push(("hunt", hunt::as_json(&report)));
     if report.runs == 0 {
         result.text += "\nThere is no hunt here. Only the stages of projects that have faults have one.";
         return Ok(result);
     }
-    result.text += &format!("\n\n{}", hunt::summary(&report)?);
+    result.text += &format!("\n\n{}", report.summary()?);
     let Some((scenario, seed)) = report.find else { return Ok(result) };
+    if let Some(file) = FindsFile::open(job)? {
+        file.keep(&(scenario.clone(), seed));
+    }
     let options = RunOptions { scenario: Some(scenario.clone()), seed: Some(seed), ..job.options.clone() };
     let again = RunJob { options: &options, programs: job.programs.clone(), ..*job };
     let found = if options.story {

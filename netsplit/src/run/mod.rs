@@ -4,6 +4,7 @@
 //! failures. Each returns a [`RunResult`], which this module prints, as text or as JSON, and shows in the page.
 
 pub mod failures;
+mod finds;
 mod hunt;
 mod options;
 pub(crate) mod page;

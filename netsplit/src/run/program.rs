@@ -40,6 +40,10 @@ pub fn is_mistake(path: &Path) -> bool {
     path.parent().is_some_and(|folder| folder.ends_with("mistakes"))
 }
 
+pub fn is_in_project(main: &Path) -> bool {
+    main.parent().is_some_and(|folder| folder.with_file_name(PROJECT_FILE).is_file())
+}
+
 pub fn read(task: &Task, main: &Path) -> Result<LocalProgram, String> {
     let text = files::read(main)?;
     if let Some(program) = project_program(task, main)? {
@@ -61,8 +65,7 @@ pub fn read_with_imports(main: &Path) -> Result<LocalProgram, String> {
 
 /// The course's reader has built the programs in a project's own folder, from edits and from other projects' files.
 fn project_program(task: &Task, main: &Path) -> Result<Option<LocalProgram>, String> {
-    let is_in_project = main.parent().is_some_and(|folder| folder.with_file_name(PROJECT_FILE).is_file());
-    let Some(project) = task.project.as_ref().filter(|_| is_in_project) else { return Ok(None) };
+    let Some(project) = task.project.as_ref().filter(|_| is_in_project(main)) else { return Ok(None) };
     let solutions = SOLUTION_FOLDERS.map(|folder| format!("{folder}/main.py"));
     let mut programs = (solutions.into_iter().zip([&task.solution, &project.second_solution]))
         .chain(task.mistakes.iter().map(|mistake| (mistake.file(), &mistake.program)));

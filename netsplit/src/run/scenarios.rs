@@ -20,19 +20,28 @@ pub(super) struct ScenarioVerdict {
 
 pub(super) fn run(job: &RunJob<'_>) -> Result<RunResult, RunError> {
     let (spec, names) = select(job)?;
-    let results = run_all(job, &spec, &names)?;
+    let mut results = Vec::from_iter(failing_find(job)?);
+    let total = results.len() + names.len();
+    results.extend(run_all(job, &spec, &names)?);
     let mut result = summarize(job, &results);
     let passed = results.iter().filter(|result| result.report.passed()).count();
     result.text += &stages::overview(job.task, &results);
     let failed = results.iter().filter(|result| !result.report.passed());
     result.text += &list_failed(failed.map(|result| result.report.scenario.as_str()));
-    if let Some(last) = results.last().filter(|_| results.len() < names.len()) {
-        let (flooded, count, total) = (&last.report.scenario, results.len(), names.len());
+    if let Some(last) = results.last().filter(|_| results.len() < total) {
+        let (flooded, count) = (&last.report.scenario, results.len());
         result.text +=
             &format!("Stopped after {count} of {total} scenarios, because {FLOOD} in {flooded}.\n");
     }
     result.text += &format!("{passed} passed, {} failed", results.len() - passed);
     Ok(result)
+}
+
+pub(super) fn failing_find(job: &RunJob<'_>) -> Result<Option<ScenarioVerdict>, RunError> {
+    let Some((name, seed)) = super::hunt::repeat_finds(job)? else { return Ok(None) };
+    let program = &job.programs.own;
+    let report = judging::on_judge_thread(|| judging::run(&program.spec, &program.source, &name, seed))?;
+    Ok(Some(ScenarioVerdict { report, other_passing_seeds: Vec::new() }))
 }
 
 /// Returns a line with these names, unless there are none.
@@ -78,7 +87,7 @@ pub(super) fn run_all(
 fn run_seeds(
     job: &RunJob<'_>,
     spec: &TaskSpec,
-    name: &String,
+    name: &str,
     children: Option<&ChildCommand>,
 ) -> Result<ScenarioVerdict, Vec<Diagnostic>> {
     let run = |seed: u64| match children {
@@ -88,7 +97,7 @@ fn run_seeds(
     let seeds = job.options.seeds_per_scenario();
     let mut result = ScenarioVerdict { report: run(seeds[0])?, other_passing_seeds: Vec::new() };
     for &seed in &seeds[1..] {
-        if !result.report.passed() || spec.single_seed.contains(name) {
+        if !result.report.passed() {
             break;
         }
         match run(seed)? {

@@ -164,6 +164,9 @@ impl MistakeProblem {
                  what its brief says.",
                 sentence(reason)
             ),
+            Self::StaleFind => format!(
+                "{file} doesn't fail the run that its `find` names. To hunt for a new one: netsplit verify {task} --bless"
+            ),
             Self::NotRecorded { check, scenario, seed } => format!(
                 "{file} fails the check {check} in the scenario {scenario} on seed {seed}, but mistakes/{SIGNATURES_FILE} says \
                  something else. To update that file: netsplit verify {task} --bless"

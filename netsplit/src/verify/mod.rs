@@ -137,7 +137,7 @@ fn prepare<'a>(
     Ok(prepared)
 }
 
-/// Records thumbnails, figures, and the failure signatures of every mistake.
+/// Records thumbnails, figures, and the failure signatures or the find of every mistake.
 fn bless(options: &VerifyOptions) -> Result<(), String> {
     let (root, source) = (options.course.folder("--bless")?, options.course.open()?);
     let options = &options.with_full_id(&source)?;
@@ -148,6 +148,7 @@ fn bless(options: &VerifyOptions) -> Result<(), String> {
     in_parallel(&tasks, |task| pictures::write_figures(&root, task))
         .into_iter()
         .collect::<Result<(), _>>()?;
+    tasks.iter().filter(|_| !options.pictures).try_for_each(|task| hunts::renew_finds(&root, task))?;
     // Another design can fail in the same way for another reason, so the page explains no mistakes in projects.
     tasks.retain(|task| task.project.is_none() && !cases::is_derived(task) && !options.pictures);
     let prepared = prepare(&tasks, options)?;

@@ -32,7 +32,7 @@ pub struct VerifyOptions {
     /// Check only the pictures and the lessons' figures
     #[arg(long, conflicts_with_all = ["seeds", "solutions", "scenario", "cache"])]
     pub pictures: bool,
-    /// First record how each mistake fails in mistakes/seen.toml, and the data of figures and thumbnails
+    /// First record how each mistake fails in mistakes/seen.toml or its find, and the data of figures and thumbnails
     #[arg(long)]
     pub bless: bool,
     /// Use 20 seeds for the tasks that differ from the last commit

@@ -104,6 +104,8 @@ pub enum MistakeProblem {
     },
     /// The mistake of a project fails a stage before the one that it names.
     FailsEarlier { stage: usize, scenario: String, reason: String },
+    /// The mistake passes the run that its `find` names.
+    StaleFind,
     /// The mistake fails its check, but `seen.toml` doesn't contain this failure.
     NotRecorded { check: String, scenario: String, seed: u64 },
     /// The mistake fails its check, but the check has no message.

@@ -64,6 +64,9 @@ impl<'a> ProbeRunner<'a> {
 
     /// The mistake must pass the earlier stages, and one press of Run must catch it in its own.
     pub fn check_staged_mistake(&mut self, mistake: &Mistake, stage: usize) {
+        if super::hunts::has_stale_find(self.context.task, mistake) {
+            self.add_mistake_problem(mistake, MistakeProblem::StaleFind);
+        }
         for earlier in 1..stage {
             for ScenarioInfo { name, .. } in self.scenarios_of(earlier) {
                 let Some(report) = self.finished_run(&mistake.file(), &mistake.program, name, 1) else {

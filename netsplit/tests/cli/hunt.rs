@@ -28,8 +28,21 @@ fn a_hunt_finds_what_a_run_misses_and_names_the_run() {
     folder.run(&format!("{RUN} wrong.py"), 0);
     let result = folder.json(&format!("{RUN} wrong.py --hunt --json"), 1);
     let flags = format!("--scenario hunt_partitions --seed {}", result["hunt"]["find"]["seed"]);
+    folder.write("wrong.finds", "");
     folder.expect(&format!("{RUN} wrong.py --hunt"), 1, &flags);
     assert_eq!(folder.json(&format!("{RUN} wrong.py {flags} --json"), 1)["runs"], result["find"]["runs"]);
+}
+
+#[test]
+fn a_run_repeats_a_find_until_the_program_is_right() {
+    let (folder, run) = (with_programs("hunt-kept"), format!("{RUN} wrong.py"));
+    folder.run(&format!("{run} --hunt"), 1);
+    folder.expect(&run, 1, "Failed scenarios: hunt_partitions");
+    folder.run("run projects/unique-ids --stage 1 wrong.py", 0);
+    folder.write("wrong.py", WRAPPING_IDS.replace(" % 90", ""));
+    folder.run(&run, 0);
+    folder.write("wrong.finds", "\u{feff}# mine\r\nprojects/unique-ids hunt_partitions x\r\n");
+    folder.expect(&run, 2, "wrong.finds:2: expected a task, a hunt and a seed");
 }
 
 #[test]
@@ -58,4 +71,20 @@ fn a_test_hunts_with_partitions_unless_it_names_other_faults() {
     let test = "test -w broadcast --bin flood.py --node-count 3 --time-limit 3 --hunt --budget 10k";
     folder.expect(test, 1, "The hunt found a failure");
     folder.expect(&format!("{test} --nemesis reorder"), 0, "Survived ");
+}
+
+#[test]
+fn the_hunt_in_the_manual_accepts_the_reference_and_finds_a_lost_add() {
+    let manual = checkout_file("docs/hunt.md");
+    let example = manual.split("```python\n").nth(1).unwrap().split("```").next().unwrap();
+    let course = netsplit::course::CourseOption { root: None };
+    let task = course.find_task("projects/counter").unwrap();
+    let finds_failure = |source: &String| {
+        let spec = protocol::TaskSpec { scenarios: example.to_owned(), ..task.spec() };
+        let program = protocol::failure::TaskProgram { spec, source: source.clone() };
+        let plan = protocol::failure::HuntPlan { first_seed: 1, budget: 20_000 };
+        netsplit::hunt::run(plan, &program, &[]).unwrap().find.is_some()
+    };
+    let mistake = task.mistakes.iter().find(|mistake| mistake.slug == "no-journal").unwrap();
+    assert_eq!([&task.solution, &mistake.program].map(finds_failure), [false, true]);
 }

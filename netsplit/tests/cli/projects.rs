@@ -117,3 +117,15 @@ fn verify_rejects_an_idle_stage_a_misplaced_mistake_and_a_failing_second_solutio
     );
     folder.expect("verify --seeds 1", 1, "mistakes/silent.toml already fails stage 1");
 }
+
+#[test]
+fn verify_rejects_a_stale_find_until_it_is_blessed_and_a_hunt_that_accuses_the_solution() {
+    let folder = with_own_project("project-finds");
+    replace(&folder, "mistakes/counter-in-memory.toml", "find = [", "find = ['hunt_partitions', 1] # [");
+    folder.expect("verify --seeds 1", 1, "doesn't fail the run that its `find` names");
+    folder.run("verify --seeds 1 --bless", 0);
+    let unfair =
+        "async def unfair():\n    check('unique', False, 'No.')\n\nhunt('odd', 'Odd', ['unique'], unfair)";
+    replace(&folder, "scenarios.py", "# Stage 2", &format!("{unfair}\n# Stage 2"));
+    folder.expect("verify --seeds 1", 1, "In the hunt odd, the solution doesn't pass");
+}

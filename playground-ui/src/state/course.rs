@@ -39,6 +39,8 @@ pub struct StageProgress {
     /// The stage that is shown, from 1.
     pub number: usize,
     pub passed: usize,
+    /// The highest stage that has survived a hunt.
+    pub survived: usize,
     pub count: usize,
 }
 

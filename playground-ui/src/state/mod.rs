@@ -6,10 +6,12 @@ mod debugger;
 mod failures;
 mod figure;
 mod files;
+mod hunt;
 mod report;
 mod run_view;
 mod runs;
 mod task;
+mod task_runs;
 mod workbench;
 
 pub use course::{CourseProgress, CourseTask, StageProgress, stages_passed};
@@ -23,6 +25,7 @@ pub use failures::{
 };
 pub use figure::{AwaitedFigure, FigurePlan};
 pub use files::{EditorFile, EditorFiles, FileLines, file_name, program_files};
+pub use hunt::{HuntAction, HuntPhase, HuntState};
 pub use report::{OutputLine, SharedReport, with_whole_reports};
 pub use run_view::{
     EventFilter, IndexedRun, Inspection, RunViewAction, RunViewState, RunViewTab, ViewportChange,

@@ -19,6 +19,8 @@ pub struct RunResults {
     /// Whether `scenarios` is complete. Otherwise it has only those that a run has reached.
     pub is_listed: bool,
     pub searches: Vec<ScenarioInfo>,
+    /// A hunt is among the `scenarios` only while one of its runs fails.
+    pub hunts: Vec<String>,
     /// Errors that prevented loading the program or the scenarios.
     pub load_errors: Vec<Diagnostic>,
     pub config: Option<RunConfig>,
@@ -204,6 +206,7 @@ impl RunResults {
         self.load_errors.clear();
         self.config = Some(config);
         self.current.clear();
+        self.scenarios.retain(|result| !self.hunts.contains(&result.info.name));
         for result in &mut self.scenarios {
             (result.status, result.seeds_passed) = (ScenarioStatus::Waiting, 0);
         }
@@ -212,9 +215,10 @@ impl RunResults {
     pub fn handle_list_update(&mut self, update: JobUpdate) {
         match update {
             JobUpdate::Response(response) => match *response {
-                Response::Listed { scenarios, searches } => {
+                Response::Listed { scenarios, searches, hunts } => {
                     self.set_scenarios(scenarios);
                     self.searches = searches;
+                    self.hunts = hunts.into_iter().map(|hunt| hunt.name).collect();
                 }
                 Response::LoadFailed { diagnostics } => self.load_errors = diagnostics,
                 _ => {}
@@ -283,6 +287,15 @@ impl RunResults {
         result.info.title.clone_from(&report.title);
         result.seeds_passed += u32::from(result.status == ScenarioStatus::Passed);
         result.report = Some(report);
+    }
+
+    pub(super) fn add_find(&mut self, report: SharedReport) {
+        self.handle_report(0, report);
+        self.status = RunStatus::Finished { outcome: JobOutcome::Completed, passed: false };
+    }
+
+    pub fn has_find(&self) -> bool {
+        self.scenarios.iter().any(|result| self.hunts.contains(&result.info.name))
     }
 
     fn record_figures(&mut self, report: &SharedReport) {

@@ -33,6 +33,7 @@ fn with_scenarios() -> RunResults {
     runs.handle_list_update(JobUpdate::Response(Box::new(Response::Listed {
         scenarios,
         searches: Vec::new(),
+        hunts: Vec::new(),
     })));
     runs
 }

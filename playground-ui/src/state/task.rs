@@ -3,13 +3,13 @@
 use super::debugger::{DebuggerAction, DebuggerState};
 use super::failures::{FailureAction, FailureTools, PlannedReport};
 use super::figure::{AwaitedFigure, FigurePlan};
+use super::hunt::{HuntAction, HuntState};
 use super::report::SharedReport;
 use super::run_view::{Inspection, RunViewAction, RunViewState};
-use super::runs::{RunConfig, RunResults, RunStatus};
+use super::runs::{RunConfig, RunResults};
 use super::workbench::{Pane, Reading, ResultsTab, Workbench, WorkbenchAction};
-use crate::store::{BestResults, Draft, TaskProgress};
+use crate::store::{BestResults, Draft, HuntRecord, TaskProgress};
 use crate::supervisor::JobUpdate;
-use protocol::SEEDS_PER_RUN;
 use protocol::debug::{CodeLine, DebugQuery};
 use protocol::failure::{FailingRun, RunPlan};
 use protocol::{ExternalFile, NodePrograms, Response};
@@ -55,6 +55,9 @@ pub struct TaskState {
     pub progress: TaskProgress,
     /// The best results of the runs that solved the task since the page was opened.
     pub best: BestResults,
+    pub hunt: HuntState,
+    /// The results of the hunts since the page was opened.
+    pub hunt_record: HuntRecord,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -116,6 +119,7 @@ pub enum TaskAction {
     /// Tells the story of the failed check with this name.
     Explain(SharedReport, String),
     Failure(FailureAction),
+    Hunt(HuntAction),
     Debugger(DebuggerAction),
     /// Lists every time that a line of the editor ran.
     ListVisits(CodeLine),
@@ -153,6 +157,8 @@ impl TaskState {
             stage: None,
             progress,
             best: BestResults::default(),
+            hunt: HuntState::default(),
+            hunt_record: HuntRecord::default(),
         }
     }
 
@@ -169,7 +175,7 @@ impl TaskState {
         })
     }
 
-    fn program(&self) -> String {
+    pub(super) fn program(&self) -> String {
         self.module.as_ref().map_or_else(|| self.draft.text.clone(), ExternalFile::text)
     }
 
@@ -185,6 +191,12 @@ impl TaskState {
     }
 
     fn apply(&mut self, action: TaskAction) {
+        self.route(action);
+        self.stop_outdated_hunt();
+        self.update_debugger();
+    }
+
+    fn route(&mut self, action: TaskAction) {
         match action {
             TaskAction::Edited(text) => self.draft.text = text,
             TaskAction::SetModule(module) => self.module = module,
@@ -217,11 +229,11 @@ impl TaskState {
             TaskAction::ShowWitness(report, check) => self.show(&report).show_witness(&check),
             TaskAction::Explain(report, check) => self.explain(&report, check),
             TaskAction::Failure(action) => self.apply_to_tools(action),
+            TaskAction::Hunt(action) => self.apply_to_hunt(action),
             TaskAction::RunView(action) => self.run_view.apply(action),
             TaskAction::Debugger(action) => self.debugger.apply(action, &mut self.run_view),
             TaskAction::ListVisits(line) => self.list_visits(line),
         }
-        self.update_debugger();
     }
 
     /// The debugger would show the code of the solution in a figure's run, and a WASI module has no lines.
@@ -253,19 +265,13 @@ impl TaskState {
         self.workbench.reveal(Pane::Code);
     }
 
-    /// The story of an earlier failure would stand above the new results, so it closes.
-    fn start_run(&mut self, config: RunConfig) {
-        self.runs.start(config);
-        (self.failures.focus, self.awaited_figure) = (None, None);
-        self.workbench.start_run();
-    }
-
     /// The editor and the options stay. All results go, because the stage has other scenarios.
     fn open_stage(&mut self, number: usize, progress: TaskProgress) {
         (self.stage, self.progress, self.hints_revealed) = (Some(number), progress, 0);
         self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
         (self.runs, self.run_view, self.planned, self.awaited_figure) = Default::default();
         (self.failures.focus, self.failures.search, self.failures.sweep) = (None, None, None);
+        self.hunt.reset();
         self.workbench.results_tab = ResultsTab::Results;
         self.workbench.apply(WorkbenchAction::ShowReading(Reading::Lesson));
     }
@@ -327,42 +333,6 @@ impl TaskState {
             Some(index) => _ = self.reference.remove(index),
             None => self.reference.push(function),
         }
-    }
-
-    fn handle_run_update(&mut self, update: JobUpdate) {
-        let is_finished = matches!(update, JobUpdate::Finished(_));
-        self.runs.handle_run_update(update);
-        if !is_finished {
-            return;
-        }
-        // A project that passes shows a scenario of its latest stage, because the first stage is the plainest.
-        let has_passed = matches!(self.runs.status, RunStatus::Finished { passed: true, .. });
-        let latest = self.runs.scenarios.last().filter(|_| has_passed && self.stage.is_some());
-        match latest.or_else(|| self.runs.most_relevant()).and_then(|result| result.report.as_ref()) {
-            Some(report) => self.run_view.show(report),
-            // The trace of an earlier program would be misleading.
-            None => self.run_view = RunViewState::default(),
-        }
-        let is_unassisted = self.runs.config.as_ref().is_some_and(RunConfig::is_unassisted);
-        let solved = is_unassisted && has_passed;
-        self.progress = self.progress.with_run(if solved { SEEDS_PER_RUN } else { 0 });
-        if solved || self.run_view.run.is_none() {
-            self.workbench.results_tab = ResultsTab::Results;
-        }
-        if solved {
-            self.forget_failures_of_other_programs();
-            self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
-            for report in self.runs.scenarios.iter().filter_map(|result| result.report.as_ref()) {
-                self.best.record(&report.scenario, report.seed, &report.figures);
-            }
-        }
-    }
-
-    fn forget_failures_of_other_programs(&mut self) {
-        let program = self.program();
-        let is_other = |config: &RunConfig| *config.program != program;
-        self.failures.sweep.take_if(|sweep| is_other(&sweep.config));
-        self.failures.search.take_if(|search| is_other(&search.config));
     }
 
     fn handle_inspect_update(&mut self, event: EventId, update: JobUpdate) {

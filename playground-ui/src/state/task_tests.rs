@@ -1,15 +1,17 @@
 //! Tests the reducer of the task page.
 
 use super::*;
-use crate::state::{Panel, ScenarioStatus};
+use crate::state::{HuntPhase, Panel, ScenarioStatus};
 use crate::supervisor::JobOutcome;
 use protocol::ScenarioInfo;
+use protocol::failure::{HUNT_EVENTS, HuntReport};
 
 fn state() -> TaskState {
     let mut state = TaskState::new(Draft { text: "pass".to_owned() }, 7, TaskProgress::default());
     let info = ScenarioInfo { name: "calm".to_owned(), title: "Calm".to_owned(), checks: Vec::new() };
     state.apply(TaskAction::ListUpdate(JobUpdate::Response(Box::new(Response::Listed {
         searches: Vec::new(),
+        hunts: Vec::new(),
         scenarios: vec![info],
     }))));
     state
@@ -133,4 +135,43 @@ fn a_run_closes_the_lesson_unless_it_has_its_own_column() {
     assert!(state.workbench.shows_lesson(false));
     state.apply(TaskAction::RunRequested(config(&state)));
     assert!(!state.workbench.shows_lesson(false) && state.workbench.shows_lesson(true));
+}
+
+fn hunting() -> TaskState {
+    let mut state = state();
+    state.runs.hunts.push("hunt".to_owned());
+    state.apply(TaskAction::RunRequested(config(&state)));
+    state.apply(TaskAction::RunUpdate(JobUpdate::Response(Box::new(Response::Judged { passed: true }))));
+    state.apply(TaskAction::RunUpdate(JobUpdate::Finished(JobOutcome::Completed)));
+    state
+}
+
+fn use_up_budget(state: &mut TaskState, job: u32, run: HuntReport) {
+    let response = Response::Hunted(HuntReport { runs: 1, events: HUNT_EVENTS, ..run });
+    state.apply(TaskAction::Hunt(HuntAction::Update(job, 0, JobUpdate::Response(Box::new(response)))));
+}
+
+#[test]
+fn only_a_hunt_with_verdicts_and_no_find_is_survived_but_the_task_stays_solved() {
+    let run = || ("hunt".to_owned(), 7);
+    for (report, expected) in [
+        (HuntReport::default(), (1, 0)),
+        (HuntReport { find: Some(run()), ..HuntReport::default() }, (0, 1)),
+        (HuntReport { undecided: vec![run()], ..HuntReport::default() }, (0, 0)),
+    ] {
+        let mut state = hunting();
+        use_up_budget(&mut state, 1, report);
+        assert_eq!((state.hunt_record.survived, state.hunt_record.finds.len()), expected);
+        assert!(state.progress.is_solved());
+    }
+}
+
+#[test]
+fn a_hunt_ignores_the_runs_of_an_older_job_and_those_after_an_edit() {
+    let mut state = hunting();
+    use_up_budget(&mut state, 0, HuntReport::default());
+    assert!(state.hunt.is_running());
+    state.apply(TaskAction::Edited("x = 1".to_owned()));
+    use_up_budget(&mut state, 1, HuntReport::default());
+    assert_eq!((state.hunt.phase, state.hunt_record.survived), (HuntPhase::Stopped, 0));
 }

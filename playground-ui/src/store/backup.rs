@@ -1,13 +1,14 @@
 //! A JSON file with all programs and progress. Importing it only adds to what the browser has.
 
-use super::{BestResults, DraftVersions, TaskProgress, local};
+use super::{BestResults, DraftVersions, HuntRecord, TaskProgress, local};
 use grading::{BACKUP_FORMAT as FORMAT, BACKUP_VERSION as VERSION};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use tracks::split_stage;
 
-/// A file without best results keeps this version, so that older copies of Netsplit can still load it.
+/// A file has the lowest version that holds its content, so that older copies of Netsplit can still load it.
 const VERSION_WITHOUT_BEST: u32 = 1;
+const VERSION_WITHOUT_HUNTS: u32 = 2;
 
 #[derive(Serialize, Deserialize)]
 pub struct Backup {
@@ -37,6 +38,8 @@ struct TaskBackup {
     progress: TaskProgress,
     #[serde(skip_serializing_if = "BestResults::is_empty")]
     best: BestResults,
+    #[serde(skip_serializing_if = "HuntRecord::is_empty")]
+    hunts: HuntRecord,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -61,6 +64,15 @@ impl TaskBackup {
             program: DraftVersions::load(task),
             progress: TaskProgress::load(task).unwrap_or_default(),
             best: BestResults::load(task),
+            hunts: HuntRecord::load(task),
+        }
+    }
+
+    fn version(&self) -> u32 {
+        match (self.best.is_empty(), self.hunts.is_empty()) {
+            (true, true) => VERSION_WITHOUT_BEST,
+            (false, true) => VERSION_WITHOUT_HUNTS,
+            (_, false) => VERSION,
         }
     }
 }
@@ -70,8 +82,7 @@ impl Backup {
     pub fn export() -> String {
         let tasks = local::tasks().into_iter().map(|task| (task.clone(), TaskBackup::load(&task)));
         let tasks: BTreeMap<_, _> = tasks.filter(|(_, backup)| *backup != TaskBackup::default()).collect();
-        let version =
-            if tasks.values().all(|task| task.best.is_empty()) { VERSION_WITHOUT_BEST } else { VERSION };
+        let version = tasks.values().map(TaskBackup::version).fold(VERSION_WITHOUT_BEST, u32::max);
         Self::to_json(version, String::new(), &[], tasks)
     }
 
@@ -119,6 +130,7 @@ impl Backup {
             });
             backup.progress.save(task);
             backup.best.save(task);
+            backup.hunts.save(task);
             let after = TaskBackup::load(task);
             if after != before {
                 changed.insert(split_stage(task).0);

@@ -76,6 +76,8 @@ pub mod assignment {
     pub const YOURS: &str = "Your assignment";
     pub const LEAD: &str = "This assignment is from the person who sent you the link, and not from Netsplit.";
     pub const PROGRESS: &str = "Your progress";
+    pub const HUNT: &str = "Your programs must also survive the hunt for rare failures. If a hunt starts after your Run, let it \
+        finish. This list then shows a shield.";
     pub const HAND_IN: &str = "Hand in your work";
     pub const HOW: &str = "Save one file with your name and your current programs, and give it to your teacher. Your teacher runs \
         the programs again, perhaps on other seeds.";
@@ -113,6 +115,7 @@ pub mod grade {
         own work stays untouched.";
     pub const SEED: &str = "First seed";
     pub const SEEDS: &str = "Seeds per scenario";
+    pub const HUNT: &str = "Projects must survive the hunt (about a minute of grading per program)";
     pub const SEED_ADVICE: &str =
         "Students practise on seeds 1 to 3. Other seeds catch programs that pass by luck.";
     pub const DROP: &str = "Drop hand-ins, .py files, or the zip file from your learning platform. To import the grades into \

@@ -4,10 +4,7 @@ use protocol::failure::RunSize;
 
 /// Writes a number with commas between thousands, and its noun.
 fn count(number: u64, noun: &str) -> String {
-    let mut digits = number.to_string();
-    for end in (1..digits.len()).rev().skip(2).step_by(3) {
-        digits.insert(end, ',');
-    }
+    let digits = trace::with_commas(number);
     format!("{digits} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
@@ -124,6 +121,34 @@ pub mod comparison {
 
     pub fn skipped(steps: usize) -> String {
         format!("{} that both runs share", count(steps as u64, "earlier step"))
+    }
+}
+
+pub mod hunt {
+    use super::count;
+
+    pub const RUNNING: &str =
+        "A hunt now tries faults at the worst moments, to find rare failures. You don't have to wait for it.";
+    pub const PROGRESS: &str = "Progress of the hunt";
+    pub const STOP: &str = "Stop the hunt";
+    pub const RESUME: &str = "Continue the hunt";
+    pub const STOPPED: &str = "The hunt has stopped, and has found no failure so far.";
+    pub const EDITED: &str =
+        "Your change has stopped the hunt. It starts again after the next Run that passes.";
+    pub const BROKEN: &str = "The hunt for rare failures couldn't be finished.";
+    pub const NOTHING: &str = "The hunt found no failure.";
+    pub const KEPT: &str =
+        "You keep the stages that you have passed. From now on, Run repeats this failing run first.";
+    pub const FAILS_AGAIN: &str = "A run from an earlier hunt still fails.";
+    pub const REPEATED: &str = "It is listed below, with the scenarios.";
+    pub const MARK: &str = "Survived the hunt";
+
+    pub fn runs(runs: u64) -> String {
+        count(runs, "run")
+    }
+
+    pub fn found(runs: u64) -> String {
+        format!("The scenarios passed, but the hunt found a failure after {}.", count(runs, "run"))
     }
 }
 

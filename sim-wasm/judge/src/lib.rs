@@ -40,7 +40,7 @@ pub use badges::badges;
 pub use debug::{debug, debugged_report};
 pub use external::{ExternalProgram, find_program, register_program};
 pub use history::check_histories;
-pub use hunt::{HUNT_EVENTS, HuntReport, Hunter};
+pub use hunt::{Hunter, repeat_finds};
 pub use inspector::{NodeVariables, RunInspector};
 pub use list::{list, list_all, list_hunts, list_searches};
 pub use live_programs::live_simulator;

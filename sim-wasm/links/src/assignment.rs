@@ -17,6 +17,9 @@ pub struct Assignment {
     pub tasks: Vec<String>,
     pub offers_hints: bool,
     pub offers_solutions: bool,
+    /// The links of version 0.3 end before this field, and so do all that don't set it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub demands_hunt: bool,
 }
 
 impl Assignment {
@@ -38,7 +41,7 @@ impl Assignment {
     pub fn decode(text: &str) -> Result<Self, LinkError> {
         let start = text.split_once(&format!("{}=", Self::PARAMETER)).map_or(text.trim(), |(_, rest)| rest);
         let mut parts = start.split(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter));
-        let assignment: Self = text::decode(parts.next().unwrap_or_default())?;
+        let assignment: Self = text::decode_with_tail(parts.next().unwrap_or_default(), &[false.into()])?;
         assignment.validate().map_err(|_| LinkError::Malformed)?;
         Ok(assignment)
     }

@@ -44,7 +44,13 @@ pub fn encode(data: &impl Serialize) -> Option<String> {
 }
 
 pub fn decode<T: DeserializeOwned>(text: &str) -> Result<T, LinkError> {
-    let bytes = decode_bytes(text)?;
+    decode_with_tail(text, &[])
+}
+
+/// `tail` holds the encoded defaults of the fields that older links lack at their end.
+pub fn decode_with_tail<T: DeserializeOwned>(text: &str, tail: &[u8]) -> Result<T, LinkError> {
+    let mut bytes = decode_bytes(text)?;
+    bytes.extend(tail);
     if text.len() > LINK_BYTES_MAX {
         return Err(LinkError::Malformed);
     }

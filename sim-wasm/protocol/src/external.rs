@@ -99,7 +99,11 @@ impl FailureRequest {
             | Self::Shrink { programs, .. }
             | Self::Explain { programs, .. } => vec![&programs.own.source],
             Self::Compare { programs, edited, .. } => vec![&programs.own.source, &edited.source],
-            Self::Search { program, .. } | Self::Play { program, .. } | Self::Suggest { program, .. } => {
+            Self::Hunt { program, .. }
+            | Self::RepeatFinds { program, .. }
+            | Self::Search { program, .. }
+            | Self::Play { program, .. }
+            | Self::Suggest { program, .. } => {
                 vec![&program.source]
             }
         }

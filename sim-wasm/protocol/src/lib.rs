@@ -23,8 +23,8 @@ pub use task::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 
 use crate::debug::{DebugAnswer, DebugRequest};
 use crate::failure::{
-    BreakingMove, FailingRun, Move, NextMoves, ProgramPair, RunComparison, RunPlan, SearchReport, SeedResult,
-    ShrinkProgress, Story, TaskProgram,
+    BreakingMove, FailingRun, HuntPlan, HuntReport, HuntRun, Move, NextMoves, ProgramPair, RunComparison,
+    RunPlan, SearchReport, SeedResult, ShrinkProgress, Story, TaskProgram,
 };
 use crate::live::{Catalog, LiveSlice, LoadVerdict, SessionRecord, SliceRequest};
 use serde::{Deserialize, Serialize};
@@ -136,6 +136,11 @@ pub enum FailureRequest {
     Play { program: TaskProgram, search: String, moves: Vec<Move> },
     /// Searches from the end of a player's moves. The last response is [`Response::Suggested`].
     Suggest { program: TaskProgram, search: String, moves: Vec<Move> },
+    /// Each run gives a [`Response::Hunted`] with the total so far. The [`Response::Report`] of a find comes before that.
+    Hunt { program: TaskProgram, plan: HuntPlan },
+    /// Repeats earlier finds. The responses are the [`Response::Report`] of the first that still fails, and
+    /// [`Response::Judged`].
+    RepeatFinds { program: TaskProgram, finds: Vec<HuntRun> },
 }
 
 /// A message from the worker to the page.
@@ -150,6 +155,7 @@ pub enum Response {
         scenarios: Vec<ScenarioInfo>,
         /// Searches declare no checks, because their properties are known only once they start.
         searches: Vec<ScenarioInfo>,
+        hunts: Vec<ScenarioInfo>,
     },
     /// A run begins.
     Progress {
@@ -199,6 +205,7 @@ pub enum Response {
     Debugged(DebugAnswer),
     CanMix(bool),
     HistoriesChecked(Vec<bool>),
+    Hunted(HuntReport),
 }
 
 /// The state of the nodes throughout a run, for the run view. It is no part of the trace or its digest.

@@ -24,8 +24,6 @@ pub struct TaskSpec {
     pub node_programs: NodePrograms,
     /// The reference solution if `node_programs` names it, and otherwise empty.
     pub solution: String,
-    /// **Run** tries these scenarios on one seed only. They belong to the earlier stages of a project.
-    pub single_seed: Vec<String>,
 }
 
 /// A file of code that learners read but do not write.

@@ -39,4 +39,4 @@ pub use report::{
 pub use time::Time;
 pub use value::{Value, ValueError};
 pub use view::{CurrentViews, FieldChange, ViewChange, ViewSnapshot};
-pub use words::{capitalize, join_with, join_with_and, pluralize};
+pub use words::{capitalize, join_with, join_with_and, pluralize, with_commas};

@@ -6,6 +6,16 @@ pub fn pluralize(count: impl TryInto<u64>, noun: &str) -> String {
     if count == 1 { format!("1 {noun}") } else { format!("{count} {noun}s") }
 }
 
+/// Formats a number as `1,194,428`.
+#[must_use]
+pub fn with_commas(number: u64) -> String {
+    let mut digits = number.to_string();
+    for end in (1..digits.len()).rev().skip(2).step_by(3) {
+        digits.insert(end, ',');
+    }
+    digits
+}
+
 /// Formats a list as `1`, `1 and 2` or `1, 2 and 3`.
 pub fn join_with_and<S: AsRef<str>>(names: &[S]) -> String {
     join_with(names, "and", "")

@@ -1,8 +1,8 @@
 //! Handles the requests that find, shrink and explain failures.
 
 use crate::session::{ResponseSink, post_in_parts};
-use judge::SeedRunner;
-use protocol::failure::{BreakingMove, ProgramPair, RunPlan};
+use judge::{Hunter, SeedRunner};
+use protocol::failure::{BreakingMove, HuntPlan, HuntReport, HuntRun, ProgramPair, RunPlan, TaskProgram};
 use protocol::{FailureRequest, Response};
 use trace::Diagnostic;
 
@@ -12,6 +12,7 @@ type ToolResult<T> = Result<T, Vec<Diagnostic>>;
 pub struct FailureSession {
     /// The page asks for one seed after another, and parsing takes longer than many runs.
     seed_runner: Option<SeedRunner>,
+    hunter: Option<(TaskProgram, Hunter)>,
 }
 
 impl FailureSession {
@@ -20,11 +21,27 @@ impl FailureSession {
         Ok(self.seed_runner.insert(known.map_or_else(|| SeedRunner::new(programs), Ok)?))
     }
 
+    fn hunt(&mut self, program: TaskProgram, plan: HuntPlan, post: &mut ResponseSink<'_>) -> ToolResult<()> {
+        if self.hunter.as_ref().is_none_or(|(known, _)| *known != program) {
+            self.hunter = Hunter::new(&program, &[])?.map(|hunter| (program, hunter));
+        }
+        let Some((program, hunter)) = &self.hunter else { return Ok(()) };
+        let mut total = HuntReport::default();
+        while !total.is_over(plan.budget) {
+            total.add(hunter.run(plan.first_seed.wrapping_add(total.runs)));
+            post_find(program, total.find.as_ref(), post)?;
+            post(Response::Hunted(total.clone()));
+        }
+        Ok(())
+    }
+
     pub fn handle(&mut self, request: FailureRequest, post: &mut ResponseSink<'_>) -> ToolResult<()> {
         let last = match request {
             FailureRequest::TrySeed { programs, seed } => {
                 Some(Response::SeedTried(self.seed_runner(programs)?.run(seed)?))
             }
+            FailureRequest::Hunt { program, plan } => return self.hunt(program, plan, post),
+            FailureRequest::RepeatFinds { program, finds } => return repeat_finds(&program, &finds, post),
             FailureRequest::Shrink { programs, run } => {
                 let on_progress = &mut |progress| post(Response::Shrunk(progress));
                 judge::shrink(&programs, &run, on_progress)?.map(Response::Shrunk)
@@ -56,4 +73,19 @@ impl FailureSession {
         last.into_iter().for_each(post);
         Ok(())
     }
+}
+
+fn repeat_finds(program: &TaskProgram, finds: &[HuntRun], post: &mut ResponseSink<'_>) -> ToolResult<()> {
+    let find = judge::repeat_finds(program, finds)?;
+    post_find(program, find.as_ref(), post)?;
+    post(Response::Judged { passed: find.is_none() });
+    Ok(())
+}
+
+/// Runs a find again, because a hunt doesn't locate the program's errors.
+fn post_find(program: &TaskProgram, find: Option<&HuntRun>, post: &mut ResponseSink<'_>) -> ToolResult<()> {
+    if let Some((scenario, seed)) = find {
+        post_in_parts(judge::run(&program.spec, &program.source, scenario, *seed)?, post);
+    }
+    Ok(())
 }

@@ -31,9 +31,9 @@ impl WorkerSession {
     }
 
     fn list(&mut self, spec: TaskSpec) -> Result<Response, Vec<Diagnostic>> {
-        let (scenarios, searches) = judge::list_all(&spec)?;
+        let [scenarios, searches, hunts] = judge::list_all(&spec)?;
         self.listed = Some((spec, scenarios.clone()));
-        Ok(Response::Listed { scenarios, searches })
+        Ok(Response::Listed { scenarios, searches, hunts })
     }
 
     fn try_handle(&mut self, request: Request, post: &mut ResponseSink<'_>) -> Result<(), Vec<Diagnostic>> {
@@ -113,8 +113,7 @@ struct JudgeJob {
 fn judge_all(job: &JudgeJob, scenarios: Vec<ScenarioInfo>, selected: &[String], post: &mut ResponseSink<'_>) {
     let is_selected = |info: &ScenarioInfo| selected.is_empty() || selected.contains(&info.name);
     let names: Vec<String> = scenarios.into_iter().filter(is_selected).map(|info| info.name).collect();
-    let seeds_of = |name: &String| if job.spec.single_seed.contains(name) { 1 } else { job.seeds.max(1) };
-    let total = names.iter().map(seeds_of).fold(0, u32::saturating_add);
+    let total = job.seeds.max(1).saturating_mul(names.len() as u32);
     let mut done = 0;
     let mut passing = Vec::new();
     for name in &names {
@@ -126,7 +125,7 @@ fn judge_all(job: &JudgeJob, scenarios: Vec<ScenarioInfo>, selected: &[String], 
     }
     let mut passed = !names.is_empty() && passing.len() == names.len();
     for name in passing {
-        for offset in 1..seeds_of(name) {
+        for offset in 1..job.seeds {
             let seed = job.seed.wrapping_add(u64::from(offset));
             match run_scenario(job, name, seed, (done, total), false, post) {
                 None => return,

@@ -85,15 +85,6 @@ fn only_first_seeds_and_failures_are_reported() {
 }
 
 #[test]
-fn the_scenario_of_an_earlier_stage_runs_on_one_seed() {
-    let (spec, scenarios) =
-        (TaskSpec { single_seed: vec!["calm".to_owned()], ..spec() }, vec!["calm".to_owned()]);
-    let responses =
-        responses_to(Request::Judge { spec, program: SOLUTION.to_owned(), scenarios, seed: 1, seeds: 3 });
-    assert_eq!(summarize(&responses), ["calm 1, 0 of 1", "calm 1: pass", "passed: true"]);
-}
-
-#[test]
 fn a_failing_seed_stops_only_its_own_scenario() {
     let lines = summarize(&judge(SOLUTION, &[], 40));
     let failures: Vec<_> = lines.iter().filter(|line| line.ends_with("fail")).collect();

@@ -42,15 +42,11 @@ test("a module solves a stage, outlasts a reload, and leaves the Python program 
   await expect(part(page, "editor").getByText("my draft")).toBeVisible();
 });
 
-test("a bug in Go is found by many seeds, shrunk, told, and gone in the next build", async ({ page, open }) => {
+test("a bug in Go is found by the hunt, shrunk, told, and gone in the next build", async ({ page, open }) => {
   await openTask(page, open, `${BROADCAST}?stage=3`);
   await drop(page, guest("go-with-bug.wasm"));
   await run(page);
-  const seeds = part(page, "many-seeds");
-  await seeds.getByRole("button").click();
-  await seeds.locator("[data-failed-check=delivered]").waitFor({ timeout: 300_000 });
-  await button(seeds, "Stop").click();
-  await button(seeds, "Explain").click();
+  await part(page, "hunt-find").waitFor({ timeout: 300_000 });
   await expect(part(page, "story")).toContainText("copy(", { timeout: 400_000 });
   await expect(part(page, "shrink-status")).toContainText("This one has only");
   await drop(page, guest("go.wasm"));

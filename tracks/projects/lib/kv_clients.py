@@ -4,7 +4,7 @@
 from typing import Any
 
 from lib.outside import is_served, outcome, well_formed
-from lib.replicated_store import judge_refusal
+from lib.replicated_store import judge_refusal, judge_refused_changes
 from lib.requests import describe, text
 from sim import check, client, gather, net, now, random, sleep
 
@@ -101,6 +101,7 @@ class Clients:
     def judge(self) -> None:
         """Checks that the history is linearizable. If nothing succeeded, the check `available` has failed already."""
         check("linearizable", True)
+        judge_refused_changes(self.history)
         refused = [op for op in self.history if op.request["type"] == "cas" and op.code in (11, 20, 22)]
         if any(op.ok for op in self.history):
             check.lin_kv("linearizable", [op for op in self.history if op not in refused])

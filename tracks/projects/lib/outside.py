@@ -5,7 +5,7 @@
 from typing import Any
 
 from lib.requests import text, wrong_type
-from sim import check, client, figure, gather, heal, measure, now, sleep
+from sim import check, client, figure, gather, heal, measure, now, sleep, trace
 
 # These errors report the state of the data, so the system has done its work.
 RESULTS = (20, 21, 22)
@@ -31,6 +31,25 @@ def calls(ops: Any) -> list:
     """The operations that have ended, all with the fields that `c.call` gives, so that `describe` can name them."""
     found = [Call(op) if isinstance(op, dict) else op for op in (ops if isinstance(ops, list) else ops.ops())]
     return [op for op in found if op.events and op.done_at is not None]
+
+
+def with_late_response(op: Any) -> Any:
+    """The operation as it would have ended if its client had waited. A late response makes the same promises as any other."""
+    if op.body is not None or not op.events:
+        return op
+    request = next(sent for sent in trace.messages(src=op.client, dest=op.node) if sent["event"] > op.events[0])
+    responses = [sent for sent in trace.messages(src=op.node, dest=op.client) if sent["body"] and sent["delivered"]]
+    responses = [sent for sent in responses if sent["body"].get("in_reply_to") == request["body"]["msg_id"]]
+    # A response to one copy of a request says nothing about the others.
+    if len(request["delivered"]) != 1 or not responses:
+        return op
+    body, arrival = responses[0]["body"], responses[0]["delivered"][0]
+    is_ok = body.get("type") != "error"
+    return Call({
+        "client": op.client, "node": op.node, "request": op.request, "events": [op.events[0], arrival["event"]],
+        "response": body, "ok": is_ok, "code": None if is_ok else body.get("code"), "malformed": None,
+        "invoked": op.sent_at, "ended": arrival["at"],
+    })
 
 
 def is_served(op: Any) -> bool:

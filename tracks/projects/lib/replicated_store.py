@@ -2,7 +2,7 @@
 from typing import Any
 
 from lib.elected import Cluster, may_have_worked, precedes
-from lib.outside import is_served, outcome
+from lib.outside import is_served, outcome, with_late_response
 from sim import check, client, crypto, fault, gather, measure, random, sleep, trace
 
 CAS_OK = {"type": "cas_ok"}
@@ -51,6 +51,21 @@ def judge_refusal(op: Any, ops: list) -> None:
             return
     state = "existed" if op.code == 20 else f"still held {op.request['from']}"
     check("linearizable", False, f"{outcome(last)}, so the key {state} when {outcome(op)}.", [last, op])
+
+
+def judge_refused_changes(history: list) -> None:
+    """Finds a read of a value that only refused requests have tried to write, even if they were refused late."""
+    changes: dict = {}
+    for op in history:
+        if op.events and op.request["type"] != "read":
+            changes.setdefault((op.request["key"], repr(value_after(op))), []).append(op)
+    for op in [op for op in history if op.ok and op.request["type"] == "read"]:
+        sources = [with_late_response(it) for it in changes.pop((op.request["key"], repr(value_after(op))), [])]
+        if sources and all(source.code in (11, 20, 22) for source in sources):
+            last = sources[-1]
+            reason = f"{outcome(last)} after {last.took():,.0f} ms, which promises that it has no effect. But {outcome(op)}."
+            advice = " If a request can still take effect, respond with error 0 (timeout)." if last.code == 11 else ""
+            check("linearizable", False, reason + advice, [*last.events, *op.events])
 
 
 class Election(Cluster):
@@ -108,6 +123,7 @@ class Store(Election):
     def judge(self) -> None:
         history = [op for op in self.ops if op.request["key"] not in self.unjudged]
         refused = [op for op in history if op.request["type"] == "cas" and op.code in (20, 22)]
+        judge_refused_changes(history)
         if any(op.ok for op in history):
             judged = [op for op in history if op.request["type"] != "cas" or op.code in (None, 0, 13)]
             if measure.lin_kv(judged)["valid"] is False:
@@ -118,15 +134,11 @@ class Store(Election):
             judge_refusal(op, [other for other in history if other.request["key"] == op.request["key"]])
 
     def explain_read(self, op: Any, ops: list) -> None:
-        """Reports the two simplest wrong reads together with the faults around them, which `check.lin_kv` doesn't know."""
+        """Reports a stale read together with the faults around it, which `check.lin_kv` doesn't know."""
         value = op.body.get("value")
         sources = [other for other in ops if other.request["type"] != "read" and value_after(other) == value]
         seen = [other for other in ops if other.ok and precedes(other, op) and value_after(other) != value]
-        if sources and all(source.code == 11 for source in sources):
-            reason = f"{outcome(sources[-1])}, which promises that it has no effect. But {outcome(op)}. "
-            reason += "If a request can still take effect, respond with error 0 (timeout)."
-            check("linearizable", False, reason, [sources[-1], op])
-        elif seen and (sources or not op.ok):
+        if seen and (sources or not op.ok):
             last = max(seen, key=lambda other: other.events[0])
             if all(source.ok and precedes(source, last) for source in sources if may_have_worked(source)):
                 faults = [entry for entry in self.faults if entry[0] <= op.sent_at]

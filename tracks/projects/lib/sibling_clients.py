@@ -2,7 +2,7 @@
 # replaced from one that vanished.
 from typing import Any
 
-from lib.outside import all_served, well_formed
+from lib.outside import all_served, well_formed, with_late_response
 from sim import activity, check, client, gather, now, random
 
 TIMEOUT_MS = 1000
@@ -134,7 +134,7 @@ class Clients:
             return self.fail("current", get, f"{shown(values)} (expected: each value once).", [])
         for value in values:
             op, name = puts[value].op, shown([value])[1:-1]
-            if op is not None and op.code == 11:
+            if op is not None and with_late_response(op).code == 11:
                 problem = f"{name}, but its put got error 11 (temporarily unavailable), which promises that it had no effect."
                 return self.fail("current", get, problem, [op])
             for put in due:

@@ -93,7 +93,7 @@ fn described_task(slug: &str, file: ProjectFile, stages: Vec<Stage>, solutions: 
         citations: file.cites,
         checks: file.checks.into_iter().collect(),
         solution,
-        project: Some(Project { stages, stages_before: 0, starts_from, live, second_solution }),
+        project: Some(Project { stages, starts_from, live, second_solution }),
         ..Task::default()
     }
 }
@@ -117,16 +117,25 @@ fn cut_into_stages(
     let stage = |(index, file): (usize, &StageFile)| {
         let section = &brief[sections[index]..sections[index + 1]];
         let (heading, text) = section.split_once('\n').unwrap_or((section, ""));
-        let functions = source::functions(&scenarios[parts[index]..parts[index + 1]]);
+        let code = &scenarios[parts[index]..parts[index + 1]];
         Stage {
             title: heading.split_once(':').map_or("", |(_, title)| title.trim()).to_owned(),
             brief: text.trim().to_owned(),
             hints: file.hints.clone(),
-            scenarios: functions.into_iter().map(str::to_owned).collect(),
+            scenarios: source::functions(code)
+                .into_iter()
+                .chain(hunt_names(code))
+                .map(str::to_owned)
+                .collect(),
             scenarios_end: parts[index + 1],
         }
     };
     Ok((brief[..sections[0]].trim_end().to_owned(), files.iter().enumerate().map(stage).collect()))
+}
+
+/// Returns the names in the top-level calls of `hunt`.
+fn hunt_names(code: &str) -> impl Iterator<Item = &str> {
+    code.split("\nhunt(").skip(1).filter_map(|arguments| arguments.split(['"', '\'']).nth(1))
 }
 
 /// Returns the offset of each line that consists of the marker, a number and perhaps a title, and then the end of the

@@ -57,6 +57,7 @@ impl CourseReader {
                 program,
                 signatures: Vec::new(),
                 stage,
+                find: file.find,
             })
         };
         entries.into_iter().filter_map(read).collect()

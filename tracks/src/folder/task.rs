@@ -206,6 +206,7 @@ impl CourseReader {
             program,
             signatures,
             stage: None,
+            find: None,
         })
     }
 }

@@ -32,6 +32,7 @@ pub enum IconKind {
     Auto,
     Book,
     Trophy,
+    Shield,
     Reset,
     Copy,
     Download,
@@ -42,6 +43,8 @@ pub enum IconKind {
 const HELP: &str = "M8 1.800a6.200 6.200 0 1 0 0 12.400a6.200 6.200 0 0 0 0-12.400M6.300 6.300a1.700 1.700 0 1 1 2.600 1.500c-.6.400-.9.700-.9 1.300M8 11.300v.1";
 const SUN: &str = "M8 5.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5M8 1.800v1.200M8 13v1.200M1.800 8H3M13 8h1.200M3.600 3.600l.9.9M11.500 11.500l.9.9M12.400 3.600l-.9.9M4.500 11.500l-.9.9";
 const BOOK: &str = "M8 4.500C6.500 3.300 4.500 3 2.500 3v9c2 0 4 .3 5.500 1.500C9.500 12.300 11.500 12 13.500 12V3c-2 0-4 .3-5.500 1.500zM8 4.500v9";
+const SHIELD: &str =
+    "M8 1.800l5 1.900V8c0 3-2.200 5-5 6.200C5.200 13 3 11 3 8V3.700zM5.800 8l1.600 1.600 2.800-3.200";
 const TROPHY: &str =
     "M5 2.5h6V7a3 3 0 0 1-6 0zM5 4H2.5q0 3.5 2.5 3.5M11 4h2.5q0 3.5-2.5 3.5M8 10v3.5M5.5 13.5h5";
 
@@ -62,6 +65,7 @@ impl IconKind {
             Self::Left => "M10 3.5L5.5 8l4.5 4.5",
             Self::Right => "M6 3.5L10.500 8 6 12.5",
             Self::Trophy => TROPHY,
+            Self::Shield => SHIELD,
             Self::Edit => "M3 13l.7-3L11 2.7 13.3 5 6 12.3zM9.5 4.2l2.3 2.3",
             Self::Plus => "M8 3.5v9M3.5 8h9",
             Self::Minus => "M3.5 8h9",

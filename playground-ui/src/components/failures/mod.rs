@@ -1,12 +1,14 @@
-//! The tools that find and explain failures: the story, its comparison, playing the network, many seeds and all orders.
+//! The tools that find and explain failures: the story, its comparison, playing the network, the hunt, many seeds and all orders.
 
 mod comparison;
+mod hunt;
 mod operations;
 mod play;
 mod rare;
 mod search;
 mod story;
 
+pub use hunt::{find_notice, hunt_mark, hunt_progress};
 pub use operations::OperationBars;
 pub use rare::RareFailures;
 pub use story::story_steps;
@@ -73,12 +75,13 @@ impl ToolContext {
 #[derive(Properties, PartialEq)]
 pub struct FocusPaneProps {
     pub focus: FailureFocus,
+    pub is_unasked: bool,
     pub context: ToolContext,
 }
 
-/// Shows the story or the player's moves above the results. It takes the keyboard focus when it opens.
+/// Shows the story or the player's moves above the results. It takes the keyboard focus when the learner opens it.
 #[component]
-pub fn FocusPane(FocusPaneProps { focus, context }: &FocusPaneProps) -> Html {
+pub fn FocusPane(FocusPaneProps { focus, is_unasked, context }: &FocusPaneProps) -> Html {
     let heading = use_node_ref();
     let (title, body) = match focus.clone() {
         FailureFocus::Story(state) => {
@@ -99,7 +102,11 @@ pub fn FocusPane(FocusPaneProps { focus, context }: &FocusPaneProps) -> Html {
         FailureFocus::Play(state) => state.search.name.clone(),
         FailureFocus::BadLink(_) => String::new(),
     };
-    use_effect_with((heading.clone(), title, subject), |(heading, ..)| dom::focus(heading.cast()));
+    use_effect_with((heading.clone(), title, subject, *is_unasked), |(heading, .., is_unasked)| {
+        if !is_unasked {
+            dom::focus(heading.cast());
+        }
+    });
     let is_shrinking = matches!(focus, FailureFocus::Story(state) if state.phase == StoryPhase::Shrinking);
     use_effect_with((heading.clone(), is_shrinking), |(heading, _)| {
         dom::scroll_to_top(heading, ".results-list")

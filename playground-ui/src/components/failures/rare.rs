@@ -13,6 +13,8 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct RareFailuresProps {
+    /// A hunt takes the place of the sweep.
+    pub has_hunt: bool,
     pub sweep: Option<Rc<SeedSweep>>,
     pub searches: Vec<ScenarioInfo>,
     pub search: Option<SearchPanel>,
@@ -20,7 +22,9 @@ pub struct RareFailuresProps {
 }
 
 #[component]
-pub fn RareFailures(RareFailuresProps { sweep, searches, search, context }: &RareFailuresProps) -> Html {
+pub fn RareFailures(
+    RareFailuresProps { has_hunt, sweep, searches, search, context }: &RareFailuresProps,
+) -> Html {
     let button = if sweep.as_ref().is_some_and(|sweep| sweep.is_running) {
         context.button(failures::STOP, "", Some(FailureAction::StopSweep))
     } else {
@@ -33,7 +37,7 @@ pub fn RareFailures(RareFailuresProps { sweep, searches, search, context }: &Rar
     html! {
         <section class="rare-failures" aria-label={texts::PANE} data-test="rare-failures">
             <header class="pane-head"><h2>{ texts::PANE }</h2></header>
-            <div class="tool-body" data-test="many-seeds">
+            <div class="tool-body" hidden={*has_hunt} data-test="many-seeds">
                 <h3>{ texts::TITLE }</h3>
                 <p class="quiet">{ texts::INTRO }</p>
                 <p class="tool-row">{ button }{ sweep.as_deref().map(|sweep| progress(sweep, context)) }</p>

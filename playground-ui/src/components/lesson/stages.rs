@@ -1,7 +1,7 @@
 //! The parts of a project's lesson: the links to its stages, and the brief of one stage.
 
 use super::terms::TextWithTerms;
-use crate::components::{Icon, IconKind, markdown};
+use crate::components::{Icon, IconKind, hunt_mark, markdown};
 use crate::route::Destination;
 use crate::state::StageProgress;
 use crate::strings::project as texts;
@@ -18,7 +18,11 @@ pub fn stepper(project: &Task, progress: StageProgress) -> Html {
                     title={texts::stage(number, &stage.title)} aria-current={is_current.then_some("step")}>
                     <span class="step-number">{ number }</span>{ " " }
                     <span class={(is_passed && !is_current).then_some("visually-hidden")}>{ &stage.title }</span>
-                    if is_passed { <Icon icon={IconKind::Pass} /><span class="visually-hidden">{ " " }{ texts::PASSED }</span> }
+                    if number <= progress.survived {
+                        { hunt_mark() }
+                    } else if is_passed {
+                        <Icon icon={IconKind::Pass} /><span class="visually-hidden">{ " " }{ texts::PASSED }</span>
+                    }
                 </a>
             </li>
         }

@@ -51,6 +51,8 @@ pub struct ResultsProps {
     pub projects: Vec<Destination>,
     /// The stage of a project, from 1.
     pub stage: Option<usize>,
+    /// The progress of the hunt, for the green box.
+    pub hunt: Html,
     /// These stand between the notices and the scenarios.
     pub children: Html,
 }

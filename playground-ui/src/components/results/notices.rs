@@ -102,6 +102,7 @@ fn solved_notice(props: &ResultsProps) -> Html {
                 <span><strong>{ texts::SOLVED }</strong>{ " " }{ texts::SOLVED_DETAIL }</span></p>
             { achievement(&props.task.card, true) }
             <EarlierCodeCredit ..props.clone() />
+            { props.hunt.clone() }
             <p class="notice-buttons">
                 if props.task.case.as_ref().is_some_and(|case| !case.story.is_empty()) {
                     <button type="button" class="button is-primary" onclick={on_story}>{ cases::READ_STORY }</button>

@@ -63,6 +63,7 @@ pub fn passed_notice(props: &ResultsProps, number: usize) -> Html {
         <div key="solved" class="notice is-solved" data-test="solved">
             <p class="solved-title"><Icon icon={IconKind::Pass} /><span><strong>{ title }</strong>{ " " }{ detail }</span></p>
             if is_last { { achievement(&props.task.card, true) } }
+            { props.hunt.clone() }
             <p class="notice-buttons">
                 if is_last {
                     { break_link(&props.task, "button is-primary") }

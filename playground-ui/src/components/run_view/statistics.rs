@@ -36,15 +36,7 @@ pub fn StatisticsLine(props: &StatisticsProps) -> Html {
 
 /// Separates thousands with narrow spaces.
 pub fn group_digits(number: u64) -> String {
-    let digits = number.to_string();
-    let mut text = String::new();
-    for (index, digit) in digits.chars().enumerate() {
-        if index > 0 && (digits.len() - index).is_multiple_of(3) {
-            text.push('\u{202f}');
-        }
-        text.push(digit);
-    }
-    text
+    trace::with_commas(number).replace(',', "\u{202f}")
 }
 
 #[cfg(test)]

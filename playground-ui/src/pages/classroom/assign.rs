@@ -40,6 +40,7 @@ fn AssignForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> 
             note: value(texts::NOTE).unwrap_or_default(),
             offers_hints: value(texts::HINTS).is_some(),
             offers_solutions: value(texts::SOLUTIONS).is_some(),
+            demands_hunt: value(grade::HUNT).is_some(),
             ..(**assignment).clone()
         });
     });
@@ -50,6 +51,7 @@ fn AssignForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> 
                 { labelled(texts::NOTE, html! { <textarea class="field" name={texts::NOTE} dir="auto" rows="4" defaultvalue={start.note.clone()} /> }) }
                 <fieldset>{ checkbox(texts::HINTS, start.offers_hints) }{ checkbox(texts::SOLUTIONS, start.offers_solutions) }</fieldset>
                 <small class="quiet">{ texts::NO_SECRET }</small>
+                { checkbox(grade::HUNT, start.demands_hunt) }
             </form>
             <TaskPicker {progress} assignment={assignment.clone()} offers_demos=true />
             { unknown_tasks(progress, &assignment.tasks) }

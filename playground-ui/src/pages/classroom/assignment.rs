@@ -47,6 +47,7 @@ fn content(progress: &CourseProgress, assignment: &Rc<Assignment>) -> Html {
             { unknown_tasks(progress, &assignment.tasks) }
             { progress_line(texts::PROGRESS, &Vec::from_iter(&tasks)) }
             <ol class="tasks">{ for tasks.iter().map(|task| task_row(task, "")) }</ol>
+            if assignment.demands_hunt { <p data-test="hunt-demand">{ texts::HUNT }</p> }
             <HandInForm {assignment} />
             <p class="quiet">
                 { texts::help(assignment.offers_hints, assignment.offers_solutions) }{ " " }

@@ -2,10 +2,10 @@
 
 use super::dropped_files::{DroppedFiles, use_drop_zone};
 use super::grade_table::{common_failures, details, table};
-use super::grader::Grader;
+use super::grader::{Grader, GradingRules};
 use super::picker::TaskPicker;
 use super::{AssignmentFormProps, bad_link, unknown_tasks, use_addressed_assignment};
-use crate::components::form::{FormValues, number_field};
+use crate::components::form::{FormValues, checkbox, number_field};
 use crate::components::{Notice, NoticeLevel, file_stem, load_failure, save_or_alert};
 use crate::hooks::{use_course_progress, use_graded_tasks, use_page};
 use crate::pages::frame::{page_frame, when_loaded};
@@ -37,20 +37,22 @@ pub fn GradePage() -> Html {
 #[component]
 fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> Html {
     let (assignment, files) = (use_state(|| (**start).clone()), use_reducer(DroppedFiles::default));
-    let (seeds, form) = (use_state_eq(|| (FIRST_SEED, SEEDS_PER_RUN)), use_node_ref());
+    let rules =
+        use_state_eq(|| GradingRules { seed: FIRST_SEED, seeds: SEEDS_PER_RUN, hunts: start.demands_hunt });
+    let form = use_node_ref();
     let (tasks, drop_zone) = (use_graded_tasks(assignment.tasks.clone()), use_drop_zone(&files));
     use_named_tasks(&files, &assignment, progress);
-    let onchange = use_callback((seeds.setter(), form.clone()), |_: Event, (seeds, form)| {
+    let onchange = use_callback((rules.setter(), form.clone()), |_: Event, (rules, form)| {
         let Some(values) = FormValues::read(form) else { return };
-        if let (Some(first), Some(count)) = (values.number(texts::SEED), values.number(texts::SEEDS)) {
-            seeds.set((first, count));
+        if let (Some(seed), Some(seeds)) = (values.number(texts::SEED), values.number(texts::SEEDS)) {
+            rules.set(GradingRules { seed, seeds, hunts: values.text(texts::HUNT).is_some() });
         }
     });
     let results = when_loaded(&tasks, |tasks| match (files.is_empty(), tasks.is_empty()) {
         (true, _) => Html::default(),
         (_, true) => html! { <p role="status">{ texts::NO_TASKS }</p> },
         _ => {
-            html! { <GradeResults {tasks} files={files.clone()} seeds={*seeds} title={start.title.clone()} /> }
+            html! { <GradeResults {tasks} files={files.clone()} rules={*rules} title={start.title.clone()} /> }
         }
     });
     html! {
@@ -64,6 +66,7 @@ fn GradeForm(AssignmentFormProps { progress, start }: &AssignmentFormProps) -> H
                 { number_field(texts::SEED, FIRST_SEED as i64, 0..=u32::MAX.into()) }
                 { number_field(texts::SEEDS, SEEDS_PER_RUN.into(), 1..=SEEDS_MAX.into()) }
                 <small class="quiet">{ texts::SEED_ADVICE }</small>
+                { checkbox(texts::HUNT, start.demands_hunt) }
             </form>
             { drop_zone }{ results }
         </>
@@ -97,7 +100,7 @@ fn use_named_tasks(
 struct GradeResultsProps {
     tasks: Rc<Vec<GradedTask>>,
     files: UseReducerHandle<DroppedFiles>,
-    seeds: (u64, u32),
+    rules: GradingRules,
     title: String,
 }
 
@@ -108,7 +111,7 @@ fn GradeResults(props: &GradeResultsProps) -> Html {
     let grader = use_memo((props.clone(), *attempt), |(props, _)| {
         let book = Gradebook::new(props.tasks.to_vec(), &props.files.upload, props.files.roster.as_ref());
         let redraw = Callback::from(move |()| update.force_update());
-        book.map(|book| Grader::start(book, props.seeds, &services.supervisor, redraw))
+        book.map(|book| Grader::start(book, props.rules, &services.supervisor, redraw))
     });
     let grader = match &*grader {
         Ok(grader) => grader,

@@ -4,7 +4,8 @@ use crate::hooks::ExtraWorker;
 use crate::strings::classroom::grade as texts;
 use crate::supervisor::{JobOutcome, JobUpdate, Supervisor};
 use grading::{Grade, GradeFailure, Gradebook};
-use protocol::{Request, Response};
+use protocol::failure::{HUNT_EVENTS, HuntPlan, TaskProgram};
+use protocol::{FailureRequest, Request, Response};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -15,10 +16,20 @@ const WORKERS_MAX: usize = 8;
 /// Drawing a large table after every result would take a core from the workers.
 const REDRAW_MS: f64 = 500.0;
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct GradingRules {
+    /// The first seed.
+    pub seed: u64,
+    pub seeds: u32,
+    pub hunts: bool,
+}
+
 #[derive(Clone, Copy)]
 struct GradingJob {
     cell: (usize, usize),
     is_retry: bool,
+    /// A program that has passed the scenarios gets a second job for its hunt.
+    is_hunt: bool,
 }
 
 /// Dropping it ends its workers.
@@ -26,8 +37,7 @@ pub struct Grader {
     pub book: RefCell<Gradebook>,
     /// The reason why the simulator can't run any program. It is no student's fault, so their cells keep waiting.
     pub outage: RefCell<Option<JobOutcome>>,
-    /// The first seed, and the number of seeds.
-    seeds: (u64, u32),
+    rules: GradingRules,
     queue: RefCell<VecDeque<GradingJob>>,
     workers: Vec<ExtraWorker>,
     redraw: Callback<()>,
@@ -37,18 +47,22 @@ pub struct Grader {
 impl Grader {
     pub fn start(
         book: Gradebook,
-        seeds: (u64, u32),
+        rules: GradingRules,
         supervisor: &Supervisor,
         redraw: Callback<()>,
     ) -> Rc<Self> {
         let cores =
             crate::view::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
-        let jobs = book.waiting().into_iter().map(|cell| GradingJob { cell, is_retry: false }).collect();
+        let jobs = book
+            .waiting()
+            .into_iter()
+            .map(|cell| GradingJob { cell, is_retry: false, is_hunt: false })
+            .collect();
         let grader = Rc::new(Self {
             queue: RefCell::new(jobs),
             book: RefCell::new(book),
             outage: RefCell::default(),
-            seeds,
+            rules,
             workers: (0..cores.clamp(1, WORKERS_MAX)).map(|_| ExtraWorker(supervisor.sibling())).collect(),
             redraw,
             redrawn_at: Cell::default(),
@@ -72,6 +86,9 @@ impl Grader {
                 let failure = match *response {
                     Response::Report(report) => GradeFailure::of_report(&report),
                     Response::LoadFailed { diagnostics } => Some(GradeFailure::of_load(&diagnostics)),
+                    Response::Hunted(total) if total.is_over(HUNT_EVENTS) => {
+                        GradeFailure::of_undecided(&total)
+                    }
                     _ => None,
                 };
                 let hit_limit =
@@ -86,9 +103,16 @@ impl Grader {
         submitted.set(Some(supervisor.submit(&self.request(job), on_update)));
     }
 
-    fn request(&self, GradingJob { cell, .. }: GradingJob) -> Request {
-        let (book, (seed, seeds)) = (self.book.borrow(), self.seeds);
+    fn request(&self, GradingJob { cell, is_hunt, .. }: GradingJob) -> Request {
+        let (book, GradingRules { seed, seeds, .. }) = (self.book.borrow(), self.rules);
         let (spec, program) = (book.tasks[cell.1].task.spec(), book.program(cell).to_owned());
+        if is_hunt {
+            let plan = HuntPlan { first_seed: seed, budget: HUNT_EVENTS };
+            return Request::Failure(Box::new(FailureRequest::Hunt {
+                program: TaskProgram { spec, source: program },
+                plan,
+            }));
+        }
         Request::Judge { spec, program, scenarios: Vec::new(), seed, seeds }
     }
 
@@ -114,6 +138,8 @@ impl Grader {
         // The limits count real time, so a busy or sleeping computer can stop a right program.
         if outcome != JobOutcome::Completed && !job.is_retry {
             self.queue.borrow_mut().push_back(GradingJob { is_retry: true, ..job });
+        } else if self.rules.hunts && !job.is_hunt && failures.is_empty() {
+            self.queue.borrow_mut().push_front(GradingJob { is_hunt: true, is_retry: false, ..job });
         } else {
             self.book.borrow_mut().rows[job.cell.0].grades[job.cell.1] = Grade::Judged(failures);
         }

@@ -52,6 +52,7 @@ fn unit(progress: &CourseProgress, unit: &TeachingUnit) -> Html {
         tasks: unit.tasks.clone(),
         offers_hints: true,
         offers_solutions: false,
+        demands_hunt: false,
     };
     let tasks = progress.find_all(&unit.tasks);
     let links =

@@ -1,10 +1,11 @@
 //! The parts of a list of tasks, which the search, the path and the track pages share.
 
 use crate::components::dom::targets;
-use crate::components::{Icon, IconKind, elective_tag, render_code_spans, third_party_tag};
+use crate::components::{Icon, IconKind, elective_tag, hunt_mark, render_code_spans, third_party_tag};
 use crate::route::{Link, Route};
 use crate::state::CourseTask;
 use crate::store;
+use crate::store::HuntRecord;
 use crate::strings::{course, home as texts, track};
 use yew::prelude::*;
 
@@ -62,7 +63,8 @@ pub fn task_row(task: &CourseTask, detail: &str) -> Html {
                 <span class="task-title">{ &card.title }{ third_party_tag(card.is_third_party) }
                     { elective_tag(card.is_elective) }<small>{ render_code_spans(detail) }</small></span>
                 if progress.is_solved() {
-                    <span class="state is-solved"><Icon icon={IconKind::Pass} />{ texts::solved_with(progress.seeds) }</span>
+                    <span class="state is-solved"><Icon icon={IconKind::Pass} />{ texts::solved_with(progress.seeds) }
+                        if has_survived(task) { { hunt_mark() } }</span>
                 } else if progress.tried {
                     <span class="state">{ texts::STARTED }</span>
                 }
@@ -72,6 +74,12 @@ pub fn task_row(task: &CourseTask, detail: &str) -> Html {
             </a>
         </li>
     }
+}
+
+fn has_survived(task: &CourseTask) -> bool {
+    let (id, stage) = tracks::split_stage(&task.id);
+    let last = task.card.project.as_ref().map_or(1, |project| project.stages.len());
+    HuntRecord::load(id).survived >= stage.unwrap_or(last)
 }
 
 /// Shows the difficulty as one to three bars, with a label for screen readers.

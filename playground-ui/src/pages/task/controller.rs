@@ -5,17 +5,18 @@ use super::debugger_jobs::{use_debugger_jobs, use_traced_file};
 use super::failure_jobs::{use_failure_jobs, worker_count};
 use super::layout::initial_workbench;
 use super::parallel_run::ParallelRun;
+use super::seed_jobs::use_seed_jobs;
 use super::stages::{addressed_stage, load_progress, use_saved_progress};
 use crate::hooks::use_storage_revision;
 use crate::route::use_fragment;
 use crate::services::use_services;
 use crate::session::SessionOptions;
 use crate::state::{Inspection, RunConfig, RunViewAction, StageProgress, TaskAction, TaskState};
-use crate::store::{self, BestResults, Draft};
+use crate::store::{self, BestResults, Draft, HuntRecord};
 use crate::supervisor::{JobId, JobOutcome, JobUpdate, Supervisor};
 use crate::view::{PageView, fragment, has_tab_storage, parameter};
 use links::FailureLink;
-use protocol::{ExternalFile, FIRST_SEED, Request, SEEDS_PER_RUN, TaskSpec};
+use protocol::{ExternalFile, FIRST_SEED, FailureRequest, Request, SEEDS_PER_RUN, TaskSpec};
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -99,6 +100,7 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
     let (stage, best) = (use_saved_progress(task, &state), use_saved_visit(task, &state));
     use_badges(task, &state);
     use_failure_jobs(task, &state);
+    use_seed_jobs(task, &state);
     use_debugger_jobs(task, &state);
     use_traced_file(task, &state);
     let run = run_callback(task, &state, jobs.clone());
@@ -207,7 +209,7 @@ fn run_callback(task: &Rc<Task>, state: &UseReducerHandle<TaskState>, jobs: Page
     })
 }
 
-/// Returns one request per scenario, or one for all if their list hasn't arrived yet.
+/// Returns one request per scenario, or one for all if their list hasn't arrived yet. The finds of earlier hunts come first.
 fn run_requests(task: &Task, state: &TaskState, config: &RunConfig) -> VecDeque<Request> {
     let spec = config.spec(task);
     let request = |scenarios| Request::Judge {
@@ -217,10 +219,19 @@ fn run_requests(task: &Task, state: &TaskState, config: &RunConfig) -> VecDeque<
         seed: config.seed,
         seeds: SEEDS_PER_RUN,
     };
-    if !state.runs.is_listed {
-        return [request(Vec::new())].into();
+    let (mut requests, finds) = (VecDeque::new(), Vec::from_iter(HuntRecord::load(&task.id).finds));
+    if !finds.is_empty() && config.is_unassisted() {
+        let repeat = FailureRequest::RepeatFinds { program: config.programs(task).own, finds };
+        requests.push_back(Request::Failure(Box::new(repeat)));
     }
-    state.runs.scenarios.iter().map(|result| request(vec![result.info.name.clone()])).collect()
+    if state.runs.is_listed {
+        let names = state.runs.scenarios.iter().map(|result| result.info.name.clone());
+        requests
+            .extend(names.filter(|name| !state.runs.hunts.contains(name)).map(|name| request(vec![name])));
+    } else {
+        requests.push_back(request(Vec::new()));
+    }
+    requests
 }
 
 fn inspect_callback(

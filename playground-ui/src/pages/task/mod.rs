@@ -12,6 +12,7 @@ mod lesson_figures;
 mod navigation;
 mod panes;
 mod parallel_run;
+mod seed_jobs;
 mod stages;
 
 use super::NotFound;

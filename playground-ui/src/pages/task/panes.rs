@@ -7,7 +7,8 @@ use crate::components::{
     ApiReference, DebuggerProps, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart,
     FigureContext, FilesPane, FocusPane, FunctionList, Hints, Icon, IconKind, Lesson, ModuleDrop,
     NodeProgramsSelect, Output, RareFailures, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView,
-    SeedField, SolutionDialogs, ToolContext, debug_button, maximize_button, pane_tab, traced_lines,
+    SeedField, SolutionDialogs, ToolContext, debug_button, find_notice, hunt_progress, maximize_button,
+    pane_tab, traced_lines,
 };
 use crate::editor::{EditorHandle, EditorMark};
 use crate::pages::{AppPart, Lazy};
@@ -217,6 +218,7 @@ impl Panes<'_> {
         let pane = html! {
             <ResultsPane {tab} {on_select} report={report.clone()} {tools}>
                 <div class="results-list" tabindex="0" role="group" aria-label={results::LIST} hidden={tab != ResultsTab::Results}>
+                    if state.runs.has_find() { { find_notice(&state.hunt.runs.total) } }
                     { self.focus().unwrap_or_default() }{ self.scenarios() }{ self.rare_failures().unwrap_or_default() }
                 </div>
                 if tab == ResultsTab::Output {
@@ -232,9 +234,15 @@ impl Panes<'_> {
     fn scenarios(&self) -> Html {
         let TaskController { state, best, on_action, stop, .. } = self.controller;
         let shown = state.run_view.run.as_ref().filter(|_| state.shown_plan().is_none());
+        let on_hunt = on_action.reform(TaskAction::Hunt);
+        let hunt = state
+            .runs
+            .config
+            .as_ref()
+            .map(|config| hunt_progress(&state.hunt, config, &self.tool_context(), &on_hunt));
         html! {
             <Results task={self.task} runs={state.runs.clone()} selected={shown.map(|run| run.report.scenario.clone())}
-                editor={self.editor.clone()} next={self.itinerary.next.clone()} {best} on_show={&self.on_show}
+                editor={self.editor.clone()} next={self.itinerary.next.clone()} {best} on_show={&self.on_show} hunt={hunt.unwrap_or_default()}
                 on_stop={stop} {on_action} stage={state.stage} projects={self.itinerary.projects.clone()}>
                 { self.figures().unwrap_or_default() }
             </Results>
@@ -307,15 +315,19 @@ impl Panes<'_> {
             FailureFocus::BadLink(_) => None,
         };
         let context = ToolContext { on_action, ..self.tool_context() };
-        Some(self.with_lines(run, html! { <FocusPane focus={focus.clone()} {context} /> }))
+        let is_unasked = self.controller.state.failures.is_unasked;
+        Some(self.with_lines(run, html! { <FocusPane focus={focus.clone()} {is_unasked} {context} /> }))
     }
 
     /// The tools appear after the first run, so that a newcomer sees only one way to begin.
     fn rare_failures(&self) -> Option<Html> {
         let state = &self.controller.state;
         let (sweep, search) = (state.failures.sweep.clone(), state.failures.search.clone());
-        (self.task.submission == Submission::Node && state.runs.status != RunStatus::Idle).then(|| {
-            html! { <RareFailures {sweep} {search} searches={state.runs.searches.clone()} context={self.tool_context()} /> }
+        let has_hunt = !state.runs.hunts.is_empty();
+        let has_tools =
+            self.task.submission == Submission::Node && !(has_hunt && state.runs.searches.is_empty());
+        (has_tools && state.runs.status != RunStatus::Idle).then(|| {
+            html! { <RareFailures {has_hunt} {sweep} {search} searches={state.runs.searches.clone()} context={self.tool_context()} /> }
         })
     }
 }

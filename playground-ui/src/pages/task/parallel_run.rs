@@ -110,6 +110,6 @@ impl ParallelRun {
 
 /// A request for all scenarios counts as 0, because only its worker knows their number.
 fn seed_count(request: &Request) -> u32 {
-    let Request::Judge { spec, scenarios, seeds, .. } = request else { return 0 };
-    scenarios.iter().map(|name| if spec.single_seed.contains(name) { 1 } else { *seeds }).sum()
+    let Request::Judge { scenarios, seeds, .. } = request else { return 0 };
+    scenarios.len() as u32 * seeds
 }

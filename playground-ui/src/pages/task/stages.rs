@@ -32,13 +32,19 @@ pub fn load_progress(task: &Task, stage: Option<usize>) -> TaskProgress {
 #[hook]
 pub fn use_saved_progress(task: &Task, state: &TaskState) -> Option<StageProgress> {
     let revision = use_storage_revision();
-    *use_memo((state.stage, state.progress, revision), |&(stage, progress, _)| {
+    let hunts = use_memo((state.hunt_record.clone(), revision), |(record, _)| record.save(&task.id));
+    *use_memo((state.stage, state.progress, hunts.survived, revision), |&(stage, progress, survived, _)| {
         let count = task.stages().len();
         let is_whole = stage.is_none_or(|number| number == count);
         let of_task = if is_whole { progress } else { TaskProgress { seeds: 0, ..progress } };
         of_task.save(&task.id);
         let number = stage?;
         progress.save(&stage_id(&task.id, number));
-        Some(StageProgress { number, passed: stages_passed(&task.id, count, TaskProgress::load), count })
+        Some(StageProgress {
+            number,
+            passed: stages_passed(&task.id, count, TaskProgress::load),
+            survived,
+            count,
+        })
     })
 }

@@ -25,6 +25,8 @@ use trace::{Diagnostic, EventId};
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct FailureTools {
     pub focus: Option<FailureFocus>,
+    /// Whether the focus has opened by itself.
+    pub is_unasked: bool,
     /// The next three numbers grow whenever their tool needs another job. Updates of older jobs are ignored.
     pub focus_job: u32,
     pub search_job: u32,
@@ -60,7 +62,7 @@ pub enum ToolProblem {
 }
 
 impl ToolProblem {
-    fn of(update: &JobUpdate) -> Option<Self> {
+    pub(super) fn of(update: &JobUpdate) -> Option<Self> {
         match update {
             JobUpdate::Response(response) => match &**response {
                 Response::LoadFailed { diagnostics } => Some(Self::Diagnostics(diagnostics.clone())),
@@ -131,6 +133,7 @@ impl FailureTools {
 
     fn open(&mut self, focus: FailureFocus) {
         (self.focus, self.focus_job) = (Some(focus), self.focus_job + 1);
+        self.is_unasked = false;
     }
 
     fn apply_to_focus(&mut self, action: FailureAction) -> RunToShow {

@@ -1,8 +1,8 @@
 //! Tests the adversary's two functions, and that the adversary keeps its contract.
 
 use crate::director_api::support::assert_passes;
-use judge::{HuntReport, Hunter};
-use protocol::failure::TaskProgram;
+use judge::Hunter;
+use protocol::failure::{HuntReport, TaskProgram};
 
 #[test]
 fn an_action_is_unusual_only_after_a_quiet_time() {

@@ -1,9 +1,11 @@
 //! What the page and a worker exchange to find, shrink and explain a failure.
 
+mod hunt;
 mod plan;
 mod search;
 mod story;
 
+pub use hunt::{HUNT_EVENTS, HuntPlan, HuntReport, HuntRun, OrderedRuns};
 pub use plan::{ChosenMessage, Move, RunPlan, RunSize};
 pub use search::{BreakingMove, MoveOption, NextMoves, PropertyReport, SearchEnd, SearchReport};
 pub use story::{AlignedSteps, ReplayVerdict, RunComparison, Story, StoryStep};

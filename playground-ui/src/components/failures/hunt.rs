@@ -1,0 +1,70 @@
+//! The hunt in the results: its progress in the green box, the notice about a find, and the mark for surviving it.
+
+use super::ToolContext;
+use crate::components::{Icon, IconKind, Notice, NoticeLevel};
+use crate::state::{HuntAction, HuntPhase, HuntState, RunConfig};
+use crate::strings::failures::hunt as texts;
+use protocol::failure::{HUNT_EVENTS, HuntReport};
+use yew::prelude::*;
+
+/// Only the phase is announced, because the progress changes every second.
+pub fn hunt_progress(
+    hunt: &HuntState,
+    config: &RunConfig,
+    context: &ToolContext,
+    on_action: &Callback<HuntAction>,
+) -> Html {
+    let total = &hunt.runs.total;
+    let (status, button) = match &hunt.phase {
+        HuntPhase::Idle => return Html::default(),
+        HuntPhase::Broken(problem) => {
+            return html! { <><p>{ texts::BROKEN }</p>{ context.problem(Some(problem), config.seed) }</> };
+        }
+        HuntPhase::Running => (texts::RUNNING.into(), Some((texts::STOP, HuntAction::Stop))),
+        HuntPhase::Stopped if context.edited_since(config).is_some() => (texts::EDITED.into(), None),
+        HuntPhase::Stopped => (texts::STOPPED.into(), Some((texts::RESUME, HuntAction::Resume))),
+        HuntPhase::Ended => (result(total), None),
+    };
+    html! {
+        <div class="hunt" data-test="hunt">
+            <p role="status">{ status }</p>
+            if let Some((label, action)) = button {
+                <p class="tool-row">
+                    <button type="button" class="button is-small" onclick={on_action.reform(move |_| action.clone())}>{ label }</button>
+                    <progress value={total.events.to_string()} max={HUNT_EVENTS.to_string()} aria-label={texts::PROGRESS} />
+                    <span class="numeric">{ texts::runs(total.runs) }</span>
+                </p>
+            }
+        </div>
+    }
+}
+
+fn result(total: &HuntReport) -> Html {
+    match total.summary() {
+        Ok(summary) => {
+            html! { <><Icon icon={IconKind::Shield} /><span><strong>{ texts::NOTHING }</strong>{ " " }{ summary }</span></> }
+        }
+        Err(problem) => problem.into(),
+    }
+}
+
+/// If the hunt has no find, then Run has repeated an earlier one.
+pub fn find_notice(total: &HuntReport) -> Html {
+    let (title, detail) = match total.find {
+        Some(_) => (texts::found(total.runs), texts::KEPT),
+        None => (texts::FAILS_AGAIN.to_owned(), texts::REPEATED),
+    };
+    html! {
+        <div class="results-body results-notices">
+            <Notice level={NoticeLevel::Error} {title} test_id="hunt-find"><p>{ detail }</p></Notice>
+        </div>
+    }
+}
+
+pub fn hunt_mark() -> Html {
+    html! {
+        <span class="state is-solved" title={texts::MARK} data-test="hunt-mark">
+            <Icon icon={IconKind::Shield} /><span class="visually-hidden">{ " " }{ texts::MARK }</span>
+        </span>
+    }
+}

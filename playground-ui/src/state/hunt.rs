@@ -1,0 +1,105 @@
+//! The hunt that follows a green Run. Its find becomes one more failed scenario of that Run, and is shrunk at once.
+
+use super::{FailureAction, ResultsTab, SharedReport, TaskState, ToolProblem};
+use crate::supervisor::JobUpdate;
+use protocol::failure::{FailingRun, HUNT_EVENTS, OrderedRuns, RunPlan};
+use protocol::{Response, UNCAUGHT_ERROR};
+
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct HuntState {
+    /// Grows with every start. Updates of older jobs are ignored.
+    pub job: u32,
+    pub phase: HuntPhase,
+    pub runs: OrderedRuns,
+    /// Several workers can have a find, but only that of the first seed counts.
+    reports: Vec<SharedReport>,
+}
+
+#[derive(Debug, Clone, PartialEq, Default)]
+pub enum HuntPhase {
+    #[default]
+    Idle,
+    Running,
+    Stopped,
+    Ended,
+    Broken(ToolProblem),
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub enum HuntAction {
+    Resume,
+    Stop,
+    /// Has the job, and the position of the seed.
+    Update(u32, u32, JobUpdate),
+}
+
+impl HuntState {
+    pub fn is_running(&self) -> bool {
+        self.phase == HuntPhase::Running
+    }
+
+    pub(super) fn reset(&mut self) {
+        *self = Self { job: self.job, ..Self::default() };
+    }
+
+    fn handle(&mut self, position: u32, update: JobUpdate) {
+        if let Some(problem) = ToolProblem::of(&update) {
+            self.phase = HuntPhase::Broken(problem);
+        }
+        let JobUpdate::Response(response) = update else { return };
+        match *response {
+            Response::Report(report) => self.reports.push((*report).into()),
+            Response::Hunted(run) => self.runs.finish(position.into(), run, HUNT_EVENTS),
+            _ => {}
+        }
+    }
+}
+
+impl TaskState {
+    pub(super) fn apply_to_hunt(&mut self, action: HuntAction) {
+        match action {
+            HuntAction::Resume => (self.hunt.phase, self.hunt.job) = (HuntPhase::Running, self.hunt.job + 1),
+            _ if !self.hunt.is_running() => {}
+            HuntAction::Stop => self.hunt.phase = HuntPhase::Stopped,
+            HuntAction::Update(job, position, update) if job == self.hunt.job => {
+                self.hunt.handle(position, update);
+                if self.hunt.runs.total.is_over(HUNT_EVENTS) {
+                    self.end_hunt();
+                }
+            }
+            HuntAction::Update(..) => {}
+        }
+    }
+
+    pub(super) fn stop_outdated_hunt(&mut self) {
+        if self.hunt.is_running() && self.is_changed() {
+            self.hunt.phase = HuntPhase::Stopped;
+        }
+    }
+
+    fn end_hunt(&mut self) {
+        self.hunt.phase = HuntPhase::Ended;
+        let reports = std::mem::take(&mut self.hunt.reports);
+        if let Some((name, seed)) = self.hunt.runs.total.find.clone() {
+            self.hunt_record.finds.insert((name, seed));
+            reports.iter().filter(|report| report.seed == seed).for_each(|report| self.show_find(report));
+        } else if self.hunt.runs.total.summary().is_ok() {
+            self.hunt_record.survived = self.hunt_record.survived.max(self.stage.unwrap_or(1));
+        }
+    }
+
+    /// The panes stay as they are, because the learner may be reading.
+    fn show_find(&mut self, report: &SharedReport) {
+        self.runs.add_find(report.clone());
+        self.run_view.show(report);
+        self.workbench.results_tab = ResultsTab::Results;
+        let failed =
+            report.checks.iter().find(|check| check.outcome.is_fail() && check.name != UNCAUGHT_ERROR);
+        if let (Some(check), Some(config)) = (failed, self.runs.config.clone()) {
+            let run =
+                FailingRun { plan: RunPlan::whole(&report.scenario, report.seed), check: check.name.clone() };
+            self.failures.apply(FailureAction::Explain(config, run));
+            self.failures.is_unasked = true;
+        }
+    }
+}

@@ -1,0 +1,54 @@
+//! How the start and the end of a Run change the rest of the task page.
+
+use super::{DebuggerAction, HuntAction, ResultsTab, RunConfig, RunStatus, RunViewState, TaskState};
+use crate::supervisor::JobUpdate;
+use protocol::SEEDS_PER_RUN;
+
+impl TaskState {
+    /// The story of an earlier failure would stand above the new results, so it closes.
+    pub(super) fn start_run(&mut self, config: RunConfig) {
+        self.runs.start(config);
+        self.hunt.reset();
+        (self.failures.focus, self.awaited_figure) = (None, None);
+        self.workbench.start_run();
+    }
+
+    pub(super) fn handle_run_update(&mut self, update: JobUpdate) {
+        let is_finished = matches!(update, JobUpdate::Finished(_));
+        self.runs.handle_run_update(update);
+        if !is_finished {
+            return;
+        }
+        // A project that passes shows a scenario of its latest stage, because the first stage is the plainest.
+        let has_passed = matches!(self.runs.status, RunStatus::Finished { passed: true, .. });
+        let latest = self.runs.scenarios.last().filter(|_| has_passed && self.stage.is_some());
+        match latest.or_else(|| self.runs.most_relevant()).and_then(|result| result.report.as_ref()) {
+            Some(report) => self.run_view.show(report),
+            // The trace of an earlier program would be misleading.
+            None => self.run_view = RunViewState::default(),
+        }
+        let is_unassisted = self.runs.config.as_ref().is_some_and(RunConfig::is_unassisted);
+        let solved = is_unassisted && has_passed;
+        self.progress = self.progress.with_run(if solved { SEEDS_PER_RUN } else { 0 });
+        if solved || self.run_view.run.is_none() {
+            self.workbench.results_tab = ResultsTab::Results;
+        }
+        if solved && !self.runs.hunts.is_empty() {
+            self.apply_to_hunt(HuntAction::Resume);
+        }
+        if solved {
+            self.forget_failures_of_other_programs();
+            self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
+            for report in self.runs.scenarios.iter().filter_map(|result| result.report.as_ref()) {
+                self.best.record(&report.scenario, report.seed, &report.figures);
+            }
+        }
+    }
+
+    fn forget_failures_of_other_programs(&mut self) {
+        let program = self.program();
+        let is_other = |config: &RunConfig| *config.program != program;
+        self.failures.sweep.take_if(|sweep| is_other(&sweep.config));
+        self.failures.search.take_if(|search| is_other(&search.config));
+    }
+}

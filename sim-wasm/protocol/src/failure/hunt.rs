@@ -1,0 +1,139 @@
+//! The budget and the results of a hunt.
+//!
+//! The budget counts events, and reports are added in the order of their seeds. So every machine gets the same result.
+
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use trace::{join_with, with_commas};
+
+/// The default budget. In Python, it takes about a minute of CPU time.
+pub const HUNT_EVENTS: u64 = 1_000_000;
+
+/// The name of a hunt, and a seed.
+pub type HuntRun = (String, u64);
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HuntPlan {
+    pub first_seed: u64,
+    pub budget: u64,
+}
+
+impl HuntPlan {
+    #[must_use]
+    pub const fn one_run(seed: u64) -> Self {
+        Self { first_seed: seed, budget: 1 }
+    }
+}
+
+/// The counts and the result of some runs.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HuntReport {
+    pub runs: u64,
+    /// The part of the budget that is used.
+    pub events: u64,
+    pub requests: u64,
+    pub crashes: u64,
+    pub cuts: u64,
+    pub pauses: u64,
+    /// Each run that has neither passed nor failed, for example because of a limit.
+    pub undecided: Vec<HuntRun>,
+    /// The first run that has failed.
+    pub find: Option<HuntRun>,
+}
+
+impl HuntReport {
+    #[must_use]
+    pub const fn is_over(&self, budget: u64) -> bool {
+        self.find.is_some() || self.events >= budget
+    }
+
+    pub fn add(&mut self, later: Self) {
+        self.runs += later.runs;
+        self.events += later.events;
+        self.requests += later.requests;
+        self.crashes += later.crashes;
+        self.cuts += later.cuts;
+        self.pauses += later.pauses;
+        self.undecided.extend(later.undecided);
+        self.find = self.find.take().or(later.find);
+    }
+
+    /// Fails if no run has a verdict, because the program has then survived nothing.
+    pub fn summary(&self) -> Result<String, String> {
+        let runs = |count| counted(count, "run", "runs");
+        if self.find.is_some() {
+            let events = with_commas(self.events);
+            return Ok(format!("The hunt found a failure after {} and {events} events.", runs(self.runs)));
+        }
+        let undecided = self.undecided.len() as u64;
+        let note = self.undecided.first().map_or_else(String::new, |(scenario, seed)| {
+            format!(" {} had no verdict, first {scenario} with seed {seed}.", runs(undecided))
+        });
+        if undecided == self.runs {
+            return Err(format!("The hunt couldn't judge the program.{note}"));
+        }
+        let tried = [
+            (self.requests, "request", "requests"),
+            (self.crashes, "crash", "crashes"),
+            (self.cuts, "cut in the network", "cuts in the network"),
+            (self.pauses, "pause", "pauses"),
+        ];
+        let happened = tried.into_iter().filter(|(count, ..)| *count > 0);
+        let parts: Vec<_> = happened.map(|(count, one, several)| counted(count, one, several)).collect();
+        let list = join_with(&parts, "and", "no request");
+        Ok(format!("Survived {} with {list}.{note}", runs(self.runs - undecided)))
+    }
+}
+
+fn counted(count: u64, one: &str, several: &str) -> String {
+    format!("{} {}", with_commas(count), if count == 1 { one } else { several })
+}
+
+/// Adds the runs in the order of their seeds, in whatever order they end.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct OrderedRuns {
+    pub total: HuntReport,
+    early: BTreeMap<u64, HuntReport>,
+}
+
+impl OrderedRuns {
+    /// The first run has the number 0.
+    pub fn finish(&mut self, number: u64, run: HuntReport, budget: u64) {
+        self.early.insert(number, run);
+        while !self.total.is_over(budget)
+            && let Some(next) = self.early.remove(&self.total.runs)
+        {
+            self.total.add(next);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_result_does_not_depend_on_which_run_ends_first() {
+        let total = |order: [u64; 3], budget| {
+            let mut runs = OrderedRuns::default();
+            for seed in order {
+                let find = (seed > 0).then(|| (String::new(), seed));
+                runs.finish(seed, HuntReport { runs: 1, events: 10, find, ..HuntReport::default() }, budget);
+            }
+            (runs.total.runs, runs.total.find.map(|(_, seed)| seed))
+        };
+        for order in [[0, 1, 2], [2, 1, 0], [2, 0, 1]] {
+            assert_eq!([total(order, 100), total(order, 10)], [(2, Some(1)), (1, None)]);
+        }
+    }
+
+    #[test]
+    fn a_run_without_a_verdict_is_not_survived() {
+        let report = HuntReport { runs: 1, undecided: vec![("h".to_owned(), 7)], ..HuntReport::default() };
+        assert!(report.summary().is_err());
+        assert_eq!(
+            HuntReport { runs: 3, requests: 1_200, crashes: 1, ..report }.summary().unwrap(),
+            "Survived 2 runs with 1,200 requests and 1 crash. 1 run had no verdict, first h with seed 7."
+        );
+    }
+}
