@@ -11,6 +11,10 @@ SERVICES = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"]
 INIT_OVER_MS = 10_001
 # After the last fault of a hunt, the clients go on for this long, to see what was lost.
 RECOVERY_MS = 3000
+# Maelstrom names no deadline. This one is three times its usual time between two faults.
+PROGRESS_MS = 30_000
+# These errors report the state of the data, so the system has done its work.
+RESULTS = (20, 21, 22)
 SILENCE = "Every request timed out. A response needs the request's `msg_id` as its `in_reply_to`, a newline, and a flush of stdout."
 QUANTILES = {"0.5": "median", "0.95": "95th percentile", "0.99": "99th percentile", "1": "highest"}
 
@@ -105,13 +109,27 @@ def contract_of(faults: list) -> Contract:
     )
 
 
+async def require_progress(load: Any) -> None:
+    """Some request must succeed again. After a crash, a node without a disk may rightly refuse for ever."""
+    since, has_crashed = now(), any(found["kind"] == "down" for found in trace.faults())
+    while now() < since + PROGRESS_MS:
+        await sleep(RECOVERY_MS)
+        ops = [op for op in load.ops() if op["invoked"] >= since and op["ended"] is not None]
+        if has_crashed or any(op["ok"] or op["code"] in RESULTS for op in ops):
+            break
+        if ops and now() >= since + PROGRESS_MS:
+            reason = f"All faults ended at {since:,.0f} ms, but no request succeeded in the next {PROGRESS_MS // 1000} s."
+            check("progress", ops[-1]["invoked"] < since + PROGRESS_MS // 2, reason, ops[-1]["events"])
+    check("progress", True)
+
+
 async def play_adversary(load: Any, nodes: list, faults: list) -> None:
     """Runs the workload under an adversary. A run is too short to demand that each type of request succeeds."""
     while load.counts()["arrived"] == 0 and now() < INIT_OVER_MS:
         await sleep(1)
     # Nothing says how long an election takes, so the seed chooses how long the adversary waits for one.
     await Adversary(nodes, contract_of(faults or ["partition"]).but(recovery_ms=random.choice([1500, 5000]))).run()
-    await sleep(RECOVERY_MS)
+    await require_progress(load)
     load.stop()
     await load.run()
     await load.finish()

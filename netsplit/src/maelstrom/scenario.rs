@@ -9,6 +9,8 @@ pub const HUNT: &str = "hunt_faults";
 
 /// A run of a hunt lasts only seconds, so it needs at least this many requests per second.
 const HUNT_RATE_MIN: f64 = 30.0;
+/// Without latency, no message is ever on its way when a fault begins.
+const HUNT_LATENCY_MS_MIN: u32 = 5;
 
 /// Each key is used half as often as the one before, so no run would reach a further one.
 const KEYS_MAX: u32 = 32;
@@ -30,7 +32,7 @@ pub fn spec(options: &TestOptions) -> Result<TaskSpec, String> {
         task: judge::MAELSTROM_TASK.to_owned(),
         scenarios: source(options, &checks)?,
         library: LIBRARY.map(|(name, text)| (name.to_owned(), text.to_owned())).to_vec(),
-        checks,
+        checks: [checks, vec!["progress".to_owned()]].concat(),
         ..TaskSpec::default()
     })
 }
@@ -46,7 +48,7 @@ fn source(options: &TestOptions, checks: &[String]) -> Result<String, String> {
         [options.time_limit, options.nemesis_interval].map(|seconds| (seconds * 1000.0).ceil());
     let availability = options.availability.map_or("None".to_owned(), |share| format!("{share:?}"));
     let (load_options, check_options) = (load_options(options), check_options(options));
-    let hunt_rate = rate.max(HUNT_RATE_MIN);
+    let (hunt_rate, hunt_latency) = (rate.max(HUNT_RATE_MIN), options.latency.max(HUNT_LATENCY_MS_MIN));
     Ok(format!(
         r#"from lib.maelstrom_test import begin, judge, play, play_adversary
 from sim import check, hunt, scenario, workload
@@ -59,12 +61,12 @@ async def {SCENARIO}():
     judge(load, check.{function}("{name}", load{check_options}), {availability}, {faults})
 
 async def hunted():
-    nodes = begin({nodes}, "{latency_dist}", {latency})
+    nodes = begin({nodes}, "{latency_dist}", {hunt_latency})
     load = workload.{function}(clients={clients}, rate={hunt_rate}, until=60000, maelstrom=True{load_options})
     await play_adversary(load, nodes, {faults})
     check.{function}("{name}", load{check_options})
 
-hunt("{HUNT}", "An adversary chooses the moments of the faults", ["no-errors", "responses", "{name}"], hunted)
+hunt("{HUNT}", "An adversary chooses the moments of the faults", ["no-errors", "responses", "progress", "{name}"], hunted)
 "#
     ))
 }

@@ -88,3 +88,27 @@ fn the_hunt_in_the_manual_accepts_the_reference_and_finds_a_lost_add() {
     let mistake = task.mistakes.iter().find(|mistake| mistake.slug == "no-journal").unwrap();
     assert_eq!([&task.solution, &mistake.program].map(finds_failure), [false, true]);
 }
+
+const GIVES_UP: &str = r#"
+from sim import every, node, now, reply, send
+heard = [0]
+every(50, lambda: [send(other, {"type": "ping"}) for other in node.ids if other != node.id])
+
+@node.on("ping")
+def ping(msg):
+    if now() < heard[0] + 500:
+        heard[0] = now()
+
+@node.on("echo")
+def echo(msg):
+    if now() < heard[0] + 500:
+        reply(msg, {"type": "echo_ok", "echo": msg["body"]["echo"]})
+"#;
+
+#[test]
+fn a_test_finds_a_cluster_that_never_recovers() {
+    let folder = UserFolder::empty("hunt-progress");
+    folder.write("node.py", GIVES_UP);
+    let test = "test -w echo --bin node.py --node-count 2 --time-limit 3 --hunt --budget 50k";
+    folder.expect(test, 1, "no request succeeded in the next 30 s");
+}

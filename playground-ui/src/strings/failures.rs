@@ -136,6 +136,7 @@ pub mod hunt {
     pub const EDITED: &str =
         "Your change has stopped the hunt. It starts again after the next Run that passes.";
     pub const BROKEN: &str = "The hunt for rare failures couldn't be finished.";
+    pub const FOUND: &str = "The hunt found a failure";
     pub const NOTHING: &str = "The hunt found no failure.";
     pub const KEPT: &str =
         "You keep the stages that you have passed. From now on, Run repeats this failing run first.";

@@ -2,6 +2,7 @@
 
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::state::{RunResults, RunStatus, ScenarioStatus};
+use crate::strings::failures::hunt;
 use crate::strings::task::{results, run as texts};
 use crate::supervisor::JobOutcome;
 use web_sys::HtmlInputElement;
@@ -116,6 +117,7 @@ pub fn RunProgress(props: &RunProgressProps) -> Html {
         RunStatus::Finished { .. } => {
             match runs.count(ScenarioStatus::Failed) + runs.count(ScenarioStatus::Unknown) {
                 0 => ("run-progress", String::new()),
+                1 if runs.has_find() => ("run-progress is-failed", hunt::FOUND.to_owned()),
                 count => ("run-progress is-failed", texts::failed(count, runs.scenarios.len())),
             }
         }
