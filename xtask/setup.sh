@@ -118,6 +118,8 @@ claim_cache() {
   cmp -s xtask/rustc "$cache/rustc" || cp xtask/rustc "$cache/rustc"
   [ "$(cat "$stamp" 2>/dev/null)" != "$PWD" ] || return 0
   find . -name node_modules -prune -o -name '*.rs' -exec touch {} +
+  # Cargo ignores the times of files in its own checkouts, such as that of `cargo install --git`.
+  rm -rf "$cache"/target/{,*/}*/.fingerprint/netsplit-*
   echo "$PWD" >"$stamp"
 }
 
