@@ -55,6 +55,17 @@ def same_peer(node):
     return f" {node} sent all its {len(peers)} offers to {peers[0]}. Choose a random peer in every round."
 
 
+def judge_choices(nodes: list[str]) -> None:
+    """250 random choices among 11 peers leave a server or a position out in less than 1 of 100 million runs."""
+    offers = [offer for offer in trace.messages(type="offer") if offer["dest"] in nodes and offer["dest"] != offer["src"]]
+    positions = {[node for node in nodes if node != offer["src"]].index(offer["dest"]) for offer in offers}
+    chosen = {offer["dest"] for offer in offers}
+    missed = [node for node in nodes if node not in chosen]
+    missed += [f"`node.peers[{index}]`" for index in range(len(nodes) - 1) if index not in positions]
+    if missed and len(offers) >= 250:
+        check("everywhere", False, f"None of {len(offers)} offers went to {missed[0]}. Choose among all peers.", offers[-3:])
+
+
 def judge_cost(nodes):
     sent, begun = measure.messages_per_operation(among="servers")["messages"], now() // ROUND_MS + 1
     reason = f"In {begun:.0f} rounds, {len(nodes)} servers sent {sent:,} messages. "
@@ -109,6 +120,8 @@ async def restarts():
         reason = f"{node} restarted at {restarted_at:,.0f} ms and received {'a' if responded else 'no'} `rest` message. "
         reason += f"At {now():,.0f} ms it had {len(prices(read))} prices (expected: {len(changes)})."
         check("restart", responded and len(prices(read)) == len(changes), reason, read)
+    if await rounds(8):
+        judge_choices(nodes)
     judge_cost(nodes)
     happened(restarts=5, ok_operations=22)
 

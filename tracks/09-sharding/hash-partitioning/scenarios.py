@@ -4,8 +4,8 @@ from lib.requests import describe, text
 from sim import check, client, cluster, constant, exponential, figure, gather, random, scenario
 
 KEYS = 1000
-# A node's count has a standard deviation of at most sqrt(1000 * 1/4 * 3/4) = 13.7. This is six of them.
-TOLERANCE = 82
+# With random owners, a node's count is this many standard deviations off in less than 1 of 10 million cases.
+DEVIATIONS = 6
 
 
 async def write_then_read(caller, key, writer, reader):
@@ -23,10 +23,11 @@ async def locate(caller, keys, nodes):
     for key, name in [(key, name) for key, name in zip(keys, owners) if name not in nodes][:1]:
         reason = f"With the list {nodes}, the owner of {key} is {name} (expected: a name from the argument `nodes`)."
         check("even-spread", False, reason, op)
+    tolerance = round(DEVIATIONS * (fair * (1 - 1 / len(nodes))) ** 0.5)
     for node in nodes:
         reason = f"With {len(nodes)} nodes, {node} owns {owners.count(node):,} of {KEYS:,} keys such as {keys[0]} "
-        reason += f"(expected: {fair - TOLERANCE} to {fair + TOLERANCE})."
-        check("even-spread", abs(owners.count(node) - fair) <= TOLERANCE, reason, op)
+        reason += f"(expected: {fair - tolerance} to {fair + tolerance})."
+        check("even-spread", abs(owners.count(node) - fair) <= tolerance, reason, op)
     return owners
 
 
@@ -62,10 +63,10 @@ async def other_list():
     happened(operations=1)
 
 
-@scenario("Long keys are spread over twelve nodes, and one node is replaced", checks=["even-spread"], seeds=1)
+@scenario("Long keys are spread over twelve nodes, one is replaced, and seven join", checks=["even-spread"], seeds=1)
 async def long_keys():
     cluster(nodes=1)
     caller, keys = client(), [f"cart:{'münchen:' * 8}{i * 12}" for i in range(KEYS)]
-    for first in (1, 2):
-        await locate(caller, keys, [f"n{first + i}" for i in range(12)])
+    for first, count in [(1, 12), (2, 12), (2, 19)]:
+        await locate(caller, keys, [f"n{first + i}" for i in range(count)])
     happened(operations=2)
