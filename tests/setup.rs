@@ -243,6 +243,8 @@ fn sources_count_as_new_only_after_another_checkout_has_used_the_cache() {
     machine.shell("touch -t 200001010000 lib.rs old");
     machine.expect("clippy", 0, &[]);
     machine.shell("[ ! lib.rs -nt old ]; echo elsewhere >.cache/netsplit/last-checkout");
+    let built = ".cache/netsplit/target/wasm32-unknown-unknown/page/.fingerprint";
+    machine.shell(&format!("mkdir -p {built}/netsplit-trace-1 {built}/serde-1"));
     machine.expect("clippy", 0, &[]);
-    machine.shell("[ lib.rs -nt old ]");
+    machine.shell(&format!("[ lib.rs -nt old ] && [ \"$(ls {built})\" = serde-1 ]"));
 }
