@@ -61,6 +61,7 @@ class Habits:
         self.writes = random.choice([0.1, 0.4, 1])
         self.reads = random.choice([0.1, 1, 1])
         self.bursts = random.choice([0, 0, 0.1, 0.5])
+        self.holds = random.choice([0, 0, 0, 0.5])
         self.tick_ms = random.choice([20, 70, 150, 150])
 
 
@@ -92,12 +93,21 @@ class Adversary:
             elif self.ready_at <= now() < self.ready_at + self.terms["recovery_ms"] and self.moment != "silence":
                 self.keep_busy()
             await sleep(max(1, min(self.habits.tick_ms, self.deadline - now())))
+        if self.terms["late_ms"] and self.faults.kind and chance(0.5 * self.habits.replays):
+            await self.disturb_recovery()
         await self.faults.calm_messages()
         while self.waiting or [node for node in self.faults.working() if node in self.faults.absent]:
             await sleep(50)
         # A hunt wants very short runs too, so a single run needs no minimum of activity.
         activity(True)
         return self.faults.working()
+
+    async def disturb_recovery(self) -> None:
+        """Requests and late copies go on while the nodes adapt to the last outage."""
+        for _ in range(self.terms["recovery_ms"] // 50):
+            self.keep_busy()
+            await sleep(50)
+            self.replay([random.choice(self.faults.working())])
 
     def situation(self) -> str:
         """Begins the failure messages after `run`. It stays true if shrinking leaves faults out."""
@@ -115,6 +125,9 @@ class Adversary:
         patience = self.terms["recovery_ms"]
         if self.moment == "timer":
             self.moment, patience = random.choice(["timer", "silence"]), random.choice([30, 300, patience, longest])
+        if self.faults.kind and self.habits.holds and chance(self.habits.holds):
+            # Only a long outage makes a node give up on what it has begun.
+            self.moment, patience = random.choice(["timer", "silence", "silence"]), longest
         if not self.terms["calm_ms"]:
             longest = min(longest, self.began + STORM_MS - now())
         self.deadline = self.ready_at + max(0, min(patience, longest))

@@ -1,4 +1,4 @@
-//! What the hunts in a project have found, and which stage has survived one. The field names are part of the saved
+//! The finds of a project's hunts, and the highest stage that has survived. The field names are part of the saved
 //! JSON format.
 
 use super::local;

@@ -77,6 +77,11 @@ async def hunt_total(contract, lowest=0, has_store=False):
 
     await Adversary(clients.nodes, contract.but(waiting_per_node=3), add, lambda node: clients.read([node])).run()
     await recover(clients)
+    if contract.terms["crashes"] and random.random() < 0.05:
+        # Nodes that have been idle for long must still help one that restarts.
+        await sleep(60_000)
+        fault.kill(random.choice(clients.nodes))
+        await recover(clients)
     clients.judge(bounded=lowest == 0 and not has_store)
 
 

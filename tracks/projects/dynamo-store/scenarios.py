@@ -235,7 +235,7 @@ async def partitions():
     clients.finish()
 
 
-async def hunt_agreement(contract):
+async def hunt_agreement(contract, replaces_disks=False):
     nodes, clients = await begin(5, HUNT_WORKERS)
     clients.allow_stale_gets("")
     keys, working = await attack(nodes, clients, contract)
@@ -243,6 +243,10 @@ async def hunt_agreement(contract):
         clients.expect_within_groups([working, [node for node in nodes if node not in working]])
         await gather(*[clients.update(random.choice(nodes), key) for key in keys])
     await settle(clients)
+    # No request helps the nodes to notice the copies that are missing.
+    for victim in random.sample(nodes, 5) if replaces_disks else []:
+        await crash(victim, disk="erase")
+        await settle(clients)
     for key in keys:
         await clients.compare(nodes, key)
 
@@ -281,6 +285,7 @@ async def lost_disks():
 
 LOST_DISKS = SPLITS.but(crashes=["one"], disk="erase", tolerated=[], loses_last_messages=True, calm_ms=SETTLE_MS, faults=5)
 hunt("hunt_lost_disks", "Nodes lose their disks at any moment", CHECKS + ["agree"], hunt_agreement, LOST_DISKS)
+hunt("hunt_repair", "All disks are replaced after other faults", CHECKS + ["agree"], hunt_agreement, SPLITS, True)
 
 
 # Stage 6

@@ -1,7 +1,7 @@
 # The clients of the Kafka-style log. They remember what brokers have confirmed, and read it back.
 from typing import Any
 
-from lib.outside import Call, all_served, calls, is_served, outcome, well_formed
+from lib.outside import Call, all_served, calls, is_served, outcome, well_formed, with_late_response
 from lib.requests import ask_all
 from sim import activity, check, client, gather, now, random, sleep
 
@@ -183,6 +183,17 @@ class Clients:
         all_served("available", self.ops)
         self.check_history(workload.ops() if workload else [])
 
+    def check_late_refusals(self) -> None:
+        """`check.kafka` sees only the responses that came before their timeout."""
+        sends = {str(op.request["msg"]): op for op in self.ops if op.request["type"] == "send" and op.body is None}
+        for poll in [op for op in self.ops if op.ok and op.request["type"] == "poll"]:
+            for key, message in [(key, str(pair[1])) for key, pairs in poll.body["msgs"].items() for pair in pairs]:
+                send = with_late_response(sends.pop(message)) if message in sends else None
+                if send and send.code == 11 and send.request["key"] == key:
+                    reason = f"{outcome(send)} after {send.took():,.0f} ms, which promises that it has no effect. "
+                    reason += f"But a poll to {poll.node} at {poll.sent_at:,.0f} ms returned its message."
+                    check("offsets", False, reason, [*send.events, *poll.events])
+
     def check_history(self, workload_ops: list | None = None) -> None:
         activity(len(self.ops) >= 10, f"Clients sent only {len(self.ops)} requests.")
         about_messages = [op for op in self.ops if not isinstance(op, Call) and op.request["type"] in ("send", "poll")]
@@ -190,3 +201,4 @@ class Clients:
         # The second call would repeat a failure of the first one under the wrong name.
         if self.is_well_formed and check.kafka("offsets", about_messages)["valid"] is True:
             check.kafka("committed", durable_commits=True)
+            self.check_late_refusals()

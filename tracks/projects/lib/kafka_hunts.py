@@ -24,8 +24,13 @@ async def hunt_log(begin: Any, contract: Contract) -> None:
             return await clients.call(node, body, callers.timeout, callers) is not None
         return await clients.send(node, key, callers.timeout, callers) is not None
 
+    async def poll_earlier(node: str, timeout: float, caller: Any) -> None:
+        sends = [op for op in clients.ops if op.ok and op.request["type"] == "send" and clients.is_well_formed]
+        offsets = {op.request["key"]: op.body["offset"] for op in reversed(sends[-random.choice([10, 50]):])}
+        await clients.call(node, {"type": "poll", "offsets": offsets or {clients.keys[0]: 0}}, timeout, caller)
+
     async def read(node: str) -> None:
-        await random.choice([clients.poll_ends, clients.list_offsets])(node, callers.timeout, callers)
+        await random.choice([clients.poll_ends, clients.list_offsets, poll_earlier])(node, callers.timeout, callers)
 
     adversary = Adversary(clients.nodes, contract, write, read)
     await clients.expect_recovery(await adversary.run(), adversary.situation())

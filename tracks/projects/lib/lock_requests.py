@@ -2,8 +2,9 @@
 from typing import Any
 
 from lib.adversary import Callers, chance
+from lib.elected import PROGRESS_MS
 from lib.lock_clients import LockService, acquire, release, revision_of, token_of, watch
-from sim import random
+from sim import check, random, sleep
 
 
 class LockRequests:
@@ -43,9 +44,20 @@ class LockRequests:
     async def read(self, node: str) -> None:
         await self.call(node, watch(max(1, self.revision + random.randint(-1, 1))) if self.has_watches else self.any_acquire())
 
+    async def audit_lease(self, grant: Any) -> None:
+        """An `acquire` that has timed out can still renew the lease, so the service gets time for those."""
+        for _ in range(PROGRESS_MS // 500):
+            if (await self.service.serve(acquire(grant.request["lock"], "auditor", self.lease_ms))).code != 22:
+                return
+            await sleep(500)
+        await self.service.outlast(grant, "auditor")
+
     async def audit(self) -> None:
         for lock in self.locks:
             await self.service.serve(acquire(lock, "auditor", self.lease_ms))
+        if self.grants and self.lease_ms < PROGRESS_MS:
+            await self.audit_lease(self.grants[-1])
+        check("expires", True)
         if self.has_watches:
             await self.service.watch_all()
         elif "events" in self.service.checks:

@@ -1,7 +1,7 @@
 # Clients that send transactions of appends and reads. The checks are `responses`, `commits`, `reads` and `atomic`.
 from typing import Any
 
-from lib.outside import UNKNOWN, outcome, well_formed
+from lib.outside import UNKNOWN, outcome, well_formed, with_late_response
 from lib.requests import describe
 from sim import check, client, now, random, sleep
 
@@ -93,7 +93,7 @@ class Transactions:
 
     async def audit(self, nodes: list[str], until: float, context: str) -> None:
         """Reads all keys, and checks that each transaction left all its appends or none, as its response promised."""
-        earlier = list(self.history)
+        earlier = [with_late_response(op) for op in self.history]
         keys = sorted({step[1] for op in earlier for step in op.request["txn"]})
         last = await self.insist(nodes, lambda: reads(keys), until, context)
         lists = {key: value or [] for _, key, value in last.results or []}
@@ -105,5 +105,5 @@ class Transactions:
                 found = ", ".join([f"{lists[key]} in key {key}" for key in sorted({step[1] for step in appends})])
                 expected = " or ".join([["none of its appends", "each of its appends once"][count] for count in allowed])
                 reason = f"{outcome(op)}. The read at {last.sent_at:,.0f} ms found {found} (expected: {expected})."
-                check("atomic", False, reason, [op, last])
+                check("atomic", False, reason, [*op.events, *last.events])
         check("atomic", True)

@@ -91,7 +91,7 @@ async def hunt_locks(sizes, checks, contract, has_watches=False):
 
 
 JUMPS = Contract(jump_ms=120000)
-hunt("hunt_leases", "The clock jumps at any moment", LOCKS, hunt_locks, [1], LOCKS, JUMPS)
+hunt("hunt_leases", "The clock jumps at any moment", [*LOCKS, "expires"], hunt_locks, [1], LOCKS, JUMPS)
 
 
 # Stage 3
@@ -125,7 +125,7 @@ async def fencing():
         await put()
 
 
-hunt("hunt_fencing", "Owners write with new and old tokens", PUTS, hunt_locks, [1], PUTS, JUMPS)
+hunt("hunt_fencing", "Owners write with new and old tokens", [*PUTS, "expires"], hunt_locks, [1], PUTS, JUMPS)
 
 
 # Stage 4
@@ -199,7 +199,7 @@ async def workers():
         await service.serve(service.put())
 
 
-hunt("hunt_failover", "Nodes and messages fail at any moment", PUTS, hunt_locks, [3, 3, 3, 5], PUTS, RESTARTS, weight=4)
+hunt("hunt_failover", "Nodes and messages fail at any moment", [*PUTS, "expires"], hunt_locks, [3, 3, 3, 5], PUTS, RESTARTS, weight=4)
 
 
 # Stage 5
@@ -267,4 +267,4 @@ async def watchers():
         await service.watch_all()
 
 
-hunt("hunt_watches", "Clients watch during all faults", PUTS, hunt_locks, [3, 3, 3, 5], PUTS, RESTARTS, True, weight=3)
+hunt("hunt_watches", "Clients watch during all faults", [*PUTS, "expires"], hunt_locks, [3, 3, 3, 5], PUTS, RESTARTS, True, weight=3)

@@ -33,7 +33,7 @@ impl SeedQueue {
         let config = state.runs.config.as_ref()?;
         let (program, job) = (config.programs(task).own, state.hunt.job);
         Some(Self {
-            // Nobody has asked for this work, so one core stays free.
+            // The hunt runs in the background, so one core stays free.
             workers: (worker_count(config) - 1).max(1),
             first_seed: config.seed,
             positions: RefCell::new(state.hunt.runs.total.runs as u32..u32::MAX),
