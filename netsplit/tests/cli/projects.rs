@@ -129,3 +129,42 @@ fn verify_rejects_a_stale_find_until_it_is_blessed_and_a_hunt_that_accuses_the_s
     replace(&folder, "scenarios.py", "# Stage 2", &format!("{unfair}\n# Stage 2"));
     folder.expect("verify --seeds 1", 1, "In the hunt odd, the solution doesn't pass");
 }
+
+const WRITE_THEN_READ: &str = r#"
+from lib.kv_clients import Clients, read, write
+from sim import activity, cluster, scenario, sleep
+
+@scenario("A write times out", checks=["responses", "linearizable"])
+async def late():
+    node, clients = cluster(nodes=1)[0], Clients()
+    await clients.call(node, write(1, 7))
+    await sleep(1000)
+    await clients.call(node, read(1))
+    clients.judge()
+    activity(True)
+"#;
+
+const RESPONDS_LATE: &str = r#"
+from sim import node, reply, sleep
+
+@node.on("write")
+async def write(msg):
+    await sleep(900)
+    reply(msg, {"type": "error", "code": CODE})
+
+@node.on("read")
+def read(msg):
+    reply(msg, {"type": "read_ok", "value": 7})
+"#;
+
+#[test]
+fn a_write_must_not_take_effect_if_it_is_refused_after_its_timeout() {
+    let task = netsplit::course::CourseOption { root: None }.find_task("projects/primary-backup").unwrap();
+    let spec = protocol::TaskSpec { scenarios: WRITE_THEN_READ.to_owned(), ..task.spec() };
+    let [unknown, refused] = ["13", "11"].map(|code| {
+        let program = RESPONDS_LATE.replace("CODE", code);
+        netsplit::judging::on_judge_thread(|| judge::run(&spec, &program, "late", 1)).unwrap()
+    });
+    assert!(unknown.passed(), "{}", netsplit::report::failure_reason(&unknown));
+    assert!(netsplit::report::failure_reason(&refused).contains("after 900 ms, which promises"));
+}
