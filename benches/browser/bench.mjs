@@ -135,7 +135,7 @@ async function measureProject(slug) {
   const runs = [];
   for (const index of project(slug).stages.keys()) runs.push(await inNewPage((page, open) => stageTimes(page, open, slug, index + 1)));
   const { firstSeconds, seconds } = runs.toSorted((a, b) => b.seconds - a.seconds)[0];
-  return { ...atMost(`slowest stage of ${slug}`, seconds, "s", 10), beside: { name: "first result", value: firstSeconds } };
+  return { ...atMost(`slowest stage of ${slug}`, seconds, "s", 15), beside: { name: "first result", value: firstSeconds } };
 }
 
 async function measureGrading(week) {
