@@ -77,7 +77,9 @@ impl UserFolder {
 
     #[track_caller]
     fn json(&self, line: &str, code: i32) -> serde_json::Value {
-        serde_json::from_str(&self.run(line, code)).unwrap()
+        let output = self.command(line).output().unwrap();
+        assert_eq!(output.status.code(), Some(code), "{line}: {output:?}");
+        serde_json::from_slice(&output.stdout).unwrap()
     }
 }
 
