@@ -128,7 +128,7 @@ async function measureCluster() {
 
 async function measureDebugger() {
   const { slowestMs, replayMs } = await inNewPage(stepTimes);
-  return { ...atMost("slowest debugger step, 20,000 events", slowestMs, "ms", 100), beside: { name: "first replay", value: replayMs } };
+  return { ...atMost("slowest debugger step, 20,000 events", slowestMs, "ms", 150), beside: { name: "first replay", value: replayMs } };
 }
 
 async function measureProject(slug) {

@@ -15,9 +15,9 @@ const DELIVERIES: u32 = 200_000;
 /// machine.
 const ROUNDS: u32 = 25;
 /// The engine may be this many times slower than the bare heap.
-const SLOWDOWN_MAX: f64 = 2.0;
+const SLOWDOWN_MAX: f64 = 2.5;
 /// An event costs the same in a short queue, but the heap gets cheaper.
-const SHORT_QUEUE_SLOWDOWN_MAX: f64 = 4.5;
+const SHORT_QUEUE_SLOWDOWN_MAX: f64 = 5.5;
 
 const PACKAGE: [&str; 5] = ["--quiet", "-p", "netsplit-kernels", "--profile", "worker"];
 

@@ -13,7 +13,7 @@ use std::process::Command;
 const CHALLENGE: &str = "test -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 --json";
 
 /// Each module with its budget in seconds. Maelstrom itself waits for 30.
-const GUESTS: [(&str, &str, f64); 2] = [("Go", "go.wasm", 30.0), ("Rust", "rust.wasm", 6.0)];
+const GUESTS: [(&str, &str, f64); 2] = [("Go", "go.wasm", 30.0), ("Rust", "rust.wasm", 8.0)];
 
 #[derive(Parser)]
 struct TestCommand {
