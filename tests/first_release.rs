@@ -136,3 +136,13 @@ fn old_command_lines_are_accepted() {
     let CliCommand::Run(options) = parse("run a/b a.py --storm a.json").unwrap().command else { panic!() };
     assert_eq!(options.replay, Some("a.json".into()));
 }
+
+#[test]
+fn drafts_survive_a_short_hunt() {
+    let finds = in_parallel(&drafts(), |(task, draft)| {
+        let program = protocol::failure::TaskProgram { spec: task.spec(), source: draft.clone() };
+        let hunter = judge::Hunter::new(&program, &[]).unwrap()?;
+        Some((task.id.clone(), (1..=8).find_map(|seed| hunter.run(seed).find)?))
+    });
+    assert_eq!(finds.into_iter().flatten().collect::<Vec<_>>(), []);
+}

@@ -39,20 +39,19 @@ async function withSolvedTask(kind, site, measure) {
   }
 }
 
-async function sweepSeconds(tab) {
+async function huntSeconds(tab) {
   const before = usage("seconds");
-  await tab.click("[data-test=many-seeds] button");
-  const hasEnded = () => /1,000/.test(document.querySelector("[data-test=seeds-result]")?.textContent);
+  const hasEnded = () => /Survived/.test(document.querySelector("[data-test=hunt]")?.textContent);
   for (let waits = 0; !(await tab.evaluate(hasEnded)); waits += 1) {
-    if (waits === 1_800) throw new Error("1,000 seeds didn't end within half an hour");
+    if (waits === 1_800) throw new Error("the hunt didn't end within half an hour");
     await new Promise((resolve) => setTimeout(resolve, 1_000));
   }
   return usage("seconds") - before;
 }
 
 export async function seeds([site]) {
-  const [inWebKit, inChromium] = [await withSolvedTask(webkit, site, sweepSeconds), await withSolvedTask(chromium, site, sweepSeconds)];
-  return [ratioRow("1,000 seeds in WebKit, CPU s, beside Chromium", inWebKit, inChromium, 2)];
+  const [inWebKit, inChromium] = [await withSolvedTask(webkit, site, huntSeconds), await withSolvedTask(chromium, site, huntSeconds)];
+  return [ratioRow("a hunt in WebKit, CPU s, beside Chromium", inWebKit, inChromium, 2)];
 }
 
 function timeRun() {

@@ -37,7 +37,7 @@ fn projects() -> Result<Vec<Task>, String> {
     }
 }
 
-fn is_selected(name: &str) -> bool {
+pub fn is_selected(name: &str) -> bool {
     env::var("HUNT_ONLY").ok().is_none_or(|parts| parts.split(',').any(|part| name.contains(part)))
 }
 

@@ -13,12 +13,14 @@ mod python;
 mod rows;
 mod samples;
 mod search;
+mod task_hunt;
 
 use clap::{Parser, ValueEnum};
 use netsplit::files;
 use rows::BenchRow;
 use std::path::PathBuf;
 use std::process::ExitCode;
+use task_hunt::ProgramSet;
 
 /// Run the benchmarks and compare them with their budgets
 #[derive(Parser)]
@@ -47,11 +49,22 @@ enum BenchmarkName {
     Hunt,
     HuntBaseline,
     HuntAlarms,
+    HuntTasks,
+    HuntMutants,
+    HuntPrograms,
 }
 
 impl BenchmarkName {
     const fn is_long(self) -> bool {
-        matches!(self, Self::Hunt | Self::HuntBaseline | Self::HuntAlarms)
+        matches!(
+            self,
+            Self::Hunt
+                | Self::HuntBaseline
+                | Self::HuntAlarms
+                | Self::HuntTasks
+                | Self::HuntMutants
+                | Self::HuntPrograms
+        )
     }
 
     fn measure(self) -> Result<Vec<BenchRow>, String> {
@@ -66,6 +79,9 @@ impl BenchmarkName {
             Self::Browser => browser::rows(),
             Self::Hunt => hunt::mistake_rows(false),
             Self::HuntBaseline => hunt::mistake_rows(true),
+            Self::HuntTasks => task_hunt::rows(ProgramSet::Mistakes),
+            Self::HuntMutants => task_hunt::rows(ProgramSet::Mutants),
+            Self::HuntPrograms => task_hunt::rows(ProgramSet::Folder),
             Self::HuntAlarms => hunt::false_alarm_row().map(|row| vec![row]),
         }
     }

@@ -4,7 +4,7 @@ use crate::judging::{cores, guarded, in_parallel, on_judge_thread};
 use crate::terminal;
 use crate::verify::Shard;
 use judge::Hunter;
-use protocol::failure::{HUNT_EVENTS, HuntPlan, HuntReport, HuntRun, OrderedRuns, TaskProgram};
+use protocol::failure::{HuntPlan, HuntReport, HuntRun, OrderedRuns, TaskProgram, hunt_budget};
 use serde_json::{Value as Json, json};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::Relaxed};
 use std::sync::{Mutex, PoisonError};
@@ -16,10 +16,10 @@ const SEEDS_PER_SHARD: u64 = 1_000_000_000;
 
 #[derive(Debug, Clone, PartialEq, Eq, clap::Args)]
 pub struct HuntOptions {
-    /// If the program passes, let an adversary hunt for a rare failure
+    /// If the program passes, hunt for a rare failure
     #[arg(long, help_heading = "Finding failures")]
     pub hunt: bool,
-    /// The events that a hunt may simulate, such as 200k or 10M [default: 1M, about a minute of CPU time]
+    /// The events that a hunt may simulate, such as 200k or 10M [default: 100k for a task, and otherwise 1M]
     #[arg(long, value_name = "EVENTS", value_parser = parse_budget, requires = "hunt", help_heading = "Finding failures")]
     budget: Option<u64>,
 }
@@ -27,11 +27,11 @@ pub struct HuntOptions {
 impl HuntOptions {
     /// Returns `None` without `--hunt`.
     #[must_use]
-    pub fn plan(&self, first_seed: u64, shard: Option<Shard>) -> Option<HuntPlan> {
+    pub fn plan(&self, first_seed: u64, shard: Option<Shard>, is_project: bool) -> Option<HuntPlan> {
         let Shard { index, count } = shard.unwrap_or_default();
         self.hunt.then(|| HuntPlan {
             first_seed: first_seed.wrapping_add(SEEDS_PER_SHARD.wrapping_mul(index as u64 - 1)),
-            budget: self.budget.unwrap_or(HUNT_EVENTS).div_ceil(count as u64),
+            budget: self.budget.unwrap_or(hunt_budget(is_project)).div_ceil(count as u64),
         })
     }
 }
@@ -80,7 +80,7 @@ pub fn repeat(program: &TaskProgram, finds: &[HuntRun]) -> Result<Option<HuntRun
 pub fn as_json(report: &HuntReport) -> Json {
     let run = |(scenario, seed): &HuntRun| json!({"scenario": scenario, "seed": seed});
     json!({
-        "runs": report.runs, "events": report.events, "requests": report.requests,
+        "runs": report.runs, "discarded": report.discarded, "events": report.events, "requests": report.requests,
         "crashes": report.crashes, "cuts": report.cuts, "pauses": report.pauses,
         "undecided": report.undecided.iter().map(run).collect::<Json>(),
         "find": report.find.as_ref().map(run),

@@ -180,6 +180,13 @@ fn problems(task: &str, survivors: &[&Mutant], explanations: &IndexMap<String, S
     unexplained.chain(stale).collect()
 }
 
+/// Returns the key and the program of each mutant that `mutants.toml` calls right.
+pub fn explained_mutants(files: &FileTree, task: &Task) -> Result<Vec<(String, String)>, String> {
+    let explanations = read_explanations(files, task)?;
+    let all = mutants_of(task).into_iter().map(|mutant| (mutant_key(&mutant), mutant.source));
+    Ok(all.filter(|(key, _)| explanations.contains_key(key)).collect())
+}
+
 /// Reads the task's `mutants.toml`, which maps mutant keys to explanations.
 fn read_explanations(files: &FileTree, task: &Task) -> Result<IndexMap<String, String>, String> {
     let path = format!("{}/{MUTANTS_FILE}", task.id);

@@ -134,7 +134,7 @@ fn seeds_with_some_faults_find_a_bug_and_accept_a_right_program() {
     let wrong = planted(SCENARIOS, REPLICAS, "every(100, resend)", "");
     let right = planted(SCENARIOS, REPLICAS, "every(100, resend)", "every(70, resend)");
     let failures = |programs: &ProgramPair| {
-        let runner = SeedRunner::new(programs.clone()).unwrap();
+        let runner = SeedRunner::new(programs).unwrap();
         (1..=12).flat_map(|seed| runner.run(seed).unwrap().failures).map(|(run, _)| run).collect::<Vec<_>>()
     };
     assert_eq!(failures(&right), []);

@@ -7,7 +7,7 @@ use crate::figure::LessonFigure;
 use crate::project::{Project, ProjectCard};
 use crate::signature::FailureSignature;
 use crate::source;
-use protocol::failure::{ProgramPair, TaskProgram};
+use protocol::failure::{ProgramPair, TaskProgram, VariationRules};
 use protocol::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 use serde::{Deserialize, Serialize};
 
@@ -172,6 +172,8 @@ pub struct Task {
     pub scenarios: String,
     /// The modules of `lib` that the scenarios import, as (name, source).
     pub library: Vec<(String, String)>,
+    /// What the hunt may change in the scenarios. A project declares its hunts instead.
+    pub variation: Option<VariationRules>,
     pub mistakes: Vec<Mistake>,
     pub project: Option<Project>,
     pub case: Option<CaseTexts>,
@@ -218,6 +220,7 @@ impl Task {
     /// Returns the parts of the task that the judge needs.
     #[must_use]
     pub fn spec(&self) -> TaskSpec {
+        let variation = self.variation.clone().filter(|_| self.submission == Submission::Node);
         TaskSpec {
             task: self.id.clone(),
             scenarios: self.scenarios.clone(),
@@ -227,7 +230,8 @@ impl Task {
             replaced: Vec::new(),
             submission: self.submission,
             node_programs: NodePrograms::Learner,
-            solution: String::new(),
+            solution: if variation.is_some() { self.solution.clone() } else { String::new() },
+            variation,
         }
     }
 
@@ -263,7 +267,8 @@ impl Task {
     /// Returns `spec` with another choice of the programs that its nodes run.
     #[must_use]
     pub fn with_node_programs(&self, spec: TaskSpec, node_programs: &NodePrograms) -> TaskSpec {
-        let solution = if node_programs.uses_solution() { self.solution.clone() } else { String::new() };
+        let needs_solution = node_programs.uses_solution() || spec.variation.is_some();
+        let solution = if needs_solution { self.solution.clone() } else { String::new() };
         TaskSpec { node_programs: node_programs.clone(), solution, ..spec }
     }
 

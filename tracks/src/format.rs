@@ -2,6 +2,7 @@
 
 use crate::course::{Category, Citation, InterviewQuestion, TaskCard};
 use crate::error::{AuthorError, LintRule};
+use crate::hunt_table::HuntTable;
 use crate::project::ProjectSession;
 use crate::source::line_of;
 use indexmap::IndexMap;
@@ -62,6 +63,8 @@ pub struct TaskFile {
     pub checks: IndexMap<String, String>,
     #[serde(default)]
     pub cites: Vec<Citation>,
+    #[serde(default)]
+    pub hunt: HuntTable,
     pub incident: Option<IncidentFile>,
 }
 

@@ -19,7 +19,7 @@ function program(kind, paths) {
 /** Returns the paths of a task's given files, in the order of loading. */
 export function givenFiles(track, folder) {
   const withTrack = (name) => (name.includes("/") ? name : `${track}/${name}`);
-  const shared = (parse(read(`${folder}/task.toml`)).given ?? []).map(withTrack).map(givenPath);
+  const shared = (parse(read(`${folder}/task.toml`), { integersAsBigInt: "asNeeded" }).given ?? []).map(withTrack).map(givenPath);
   return [...shared, ...pythonIn(`${folder}/given`)];
 }
 

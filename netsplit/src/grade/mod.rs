@@ -11,7 +11,6 @@ use crate::{files, judging, report, table, terminal};
 use grading::{Gradebook, GradedTask, Roster, SEEDS_MAX, Upload};
 use links::Assignment;
 use outputs::GradeOutput;
-use protocol::failure::{HUNT_EVENTS, HuntPlan};
 use protocol::{FIRST_SEED, SEEDS_PER_RUN};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
@@ -93,10 +92,9 @@ pub fn command(options: &GradeOptions) -> Result<bool, String> {
     }
     let rows = book.rows.into_iter().enumerate().filter(|(position, _)| options.shard.contains(*position));
     book.rows = rows.map(|(_, row)| row).collect();
-    let demanded =
-        assignment.demands_hunt.then_some(HuntPlan { first_seed: options.seed, budget: HUNT_EVENTS });
-    let hunt = options.hunting.plan(options.seed, None).or(demanded);
-    grade_all(&mut book, &scenarios, hunt, options, &outputs)?;
+    let mut hunting = options.hunting.clone();
+    hunting.hunt |= assignment.demands_hunt;
+    grade_all(&mut book, &scenarios, &hunting, options, &outputs)?;
     outputs.iter().try_for_each(|output| output.finish(&book))?;
     if outputs.iter().all(|output| output.path != terminal::STDOUT) {
         terminal::print(&summary(&book));
@@ -133,7 +131,7 @@ fn scenario_names(graded: &GradedTask) -> Result<Vec<String>, String> {
 fn grade_all(
     book: &mut Gradebook,
     scenarios: &[Vec<String>],
-    hunt: Option<HuntPlan>,
+    hunting: &HuntOptions,
     options: &GradeOptions,
     outputs: &[GradeOutput<'_>],
 ) -> Result<(), String> {
@@ -144,6 +142,7 @@ fn grade_all(
     let lock = || book.lock().unwrap_or_else(PoisonError::into_inner);
     let results = judging::with_progress("programs", &cells, |&(row, column)| {
         let spec = lock().tasks[column].task.spec();
+        let hunt = hunting.plan(options.seed, None, lock().tasks[column].task.project.is_some());
         let program = lock().program((row, column)).to_owned();
         let scenarios = scenarios[column].clone();
         let job =

@@ -184,7 +184,8 @@ fn add_hunt(
     program: &LocalProgram,
     mut outcome: SeedsOutcome,
 ) -> SeedsResult {
-    if let Some(plan) = options.hunting.plan(options.seed, options.shard).filter(|_| outcome.report.passed())
+    if let Some(plan) =
+        options.hunting.plan(options.seed, options.shard, true).filter(|_| outcome.report.passed())
     {
         let hunted = hunt::run(plan, &TaskProgram { spec: spec.clone(), source: program.text.clone() }, &[])?;
         if let Some((_, seed)) = hunted.find {

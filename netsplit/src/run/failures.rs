@@ -77,7 +77,7 @@ fn try_seeds(
         }
     };
     let run_part = |seeds: &&[u64]| -> Result<Vec<SeedResult>, Vec<Diagnostic>> {
-        let runner = guarded(|| SeedRunner::for_scenario(programs.clone(), options.scenario.as_deref()))?;
+        let runner = guarded(|| SeedRunner::for_scenario(programs, options.scenario.as_deref()))?;
         seeds.iter().map(|seed| guarded(|| runner.run(*seed)).inspect(announce)).collect()
     };
     let parts = in_parallel(&seeds.chunks(seeds.len().div_ceil(cores())).collect::<Vec<_>>(), run_part);

@@ -22,7 +22,8 @@ pub(super) fn run(job: &RunJob<'_>, plan: HuntPlan) -> Result<RunResult, RunErro
     let report = hunt::run(plan, &job.programs.own, job.options.scenario.as_slice())?;
     result.details.push(("hunt", hunt::as_json(&report)));
     if report.runs == 0 {
-        result.text += "\nThere is no hunt here. Only the stages of projects that have faults have one.";
+        result.text +=
+            "\nThere is no hunt here. A fault schedule has none, and neither has a stage without faults.";
         return Ok(result);
     }
     result.text += &format!("\n\n{}", report.summary()?);

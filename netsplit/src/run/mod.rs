@@ -164,7 +164,8 @@ fn open(
 }
 
 fn judge(job: &RunJob<'_>) -> Result<RunResult, RunError> {
-    if let Some(plan) = job.options.hunting.plan(job.options.first_seed(), job.options.shard) {
+    let is_project = job.task.project.is_some();
+    if let Some(plan) = job.options.hunting.plan(job.options.first_seed(), job.options.shard, is_project) {
         return hunt::run(job, plan);
     }
     match job.options {

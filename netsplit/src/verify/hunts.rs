@@ -7,27 +7,71 @@ use crate::stopwatch::CpuClock;
 use crate::verify::probe::{ProbeResult, TaskContext};
 use crate::verify::problem::Problem;
 use crate::{files, hunt};
-use protocol::failure::{HUNT_EVENTS, HuntPlan, TaskProgram};
-use protocol::{FIRST_SEED, SEEDS_PER_RUN};
+use protocol::failure::{HUNT_EVENTS, HuntPlan, TaskProgram, Variation, VariationRules};
+use protocol::{FIRST_SEED, SEEDS_PER_RUN, ScenarioInfo};
 use std::path::Path;
+use trace::Severity;
 use tracks::{Mistake, Task};
 
 #[must_use]
 pub fn probe(context: &TaskContext<'_>) -> ProbeResult {
     let clock = CpuClock::start();
     // The other probes report scenarios that don't load.
-    let hunts = guarded(|| judge::list_hunts(&context.spec)).into_iter().flatten();
-    let problems = hunts.filter_map(|hunt| {
-        find_problem(context, &hunt.name).err().map(|text| Problem::Hunt(hunt.name, text))
-    });
-    ProbeResult { problems: problems.collect(), cpu_time: clock.elapsed(), ..ProbeResult::default() }
+    let Ok([scenarios, _, hunts]) = guarded(|| judge::list_all(&context.spec)) else {
+        return ProbeResult::default();
+    };
+    let mut problems = Vec::new();
+    for hunt in hunts {
+        problems.extend(find_problem(context, &hunt.name).err().map(|text| Problem::Hunt(hunt.name, text)));
+    }
+    if let Some(rules) = &context.spec.variation {
+        let unknown = unknown_names(context, rules, &scenarios).into_iter();
+        problems.extend(unknown.map(|text| Problem::Hunt("of task.toml".to_owned(), text)));
+    }
+    ProbeResult { problems, cpu_time: clock.elapsed(), ..ProbeResult::default() }
+}
+
+/// A misspelled name would silently change what the hunt does.
+fn unknown_names(
+    context: &TaskContext<'_>,
+    rules: &VariationRules,
+    scenarios: &[ScenarioInfo],
+) -> Vec<String> {
+    let spec = &context.spec;
+    let mut sources = vec![&spec.scenarios, &spec.solution];
+    sources.extend(spec.library.iter().map(|(_, text)| text).chain(spec.given.iter().map(|file| &file.text)));
+    let is_used = |kind: &str| sources.iter().any(|text| text.contains(kind.trim_end_matches("_ok")));
+    let types =
+        rules.requests.iter().chain(&rules.once).chain(rules.responses.keys()).chain(rules.messages.keys());
+    let types = types.filter(|kind| !is_used(kind));
+    let checks = rules.checks.iter().filter(|check| !spec.checks.contains(check));
+    let is_scenario = |name: &str| scenarios.iter().any(|scenario| scenario.name == name);
+    let skipped = rules
+        .skip
+        .iter()
+        .filter(|name| !is_scenario(Variation::parse(name).map_or(name, |(scenario, _)| scenario)));
+    let mut problems: Vec<_> =
+        types.map(|name| format!("{name:?} is not the type of any message.")).collect();
+    problems.extend(checks.map(|name| format!("{name:?} is not a check.")));
+    problems.extend(skipped.map(|name| format!("{name:?} is not a scenario.")));
+    problems
 }
 
 fn find_problem(context: &TaskContext<'_>, name: &str) -> Result<(), String> {
-    for seed in (FIRST_SEED..).take(SEEDS_PER_RUN as usize) {
+    // A task has many hunts, and another probe tries its scenarios with more seeds.
+    let seeds = match Variation::parse(name) {
+        Some((_, Variation::Seeds)) => 0,
+        Some(_) => 1,
+        None => SEEDS_PER_RUN as usize,
+    };
+    for seed in (FIRST_SEED..).take(seeds) {
         let report = guarded(|| judge::run(&context.spec, &context.task.solution, name, seed))
             .map_err(|errors| format!("the solution can't be run:\n{}", format_diagnostics(&errors)))?;
-        if !report.passed() {
+        // At other times, a scenario may end without reaching a check. The hunt then discards that run.
+        let is_only_undecided = matches!(Variation::parse(name), Some((_, Variation::Times)))
+            && report.checks.iter().all(|check| !check.outcome.is_fail())
+            && report.diagnostics.iter().all(|found| found.severity != Severity::Fatal);
+        if !report.passed() && !is_only_undecided {
             return Err(format!("the solution doesn't pass with seed {seed}: {}", failure_reason(&report)));
         }
     }

@@ -28,6 +28,20 @@ fn a_new_course_uses_the_built_in_library_and_keeps_the_built_in_tasks_in_reach(
 }
 
 #[test]
+fn a_new_task_has_a_hunt_and_verify_names_the_errors_in_its_table() {
+    let (folder, table) = (with_finished_task("hunt"), "tracks/01-mine/double/task.toml");
+    folder.expect(&format!("run double {SOLUTION} --hunt --budget 2k"), 0, "Survived ");
+    let rules =
+        "requests = ['double']\nexamples = [{ type = 'double' }]\nresponses.double = []\nskip = ['nothing']";
+    folder.write(table, format!("{}\n[hunt]\n{rules}", folder.read(table)));
+    let text = folder.run("verify double", 1);
+    assert!(
+        text.contains(".requests, the solution doesn't pass") && text.contains("is not a scenario"),
+        "{text}"
+    );
+}
+
+#[test]
 fn the_cache_skips_only_what_has_passed_unchanged() {
     let folder = with_finished_task("cache");
     let is_skipped = |options: &str, code| {

@@ -37,9 +37,7 @@ pub use editor::pane::{EditorPane, EditorPaneProps};
 pub use editor::versions::SavedVersions;
 pub use editor::widgets::{ApiReference, SolutionDiff};
 pub use embed::{EmbedMenu, EmbedStart, link_box};
-pub use failures::{
-    FocusPane, RareFailures, ToolContext, find_notice, hunt_mark, hunt_progress, story_steps,
-};
+pub use failures::{FocusPane, SearchList, ToolContext, find_notice, hunt_mark, hunt_progress, story_steps};
 pub use header::Header;
 pub use header::footer::Footer;
 pub use lesson::Lesson;

@@ -2,7 +2,7 @@
 
 use super::{FailureAction, ResultsTab, SharedReport, TaskState, ToolProblem};
 use crate::supervisor::JobUpdate;
-use protocol::failure::{FailingRun, HUNT_EVENTS, OrderedRuns, RunPlan};
+use protocol::failure::{FailingRun, OrderedRuns, RunPlan, hunt_budget};
 use protocol::{Response, UNCAUGHT_ERROR};
 
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -10,6 +10,7 @@ pub struct HuntState {
     /// Grows with every start. Updates of older jobs are ignored.
     pub job: u32,
     pub phase: HuntPhase,
+    pub budget: u64,
     pub runs: OrderedRuns,
     /// Several workers can have a find, but only that of the first seed counts.
     reports: Vec<SharedReport>,
@@ -49,7 +50,7 @@ impl HuntState {
         let JobUpdate::Response(response) = update else { return };
         match *response {
             Response::Report(report) => self.reports.push((*report).into()),
-            Response::Hunted(run) => self.runs.finish(position.into(), run, HUNT_EVENTS),
+            Response::Hunted(run) => self.runs.finish(position.into(), run, self.budget),
             _ => {}
         }
     }
@@ -58,12 +59,15 @@ impl HuntState {
 impl TaskState {
     pub(super) fn apply_to_hunt(&mut self, action: HuntAction) {
         match action {
-            HuntAction::Resume => (self.hunt.phase, self.hunt.job) = (HuntPhase::Running, self.hunt.job + 1),
+            HuntAction::Resume => {
+                (self.hunt.phase, self.hunt.job) = (HuntPhase::Running, self.hunt.job + 1);
+                self.hunt.budget = hunt_budget(self.stage.is_some());
+            }
             _ if !self.hunt.is_running() => {}
             HuntAction::Stop => self.hunt.phase = HuntPhase::Stopped,
             HuntAction::Update(job, position, update) if job == self.hunt.job => {
                 self.hunt.handle(position, update);
-                if self.hunt.runs.total.is_over(HUNT_EVENTS) {
+                if self.hunt.runs.total.is_over(self.hunt.budget) {
                     self.end_hunt();
                 }
             }

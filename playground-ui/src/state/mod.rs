@@ -20,8 +20,8 @@ pub use debugger::{
     DebugOutcome, DebugSearch, DebuggerAction, DebuggerState, RunHandlers, StepAnchor, StepTarget,
 };
 pub use failures::{
-    FailureAction, FailureFocus, PlayAction, PlayState, SearchPanel, SeedSweep, StoryAction, StoryPhase,
-    StoryState, ToolProblem,
+    FailureAction, FailureFocus, PlayAction, PlayState, SearchPanel, StoryAction, StoryPhase, StoryState,
+    ToolProblem,
 };
 pub use figure::{AwaitedFigure, FigurePlan};
 pub use files::{EditorFile, EditorFiles, FileLines, file_name, program_files};

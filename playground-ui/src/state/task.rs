@@ -270,7 +270,7 @@ impl TaskState {
         (self.stage, self.progress, self.hints_revealed) = (Some(number), progress, 0);
         self.debugger.apply(DebuggerAction::Close, &mut self.run_view);
         (self.runs, self.run_view, self.planned, self.awaited_figure) = Default::default();
-        (self.failures.focus, self.failures.search, self.failures.sweep) = (None, None, None);
+        (self.failures.focus, self.failures.search) = (None, None);
         self.hunt.reset();
         self.workbench.results_tab = ResultsTab::Results;
         self.workbench.apply(WorkbenchAction::ShowReading(Reading::Lesson));

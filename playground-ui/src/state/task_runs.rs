@@ -47,8 +47,6 @@ impl TaskState {
 
     fn forget_failures_of_other_programs(&mut self) {
         let program = self.program();
-        let is_other = |config: &RunConfig| *config.program != program;
-        self.failures.sweep.take_if(|sweep| is_other(&sweep.config));
-        self.failures.search.take_if(|search| is_other(&search.config));
+        self.failures.search.take_if(|search| *search.config.program != program);
     }
 }

@@ -115,7 +115,8 @@ pub mod grade {
         own work stays untouched.";
     pub const SEED: &str = "First seed";
     pub const SEEDS: &str = "Seeds per scenario";
-    pub const HUNT: &str = "Projects must survive the hunt (about a minute of grading per program)";
+    pub const HUNT: &str =
+        "Programs must survive the hunt (grading takes about 10 s per task, and a minute per project)";
     pub const SEED_ADVICE: &str =
         "Students practise on seeds 1 to 3. Other seeds catch programs that pass by luck.";
     pub const DROP: &str = "Drop hand-ins, .py files, or the zip file from your learning platform. To import the grades into \

@@ -127,8 +127,7 @@ pub mod comparison {
 pub mod hunt {
     use super::count;
 
-    pub const RUNNING: &str =
-        "A hunt now tries faults at the worst moments, to find rare failures. You don't have to wait for it.";
+    pub const RUNNING: &str = "A hunt now tries other requests, times and faults, to find rare failures. You don't have to wait for it.";
     pub const PROGRESS: &str = "Progress of the hunt";
     pub const STOP: &str = "Stop the hunt";
     pub const RESUME: &str = "Continue the hunt";
@@ -138,8 +137,7 @@ pub mod hunt {
     pub const BROKEN: &str = "The hunt for rare failures couldn't be finished.";
     pub const FOUND: &str = "The hunt found a failure";
     pub const NOTHING: &str = "The hunt found no failure.";
-    pub const KEPT: &str =
-        "You keep the stages that you have passed. From now on, Run repeats this failing run first.";
+    pub const KEPT: &str = "You keep your progress. From now on, Run repeats this failing run first.";
     pub const FAILS_AGAIN: &str = "A run from an earlier hunt still fails.";
     pub const REPEATED: &str = "It is listed below, with the scenarios.";
     pub const MARK: &str = "Survived the hunt";
@@ -153,42 +151,10 @@ pub mod hunt {
     }
 }
 
-pub mod seeds {
-    use super::count;
-
-    pub const PANE: &str = "Look for rare failures";
-    pub const TITLE: &str = "Many seeds";
-    pub const INTRO: &str = "Run tries only three seeds. Here each seed also turns off some kinds of faults, because one fault can hide another.";
-
-    pub fn start(seeds: u32) -> String {
-        format!("Try {}", count(seeds.into(), "seed"))
-    }
-
-    pub fn progress(seeds: u32, runs: u32, seconds_left: Option<u32>) -> String {
-        let left = match seconds_left {
-            None => String::new(),
-            Some(seconds @ ..90) => format!(" About {} left.", count(seconds.into(), "second")),
-            Some(seconds) => {
-                format!(" About {} left.", count((seconds + 30).div_euclid(60).into(), "minute"))
-            }
-        };
-        format!("{} done, {}.{left}", count(seeds.into(), "seed"), count(runs.into(), "run"))
-    }
-
-    pub fn result(seeds: u32, runs: u32, failed_checks: usize) -> String {
-        let failed =
-            if failed_checks == 0 { "No check".to_owned() } else { count(failed_checks as u64, "check") };
-        format!("{failed} failed in {} with {}.", count(runs.into(), "run"), count(seeds.into(), "seed"))
-    }
-
-    pub fn failed(runs: u32, seed: u64) -> String {
-        format!("failed in {}, first with seed {seed}", count(runs.into(), "run"))
-    }
-}
-
 pub mod search {
     use super::count;
 
+    pub const PANE: &str = "Look for rare failures";
     pub const TITLE: &str = "All orders";
     pub const INTRO: &str =
         "A search tries every order of events in a small cluster. This is called model checking.";

@@ -30,7 +30,8 @@ pub fn parse_scenarios(spec: &TaskSpec) -> Result<Scenarios, Diagnostic> {
         *shared() = last;
         scenarios
     };
-    LAST_SCENARIOS.with_borrow_mut(|last| reuse(last, sources(), share_or_parse))
+    let scenarios = LAST_SCENARIOS.with_borrow_mut(|last| reuse(last, sources(), share_or_parse))?;
+    Ok(scenarios.with_variation(spec.variation.clone()))
 }
 
 pub fn parse_program(spec: &TaskSpec, source: &str) -> Result<NotedProgram, Diagnostic> {

@@ -1,13 +1,14 @@
 //! A parsed program and its task's parsed scenarios, from which any number of runs can start.
 
 use crate::external::find_program;
+use crate::hunt::SolutionOracle;
 use crate::parsing::{parse_program, parse_scenarios};
 use crate::programs::{SubmittedProgram, TaskPrograms};
 use engine::{Chooser, Engine, Limits, World};
-use protocol::failure::TaskProgram;
+use protocol::failure::{TaskProgram, Variation};
 use protocol::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 use python::{NodeProgram, PythonScript, ScenarioDeclaration, Scenarios, ScriptDirector, ScriptNodes};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use trace::Diagnostic;
 
 /// The path of the task that `netsplit test` makes up. It counts as a project, because the program has a design of its own.
@@ -21,12 +22,15 @@ const MAELSTROM_EVENTS_MAX: u64 = 4_000_000;
 
 pub struct PreparedTask {
     scenarios: Scenarios,
-    programs: TaskPrograms,
+    pub programs: TaskPrograms,
     /// Every run reports these notes on the program.
     notes: Vec<Diagnostic>,
     /// The program of a project has a design of its own, so it shares no message or variable with the reference.
     pub is_project: bool,
     pub is_maelstrom: bool,
+    spec: TaskSpec,
+    /// Only a hunt needs the solution, so it is parsed on first use.
+    solution: OnceLock<Result<TaskPrograms, Diagnostic>>,
 }
 
 impl PreparedTask {
@@ -63,7 +67,15 @@ impl PreparedTask {
         let solution = spec.node_programs.uses_solution().then(|| solution_nodes(spec));
         let programs = TaskPrograms::new(nodes, solution.transpose().map_err(single_error)?, spec);
         let (is_project, is_maelstrom) = (spec.task.starts_with("projects/"), spec.task == MAELSTROM_TASK);
-        Ok(Self { scenarios, programs, notes, is_project, is_maelstrom })
+        Ok(Self {
+            scenarios,
+            programs,
+            notes,
+            is_project,
+            is_maelstrom,
+            spec: spec.clone(),
+            solution: OnceLock::new(),
+        })
     }
 
     pub fn of(program: &TaskProgram) -> Result<Self, Vec<Diagnostic>> {
@@ -74,8 +86,43 @@ impl PreparedTask {
         self.scenarios.declarations().map_err(|error| vec![error])
     }
 
+    /// For a run with varied requests, the solution runs first, with the same random choices.
     pub fn engine(
         &self,
+        scenario: &str,
+        chooser: Box<dyn Chooser>,
+        limits: Limits,
+    ) -> Engine<ScriptDirector> {
+        let (Some((_, Variation::Requests)), Some(rules)) =
+            (Variation::parse(scenario), &self.spec.variation)
+        else {
+            return self.engine_with(&self.programs, scenario, chooser, limits);
+        };
+        let solution =
+            self.solution().map(|programs| self.engine_with(programs, scenario, chooser.fork(), limits));
+        let oracle = solution.map(|engine| SolutionOracle::record(engine, rules));
+        let mut engine = self.engine_with(&self.programs, scenario, chooser, limits);
+        match oracle {
+            Ok(oracle) => engine.director.set_oracle(Arc::new(oracle)),
+            Err(error) => engine.world.diagnose(error),
+        }
+        engine
+    }
+
+    pub fn solution(&self) -> Result<&TaskPrograms, Diagnostic> {
+        let parse = || {
+            let spec = TaskSpec {
+                node_programs: NodePrograms::Module(SOLUTION_FILE.to_owned()),
+                ..self.spec.clone()
+            };
+            Ok(TaskPrograms::new(None, Some(solution_nodes(&spec)?), &spec))
+        };
+        self.solution.get_or_init(parse).as_ref().map_err(Clone::clone)
+    }
+
+    pub fn engine_with(
+        &self,
+        programs: &TaskPrograms,
         scenario: &str,
         chooser: Box<dyn Chooser>,
         mut limits: Limits,
@@ -91,7 +138,7 @@ impl PreparedTask {
         }
         let mut world = World::new(chooser, limits);
         self.notes.iter().for_each(|note| world.diagnose(note.clone()));
-        let director = ScriptDirector::new(self.scenarios.clone(), scenario, Box::new(self.programs.clone()));
+        let director = ScriptDirector::new(self.scenarios.clone(), scenario, Box::new(programs.clone()));
         Engine::new(world, if self.is_project { director.with_retries_as_one_part() } else { director })
     }
 }

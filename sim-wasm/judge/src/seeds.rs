@@ -9,7 +9,6 @@ use trace::{Diagnostic, Origin, PartSelection, Severity};
 
 /// Keeps the parsed programs between seeds.
 pub struct SeedRunner {
-    programs: ProgramPair,
     own: PreparedTask,
     reference: PreparedTask,
     /// Each scenario with the limits for its runs.
@@ -21,7 +20,7 @@ impl SeedRunner {
     ///
     /// # Errors
     /// Fails like [`crate::run`].
-    pub fn new(programs: ProgramPair) -> Result<Self, Vec<Diagnostic>> {
+    pub fn new(programs: &ProgramPair) -> Result<Self, Vec<Diagnostic>> {
         Self::for_scenario(programs, None)
     }
 
@@ -29,7 +28,7 @@ impl SeedRunner {
     ///
     /// # Errors
     /// Fails like [`crate::run`].
-    pub fn for_scenario(programs: ProgramPair, only: Option<&str>) -> Result<Self, Vec<Diagnostic>> {
+    pub fn for_scenario(programs: &ProgramPair, only: Option<&str>) -> Result<Self, Vec<Diagnostic>> {
         let (own, reference) = (PreparedTask::of(&programs.own)?, PreparedTask::of(&programs.reference)?);
         let mut declarations = own.declarations()?;
         declarations.retain(|declaration| {
@@ -47,12 +46,7 @@ impl SeedRunner {
                 (limits.events_max.max(other.events_max), limits.time_max.max(other.time_max));
             (declaration.name, Limits { events_max, time_max, ..limits })
         });
-        Ok(Self { scenarios: scenarios.collect(), programs, own, reference })
-    }
-
-    #[must_use]
-    pub fn is_for(&self, programs: &ProgramPair) -> bool {
-        self.programs == *programs
+        Ok(Self { scenarios: scenarios.collect(), own, reference })
     }
 
     /// # Errors
@@ -95,6 +89,6 @@ impl SeedRunner {
 
 impl std::fmt::Debug for SeedRunner {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "SeedRunner of {}", self.programs.own.spec.task)
+        write!(f, "SeedRunner of {:?}", self.scenarios)
     }
 }

@@ -26,3 +26,4 @@ mod recording;
 mod shared_code;
 mod storage;
 mod uncaught;
+mod variations;

@@ -95,9 +95,7 @@ impl Request {
 impl FailureRequest {
     fn programs(&self) -> Vec<&String> {
         match self {
-            Self::TrySeed { programs, .. }
-            | Self::Shrink { programs, .. }
-            | Self::Explain { programs, .. } => vec![&programs.own.source],
+            Self::Shrink { programs, .. } | Self::Explain { programs, .. } => vec![&programs.own.source],
             Self::Compare { programs, edited, .. } => vec![&programs.own.source, &edited.source],
             Self::Hunt { program, .. }
             | Self::RepeatFinds { program, .. }

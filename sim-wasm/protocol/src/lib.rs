@@ -24,7 +24,7 @@ pub use task::{GivenFile, NodePrograms, SOLUTION_FILE, Submission, TaskSpec};
 use crate::debug::{DebugAnswer, DebugRequest};
 use crate::failure::{
     BreakingMove, FailingRun, HuntPlan, HuntReport, HuntRun, Move, NextMoves, ProgramPair, RunComparison,
-    RunPlan, SearchReport, SeedResult, ShrinkProgress, Story, TaskProgram,
+    RunPlan, SearchReport, ShrinkProgress, Story, TaskProgram,
 };
 use crate::live::{Catalog, LiveSlice, LoadVerdict, SessionRecord, SliceRequest};
 use serde::{Deserialize, Serialize};
@@ -121,8 +121,6 @@ pub enum Request {
 /// A request that helps to find or understand a failure.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FailureRequest {
-    /// Runs one seed with a subset of the faults. The response is [`Response::SeedTried`].
-    TrySeed { programs: ProgramPair, seed: u64 },
     /// Shrinks a failing run. The responses are [`Response::Shrunk`], and the last one has the result.
     Shrink { programs: ProgramPair, run: FailingRun },
     /// Repeats a run and explains it. The responses are [`Response::Report`] and [`Response::Story`].
@@ -194,7 +192,6 @@ pub enum Response {
     },
     Slice(Box<LiveSlice>),
     Catalog(Catalog),
-    SeedTried(SeedResult),
     Shrunk(ShrinkProgress),
     Story(Story),
     Compared(RunComparison),

@@ -1,5 +1,6 @@
 //! The parts of a task that a worker needs.
 
+use crate::failure::VariationRules;
 use serde::{Deserialize, Serialize};
 
 /// The file name of the reference solution in error messages. It also names that program in [`NodePrograms`].
@@ -22,8 +23,10 @@ pub struct TaskSpec {
     pub replaced: Vec<String>,
     pub submission: Submission,
     pub node_programs: NodePrograms,
-    /// The reference solution if `node_programs` names it, and otherwise empty.
+    /// The reference solution if `node_programs` or `variation` needs it, and otherwise empty.
     pub solution: String,
+    /// Projects and fault schedules have none.
+    pub variation: Option<VariationRules>,
 }
 
 /// A file of code that learners read but do not write.

@@ -45,7 +45,7 @@ pub use api::{ApiEntry, ApiPage, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NO
 pub use debug::{ConditionError, LineRecorder, NodeCondition, RecordingScope};
 pub use director::{
     LibraryNodes, PictureFunction, ProgramProvider, ProvidedProgram, ScenarioDeclaration, ScenarioKind,
-    Scenarios, ScriptDirector, outcome_of,
+    Scenarios, ScriptDirector, TraceOracle, outcome_of,
 };
 pub use explain::is_missing_feature;
 pub use interpreter::{allow_other_memory, set_parallel_runs};

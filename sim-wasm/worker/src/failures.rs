@@ -1,8 +1,8 @@
 //! Handles the requests that find, shrink and explain failures.
 
 use crate::session::{ResponseSink, post_in_parts};
-use judge::{Hunter, SeedRunner};
-use protocol::failure::{BreakingMove, HuntPlan, HuntReport, HuntRun, ProgramPair, RunPlan, TaskProgram};
+use judge::Hunter;
+use protocol::failure::{BreakingMove, HuntPlan, HuntReport, HuntRun, RunPlan, TaskProgram};
 use protocol::{FailureRequest, Response};
 use trace::Diagnostic;
 
@@ -11,16 +11,10 @@ type ToolResult<T> = Result<T, Vec<Diagnostic>>;
 #[derive(Debug, Default)]
 pub struct FailureSession {
     /// The page asks for one seed after another, and parsing takes longer than many runs.
-    seed_runner: Option<SeedRunner>,
     hunter: Option<(TaskProgram, Hunter)>,
 }
 
 impl FailureSession {
-    fn seed_runner(&mut self, programs: ProgramPair) -> ToolResult<&mut SeedRunner> {
-        let known = self.seed_runner.take().filter(|runner| runner.is_for(&programs));
-        Ok(self.seed_runner.insert(known.map_or_else(|| SeedRunner::new(programs), Ok)?))
-    }
-
     fn hunt(&mut self, program: TaskProgram, plan: HuntPlan, post: &mut ResponseSink<'_>) -> ToolResult<()> {
         if self.hunter.as_ref().is_none_or(|(known, _)| *known != program) {
             self.hunter = Hunter::new(&program, &[])?.map(|hunter| (program, hunter));
@@ -37,9 +31,6 @@ impl FailureSession {
 
     pub fn handle(&mut self, request: FailureRequest, post: &mut ResponseSink<'_>) -> ToolResult<()> {
         let last = match request {
-            FailureRequest::TrySeed { programs, seed } => {
-                Some(Response::SeedTried(self.seed_runner(programs)?.run(seed)?))
-            }
             FailureRequest::Hunt { program, plan } => return self.hunt(program, plan, post),
             FailureRequest::RepeatFinds { program, finds } => return repeat_finds(&program, &finds, post),
             FailureRequest::Shrink { programs, run } => {

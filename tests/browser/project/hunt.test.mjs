@@ -44,7 +44,7 @@ test.always("a hunt starts by itself, and its find is shrunk, kept in a backup a
   await says(page, "hunt-find", "still fails");
   await runProgram(page, RIGHT);
   await says(page, "solved", "Stage 2 passed.");
-  await expect(page.locator("[data-test=hunt-find], [data-scenario^=hunt], [data-test=many-seeds]")).toHaveCount(0);
+  await expect(page.locator("[data-test=hunt-find], [data-scenario^=hunt]")).toHaveCount(0);
 }, LAPTOP);
 
 test("a button or an edit stops the hunt and ends its workers", async ({ page, open }) => {

@@ -15,7 +15,7 @@ export const tracks = readdirSync(new URL("tracks/", root)).filter((name) => /^\
 const read = (path) => readFileSync(new URL(path, root), "utf8");
 
 // Parses a file of the course, such as `03-gossip/track`.
-export const toml = (name) => parse(read(`tracks/${name}.toml`));
+export const toml = (name) => parse(read(`tracks/${name}.toml`), { integersAsBigInt: "asNeeded" });
 
 export const tasks = tracks.flatMap((track) => toml(`${track}/track`).tasks.map((slug) => `${track}/${slug}`));
 

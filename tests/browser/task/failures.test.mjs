@@ -60,21 +60,20 @@ test("a link opens the same story and leaves the visitor's program alone", async
   await says(visitor, "bad-link", "incomplete or damaged");
 }, LAPTOP);
 
-test("many seeds keep the first failure, can be stopped, and end their workers", async ({ page, open }) => {
-  await runProgram(page, open, COUNTER, mistake(COUNTER, "acknowledges-failed-cas"));
-  // The page keeps one worker for runs, and a spare.
-  const workers = () => page.workers().length;
-  await expect.poll(workers).toBe(2);
-  await button(page, "Try 1,000 seeds").click();
-  await part(page, "seeds-progress").getByText("left").waitFor();
-  await expect.poll(workers).toBeGreaterThan(2);
-  await part(page, "many-seeds").getByRole("button", { name: "Stop" }).click();
-  await says(page, "seeds-result", "1 check failed");
-  await expect(page.locator("[data-failed-check=total]")).toHaveAttribute("data-seed", "1");
-  await expect.poll(workers).toBe(2);
-  await part(page, "many-seeds").getByRole("button", { name: "Explain" }).click();
-  await says(page, "story-reason", "total fails");
+test.always("a task's hunt finds what Run misses, and marks the mended program", async ({ page, open }) => {
+  const [task, sessionless] = ["08-store/client-sessions", '"client" not in command'];
+  const right = program(task, "solution");
+  await runProgram(page, open, task, right.replace(sessionless, `${sessionless} or command["type"] == "write"`));
+  await says(page, "hunt-find", "the hunt found a failure");
+  await says(page, "story-reason", "Expected: ");
   await assertAccessible(page);
+  await run(page);
+  await says(page, "hunt-find", "still fails");
+  await setProgram(page, right);
+  await run(page);
+  await says(page, "hunt", "Survived");
+  await open("#/08-store");
+  await expect(part(page, "hunt-mark")).toHaveCount(1);
 }, LAPTOP);
 
 test("all orders prove the solution, and find the shortest run that breaks a mistake", async ({ page, open }) => {

@@ -61,6 +61,7 @@ impl CourseReader {
             solution,
             scenarios: scenarios?,
             library,
+            variation: Some(file.hunt.0),
             mistakes,
             ..Task::default()
         };

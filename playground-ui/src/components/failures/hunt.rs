@@ -4,7 +4,7 @@ use super::ToolContext;
 use crate::components::{Icon, IconKind, Notice, NoticeLevel};
 use crate::state::{HuntAction, HuntPhase, HuntState, RunConfig};
 use crate::strings::failures::hunt as texts;
-use protocol::failure::{HUNT_EVENTS, HuntReport};
+use protocol::failure::HuntReport;
 use yew::prelude::*;
 
 /// Only the phase is announced, because the progress changes every second.
@@ -31,7 +31,7 @@ pub fn hunt_progress(
             if let Some((label, action)) = button {
                 <p class="tool-row">
                     <button type="button" class="button is-small" onclick={on_action.reform(move |_| action.clone())}>{ label }</button>
-                    <progress value={total.events.to_string()} max={HUNT_EVENTS.to_string()} aria-label={texts::PROGRESS} />
+                    <progress value={total.events.to_string()} max={hunt.budget.to_string()} aria-label={texts::PROGRESS} />
                     <span class="numeric">{ texts::runs(total.runs) }</span>
                 </p>
             }

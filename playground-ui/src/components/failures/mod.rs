@@ -1,16 +1,15 @@
-//! The tools that find and explain failures: the story, its comparison, playing the network, the hunt, many seeds and all orders.
+//! The tools that find and explain failures: the story, its comparison, playing the network, the hunt and all orders.
 
 mod comparison;
 mod hunt;
 mod operations;
 mod play;
-mod rare;
 mod search;
 mod story;
 
 pub use hunt::{find_notice, hunt_mark, hunt_progress};
 pub use operations::OperationBars;
-pub use rare::RareFailures;
+pub use search::SearchList;
 pub use story::story_steps;
 
 use super::controls::dom;

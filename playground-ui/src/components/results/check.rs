@@ -7,6 +7,7 @@ use crate::components::failures::OperationBars;
 use crate::state::SharedReport;
 use crate::strings::failures::{EXPLAIN, EXPLAIN_TITLE};
 use crate::strings::task::results as texts;
+use protocol::failure::SAME_AS_SOLUTION;
 use protocol::{Submission, UNCAUGHT_ERROR};
 use std::rc::Rc;
 use trace::{CheckReport, EventId, Outcome};
@@ -68,6 +69,7 @@ fn check_description(task: &Task, name: &str) -> String {
     let built_in = match name {
         ACTIVITY => texts::ACTIVITY,
         UNCAUGHT_ERROR => texts::UNCAUGHT_ERROR,
+        SAME_AS_SOLUTION => texts::SAME_AS_SOLUTION,
         _ => "",
     };
     listed.unwrap_or_else(|| built_in.to_owned())

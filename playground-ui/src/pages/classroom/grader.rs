@@ -4,7 +4,7 @@ use crate::hooks::ExtraWorker;
 use crate::strings::classroom::grade as texts;
 use crate::supervisor::{JobOutcome, JobUpdate, Supervisor};
 use grading::{Grade, GradeFailure, Gradebook};
-use protocol::failure::{HUNT_EVENTS, HuntPlan, TaskProgram};
+use protocol::failure::{HuntPlan, TaskProgram, hunt_budget};
 use protocol::{FailureRequest, Request, Response};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -86,7 +86,7 @@ impl Grader {
                 let failure = match *response {
                     Response::Report(report) => GradeFailure::of_report(&report),
                     Response::LoadFailed { diagnostics } => Some(GradeFailure::of_load(&diagnostics)),
-                    Response::Hunted(total) if total.is_over(HUNT_EVENTS) => {
+                    Response::Hunted(total) if total.is_over(grader.budget(job.cell.1)) => {
                         GradeFailure::of_undecided(&total)
                     }
                     _ => None,
@@ -103,11 +103,15 @@ impl Grader {
         submitted.set(Some(supervisor.submit(&self.request(job), on_update)));
     }
 
+    fn budget(&self, column: usize) -> u64 {
+        hunt_budget(self.book.borrow().tasks[column].task.project.is_some())
+    }
+
     fn request(&self, GradingJob { cell, is_hunt, .. }: GradingJob) -> Request {
         let (book, GradingRules { seed, seeds, .. }) = (self.book.borrow(), self.rules);
         let (spec, program) = (book.tasks[cell.1].task.spec(), book.program(cell).to_owned());
         if is_hunt {
-            let plan = HuntPlan { first_seed: seed, budget: HUNT_EVENTS };
+            let plan = HuntPlan { first_seed: seed, budget: self.budget(cell.1) };
             return Request::Failure(Box::new(FailureRequest::Hunt {
                 program: TaskProgram { spec, source: program },
                 plan,

@@ -3,9 +3,9 @@
 use super::badges::use_badges;
 use super::debugger_jobs::{use_debugger_jobs, use_traced_file};
 use super::failure_jobs::{use_failure_jobs, worker_count};
+use super::hunt_jobs::use_hunt_jobs;
 use super::layout::initial_workbench;
 use super::parallel_run::ParallelRun;
-use super::seed_jobs::use_seed_jobs;
 use super::stages::{addressed_stage, load_progress, use_saved_progress};
 use crate::hooks::use_storage_revision;
 use crate::route::use_fragment;
@@ -100,7 +100,7 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
     let (stage, best) = (use_saved_progress(task, &state), use_saved_visit(task, &state));
     use_badges(task, &state);
     use_failure_jobs(task, &state);
-    use_seed_jobs(task, &state);
+    use_hunt_jobs(task, &state);
     use_debugger_jobs(task, &state);
     use_traced_file(task, &state);
     let run = run_callback(task, &state, jobs.clone());

@@ -6,13 +6,13 @@ mod controller;
 mod debugger_jobs;
 mod failure_jobs;
 mod figures;
+mod hunt_jobs;
 mod keys;
 mod layout;
 mod lesson_figures;
 mod navigation;
 mod panes;
 mod parallel_run;
-mod seed_jobs;
 mod stages;
 
 use super::NotFound;

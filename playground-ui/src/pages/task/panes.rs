@@ -6,7 +6,7 @@ use super::navigation::{Itinerary, next_links};
 use crate::components::{
     ApiReference, DebuggerProps, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart,
     FigureContext, FilesPane, FocusPane, FunctionList, Hints, Icon, IconKind, Lesson, ModuleDrop,
-    NodeProgramsSelect, Output, RareFailures, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView,
+    NodeProgramsSelect, Output, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView, SearchList,
     SeedField, SolutionDialogs, ToolContext, debug_button, find_notice, hunt_progress, maximize_button,
     pane_tab, traced_lines,
 };
@@ -17,6 +17,7 @@ use crate::state::{
     FailureAction, FailureFocus, FileLines, Pane, Reading, ResultsTab, RunConfig, RunStatus, StageProgress,
     StoryAction, TaskAction, WorkbenchAction,
 };
+use crate::strings::failures::search;
 use crate::strings::task::{figure, lesson, panes as texts, results};
 use protocol::failure::RunPlan;
 use protocol::{FIRST_SEED, NodePrograms, Submission};
@@ -322,12 +323,15 @@ impl Panes<'_> {
     /// The tools appear after the first run, so that a newcomer sees only one way to begin.
     fn rare_failures(&self) -> Option<Html> {
         let state = &self.controller.state;
-        let (sweep, search) = (state.failures.sweep.clone(), state.failures.search.clone());
-        let has_hunt = !state.runs.hunts.is_empty();
-        let has_tools =
-            self.task.submission == Submission::Node && !(has_hunt && state.runs.searches.is_empty());
+        let (searches, search) = (state.runs.searches.clone(), state.failures.search.clone());
+        let has_tools = self.task.submission == Submission::Node && !searches.is_empty();
         (has_tools && state.runs.status != RunStatus::Idle).then(|| {
-            html! { <RareFailures {has_hunt} {sweep} {search} searches={state.runs.searches.clone()} context={self.tool_context()} /> }
+            html! {
+                <section class="rare-failures" aria-label={search::PANE} data-test="rare-failures">
+                    <header class="pane-head"><h2>{ search::PANE }</h2></header>
+                    <SearchList {searches} {search} context={self.tool_context()} />
+                </section>
+            }
         })
     }
 }

@@ -7,12 +7,10 @@
 mod play;
 mod search;
 mod story;
-mod sweep;
 
 pub use play::{PlayAction, PlayState};
 pub use search::SearchPanel;
 pub use story::{StoryAction, StoryPhase, StoryState};
-pub use sweep::SeedSweep;
 
 use super::{RunConfig, SharedReport};
 use crate::supervisor::{JobOutcome, JobUpdate};
@@ -27,12 +25,10 @@ pub struct FailureTools {
     pub focus: Option<FailureFocus>,
     /// Whether the focus has opened by itself.
     pub is_unasked: bool,
-    /// The next three numbers grow whenever their tool needs another job. Updates of older jobs are ignored.
+    /// The next two numbers grow whenever their tool needs another job. Updates of older jobs are ignored.
     pub focus_job: u32,
     pub search_job: u32,
-    pub sweep_job: u32,
     pub search: Option<SearchPanel>,
-    pub sweep: Option<Rc<SeedSweep>>,
 }
 
 /// The tool that stands above the results.
@@ -88,10 +84,6 @@ pub enum FailureAction {
     StartSearch(RunConfig, ScenarioInfo, bool),
     StopSearch,
     SearchUpdate(u32, JobUpdate),
-    StartSweep(RunConfig),
-    StopSweep,
-    /// Has the job, the position of the seed, and the milliseconds since the start.
-    SweepUpdate(u32, u32, f64, JobUpdate),
 }
 
 impl FailureTools {
@@ -118,14 +110,6 @@ impl FailureTools {
                     self.search.as_mut().filter(|search| job == self.search_job && search.is_running)?;
                 let (run, config) = (search.handle(update)?, search.config.clone());
                 self.open(FailureFocus::Story(StoryState::explaining(config, run).into()));
-            }
-            FailureAction::StartSweep(config) => {
-                (self.sweep, self.sweep_job) = (Some(Rc::new(SeedSweep::new(config))), self.sweep_job + 1)
-            }
-            FailureAction::StopSweep => Rc::make_mut(self.sweep.as_mut()?).is_running = false,
-            FailureAction::SweepUpdate(job, position, elapsed_ms, update) => {
-                let sweep = self.sweep.as_mut().filter(|sweep| job == self.sweep_job && sweep.is_running)?;
-                Rc::make_mut(sweep).handle(position, elapsed_ms, update);
             }
         }
         None

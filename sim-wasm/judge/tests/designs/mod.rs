@@ -62,7 +62,7 @@ fn a_fault_stays_if_the_reference_needs_it_after_its_own_retries() {
 
 #[test]
 fn many_seeds_find_a_failure_although_the_reference_makes_more_events() {
-    let runner = SeedRunner::new(with_mistake(FIRST_VALUE)).unwrap();
+    let runner = SeedRunner::new(&with_mistake(FIRST_VALUE)).unwrap();
     assert!(
         (1..=4).any(|seed| runner.run(seed).unwrap().failures.iter().any(|(run, _)| run.check == "kept"))
     );

@@ -6,8 +6,15 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use trace::{join_with, with_commas};
 
-/// The default budget. In Python, it takes about a minute of CPU time.
+/// The default budget of a project. In Python, it takes about a minute of CPU time.
 pub const HUNT_EVENTS: u64 = 1_000_000;
+/// That of a task takes about 5 s.
+const TASK_HUNT_EVENTS: u64 = 100_000;
+
+#[must_use]
+pub const fn hunt_budget(is_project: bool) -> u64 {
+    if is_project { HUNT_EVENTS } else { TASK_HUNT_EVENTS }
+}
 
 /// The name of a hunt, and a seed.
 pub type HuntRun = (String, u64);
@@ -35,6 +42,8 @@ pub struct HuntReport {
     pub crashes: u64,
     pub cuts: u64,
     pub pauses: u64,
+    /// The variations of a task's scenarios that say nothing about the program, for example because the solution fails too.
+    pub discarded: u64,
     /// Each run that has neither passed nor failed, for example because of a limit.
     pub undecided: Vec<HuntRun>,
     /// The first run that has failed.
@@ -54,6 +63,7 @@ impl HuntReport {
         self.crashes += later.crashes;
         self.cuts += later.cuts;
         self.pauses += later.pauses;
+        self.discarded += later.discarded;
         self.undecided.extend(later.undecided);
         self.find = self.find.take().or(later.find);
     }
@@ -69,7 +79,8 @@ impl HuntReport {
         let note = self.undecided.first().map_or_else(String::new, |(scenario, seed)| {
             format!(" {} had no verdict, first {scenario} with seed {seed}.", runs(undecided))
         });
-        if undecided == self.runs {
+        let survived = self.runs - undecided - self.discarded;
+        if survived == 0 {
             return Err(format!("The hunt couldn't judge the program.{note}"));
         }
         let tried = [
@@ -81,7 +92,7 @@ impl HuntReport {
         let happened = tried.into_iter().filter(|(count, ..)| *count > 0);
         let parts: Vec<_> = happened.map(|(count, one, several)| counted(count, one, several)).collect();
         let list = join_with(&parts, "and", "no request");
-        Ok(format!("Survived {} with {list}.{note}", runs(self.runs - undecided)))
+        Ok(format!("Survived {} with {list}.{note}", runs(survived)))
     }
 }
 

@@ -4,11 +4,13 @@ mod hunt;
 mod plan;
 mod search;
 mod story;
+mod variation;
 
-pub use hunt::{HUNT_EVENTS, HuntPlan, HuntReport, HuntRun, OrderedRuns};
+pub use hunt::{HUNT_EVENTS, HuntPlan, HuntReport, HuntRun, OrderedRuns, hunt_budget};
 pub use plan::{ChosenMessage, Move, RunPlan, RunSize};
 pub use search::{BreakingMove, MoveOption, NextMoves, PropertyReport, SearchEnd, SearchReport};
 pub use story::{AlignedSteps, ReplayVerdict, RunComparison, Story, StoryStep};
+pub use variation::{SAME_AS_SOLUTION, Variation, VariationRules};
 
 use crate::TaskSpec;
 use serde::{Deserialize, Serialize};

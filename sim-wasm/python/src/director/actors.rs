@@ -78,6 +78,6 @@ impl DirectorHost<'_> {
     }
 }
 
-fn field<'a>(dict: ObjectRef<'a>, name: &str) -> Option<ObjectRef<'a>> {
+pub(super) fn field<'a>(dict: ObjectRef<'a>, name: &str) -> Option<ObjectRef<'a>> {
     dict.pairs()?.into_iter().find(|(key, _)| key.as_str() == Some(name)).map(|(_, value)| value)
 }

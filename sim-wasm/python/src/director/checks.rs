@@ -98,7 +98,10 @@ impl DirectorHost<'_> {
     }
 
     /// Keeps the first failure of a check. Without a failure, the first unknown outcome overrides any pass.
-    fn record_outcome(&mut self, name: &str, mut outcome: Outcome) {
+    pub(super) fn record_outcome(&mut self, name: &str, mut outcome: Outcome) {
+        if self.state.varied.as_ref().is_some_and(|run| !run.keeps_check(name)) {
+            return;
+        }
         let previous = self.state.outcomes.get(name);
         if !matches!(previous, Some(Outcome::Fail { .. })) {
             *self.state.evaluations.entry(name.to_owned()).or_default() += 1;
@@ -196,7 +199,7 @@ impl DirectorHost<'_> {
         Ok((evidence, BTreeSet::new()))
     }
 
-    fn trace_so_far(&self) -> Trace {
+    pub(super) fn trace_so_far(&self) -> Trace {
         let recorder = self.world.recorder();
         Trace { processes: recorder.processes.clone(), events: recorder.log.iter().cloned().collect() }
     }

@@ -8,6 +8,7 @@ use super::state::{PendingWait, ScenarioState};
 use super::{ProgramProvider, ScenarioDeclaration, ScenarioKind};
 use crate::arguments::Arguments;
 use crate::interpreter::{Host, HostResponse, HostResult, PyError};
+use crate::values::to_python;
 use engine::{DirectorInput, ProcessState, World};
 use monty_types::{CallArgs, ExcType, MontyObject, ObjectRef};
 use trace::{EventId, Phase, ProcessId, ProcessKind, Time};
@@ -33,6 +34,8 @@ impl<'a> DirectorHost<'a> {
 
 impl Host for DirectorHost<'_> {
     fn call(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> HostResponse {
+        // A variation replaces some functions, and calls the originals by these names.
+        let name = name.strip_suffix("_unvaried").unwrap_or(name);
         let response = self.dispatch(tag_call(id, self.caller), name, raw_args);
         if matches!(response, Ok(HostResponse::Pending))
             && self.caller == HostCaller::Scenario
@@ -91,9 +94,9 @@ impl DirectorHost<'_> {
             "_sim_declare_hunt" => self.declare(raw_args, ScenarioKind::Hunt),
             "_sim_declare_search" => self.declare_search(raw_args),
             "_sim_next_state" => self.exchange_with_search(id, raw_args),
-            "_sim_done" => {
-                self.state.is_done = true;
-                Ok(HostResponse::none())
+            "_sim_done" => Ok(self.finish()),
+            "_sim_variation_settings" if let Some(run) = &self.state.varied => {
+                Ok(HostResponse::Value(to_python(&run.settings())))
             }
             "_sim_recover" => Ok(self.recover()),
             "_sim_schedule_done" => {
@@ -193,6 +196,12 @@ impl DirectorHost<'_> {
         self.state.cuts.clear();
         self.world.set_phase(Phase::Heal);
         Ok(HostResponse::Value(time_to_python(settle)))
+    }
+
+    fn finish(&mut self) -> HostResponse {
+        self.finish_variation();
+        self.state.is_done = true;
+        HostResponse::none()
     }
 
     fn recover(&mut self) -> HostResponse {

@@ -36,6 +36,7 @@ mod sockets;
 mod state;
 mod triggers;
 mod unreadable;
+mod variation;
 mod views;
 
 pub use clients::outcome_of;
@@ -47,3 +48,4 @@ pub use mangling::{LIBRARY_PREFIX, demangle};
 pub use picture::PictureFunction;
 pub use scenarios::{ScenarioDeclaration, ScenarioKind, Scenarios};
 pub use script::ScriptDirector;
+pub use variation::TraceOracle;

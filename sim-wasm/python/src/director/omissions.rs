@@ -1,6 +1,7 @@
 //! Lets the run's chooser leave out faults and requests of a scenario. The scenario continues as if the fault had no
 //! effect, or as if the request got no response.
 
+use super::actors::field;
 use super::fault_schedule::ends_fault;
 use super::host::DirectorHost;
 use crate::arguments::Arguments;
@@ -80,6 +81,10 @@ impl DirectorHost<'_> {
 
     /// Returns whether the calling client sends its next message.
     pub(super) fn includes_request(&mut self, arguments: &Arguments<'_>) -> Result<bool, PyError> {
+        let kind = || field(arguments.get("body")?, "type")?.as_str();
+        if self.state.varied.as_ref().is_some_and(|run| run.needs_request(kind())) {
+            return Ok(true);
+        }
         let client = self.world.directory().name(self.calling_client(arguments)?).to_owned();
         let (counts, now) = (&mut self.state.part_counts, self.world.now());
         let mut is_retry = false;

@@ -7,11 +7,14 @@ use super::functions::generated_prelude;
 use super::host::DirectorHost;
 use super::script::TIME_LIMIT;
 use super::state::ScenarioState;
+use super::variation;
 use crate::interpreter::Interpreter;
 use crate::node::NodeRules;
 use crate::source::PythonScript;
 use engine::World;
 use monty_types::MontyException;
+use protocol::failure::VariationRules;
+use std::sync::Arc;
 use trace::{Diagnostic, Severity, Value};
 
 pub(super) const PRELUDE: &str = include_str!("../prelude/director.py");
@@ -44,18 +47,25 @@ pub struct Scenarios {
     pub(super) files: ScenarioFiles,
     /// The learner's submission, in tasks that ask for a fault schedule.
     pub(super) fault_schedule: Option<PythonScript>,
+    pub(super) variation: Option<Arc<VariationRules>>,
 }
 
 impl Scenarios {
     /// Parses the source and its imports. `library` holds the name and text of each importable module.
     pub fn parse(source: &str, library: &[(String, String)]) -> Result<Self, Diagnostic> {
-        Ok(Self { files: ScenarioFiles::parse(source, library)?, fault_schedule: None })
+        Ok(Self { files: ScenarioFiles::parse(source, library)?, fault_schedule: None, variation: None })
     }
 
     /// Sets the learner's fault schedule, which `schedule.run()` starts.
     #[must_use]
     pub fn with_fault_schedule(self, fault_schedule: PythonScript) -> Self {
         Self { fault_schedule: Some(fault_schedule), ..self }
+    }
+
+    /// With rules, the scenarios also become hunts.
+    #[must_use]
+    pub fn with_variation(self, rules: Option<VariationRules>) -> Self {
+        Self { variation: rules.map(Arc::new), ..self }
     }
 
     /// Runs the file's top level, but no scenario, and returns the declarations.
@@ -80,12 +90,20 @@ impl Scenarios {
     ) -> Result<(), MontyException> {
         interpreter.feed(PRELUDE, host)?;
         interpreter.feed(generated_prelude(), host)?;
+        if host.state.varied.is_some() {
+            interpreter.feed(variation::PRELUDE, host)?;
+        }
         crate::polyfill::load(self.files.scripts(), interpreter, host)?;
         self.files.scripts().try_for_each(|script| {
             script.notes.iter().for_each(|note| host.world.diagnose(note.clone()));
             script_names.push(interpreter.next_script_name());
             interpreter.feed(&script.text, host)
-        })
+        })?;
+        if let Some(rules) = &self.variation {
+            let hunts = variation::declare_hunts(&host.state.declarations, rules);
+            host.state.declarations.extend(hunts);
+        }
+        Ok(())
     }
 }
 

@@ -7,6 +7,7 @@ use super::host::DirectorHost;
 use super::scenarios::{ScenarioDeclaration, Scenarios};
 use super::state::{PendingWait, ScenarioState};
 use super::unreadable::blame_message;
+use super::variation::{TraceOracle, VariedRun};
 use crate::api::Export;
 use crate::explain;
 use crate::interpreter::{HostResponse, Interpreter, TOO_MANY_CALLS, TimeLimit};
@@ -14,7 +15,9 @@ use crate::source::PythonScript;
 use crate::values::to_python;
 use engine::{Director, DirectorInput, StopReason, World};
 use monty_types::{ExcType, MontyException, MontyObject};
+use protocol::failure::Variation;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::Duration;
 use trace::{Diagnostic, Figure, Origin, Outcome, Severity, TracebackFrame, Value};
 
@@ -42,11 +45,15 @@ impl ScriptDirector {
     /// Creates a director for the scenario called `name`.
     #[must_use]
     pub fn new(scenarios: Scenarios, name: &str, provider: Box<dyn ProgramProvider>) -> Self {
+        let (name, variation) = Variation::parse(name).unwrap_or((name, Variation::Seeds));
+        let rules = scenarios.variation.clone().filter(|_| variation != Variation::Seeds);
+        let mut state = ScenarioState::default();
+        state.varied = rules.map(|rules| VariedRun { variation, rules, oracle: None });
         Self {
             scenarios,
             name: name.to_owned(),
             interpreter: Interpreter::new(0, TIME_LIMIT),
-            state: ScenarioState::default(),
+            state,
             provider,
             script_names: Vec::new(),
             fault_schedule: None,
@@ -60,6 +67,13 @@ impl ScriptDirector {
     pub fn with_retries_as_one_part(mut self) -> Self {
         self.state.part_counts.last_bodies = Some(BTreeMap::new());
         self
+    }
+
+    /// Has no effect unless the run has varied requests.
+    pub fn set_oracle(&mut self, oracle: Arc<dyn TraceOracle>) {
+        if let Some(run) = &mut self.state.varied {
+            run.oracle = Some(oracle);
+        }
     }
 
     /// Returns the outcome so far of each evaluated check.

@@ -9,6 +9,7 @@ use super::loads::ScenarioLoads;
 use super::omissions::PartCounts;
 use super::searches::SearchExchange;
 use super::sockets::ClientSockets;
+use super::variation::VariedRun;
 use crate::interpreter::{HostResponse, HostResult};
 use monty_types::MontyObject;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -57,6 +58,7 @@ pub struct ScenarioState {
     pub(super) part_counts: PartCounts,
     pub(super) search: SearchExchange,
     pub(super) actions: ActionWatch,
+    pub(super) varied: Option<VariedRun>,
     pub figures: Vec<Figure>,
     call_count: u32,
     wakeups: u32,

@@ -1,11 +1,22 @@
-//! Runs a task's hunts with seed after seed. A hunt's own checks decide, so it needs no reference solution.
+//! Runs hunts with seed after seed.
+//!
+//! A project declares its hunts, and their own checks decide. A task's hunts are `variations` of its scenarios. Those
+//! with other requests are judged by a `comparison` of the run's `traffic` with that of the solution.
+
+mod comparison;
+mod fields;
+mod traffic;
+mod variations;
+
+pub use comparison::SolutionOracle;
 
 use crate::prepared::PreparedTask;
 use crate::run::build_report;
 use engine::{Limits, Random, StopReason};
-use protocol::failure::{HuntReport, HuntRun, TaskProgram};
+use protocol::failure::{HuntReport, HuntRun, TaskProgram, Variation};
 use python::ScenarioKind;
 use trace::{Diagnostic, EventKind, FaultKind, ScenarioReport};
+use variations::VariedHunts;
 
 /// One run that floods the network must not use up the budget.
 const RUN_EVENTS_MAX: u64 = 200_000;
@@ -41,6 +52,7 @@ pub struct Hunter {
     task: PreparedTask,
     /// The seeds go to these scenarios in turn.
     turns: Vec<String>,
+    varied: Option<VariedHunts>,
 }
 
 impl Hunter {
@@ -56,15 +68,24 @@ impl Hunter {
             let hunts = task.declarations()?.into_iter().filter(|found| found.kind == ScenarioKind::Hunt);
             turns.extend(hunts.flat_map(|hunt| std::iter::repeat_n(hunt.name, hunt.seeds as usize)));
         }
-        Ok((!turns.is_empty()).then_some(Self { task, turns }))
+        let varied =
+            program.spec.variation.as_ref().map(|rules| VariedHunts::new(&task, rules)).transpose()?;
+        Ok((!turns.is_empty()).then_some(Self { task, turns, varied }))
     }
 
     #[must_use]
     pub fn run(&self, seed: u64) -> HuntReport {
-        self.run_scenario(&self.turns[(seed % self.turns.len() as u64) as usize], seed)
+        let turn = match &self.varied {
+            Some(varied) => varied.turn(&self.task, &self.turns, seed),
+            None => (seed % self.turns.len() as u64) as usize,
+        };
+        self.run_scenario(&self.turns[turn], seed)
     }
 
     fn run_scenario(&self, scenario: &str, seed: u64) -> HuntReport {
+        if let (Some(varied), Some((scenario, variation))) = (&self.varied, Variation::parse(scenario)) {
+            return varied.run(&self.task, scenario, variation, seed);
+        }
         let limits = Limits { events_max: RUN_EVENTS_MAX, ..Limits::default() };
         let mut engine = self.task.engine(scenario, Box::new(Random { seed }), limits);
         let stop_reason = engine.run();
