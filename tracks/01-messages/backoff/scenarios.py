@@ -41,10 +41,10 @@ def judge_waits(ops):
 
 
 def judge_jitter(parts):
-    """Random waits use the whole range. Of 70 waits, none is in the highest fifth once in 6 million runs (0.8^70)."""
+    """Random waits use the whole range. A run lacks a short or a long one with a chance of about 0.75^58 + 0.8^80, or 1 in 10 million."""
     if parts:
         reason = f"{len(parts)} waits lasted between {min(parts):.0%} and {max(parts):.0%} of their limit"
-        check("jitter", min(parts) < 0.2 and max(parts) > 0.8, f"{reason} (expected: random, from 0% to 100%).")
+        check("jitter", min(parts) < 0.25 and max(parts) > 0.8, f"{reason} (expected: random, from 0% to 100%).")
 
 
 def judge_longest_waits(parts):

@@ -82,7 +82,10 @@ async def overload():
         check("fails-fast", op.code == 0, reason, op)
     judge_answered("recovers", between(ops, well, well + 900), 100, "4 seconds after the server's pause")
     # A request needs four messages between services, so without retries 13% fail: 1 - (29/30)^4.
-    judge_answered("still-helps", between(ops, well + 1000, well + 4000), 95, "While one message in 30 was lost")
+    # n1 has at least 5 tokens. With fewer retries, more than 3 failures have a chance below 10^-6. With more, its bucket may be empty.
+    lossy = between(ops, well + 1000, well + 4000)
+    retries = len([sent for sent in trace.messages("n1", "n2") if sent["sent_at"] >= well + 1000]) - len(lossy)
+    judge_answered("still-helps", lossy, 95 if retries < 5 else 75, "While one message in 30 was lost")
     await heal(500)
     judge_answered("recovers", [await work(user, 1000)], 100, "After all faults")
     happened(operations=200, pauses=1)

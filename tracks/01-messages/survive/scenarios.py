@@ -137,6 +137,8 @@ async def refusals():
         if not is_definite(ops[0]):
             break
     await judge(purchases)
+    # The chance that the bank approves all 90 purchases is (5/6)^90, or 1 in 13 million.
+    check("true-result", refused or len(purchases) < 90, "The bank refuses one charge in six, but no customer got error 14.")
     happened(operations=2)
 
 
@@ -156,9 +158,6 @@ async def crashes():
     purchases += await judge_calm(customers, 9)
     await gather(*[repeat_late(customer, 8, purchases) for customer in customers])
     await judge(purchases)
-    # The chance that the bank approves all 54 purchases is (5/6)^54, or 1 in 20,000.
-    refused = [ops for ops in purchases if any([op.code == 14 for op in ops])]
-    check("true-result", refused, "The bank refuses one charge in six, but no customer got error 14.")
     for node in SHOPS + [LEDGER]:
         size = len(json.dumps(fault.steal(node)["variables"]))
         reason = f"After {len(purchases)} purchases, the variables of {node} hold {size:,} characters of JSON "

@@ -45,17 +45,17 @@ async def spread(broadcasts, lost, of):
 
 
 def judge_reads(reads, broadcasts):
-    """One broadcast may miss a node.
+    """One of 3 broadcasts may miss a node, or two of 8.
 
-    With the right fan-out, 1 of 2,000 broadcasts does so among 20 nodes (simulated), and two of 8 in 1 of 140,000 runs.
+    With the right fan-out, a broadcast does so with p = 19 x (11/19)^19 = 0.0006. So a run fails with 3 p^2 = 10^-6, or 56 p^3 = 10^-8.
     """
-    complete, gaps = 0, []
+    complete, least, gaps = 0, 3 * broadcasts // 4, []
     for value in range(broadcasts):
         missing = [read for read in reads if value not in list_in(read, "messages", int, "reaches-all")]
         complete += not missing
         gaps += [f" For example, {read.node} never got value {value}." for read in missing]
-    reason = f"{complete} of {broadcasts} values reached all {len(reads)} nodes (expected: at least {broadcasts - 1})."
-    check("reaches-all", complete >= broadcasts - 1, reason + "".join(gaps[:1]))
+    reason = f"{complete} of {broadcasts} values reached all {len(reads)} nodes (expected: at least {least})."
+    check("reaches-all", complete >= least, reason + "".join(gaps[:1]))
 
 
 def judge_choices(fanout, loss):

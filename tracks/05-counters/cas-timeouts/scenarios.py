@@ -137,7 +137,7 @@ async def unreliable():
     await sleep(150)
     for adding in load:
         await adding
-    await pages.expect("Messages were lost and delayed for 3 s.")
+    await pages.expect("Messages were lost and delayed.")
     size = count_values(pages.read.body["value"])
     # A change ID may have two parts, such as a start time and a counter.
     reason = f"After 18 adds, the record holds {size} values (expected: the sum, and one change ID for each of 3 nodes)."

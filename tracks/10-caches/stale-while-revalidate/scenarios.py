@@ -87,6 +87,14 @@ async def cold_start():
     await until(SOFT_MAX_MS)
     rest = [key for key in keys if key not in [read["body"].get("key") for read in reads]]
     await expect_refreshes(shop, rest, rest, f"their database reads began {SOFT_MAX_MS} ms ago")
+    began, keys = now() + 300, [f"town{i}" for i in range(54)]
+    await until(began)
+    await gather(*[shop.get("n1", key) for key in keys])
+    for low, high in [(400, 500), (500, 700), (700, 800)]:  # A range stays empty in 2 * 0.75**54, or 1 of 3 million runs.
+        await until(began + high)
+        ops, reads = await hits(shop, keys)
+        reason = f"None of 54 new entries became stale at an age of {low} to {high} ms (expected: an even spread from 400 to 800 ms)."
+        check_stage("spread-refreshes", len(reads) > 0, reason, ops)
     happened(operations=90)
 
 

@@ -35,7 +35,10 @@ async def keep_alive(nodes, instance):
 async def sample(node, at, service="users"):
     """The gateway takes its instances in turn, so one request per instance reaches all of them."""
     await sleep(max(0, at - now()))
-    samples.append((service, await gather(*[fetch(node, f"/{service}") for _ in SERVICES[service]])))
+    ops = await gather(*[fetch(node, f"/{service}") for _ in SERVICES[service]])
+    if len({op.sent_at for op in ops}) > 1:  # The hunt has delayed a request, so the list may have changed in between.
+        return await sample(node, at, service)
+    samples.append((service, ops))
 
 
 def state_at(time, messages, ttl):

@@ -50,6 +50,9 @@ async def light_load():
     nodes = await setup(1)
     # A random choice exceeds 18 of 24 in about one of 7 million runs.
     judge_share("spreads-single-requests", await open_loop(24, 30, lambda _: request("n1")), 18)
+    ops = [await request("n1") for _ in range(60)]  # A random choice leaves a server out in 4 * 0.75**60, or 1 of 8 million runs.
+    unused = ", ".join(sorted(set(SERVERS) - set(chosen_servers(ops))))
+    check("spreads-single-requests", not unused, f"n1 sent none of 60 requests to {unused}, although all servers were idle.", ops[:4])
     expect_idle(ZERO, nodes)
     happened(operations=24)
 

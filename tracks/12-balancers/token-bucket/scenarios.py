@@ -18,14 +18,14 @@ async def send_at(node, plan):
         return await request(node, api_key=key)
 
     ops = await gather(*[send(key, at) for key, times in plan.items() for at in times])
-    return sorted(ops, key=lambda op: op.request["id"])
+    return sorted(ops, key=lambda op: op.events[0])
 
 
 def judge(ops):
     for key, own in group(ops, lambda op: op.request["api_key"]).items():
         credit_ms, updated_at, full_at = FULL_MS, 0, 0
         for index, op in enumerate(own):
-            credit_ms, updated_at = min(FULL_MS, credit_ms + op.sent_at - updated_at), op.sent_at
+            credit_ms, updated_at = min(FULL_MS, credit_ms + int(op.sent_at) - updated_at), int(op.sent_at)
             full_at = op.sent_at if credit_ms == FULL_MS else full_at
             judge_request(key, own[max(0, index - 5) : index + 1], credit_ms, full_at == op.sent_at)
             if op.code != 429:

@@ -73,7 +73,7 @@ async def new_epoch():
     for sequence in range(3):
         await send("epochs", "The batch continued the sequence.", sequence, [f"old-{sequence}"])
     for sequence in [1, 3]:
-        await send("epochs", "The first batch of epoch 1 was late.", sequence, ["early"], GAP, epoch=1)
+        await send("epochs", "The first batch of epoch 1 was late.", sequence, [f"new-{sequence}"], GAP, epoch=1)
     await send("epochs", "Batches of epoch 1 had only been refused, so epoch 0 was still valid.", 3, ["old-3"])
     await send("epochs", "Epoch 1 began, with a sequence number that epoch 0 had used too.", 0, ["new-0"], epoch=1)
     for name, context in [("epochs", "A batch of epoch 1 was stored."), ("survives-restart", "n1 had restarted in epoch 1.")]:

@@ -35,8 +35,8 @@ async def report(caller, name, old, new, expected):
 async def route(caller, node, weight, users, pattern="user{}"):
     op = await caller.call(node, {"type": "route", "users": [pattern.format(number) for number in range(users)]})
     new, mean = set(op.body["new"] if op.ok else []), users * weight / 100
-    # Four standard deviations. At the weights 0 and 100, the share must be exact.
-    slack = 4 * (mean * (1 - weight / 100)) ** 0.5
+    # A fair hash exceeds six standard deviations at most once in 15 million (binomial, 200 users, weight 10). 0 and 100 are exact.
+    slack = 6 * (mean * (1 - weight / 100)) ** 0.5
     reason = f"At weight {weight}, {node} gave {len(new)} of {users} users the new release (expected: {mean:.0f})."
     check("share-follows-weight", op.ok and abs(len(new) - mean) <= slack, reason, witness=op)
     return new, op
@@ -113,4 +113,7 @@ async def several_releases():
         if bad:
             await report(caller, "bad-release-stopped", clean, bad, 0)
         await route(caller, "n1", 0 if bad else 100, 200, "customer-of-café-{}@mail.example")
+    for weight in [10, 50]:
+        await caller.call("lin-kv", {"type": "write", "key": "weight", "value": weight})
+        await route(caller, "n1", weight, 2000, "customer-of-café-{}@mail.example")
     happened(operations=20)

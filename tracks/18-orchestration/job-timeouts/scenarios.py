@@ -2,7 +2,7 @@
 from lib.evidence import group, happened
 from lib.inputs import large
 from lib.scheduler_history import history
-from lib.staged import check_stage, failed
+from lib.staged import check_stage, conclude, failed
 from sim import actor, actor_send, client, cluster, now, random, scenario, sleep, uniform
 
 CHECKS = ["stopped-in-time", "healthy-jobs-run", "grace-period", "killed-after-grace", "slot-held", "right-outcome"]
@@ -136,6 +136,7 @@ async def play_more(caller, ms, *jobs):
     for name, messages in group([m for m in history() if m["at"] >= since], lambda m: m["body"]["job"]).items():
         if len(messages) > 1:
             Replay(name, messages[0]["body"]["limit_ms"], messages[1]).play(messages[2:])
+    conclude(CHECKS)
     happened(messages=1)
 
 

@@ -79,9 +79,6 @@ async def outage():
     mesh = Mesh(3)
     await sleep(50)
     await mesh.expect_success(20, "All instances were healthy.")
-    # With a random order, 20 calls begin at the same one of 3 instances less than once in a billion runs.
-    first = {sent[0]["dest"] for sent in requests_by_call().values()}
-    check("instances-vary", len(first) != 1, f"All 20 calls went to {''.join(first)} (expected: a random order).")
     net.isolate("n1")
     await open_loop(25, 20, lambda _: mesh.call())
     retries = sum(len(sent) - 1 for sent in requests_by_call().values())
@@ -91,6 +88,9 @@ async def outage():
     await mesh.expect_success(15, "The outage was over, and a first attempt needs no token.", idempotent=False)
     mesh.ignore_once = {mesh.calls + 1, mesh.calls + 2, mesh.calls + 3}
     await mesh.expect_success(3, "Its first attempt timed out, but the last 15 calls had earned 3 tokens.")
+    # With a random order, 63 calls leave out one of 3 instances with a chance of 3 × (2/3)^63, or 1 in 40 billion.
+    first = sorted({sent[0]["dest"] for sent in requests_by_call().values()})
+    check("instances-vary", len(first) in (0, 3), f"All calls began at {' or '.join(first)} (expected: any of the 3 instances, at random).")
     happened(faults=1)
 
 

@@ -61,7 +61,7 @@ def judge():
 
 
 async def pool(msg):
-    await sleep(run_ms[msg["body"]["job"]])
+    await wait_for(crashed="n1", timeout=run_ms[msg["body"]["job"]])  # A hunt could stretch a `sleep` past the limit.
     actor_send("pool", "n1", {"type": "ran", "job": msg["body"]["job"]})
 
 

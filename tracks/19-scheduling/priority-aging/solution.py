@@ -1,6 +1,7 @@
 def effective_priority(job: Job) -> float:
     """Return the job's priority, plus 1 per 200 ms of waiting."""
-    return job.priority + (now() - job.submitted_at) / 200
+    # Dividing last keeps a tie exact. In floats, 228 / 200 < 1 + 28 / 200.
+    return (200 * job.priority + now() - job.submitted_at) / 200
 
 
 def pick(waiting: list[Job]) -> Job:

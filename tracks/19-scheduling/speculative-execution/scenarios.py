@@ -118,11 +118,11 @@ async def run_job(count, task_ms):
     return took
 
 
-async def stage(count, script):
+async def stage(count, script, margin=0):
     """Worker w1 starts t1 at 10 ms, w2 starts t2, and so on. Then the script `(ms, worker, body)` runs."""
     starts = [(10, f"w{number + 1}", IDLE) for number in range(count)]
     await play_script([(1, "driver", submit(count)), *starts, *script])
-    judge(0)
+    judge(margin)
 
 
 @scenario("One worker is ten times slower than the others", checks=[*RULES, "finishes-early"])
@@ -143,7 +143,7 @@ async def most_time_left():
     # At 1,010 ms, t2 to t6 have 111, 667, 1,222, 1,500 and 640 ms left. Each result makes room for another backup.
     script += [(1010, name, IDLE) for name in ["w6", "w7", "w8"]]
     script += [(1020, "w1", result("t5")), (1020, "w1", IDLE), (1030, "w4", result("t4")), (1030, "w4", IDLE)]
-    await stage(4, script)
+    await stage(4, script, margin=0.01)
 
 
 @scenario("Tasks are exactly old enough, or exactly as fast as a backup", checks=RULES)

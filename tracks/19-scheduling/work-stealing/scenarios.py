@@ -8,8 +8,8 @@ from sim import actor, check, client, cluster, figure, heal, net, now, random, s
 
 FOLDERS = 127
 RULES = ["each-job-once", "newest-first", "oldest-half"]
-# One node needs 1,270 ms. Four need 318 ms, and each idle node asks at least once per 46 ms.
-SPREAD_MS = 635
+# One node needs 1,270 ms. In a model, 8e-4 of fair runs exceed 635 ms. Each 50 ms more divide that by 3.6: 3e-7 here.
+SPREAD_MS = 952
 
 
 def setup():
@@ -107,19 +107,18 @@ async def mostly_idle():
     await wait_for(sent="steal", src="n2", timeout=100)
     caller.send("n2", {"type": "submit", "jobs": list(range(64, 80))})
     await limited("backs-off", add_during_theft(caller))
-    await limited("backs-off", sleep(800))
+    await limited("backs-off", sleep(2000))
     for name in nodes:
         check_deque(name)
         check_pauses(name)
         requests = trace.messages(src=name, type="steal")
         victims = [message["dest"] for message in requests]
         check_stage("random-victim", name not in victims, f"{name} asked itself. Draw from `node.peers`.", requests)
-        # Sixteen fair draws repeat with a period of three with a chance of (1/3)^13, less than 1 in a million.
-        reason = f"While idle, {name} asked {victims[-16:]}. Draw a new victim for each request."
-        check_stage("random-victim", victims[-16:-3] != victims[-13:] and len(victims) > 16, reason, requests[-6:])
-    for name in nodes:
-        reason = f"In a second of stealing, nobody asked {name}. Draw from all of `node.peers`."
-        check_stage("random-victim", bool(trace.messages(dest=name, type="steal")), reason, None)
+        # A node draws at least 48 times. Fair draws fail these two checks with 4 x (1/3)^14 + 12 x (2/3)^48 < 1e-6.
+        reason = f"While idle, {name} asked {victims[-17:]}. Draw a new victim for each request."
+        check_stage("random-victim", victims[-17:-3] != victims[-14:] and len(victims) > 16, reason, requests[-6:])
+        reason = f"In {len(victims)} requests, {name} asked only {sorted(set(victims))}. Draw from all of `node.peers`."
+        check_stage("random-victim", len(set(victims)) == 3, reason, None)
     check_once(range(64, 82))
     happened(messages=1)
 

@@ -7,7 +7,7 @@ from sim import actor, actor_reply, client, clock, cluster, constant, fault, hea
 
 SERVICE, CHECKOUT, FRAUD = "flag-service", "new-checkout", "fraud-check"
 ON, OFF = {CHECKOUT: 100, FRAUD: 0}, {CHECKOUT: 0, FRAUD: 100}
-USERS = [f"u{number}" for number in range(400)]
+USERS = [f"u{number}" for number in range(500)]
 SPREAD_MS = 170  # A change reaches a node within one interval of 150 ms and a round trip of 10 ms.
 
 
@@ -146,7 +146,7 @@ async def late_responses():
     happened(operations=16)
 
 
-@scenario("Four features roll out to the same 400 users", checks=["sticky-percentage", "independent-flags"])
+@scenario("Four features roll out to the same 500 users", checks=["sticky-percentage", "independent-flags"])
 async def percentages():
     names = [CHECKOUT, "dark-mode", "fast-search", "gift-cards"]
     shop, before = Shop(2, {}), set()
@@ -155,13 +155,13 @@ async def percentages():
         op, found = await shop.evaluate("sticky-percentage", node, flag, USERS, False)
         return op, {user for user, on in zip(USERS, found) if on}
 
-    # The bounds are 5 standard deviations: 5 * sqrt(400 * p * (1 - p)) is 30 for 10%, 44 for 25%, and 50 for 50%.
-    for percent, low, high in [(0, 0, 0), (10, 10, 70), (50, 150, 250), (100, 400, 400)]:
+    # Binomial tails: fair buckets miss these bounds with 1.4e-7 at 10%, 2e-8 at 50%, and 6 x 2e-8 for the pairs below.
+    for percent, low, high in [(0, 0, 0), (10, 13, 87), (50, 188, 312), (100, 500, 500)]:
         shop.change({name: percent if name == CHECKOUT else 50 for name in names})
         await sleep(SPREAD_MS)
         op, users = await chosen("n1", CHECKOUT)
         context, bounds = f"At {now():,.0f} ms, `{CHECKOUT}` was at {percent}%.", low if low == high else f"{low} to {high}"
-        reason = f"{context} n1 turned it on for {len(users)} of 400 users (expected: {bounds})."
+        reason = f"{context} n1 turned it on for {len(users)} of 500 users (expected: {bounds})."
         check_stage("sticky-percentage", low <= len(users) <= high, reason, op)
         reason = f"{context} On n1, {len(before - users)} users lost the feature when the percentage rose (expected: none)."
         check_stage("sticky-percentage", not before - users, reason, op)
@@ -175,8 +175,8 @@ async def percentages():
     for a in range(4):
         for b in range(a):
             both = len(groups[a][1] & groups[b][1])
-            reason = f"At {now():,.0f} ms, `{names[b]}` and `{names[a]}` were each at 50%. On n1, {both} of 400 users had both "
-            check_stage("independent-flags", 56 <= both <= 144, reason + "(expected: about a quarter, 56 to 144).", [groups[b][0], groups[a][0]])
+            reason = f"At {now():,.0f} ms, `{names[b]}` and `{names[a]}` were each at 50%. On n1, {both} of 500 users had both "
+            check_stage("independent-flags", 70 <= both <= 180, reason + "(expected: about a quarter, 70 to 180).", [groups[b][0], groups[a][0]])
     happened(operations=9)
 
 

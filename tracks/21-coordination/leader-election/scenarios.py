@@ -4,7 +4,7 @@ from lib.faults import cut_for, pause
 from lib.inputs import numbers
 from lib.staged import check_stage
 from lib.znodes import Caller, expect, start_clients
-from sim import fault, heal, join, net, now, random, scenario, sleep, start, trace, uniform, wait_for
+from sim import check, fault, heal, join, net, now, random, scenario, sleep, start, trace, uniform, wait_for
 
 WORKERS = ["w1", "w2"]
 CHECKS = ["one-leader-at-a-time", "orders-flow"]
@@ -49,9 +49,9 @@ def judge_step_down():
             reason = f"{name} sent an order at {at:,.0f} ms, {at - last:,.0f} ms after its last successful ping (limit: 667 ms)."
             if rivals and late["sent_at"] > rivals[0]["sent_at"]:
                 reason += f" It still sent orders after {rivals[0]['src']} had taken over at {rivals[0]['sent_at']:,.0f} ms."
-            check_stage("one-leader-at-a-time", False, reason, [order] + rivals)
+            check("one-leader-at-a-time", False, reason, [order] + rivals)
             return
-    check_stage("one-leader-at-a-time", True, "", None)
+    check("one-leader-at-a-time", True)
 
 
 @scenario("The leader is cut off from zk", checks=CHECKS, seeds=1)

@@ -58,17 +58,17 @@ async def ties():
     nodes, talk = start_nodes(constant(1), [0]), Talk()
     for _ in range(3):
         await talk.event("n1")
-    await talk.note("n1", [clock.read("n1"), 0])
-    await talk.note("n1", [clock.read("n1"), 4])
-    await talk.note("n1", [clock.read("n1") - 5000, 9])
-    ahead = clock.read("n1") + 100
+    await talk.note("n1", [int(clock.read("n1")), 0])
+    await talk.note("n1", [int(clock.read("n1")), 4])
+    await talk.note("n1", [int(clock.read("n1")) - 5000, 9])
+    ahead = int(clock.read("n1")) + 100
     for stamp in [[ahead, 5], [ahead, 2], [ahead, 20], [ahead, 21], [ahead - 1, 50], [ahead + 1, 3]]:
         await talk.note("n1", stamp)
     await sleep(200)
     await talk.event("n1")
     clock.jump("n1", -2000)
     await talk.event("n1")
-    await talk.note("n1", [clock.read("n1") - 10, 7])
+    await talk.note("n1", [int(clock.read("n1")) - 10, 7])
     await judge(talk, nodes)
     happened(ok_operations=5, clock_faults=1)
 
@@ -83,7 +83,7 @@ async def wrong_hour():
     await sleep(20)
     for node in ["n1", "n2"]:
         for ahead in [MAX_OFFSET_MS + 1, MAX_OFFSET_MS, MAX_OFFSET_MS + 400]:
-            await talk.note(node, [clock.read(node) + ahead, 3])
+            await talk.note(node, [int(clock.read(node)) + ahead, 3])
             await talk.event(node)
     await judge(talk, nodes)
     happened(ok_operations=9)
@@ -109,7 +109,7 @@ async def random_notes():
 @scenario("Counts are large, refusals repeat, and the clock goes back a day", checks=CHECKS, seeds=1)
 async def large_counts():
     nodes, talk = start_nodes(constant(1), [random.randint(10**11, 10**12)]), Talk()
-    ahead = clock.read("n1") + random.randint(100, 400)
+    ahead = int(clock.read("n1")) + random.randint(100, 400)
     for stamp in [[ahead, 255], [ahead, 65_535], [ahead, random.randint(10**6, 10**9)], [ahead, 2**32 - 1], [ahead, 2**53], [0, 0]]:
         await talk.note("n1", stamp)
         await talk.event("n1")

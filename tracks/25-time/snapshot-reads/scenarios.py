@@ -63,7 +63,7 @@ async def slow_clocks():
     seen = await put(store, writer, "price", 8)
     await put(store, writer, "advert", "now 8", [seen[0], seen[1] + 5])
     for value in [5, 4]:
-        await read_at(store, reader, ["stock"], [clock.read("n1"), 6], "n1")
+        await read_at(store, reader, ["stock"], [int(clock.read("n1")), 6], "n1")
         await put(store, writer, "stock", value)
     await read_at(store, reader, ["price", "advert", "stock"], seen)
     seen = await put(store, writer, "stock", 3)
@@ -78,7 +78,7 @@ async def slow_clocks():
 async def slow_disk():
     store, writer, reader = start_store(constant(5), [0, 0, 0], sync_ms=100), client(), client()
     await put(store, writer, "price", 10)
-    ms, work = clock.read("n1") + 200, []
+    ms, work = int(clock.read("n1")) + 200, []
     # A hybrid clock gives these writes the counts 1, 11 and 21.
     for key, value, count in [("title", "Tea", 0), ("price", 11, 10), ("price", 12, 20)]:
         work.append(start(put(store, writer, key, value, [ms, count])))
@@ -101,7 +101,7 @@ async def slow_disk():
 async def waiting_read():
     store, writer, reader = start_store(constant(5), [0, 0, 0], sync_ms=100), client(), client()
     first = start(put(store, writer, "price", 10))
-    reading = start(read_at(store, reader, ["price"], [clock.read("n1") + 300, 0]))
+    reading = start(read_at(store, reader, ["price"], [int(clock.read("n1")) + 300, 0]))
     await sleep(50)
     await gather(first, put(store, writer, "price", 11))
     op = await reading
@@ -118,7 +118,7 @@ async def waiting_read():
 async def crashes():
     store, writer, reader = start_store(constant(5), [0, 0, 0], sync_ms=100), client(), client()
     await put(store, writer, "price", 10)
-    stamp = [clock.read("n1") + 50, 0]
+    stamp = [int(clock.read("n1")) + 50, 0]
     writing = start(put(store, writer, "price", 11, may_fail=True))
     reading = start(read_at(store, reader, ["price"], stamp, may_fail=True))
     await sleep(50)
@@ -176,7 +176,7 @@ async def many_versions():
     await sleep(30 * LONG_MS)
     disks.rules(sync_ms=5)
     writing = start(gather(*[put(store, writer, "price", value) for value in values[55:]]))
-    await read_at(store, reader, ["price"], [clock.read("n1") + 100, 0])
+    await read_at(store, reader, ["price"], [int(clock.read("n1")) + 100, 0])
     await writing
     await read_at(store, reader, ["price"], stamps[0])
     for value in ["Tea", "", "Tea", "Tea", None, [], False]:
@@ -184,7 +184,7 @@ async def many_versions():
     disks.rules(sync_ms=6000)
     writing = start(store.write(writer, {"type": "put", "key": "title", "value": "Jam"}, timeout=7000))
     await sleep(10)
-    op = await reader.call("n1", {"type": "read_version", "key": "title", "stamp": [clock.read("n1") + 200, 0]}, timeout=7000)
+    op = await reader.call("n1", {"type": "read_version", "key": "title", "stamp": [int(clock.read("n1")) + 200, 0]}, timeout=7000)
     reason = f"n1 needed 6 s to save the earlier value Jam. Meanwhile, {describe(op)} got {text(op.body)} (expected: Jam)."
     check("repeatable", op.ok and op.body.get("value") == "Jam", reason, witness=op)
     await writing

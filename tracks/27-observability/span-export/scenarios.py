@@ -22,7 +22,7 @@ class Service:
             self.batches.append({"numbers": numbers, "at": now(), "status": status, "msg": msg})
         await sleep(self.delay_ms)
         if status:
-            counts = {"rejected_spans": rejected} if status == 200 else {}
+            counts = {"rejected_spans": min(rejected, len(numbers))} if status == 200 else {}
             actor_reply(msg, {"type": "export_result", "status": status, **counts})
 
     async def order(self, count):

@@ -41,7 +41,7 @@ def on_heartbeat(msg: dict) -> None:
 
 def find_dead() -> list[str]:
     """On the master: all servers that have been silent for DEAD_MS."""
-    return [name for name, at in last_heard.items() if now() - at > DEAD_MS]
+    return [name for name, at in last_heard.items() if now() - at >= DEAD_MS]
 
 
 def update_dead() -> None:
