@@ -93,6 +93,6 @@ pub(super) const fn standard_name(kind: &FaultKind) -> &'static str {
         FaultKind::Byzantine { .. } => "Byzantine process",
         FaultKind::Unauthenticated => "unauthenticated senders",
         FaultKind::Tap { .. } => "eavesdropping",
-        FaultKind::Interception { .. } => "man in the middle",
+        FaultKind::Interception { .. } => "message interception",
     }
 }

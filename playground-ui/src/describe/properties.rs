@@ -65,7 +65,7 @@ impl EventDescriber<'_> {
             FaultKind::Tap { from, to, by } | FaultKind::Interception { from, to, by } => {
                 vec![
                     (texts::LINKS, self.link_label(*from, *to)),
-                    (texts::ATTACKER, self.name(*by).to_owned()),
+                    (texts::THIRD_PARTY, self.name(*by).to_owned()),
                 ]
             }
             FaultKind::Down { process }

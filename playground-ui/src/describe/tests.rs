@@ -197,7 +197,7 @@ fn a_fault_shows_its_standard_name_and_duration() {
     let interception = with_fault(FaultKind::Interception { from: N1, to: N2, by: C1 });
     assert_eq!(
         properties(&interception, 0),
-        ["Kind of fault: man in the middle", "Links: n1→n2", "Attacker: c1", "Duration: 40 ms"]
+        ["Kind of fault: message interception", "Links: n1→n2", "Third party: c1", "Duration: 40 ms"]
     );
     let reordering = FaultKind::Reordering { numerator: 1, denominator: 3, delay_max: Time::from_ms(9) };
     let expected = [

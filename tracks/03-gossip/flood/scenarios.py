@@ -59,7 +59,7 @@ def judge(posts, last_reads):
             reason += f"at {op.sent_at:,.0f} ms, and it must reach every node within {SPREAD_MS} ms."
             check("everywhere", value in messages(read), reason, [op, read])
             count = messages(read).count(value)
-            reason = f"{read.node} returned value {value} {count} times at {read.sent_at:,.0f} ms (expected: once)."
+            reason = f"{read.node} returned value {value} {count} times at {read.done_at:,.0f} ms (expected: once)."
             check("once", count <= 1, reason, read)
     each = measure.messages_per_operation(among="servers")["messages"] / len(posts)
     reason = f"A broadcast took {each:g} messages between nodes on average (expected: at most {MESSAGES_MAX})."

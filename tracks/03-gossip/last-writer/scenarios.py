@@ -40,7 +40,7 @@ async def judge_value(name, caller, nodes, key, expected, why, witness):
     for node in nodes:
         op = await send(caller, node, {"type": "get", "key": key})
         value = op.body.get("value") if op.ok else "no value"
-        reason = f"{why} At {op.sent_at:,.0f} ms {node} returned {json.dumps(value)} (expected {json.dumps(expected)})."
+        reason = f"{why} At {op.done_at:,.0f} ms {node} returned {json.dumps(value)} (expected {json.dumps(expected)})."
         check(name, value == expected, reason, [witness, op])
 
 

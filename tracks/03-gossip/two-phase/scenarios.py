@@ -118,7 +118,7 @@ async def many_tombstones():
     for _ in range(2):
         read = await user.call("n1", {"type": "read"})
         found = set(list_in(read, "value", int, "keeps-added"))
-        reason = f"At {read.sent_at:,.0f} ms, n1 returned {len(found & set(valid))} of {len(valid)} valid tokens, "
+        reason = f"At {read.done_at:,.0f} ms, n1 returned {len(found & set(valid))} of {len(valid)} valid tokens, "
         reason += f"and {len(found - set(valid))} revoked ones (expected: only the valid ones, and all of them)."
         check("keeps-added", found >= set(valid), reason, read)
         check("stays-removed", found <= set(valid), reason, read)

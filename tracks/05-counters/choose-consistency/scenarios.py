@@ -60,7 +60,7 @@ async def test(caller, names, forbidden):
     found = op.body.get("conflict", "nothing") if op.ok else text(op.body)
     problem = problem_with(found, holds, requests)
     reason = f"An invariant forbids only these counts of the requests {requests}: {forbidden}. "
-    check("finds-conflicts", not problem, f"{reason}At {op.sent_at:,.0f} ms, n1 returned {found}, but {problem}.", op)
+    check("finds-conflicts", not problem, f"{reason}At {op.done_at:,.0f} ms, n1 returned {found}, but {problem}.", op)
 
 
 @scenario("Both sides of a partition use all features", checks=["invariants-hold", "available"], seeds=1)

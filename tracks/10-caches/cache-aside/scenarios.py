@@ -85,7 +85,7 @@ async def outage():
     await heal(0)
     last = (await open_loop(6, TTL_MS / 5, lambda _: shop.get(random.choice(shop.nodes), "tea")))[-1]
     found, expected = (last.body or {}).get("value"), shop.history("tea")[-1]
-    reason = f"{last.node} still returned {found} at {last.sent_at:,.0f} ms (expected: {expected}). The cache server "
+    reason = f"{last.node} still returned {found} at {last.done_at:,.0f} ms (expected: {expected}). The cache server "
     reason += "missed a delete, but the old entry should have expired. Set it with ttl=1000, and only after a miss."
     check("expires", found == expected, reason, last)
     shop.judge_staleness("writes-visible", advice="The cache server never confirmed the delete, so that put must fail.")

@@ -82,7 +82,7 @@ async def run(caller, tasks, cycle=None):
     body = {key: {task["name"]: task[field] for task in tasks} for key, field in fields.items()}
     op = await caller.call("n1", {"type": "submit", **body})
     expected = f"error 12, because {cycle}" if cycle else "submit_ok, because it has no cycle"
-    reason = f"The workflow {body['upstream']} got {text(op.body)} at {op.sent_at:,.0f} ms (expected: {expected})."
+    reason = f"The workflow {body['upstream']} got {text(op.body)} at {op.done_at:,.0f} ms (expected: {expected})."
     check_stage("cycles-refused", op.code == 12 if cycle else op.ok, reason, op)
     # Each task runs at most twice, and no try takes longer than 300 ms with its delay.
     for _ in range(2 * len(tasks)):

@@ -48,7 +48,7 @@ class Shop:
 
     async def expect(self, name, flag, default, expected, context, node="n1"):
         op, found = await self.evaluate(name, node, flag, [random.choice(USERS)], default)
-        reason = f"{context} At {op.sent_at:,.0f} ms, {node} returned {found[0]} for `{flag}` with the default {default} (expected: {expected})."
+        reason = f"{context} At {op.done_at:,.0f} ms, {node} returned {found[0]} for `{flag}` with the default {default} (expected: {expected})."
         check_stage(name, found == [expected], reason, self.response + [op])
 
     async def expect_expiry(self, read, name, context):

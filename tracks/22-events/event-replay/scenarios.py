@@ -29,7 +29,7 @@ def expect(name, op, log):
 
 async def compare(caller, account):
     one, two = await ask_all(caller, NODES, {"type": "balance", "account": account})
-    reason = f"At {one.sent_at:,.0f} ms, n1 gave {text(one.body)} for {account}, but n2 gave {text(two.body)}."
+    reason = f"At {one.done_at:,.0f} ms, n1 gave {text(one.body)} for {account}, but n2 gave {text(two.body)}."
     check("same-on-all-nodes", one.body is None or field(one, "balance") == field(two, "balance"), reason, [one, two])
     log = await read_log(caller)
     for op in [one, two]:

@@ -104,7 +104,7 @@ async def late_operations():
         op = await shard.caller.call("n2", replicate_request(id, source, seq_no), timeout=200)
         sent.append(f"{id} with seq_no {seq_no}")
         got = await shard.get("n2", id)
-        reason = f"n2 got {', '.join(sent)}. It responded with {text(op.body)} at {got.sent_at:,.0f} ms, and had {content(got)} for {id}. "
+        reason = f"n2 got {', '.join(sent)}. It responded with {text(op.body)} at {op.done_at:,.0f} ms, and had {content(got)} for {id}. "
         reason += f"Expected: replicate_ok, and the text {expected}."
         check("copies-equal", op.ok and field(got, "text") == expected, reason, witness=[op, got])
     disks.rules(sync_ms=50)

@@ -66,7 +66,7 @@ class Bank:
         for server in self.servers:
             op = await self.caller.call(server, {"type": "balance", "account": self.account})
             found = f"a balance of {op.body.get('balance')!r}" if op.ok else text(op.body)
-            reason = f"The confirmed deposits {amounts} add up to {sum(amounts)}, but the client got {found} from {server} at {op.sent_at:,.0f} ms."
+            reason = f"The confirmed deposits {amounts} add up to {sum(amounts)}, but the client got {found} from {server} at {op.done_at:,.0f} ms."
             check("exact", op.ok and op.body.get("balance") == sum(amounts), reason, self.deposits + [op])
         happened(operations=4)
 

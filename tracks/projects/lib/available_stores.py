@@ -189,7 +189,7 @@ def newest_wins(clients: Clients, states: list) -> tuple | None:
                 knew[op.node, key] = earlier or op
             elif kind == "w" and earlier and (earlier is op or earlier.done_at <= op.sent_at):
                 old, read = final[key]
-                reason = f"{op.node} had the value {old} for key {key} at {earlier.sent_at:,.0f} ms. Then it got "
+                reason = f"{op.node} had the value {old} for key {key} in a transaction that began at {earlier.sent_at:,.0f} ms. Then it got "
                 reason += f"a write of {value} at {op.sent_at:,.0f} ms, but the nodes agreed on the old value {old}."
                 return reason, [earlier, op, read]
     return None

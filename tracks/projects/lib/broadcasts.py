@@ -106,7 +106,7 @@ def missing(behind: list, confirmed: dict, when: str) -> tuple:
     lacking = sorted(set(confirmed) - values_in(read))
     op = confirmed[lacking[0]]
     reason = f"{op.node} confirmed the broadcast of {lacking[0]} at {op.done_at:,.0f} ms, but a read at {read.node} didn't "
-    reason += f"return that value at {read.sent_at:,.0f} ms, {when}."
+    reason += f"return that value at {read.done_at:,.0f} ms, {when}."
     if len(lacking) > 1:
         reason += f" {read.node} was missing {len(lacking)} of {len(confirmed)} values."
     if len(behind) > 1:

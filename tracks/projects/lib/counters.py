@@ -55,12 +55,12 @@ class Clients:
         if not wrong:
             first = reads[0]
             other = next(read for read in reads if value_of(read) != value_of(first))
-            reason = f"{first.node} returned {value_of(first)} and {other.node} returned {value_of(other)} at "
-            reason += f"{first.sent_at:,.0f} ms, {when}. An add without a response must count at all nodes or at none."
+            reason = f"{first.node} returned {value_of(first)} at {first.done_at:,.0f} ms and {other.node} returned {value_of(other)} at "
+            reason += f"{other.done_at:,.0f} ms, {when}. An add without a response must count at all nodes or at none."
             return reason, [first, other]
         read, adds = wrong[0], self.adds()
         confirmed = [op for op in adds if op.ok]
-        reason = f"{read.node} returned {value_of(read)} at {read.sent_at:,.0f} ms, {when}. "
+        reason = f"{read.node} returned {value_of(read)} at {read.done_at:,.0f} ms, {when}. "
         reason += f"The sum of all confirmed adds is {sum([op.request['delta'] for op in confirmed])}."
         if len(totals) > 1:
             reason += f" With the adds that weren't confirmed, the total could be {min(totals)} to {max(totals)}."

@@ -34,7 +34,7 @@ class Cluster:
         self.last_leader = None
         self.connected, self.cut = self.nodes, None
         self.context = "The nodes started at 0 ms."
-        self.faults: list[tuple] = []  # The time, the context and the connected nodes of each `note`.
+        self.faults: list[tuple] = []  # The time, the context and the cut-off nodes of each `note`.
 
     async def __aenter__(self) -> Any:
         return self
@@ -63,18 +63,20 @@ class Cluster:
 
     # Faults. Each of them sets `connected`, the majority that must now make progress.
 
-    def note(self, connected: list[str], event: str) -> None:
+    def note(self, connected: list[str], event: str, cut_off: Any = ()) -> None:
         self.connected, self.last_leader = sorted(connected), None
         self.context = f"At {now():,.0f} ms, {event}."
-        self.faults.append((now(), self.context, self.connected))
+        self.faults.append((now(), self.context, cut_off))
 
     def split(self, majority: list[str], minority: Any = ()) -> None:
         """Replaces the last partition. Each node that is in neither group is alone."""
         if self.cut is not None:
             net.heal(self.cut)
         alone = [[node] for node in self.nodes if node not in majority and node not in minority]
-        self.cut = net.partition(*[list(group) for group in [majority, minority, *alone] if group])
-        self.note(majority, f"a partition left {', '.join(sorted(majority))} connected")
+        groups = [list(group) for group in [majority, minority, *alone] if group]
+        self.cut = net.partition(*groups)
+        sides = " | ".join([" ".join(sorted(group)) for group in groups])
+        self.note(majority, f"a partition split the nodes into {sides}", [node for node in self.nodes if node not in majority])
 
     def kill(self, name: str) -> None:
         fault.kill(name)

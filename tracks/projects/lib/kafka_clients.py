@@ -190,7 +190,7 @@ class Clients:
             for key, message in [(key, str(pair[1])) for key, pairs in poll.body["msgs"].items() for pair in pairs]:
                 send = with_late_response(sends.pop(message)) if message in sends else None
                 if send and send.code == 11 and send.request["key"] == key:
-                    reason = f"{outcome(send)} after {send.took():,.0f} ms, which promises that it has no effect. "
+                    reason = f"{outcome(send)}, which promises that it has no effect. "
                     reason += f"But a poll to {poll.node} at {poll.sent_at:,.0f} ms returned its message."
                     check("offsets", False, reason, [*send.events, *poll.events])
 

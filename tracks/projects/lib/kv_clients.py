@@ -4,7 +4,7 @@
 from typing import Any
 
 from lib.outside import is_served, outcome, well_formed
-from lib.replicated_store import judge_refusal, judge_refused_changes
+from lib.replicated_store import judge_refusal, judge_refused_changes, judge_registers
 from lib.requests import describe, text
 from sim import check, client, gather, net, now, random, sleep
 
@@ -104,7 +104,7 @@ class Clients:
         judge_refused_changes(self.history)
         refused = [op for op in self.history if op.request["type"] == "cas" and op.code in (11, 20, 22)]
         if any(op.ok for op in self.history):
-            check.lin_kv("linearizable", [op for op in self.history if op not in refused])
+            judge_registers(self.history, [op for op in self.history if op not in refused])
         for op in refused:
             if op.code != 11:
                 same_key = [other for other in self.history if other.request["key"] == op.request["key"]]

@@ -70,7 +70,7 @@ async def stage_old_responses(store: Store, held: list, is_paused: bool) -> None
         fault.pause(old)
     for node in followers:
         net.cut_one_way(old, node)
-    store.note(followers, f"the leader {old} was cut off")
+    store.note(followers, f"the leader {old} was cut off", [old])
     await store.serve(store.fresh("tea"))
     first = start(store.call(old, read("tea"), 100, client()))
     await sleep(1)

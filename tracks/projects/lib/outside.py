@@ -63,8 +63,8 @@ def shorten(body: dict | None) -> str:
 
 
 def outcome(op: Any) -> str:
-    """An operation in words: "c1's read (key 3) to n2 at 310 ms got error 11 (temporarily unavailable)"."""
-    waited = f" within {op.took():,.0f} ms" if op.body is None else ""
+    """An operation in words: "c1's read (key 3) to n2 at 310 ms got error 11 (temporarily unavailable) after 8 ms"."""
+    waited = f" {'within' if op.body is None else 'after'} {op.took():,.0f} ms" if op.body is None or op.took() >= 1 else ""
     request = f"{op.client}'s {shorten(op.request)} to {op.node} at {op.sent_at:,.0f} ms"
     if isinstance(op, Call) and op.malformed:
         return f"{request} got a malformed response: {op.malformed.removesuffix('.')}"

@@ -53,6 +53,11 @@ def judge_refusal(op: Any, ops: list) -> None:
     check("linearizable", False, f"{outcome(last)}, so the key {state} when {outcome(op)}.", [last, op])
 
 
+def judge_registers(history: list, judged: list) -> None:
+    """`judged` lacks each refused `cas`, so that a pass lists no blind spot. A failure needs them: one may have taken effect."""
+    check.lin_kv("linearizable", history if measure.lin_kv(judged)["valid"] is False else judged)
+
+
 def judge_refused_changes(history: list) -> None:
     """Finds a read of a value that only refused requests have tried to write, even if they were refused late."""
     changes: dict = {}
@@ -63,7 +68,7 @@ def judge_refused_changes(history: list) -> None:
         sources = [with_late_response(it) for it in changes.pop((op.request["key"], repr(value_after(op))), [])]
         if sources and all(source.code in (11, 20, 22) for source in sources):
             last = sources[-1]
-            reason = f"{outcome(last)} after {last.took():,.0f} ms, which promises that it has no effect. But {outcome(op)}."
+            reason = f"{outcome(last)}, which promises that it has no effect. But {outcome(op)}."
             advice = " If a request can still take effect, respond with error 0 (timeout)." if last.code == 11 else ""
             check("linearizable", False, reason + advice, [*last.events, *op.events])
 
@@ -98,7 +103,7 @@ class Election(Cluster):
             await sleep(10)
             for node in voters:
                 fault.restart(node)
-            self.note(self.connected, f"the nodes that had chosen {first} restarted, and {first} was cut off")
+            self.note(self.connected, f"the nodes that had chosen {first} restarted, and {first} was cut off", [old, first])
         fault.resume(sleeper)
         await self.agree()
 
@@ -129,6 +134,8 @@ class Store(Election):
             if measure.lin_kv(judged)["valid"] is False:
                 for op in [op for op in history if op.request["type"] == "read" and is_served(op)]:
                     self.explain_read(op, [other for other in history if other.request["key"] == op.request["key"]])
+                # A refused `cas` may have taken effect, so the message and the chart need it.
+                judged = history
             check.lin_kv("linearizable", judged)
         for op in refused:
             judge_refusal(op, [other for other in history if other.request["key"] == op.request["key"]])
@@ -147,7 +154,8 @@ class Store(Election):
                 story = [(last.sent_at, f"{outcome(last)}."), *faults[first:][-3:]]
                 reason = " ".join([entry[1] for entry in sorted(story, key=lambda entry: (entry[0], len(entry) == 2))])
                 reason += f" Then {outcome(op)} (expected: {value_after(last)} or a newer value)."
-                if faults and op.node not in faults[-1][2]:
+                meanwhile = faults[-1:] + [entry for entry in self.faults if op.sent_at < entry[0] < op.done_at]
+                if faults and all(op.node in entry[2] for entry in meanwhile):
                     reason += f" {op.node} was cut off from the majority, so it couldn't know the current value."
                 check("linearizable", False, reason, [*sources[-1:], last, op])
 

@@ -23,7 +23,7 @@ async def change(nodes: list[str], kind: str, group: str, within: int = CHANGE_M
     attempts = await retry(client(), nodes, {"type": kind, "group": group}, within, timeout=within, pause=100)
     last = attempts[-1]
     is_done = well_formed("responses", last) and now() - since <= within
-    reason = f"{context} The operator began at {since:,.0f} ms, and {outcome(last)} at {now():,.0f} ms"
+    reason = f"{context} The operator began at {since:,.0f} ms, and {outcome(last)}"
     check("changes", is_done or not last.events, f"{reason} (expected: {kind}_ok within {within:,} ms).".strip(), attempts[-3:])
     return is_done
 

@@ -209,7 +209,7 @@ hunt("hunt_failover", "Nodes and messages fail at any moment", [*PUTS, "expires"
 async def watches():
     def expect_soon(op, since, what):
         is_soon = bool(events_of(op)) and op.done_at <= since + 50
-        reason = f"{what} at {since:,.0f} ms, but {outcome(op)} at {op.done_at:,.0f} ms (expected: an event within 50 ms)."
+        reason = f"{what} at {since:,.0f} ms, but {outcome(op)}, at {op.done_at:,.0f} ms (expected: an event within 50 ms)."
         check("prompt", is_soon or not op.events, reason, op)
 
     async with LockService(3, PUTS) as service:
@@ -233,7 +233,7 @@ async def watches():
             for call in calls:
                 expect_soon(await call, put.done_at, f"Revision {last + ahead} was confirmed")
         op = await waiting[3]
-        reason = f"There is no such revision, and {outcome(op)} after {op.took():,.0f} ms "
+        reason = f"There is no such revision, and {outcome(op)}{' at once' if op.took() < 1 else ''} "
         is_patient = op.ok and not events_of(op) and 499 <= op.took() <= 901
         check("prompt", is_patient or not op.events, reason + "(expected: no events, after 500 to 900 ms).", op)
 

@@ -5,6 +5,7 @@ from lib.evidence import happened
 from lib.kv_clients import Clients, Retries, check_meaning, check_twins, read, send_duplicates, write
 from lib.kv_requests import KvRequests
 from lib.outside import all_served, outcome, serves_again, show_costs, show_recovery, time_to_recover
+from lib.replicated_store import judge_registers
 from lib.traffic import bytes_to
 from sim import check, client, cluster, constant, fault, gather, heal, hunt, net, now, random, scenario, sleep, start
 from sim import uniform, wait_for, workload
@@ -102,7 +103,7 @@ async def two_servers():
     all_served("available", load)
     ops = [op for op in load.ops() if op["type"] != "cas" or op["code"] not in (20, 22)]
     if any(op["ok"] or op["type"] == "write" for op in ops):
-        check.lin_kv("linearizable", ops)
+        judge_registers(load.ops(), ops)
     else:
         # With a few seeds, no client writes. Then it's right that no key exists.
         check("linearizable", True)

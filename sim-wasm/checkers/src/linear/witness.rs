@@ -31,7 +31,7 @@ impl OrderChecker<'_> {
         let latest_first = replayed.order.iter().rev().map(|(op, _)| *op);
         self.complete(&mut chosen, latest_first.chain(all));
         let operations = chosen.iter().map(|op| &self.history.operations[op.history_index]);
-        let refused = self.refused_write(rejected).filter(|_| chosen.len() == 1);
+        let refused = self.refused_writes(rejected).filter(|_| chosen.len() == 1).into_iter().flatten();
         let mut locations: Vec<Location> = operations.chain(refused).flat_map(Operation::locations).collect();
         locations.sort_unstable();
         locations.dedup();
@@ -51,15 +51,18 @@ impl OrderChecker<'_> {
         found.map(|((change, _), _)| *change)
     }
 
-    /// Returns a failed operation that tried to write the value which `read` returned.
-    fn refused_write(&self, read: EncodedOperation) -> Option<&Operation> {
+    /// Finds failed operations that tried to write the value which a read returned, or which a `cas` found. Returns the
+    /// first, which the message names, and the last that began in time, which is the likeliest source.
+    fn refused_writes(&self, read: EncodedOperation) -> Option<[&Operation; 2]> {
         let read = &self.history.operations[read.history_index];
-        let value = read.output()?.get("value")?;
-        self.history.operations.iter().find(|write| {
+        let value = read.argument("from").or_else(|| read.output()?.get("value"))?;
+        let mut writes = self.history.operations.iter().filter(|write| {
             write.is_failed()
                 && write.argument("key") == read.argument("key")
                 && write.argument("value").or_else(|| write.argument("to")) == Some(value)
-        })
+        });
+        let first = writes.next()?;
+        Some([first, writes.rfind(|write| Some(write.called) < read.returned).unwrap_or(first)])
     }
 
     /// Adds candidates until no order explains the operations, and then drops the added ones that aren't needed.

@@ -4,6 +4,7 @@ use super::EventText;
 use crate::{DiskFault, EventKind, FaultId, FaultKind, OutageFilter, ProcessId, Time};
 
 const UNAUTHENTICATED: &str = "senders are not verified (a Byzantine process can pretend to be another one)";
+const DETOUR: &str = "(which can delay, drop or change messages)";
 
 impl EventText<'_> {
     /// A fault that happens once, such as a clock jump, is described without "starts".
@@ -56,7 +57,7 @@ impl EventText<'_> {
                 format!("eavesdropping by {} on {} → {}", name(by), name(from), name(to))
             }
             FaultKind::Interception { from, to, by } => {
-                format!("man in the middle ({} intercepts {} → {})", name(by), name(from), name(to))
+                format!("detour of {} → {} through {} {DETOUR}", name(from), name(to), name(by))
             }
         }
     }

@@ -213,7 +213,7 @@ fn network_faults_describe_their_effect_on_messages() {
         "fault starts: message reordering (1 in 3 messages delayed by up to 50 ms)",
         "fault starts: senders are not verified (a Byzantine process can pretend to be another one)",
         "fault starts: eavesdropping by c1 on n1 → n2",
-        "fault starts: man in the middle (c1 intercepts n1 → n2)",
+        "fault starts: detour of n1 → n2 through c1 (which can delay, drop or change messages)",
     ];
     assert_eq!(sentences, expected);
 }

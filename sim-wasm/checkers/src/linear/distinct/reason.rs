@@ -55,7 +55,7 @@ impl ContradictionReason {
     pub fn describe(&self, name: impl Fn(u32) -> String) -> String {
         match self {
             Self::NeverInserted { value } => {
-                format!("A client found {}, but no client ever added it.", name(*value))
+                format!("A client found {}, but no client successfully added it.", name(*value))
             }
             Self::RemovedTwice { value } => format!("{} was added once, but removed twice.", name(*value)),
             Self::RemovedBeforeInserted { value } => {

@@ -221,7 +221,10 @@ impl ObjectModel for CollectionModel {
         let describe_next = |value| format!("{} was {} {name}", self.format_value(value), kind.next_phrase);
         match (*self.calls.get(call), self.peek(state)) {
             (CollectionCall::Take(value), _) if self.calls.find(&CollectionCall::Put(value)).is_none() => {
-                format!("returned {}, but no client ever put it into {name}", self.format_value(value))
+                format!(
+                    "returned {}, but no client successfully put it into {name}",
+                    self.format_value(value)
+                )
             }
             (CollectionCall::Take(value), None) => {
                 format!("returned {}, but {name} was empty", self.format_value(value))

@@ -174,7 +174,7 @@ impl ObjectModel for RegisterModel {
 
     fn record_failed(&mut self, operation: &Operation, process: &str) {
         let (field, preposition) = match operation.function.as_str() {
-            "write" | "put" => ("value", "of"),
+            "write" | "put" | "append" => ("value", "of"),
             "cas" => ("to", "to"),
             _ => return,
         };
