@@ -2,7 +2,7 @@
 
 use super::index::SyntaxIndex;
 use super::names::similar;
-use super::{RaisedError, missing};
+use super::{NO_SUCH_KEY, RaisedError, missing};
 use crate::api::{self, NODE_PAGE};
 use crate::polyfill::{class_members, module_members};
 use crate::scan::{has_word, methods_of};
@@ -146,9 +146,9 @@ pub fn known_attributes<'a>(error: &RaisedError<'a>, owner: &str) -> Vec<&'a str
 }
 
 pub fn key_advice(error: &RaisedError<'_>) -> String {
-    const GENERAL: &str = "The dict has no such key. `d.get(key)` returns None instead of raising an error.";
+    let general = format!("{NO_SUCH_KEY} If the key may be missing, test for it with `in`.");
     let key = error.text.trim_matches('\'');
-    let Some(span) = error.span() else { return GENERAL.to_owned() };
+    let Some(span) = error.span() else { return general };
     let code = span.text().replace('\'', "\"");
     let is_looked_up_in = |dict: &str| code.contains(&format!("{dict}[\"{key}\"]"));
     let handler =
@@ -164,7 +164,7 @@ pub fn key_advice(error: &RaisedError<'_>) -> String {
         }
         Some(msg) if matches!(key, "src" | "dest") => format!("Did you mean `{msg}[\"{key}\"]`?"),
         _ if key == "body" => {
-            "Is this value already a body? `rpc` returns the body of the response.".to_owned()
+            format!("{NO_SUCH_KEY} Is this value already a body? `rpc` returns the body of the response.")
         }
         _ if code.contains(".remove(") => {
             "`discard(item)` removes an item from a set only if it's there.".to_owned()
@@ -173,11 +173,11 @@ pub fn key_advice(error: &RaisedError<'_>) -> String {
             "Check that there is an item to pop.".to_owned()
         }
         _ if code.contains(".pop(") || code.starts_with("del ") => {
-            "The dict has no such key. `d.pop(key, None)` raises no error.".to_owned()
+            format!("{NO_SUCH_KEY} `d.pop(key, None)` raises no error.")
         }
         _ if is_updated => {
-            "The dict has no such key. Give it a first value with `d.setdefault(key, 0)`.".to_owned()
+            format!("{NO_SUCH_KEY} Give the key a first value with `d.setdefault(key, 0)`.")
         }
-        _ => GENERAL.to_owned(),
+        _ => general,
     }
 }

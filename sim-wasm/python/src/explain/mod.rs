@@ -4,7 +4,7 @@
 //! - `warnings` finds mistakes that raise no exception.
 //! - `differences` finds the lines that work differently in CPython.
 //! - `traceback` and `calls` find the code that raised an exception.
-//! - `advice` says what to do about it, with `names`, `attributes`, `calls`, `missing` and `own_files`.
+//! - `advice` says what to do about it, with `names`, `attributes`, `keys`, `calls`, `missing` and `own_files`.
 //! - `limits` explains why the interpreter stopped a program.
 //!
 //! `tests/golden/errors` lists the mistakes with their lines and messages.
@@ -16,6 +16,7 @@ mod calls;
 mod characters;
 mod differences;
 mod index;
+mod keys;
 mod limits;
 mod message;
 mod missing;
@@ -26,6 +27,7 @@ mod traceback;
 mod warnings;
 
 pub use differences::FileDifferences;
+pub use keys::{MissedLookup, NO_SUCH_KEY};
 pub use limits::{limit_explanation, too_many_effects};
 pub use message::{format_exception, shorten_line};
 pub use missing::is_missing_feature;

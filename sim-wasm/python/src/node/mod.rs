@@ -9,6 +9,7 @@
 //! An exception that a worker catches has lost its line numbers. So the node records all its inputs since its start, and
 //! `io_log` the results of its disk and connection calls. For a new exception, `replay` repeats the node up to that
 //! point without catching it. If the exception passed through a `try`, a second replay finds its path (`unwinding`).
+//! After a `KeyError`, another one finds the keys of the dict (`lookups`).
 //! A handler that keeps failing in the same way is replayed less and less often (`failures`).
 //!
 //! A time limit stops a handler with an endless loop: one second in the browser, and three natively, where tests share
@@ -20,6 +21,7 @@ mod failures;
 mod host;
 mod input_log;
 mod io_log;
+mod lookups;
 mod process;
 mod replay;
 mod rules;

@@ -159,7 +159,10 @@ impl ScriptProcess {
             self.input_log.as_ref().map(|input_log| NodeRecording { program, rules, input_log, io_logs });
         let Some((message, advice)) = explain::limit_explanation(exception, "a handler") else {
             let unwind_path = || recording.as_ref()?.unwind_path(exception, target, context);
-            return Effect::Crash(Box::new(self.diagnostic(exception, &script_names, &unwind_path)));
+            let mut error = self.diagnostic(exception, &script_names, &unwind_path);
+            error.advice =
+                recording.and_then(|node| node.key_advice(&error, target, context)).or(error.advice);
+            return Effect::Crash(Box::new(error));
         };
         let mut diagnostic = self.diagnostic(exception, &script_names, &|| None);
         (diagnostic.severity, diagnostic.message, diagnostic.advice) =
@@ -206,10 +209,13 @@ impl ScriptProcess {
             io_logs,
         };
         let (runtime, replayed) = recording.replay(false, target, context)?;
-        let exception = replayed.err()?;
+        let exception = replayed.err().filter(|exception| has_type_of(exception, failure))?;
         let unwind_path = || recording.unwind_path(&exception, target, context);
-        has_type_of(&exception, failure)
-            .then(|| self.diagnostic(&exception, &runtime.script_names, &unwind_path))
+        let mut error = self.diagnostic(&exception, &runtime.script_names, &unwind_path);
+        // The next replay may need this one's memory.
+        drop(runtime);
+        error.advice = recording.key_advice(&error, target, context).or(error.advice);
+        Some(error)
     }
 
     /// Replays the incarnation with instrumented loops, and adds the loop that hit the limit to the

@@ -5,12 +5,12 @@ use super::NodeRules;
 use super::input_log::InputLog;
 use super::io_log::IoLog;
 use super::runtime::NodeRuntime;
-use super::unwinding;
-use crate::explain::UnwindPath;
+use super::{lookups, unwinding};
+use crate::explain::{NO_SUCH_KEY, UnwindPath};
 use crate::program::NodeProgram;
 use engine::{Context, Disk, DiskRules, Drive, Random, Streams};
 use monty_types::MontyException;
-use trace::Time;
+use trace::{Diagnostic, Time};
 
 /// The code whose exception the replay leaves uncaught, so that it keeps its traceback.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -97,6 +97,22 @@ impl NodeRecording<'_> {
         let (last, ..) = runtime.state.unwound.last()?;
         let reports = runtime.state.unwound.iter().filter(|(number, ..)| number == last);
         Some(reports.map(|(_, file, line)| (*file, *line)).collect())
+    }
+
+    /// Replays a `KeyError` with instrumented lookups, and returns advice that names the keys of the dict.
+    pub fn key_advice(
+        &self,
+        error: &Diagnostic,
+        target: ReplayTarget,
+        context: &Context<'_>,
+    ) -> Option<String> {
+        error.advice.as_ref().filter(|advice| advice.starts_with(NO_SUCH_KEY))?;
+        let (frame, mut program) = (error.frames.last()?, self.program.clone());
+        let mut files = program.files.iter_mut().filter(|file| file.file.as_deref() == frame.file.as_deref());
+        let file = files.find(|file| !file.line(frame.line).is_empty())?;
+        file.text = lookups::instrument(&file.text, frame.line)?.into();
+        let (runtime, _) = NodeRecording { program: &program, ..*self }.replay(false, target, context)?;
+        runtime.state.missed_lookup?.advice(error)
     }
 
     fn feed_inputs(

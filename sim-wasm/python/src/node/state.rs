@@ -5,6 +5,7 @@ use super::NodeRules;
 use super::io_log::IoLog;
 use crate::api::aliases::contains_name;
 use crate::debug::LineRecorder;
+use crate::explain::MissedLookup;
 use crate::interpreter::HostResponse;
 use crate::variables::PythonVariables;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -122,6 +123,8 @@ pub struct IncarnationState {
     pub unwound: Vec<(i64, usize, u32)>,
     /// Whether the exception of a replay has left its task. The top level raises it again, which isn't reported.
     pub is_unwound: bool,
+    /// The latest report of [`super::lookups`].
+    pub missed_lookup: Option<MissedLookup>,
     /// The pending call of the event loop, while it is idle.
     pub idle_event_loop: Option<u32>,
     /// The time and the token of the event loop's first timer.

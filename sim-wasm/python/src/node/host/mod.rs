@@ -180,6 +180,7 @@ impl NodeHost<'_> {
             "_sim_returned" => Ok(self.report_ignored_return(raw_args)),
             "_sim_unawaited" => Ok(self.report_missing_await(raw_args)),
             "_sim_unwind" => Ok(self.record_unwind(raw_args)),
+            "_sim_missing_key" => Ok(self.record_missed_lookup(raw_args)),
             "_sim_trace" => Ok(self.record_lines(raw_args)),
             "_sim_failed" => Ok(self.record_failure(raw_args)),
             "_sim_record_variable" => Ok(self.record_variable(raw_args)),

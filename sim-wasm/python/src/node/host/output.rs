@@ -2,6 +2,7 @@
 
 use super::NodeHost;
 use crate::arguments::Arguments;
+use crate::explain::MissedLookup;
 use crate::interpreter::{HostResponse, HostResult};
 use crate::node::state::{HandlerFailure, SourceLine};
 use crate::values::{self, describe_value, from_python, view_from_python};
@@ -103,6 +104,13 @@ impl NodeHost<'_> {
         let number = |index: usize| raw_args.arg(index)?.as_int();
         let report = || Some((number(0)?, number(1)?.try_into().ok()?, number(2)?.try_into().ok()?));
         self.state.unwound.extend(report().filter(|_| !self.state.is_unwound));
+        HostResponse::none()
+    }
+
+    pub(super) fn record_missed_lookup(&mut self, raw_args: &CallArgs) -> HostResponse {
+        if !self.state.is_unwound {
+            self.state.missed_lookup = MissedLookup::read(raw_args);
+        }
         HostResponse::none()
     }
 
