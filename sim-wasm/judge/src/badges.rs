@@ -82,7 +82,8 @@ impl BadgeSampler {
         let previous = self.latest.get(&process);
         for (name, value) in &fields {
             if let Some(old) = previous.and_then(|view| view.get(name)).filter(|old| *old != value) {
-                *self.trends.entry(name.clone()).or_default() += value.as_int().cmp(&old.as_int()) as i64;
+                *self.trends.entry(name.clone()).or_default() +=
+                    value.badge_number().cmp(&old.badge_number()) as i64;
             }
         }
         let view = Value::Map(fields);
@@ -97,13 +98,13 @@ impl BadgeSampler {
         }
     }
 
-    /// Chooses fields that change, and first those that grow: they hold what a node knows. If nothing changes,
-    /// any fields show that.
+    /// Chooses fields that change, and first those that grow: they hold what a node knows.
     fn names(&self) -> Vec<String> {
         let mut names: Vec<&String> = self.trends.keys().filter(|name| *name != NEIGHBOURS).collect();
         names.sort_by_key(|name| -self.trends[*name]);
-        if let (true, Some(Value::Map(fields))) = (names.is_empty(), self.latest.values().next()) {
-            names.extend(fields.iter().map(|(name, _)| name).filter(|name| *name != NEIGHBOURS));
+        if names.is_empty() {
+            // Without any name, the page would show the first fields. This one never becomes a badge.
+            return vec![NEIGHBOURS.to_owned()];
         }
         names.into_iter().take(BADGES_MAX).cloned().collect()
     }
@@ -151,14 +152,13 @@ fn summarise_log(variable: &Variable) -> Option<(String, Value)> {
     Some((variable.name.clone(), Value::List(terms)))
 }
 
-/// Replaces a collection with its size, and drops constants and values that don't fit on a badge.
-fn summarise(Variable { name, value, size }: Variable) -> Option<(String, Value)> {
+/// Replaces a collection with its summary, and drops constants and values that don't fit on a badge.
+fn summarise(variable: Variable) -> Option<(String, Value)> {
+    let (collection, Variable { name, value, .. }) = (variable.collection_summary(), variable);
     let summary = match value {
         _ if !name.split('.').all(|part| part.starts_with(char::is_lowercase)) => return None,
         Value::List(_) if name == NEIGHBOURS => value,
-        _ if size.is_some() => Value::Int(size? as i64),
-        Value::List(items) => Value::Int(items.len() as i64),
-        Value::Map(pairs) => Value::Int(pairs.len() as i64),
+        _ if collection.is_some() => collection?,
         Value::Int(number) if (number as f64).abs() > NUMBER_MAX => return None,
         Value::Float(number) if number.abs() > NUMBER_MAX => return None,
         Value::Text(text) if text.len() > TEXT_BYTES_MAX => return None,

@@ -16,6 +16,8 @@ fn load_nodes(source: &str, count: usize) -> Result<Vec<Box<dyn Process>>, Diagn
     if let Some(create_node) = find_program(source)? {
         return Ok((0..count).map(|_| create_node()).collect());
     }
-    let nodes = ScriptNodes::new(NodeProgram::new(&[], &[], source)?);
+    let mut program = NodeProgram::single(source)?;
+    program.has_default_view = true;
+    let nodes = ScriptNodes::new(program);
     (0..count).map(|_| Ok(Box::new(nodes.node(&NodeRules::default())?) as Box<dyn Process>)).collect()
 }

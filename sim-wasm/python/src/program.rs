@@ -36,6 +36,8 @@ pub struct NodeProgram {
     pub(crate) recorder: Option<LineRecorder>,
     /// Whether an exception gets the replay that finds its line.
     pub locates_errors: bool,
+    /// Whether the top-level variables are the view, unless the program defines one.
+    pub has_default_view: bool,
 }
 
 impl NodeProgram {
@@ -79,6 +81,7 @@ impl NodeProgram {
             omission,
             recorder: None,
             locates_errors: true,
+            has_default_view: false,
         };
         // Any file can add an attribute to a module.
         program.may_hide_state =

@@ -3,6 +3,7 @@
 //! Architecture Invariant: this crate holds plain data with public fields, and code to parse, compare, encode
 //! and describe it. It does not depend on an engine, an interpreter, a browser or a task.
 
+mod badge;
 mod describe;
 mod digest;
 mod disk;

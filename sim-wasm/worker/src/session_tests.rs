@@ -61,7 +61,7 @@ fn summarize(responses: &[Response]) -> Vec<String> {
 }
 
 #[test]
-fn badges_show_the_size_of_a_variable_that_changes() {
+fn badges_show_a_small_collection_that_changes() {
     let start = "import config\nLIMIT = 3\nidle = 0\nseen = set()\n";
     let program = format!("{start}{SOLUTION}    seen.add((1, 2))\n# file: config.py\nTIMEOUT = 5\n");
     let request = Request::Badges {
@@ -73,9 +73,13 @@ fn badges_show_the_size_of_a_variable_that_changes() {
     };
     let [Response::Badges(badges)] = &responses_to(request)[..] else { panic!("expected badges") };
     assert_eq!(badges.names, ["seen"]);
-    let view = |seen| trace::Value::map([("idle", trace::Value::Int(0)), ("seen", trace::Value::Int(seen))]);
+    let view = |(text, size): (&str, i64)| {
+        let seen =
+            trace::Value::map([("#text", trace::Value::text(text)), ("#size", trace::Value::Int(size))]);
+        trace::Value::map([("idle", trace::Value::Int(0)), ("seen", seen)])
+    };
     let changes: Vec<_> = badges.views.iter().map(|view| view.change.clone()).collect();
-    assert_eq!(changes, [0, 1].map(view).map(trace::ViewChange::Whole));
+    assert_eq!(changes, [("{}", 0), ("{(1, 2)}", 1)].map(view).map(trace::ViewChange::Whole));
 }
 
 #[test]

@@ -9,6 +9,13 @@ import { part, phase, playStep, replayWith, says } from "../support/session.mjs"
 const withRole = (role) => `from sim import node\n@node.view\ndef view():\n    return {"role": "${role}"}\n`;
 const editorShows = (page, hasText) => page.locator(".cm-content", { hasText }).waitFor();
 
+test("a program without a view shows its variables", async ({ page, open }) => {
+  await openSession({ page, open }, RAFT);
+  await keys(page, "2", "e");
+  await replayWith(page, "term = {99}\nhuge = 2**80\n");
+  await expect(node(page, "n2")).toContainText("term {99}");
+});
+
 test("edited code replays the session, with error marks and skipped actions", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}?step=2`);
   await keys(page, ..."m1d");

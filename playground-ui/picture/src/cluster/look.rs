@@ -6,7 +6,6 @@ use trace::{Time, Value};
 const DRAWN_FIELDS: [&str; 8] =
     ["role", "deadline", "timeout", "votes", "log", "highlight", "neighbours", "picture"];
 const BADGES_MAX: usize = 3;
-const VALUE_CHARS_MAX: usize = 12;
 /// A badge of this length fits inside a node.
 const INNER_CHARS_MAX: usize = 8;
 const LOG_CELLS_MAX: usize = 8;
@@ -48,6 +47,13 @@ pub struct LogCell {
     pub is_committed: bool,
 }
 
+impl Badge {
+    #[must_use]
+    pub fn is_collection(&self) -> bool {
+        self.number.is_some_and(|number| number.to_string() != self.value)
+    }
+}
+
 impl TimerRing {
     /// Returns the share of the timer that is left, from 1 down to 0.
     #[must_use]
@@ -66,7 +72,7 @@ impl NodeLook {
     /// If `badges` is empty, the first fields of the view become badges.
     pub(super) fn read(view: &Value, badges: &[String], at: Time, previous: Option<&Self>) -> Self {
         let role = view.get("role").and_then(Value::as_text);
-        let votes = view.get("votes").filter(|_| role != Some("follower")).and_then(number);
+        let votes = view.get("votes").filter(|_| role != Some("follower")).and_then(Value::badge_number);
         let neighbours = items(view, "neighbours").unwrap_or_default();
         Self {
             role: role.map(str::to_owned),
@@ -115,31 +121,13 @@ fn read_badges(view: &Value, chosen: &[String]) -> Vec<Badge> {
     let names = chosen.iter().chain(all).filter(|name| !DRAWN_FIELDS.contains(&name.as_str()));
     let badge = |name: &String| {
         let value = view.get(name).filter(|value| **value != Value::Null)?;
-        Some(Badge { name: name.clone(), value: badge_text(value), number: number(value) })
+        Some(Badge { name: name.clone(), value: value.badge_text(), number: value.badge_number() })
     };
     names
         .filter_map(badge)
         .filter(|badge| !badge.value.is_empty())
         .take(BADGES_MAX.max(chosen.len()))
         .collect()
-}
-
-fn badge_text(value: &Value) -> String {
-    match value {
-        Value::Text(text) => text.clone(),
-        Value::Float(float) => ((float * 100.0).round() / 100.0).to_string(),
-        Value::List(items) => {
-            let texts: Vec<String> = items.iter().take(VALUE_CHARS_MAX).map(badge_text).collect();
-            let whole = format!("[{}]", texts.join(" "));
-            if whole.len() <= VALUE_CHARS_MAX { whole } else { items.len().to_string() }
-        }
-        Value::Map(fields) => {
-            let field = |(name, value): &(String, Value)| format!("{name}={}", badge_text(value));
-            let whole = fields.iter().take(VALUE_CHARS_MAX).map(field).collect::<Vec<_>>().join(" ");
-            if whole.len() <= VALUE_CHARS_MAX { whole } else { fields.len().to_string() }
-        }
-        Value::Null | Value::Bool(_) | Value::Int(_) => value.to_json(),
-    }
 }
 
 fn read_log(view: &Value) -> Option<Vec<LogCell>> {
@@ -165,14 +153,6 @@ fn items<'a>(view: &'a Value, field: &str) -> Option<&'a [Value]> {
     match view.get(field)? {
         Value::List(items) => Some(items),
         _ => None,
-    }
-}
-
-fn number(value: &Value) -> Option<i64> {
-    match value {
-        Value::List(items) => i64::try_from(items.len()).ok(),
-        Value::Map(fields) => i64::try_from(fields.len()).ok(),
-        _ => value.as_int(),
     }
 }
 

@@ -26,6 +26,9 @@ impl NodeRuntime {
     ) -> Result<(), MontyException> {
         self.state.is_unbuffered = program.is_unbuffered();
         self.feed(&PRELUDE, context)?;
+        if program.has_default_view {
+            self.feed(include_str!("../../prelude/default_view.py"), context)?;
+        }
         if let Some(recorder) = &program.recorder {
             self.feed(&recorder.tracer, context)?;
         }
