@@ -157,6 +157,8 @@ pub struct Task {
     pub modules: Vec<String>,
     /// The variables that nodes show in the cluster view. If there are none, the worker chooses.
     pub badges: Vec<String>,
+    /// The scenario that the lesson tells the reader to look for, unless it is the first one.
+    pub opens: Option<String>,
     /// The function that draws the state of a run, as `module.function`.
     pub picture: Option<String>,
     /// The modules of `lib` that `picture` and `figures` need, as (name, source).

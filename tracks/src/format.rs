@@ -55,6 +55,7 @@ pub struct TaskFile {
     pub modules: Vec<String>,
     #[serde(default)]
     pub badges: Vec<String>,
+    pub opens: Option<String>,
     pub picture: Option<String>,
     #[serde(default)]
     pub figures: IndexMap<String, FigureFile>,

@@ -38,6 +38,10 @@ pub enum Advice {
     ConceptNotMentioned(String),
     /// The lesson repeats the description of a check, which the page already shows.
     CheckRepeated(String),
+    /// The starter passes the first scenario, and `task.toml` names no other. So the first Run opens this one.
+    OpensLater(String),
+    /// The first Run opens at this exception, and the lesson announces none.
+    OpensAtException(String),
 }
 
 impl fmt::Display for Advice {
@@ -58,6 +62,16 @@ impl fmt::Display for Advice {
                 f,
                 "lesson.md never mentions \"{concept}\", which task.toml lists under `concepts`. Explain it there, or \
                  remove it from the list."
+            ),
+            Self::OpensLater(scenario) => write!(
+                f,
+                "The starter passes the first scenario, so the first Run opens a later one. Name the one that lesson.md \
+                 describes in task.toml, as in `opens = \"{scenario}\"`."
+            ),
+            Self::OpensAtException(message) => write!(
+                f,
+                "The first Run opens at an exception ({message}). Catch it in starter.py, or mention the exception \
+                 after \"Press **Run**\"."
             ),
             Self::CheckRepeated(check) => write!(
                 f,

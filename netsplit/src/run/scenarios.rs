@@ -135,7 +135,8 @@ pub(super) fn summarize(job: &RunJob<'_>, results: &[ScenarioVerdict]) -> RunRes
     }
     text.extend(results.iter().map(|result| format_result(job, result)));
     let runs = reports().map(|report| report::report_as_json(job.file, report, job.options.trace));
-    let shown = failed().chain(reports()).next();
+    let described = failed().filter(|report| job.task.opens.as_ref() == Some(&report.scenario));
+    let shown = described.chain(failed()).chain(reports()).next();
     RunResult {
         passed: failed().next().is_none(),
         text,

@@ -33,6 +33,9 @@ const EVERYDAY_TEST_FAILS: &str =
 const STARTER_UNEXPLAINED: &str = "starter.py fails, but the learner can't see why. Let a check other than `activity` fail, with a \
     message that says what is missing.";
 
+const NOT_OPENED: &str = "but starter.py fails no such scenario on seed 1. Name the scenario that the lesson tells the \
+    reader to look for.";
+
 impl Problem {
     #[must_use]
     pub fn message(&self, task: &str) -> String {
@@ -52,6 +55,7 @@ impl Problem {
             Self::StarterPasses => STARTER_PASSES.to_owned(),
             Self::EverydayTestFails => EVERYDAY_TEST_FAILS.to_owned(),
             Self::StarterUnexplained => STARTER_UNEXPLAINED.to_owned(),
+            Self::NotOpened(name) => format!("task.toml has `opens = {name:?}`, {NOT_OPENED}"),
             Self::RefusalPasses(stage) => {
                 format!("{REFUSAL_PASSES} {stage}. Add a check that demands progress.")
             }

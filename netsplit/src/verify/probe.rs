@@ -16,6 +16,7 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
+use tracks::prose::Advice;
 use tracks::{FailureSignature, Mistake, SOLUTION_FOLDERS, Task};
 
 /// The data that all probes of a task share.
@@ -73,6 +74,7 @@ pub enum TaskProbe<'a> {
 #[derive(Debug, Default)]
 pub struct ProbeResult {
     pub problems: Vec<Problem>,
+    pub advice: Option<Advice>,
     /// Only probes of the solution measure coverage.
     pub coverage: Option<ScenarioCoverage>,
     /// The check that a mistake failed, if it is the one that the mistake names.
@@ -120,7 +122,7 @@ pub fn run_probe(context: &TaskContext<'_>, probe: &TaskProbe<'_>) -> ProbeResul
 
 pub(super) struct ProbeRunner<'a> {
     pub context: &'a TaskContext<'a>,
-    result: ProbeResult,
+    pub result: ProbeResult,
     /// Nobody reads the errors of the empty program and of stubs.
     needs_lines: bool,
 }

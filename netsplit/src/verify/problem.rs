@@ -37,6 +37,8 @@ pub enum Problem {
     EverydayTestFails,
     /// The starter fails, but no check of the task tells the learner why.
     StarterUnexplained,
+    /// The starter fails no scenario of the name in `opens`.
+    NotOpened(String),
     /// A stage of a project demands no progress.
     RefusalPasses(usize),
     SolutionFails {

@@ -72,7 +72,7 @@ pub fn task_report(
         runs: results.iter().map(|result| result.runs).sum(),
         slowest: results.iter().filter_map(|result| result.slowest.clone()).max(),
         cpu_time: results.iter().map(|result| result.cpu_time).sum(),
-        advice: advice(task),
+        advice: results.iter().filter_map(|result| result.advice.clone()).chain(advice(task)).collect(),
         problems: match load_failure {
             Some(problem) => vec![problem],
             None if context.scenarios.is_empty() => vec![Problem::NoScenario],

@@ -1,12 +1,15 @@
-//! The starter must fail with a message. That of an incident must also pass the first scenario, which is its everyday test.
+//! The starter must fail with a message, and in the scenario that its lesson describes. That of an incident must
+//! pass the first scenario, which is its everyday test.
 
 use super::probe::ProbeRunner;
 use super::problem::Problem;
+use crate::report::program_errors;
 use tracks::ACTIVITY;
+use tracks::prose::Advice;
 
 impl ProbeRunner<'_> {
     pub fn check_starter(&mut self) {
-        let (mut fails, mut explains) = (false, false);
+        let (mut failed, mut explains) = (Vec::new(), false);
         let is_incident = self.context.task.case.is_some() && !super::cases::is_derived(self.context.task);
         for (index, scenario) in self.context.scenarios.iter().enumerate() {
             match self.run("starter.py", &self.context.task.starter, &scenario.name, 1) {
@@ -16,7 +19,8 @@ impl ProbeRunner<'_> {
                     return self.add_problem(Problem::EverydayTestFails);
                 }
                 Ok(report) => {
-                    fails |= !report.passed();
+                    let exception = program_errors(&report).next().map(|error| error.message.clone());
+                    failed.extend((!report.passed()).then_some((&scenario.name, exception)));
                     explains |= report.checks.iter().any(|check| {
                         check.name != ACTIVITY
                             && check.outcome.failure_reason().is_some_and(|reason| !reason.trim().is_empty())
@@ -24,10 +28,27 @@ impl ProbeRunner<'_> {
                 }
             }
         }
-        if !fails {
+        if failed.is_empty() {
             self.add_problem(Problem::StarterPasses);
         } else if !explains {
             self.add_problem(Problem::StarterUnexplained);
+        } else {
+            self.check_opening(&failed);
         }
+    }
+
+    /// `failed` has each scenario that fails, with its first exception. Task folders of earlier releases must stay
+    /// valid, so only a wrong `opens` is a problem.
+    fn check_opening(&mut self, failed: &[(&String, Option<String>)]) {
+        let task = self.context.task;
+        let wanted = task.opens.as_ref().unwrap_or(&self.context.scenarios[0].name);
+        let announces = |paragraph: &str| paragraph.contains("**Run**") && paragraph.contains("exception");
+        self.result.advice = match failed.iter().find(|(name, _)| *name == wanted) {
+            None if task.opens.is_some() => return self.add_problem(Problem::NotOpened(wanted.clone())),
+            _ if task.case.is_some() || task.project.is_some() => None,
+            None => Some(Advice::OpensLater(failed[0].0.clone())),
+            Some(_) if task.lesson.split("\n\n").any(announces) => None,
+            Some((_, exception)) => exception.clone().map(Advice::OpensAtException),
+        };
     }
 }

@@ -42,6 +42,18 @@ fn a_new_task_has_a_hunt_and_verify_names_the_errors_in_its_table() {
 }
 
 #[test]
+fn the_starter_must_fail_the_scenario_that_the_first_run_opens() {
+    let (folder, path) = (with_finished_task("opens"), "tracks/01-mine/double/task.toml");
+    let fields = folder.read(path);
+    folder.write(path, format!("opens = 'isolated'\n{fields}"));
+    folder.run("verify double", 0);
+    folder.write("tracks/01-mine/double/starter.py", folder.read(SOLUTION).replace("2 *", "1 // 0 *"));
+    folder.expect("verify double", 0, "opens at an exception (ZeroDivisionError");
+    folder.write(path, format!("opens = 'radio'\n{fields}"));
+    folder.expect("verify double", 1, "fails no such scenario");
+}
+
+#[test]
 fn the_cache_skips_only_what_has_passed_unchanged() {
     let folder = with_finished_task("cache");
     let is_skipped = |options: &str, code| {

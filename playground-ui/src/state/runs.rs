@@ -26,6 +26,9 @@ pub struct RunResults {
     pub config: Option<RunConfig>,
     /// The figures of the runs since the page was opened, oldest first.
     pub figures: Vec<RunFigures>,
+    /// The task's starter, and the scenario that its lesson describes unless that is the first one.
+    pub starter: Option<Rc<str>>,
+    pub opens: Option<String>,
     /// What each worker is running, by its number.
     current: BTreeMap<usize, CurrentScenario>,
 }
@@ -159,16 +162,20 @@ impl RunResults {
         self.scenarios.iter().filter(|result| result.status == status).count()
     }
 
-    /// Returns the scenarios with the most urgent first: those with an exception, then the others that did not
-    /// pass. They keep their order during a run.
+    /// Returns the scenarios with the most urgent first: those with an exception, the one that the lesson describes,
+    /// and the others that did not pass. The starter's exceptions aren't urgent, because the learner didn't cause them.
+    /// The scenarios keep their order during a run.
     pub fn by_urgency(&self) -> Vec<&ScenarioResult> {
         let mut results: Vec<_> = self.scenarios.iter().collect();
+        let is_starter = self.config.as_ref().map(|config| config.program.trim())
+            == self.starter.as_deref().map(str::trim);
         if !self.is_busy() {
             results.sort_by_cached_key(|result| match &result.report {
-                Some(report) if report.exception().is_some() => 0,
-                Some(report) if !report.passed() => 1,
+                Some(report) if report.passed() => 3,
+                Some(report) if !is_starter && report.exception().is_some() => 0,
+                Some(report) if self.opens.as_ref() == Some(&report.scenario) => 1,
                 Some(_) => 2,
-                None => 3,
+                None => 4,
             });
         }
         results

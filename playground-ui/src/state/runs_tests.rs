@@ -91,6 +91,16 @@ fn a_later_seed_that_fails_replaces_the_report() {
 }
 
 #[test]
+fn the_scenario_of_the_lesson_leads_as_long_as_it_fails() {
+    for (outcome, expected) in [(failure(), "lossy"), (Outcome::Pass, "calm")] {
+        let reports = vec![report("calm", 1, failure()), report("lossy", 1, outcome)];
+        let mut runs = results_after(reports, Some(JobOutcome::Completed));
+        runs.opens = Some("lossy".to_owned());
+        assert_eq!(runs.most_relevant().unwrap().info.name, expected);
+    }
+}
+
+#[test]
 fn stopping_keeps_finished_results_and_marks_the_rest_as_not_run() {
     let runs = results_after(
         vec![progress("calm", 1, 0), report("calm", 1, failure()), progress("lossy", 1, 1)],

@@ -8,7 +8,10 @@ async def buy(msg):
         {"type": "error", "code": 0}         no response for 10,000 ms
     """
     request = {"type": "charge", "amount": msg["body"]["amount"]}
-    response = await rpc(LEDGER, request, timeout=1000)
+    try:
+        response = await rpc(LEDGER, request, timeout=1000)
+    except TimeoutError:
+        return
     reply(msg, response)
 
 

@@ -1,6 +1,7 @@
 def keep_alive(lease: int) -> bool:
     """Renew a lease, and return whether that was possible."""
-    deadlines[lease] = now() + ttls[lease]
+    if lease in ttls:
+        deadlines[lease] = now() + ttls[lease]
     return True
 
 

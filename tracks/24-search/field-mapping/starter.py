@@ -8,5 +8,8 @@ async def index_document(id: str, source: dict) -> dict:
     fields = {}
     for name, value in source.items():
         mapping.setdefault(name, detect_type(value))
-        fields[name] = parse(value, mapping[name])
+        try:
+            fields[name] = parse(value, mapping[name])
+        except ValueError:
+            continue
     return store(id, fields)

@@ -6,7 +6,10 @@ def seal_next(channel: Channel, content: bytes, content_type: int) -> bytes:
 
 def receive_record(channel: Channel, data: bytes) -> None:
     """Take in the peer's next record, or notice that this isn't it."""
-    plaintext = crypto.open(channel.receive_key, nonce_of(0), data)
+    try:
+        plaintext = crypto.open(channel.receive_key, nonce_of(0), data)
+    except ValueError:
+        return
     if plaintext[-1] == APPLICATION_DATA:
         channel.texts.append(plaintext[:-1].decode())
 

@@ -92,6 +92,7 @@ fn bug_round(track: &str, task: &Task, mistake: &Mistake) -> Task {
         solution,
         functions: Vec::new(),
         modules: Vec::new(),
+        opens: None,
         figures: Vec::new(),
         mistakes: Vec::new(),
         ..task.clone()

@@ -97,6 +97,7 @@ fn reproduction_of(task: &Task, file: IncidentFile) -> Task {
         starter: EMPTY_SCHEDULE.to_owned(),
         case: Some(CaseTexts { story: String::new(), live: Some(file.live) }),
         citations: Vec::new(),
+        opens: None,
         figures: Vec::new(),
         mistakes: Vec::new(),
         ..task.clone()

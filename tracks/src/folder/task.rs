@@ -55,6 +55,7 @@ impl CourseReader {
             submission: file.submission,
             modules: file.modules,
             badges: file.badges,
+            opens: file.opens,
             picture: file.picture,
             lesson: lesson?,
             starter: starter?,
