@@ -63,7 +63,7 @@ def ranges(requests):
 
 @scenario("n2's responses are late, repeated or missing", checks=["window", "probes"], seeds=1)
 async def chosen_responses():
-    raft, customer, requests = Raft(3, workers=200), Customer(), []
+    raft, customer, requests = Raft(3, workers=512), Customer(), []
     actor("as-n2", requests.append)
     net.through("n1", "n2", "as-n2")
     fault.pause("n2")

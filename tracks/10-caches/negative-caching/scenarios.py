@@ -102,7 +102,7 @@ async def crawler():
 
 @scenario("Clients ask for many products at once, and misses and timeouts recur", checks=[*CHECKS, "errors-are-not-cached"], seeds=1)
 async def many_products():
-    shop, unknown = Shop(1, workers=200), ["tea", "Tea", "tea1", "9", "10"]
+    shop, unknown = Shop(1, workers=512), ["tea", "Tea", "tea1", "9", "10"]
     keys = await shop.expect_many_hits("few-database-reads")
     shop.histories.update({key: [None] for key in unknown})
     for _ in range(6):

@@ -72,7 +72,7 @@ async def three_keys():
 
 @scenario("Over 100 reads and waiters are under way, and later reads fail again and again", checks=CHECKS, seeds=1)
 async def crowd():
-    shop, keys = Shop(1, DB_MS, workers=300), names(large(102))
+    shop, keys = Shop(1, DB_MS, workers=512), names(large(102))
     await gather(*[get(shop, "n1", key) for key in keys + [keys[0]] * 102])
     reason = f"Gets of {len(keys)} keys at the same moment caused {shop.db_reads} database reads (expected: one per key)."
     check("one-read-per-key", shop.db_reads <= len(keys), reason)

@@ -111,7 +111,7 @@ async def steady():
 
 @scenario("Over 100 refreshes are under way, and later two reads overlap", checks=[*CHECKS, "hard-limit"], seeds=1)
 async def many_keys():
-    shop = Shop(1, DB_MS, workers=200)
+    shop = Shop(1, DB_MS, workers=512)
     keys = await shop.expect_many_hits("no-waiting", 102)
     net.cut("n1", "db")
     await until(SOFT_MAX_MS)

@@ -89,7 +89,7 @@ async def changing_prices():
 
 @scenario("Clients ask for many prices at once, and old prices return", checks=["few-database-reads", "fresh", "right-values"], seeds=1)
 async def many_keys():
-    shop = Shop(2, workers=200)
+    shop = Shop(2, workers=512)
     keys = await shop.expect_many_hits("few-database-reads")
     # An old entry expires during one of these reads, which must not shorten the life of the new entry.
     for number in range(STALE_MS // 30):

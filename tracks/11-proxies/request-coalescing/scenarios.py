@@ -139,7 +139,7 @@ async def mixed():
 
 @scenario("Over 100 pages are private, one has eight languages, and one keeps failing", checks=CHECKS + ["shared-errors"], seeds=1)
 async def many_pages():
-    start_gateways(1, ["origin"], origin, uniform(2, 8), workers=200)
+    start_gateways(1, ["origin"], origin, uniform(2, 8), workers=512)
     await group("/help", "translated", 8, 8, "Waiters for another language must coalesce again.", languages=names(8) * 2)
     await group("/inbox", "private", 1, 1, languages=["en"])
     paths = names(large(102), "/mail")

@@ -94,7 +94,7 @@ async def lost_responses():
 
 @scenario("Many requests hang, and a second client repeats unusual ones", checks=["gateway-timeout", "errors-unchanged"] + CHECKS, seeds=1)
 async def second_client():
-    nodes = start_gateways(1, BACKENDS, backend, workers=200)
+    nodes = start_gateways(1, BACKENDS, backend, workers=512)
     await configure(nodes, backends=BACKENDS)
     ERRORS.update({f"/Status/{status}?a=b": status for status in (301, 429, 502, 504)})
     waiting = start(open_loop(102, 1, lambda _: fetch("n1", "/hangs")))
