@@ -1,11 +1,12 @@
 // The measurements on a run of 25 nodes with much traffic.
 
-import { run, setProgram } from "../../tests/browser/support/course.mjs";
+import { run, setProgram, toggleMenu } from "../../tests/browser/support/course.mjs";
 import { eventCount, prepareRally, rally } from "../../tests/browser/support/rally.mjs";
 import { longestTask } from "./main-thread.mjs";
 
 async function playFromMiddle(page) {
   await page.locator(".stage-note", { hasText: "values" }).waitFor({ timeout: 120_000 });
+  await toggleMenu(page);
   await page.getByLabel("Stop at key moments").uncheck();
   await page.getByRole("slider").fill("550");
   await page.locator("[data-test=stage]").press("Space");

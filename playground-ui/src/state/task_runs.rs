@@ -45,6 +45,15 @@ impl TaskState {
         }
     }
 
+    /// Returns whether a search has found an order of events in which the program of the last Run fails.
+    pub fn has_failed_order(&self) -> bool {
+        let search = self.failures.search.as_ref().zip(self.runs.config.as_ref());
+        let report = search
+            .filter(|(search, run)| search.config.program == run.program)
+            .and_then(|(search, _)| search.report.as_ref());
+        report.is_some_and(|report| report.properties.iter().any(|property| property.outcome.is_fail()))
+    }
+
     fn forget_failures_of_other_programs(&mut self) {
         let program = self.program();
         self.failures.search.take_if(|search| *search.config.program != program);

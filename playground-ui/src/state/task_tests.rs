@@ -129,12 +129,13 @@ fn a_link_to_a_line_brings_the_editor_into_view() {
 }
 
 #[test]
-fn a_run_closes_the_lesson_unless_it_has_its_own_column() {
+fn a_run_docks_the_lesson_unless_it_has_its_own_column() {
     let mut state = state();
     state.apply(TaskAction::ShowFile(Some(0)));
     assert!(state.workbench.shows_lesson(false));
     state.apply(TaskAction::RunRequested(config(&state)));
     assert!(!state.workbench.shows_lesson(false) && state.workbench.shows_lesson(true));
+    assert!(state.workbench.docks_lesson(false) && !state.workbench.docks_lesson(true));
 }
 
 fn hunting() -> TaskState {

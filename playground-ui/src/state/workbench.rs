@@ -3,7 +3,7 @@
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Workbench {
     pub panel: Panel,
-    /// A wide screen has a column for the lesson, and shows it whatever the panel is, unless this is set.
+    /// Unless this is set, a laptop and a wide screen show the lesson whatever the panel is.
     pub is_lesson_hidden: bool,
     pub reading: Reading,
     pub results_tab: ResultsTab,
@@ -42,7 +42,7 @@ pub enum Pane {
 }
 
 impl Pane {
-    /// Returns the identifier for HTML attributes and local storage.
+    /// Returns the identifier for HTML attributes.
     pub const fn slug(self) -> &'static str {
         match self {
             Self::Lesson => "lesson",
@@ -50,10 +50,6 @@ impl Pane {
             Self::Results => "results",
             Self::Run => "run",
         }
-    }
-
-    pub fn from_slug(slug: &str) -> Option<Self> {
-        [Self::Lesson, Self::Code, Self::Results, Self::Run].into_iter().find(|pane| pane.slug() == slug)
     }
 }
 
@@ -77,7 +73,7 @@ pub enum ResultsTab {
 pub enum WorkbenchAction {
     ShowPanel(Panel),
     ShowReading(Reading),
-    /// The flag says whether the screen is wide.
+    /// The flag says whether to hide it altogether. Otherwise a laptop docks it.
     CloseLesson(bool),
     ShowResults(ResultsTab),
     ToggleMaximized(Pane),
@@ -91,9 +87,9 @@ impl Workbench {
                 self.reading = reading;
                 self.reveal(Pane::Lesson);
             }
-            WorkbenchAction::CloseLesson(is_wide) => {
+            WorkbenchAction::CloseLesson(hides) => {
                 (self.panel, self.maximized) = (Panel::Code, None);
-                self.is_lesson_hidden |= is_wide;
+                self.is_lesson_hidden |= hides;
             }
             WorkbenchAction::ShowResults(tab) => {
                 self.results_tab = tab;
@@ -105,6 +101,16 @@ impl Workbench {
         }
     }
 
+    /// A docked lesson is small, and shares the room under the editor with the results.
+    pub fn docks_lesson(self, is_wide: bool) -> bool {
+        !self.is_lesson_hidden && self.maximized.is_none() && !self.shows_lesson(is_wide)
+    }
+
+    pub fn shows_run(self, is_wide: bool) -> bool {
+        self.maximized.map_or(is_wide || self.panel != Panel::Lesson, |pane| pane == Pane::Run)
+    }
+
+    /// Returns whether the lesson is in view at its full height.
     pub fn shows_lesson(self, is_wide: bool) -> bool {
         match self.maximized {
             Some(pane) => pane == Pane::Lesson,

@@ -39,6 +39,8 @@ pub mod causes {
 /// The header, and texts that several pages share.
 pub mod common {
     pub const SECTIONS: &str = "Sections";
+    pub const MENU: &str = "Menu";
+    pub const MENU_GROUPS: [&str; 4] = ["This task", "This run", "Panes", "Site"];
     pub const COURSE: &str = "Course";
     pub const TEACH: &str = "Teach";
     pub const SITE_LINKS: [(&str, &str); 5] = [
@@ -66,7 +68,7 @@ pub mod common {
     pub const RETRY: &str = "Try again";
     pub const RELOAD: &str = "Reload the page";
     pub const STORAGE_BLOCKED: &str = "This browser doesn't let the page save anything. Your programs and \
-        your progress are lost when you close the page, so save them to a file with the button at the top.";
+        your progress are lost when you close the page, so save them to a file from the menu at the top.";
 }
 
 pub mod home {

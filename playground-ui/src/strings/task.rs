@@ -46,6 +46,8 @@ pub mod lesson {
     pub const TITLE: &str = "Lesson";
     pub const REFERENCE: &str = "Reference";
     pub const HIDE: &str = "Hide the lesson";
+    pub const ENLARGE: &str = "Enlarge";
+    pub const SHRINK: &str = "Shrink";
     pub const TOGGLE_TITLE: &str = "Show or hide the lesson (F2)";
     pub const CONCEPTS: &str = "Concepts in this task";
     pub const HINTS: &str = "Hints";
@@ -134,6 +136,7 @@ pub mod run {
     pub const LOADING: &str = "Loading the simulator…";
     pub const CHANGED: &str = "Press Run to test your changes";
     pub const PASSED: &str = "All checks passed";
+    pub const ORDER_FAILED: &str = "An order of events fails";
     pub const SLOW: &str = "This run is taking a long time. You can keep waiting, or stop it and look for an \
         endless loop in your program.";
     pub const WAIT: &str = "Keep waiting";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { openTask, run, showOptions } from "../support/course.mjs";
+import { fromMenu, openTask, run, showOptions } from "../support/course.mjs";
 import { painted, rendered } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { ARTICLE, demoFrame } from "../support/host.mjs";
@@ -65,13 +65,13 @@ test("a task has a snippet with its seed, and a picture after a run", async ({ p
   await openTask(page, open, ECHO);
   await showOptions(page);
   await part(page, "seed-input").fill("42");
-  await button(page, "Embed").click();
+  await fromMenu(page, "Embed");
   await says(page, "snippet", `#/${ECHO}?view=embed&amp;seed=42`);
   await button(page, "Save as SVG").click();
   await says(page, "embed", "Press Run");
   await page.keyboard.press("Escape");
   await run(page);
-  await button(page, "Embed").click();
+  await fromMenu(page, "Embed");
   assert.ok((await savePicture(page, "SVG")).includes(">n1<"));
 });
 

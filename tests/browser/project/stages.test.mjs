@@ -1,7 +1,7 @@
 // Tests a project from its empty editor to its figures, and the pages that lead to it.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { chooseNodePrograms, openTask, run, setProgram, tasks, toml, tracks } from "../support/course.mjs";
+import { chooseNodePrograms, fromMenu, openTask, run, setProgram, tasks, toml, tracks, toggleMenu } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { explainAtOnce, project, projectSolution, projects } from "../support/projects.mjs";
 import { LAPTOP, PHONE, button, part, says } from "../support/session.mjs";
@@ -77,7 +77,7 @@ test("a link to a failure and an embed open at their stage", async ({ page, open
   await visitor.goto(address);
   await says(visitor, "story-reason", "delivered fails");
   await expect(visitor.locator(".crumb-task")).toContainText("2/5");
-  await button(page, "Embed").click();
+  await fromMenu(page, "Embed");
   await visitor.goto("about:blank");
   await visitor.goto(await link(page, /preview/i).getAttribute("href"));
   await expectStage(visitor, 2);
@@ -90,6 +90,7 @@ test("another stage ends the run, and keeps the editor with its undo", async ({ 
   await part(page, "editor").locator(".cm-content").fill("while True: pass");
   await part(page, "run-button").click();
   await says(page, "run-progress", "Run 1 of");
+  await toggleMenu(page);
   await link(page, /^Previous/).click();
   await expectStage(page, 4);
   await says(page, "run-progress", "Not run yet");

@@ -97,8 +97,18 @@ export async function chooseNodePrograms(page, option) {
   await page.locator("[data-test=node-programs]").selectOption(option);
 }
 
+export const toggleMenu = (page) => page.locator("[data-test=more-button]").click();
+
+export async function fromMenu(page, name) {
+  await toggleMenu(page);
+  await page.locator(".more-panel").getByRole("button", { name, exact: true }).click();
+}
+
+// While the cluster is shown, the rare tabs are in the menu.
 export async function showTab(page, name) {
-  await page.locator("[data-test=run-view] .pane-head").getByRole("button", { name, exact: true }).click();
+  await rendered(page);
+  if (await page.locator(".more-panel .pane-tab", { hasText: name }).count()) await fromMenu(page, name);
+  else await page.locator("[data-test=run-view] .pane-head").getByRole("button", { name, exact: true }).click();
   await rendered(page);
 }
 

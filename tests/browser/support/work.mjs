@@ -1,7 +1,7 @@
 // Test helpers for several tabs, for the saved program and for backup files.
 
 import { readFile } from "node:fs/promises";
-import { openTask } from "./course.mjs";
+import { fromMenu, openTask } from "./course.mjs";
 
 export const ECHO = "01-messages/echo";
 
@@ -22,7 +22,7 @@ export const storeRecords = (page, records) =>
   }, records);
 
 async function inBackupDialog(page, action) {
-  await press(page, "Save or load your work");
+  await fromMenu(page, "Save or load your work");
   const dialog = page.locator("[data-test=backup]");
   const result = await action(dialog);
   await press(dialog, "Close");

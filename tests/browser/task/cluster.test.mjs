@@ -1,7 +1,7 @@
 // Tests the cluster view of a task's run: its clock, its selection, and its accessibility.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { failureReason, openTask, program, run, setProgram, showTab } from "../support/course.mjs";
+import { failureReason, fromMenu, openTask, program, run, setProgram, showTab, toggleMenu } from "../support/course.mjs";
 import { MOVING, painted, takeOverFrames } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { eventCount, prepareRally } from "../support/rally.mjs";
@@ -25,11 +25,20 @@ test("a failed run plays up to its failure, and the check leads back there", asy
   await waitForPlaying(page, false);
   const failedAt = await clock(page);
   await waitForCaption(page, (await failureReason(page)).slice(0, 40));
+  const marked = () => stage.locator(".glyph:has(.stage-mark)").evaluateAll((all) => all.map((it) => it.dataset.process).sort());
+  await expect.poll(marked).toEqual([...new Set((await failureReason(page)).match(/\bn\d\b/g))].sort());
   await stage.press("Home");
+  await expect.poll(marked).toEqual([]);
   await expect.poll(() => clock(page)).toBe(0);
   await page.locator("[data-check][data-outcome=fail] button").first().click();
   await expect.poll(() => clock(page)).toBe(failedAt);
 }, MOVING);
+
+test("the first Run opens the scenario of the lesson, although the starter raises in another", async ({ page, open }) => {
+  await watch({ page, open }, "01-messages/overlap", "starter");
+  await waitForCaption(page, /radio/);
+  await expect(part(page, "exception")).toHaveCount(0);
+});
 
 test("the cluster and the table share the selected event", async ({ page, open }) => {
   const stage = await watch({ page, open }, FLOOD, "solution");
@@ -48,10 +57,10 @@ test("the cluster and the table share the selected event", async ({ page, open }
 test("nodes show their variables, and a grid is no fault", async ({ page, open }) => {
   const stage = await watch({ page, open }, FLOOD, "solution");
   for (const key of ["Home", ...Array(6).fill("ArrowRight")]) await stage.press(key);
-  await stage.locator("[data-process=n3]", { hasText: "values 0" }).waitFor();
+  await stage.locator("[data-process=n3]", { hasText: "values []" }).waitFor();
   await stage.press("End");
-  await button(page, "As text").click();
-  await page.getByRole("row", { name: /n3 running, values [1-9]\d*, linked to n2$/ }).waitFor();
+  await fromMenu(page, "As text");
+  await page.getByRole("row", { name: /n3 running, values (\[\d[\d ]*\]|[1-9]\d* items), linked to n2$/ }).waitFor();
   await showTab(page, "Timeline");
   await expect(part(page, "shape")).toContainText("n1–n2, n1–n4, n2–n3");
   await expect(page.locator(".scene .fault, .scene .shade")).toHaveCount(0);
@@ -60,6 +69,7 @@ test("nodes show their variables, and a grid is no fault", async ({ page, open }
 test("the clock stops at a key moment and says why", async ({ page, open }) => {
   const stage = await watch({ page, open }, "01-messages/storm", "solution");
   await stage.press("Home");
+  await toggleMenu(page);
   await page.getByLabel("Speed").selectOption("real time");
   do {
     await stage.press("Space");
@@ -117,6 +127,7 @@ test("a long run arrives whole and shows all messages under way", async ({ page,
 
 test("the cluster fits from 390 to 1920 px, beside the program if there is room", async ({ page, open }) => {
   await watch({ page, open }, FLOOD, "starter");
+  await toggleMenu(page);
   for (const width of [390, 820, 1024, 1280, 1920]) {
     await page.setViewportSize({ width, height: 800 });
     await painted(page);
@@ -136,7 +147,7 @@ for (const colours of [{ colorScheme: "light" }, { colorScheme: "dark" }, { forc
   test(`axe finds nothing with ${JSON.stringify(colours)}`, async ({ page, open }) => {
     await watch({ page, open }, FLOOD, "starter");
     await page.locator("[data-check][data-outcome=fail] button").first().click();
-    for (const name of ["Legend", "As text"]) await button(page, name).click();
+    for (const name of ["Legend", "As text"]) await fromMenu(page, name);
     for (const tab of ["Cluster", "Timeline", "Events", "Details"]) {
       await showTab(page, tab);
       await assertAccessible(page, ".run-view");

@@ -1,7 +1,7 @@
 // Tests the panes of the task page: what fits on a screen, resizing, maximising, the lesson and the options.
 
 import { assertAccessible } from "../support/accessibility.mjs";
-import { openTask, run, setProgram, showOptions, tasks } from "../support/course.mjs";
+import { fromMenu, openTask, run, setProgram, showOptions, tasks } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { LAPTOP, PHONE, WHOLE, button, part } from "../support/session.mjs";
 
@@ -15,7 +15,7 @@ const wrappedLines = (page) =>
     return [...content.querySelectorAll(".cm-line")].filter((line) => line.offsetHeight > rowHeight * 1.5).length;
   });
 
-for (const [width, height, keepsLesson] of [[1366, 768, false], [1920, 1080, true]]) {
+for (const [width, height] of [[1366, 768], [1920, 1080]]) {
   test(`${width} px show 88 columns beside the lesson, and then with the cluster and the first result`, async ({ page, open }) => {
     await openTask(page, open, tasks[0]);
     await page.evaluate(() => document.fonts.ready);
@@ -24,11 +24,12 @@ for (const [width, height, keepsLesson] of [[1366, 768, false], [1920, 1080, tru
     await setProgram(page, `${line}${"# wraps ".repeat(30)}\n${line.repeat(120)}`);
     await expect.poll(() => wrappedLines(page)).toBe(1);
     await expect(page.locator(".lesson h1")).toBeInViewport(WHOLE);
-    await part(page, "reset-button").click();
+    await fromMenu(page, "Reset code");
     const editor = await part(page, "editor").boundingBox();
     await run(page);
     for (const name of ["stage", "reason"]) await expect(part(page, name).first()).toBeInViewport(WHOLE);
-    await expect(part(page, "lesson")).toBeVisible({ visible: keepsLesson });
+    await expect(part(page, "lesson")).toBeVisible();
+    await expect(page.locator(".lesson .prose > p").first()).toBeInViewport(WHOLE);
     expect(await part(page, "editor").boundingBox(), "the editor stays in place").toEqual(editor);
     await expect(page.locator("html")).toHaveJSProperty("scrollHeight", height);
   }, { viewport: { width, height } });
@@ -86,20 +87,39 @@ test.always("the lesson's width and its hiding, as earlier versions stored them,
   await expect.poll(() => sizeOf(page, ".workspace-lesson", "width")).toBe(408);
 }, { viewport: { width: 1920, height: 1080 } });
 
-test("a maximised editor stays so, until the learner asks for another pane or opens a new task", async ({ page, open }) => {
+test("a maximised editor stays so, until the learner asks for another pane or opens a task", async ({ page, open }) => {
   await openTask(page, open, tasks[0]);
-  await button(page, "Maximise the editor").press("Enter");
+  await fromMenu(page, "Maximise the editor");
   await run(page);
   await expect(part(page, "run-progress")).toContainText("did not pass");
-  await page.reload();
   await expect.poll(() => sizeOf(page, ".editor-pane", "width")).toBe(1350);
   await assertAccessible(page);
   await button(page, "Hints").click();
   await part(page, "hint-button").waitFor();
-  await button(page, "Maximise the results").click();
+  await fromMenu(page, "Maximise the results");
   await expect(part(page, "editor")).toBeHidden();
-  await openTask(page, open, tasks[1]);
-  await expect(part(page, "lesson")).toBeVisible();
+  await expect(button(page, "Show all panes")).toBeVisible();
+  for (const task of [tasks[1], tasks[1], tasks[0]]) {
+    await open("#/demos");
+    await page.locator(".demo-groups").waitFor();
+    await openTask(page, open, task);
+    for (const name of ["lesson", "run-button"]) await expect(part(page, name)).toBeVisible();
+  }
+}, LAPTOP);
+
+test("the docked lesson lends its room to a story, and stays away once the learner hides it", async ({ page, open }) => {
+  await openTask(page, open, tasks[0]);
+  await run(page);
+  await button(page, "Explain").first().click();
+  await expect(part(page, "lesson")).toBeHidden();
+  await button(part(page, "focus-pane"), "Close").click();
+  await button(page, "Hide the lesson").click();
+  await page.reload();
+  await run(page);
+  await expect(part(page, "lesson")).toBeHidden();
+  await button(page, "Lesson").click();
+  await button(page, "Shrink").click();
+  for (const name of ["lesson", "stage"]) await expect(part(page, name)).toBeVisible();
 }, LAPTOP);
 
 test("the options open by keyboard, count their changes, and stay open while the seed is invalid", async ({ page, open }) => {

@@ -3,7 +3,7 @@
 import { assertAccessible } from "../support/accessibility.mjs";
 import { checks, openTask, program, run, setProgram } from "../support/course.mjs";
 import { expect, test } from "../support/harness.mjs";
-import { link, part, says } from "../support/session.mjs";
+import { LAPTOP, link, part, says } from "../support/session.mjs";
 
 const TASK = "17-transactions/two-phase-commit";
 
@@ -42,4 +42,17 @@ test("an uncaught KeyError fails a run, and earlier progress stays", async ({ pa
   await expect(checks(page, "[data-outcome=fail]").first()).toHaveAttribute("data-check", "uncaught-error");
   await expect(part(page, "solved")).toHaveCount(0);
   await expect(part(page, "lesson")).toContainText("Solved with 3 seeds");
+});
+
+test("a table doesn't break a name in two", async ({ page, open }) => {
+  await openTask(page, open, "07-consensus/log-matching");
+  const name = part(page, "lesson").locator("th code", { hasText: "prev_log_index" });
+  await expect.poll(() => name.evaluate((code) => code.getClientRects().length)).toBe(1);
+}, LAPTOP);
+
+test("an untouched starter is no common mistake", async ({ page, open }) => {
+  await openTask(page, open, "03-gossip/flood");
+  await run(page);
+  await says(page, "run-progress", "did not pass");
+  await expect(part(page, "similar-mistakes")).toHaveCount(0);
 });

@@ -1,6 +1,6 @@
 // Tests navigation from a failed check to its events in the diagram and the table, and the saving of drafts.
 
-import { openTask, run, setProgram, showTab, tasks } from "../support/course.mjs";
+import { fromMenu, openTask, run, setProgram, showTab, tasks } from "../support/course.mjs";
 import { painted } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 
@@ -52,6 +52,6 @@ test.always("a draft survives a reload, and reset restores the starter", async (
   await page.reload();
   await page.locator("[data-test=editor][data-state=ready]").waitFor();
   await page.getByText("# my own words").first().waitFor();
-  await page.locator("[data-test=reset-button]").click();
+  await fromMenu(page, "Reset code");
   await page.getByText("def receive").first().waitFor();
 });

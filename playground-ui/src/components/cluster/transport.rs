@@ -3,6 +3,7 @@
 use super::PlayerProps;
 use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::run_view::statistics::group_digits;
+use crate::components::{InMenu, MenuGroup};
 use crate::hooks::use_player;
 use crate::player::{MomentTone, Player};
 use crate::strings::cluster as texts;
@@ -35,7 +36,7 @@ pub fn TransportBar(props: &PlayerProps) -> Html {
             { button("is-quiet", IconKind::StepBack, texts::STEP_BACK, |player| player.step(false)) }
             { button("is-quiet", IconKind::StepForward, texts::STEP_FORWARD, |player| player.step(true)) }
             <Scrubber player={player.clone()} />
-            <SpeedSelect player={player.clone()} />
+            <InMenu group={MenuGroup::Run}><SpeedSelect player={player.clone()} /></InMenu>
         </div>
     }
 }

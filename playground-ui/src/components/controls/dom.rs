@@ -35,6 +35,16 @@ pub fn reveal(parent: &NodeRef, selector: &str) {
     }
 }
 
+/// Scrolls to the first match in the page, and focuses its first button.
+pub fn go_to(selector: &str) {
+    if let Some(element) = crate::view::document().and_then(|page| page.query_selector(selector).ok()?) {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Center);
+        element.scroll_into_view_with_scroll_into_view_options(&options);
+        focus(element.query_selector("button").ok().flatten());
+    }
+}
+
 /// Scrolls the closest ancestor that matches to its top.
 pub fn scroll_to_top(node: &NodeRef, selector: &str) {
     if let Some(ancestor) = node.cast::<Element>().and_then(|element| element.closest(selector).ok()?) {

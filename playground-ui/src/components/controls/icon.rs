@@ -27,6 +27,7 @@ pub enum IconKind {
     Present,
     Close,
     Help,
+    Menu,
     Sun,
     Moon,
     Auto,
@@ -35,7 +36,6 @@ pub enum IconKind {
     Shield,
     Reset,
     Copy,
-    Download,
     Eye,
     Edit,
 }
@@ -70,6 +70,7 @@ impl IconKind {
             Self::Plus => "M8 3.5v9M3.5 8h9",
             Self::Minus => "M3.5 8h9",
             Self::Help => HELP,
+            Self::Menu => "M2.5 4h11M2.5 8h11M2.5 12h11",
             Self::FitAll => "M2.5 4v8M13.5 4v8M5 8h6M6.5 6.2L4.7 8l1.8 1.8M9.5 6.2L11.3 8l-1.8 1.8",
             Self::FullScreen => "M2.5 6V2.500H6M10 2.500h3.500V6M13.500 10v3.500H10M6 13.500H2.500V10",
             Self::Restore => "M6 2.5V6H2.5M13.5 6H10V2.5M10 13.5V10h3.5M2.5 10H6v3.5",
@@ -81,7 +82,6 @@ impl IconKind {
             Self::Book => BOOK,
             Self::Reset => "M3.500 8a4.500 4.500 0 1 0 1.400-3.300M3.500 2.500v3h3",
             Self::Copy => "M5.500 5.500h7v8h-7zM3.500 10.500v-8h7",
-            Self::Download => "M8 2.5v7.5M5 7l3 3 3-3M2.5 10.5v3h11v-3",
             Self::Eye => {
                 "M1.800 8S4 3.800 8 3.800 14.200 8 14.200 8 12 12.200 8 12.200 1.800 8 1.800 8zM8 6.300a1.700 1.700 0 1 0 0 3.400 1.700 1.700 0 0 0 0-3.400"
             }

@@ -9,6 +9,8 @@ pub mod file_button;
 pub mod form;
 pub mod icon;
 pub mod markdown;
+pub mod more;
 pub mod notice;
 pub mod pane;
+pub mod popup;
 pub mod splitter;

@@ -5,6 +5,7 @@ use super::module::ModuleButtons;
 use super::versions::SavedVersions;
 use crate::components::controls::dom::reveal;
 use crate::components::header::backup::BackupLink;
+use crate::components::{InMenu, MenuGroup};
 use crate::editor::{EditorEvent, EditorHandle, EditorMark, TracedLine};
 use crate::hooks::ProgramSlot;
 use crate::state::{LineJump, TaskAction};
@@ -159,9 +160,9 @@ pub fn EditorFooter(props: &EditorPaneProps) -> Html {
                 {on_switch} on_saved={on_action.reform(TaskAction::Saved)} />
             <div class={classes!("editor-status", (!props.saved).then_some("is-unsaved"))}>
                 <span role="status" data-test="editor-remark">{ message }</span>
-                if task.project.is_none() { <ResetButton ..props.clone() /> }
+                if task.project.is_none() { <InMenu group={MenuGroup::Task}><ResetButton ..props.clone() /></InMenu> }
                 <ModuleButtons has_module={props.module.is_some()} />
-                <BackupLink />
+                <InMenu group={MenuGroup::Task} stays={!props.saved}><BackupLink /></InMenu>
             </div>
             // The editor renders only the visible lines, so the print styles show this copy instead.
             <div class="printed-program" data-title={texts::TITLE} data-text={program} />

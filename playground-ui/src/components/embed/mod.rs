@@ -6,6 +6,7 @@ mod snippet;
 use super::controls::copy::CopyButton;
 use super::controls::dialog::Dialog;
 use super::controls::form::{FormValues, labelled, select_field, select_option};
+use crate::components::{InMenu, MenuGroup};
 use crate::route::Route;
 use crate::strings::embed as texts;
 use snippet::EmbedSnippet;
@@ -45,8 +46,10 @@ pub fn EmbedMenu(props: &EmbedMenuProps) -> Html {
     };
     html! {
         <>
-            <button type="button" class="button is-quiet is-small embed-button"
-                onclick={move |_| open.set(Some(on_open.emit(())))}>{ texts::BUTTON }</button>
+            <InMenu group={MenuGroup::Task}>
+                <button type="button" class="button is-quiet is-small embed-button"
+                    onclick={move |_| open.set(Some(on_open.emit(())))}>{ texts::BUTTON }</button>
+            </InMenu>
             <Dialog title={texts::TITLE} open={starts.is_some()} {on_close} test_id="embed">
                 if let Some(starts) = &*starts {
                     <form ref={&form} class="form" oninput={move |_| update.force_update()}>

@@ -3,7 +3,7 @@
 use crate::components::controls::dialog::Dialog;
 use crate::components::controls::download::save_or_alert;
 use crate::components::controls::file_button::FileButton;
-use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::controls::more::{InMenu, MenuGroup};
 use crate::components::controls::notice::{Notice, NoticeLevel};
 use crate::hooks::announce_import;
 use crate::store::{self, Backup, BackupError, ImportSummary};
@@ -18,17 +18,16 @@ const FILE_BYTES_MAX: f64 = 50e6;
 
 type ImportResult = Result<ImportSummary, BackupError>;
 
-/// A button for the header, and the dialog that it opens.
+/// A button for the menu, and the dialog that it opens.
 #[component]
 pub fn BackupMenu() -> Html {
     let is_open = use_state(|| false);
     let set_open = use_callback(is_open.setter(), |open, setter| setter.set(open));
     html! {
         <>
-            <button type="button" class="button is-quiet is-square" aria-label={texts::TITLE} title={texts::TITLE}
-                data-test="backup-button" onclick={set_open.reform(|_| true)}>
-                <Icon icon={IconKind::Download} />
-            </button>
+            <InMenu group={MenuGroup::Site}>
+                <button type="button" class="button" onclick={set_open.reform(|_| true)}>{ texts::TITLE }</button>
+            </InMenu>
             <Dialog title={texts::TITLE} open={*is_open} on_close={set_open.reform(|()| false)} test_id="backup">
                 if *is_open {
                     <BackupForm />

@@ -1,4 +1,4 @@
-//! The header of every page, with navigation, the theme switch, backups and help.
+//! The header of every page, with navigation and the menu.
 
 pub mod backup;
 pub mod footer;
@@ -6,6 +6,7 @@ pub mod help;
 
 use super::controls::dom::targets;
 use super::controls::icon::{Icon, IconKind};
+use super::controls::more::{InMenu, MenuGroup, MoreMenu, with_menu};
 use crate::hooks::{Theme, ThemeChoice, use_view};
 use crate::route::{Link, Route, use_fragment};
 use crate::strings::session::{demos, sandbox};
@@ -22,6 +23,9 @@ pub struct HeaderProps {
     /// Page-specific content for the middle of the header. It replaces the links to the sections.
     #[prop_or_default]
     pub children: Children,
+    /// Receives the menu's element, for a page that puts its own controls there.
+    #[prop_or_default]
+    pub menu: Option<NodeRef>,
 }
 
 #[component]
@@ -29,30 +33,37 @@ pub fn Header(props: &HeaderProps) -> Html {
     let help = use_state(|| false);
     let set_help = use_callback(help.setter(), |is_open, help| help.set(is_open));
     use_help_shortcut(&help);
-    let view = use_view();
+    let (view, own_menu) = (use_view(), use_node_ref());
+    let menu = props.menu.as_ref().unwrap_or(&own_menu);
     if view.is_embed() {
         return embed_bar(props);
     } else if is_player() {
         return html! { <header class="bar"><span class="bar-home"><Logo />{ strings::NAME }</span><div class="bar-middle" /><ThemeSwitch /></header> };
     }
-    html! {
+    let bar = html! {
         <header class="bar">
             <Link to={Route::Home} classes="bar-home">
                 <Logo />
                 <span class="bar-name">{ strings::NAME }</span>
             </Link>
             <div class="bar-middle">
-                if props.children.is_empty() { <SectionLinks /> } else { { props.children.clone() } }
+                if props.children.is_empty() {
+                    <nav class="bar-links" aria-label={common::SECTIONS}><SectionLinks /></nav>
+                } else {
+                    { props.children.clone() }
+                }
             </div>
-            <ThemeSwitch />
+            <MoreMenu node={menu.clone()} />
             <BackupMenu />
-            <button type="button" class="button is-quiet is-square" aria-label={common::HELP} title={common::HELP}
-                data-test="help-button" onclick={set_help.reform(|_| true)}>
-                <Icon icon={IconKind::Help} />
-            </button>
+            <InMenu group={MenuGroup::Site}>
+                <button type="button" class="button" onclick={set_help.reform(|_| true)}>{ common::HELP }</button>
+                <div class="more-sections"><SectionLinks /></div>
+                <ThemeSwitch />
+            </InMenu>
             <Help open={*help} on_close={set_help.reform(|()| false)} />
         </header>
-    }
+    };
+    with_menu(Some(menu), bar)
 }
 
 fn embed_bar(props: &HeaderProps) -> Html {
@@ -85,7 +96,7 @@ fn SectionLinks() -> Html {
         (Route::Teach, common::TEACH),
         (Route::Manual, strings::manual::TITLE),
     ];
-    html! { <nav class="bar-links" aria-label={common::SECTIONS}>{ for sections.map(link) }</nav> }
+    Html::from_iter(sections.map(link))
 }
 
 /// Opens the help on `?`, but only while the run view has the focus. A global single-key shortcut would

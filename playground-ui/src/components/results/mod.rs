@@ -53,6 +53,8 @@ pub struct ResultsProps {
     pub stage: Option<usize>,
     /// The progress of the hunt, for the green box.
     pub hunt: Html,
+    /// The button that tries all orders, for the green box.
+    pub search: Html,
     /// These stand between the notices and the scenarios.
     pub children: Html,
 }

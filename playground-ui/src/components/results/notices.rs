@@ -102,7 +102,6 @@ fn solved_notice(props: &ResultsProps) -> Html {
                 <span><strong>{ texts::SOLVED }</strong>{ " " }{ texts::SOLVED_DETAIL }</span></p>
             { achievement(&props.task.card, true) }
             <EarlierCodeCredit ..props.clone() />
-            { props.hunt.clone() }
             <p class="notice-buttons">
                 if props.task.case.as_ref().is_some_and(|case| !case.story.is_empty()) {
                     <button type="button" class="button is-primary" onclick={on_story}>{ cases::READ_STORY }</button>
@@ -117,7 +116,9 @@ fn solved_notice(props: &ResultsProps) -> Html {
                 }) }
                 <button type="button" class="button" hidden={!assignment::offers_solution(&props.task.id)}
                     onclick={on_compare}>{ lesson::SOLUTION_COMPARE }</button>
+                { props.search.clone() }
             </p>
+            { props.hunt.clone() }
         </div>
     }
 }

@@ -101,6 +101,7 @@ pub struct RunProgressProps {
     pub runs: RunResults,
     /// Whether the program has changed since the last run.
     pub is_changed: bool,
+    pub has_failed_order: bool,
 }
 
 #[component]
@@ -111,6 +112,9 @@ pub fn RunProgress(props: &RunProgressProps) -> Html {
         RunStatus::Requested => ("run-progress is-busy", texts::LOADING.to_owned()),
         RunStatus::Running { done, total } => ("run-progress is-busy", texts::progress(*done, *total)),
         RunStatus::Finished { .. } if props.is_changed => ("run-progress", texts::CHANGED.to_owned()),
+        RunStatus::Finished { passed: true, .. } if props.has_failed_order => {
+            ("run-progress is-failed", texts::ORDER_FAILED.to_owned())
+        }
         RunStatus::Finished { outcome: JobOutcome::Completed, passed: true } => {
             ("run-progress is-passed", texts::PASSED.to_owned())
         }

@@ -1,9 +1,9 @@
 //! The button that opens the settings of a run, which most learners never need.
 
-use crate::components::controls::dom::{find, focus, targets};
+use crate::components::controls::dom::{find, focus};
 use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::controls::popup::use_popup;
 use crate::strings::task::run as texts;
-use gloo::events::EventListener;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -18,17 +18,13 @@ pub struct RunOptionsProps {
 
 #[component]
 pub fn RunOptions(props: &RunOptionsProps) -> Html {
-    let (node, is_chosen) = (use_node_ref(), use_state_eq(|| false));
+    let node = use_node_ref();
+    let is_chosen = use_popup(&node, None);
     let is_open = *is_chosen;
-    let close = use_callback((node.clone(), is_chosen.setter()), |(), (node, setter)| {
-        if find(node, ":focus").is_some() {
-            focus(find(node, "button"));
-        }
-        setter.set(false);
-    });
-    use_effect_with((props.is_busy, close.clone()), |(is_busy, close)| {
+    use_effect_with((props.is_busy, node.clone(), is_chosen.setter()), |(is_busy, node, setter)| {
         if *is_busy {
-            close.emit(());
+            focus(find(node, ":focus").and_then(|_| find(node, "button")));
+            setter.set(false);
         }
     });
     use_effect_with((*is_chosen, props.is_valid, is_chosen.setter()), |(_, is_valid, setter)| {
@@ -36,14 +32,8 @@ pub fn RunOptions(props: &RunOptionsProps) -> Html {
             setter.set(true);
         }
     });
-    use_close_from_outside(is_open, is_chosen.setter());
-    let on_key_down = move |event: KeyboardEvent| {
-        if event.key() == "Escape" {
-            close.emit(());
-        }
-    };
     html! {
-        <div ref={node} class="run-options" onkeydown={on_key_down}>
+        <div ref={node} class="run-options">
             <button type="button" class="button is-quiet is-small" data-test="options-button" title={texts::OPTIONS_TITLE}
                 aria-expanded={is_open.to_string()} onclick={move |_| is_chosen.set(!is_open)}>
                 <Icon icon={IconKind::Options} />{ texts::OPTIONS }
@@ -54,20 +44,4 @@ pub fn RunOptions(props: &RunOptionsProps) -> Html {
             <div class="options-panel" role="group" aria-label={texts::OPTIONS} hidden={!is_open}>{ props.children.clone() }</div>
         </div>
     }
-}
-
-#[hook]
-fn use_close_from_outside(is_open: bool, setter: UseStateSetter<bool>) {
-    use_effect_with(is_open, move |is_open| {
-        let listen = |name: &'static str| {
-            let (setter, window) = (setter.clone(), crate::view::window().filter(|_| *is_open)?);
-            Some(EventListener::new(&window, name, move |event| {
-                if !targets(event, ".run-options") {
-                    setter.set(false);
-                }
-            }))
-        };
-        let listeners = ["pointerdown", "focusin"].map(listen);
-        move || drop(listeners)
-    });
 }

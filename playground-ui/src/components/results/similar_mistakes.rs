@@ -26,7 +26,10 @@ pub fn SimilarMistakes(props: &SimilarMistakesProps) -> Html {
             .map(|mistake| mistake.explanation.clone())
             .collect::<Vec<String>>()
     });
-    if explanations.is_empty() || !assignment::offers_hints(&props.task.id) {
+    // A starter can fail like a mistake, but the learner hasn't made one yet.
+    let is_starter =
+        props.runs.config.as_ref().is_some_and(|run| run.program.trim() == props.task.starter.trim());
+    if explanations.is_empty() || is_starter || !assignment::offers_hints(&props.task.id) {
         return Html::default();
     }
     let item = |explanation: &String| html! { <li key={explanation.clone()}>{ render_code_spans(explanation) }</li> };

@@ -63,7 +63,6 @@ pub fn passed_notice(props: &ResultsProps, number: usize) -> Html {
         <div key="solved" class="notice is-solved" data-test="solved">
             <p class="solved-title"><Icon icon={IconKind::Pass} /><span><strong>{ title }</strong>{ " " }{ detail }</span></p>
             if is_last { { achievement(&props.task.card, true) } }
-            { props.hunt.clone() }
             <p class="notice-buttons">
                 if is_last {
                     { break_link(&props.task, "button is-primary") }
@@ -75,7 +74,9 @@ pub fn passed_notice(props: &ResultsProps, number: usize) -> Html {
                         { format!("{}: {}", label_of(next), next.title) }<Icon icon={IconKind::Right} />
                     </a>
                 }
+                { props.search.clone() }
             </p>
+            { props.hunt.clone() }
         </div>
     }
 }

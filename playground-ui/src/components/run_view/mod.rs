@@ -12,7 +12,7 @@ use super::controls::pane::pane_tab;
 use super::diagram::Diagram;
 use super::diagram::overview::OverviewStrip;
 use super::presenter::RunPresenter;
-use super::{ClusterPick, ClusterView};
+use super::{ClusterPick, ClusterView, InMenu, MenuGroup, with_menu};
 use crate::player::Player;
 use crate::state::{IndexedRun, RunViewAction, RunViewState, RunViewTab, WitnessCursor};
 use crate::strings::presenter::PRESENT;
@@ -83,13 +83,13 @@ fn OpenRun(props: &OpenRunProps) -> Html {
         <section class="pane run-view" aria-label={texts::TITLE} data-test="run-view" data-shortcuts="true">
             <header class="pane-head has-tabs">
                 { tabs(&props.view, &player) }
-                { icon_button(IconKind::Present, PRESENT, present.reform(|_| true)) }
+                <InMenu group={MenuGroup::Run}>{ icon_button(IconKind::Present, PRESENT, present.reform(|_| true)) }</InMenu>
                 { tools.clone() }
             </header>
             { title(props) }
             <div class="run-body">
                 if *is_presenting {
-                    <RunPresenter {player} title={run.report.title.clone()} on_exit={present.reform(|()| false)} />
+                    { with_menu(None, html! { <RunPresenter {player} title={run.report.title.clone()} on_exit={present.reform(|()| false)} /> }) }
                 } else if is_cluster {
                     <ClusterView {player} actions={witness_bar} marked={Vec::from_iter(picked)} {on_pick} />
                 } else {
@@ -129,7 +129,10 @@ fn tabs(view: &RunViewProps, player: &Player) -> Html {
             }
             on_action.emit(RunViewAction::Tab(tab));
         });
-        pane_tab(name, Html::default(), tab == view.run_view.tab, on_click)
+        let button = pane_tab(name, Html::default(), tab == view.run_view.tab, on_click);
+        // These two join the other tabs when the learner looks beyond the cluster.
+        let is_rare = matches!(tab, RunViewTab::Events | RunViewTab::Details);
+        html! { <InMenu group={MenuGroup::Run} stays={!is_rare || view.run_view.tab != RunViewTab::Cluster}>{ button }</InMenu> }
     };
     let has_crashes = view.run_view.badges.as_ref().is_some_and(|badges| !badges.crashes.is_empty());
     let is_offered =

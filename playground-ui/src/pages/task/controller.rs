@@ -133,12 +133,12 @@ fn initial_state(task: &Task) -> TaskState {
     let stage = addressed_stage(task);
     let mut state = TaskState::new(draft, seed, load_progress(task, stage));
     state.stage = stage;
+    (state.runs.starter, state.runs.opens) = (Some(task.starter.as_str().into()), task.opens.clone());
     state.module = store::module::chosen(&task.id).or(copied_module).filter(|_| stage.is_some());
     if store::uses_earlier_code() {
         state.earlier = store::earlier_solutions(task);
     }
-    let was_open = store::read_text(store::LAST_TASK_KEY).is_some_and(|id| id == task.id);
-    state.workbench = initial_workbench(!was_open && !state.progress.tried);
+    state.workbench = initial_workbench();
     state
 }
 

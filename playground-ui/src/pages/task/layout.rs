@@ -1,12 +1,13 @@
 //! The layout of the task page: the editor above the results, and the run beside them. On a laptop, the lesson
-//! covers the run. A wide screen has a column for each, and a phone shows one panel at a time.
+//! covers the run at first, and then docks beside the results.
+//! A wide screen has a column for each, and a phone shows one panel at a time.
 
 use super::controller::{TaskController, use_task_controller};
 use super::keys::use_shortcuts;
 use super::lesson_figures::use_lesson_figures;
 use super::navigation::{breadcrumbs, tabs, use_itinerary};
 use super::panes::Panes;
-use crate::components::{Header, PaneEdge, Splitter};
+use crate::components::{Header, PaneEdge, Splitter, with_menu};
 use crate::editor::EditorHandle;
 use crate::hooks::{prefers_reduced_motion, use_media_query, use_page};
 use crate::pages::glossary::with_glossary;
@@ -20,7 +21,6 @@ use web_sys::{Element, ScrollBehavior, ScrollIntoViewOptions, ScrollLogicalPosit
 use yew::prelude::*;
 
 const LESSON_HIDDEN_KEY: &str = "lesson-hidden";
-const MAXIMIZED_KEY: &str = "maximized-pane";
 /// Both queries must agree with `task-layout.css`.
 const WIDE: &str = "(min-width: 1720px)";
 const PHONE: &str = "(max-width: 820px)";
@@ -39,8 +39,8 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
     let controller = use_task_controller(task);
     let task = &controller.task;
     let editor = use_memo((), |()| EditorHandle::default());
-    let (frame, lesson, results, run) = (use_node_ref(), use_node_ref(), use_node_ref(), use_node_ref());
-    let is_wide = use_media_query(WIDE);
+    let (frame, run, menu) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let (is_wide, is_phone) = (use_media_query(WIDE), use_media_query(PHONE));
     let itinerary = use_itinerary(track, task, controller.state.stage);
     let bench = controller.state.workbench;
     let on_show = use_phone_scrolling(&controller, &frame, &run);
@@ -52,51 +52,58 @@ pub fn TaskLayout(props: &TaskLayoutProps) -> Html {
         controller: &controller,
         editor: &editor,
         is_wide,
+        menu: (!is_phone && !PageView::current().is_embed()).then_some(&menu),
         on_show,
     };
     use_page(&itinerary.title);
     use_shortcuts(&panes, &frame);
     use_saved_workbench(bench);
-    let figures = use_lesson_figures(&controller, &run);
+    let workspace = use_workspace(&panes, &frame, &run);
     let on_panel =
         controller.on_action.reform(|panel| TaskAction::Workbench(WorkbenchAction::ShowPanel(panel)));
     html! {
         <>
-            <Header key="header">{ breadcrumbs(&itinerary) }{ panes.embed_menu() }</Header>
+            <Header menu={menu.clone()}>{ breadcrumbs(&itinerary) }{ panes.embed_menu() }</Header>
             { tabs(bench.panel, &on_panel) }
-            <main key="main" ref={frame} id="content" class="task-layout" data-panel={bench.panel.slug()}
-                data-lesson={bench.shows_lesson(is_wide).to_string()} data-maximized={bench.maximized.map(Pane::slug)}>
-                // The lesson's heading is out of view while the lesson is closed.
-                <h1 class="visually-hidden spare-title">{ &task.card.title }</h1>
-                <div ref={&lesson} class="workspace-lesson">{ with_glossary(&task.id, panes.lesson(figures)) }</div>
-                <Splitter name="lesson-width" label={texts::LESSON_WIDTH} pane={lesson} edge={PaneEdge::Right} />
-                { panes.editor() }
-                <Splitter name="results-height" label={texts::RESULTS_HEIGHT} pane={results.clone()} edge={PaneEdge::Top} />
-                <div ref={results} class="workspace-results">{ panes.results() }</div>
-                <Splitter name="run-width" label={texts::RUN_WIDTH} pane={run.clone()} edge={PaneEdge::Left} />
-                <div ref={run} class="workspace-run">{ panes.run_view() }</div>
-                { panes.solution() }
-            </main>
+            { with_menu(panes.menu, workspace) }
         </>
     }
 }
 
-/// A task that is new to the learner opens with no pane maximised, so that its lesson is in view. An embed
-/// ignores what was saved.
-pub fn initial_workbench(is_new: bool) -> Workbench {
+#[hook]
+fn use_workspace(panes: &Panes<'_>, frame: &NodeRef, run: &NodeRef) -> Html {
+    let (lesson, results) = (use_node_ref(), use_node_ref());
+    let (task, bench) = (panes.task, panes.controller.state.workbench);
+    let figures = use_lesson_figures(panes.controller, run);
+    // The menu must not offer the controls of a run that is out of view.
+    let run_view = with_menu(panes.menu.filter(|_| bench.shows_run(panes.is_wide)), panes.run_view());
+    html! {
+        <main ref={frame} id="content" class="task-layout" data-panel={bench.panel.slug()} data-lesson={panes.lesson_place()}
+            data-keeps-lesson={(!bench.is_lesson_hidden).to_string()} data-maximized={bench.maximized.map(Pane::slug)}>
+            // The lesson's heading is out of view while the lesson is closed.
+            <h1 class="visually-hidden spare-title">{ &task.card.title }</h1>
+            <div ref={&lesson} class="workspace-lesson">{ with_glossary(&task.id, panes.lesson(figures)) }</div>
+            <Splitter name="lesson-width" label={texts::LESSON_WIDTH} pane={lesson} edge={PaneEdge::Right} />
+            { panes.editor() }
+            <Splitter name="results-height" label={texts::RESULTS_HEIGHT} pane={results.clone()} edge={PaneEdge::Top} />
+            <div ref={results} class="workspace-results">{ panes.results() }</div>
+            <Splitter name="run-width" label={texts::RUN_WIDTH} pane={run.clone()} edge={PaneEdge::Left} />
+            <div ref={run} class="workspace-run">{ run_view }</div>
+            { panes.solution() }{ panes.pane_commands() }
+        </main>
+    }
+}
+
+/// Every task opens with no pane maximised. An embed ignores what was saved.
+pub fn initial_workbench() -> Workbench {
     match PageView::current() {
         view if view.is_bare() => {
             Workbench { panel: Panel::Code, is_lesson_hidden: true, ..Workbench::default() }
         }
         PageView::Embed(_) => Workbench::default(),
         PageView::Site | PageView::Presenter => {
-            let maximized = store::read_text(MAXIMIZED_KEY).filter(|_| !is_new);
             let is_lesson_hidden = store::read_text(LESSON_HIDDEN_KEY).is_some_and(|text| text == "true");
-            Workbench {
-                maximized: maximized.as_deref().and_then(Pane::from_slug),
-                is_lesson_hidden,
-                ..Workbench::default()
-            }
+            Workbench { is_lesson_hidden, ..Workbench::default() }
         }
     }
 }
@@ -106,13 +113,8 @@ pub fn initial_workbench(is_new: bool) -> Workbench {
 fn use_saved_workbench(bench: Workbench) {
     let saved = use_mut_ref(|| bench);
     let before = saved.replace(bench);
-    if !PageView::current().is_embed() {
-        if before.is_lesson_hidden != bench.is_lesson_hidden {
-            store::write_text(LESSON_HIDDEN_KEY, &bench.is_lesson_hidden.to_string());
-        }
-        if before.maximized != bench.maximized {
-            store::write_text(MAXIMIZED_KEY, bench.maximized.map_or("", Pane::slug));
-        }
+    if !PageView::current().is_embed() && before.is_lesson_hidden != bench.is_lesson_hidden {
+        store::write_text(LESSON_HIDDEN_KEY, &bench.is_lesson_hidden.to_string());
     }
 }
 

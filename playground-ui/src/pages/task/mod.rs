@@ -10,6 +10,7 @@ mod hunt_jobs;
 mod keys;
 mod layout;
 mod lesson_figures;
+mod lesson_pane;
 mod navigation;
 mod panes;
 mod parallel_run;

@@ -1,6 +1,6 @@
 //! Navigation on the task page: tabs for the panels, and links along the track, a path or the stages.
 
-use crate::components::{Icon, IconKind};
+use crate::components::{Icon, IconKind, InMenu, MenuGroup};
 use crate::hooks::use_course_progress;
 use crate::pages::course::tasks::task_route;
 use crate::route::{Destination, Route};
@@ -139,22 +139,17 @@ pub fn tabs(selected: Panel, on_select: &Callback<Panel>) -> Html {
 /// Links to the list and to the previous and next task.
 pub fn breadcrumbs(itinerary: &Itinerary) -> Html {
     let Itinerary { list, title, position, count, previous, next, .. } = itinerary;
-    let neighbour = |destination: &Option<Destination>, name: &'static str, icon: IconKind| {
+    let neighbour = |destination: &Option<Destination>, name: &'static str| {
         destination.clone().map(|Destination { href, title }| {
-            html! {
-                <a {href} class="button is-quiet is-square neighbour">
-                    <Icon {icon} /><span class="visually-hidden">{ format!("{name}: {title}") }</span>
-                </a>
-            }
+            html! { <a {href} class="neighbour">{ format!("{name}: {title}") }</a> }
         })
     };
     html! {
         <nav class="crumbs" aria-label={&list.title}>
             <a href={&list.href} class="crumb-track">{ &list.title }</a>
-            { neighbour(previous, texts::PREVIOUS, IconKind::Left) }
             <span class="crumb-task"><span class="numeric">{ position + 1 }{ "/" }{ *count }</span>{ " " }
                 <span class="crumb-title">{ title }</span></span>
-            { neighbour(next, texts::NEXT, IconKind::Right) }
+            <InMenu group={MenuGroup::Task}>{ neighbour(previous, texts::PREVIOUS) }{ neighbour(next, texts::NEXT) }</InMenu>
         </nav>
     }
 }

@@ -2,13 +2,13 @@
 
 use super::controller::TaskController;
 use super::figures::ProjectFigures;
-use super::navigation::{Itinerary, next_links};
+use super::navigation::Itinerary;
 use crate::components::{
-    ApiReference, DebuggerProps, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart,
-    FigureContext, FilesPane, FocusPane, FunctionList, Hints, Icon, IconKind, Lesson, ModuleDrop,
-    NodeProgramsSelect, Output, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView, SearchList,
-    SeedField, SolutionDialogs, ToolContext, debug_button, find_notice, hunt_progress, maximize_button,
-    pane_tab, traced_lines,
+    DebuggerProps, EarlierCodeSwitch, EditorPane, EditorPaneProps, EmbedMenu, EmbedStart, FilesPane,
+    FocusPane, FunctionList, Hints, Icon, IconKind, InMenu, MenuGroup, ModuleDrop, NodeProgramsSelect,
+    Output, Results, ResultsPane, RunBar, RunOptions, RunProgress, RunView, SearchList, SeedField,
+    SolutionDialogs, ToolContext, debug_button, dom, find_notice, hunt_progress, maximize_button,
+    traced_lines,
 };
 use crate::editor::{EditorHandle, EditorMark};
 use crate::pages::{AppPart, Lazy};
@@ -35,16 +35,45 @@ pub struct Panes<'a> {
     pub editor: &'a EditorHandle,
     /// Whether the lesson has a column of its own.
     pub is_wide: bool,
+    /// On a phone and in an embed, the panes keep their rare controls.
+    pub menu: Option<&'a NodeRef>,
     /// Receives the actions that open a moment in the run view.
     pub on_show: Callback<TaskAction>,
 }
 
 impl Panes<'_> {
-    fn arrange<T: 'static>(&self, action: WorkbenchAction) -> Callback<T> {
+    pub fn arrange<T: 'static>(&self, action: WorkbenchAction) -> Callback<T> {
         self.controller.on_action.reform(move |_| TaskAction::Workbench(action))
     }
 
-    fn maximize(&self, pane: Pane, name: &str) -> Html {
+    /// The button in a pane's head. The way back from a maximised pane is always in view.
+    pub fn maximize(&self, pane: Pane) -> Html {
+        let is_needed = self.menu.is_none() || self.controller.state.workbench.maximized == Some(pane);
+        html! { if is_needed { { self.maximize_toggle(pane) } } }
+    }
+
+    pub fn pane_commands(&self) -> Html {
+        let buttons =
+            [Pane::Lesson, Pane::Code, Pane::Results, Pane::Run].map(|pane| self.maximize_toggle(pane));
+        let on_reference: Callback<MouseEvent> =
+            self.arrange(WorkbenchAction::ShowReading(Reading::Reference));
+        html! {
+            if self.menu.is_some() {
+                <InMenu group={MenuGroup::Panes}>
+                    <button type="button" class="button" onclick={on_reference}>{ lesson::REFERENCE }</button>
+                    { Html::from_iter(buttons) }
+                </InMenu>
+            }
+        }
+    }
+
+    fn maximize_toggle(&self, pane: Pane) -> Html {
+        let name = match pane {
+            Pane::Lesson => texts::LESSON,
+            Pane::Code => texts::CODE,
+            Pane::Results => texts::RESULTS,
+            Pane::Run => texts::RUN,
+        };
         let is_maximized = self.controller.state.workbench.maximized == Some(pane);
         maximize_button(name, is_maximized, self.arrange(WorkbenchAction::ToggleMaximized(pane)))
     }
@@ -57,60 +86,6 @@ impl Panes<'_> {
     /// Lets `content` name the lines of a run's program by their files.
     fn with_lines(&self, run: Option<&RunConfig>, content: Html) -> Html {
         html! { <ContextProvider<FileLines> context={self.file_lines(run)}>{ content }</ContextProvider<FileLines>> }
-    }
-
-    pub fn shows(&self, reading: Reading) -> bool {
-        let bench = self.controller.state.workbench;
-        bench.shows_lesson(self.is_wide) && bench.reading == reading
-    }
-
-    pub fn toggle_reading<T: 'static>(&self, reading: Reading) -> Callback<T> {
-        self.arrange(if self.shows(reading) {
-            WorkbenchAction::CloseLesson(self.is_wide)
-        } else {
-            WorkbenchAction::ShowReading(reading)
-        })
-    }
-
-    pub fn lesson(&self, figures: FigureContext) -> Html {
-        let state = &self.controller.state;
-        let selected = state.workbench.reading;
-        let tab = |reading, label| {
-            pane_tab(
-                label,
-                Html::default(),
-                reading == selected,
-                self.arrange(WorkbenchAction::ShowReading(reading)),
-            )
-        };
-        html! {
-            <section class="pane lesson-pane" aria-label={lesson::PANE}>
-                <header class="pane-head has-tabs">
-                    <div class="pane-tabs">
-                        { tab(Reading::Lesson, lesson::TITLE) }{ tab(Reading::Reference, lesson::REFERENCE) }
-                    </div>
-                    { self.maximize(Pane::Lesson, texts::LESSON) }
-                    <button type="button" class="button is-quiet is-square lesson-close" aria-label={lesson::HIDE}
-                        title={lesson::HIDE} onclick={self.arrange(WorkbenchAction::CloseLesson(self.is_wide))}>
-                        <Icon icon={IconKind::Close} />
-                    </button>
-                </header>
-                <div class="lesson-column" tabindex="0" role="group" aria-label={lesson::TITLE}
-                    data-covered={(selected != Reading::Lesson).to_string()}>
-                    <ContextProvider<FigureContext> context={figures}>
-                        <Lesson task={self.task} progress={state.progress} stage={self.controller.stage} />
-                    </ContextProvider<FigureContext>>
-                    // An empty node holds the place. Otherwise the link would replace the lesson, which has the focus.
-                    { next_links(self.itinerary).unwrap_or_default() }
-                </div>
-                if selected == Reading::Reference {
-                    <div class="lesson-reference">
-                        <h2 class="visually-hidden">{ lesson::REFERENCE }</h2>
-                        <ApiReference submission={self.task.submission} />
-                    </div>
-                }
-            </section>
-        }
     }
 
     pub fn solution(&self) -> Html {
@@ -167,7 +142,7 @@ impl Panes<'_> {
                 <RunBar busy={state.runs.is_busy()} can_run={state.seed().is_some()} on_run={run} on_stop={stop}>
                     { self.run_options() }
                 </RunBar>
-                { self.maximize(Pane::Code, texts::CODE) }
+                { self.maximize(Pane::Code) }
             </>
         }
     }
@@ -211,8 +186,8 @@ impl Panes<'_> {
         let on_select = on_action.reform(|tab| TaskAction::Workbench(WorkbenchAction::ShowResults(tab)));
         let tools = html! {
             <>
-                <RunProgress runs={state.runs.clone()} is_changed={state.is_changed()} />
-                { self.maximize(Pane::Results, texts::RESULTS) }
+                <RunProgress runs={state.runs.clone()} is_changed={state.is_changed()} has_failed_order={state.has_failed_order()} />
+                { self.maximize(Pane::Results) }
             </>
         };
         let is_solved = self.controller.stage.map_or(state.progress.is_solved(), StageProgress::is_finished);
@@ -244,7 +219,8 @@ impl Panes<'_> {
         html! {
             <Results task={self.task} runs={state.runs.clone()} selected={shown.map(|run| run.report.scenario.clone())}
                 editor={self.editor.clone()} next={self.itinerary.next.clone()} {best} on_show={&self.on_show} hunt={hunt.unwrap_or_default()}
-                on_stop={stop} {on_action} stage={state.stage} projects={self.itinerary.projects.clone()}>
+                on_stop={stop} {on_action} stage={state.stage} projects={self.itinerary.projects.clone()}
+                search={self.search_button().unwrap_or_default()}>
                 { self.figures().unwrap_or_default() }
             </Results>
         }
@@ -283,7 +259,7 @@ impl Panes<'_> {
         });
         html! {
             <RunView run_view={state.run_view.clone()} {has_seed} on_action={on_view_action} {on_inspect}
-                {origin} {has_picture} debugger={debugger.unwrap_or_default()} tools={html! { <>{ button }{ self.maximize(Pane::Run, texts::RUN) }</> }} />
+                {origin} {has_picture} debugger={debugger.unwrap_or_default()} tools={html! { <>{ button }{ self.maximize(Pane::Run) }</> }} />
         }
     }
 
@@ -318,6 +294,20 @@ impl Panes<'_> {
         let context = ToolContext { on_action, ..self.tool_context() };
         let is_unasked = self.controller.state.failures.is_unasked;
         Some(self.with_lines(run, html! { <FocusPane focus={focus.clone()} {is_unasked} {context} /> }))
+    }
+
+    /// The searches stand below all scenarios, so the green box starts the first one and leads there.
+    fn search_button(&self) -> Option<Html> {
+        let TaskController { state, on_action, .. } = self.controller;
+        let first = state.runs.searches.first().filter(|_| self.task.submission == Submission::Node)?;
+        let start = FailureAction::StartSearch(state.run_config()?, first.clone(), true);
+        let onclick = on_action.reform(move |_: MouseEvent| {
+            dom::go_to(".search-card");
+            TaskAction::Failure(start.clone())
+        });
+        Some(
+            html! { <button type="button" class="button" title={search::INTRO} {onclick}>{ search::START }</button> },
+        )
     }
 
     /// The tools appear after the first run, so that a newcomer sees only one way to begin.
