@@ -23,12 +23,21 @@ pub fn apply(source: &str, mut edits: Vec<TextEdit>) -> String {
     let mut text = String::with_capacity(source.len());
     let mut copied = 0;
     for (range, replacement) in &edits {
-        text.push_str(&source[copied..range.start().to_usize()]);
+        push_source(&mut text, &source[copied..range.start().to_usize()]);
         text.push_str(replacement);
         copied = range.end().to_usize();
     }
-    text.push_str(&source[copied..]);
+    push_source(&mut text, &source[copied..]);
     text
+}
+
+/// After a semicolon, the parser takes a variable called `match` for the keyword, unless it is in parentheses.
+fn push_source(text: &mut String, piece: &str) {
+    let is_whole_name = |rest: &&str| !rest.starts_with(|next: char| next.is_alphanumeric() || next == '_');
+    match piece.strip_prefix("match").filter(is_whole_name) {
+        Some(rest) if text.trim_end_matches(' ').ends_with(';') => text.extend(["(match)", rest]),
+        _ => text.push_str(piece),
+    }
 }
 
 /// Adds edits that replace `ranges` with empty lines, and drops the edits inside those ranges.

@@ -73,6 +73,13 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_statement_may_begin_with_a_variable_called_match() {
+        let reporting = with_line_reports("def f():\n    match = []\n    match.append(1)\n    matches = 2\n");
+        assert_eq!(reporting.matches("_sim_ran").count(), 3);
+        assert!(SourceText::new(&reporting, Origin::Program).parse().is_ok(), "{reporting}");
+    }
+
+    #[test]
     fn only_statements_of_functions_report_their_lines() {
         let source = "x = 1\ndef f(a):\n    \"Doc.\"\n    if a: return 1\n    for b in a:\n        x = b\n";
         let expected = "x = 1\ndef f(a):\n    \"Doc.\"\n    if  _sim_ran(4) or (a): _sim_ran(4);return 1\n    \
