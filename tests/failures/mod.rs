@@ -1,5 +1,6 @@
 //! Tests how failures are found, shrunk, told and repeated, on programs with planted bugs.
 
+mod causes;
 mod orders;
 mod shrinking;
 mod stories;

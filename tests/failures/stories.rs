@@ -25,7 +25,7 @@ fn a_story_names_the_crash_and_the_lines_that_ran() {
         code.contains(&"disk.write(\"updates.new\", json.dumps(updates))") && !code.contains(&"values = {}"),
         "{code:#?}"
     );
-    assert_eq!(story.reference.unwrap(), "Instead, the reference solution starts to sync `updates.new`.");
+    assert_eq!(story.cause, "Instead, the reference solution starts to sync `updates.new`.");
     assert_eq!(
         (report.checks.len(), report.trace.processes.len()),
         (1, 2),
@@ -64,7 +64,7 @@ fn a_difference_deep_inside_a_long_message_is_named() {
     let failing = FailingRun { plan: RunPlan::whole("a", 1), check: "same".to_owned() };
     let (_, story) = judge::explain(&planted(scenarios, source, "[1, 2]", "[1]"), &failing).unwrap();
     assert_eq!(
-        story.reference.unwrap(),
+        story.cause,
         "In the reference solution's `dump_ok`, `pages[40][\"keys\"]` is [1, 2]. Here it is [1]."
     );
 }

@@ -14,8 +14,8 @@ use crate::external::{self, ChildCommand};
 use crate::judging::{self, with_progress_on};
 use crate::program_paths::ProgramPaths;
 use crate::report::{self, format_diagnostics_in};
-use crate::run::failures::{self, ToldStory};
 use crate::run::program::{self, LocalProgram};
+use crate::run::story::{ToldStory, tell_story};
 use crate::run::{page, run_of};
 use crate::{hunt, terminal};
 use protocol::failure::{HuntReport, ProgramPair, TaskProgram};
@@ -207,7 +207,7 @@ fn present(
     let told = (options.story && !failing.check.is_empty()).then(|| {
         let with_source = |source: &str| TaskProgram { spec: spec.clone(), source: source.to_owned() };
         let programs = ProgramPair { own: with_source(&program.text), reference: with_source("") };
-        failures::tell_story(&programs, &failing, &program.paths)
+        tell_story(&programs, &failing, &program.paths)
     });
     let told = told.transpose().map_err(|errors| format_diagnostics_in(&program.paths, &errors, None))?;
     print(options, &program.paths, outcome, told.as_ref())?;

@@ -1,25 +1,25 @@
 //! The options that find and explain failures, as the page does: `--seeds`, `--story` and `--search`.
 
 use super::scenarios::{failing_find, list_failed, run_all, run_of, select, summarize};
+use super::story::{ToldStory, tell_story};
 use super::{RunError, RunJob, RunOptions, RunResult};
 use crate::course::did_you_mean;
 use crate::judging::{cores, guarded, in_parallel, on_judge_thread};
-use crate::operation_chart::format_operations;
 use crate::program_paths::ProgramPaths;
 use crate::report::{format_diagnostics_in, note_found, program_errors};
 use crate::terminal;
 use judge::SeedRunner;
-use protocol::failure::{
-    FailingRun, ProgramPair, RunPlan, RunSize, SearchEnd, SearchReport, SeedResult, Story,
-};
+use protocol::failure::{FailingRun, ProgramPair, RunPlan, SearchEnd, SearchReport, SeedResult};
 use protocol::{ScenarioInfo, TaskSpec};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::sync::{Mutex, PoisonError};
-use trace::{Diagnostic, Outcome, ScenarioReport};
+use trace::{Diagnostic, Outcome};
 
-fn judged<T: Send>(work: impl Fn() -> Result<T, Vec<Diagnostic>> + Sync) -> Result<T, Vec<Diagnostic>> {
+pub(super) fn judged<T: Send>(
+    work: impl Fn() -> Result<T, Vec<Diagnostic>> + Sync,
+) -> Result<T, Vec<Diagnostic>> {
     on_judge_thread(|| guarded(&work))
 }
 
@@ -196,71 +196,4 @@ fn add_story(
     result.text += &text;
     result.shown.get_or_insert(smallest);
     Ok(json)
-}
-
-pub(crate) struct ToldStory {
-    pub text: String,
-    pub json: Json,
-    pub smallest: FailingRun,
-    /// The report of the smallest run.
-    pub report: ScenarioReport,
-    pub story: Story,
-}
-
-pub(crate) fn tell_story(
-    programs: &ProgramPair,
-    failing: &FailingRun,
-    file: &ProgramPaths,
-) -> Result<ToldStory, Vec<Diagnostic>> {
-    let (counter, mut text) = (terminal::counter("runs while shrinking"), String::new());
-    let shrunk =
-        judged(|| judge::shrink(programs, failing, &mut |shrunk| counter.set_position(shrunk.runs.into())))?;
-    drop(counter);
-    if let Some(shrunk) = &shrunk {
-        let size = |RunSize { faults, requests, nodes, delays }| {
-            let counts = [(faults, "fault"), (requests, "request"), (nodes, "node"), (delays, "delay")];
-            counts.map(|(count, noun)| trace::pluralize(count, noun)).join(", ")
-        };
-        let (before, after) = (size(shrunk.original_size), size(shrunk.size));
-        let limit = if shrunk.is_minimal { "" } else { " (stopped at the limit)" };
-        text += &format!("  shrunk from {before} to {after} in {} runs{limit}\n", shrunk.runs);
-    }
-    let smallest = shrunk.as_ref().map_or(failing, |shrunk| &shrunk.smallest);
-    let (report, story) = judged(|| judge::explain(programs, smallest))?;
-    text += &(format_story(&story, &failing.check, &programs.own.source, file) + "\n");
-    if let Some(Outcome::Fail { witness, .. }) = report.checks.first().map(|check| &check.outcome) {
-        let lines = format_operations(&report.trace, witness).unwrap_or_default();
-        text.extend(lines.iter().map(|line| format!("    {line}\n")));
-    }
-    let steps = story.steps.iter().map(|step| json!({"at_us": step.at.0, "text": step.text}));
-    let json = json!({"check": failing.check, "reason": story.reason, "steps": steps.collect::<Json>()});
-    Ok(ToldStory { text, json, smallest: smallest.clone(), report, story })
-}
-
-#[must_use]
-pub fn format_story(story: &Story, check: &str, source: &str, file: &ProgramPaths) -> String {
-    let mut lines = Vec::new();
-    for (index, step) in story.steps.iter().enumerate() {
-        lines.extend((step.untold_before > 0).then(|| format!("{:14}({} more)", "", step.untold_before)));
-        lines.push(format!("  {:>10}  {}", step.at.to_string(), step.text));
-        if story.suspect == Some(index) {
-            lines.extend(format_excerpt(&step.excerpt(source), file));
-            lines.extend(story.reference.iter().map(|reference| format!("{:14}{reference}", "")));
-        }
-    }
-    lines.extend(story.reason.iter().map(|reason| format!("  {check} fails: {reason}")));
-    lines.join("\n")
-}
-
-/// Numbers the lines as in their files. If the program has several, their names stand above the lines.
-fn format_excerpt(excerpt: &[(u32, &str, bool)], file: &ProgramPaths) -> Vec<String> {
-    let (mut lines, mut named) = (Vec::new(), None);
-    for (number, text, has_run) in excerpt {
-        let (path, number) = file.locate(*number);
-        if file.has_several() && named.replace(path) != Some(path) {
-            lines.push(format!("{:14}{path}:", ""));
-        }
-        lines.push(format!("{number:>18} {} {text}", if *has_run { '>' } else { '|' }));
-    }
-    lines
 }

@@ -12,6 +12,7 @@ pub(crate) mod program;
 mod recording;
 mod scenarios;
 mod stages;
+pub(crate) mod story;
 mod swapping;
 mod watch;
 

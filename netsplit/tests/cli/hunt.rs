@@ -118,9 +118,9 @@ fn a_task_has_a_hunt_in_run_and_in_grade() {
     let (folder, id) = (UserFolder::empty("hunt-task"), "08-store/client-sessions");
     let right = netsplit::course::CourseOption { root: None }.find_task(id).unwrap().solution;
     folder.write("wrong.py", right.replace("not in command", "not in command or command['type'] == 'write'"));
-    folder.write("right.py", right);
     folder.expect(&format!("run {id} wrong.py --hunt"), 1, "The hunt found a failure");
     folder.expect(&format!("run {id} wrong.py"), 1, "same-as-solution");
-    let grade = format!("grade right.py wrong.py --task {id} --hunt");
-    folder.expect(&grade, 1, "1 of 2 fail the check same-as-solution");
+    let grade = format!("grade wrong.py --task {id} --json");
+    folder.json(&grade, 0);
+    assert!(folder.json(&format!("{grade} --hunt"), 1).to_string().contains("same-as-solution"));
 }

@@ -36,7 +36,9 @@ fn a_go_program_grows_from_its_start_and_its_bug_is_found_and_told() {
     assert!(first == again && first != other, "{first} {again} {other}");
     let found = folder.json(&format!("{PARTITIONS} --seeds 4 --story --json -- gives-up"), 1);
     assert_eq!(found["story"]["check"], "broadcast");
-    let steps = found["story"]["steps"].to_string();
+    let told = found["story"]["steps"].as_array().unwrap().iter();
+    let steps = told.map(|step| format!("{} {}", step["text"], step["note"])).collect::<Vec<_>>().join("\n");
+    assert!(steps.contains("This request brings the value"), "{steps}");
     assert!(
         steps.contains("The partition blocks `copy(")
             && found["story"]["steps"].as_array().unwrap().len() < 20,

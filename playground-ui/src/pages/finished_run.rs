@@ -2,7 +2,7 @@
 
 use super::NotFound;
 use super::demo::{loading, session_page};
-use crate::components::{Header, Output, RunView, ScenarioRow, pane_tab, render_code_spans, story_steps};
+use crate::components::{Header, Output, RunView, ScenarioRow, StorySteps, pane_tab, render_code_spans};
 use crate::editor::EditorHandle;
 use crate::hooks::{FetchState, HEADING_ID, use_finished_run, use_page};
 use crate::state::{RunViewAction, ScenarioResult, ScenarioStatus, SharedReport, TaskAction, TaskState};
@@ -86,7 +86,7 @@ fn summary(run: &FinishedRun, report: &SharedReport, on_show: &Callback<TaskActi
     html! {
         <div class="results-body" data-test="results">
             <div><h1 id={HEADING_ID} tabindex="-1">{ texts::title(&run.program) }</h1><p class="quiet">{ render_code_spans(&note) }</p></div>
-            { run.story.as_ref().map(|story| story_steps(story, &Html::default(), &on_step)) }
+            if let Some(story) = &run.story { <StorySteps story={Rc::new(story.clone())} on_select={&on_step} /> }
             <ul class="scenarios">
                 <ScenarioRow task={Rc::new(Task::default())} {result} selected=true figures={Vec::new()} best={Vec::new()} leading={None}
                     editor={EditorHandle::default()} on_frame={Callback::noop()} {on_show} is_repeatable=false />

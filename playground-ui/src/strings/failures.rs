@@ -28,7 +28,9 @@ pub mod story {
         "This run doesn't fail with this program. The task may have changed since the link was made.";
     pub const NO_FAILURE: &str = "No check fails in this run. Press Play to watch it.";
     pub const STEPS: &str = "The steps that lead to the failure";
-    pub const LINES: &str = "The marked lines ran in this step:";
+    pub const SHOW_CAUSE: &str = "Show the moment of the cause";
+    pub const FIRST_LINES: &str = "Read these lines first:";
+    pub const LINES: &str = "All lines that ran in this step";
     pub const HAS_RUN: &str = "(ran)";
     pub const LINK: &str = "Link to this run";
     pub const LINK_HAS_PROGRAM: &str =
@@ -67,7 +69,11 @@ pub mod story {
     }
 
     pub fn untold(steps: usize) -> String {
-        format!("… {}", count(steps as u64, "other step"))
+        count(steps as u64, "other step")
+    }
+
+    pub fn unlisted(steps: usize) -> String {
+        format!("The list of events has the next {}.", count(steps as u64, "step"))
     }
 
     pub fn go_to_line(line: u32) -> String {

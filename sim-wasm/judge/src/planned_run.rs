@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 use trace::{Diagnostic, EventId, PartSelection, RunPart, ScenarioReport, Statistics, Time};
 
 /// Loading a scenario and starting its nodes takes about as long as this many events.
-const START_WORK: u64 = 3_000;
+pub const START_WORK: u64 = 3_000;
 
 pub enum PlannedRun {
     Seeded(Box<SeededRun>),

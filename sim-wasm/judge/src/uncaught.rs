@@ -30,14 +30,16 @@ pub fn failed_check(diagnostics: &[Diagnostic], trace: &Trace) -> Option<CheckRe
     let mut errors = diagnostics
         .iter()
         .filter(|found| found.severity == Severity::Error && found.origin == Origin::Program);
-    let error = errors.find(|error| {
-        let is_one_of = |kinds: &[&str]| kinds.iter().any(|kind| error.message.starts_with(kind));
-        is_one_of(&PROGRAMMING_ERRORS) || (is_one_of(&PARSING_ERRORS) && !has_damaged_data(trace))
-    })?;
+    let error = errors.find(|error| is_programming_error(&error.message, trace))?;
     let node = &trace.processes.get(error.process?.index())?.name;
     let reason = format!("All other checks passed, but {node} raised {}", error.message);
     let outcome = Outcome::Fail { witness: error.event.into_iter().collect(), reason };
     Some(CheckReport::new(UNCAUGHT_ERROR, outcome))
+}
+
+pub fn is_programming_error(message: &str, trace: &Trace) -> bool {
+    let is_one_of = |kinds: &[&str]| kinds.iter().any(|kind| message.starts_with(kind));
+    is_one_of(&PROGRAMMING_ERRORS) || (is_one_of(&PARSING_ERRORS) && !has_damaged_data(trace))
 }
 
 fn has_damaged_data(trace: &Trace) -> bool {

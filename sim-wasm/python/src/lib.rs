@@ -15,6 +15,7 @@
 mod api;
 mod arguments;
 mod bindings;
+mod code_statements;
 mod crypto_call;
 mod debug;
 mod depth;
@@ -42,6 +43,7 @@ mod variables;
 mod withheld;
 
 pub use api::{ApiEntry, ApiPage, DIRECTOR_PAGE, Export, FAULT_SCHEDULE, NODE, NODE_PAGE, reference};
+pub use code_statements::{CodeStatement, code_statements};
 pub use debug::{ConditionError, LineRecorder, NodeCondition, RecordingScope};
 pub use director::{
     LibraryNodes, PictureFunction, ProgramProvider, ProvidedProgram, ScenarioDeclaration, ScenarioKind,

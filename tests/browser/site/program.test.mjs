@@ -72,7 +72,7 @@ test("test --open shows the story of a module", async ({ page, allowOrigin }) =>
   const { story } = await openResult({ page, allowOrigin }, line, "--bin", guestPath("go.wasm"), "--", "gives-up");
   await expect(page.locator("h1")).toHaveText("A run of go.wasm");
   await expect(part(page, "reason")).toHaveText(story.reason);
-  const steps = part(page, "story").getByRole("button");
+  const steps = part(page, "story").locator(".story-step");
   await expect(steps).toHaveCount(story.steps.length);
   await steps.nth(1).click();
   await expect.poll(() => clock(page)).toBeCloseTo(story.steps[1].at_us / 1000, -1);

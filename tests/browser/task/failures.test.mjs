@@ -35,6 +35,10 @@ test.always("a failure becomes a story, and the same faults judge each edit", as
   await explainFirstFailure(page);
   await says(page, "shrink-status", "no longer shows this failure");
   await says(page, "story", "crashes");
+  await button(page, "Show the moment of the cause").click();
+  await expect(page.locator(".is-suspect")).toBeFocused();
+  await expect(part(page, "first-lines").getByRole("button")).toHaveCount(3);
+  await page.getByText("All lines that ran in this step").click();
   await says(page, "story-lines", "reply(msg");
   await page.locator(".story-step").first().click();
   await repeatWith(page, `${wrong}\n# Only a comment.\n`, "Still fails");
@@ -78,7 +82,9 @@ test.always("a task's hunt finds what Run misses, and marks the mended program",
 
 test("all orders prove the solution, and find the shortest run that breaks a mistake", async ({ page, open }) => {
   await runProgram(page, open, VOTE, program(VOTE, "solution"));
-  await button(page, "Try all orders").first().click();
+  await expect(button(part(page, "solved"), "Try all orders")).toBeInViewport();
+  await button(part(page, "solved"), "Try all orders").click();
+  await expect(part(page, "search-meter")).toBeInViewport();
   await part(page, "search-meter").getByText(/Checked all [\d,]+ states/).waitFor();
   await setProgram(page, mistake(VOTE, "responds-before-sync"));
   await says(page, "search-meter", "You have changed the program");
@@ -88,6 +94,16 @@ test("all orders prove the solution, and find the shortest run that breaks a mis
   await says(page, "story", "crashes");
   await repeatWith(page, program(VOTE, "solution"), "Passes now");
   await assertAccessible(page);
+}, LAPTOP);
+
+test("the head of the results takes back a pass if an order of events fails", async ({ page, open }) => {
+  const task = "06-elections/request-vote";
+  // Only a search delivers a vote before any time has passed.
+  const hasty = program(task, "solution").replace("if len(votes) >", "if now() == 0 or len(votes) >");
+  await runProgram(page, open, task, `from sim import now\n${hasty}`);
+  await says(page, "run-progress", "All checks passed");
+  await button(page, "Try all orders").last().click();
+  await says(page, "run-progress", "An order of events fails");
 }, LAPTOP);
 
 test("a player who follows the suggestions breaks the program", async ({ page, open }) => {
@@ -148,7 +164,11 @@ test("a project's failure is drawn as bars, told without the reference, and repe
   await explainFirstFailure(page);
   await says(page, "shrink-status", "only 1 node and 3 requests");
   await says(page, "story", "memory.kept");
-  await expect(part(page, "story-reference")).toHaveCount(0);
+  await expect(part(page, "story-cause")).not.toContainText("reference solution");
+  const gap = part(page, "story-gap").first();
+  const count = Number.parseInt(await gap.innerText(), 10);
+  await gap.getByRole("button", { expanded: false }).click();
+  await expect(gap.locator(".story-step")).toHaveCount(count);
   await expect(part(page, "focus-pane").locator(".operations-bar")).toHaveCount(2);
   await repeatWith(page, FORGETFUL_BROADCAST.replace("memory.kept = [msg", "memory.kept += [msg"), "Passes now");
 }, LAPTOP);

@@ -10,7 +10,7 @@ mod story;
 pub use hunt::{find_notice, hunt_mark, hunt_progress};
 pub use operations::OperationBars;
 pub use search::SearchList;
-pub use story::story_steps;
+pub use story::StorySteps;
 
 use super::controls::dom;
 use super::controls::icon::{IconKind, icon_button};

@@ -3,10 +3,13 @@
 use super::comparison::comparison_view;
 use super::{OperationBars, ToolContext};
 use crate::components::controls::copy::CopyButton;
+use crate::components::controls::dom;
+use crate::components::controls::icon::{Icon, IconKind};
 use crate::components::controls::markdown::render_code_spans;
 use crate::state::{FailureAction, FileLines, StoryAction, StoryPhase, StoryState};
 use crate::strings::failures::{comparison as comparison_texts, story as texts};
-use protocol::failure::{Story, StoryStep};
+use protocol::failure::{ExcerptLine, Story, StoryStep};
+use std::rc::Rc;
 use trace::EventId;
 use yew::prelude::*;
 
@@ -54,43 +57,104 @@ pub fn StoryView(props: &StoryViewProps) -> Html {
     }
 }
 
-fn story_view(story: &Story, props: &StoryViewProps) -> Html {
+fn story_view(story: &Rc<Story>, props: &StoryViewProps) -> Html {
     let Some(reason) = &story.reason else {
         let text = if props.state.run.check.is_empty() { texts::NO_FAILURE } else { texts::PASSES };
         return html! { <p data-test="story-passes">{ text }</p> };
     };
-    let notes = html! {
-        <>
-            if let Some(step) = story.suspect.and_then(|index| story.steps.get(index)).filter(|step| !step.lines.is_empty()) {
-                <p class="story-note">{ texts::LINES }</p>
-                <StoryLines step={step.clone()} state={props.state.clone()} context={props.context.clone()} />
-            }
-            if let Some(reference) = &story.reference {
-                <p class="story-note" data-test="story-reference">{ render_code_spans(reference) }</p>
-            }
-        </>
+    let lines = |excerpt: Vec<ExcerptLine<'_>>, test_id: &'static str| {
+        let rows: Vec<_> =
+            excerpt.into_iter().map(|(line, text, ran)| (line, text.to_owned(), ran)).collect();
+        html! { <StoryLines {rows} {test_id} state={props.state.clone()} context={props.context.clone()} /> }
+    };
+    let program = &props.state.config.program;
+    let code = html! {
+        if let Some(step) = story.marked_step().filter(|step| !step.lines.is_empty()) {
+            <p class="story-note">{ texts::FIRST_LINES }</p>
+            { lines(story.first_lines(program), "first-lines") }
+            <details class="story-more">
+                <summary>{ texts::LINES }</summary>
+                { lines(step.excerpt(program), "story-lines") }
+            </details>
+        }
     };
     html! {
         <>
-            { story_steps(story, &notes, &props.context.on_step(StoryAction::ShowOriginal)) }
             <p class="check-reason" data-test="story-reason">{ render_code_spans(&texts::fails(&props.state.run.check)) }{ " " }{ reason }</p>
+            <StorySteps story={story.clone()} {code} on_select={props.context.on_step(StoryAction::ShowOriginal)} />
         </>
     }
 }
 
-/// `notes` stand under the step in which the fault most likely is.
-pub fn story_steps(story: &Story, notes: &Html, on_select: &Callback<EventId>) -> Html {
+#[derive(Properties, PartialEq)]
+pub struct StoryStepsProps {
+    pub story: Rc<Story>,
+    /// This stands under the marked step.
+    #[prop_or_default]
+    pub code: Html,
+    pub on_select: Callback<EventId>,
+}
+
+#[component]
+pub fn StorySteps(StoryStepsProps { story, code, on_select }: &StoryStepsProps) -> Html {
+    let marked = use_node_ref();
+    let cause =
+        html! { <p class="story-note" data-test="story-cause">{ render_code_spans(&story.cause) }</p> };
     let item = |(index, step): (usize, &StoryStep)| {
-        let is_suspect = story.suspect == Some(index);
         html! {
-            <li class={classes!(is_suspect.then_some("is-suspect"))}>
-                if step.untold_before > 0 { <p class="story-gap">{ texts::untold(step.untold_before) }</p> }
-                { step_button(step, on_select) }
-                if is_suspect { { notes.clone() } }
-            </li>
+            <>
+                if step.gap_before.count > 0 { <GapView story={story.clone()} {index} {on_select} /> }
+                if story.suspect == Some(index) {
+                    <li class="is-suspect" tabindex="-1" ref={&marked}>{ step_button(step, on_select) }{ cause.clone() }{ code.clone() }</li>
+                } else {
+                    <li>{ step_button(step, on_select) }</li>
+                }
+            </>
         }
     };
-    html! { <ol class="story" aria-label={texts::STEPS} data-test="story">{ for story.steps.iter().enumerate().map(item) }</ol> }
+    let show_cause = story.marked_step().map(|step| {
+        let (event, marked) = (step.event, marked.clone());
+        on_select.reform(move |_: MouseEvent| {
+            dom::focus(marked.cast());
+            event
+        })
+    });
+    html! {
+        <>
+            if let Some(onclick) = show_cause {
+                <p><button type="button" class="check-show" {onclick}>{ texts::SHOW_CAUSE }<Icon icon={IconKind::Right} /></button></p>
+            } else {
+                { cause.clone() }
+            }
+            <ol class="story" aria-label={texts::STEPS} data-test="story">{ for story.steps.iter().enumerate().map(item) }</ol>
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct GapViewProps {
+    story: Rc<Story>,
+    /// The step that follows the gap.
+    index: usize,
+    on_select: Callback<EventId>,
+}
+
+/// A gap can have hundreds of steps, so they are drawn only while it is open.
+#[component]
+fn GapView(GapViewProps { story, index, on_select }: &GapViewProps) -> Html {
+    let (gap, state) = (&story.steps[*index].gap_before, use_state(|| false));
+    let is_open = *state;
+    html! {
+        <li data-test="story-gap">
+            <button type="button" class="story-gap" aria-expanded={is_open.to_string()} onclick={move |_| state.set(!is_open)}>
+                { texts::untold(gap.count) }
+            </button>
+            if is_open {
+                <ol class="quiet">{ for gap.steps.iter().map(|step| html! { <li>{ step_button(step, on_select) }</li> }) }</ol>
+                if gap.count > gap.steps.len() { <p class="story-note quiet">{ texts::unlisted(gap.count - gap.steps.len()) }</p> }
+            }
+        </li>
+    }
 }
 
 /// A click shows the step in the run view.
@@ -98,24 +162,29 @@ pub fn step_button(step: &StoryStep, on_select: &Callback<EventId>) -> Html {
     let event = step.event;
     html! {
         <button type="button" class="story-step" onclick={on_select.reform(move |_| event)}>
-            <span class="story-time">{ step.at.to_string() }</span><span>{ render_code_spans(&step.text) }</span>
+            <span class="story-time">{ step.at.to_string() }</span>
+            <span>
+                { render_code_spans(&step.text) }
+                if let Some(note) = &step.note { { " " }<strong class="story-value">{ render_code_spans(note) }</strong> }
+            </span>
         </button>
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct StoryLinesProps {
-    step: StoryStep,
+    rows: Vec<(u32, String, bool)>,
+    test_id: &'static str,
     state: StoryState,
     context: ToolContext,
 }
 
 /// A line leads into the editor only while the editor still has this program.
 #[component]
-fn StoryLines(StoryLinesProps { step, state, context }: &StoryLinesProps) -> Html {
+fn StoryLines(StoryLinesProps { rows, test_id, state, context }: &StoryLinesProps) -> Html {
     let is_current = context.config.as_ref().is_some_and(|config| config.program == state.config.program);
     let (lines, mut last_file) = (use_context::<FileLines>().unwrap_or_default(), None);
-    let row = |(line, text, has_run): (u32, &str, bool)| {
+    let row = |(line, text, has_run): (u32, String, bool)| {
         let (editor, (file, number)) = (context.editor.clone(), lines.place(None, line));
         let new_file = file.filter(|file| last_file.replace(*file) != Some(file));
         html! {
@@ -129,7 +198,7 @@ fn StoryLines(StoryLinesProps { step, state, context }: &StoryLinesProps) -> Htm
             </>
         }
     };
-    html! { <div class="story-lines" data-test="story-lines">{ for step.excerpt(&state.config.program).into_iter().map(row) }</div> }
+    html! { <div class="story-lines" data-test={*test_id}>{ for rows.iter().cloned().map(row) }</div> }
 }
 
 fn repeat_row(StoryViewProps { state, context }: &StoryViewProps) -> Html {

@@ -120,8 +120,9 @@ impl StoryState {
                     config: self.config.clone(),
                     plan: self.run.plan.clone(),
                 };
+                let cause = story.marked_step().map(|step| step.event);
                 self.story = Some((Rc::new(story), planned.clone()));
-                return Some((planned, None));
+                return Some((planned, cause));
             }
             (Response::Compared(comparison), StoryPhase::Comparing(edited)) => {
                 let planned = PlannedReport {

@@ -1,5 +1,6 @@
 //! Describes how a handler changed the variables of its node, in Python's notation.
 
+use std::mem::replace;
 use trace::{Value, Variable};
 
 const VALUE_CHARS_MAX: usize = 70;
@@ -18,7 +19,7 @@ pub fn changes_between(before: &[Variable], after: &[Variable]) -> Vec<VariableC
         let mut texts = Vec::new();
         match (&old.value, &new.value, old.size.or(new.size)) {
             (Value::Text(_), _, Some(_)) | (_, Value::Text(_), Some(_)) => {
-                texts.push(describe_replacement(&new.name, variable_text(old), variable_text(new)))
+                describe_text_change(&new.name, &variable_text(old), &variable_text(new), &mut texts)
             }
             _ => describe_change(&new.name, &old.value, &new.value, &mut texts),
         }
@@ -50,9 +51,69 @@ fn changed_pairs<'a>(
     after: &'a [Variable],
 ) -> impl Iterator<Item = (&'a Variable, &'a Variable)> {
     let pairs = after.iter().filter_map(|new| Some((before.iter().find(|old| old.name == new.name)?, new)));
-    // A mailbox is how handlers wait for each other, which says nothing about the protocol.
-    let has_mailbox = |variable: &Variable| variable.value.to_json().contains("_SimMailbox(");
     pairs.filter(move |(old, new)| old.value != new.value && !has_mailbox(old) && !has_mailbox(new))
+}
+
+/// A mailbox is how handlers wait for each other, which says nothing about the protocol.
+pub fn has_mailbox(variable: &Variable) -> bool {
+    variable.value.as_text().is_some_and(|text| text.contains("_SimMailbox("))
+}
+
+/// Returns the items of a set or a dict in Python's notation, each with its key if it has one.
+fn items_of(text: &str) -> Option<Vec<(Option<&str>, &str)>> {
+    let inner = if text == "set()" { "" } else { text.strip_prefix('{')?.strip_suffix('}')? };
+    let (mut items, mut key, mut start, mut depth, mut quote) = (Vec::new(), None, 0, 0, None);
+    for (index, next) in inner.char_indices().chain([(inner.len(), ',')]).filter(|_| !inner.is_empty()) {
+        match next {
+            '\\' => return None,
+            _ if quote.is_some() => quote = quote.filter(|open| *open != next),
+            '\'' | '"' => quote = Some(next),
+            '(' | '[' | '{' => depth += 1,
+            ')' | ']' | '}' => depth -= 1,
+            ':' if depth == 0 => (key, start) = (Some(inner[start..index].trim()), index + 1),
+            ',' if depth == 0 => {
+                items.push((key.take(), inner[replace(&mut start, index + 1)..index].trim()))
+            }
+            _ => {}
+        }
+    }
+    Some(items)
+}
+
+/// Describes the change of a collection that JSON can't hold.
+fn describe_text_change(path: &str, old: &str, new: &str, texts: &mut Vec<String>) {
+    let (Some(before), Some(after)) = (items_of(old), items_of(new)) else {
+        return texts.push(describe_replacement(path, old.to_owned(), new.to_owned()));
+    };
+    let part = |key: &str| format!("{path}[{}]", key.replace('\'', "\""));
+    let is_same_key = |a: &str, b: Option<&str>| {
+        b.is_some_and(|b| a.trim_matches(['"', '\'']) == b.trim_matches(['"', '\'']))
+    };
+    for (key, item) in after.iter().filter_map(|(key, item)| Some(((*key)?, *item))) {
+        match before.iter().find(|(other, _)| is_same_key(key, *other)) {
+            Some((_, same)) if *same == item => {}
+            Some((_, old_item)) => describe_text_change(&part(key), old_item, item, texts),
+            None => {
+                texts.push(format!("sets `{}` to {}", part(key), shorten(item.to_owned(), VALUE_CHARS_MAX)))
+            }
+        }
+    }
+    let deleted = before
+        .iter()
+        .filter_map(|(key, _)| *key)
+        .filter(|key| !after.iter().any(|(other, _)| is_same_key(key, *other)));
+    texts.extend(deleted.map(|key| format!("deletes `{}`", part(key))));
+    for (verb, preposition, these, those) in
+        [("adds", "to", &after, &before), ("removes", "from", &before, &after)]
+    {
+        let members: Vec<_> = these
+            .iter()
+            .filter(|item| item.0.is_none() && !those.contains(item))
+            .map(|item| item.1)
+            .collect();
+        let list = shorten(members.join(", "), VALUE_CHARS_MAX);
+        texts.extend((!members.is_empty()).then(|| format!("{verb} {list} {preposition} `{path}`")));
+    }
 }
 
 fn describe_change(path: &str, old: &Value, new: &Value, texts: &mut Vec<String>) {
@@ -110,7 +171,7 @@ pub fn differing_part(path: &str, values: [&Value; 2]) -> Option<(String, [Strin
 }
 
 /// A collection that JSON can't hold, such as a set, is already text.
-fn variable_text(variable: &Variable) -> String {
+pub fn variable_text(variable: &Variable) -> String {
     match (&variable.value, variable.size) {
         (Value::Text(text), Some(_)) => text.clone(),
         (value, _) => python_text(value),

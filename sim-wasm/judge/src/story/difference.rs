@@ -1,6 +1,7 @@
 //! Finds the first step in which two programs act differently. Only what both have in common counts: messages, kinds
 //! of disk operations, errors, and variables of the same name.
 
+use super::cause::StoryCause;
 use super::changes::{differing_part, differing_variables};
 use super::sentences::{StepTeller, describe_message};
 use super::steps::{RunStep, SteppedRun};
@@ -57,11 +58,9 @@ fn with_sorted_keys(value: &Value) -> Value {
 
 /// Returns the bodies of a step's messages, in the order of their receivers.
 fn sent_bodies(run: &SteppedRun, step: usize) -> Vec<&Value> {
-    let sent = run.steps[step].outputs.iter().filter_map(|output| {
-        let EventKind::Send { to, payload, .. } = &run.event(output.index()).kind else { return None };
-        let Payload::Body(body) = &**payload else { return None };
-        Some((*to, body))
-    });
+    let sent = run
+        .sent(step)
+        .filter_map(|(to, payload)| if let Payload::Body(body) = payload { Some((to, body)) } else { None });
     let mut sent: Vec<_> = sent.collect();
     sent.sort_by_key(|(to, _)| *to);
     sent.into_iter().map(|(_, body)| body).collect()
@@ -187,7 +186,24 @@ impl StepDifference {
         })
     }
 
-    pub fn describe_reference(self, own: &SteppedRun, reference: &SteppedRun, shows_ids: bool) -> String {
+    /// If only given code runs in the differing step, it works with what the learner's code did last.
+    pub fn cause(self, own: &SteppedRun, reference: &SteppedRun) -> StoryCause {
+        let (differing, mut text) = (
+            &own.steps[self.own],
+            self.describe_reference(own, reference, self.is_only_in_ids(own, reference)),
+        );
+        let has_code = |step: &RunStep| step.process == differing.process && !step.lines.is_empty();
+        let step = own.steps[..=self.own].iter().rposition(has_code).unwrap_or(self.own);
+        if step != self.own {
+            text = format!(
+                "Your code last runs here before the node's step at {}, which differs from the solution's. About that step: {text}",
+                differing.at
+            );
+        }
+        StoryCause::at(step, text).about(self.variables(own, reference))
+    }
+
+    fn describe_reference(self, own: &SteppedRun, reference: &SteppedRun, shows_ids: bool) -> String {
         let (mut mine, mut theirs) = self.phrases(own, reference, shows_ids);
         mine.truncate(PHRASES_MAX);
         theirs.truncate(PHRASES_MAX);

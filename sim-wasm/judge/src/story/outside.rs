@@ -1,28 +1,34 @@
 //! Picks the steps of a story for a program of any design. There is no reference to compare with, and most steps are
-//! heartbeats. So the story follows the operations of the witness, the faults, and the steps that are rare in the run.
+//! heartbeats. So the story follows the value, the operations of the witness, the faults, and the steps that are rare.
 
-use super::selection::{is_fault, is_request, last_step_before_crash, witness_steps};
+use super::selection::{causes, is_fault, is_request, last_step_before_crash};
 use super::steps::SteppedRun;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use trace::{EventId, EventKind};
+use trace::EventKind;
 
 const STEPS_MAX: usize = 14;
 
-/// Returns the indices of the chosen steps in ascending order, and the last step of the witness in which code ran.
-pub fn select(run: &SteppedRun, witness: &[EventId]) -> (Vec<usize>, Option<usize>) {
-    let shown = witness_steps(run, witness);
+/// `shown` has the steps of the witness, and `life` those of the followed value.
+pub fn select(run: &SteppedRun, shown: &[usize], life: Vec<usize>, suspect: Option<usize>) -> Vec<usize> {
     let (start, end) = (shown.first().copied(), shown.last().map_or(run.steps.len(), |last| last + 1));
     let latest = |selects: &dyn Fn(usize) -> bool| (0..end).rev().filter(|index| selects(*index)).collect();
     let is_on_message = |index: usize| {
         matches!(run.event(run.steps[index].event).kind, EventKind::Drop { .. } | EventKind::Deliver { .. })
     };
     let faults: Vec<usize> = latest(&|index| is_fault(run, index) && !is_on_message(index));
-    let groups: [(Vec<usize>, usize); 7] = [
+    let lost = if life.is_empty() { lost_consequences(run, shown, end) } else { Vec::new() };
+    let is_odd_message =
+        |index: usize| is_fault(run, index) && is_on_message(index) && !run.steps[index].changes.is_empty();
+    let groups: [(Vec<usize>, usize); 11] = [
+        (Vec::from_iter(suspect), 1),
         (shown.iter().rev().copied().collect(), 4),
         (faults.clone(), 4),
-        (shown.clone(), 2),
-        (lost_consequences(run, &shown, end), 1),
+        (life, 5),
+        (latest(&is_odd_message), 1),
+        (causes(run, suspect.filter(|step| !is_request(run, *step))).into_iter().take(1).collect(), 1),
+        (shown.to_vec(), 2),
+        (lost, 1),
         (faults.iter().filter_map(|fault| last_step_before_crash(run, *fault)).collect(), 1),
         (rare_changes(run, start.unwrap_or(0)..end), 3),
         (latest(&|index| is_request(run, index) && !run.steps[index].changes.is_empty()), 2),
@@ -33,7 +39,7 @@ pub fn select(run: &SteppedRun, witness: &[EventId]) -> (Vec<usize>, Option<usiz
             indices.into_iter().filter(|index| !chosen.contains(index)).take(count).collect();
         chosen.extend(new.into_iter().take(STEPS_MAX - chosen.len()));
     }
-    (chosen.into_iter().collect(), shown.into_iter().rfind(|index| !run.steps[*index].lines.is_empty()))
+    chosen.into_iter().collect()
 }
 
 /// Returns the dropped messages that a step of the witness has caused. Many programs send from a timer instead, so the

@@ -10,8 +10,7 @@ const STEPS_MAX: usize = 10;
 const SHORT_RUN_STEPS_MAX: usize = 8;
 const SEARCH_STEPS_MAX: usize = 25;
 
-/// Returns the indices of the chosen steps in ascending order. `suspect` is the first step that differs from the
-/// reference.
+/// Returns the indices of the chosen steps in ascending order. `suspect` is the marked one.
 pub fn select(run: &SteppedRun, plan: &RunPlan, witness: &[EventId], suspect: Option<usize>) -> Vec<usize> {
     let all: Vec<usize> =
         (0..run.steps.len()).filter(|index| is_eventful(run, *index) || Some(*index) == suspect).collect();
@@ -88,7 +87,7 @@ pub fn last_step_before_crash(run: &SteppedRun, fault: usize) -> Option<usize> {
 }
 
 /// Returns the steps that led to this one, the latest first.
-fn causes(run: &SteppedRun, step: Option<usize>) -> Vec<usize> {
+pub fn causes(run: &SteppedRun, step: Option<usize>) -> Vec<usize> {
     let first = step.and_then(|step| run.event(run.steps[step].event).cause);
     let events = std::iter::successors(first, |event| run.event(event.index()).cause);
     events.filter_map(|event| run.step_at(event)).take(STEPS_MAX).collect()
@@ -97,18 +96,37 @@ fn causes(run: &SteppedRun, step: Option<usize>) -> Vec<usize> {
 pub fn is_fault(run: &SteppedRun, index: usize) -> bool {
     match &run.event(run.steps[index].event).kind {
         EventKind::Drop { reason, .. } => *reason == DropReason::Loss,
-        EventKind::Deliver { copy, altered, .. } => *copy > 0 || altered.is_some(),
+        EventKind::Deliver { copy, altered, .. } => {
+            *copy > 0 || altered.is_some() || run.steps[index].has_late_message
+        }
         EventKind::Start { incarnation, .. } => *incarnation > 1,
-        EventKind::Return { .. } | EventKind::Stream { .. } => false,
+        EventKind::Return { .. } | EventKind::Stream { .. } | EventKind::FaultEnd { .. } => false,
         _ => run.steps[index].process.is_none(),
     }
 }
 
+/// Returns the step that ends the fault of another one.
+pub fn end_of_fault(run: &SteppedRun, index: usize) -> Option<usize> {
+    let kind = |index: usize| &run.event(run.steps[index].event).kind;
+    if !matches!(kind(index), EventKind::FaultStart { .. } | EventKind::Kill { .. } | EventKind::Pause { .. })
+    {
+        return None;
+    }
+    (index..run.steps.len()).find(|later| match (kind(index), kind(*later)) {
+        (EventKind::FaultStart { fault, .. }, EventKind::FaultEnd { fault: ended }) => fault == ended,
+        (EventKind::Kill { process }, EventKind::Start { process: other, .. })
+        | (EventKind::Pause { process }, EventKind::Resume { process: other }) => process == other,
+        _ => false,
+    })
+}
+
+pub fn is_restart(run: &SteppedRun, index: usize) -> bool {
+    matches!(run.event(run.steps[index].event).kind, EventKind::Start { incarnation: 2.., .. })
+}
+
 pub fn is_request(run: &SteppedRun, index: usize) -> bool {
-    let (step, processes) = (&run.steps[index], &run.report.trace.processes);
-    let cause = run.event(step.event).cause.map(|cause| &run.event(cause.index()).kind);
-    step.process.is_some()
-        && matches!(cause, Some(EventKind::Send { from, .. }) if processes[from.index()].kind == ProcessKind::Client)
+    run.steps[index].process.is_some()
+        && run.received(index).is_some_and(|(from, _)| run.kind(from) == ProcessKind::Client)
 }
 
 /// A start or a timer that does nothing is not worth a sentence.

@@ -2,11 +2,12 @@
 
 use super::changes::{python_text, shorten};
 use super::steps::RunStep;
-use protocol::failure::StoryStep;
+use protocol::failure::{StoryGap, StoryStep};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use trace::{
-    DiskOp, DropReason, EventId, EventKind, FaultKind, Payload, ProcessId, Time, Trace, Value, join_with_and,
+    DiskOp, DropReason, EventId, EventKind, FaultId, FaultKind, Payload, ProcessId, Time, Trace, Value,
+    join_with_and,
 };
 
 const MESSAGE_CHARS_MAX: usize = 150;
@@ -50,7 +51,8 @@ impl StepTeller<'_> {
             let omitted = outputs.split_off(limit).len();
             outputs.push(format!("does {omitted} more things"));
         }
-        if outputs.is_empty() && self.is_detailed && step.process.is_some() {
+        let is_start = matches!(self.trace.events[step.event].kind, EventKind::Start { .. });
+        if outputs.is_empty() && self.is_detailed && step.process.is_some() && !is_start {
             outputs.push("sends nothing".to_owned());
         }
         phrases.append(&mut outputs);
@@ -61,7 +63,8 @@ impl StepTeller<'_> {
             at: step.at,
             text: self.opening(step) + &effects,
             lines: step.lines.clone(),
-            untold_before: 0,
+            note: None,
+            gap_before: StoryGap::default(),
         }
     }
 
@@ -126,18 +129,25 @@ impl StepTeller<'_> {
                 )
             }
             EventKind::FaultStart { kind: FaultKind::Cut { links }, .. } => self.partition(links),
-            EventKind::Deliver { .. } | EventKind::Drop { .. } => self.arrival(step).unwrap_or_default(),
-            _ => {
-                let text = trace::describe(self.trace, EventId(step.event as u32));
-                let is_named = self
-                    .trace
-                    .processes
-                    .iter()
-                    .any(|process| text.starts_with(&format!("{} ", process.name)));
-                let (first, rest) = text.split_at(text.ceil_char_boundary(usize::from(!is_named)));
-                format!("{}{rest}.", first.to_uppercase())
+            EventKind::FaultEnd { fault } if let Some(start) = self.start_of_partition(*fault) => {
+                format!("The partition that began at {start} ends.")
             }
+            EventKind::Deliver { .. } | EventKind::Drop { .. } => self.arrival(step).unwrap_or_default(),
+            _ => self.plain_sentence(step),
         }
+    }
+
+    fn plain_sentence(&self, step: &RunStep) -> String {
+        let text = trace::describe(self.trace, EventId(step.event as u32));
+        let is_named =
+            self.trace.processes.iter().any(|process| text.starts_with(&format!("{} ", process.name)));
+        let (first, rest) = text.split_at(text.ceil_char_boundary(usize::from(!is_named)));
+        format!("{}{rest}.", first.to_uppercase())
+    }
+
+    fn start_of_partition(&self, ended: FaultId) -> Option<Time> {
+        let is_start = |kind: &EventKind| matches!(kind, EventKind::FaultStart { fault, kind: FaultKind::Cut { .. } } if *fault == ended);
+        self.trace.events.iter().find(|event| is_start(&event.kind)).map(|event| event.at)
     }
 
     fn partition(&self, links: &[(ProcessId, ProcessId)]) -> String {
@@ -175,7 +185,9 @@ impl StepTeller<'_> {
             }
             EventKind::Deliver { copy, .. } => {
                 let copy = if *copy > 0 { "a duplicate of " } else { "" };
-                let age = if step.at.since(send.at) > LATE_AFTER {
+                let age = if step.has_late_message {
+                    format!(". The message is late: it was sent at {}", send.at)
+                } else if step.at.since(send.at) > LATE_AFTER {
                     format!(", sent at {}", send.at)
                 } else {
                     String::new()

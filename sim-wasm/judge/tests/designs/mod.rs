@@ -38,12 +38,12 @@ fn a_failure_of_another_design_is_shrunk_told_and_repeated() {
 
     let (report, story) = judge::explain(&programs, &result.smallest).unwrap();
     assert_eq!(report.statistics.operations, 3 + 3, "every node still gets the topology");
-    assert_eq!(story.reference, None);
+    assert_eq!(story.cause, "2 is still in the file `log`, but n1 doesn't load it here.");
     let texts: Vec<&str> = story.steps.iter().map(|step| step.text.as_str()).collect();
     assert!(texts.contains(&"n1 restarts. It has `store.value` = 1 instead of 2."), "{texts:#?}");
     let excerpt = story.steps[story.suspect.unwrap()].excerpt(&programs.own.source);
     let shows = |code: &str| excerpt.iter().any(|(_, text, _)| text.contains(code));
-    assert!(shows("def get(self)") && !shows("def put("), "{excerpt:#?}");
+    assert!(shows("def recover(self)") && !shows("def get("), "{excerpt:#?}");
 
     let verdict =
         |source: &str| judge::compare(&programs, &program(source), &result.smallest).unwrap().1.verdict;

@@ -9,7 +9,7 @@ mod variation;
 pub use hunt::{HUNT_EVENTS, HuntPlan, HuntReport, HuntRun, OrderedRuns, hunt_budget};
 pub use plan::{ChosenMessage, Move, RunPlan, RunSize};
 pub use search::{BreakingMove, MoveOption, NextMoves, PropertyReport, SearchEnd, SearchReport};
-pub use story::{AlignedSteps, ReplayVerdict, RunComparison, Story, StoryStep};
+pub use story::{AlignedSteps, ExcerptLine, ReplayVerdict, RunComparison, Story, StoryGap, StoryStep};
 pub use variation::{SAME_AS_SOLUTION, Variation, VariationRules};
 
 use crate::TaskSpec;

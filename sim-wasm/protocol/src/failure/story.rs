@@ -4,13 +4,15 @@ use crate::program_files::marked_path;
 use serde::{Deserialize, Serialize};
 use trace::{EventId, Time};
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Story {
     pub steps: Vec<StoryStep>,
-    /// The index of the step in which the fault most likely is.
+    /// The index of the marked step, in which the fault most likely is.
     pub suspect: Option<usize>,
-    /// What the reference solution does in that step, if it is the first one in which the two differ.
-    pub reference: Option<String>,
+    /// The lines of that step to read first, the likeliest one first.
+    pub suspect_lines: Vec<u32>,
+    /// Why that step is marked, or that the cause isn't known.
+    pub cause: String,
     /// The failure message. It is `None` if the program passes in this run.
     pub reason: Option<String>,
 }
@@ -20,20 +22,44 @@ pub struct StoryStep {
     pub event: EventId,
     pub at: Time,
     pub text: String,
-    /// The lines of the learner's program that ran, counted from 1 and in ascending order.
+    /// What happens here to the value that the story follows.
+    pub note: Option<String>,
+    /// The lines of the learner's program that ran, counted from 1.
     pub lines: Vec<u32>,
-    /// The number of steps since the previous one of the story that it doesn't tell.
-    pub untold_before: usize,
+    pub gap_before: StoryGap,
+}
+
+/// The steps that a story leaves out between two others.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct StoryGap {
+    pub count: usize,
+    /// A very long gap has only its first steps.
+    pub steps: Vec<StoryStep>,
 }
 
 /// A longer function is shown only where it ran.
 const WHOLE_FUNCTION_LINES_MAX: usize = 20;
 
-impl StoryStep {
-    /// Returns the functions that ran, because the fault can also be a line that didn't. Each line comes with its number
-    /// and with whether it ran.
+/// The number of a line, its text, and whether it ran.
+pub type ExcerptLine<'a> = (u32, &'a str, bool);
+
+impl Story {
     #[must_use]
-    pub fn excerpt<'a>(&self, source: &'a str) -> Vec<(u32, &'a str, bool)> {
+    pub fn marked_step(&self) -> Option<&StoryStep> {
+        self.steps.get(self.suspect?)
+    }
+
+    #[must_use]
+    pub fn first_lines<'a>(&self, source: &'a str) -> Vec<ExcerptLine<'a>> {
+        let line = |number: &u32| Some((*number, source.lines().nth(*number as usize - 1)?.trim(), true));
+        self.suspect_lines.iter().filter_map(line).collect()
+    }
+}
+
+impl StoryStep {
+    /// Returns the functions that ran, because the fault can also be a line that didn't.
+    #[must_use]
+    pub fn excerpt<'a>(&self, source: &'a str) -> Vec<ExcerptLine<'a>> {
         let is_code = |text: &str| !text.trim().is_empty() && marked_path(text).is_none();
         let lines = (1..).zip(source.lines()).filter(|(_, text)| is_code(text));
         let lines: Vec<_> =
@@ -101,7 +127,8 @@ mod tests {
             at: Time::ZERO,
             text: String::new(),
             lines: vec![6],
-            untold_before: 0,
+            note: None,
+            gap_before: StoryGap::default(),
         };
         assert_eq!(
             step.excerpt(source),

@@ -1,0 +1,98 @@
+//! Shrinks a failing run, and writes its story as text and as JSON.
+
+use super::failures::judged;
+use crate::operation_chart::format_operations;
+use crate::program_paths::ProgramPaths;
+use crate::terminal;
+use protocol::failure::{ExcerptLine, FailingRun, ProgramPair, RunSize, Story, StoryStep};
+use serde_json::{Value as Json, json};
+use trace::{Diagnostic, Outcome, ScenarioReport};
+
+pub(crate) struct ToldStory {
+    pub text: String,
+    pub json: Json,
+    pub smallest: FailingRun,
+    /// The report of the smallest run.
+    pub report: ScenarioReport,
+    pub story: Story,
+}
+
+pub(crate) fn tell_story(
+    programs: &ProgramPair,
+    failing: &FailingRun,
+    file: &ProgramPaths,
+) -> Result<ToldStory, Vec<Diagnostic>> {
+    let (counter, mut text) = (terminal::counter("runs while shrinking"), String::new());
+    let shrunk =
+        judged(|| judge::shrink(programs, failing, &mut |shrunk| counter.set_position(shrunk.runs.into())))?;
+    drop(counter);
+    if let Some(shrunk) = &shrunk {
+        let size = |RunSize { faults, requests, nodes, delays }| {
+            let counts = [(faults, "fault"), (requests, "request"), (nodes, "node"), (delays, "delay")];
+            counts.map(|(count, noun)| trace::pluralize(count, noun)).join(", ")
+        };
+        let (before, after) = (size(shrunk.original_size), size(shrunk.size));
+        let limit = if shrunk.is_minimal { "" } else { " (stopped at the limit)" };
+        text += &format!("  shrunk from {before} to {after} in {} runs{limit}\n", shrunk.runs);
+    }
+    let smallest = shrunk.as_ref().map_or(failing, |shrunk| &shrunk.smallest);
+    let (report, story) = judged(|| judge::explain(programs, smallest))?;
+    text += &(format_story(&story, &failing.check, &programs.own.source, file) + "\n");
+    if let Some(Outcome::Fail { witness, .. }) = report.checks.first().map(|check| &check.outcome) {
+        let lines = format_operations(&report.trace, witness).unwrap_or_default();
+        text.extend(lines.iter().map(|line| format!("    {line}\n")));
+    }
+    let place = |line: &u32| json!({"file": file.locate(*line).0, "line": file.locate(*line).1});
+    let json = json!({
+        "check": failing.check,
+        "reason": story.reason,
+        "steps": story.steps.iter().map(step_as_json).collect::<Json>(),
+        "cause": {"step": story.suspect, "text": story.cause, "lines": story.suspect_lines.iter().map(place).collect::<Json>()},
+    });
+    Ok(ToldStory { text, json, smallest: smallest.clone(), report, story })
+}
+
+fn step_as_json(step: &StoryStep) -> Json {
+    let gap = step.gap_before.steps.iter().map(|step| json!({"at_us": step.at.0, "text": step.text}));
+    json!({"at_us": step.at.0, "text": step.text, "note": step.note, "gap_before": gap.collect::<Json>()})
+}
+
+fn format_story(story: &Story, check: &str, source: &str, file: &ProgramPaths) -> String {
+    let (mut lines, indented) = (Vec::new(), |text: &str| format!("{:14}{text}", ""));
+    for (index, step) in story.steps.iter().enumerate() {
+        let (untold, is_marked) = (step.gap_before.count, story.suspect == Some(index));
+        lines.extend((untold > 0).then(|| indented(&format!("({untold} more)"))));
+        lines.push(format!(
+            "{} {:>10}  {}",
+            if is_marked { '*' } else { ' ' },
+            step.at.to_string(),
+            step.text
+        ));
+        lines.extend(step.note.as_deref().map(indented));
+        lines.extend(is_marked.then(|| indented(&story.cause)));
+        if is_marked && !step.lines.is_empty() {
+            lines.push(indented("Read these lines first:"));
+            lines.extend(format_excerpt(&story.first_lines(source), file));
+            lines.push(indented("All lines that ran in this step:"));
+            lines.extend(format_excerpt(&step.excerpt(source), file));
+        }
+    }
+    if let Some(reason) = &story.reason {
+        lines.extend(story.suspect.is_none().then(|| format!("  {}", story.cause)));
+        lines.push(format!("  {check} fails: {reason}"));
+    }
+    lines.join("\n")
+}
+
+/// Numbers the lines as in their files. If the program has several, their names stand above the lines.
+fn format_excerpt(excerpt: &[ExcerptLine<'_>], file: &ProgramPaths) -> Vec<String> {
+    let (mut lines, mut named) = (Vec::new(), None);
+    for (number, text, has_run) in excerpt {
+        let (path, number) = file.locate(*number);
+        if file.has_several() && named.replace(path) != Some(path) {
+            lines.push(format!("{:14}{path}:", ""));
+        }
+        lines.push(format!("{number:>18} {} {text}", if *has_run { '>' } else { '|' }));
+    }
+    lines
+}
