@@ -3,6 +3,7 @@
 
 mod browser;
 mod costs;
+mod edited_lines;
 mod engine;
 mod histories;
 mod hunt;
@@ -13,6 +14,7 @@ mod python;
 mod rows;
 mod samples;
 mod search;
+mod stories;
 mod task_hunt;
 
 use clap::{Parser, ValueEnum};
@@ -29,7 +31,7 @@ use task_hunt::ProgramSet;
     after_help = "Exit code: 0 if all budgets are met, 1 if one is missed, 2 if a benchmark can't run."
 )]
 struct BenchArguments {
-    /// The benchmarks to run (default: all but those of the hunt)
+    /// The benchmarks to run (default: all but those of the hunt and of stories)
     benchmarks: Vec<BenchmarkName>,
     /// Also write the results as JSON
     #[arg(long, value_name = "FILE")]
@@ -52,6 +54,7 @@ enum BenchmarkName {
     HuntTasks,
     HuntMutants,
     HuntPrograms,
+    Stories,
 }
 
 impl BenchmarkName {
@@ -64,6 +67,7 @@ impl BenchmarkName {
                 | Self::HuntTasks
                 | Self::HuntMutants
                 | Self::HuntPrograms
+                | Self::Stories
         )
     }
 
@@ -82,6 +86,7 @@ impl BenchmarkName {
             Self::HuntTasks => task_hunt::rows(ProgramSet::Mistakes),
             Self::HuntMutants => task_hunt::rows(ProgramSet::Mutants),
             Self::HuntPrograms => task_hunt::rows(ProgramSet::Folder),
+            Self::Stories => stories::rows(),
             Self::HuntAlarms => hunt::false_alarm_row().map(|row| vec![row]),
         }
     }

@@ -1,0 +1,140 @@
+//! How often the story of a failure leads to the line at fault. A mistake is an edit of a solution, so that line is known.
+//!
+//! Shrinking takes most of the time. `STORY_RUNS` names a folder that keeps the shrunk runs, and `STORY_SEED` chooses
+//! other tasks. `HUNT_ONLY` selects mistakes.
+
+use crate::edited_lines::edited_lines;
+use crate::hunt::is_selected;
+use crate::rows::BenchRow;
+use netsplit::course::{CourseOption, tasks};
+use netsplit::files;
+use netsplit::judging::{guarded, in_parallel};
+use netsplit::report::format_diagnostics;
+use protocol::failure::{FailingRun, ProgramPair, RunPlan, Story, TaskProgram};
+use protocol::{FIRST_SEED, SEEDS_PER_RUN, Submission};
+use python::CodeStatement;
+use std::env;
+use std::path::Path;
+use trace::{Diagnostic, Digest};
+use tracks::{Mistake, Task, source};
+
+const TASK_COUNT: usize = 50;
+
+#[derive(Debug, Clone, Copy)]
+struct StoryScore {
+    is_marked: bool,
+    has_function: bool,
+    has_line: bool,
+}
+
+/// Returns the whole program, as a learner would have it.
+fn programs_of(task: &Task, mistake: &Mistake) -> ProgramPair {
+    match mistake.stage {
+        Some(stage) => task.program_pair(task.at_stage(stage).spec(), &mistake.program),
+        None => task.program_pair(task.spec(), &source::with_definitions(&task.solution, &mistake.program)),
+    }
+}
+
+/// Tries the scenarios of the mistake's stage first, and its find last.
+fn first_failure(
+    task: &Task,
+    mistake: &Mistake,
+    own: &TaskProgram,
+) -> Result<Option<FailingRun>, Vec<Diagnostic>> {
+    let (check, mut scenarios) = (mistake.failing_check.clone(), judge::list(&own.spec)?);
+    scenarios.retain(|scenario| {
+        scenario.checks.contains(&check) && task.stage_of(&scenario.name) == mistake.stage
+    });
+    let seeds = (FIRST_SEED..).take(SEEDS_PER_RUN as usize);
+    let runs = seeds.flat_map(|seed| scenarios.iter().map(move |scenario| (scenario.name.clone(), seed)));
+    for (scenario, seed) in runs.chain(mistake.find.clone()) {
+        let report = judge::run_for_verdict(&own.spec, &own.source, &scenario, seed)?;
+        if report.checks.iter().any(|other| other.name == check && other.outcome.is_fail()) {
+            return Ok(Some(FailingRun { plan: RunPlan::whole(&scenario, seed), check }));
+        }
+    }
+    Ok(None)
+}
+
+fn shrunk_run(task: &Task, mistake: &Mistake, programs: &ProgramPair) -> Result<Option<FailingRun>, String> {
+    let name = format!("{}.{}.json", task.id.replace('/', "."), mistake.slug);
+    let kept = env::var("STORY_RUNS").ok().map(|folder| Path::new(&folder).join(name));
+    if let Some(path) = kept.as_ref().filter(|path| path.exists()) {
+        return serde_json::from_str(&files::read(path)?).map_err(|error| error.to_string());
+    }
+    let run = guarded(|| {
+        let Some(failing) = first_failure(task, mistake, &programs.own)? else { return Ok(None) };
+        Ok(Some(judge::shrink(programs, &failing, &mut drop)?.map_or(failing, |shrunk| shrunk.smallest)))
+    });
+    let run = run.map_err(|errors| format_diagnostics(&errors))?;
+    if let Some(path) = kept {
+        files::write(&path, serde_json::json!(run).to_string())?;
+    }
+    Ok(run)
+}
+
+fn score(story: &Story, statements: &[CodeStatement<'_>], edited: &[u32]) -> StoryScore {
+    let among = |lines: &[u32]| -> Vec<&CodeStatement<'_>> {
+        statements.iter().filter(|statement| lines.contains(statement.lines.start())).collect()
+    };
+    let (ran, first) =
+        (among(story.marked_step().map_or(&[], |step| &step.lines)), among(&story.suspect_lines));
+    StoryScore {
+        is_marked: story.suspect.is_some(),
+        has_function: edited.iter().any(|line| ran.iter().any(|ran| ran.function_lines.contains(line))),
+        has_line: edited.iter().any(|line| first.iter().any(|shown| shown.lines.contains(line))),
+    }
+}
+
+/// Returns `None` if no seeded run fails, because only a search finds the mistake.
+fn measure(task: &Task, mistake: &Mistake) -> Result<Option<StoryScore>, String> {
+    let programs = programs_of(task, mistake);
+    let Some(run) = shrunk_run(task, mistake, &programs)? else { return Ok(None) };
+    let statements =
+        python::code_statements(&programs.own.source).map_err(|error| format_diagnostics(&[error]))?;
+    let solutions = task.project.iter().map(|project| &project.second_solution).chain([&task.solution]);
+    let edits = solutions.map(|solution| edited_lines(solution, &programs.own.source));
+    let edited = edits.min_by_key(Vec::len).expect("every task has a solution");
+    let (_, story) =
+        guarded(|| judge::explain(&programs, &run)).map_err(|errors| format_diagnostics(&errors))?;
+    Ok(Some(score(&story, &statements, &edited)))
+}
+
+/// Prints each result at once, because all of them take long.
+fn rows_of(label: &str, tasks: &[&Task]) -> Result<[BenchRow; 3], String> {
+    let mistakes = tasks.iter().flat_map(|task| task.mistakes.iter().map(move |mistake| (*task, mistake)));
+    let named = mistakes.map(|(task, mistake)| (format!("{}/{}", task.id, mistake.slug), task, mistake));
+    let selected: Vec<_> = named.filter(|(name, ..)| is_selected(name)).collect();
+    let results = in_parallel(&selected, |(name, task, mistake)| {
+        let result = measure(task, mistake);
+        eprintln!("{name}: {result:?}");
+        result
+    });
+    let scores = results.into_iter().filter_map(Result::transpose).collect::<Result<Vec<_>, _>>()?;
+    let row = |name: &str, counts: fn(&&StoryScore) -> bool| BenchRow {
+        name: format!("{label}, {name}"),
+        value: scores.iter().filter(counts).count() as f64,
+        unit: format!("of {}", scores.len()),
+        baseline: None,
+        budget: None,
+        within_budget: None,
+    };
+    Ok([
+        row("a step is marked", |score| score.is_marked),
+        row("an edited function ran in it", |score| score.has_function),
+        row("an edited line is among the first three", |score| score.has_line),
+    ])
+}
+
+pub fn rows() -> Result<Vec<BenchRow>, String> {
+    let scan = CourseOption { root: Some("tracks".into()) }.open()?.scan();
+    if let Some(error) = scan.errors.first() {
+        return Err(error.to_string());
+    }
+    let all = tasks(&scan).filter(|task| task.case.is_none() && task.submission == Submission::Node);
+    let (projects, mut lessons): (Vec<_>, Vec<_>) = all.partition(|task| task.project.is_some());
+    let seed = env::var("STORY_SEED").unwrap_or_else(|_| "1".to_owned());
+    lessons.sort_by_cached_key(|task| Digest::of_bytes(format!("{seed} {}", task.id).as_bytes()).to_string());
+    lessons.truncate(TASK_COUNT);
+    Ok([rows_of("tasks", &lessons)?, rows_of("projects", &projects)?].concat())
+}
