@@ -1,3 +1,4 @@
+"""A broadcast that resends each value until the peer has acknowledged it."""
 from sim import every, node, reply, send
 
 seen: list[int] = []
