@@ -7,6 +7,25 @@ use trace::{EventId, EventKind, FaultKind, OpOutcome, Payload, ProcessId, Stream
 
 /// These fields say nothing about what a request or a response means.
 const ENVELOPE_FIELDS: [&str; 3] = ["type", "msg_id", "in_reply_to"];
+/// The type of a message says what these fields mean, as in `add 5`.
+const SUBJECT_FIELDS: [&str; 5] = ["key", "value", "message", "element", "delta"];
+
+/// Breaks a text between its words. If the last row has no room for a word, "…" stands for the rest.
+pub fn wrap(text: &str, chars_max: usize, rows_max: usize) -> Vec<String> {
+    let text = text.trim();
+    let cut = shorten(text, chars_max + 1);
+    // A verb alone says less than a verb with the start of its subject.
+    let space = cut
+        .rfind(' ')
+        .filter(|at| text.chars().count() > chars_max && (rows_max > 1 || cut[..*at].contains(' ')));
+    match space {
+        Some(at) if rows_max > 1 => {
+            [vec![text[..at].to_owned()], wrap(&text[at..], chars_max, rows_max - 1)].concat()
+        }
+        Some(at) => vec![format!("{}…", text[..at].trim_end_matches([',', '…']))],
+        None => vec![shorten(text, chars_max)],
+    }
+}
 
 pub fn shorten(text: &str, chars_max: usize) -> String {
     if text.chars().nth(chars_max).is_none() {
@@ -119,13 +138,60 @@ fn message_type(body: &Value) -> String {
 fn field_values(body: &Value) -> String {
     let Value::Map(fields) = body else { return String::new() };
     let fields = fields.iter().filter(|(name, _)| !ENVELOPE_FIELDS.contains(&name.as_str()));
-    let values = fields.take(3).map(|(name, value)| match value {
-        // Without its name, the quorum in `read r=2` would look like a key.
-        Value::Int(number) if name.len() <= 3 && name != "key" => format!("{name}={number}"),
+    let (kind, mut words, mut previous) = (message_type(body), String::new(), "");
+    for (name, value) in fields.take(3) {
+        let is_subject = *name == kind || SUBJECT_FIELDS.contains(&name.as_str());
+        let says_little = matches!(value, Value::Null | Value::Map(_))
+            || [Value::List(Vec::new()), Value::text("")].contains(value);
+        if words.is_empty() || is_subject || !says_little {
+            words += match (previous, name.as_str()) {
+                ("", _) => "",
+                ("key", "value") => "=",
+                _ => ", ",
+            };
+            words += &field_words(name, value, is_subject);
+            previous = name.as_str();
+        }
+    }
+    words
+}
+
+/// Texts and short lists speak for themselves. A number, a flag or a hash means nothing without its name.
+fn field_words(name: &str, value: &Value, is_subject: bool) -> String {
+    const LIST_CHARS_MAX: usize = 16;
+    let is_hash = |text: &str| text.len() >= 12 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let json = || value.to_json().replace('"', "");
+    match value {
+        Value::Null => texts::absent(name),
+        Value::Text(text) if is_hash(text) && !is_subject => format!("{name}={}", shorten(text, 5)),
         Value::Text(text) => shorten(text, 40),
-        Value::List(items) if items.is_empty() || items.len() > 4 => texts::items(items.len()),
-        Value::Map(_) => "{…}".to_owned(),
-        _ => shorten(&value.to_json(), 40),
-    });
-    values.collect::<Vec<_>>().join(" ")
+        Value::List(items) if items.len() <= 4 && json().len() <= LIST_CHARS_MAX => json(),
+        Value::List(items) if items.len() > 1 && name.ends_with('s') => format!("{} {name}", items.len()),
+        Value::List(items) if is_subject => texts::items(items.len()),
+        Value::Map(_) if is_subject => "{…}".to_owned(),
+        _ if is_subject => json(),
+        Value::List(_) | Value::Map(_) | Value::Bool(true) => name.to_owned(),
+        _ => format!("{name}={}", json()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Value, field_values, wrap};
+
+    #[test]
+    fn a_label_names_the_values_that_mean_nothing_alone() {
+        let label = |json: &str| field_values(&Value::from_json(json).unwrap());
+        assert_eq!(label(r#"{"type": "run", "server": "s1", "backoff": true}"#), "s1, backoff");
+        assert_eq!(label(r#"{"value": null, "searched": 1}"#), "no value, searched=1");
+        assert_eq!(label(r#"{"hits": [{"id": "d1"}, {"id": "d6"}], "shards": {}}"#), "2 hits");
+        assert_eq!(label(r#"{"key": "x", "value": 2}"#), "x=2");
+    }
+
+    #[test]
+    fn a_long_label_breaks_between_words() {
+        assert_eq!(wrap("run s1 backoff budget", 18, 2), ["run s1 backoff", "budget"]);
+        assert_eq!(wrap("run s1 backoff budget", 18, 1), ["run s1 backoff…"]);
+        assert_eq!(wrap("get äöüäöüäöü", 8, 1), ["get äöü…"]);
+    }
 }

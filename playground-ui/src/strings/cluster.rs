@@ -15,6 +15,9 @@ pub const SPEED: &str = "Speed";
 pub const STOP_AT_MOMENTS: &str = "Stop at key moments";
 pub const LEGEND: &str = "Legend";
 pub const AS_TEXT: &str = "As text";
+pub const CLUSTER_ONLY: &str = "Cluster only";
+pub const DATA_ONLY: &str = "Data only";
+pub const SHOW_BOTH: &str = "Show both";
 pub const AT_START: &str = "Press Play to watch the run, or step through it one event at a time.";
 pub const WHILE_PLAYING: &str = "Each dot is a message: filled for a request, hollow for a response.";
 pub const AT_END: &str = "The run is over.";
@@ -73,8 +76,8 @@ pub fn under_way(count: usize) -> String {
     format!("{} under way", pluralize(count, MESSAGE))
 }
 
-pub fn numbers_show(badge: &str) -> String {
-    format!("in each node: {badge}")
+pub fn numbers_show(badge: &picture::Badge) -> String {
+    format!("in each node: {}{}", if badge.is_collection() { "size of " } else { "" }, badge.name)
 }
 
 pub fn log_entry(index: usize, term: Option<i64>, is_committed: bool) -> String {
@@ -100,6 +103,10 @@ pub fn cannot_reach(names: &[&str]) -> String {
 
 pub fn at_time(ms: u64) -> String {
     format!("At {ms} ms: ")
+}
+
+pub fn absent(field: &str) -> String {
+    format!("no {field}")
 }
 
 /// A response may well be wrong, so it has no check mark.

@@ -19,6 +19,8 @@ pub struct MessageDot {
     pub from: StagePoint,
     pub to: StagePoint,
     pub at: StagePoint,
+    /// The end of a wall that the message goes around.
+    pub detour: Option<StagePoint>,
     pub is_response: bool,
     /// The message was dropped here a moment ago.
     pub is_lost: bool,
@@ -45,10 +47,26 @@ pub fn message_dots(
         let is_current = has_just_ended || Some(flight.sent) == current;
         let (from, to) = route(layout, flight);
         let fraction = if is_still && !is_lost { 0.5 } else { progress * reach(flight, layout, hop) };
-        let (at, is_response) = (from.towards(to, fraction), is_response(trace, flight));
-        Some(MessageDot { flight: *flight, from, to, at, is_response, is_lost, is_current })
+        let is_cut = flight.end.is_some_and(|end| end.dropped == Some(DropReason::Cut));
+        // The arrow of a message that will be cut off must not promise that it arrives.
+        let to =
+            if is_still && is_cut && !is_lost { from.towards(to, reach(flight, layout, hop)) } else { to };
+        let detour = layout.detour(from, to).filter(|_| !is_cut);
+        let (at, is_response) =
+            (along([from, detour.unwrap_or(from), to], fraction), is_response(trace, flight));
+        Some(MessageDot { flight: *flight, from, to, at, detour, is_response, is_lost, is_current })
     };
     index.flights.recent(cursor, cursor.at - hop).filter_map(dot).take(DOTS_MAX).collect()
+}
+
+/// Returns the point after a share of a way with one corner.
+fn along([from, corner, to]: [StagePoint; 3], fraction: f64) -> StagePoint {
+    let turn = from.distance(corner) / (from.distance(corner) + corner.distance(to)).max(1.0);
+    if fraction < turn {
+        from.towards(corner, fraction / turn)
+    } else {
+        corner.towards(to, (fraction - turn) / (1.0 - turn))
+    }
 }
 
 /// The return of an operation counts as the delivery of its response.
@@ -137,7 +155,9 @@ pub fn readable_labels(
             .any(|(other, text)| is_near(other.x, half_width(text)) && (other.y - at.y).abs() < ROW_HEIGHT);
         let covers_process = layout.seats.iter().any(|seat| {
             let below = seat.radius + (seat.rows + 1) as f64 * ROW_HEIGHT;
-            is_near(seat.centre.x, seat.half_width) && (-seat.radius..below).contains(&(at.y - seat.centre.y))
+            let is_in_rows = seat.rows > 0 && at.y > seat.centre.y + seat.radius;
+            is_near(seat.centre.x, if is_in_rows { 40.0 } else { seat.half_width })
+                && (-seat.radius..below).contains(&(at.y - seat.centre.y))
         });
         let covers_dot =
             dots.iter().any(|other| is_near(other.at.x, 4.0) && (other.at.y - at.y + 4.0).abs() < 10.0);
@@ -165,11 +185,18 @@ impl DotPaths {
         let [mut tails, mut arrowheads, mut requests, mut responses, mut lost] = <[SvgPath; 5]>::default();
         let (radius, tail_max) = if dots.len() > CROWD { (3.5, 18.0) } else { (5.0, f64::MAX) };
         for dot in dots {
-            if is_still && !dot.is_lost {
-                tails.line(dot.from.pair(), dot.to.pair());
-                arrowheads.arrowhead(dot.from.pair(), dot.to.pair());
+            let is_arrow = is_still && !dot.is_lost;
+            let passed =
+                dot.detour.filter(|corner| is_arrow || (dot.at.x < corner.x) != (dot.from.x < corner.x));
+            let from = passed.unwrap_or(dot.from);
+            if passed.is_some() && (is_arrow || dots.len() <= CROWD) {
+                tails.line(dot.from.pair(), from.pair());
+            }
+            if is_arrow {
+                tails.line(from.pair(), dot.to.pair());
+                arrowheads.arrowhead(from.pair(), dot.to.pair());
             } else {
-                let tail = dot.at.towards(dot.from, (tail_max / dot.at.distance(dot.from)).min(1.0));
+                let tail = dot.at.towards(from, (tail_max / dot.at.distance(from)).min(1.0));
                 tails.line(tail.pair(), dot.at.pair());
             }
             match dot {

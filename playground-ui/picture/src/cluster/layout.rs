@@ -1,7 +1,8 @@
 //! Gives every process a seat: nodes on a circle or in the shape of their network, clients before them and
-//! services after them. In a partition, each side gets a circle of its own.
+//! services after them. In a partition, each side gets a circle of its own. Clients and services reach all sides,
+//! so they then stand beyond the ends of the wall.
 
-use super::patterns::{circle, shaped};
+use super::patterns::{circle, funnel, line, shaped};
 use super::{ClusterIndex, StagePoint};
 use crate::shape::{pairs, processes_of};
 use trace::{ProcessId, ProcessKind, Trace};
@@ -9,6 +10,9 @@ use trace::{ProcessId, ProcessKind, Trace};
 /// The height of one row of text under a process.
 pub const ROW_HEIGHT: f64 = 14.0;
 const ROW_WIDTH: f64 = 92.0;
+/// A row of text may be a little wider than [`ROW_WIDTH`], because few rows are full.
+const ROW_CHARS: usize = 18;
+const CHAR_WIDTH: f64 = 6.4;
 /// A narrower stage has its clients above the nodes instead of beside them.
 const WIDE_MIN: f64 = 420.0;
 /// The stage's top edge has room for the names of active faults.
@@ -56,6 +60,13 @@ impl StageSize {
         Self { width: width / scale, height: height / scale, scale }
     }
 
+    /// Fills the upright place beside the picture on a 4:3 projector.
+    #[must_use]
+    pub fn upright(width: f64, height: f64, is_one_node: bool) -> Self {
+        let scale = (width / if is_one_node { 210.0 } else { 304.0 }).min(height / 315.0).max(0.7);
+        Self { width: width / scale, height: height / scale, scale }
+    }
+
     /// Trades the space between the nodes for larger text.
     #[must_use]
     pub fn projected(width: f64, height: f64) -> Self {
@@ -72,6 +83,10 @@ pub struct Seat {
     pub half_width: f64,
     /// The number of rows of text that fit under the process.
     pub rows: usize,
+    /// The number of characters that fit into a row.
+    pub row_chars: usize,
+    /// A client above the nodes has its text above itself, out of the way of its messages.
+    pub has_rows_above: bool,
 }
 
 impl Seat {
@@ -116,23 +131,7 @@ impl ClusterLayout {
         ring: &[String],
     ) -> Self {
         let mut layout = Self { seats: vec![Seat::default(); trace.processes.len()], ..Self::default() };
-        let mut area = StageArea {
-            left: 6.0,
-            top: TOP_MARGIN,
-            width: size.width - 12.0,
-            height: size.height - TOP_MARGIN - 4.0,
-        };
-        for kind in [ProcessKind::Client, ProcessKind::Service] {
-            let (processes, is_wide) = (processes_of(trace, kind), size.width >= WIDE_MIN);
-            if !processes.is_empty() {
-                layout.seat_in_strip(
-                    trace,
-                    &processes,
-                    area.take_strip(is_wide, kind == ProcessKind::Client),
-                    is_wide,
-                );
-            }
-        }
+        let mut area = StageArea::of(size);
         let mut nodes = processes_of(trace, ProcessKind::Node);
         let place =
             |node: &ProcessId| ring.iter().position(|name| *name == trace.processes[node.index()].name);
@@ -141,7 +140,21 @@ impl ClusterLayout {
         let shape = if layout.ring.is_empty() { shaped(&nodes, &index.links) } else { None };
         let rows = index.looks.rows.max(1);
         let is_split = shape.is_none() && (2..=SIDES_MAX).contains(&groups.len());
-        layout.seat_nodes(&[(&nodes, shape.unwrap_or_else(|| circle(nodes.len())), area)], rows);
+        let is_wide = size.width >= WIDE_MIN && !is_split;
+        for kind in [ProcessKind::Client, ProcessKind::Service] {
+            let processes = processes_of(trace, kind);
+            if !processes.is_empty() {
+                let strip = area.take_strip(is_wide, kind == ProcessKind::Client);
+                layout.seat_in_strip(trace, &processes, strip, is_wide);
+            }
+        }
+        let is_free = ring.is_empty() && processes_of(trace, ProcessKind::Service).is_empty();
+        let plain = || match nodes.len() {
+            count if count == 2 || index.is_tier(trace) => line(count, is_wide),
+            3 if size.width < WIDE_MIN && is_free => funnel(),
+            count => circle(count),
+        };
+        layout.seat_nodes(&[(&nodes, shape.unwrap_or_else(plain), area)], rows);
         if is_split {
             layout.seat_sides(groups, area, rows);
         }
@@ -151,6 +164,20 @@ impl ClusterLayout {
     #[must_use]
     pub fn seat(&self, process: ProcessId) -> Seat {
         self.seats.get(process.index()).copied().unwrap_or_default()
+    }
+
+    /// Returns the end of a wall around which the way from or to a client or a service leads.
+    #[must_use]
+    pub fn detour(&self, from: StagePoint, to: StagePoint) -> Option<StagePoint> {
+        let (upper, lower) = if from.y < to.y { (from, to) } else { (to, from) };
+        let ends = self.walls.iter().filter_map(|(top, bottom)| {
+            let fraction = (top.x - upper.x) / (lower.x - upper.x);
+            let is_hit = (0.01..0.99).contains(&fraction)
+                && (top.y..bottom.y).contains(&upper.towards(lower, fraction).y);
+            let (end, node) = if upper.y < top.y { (top, lower) } else { (bottom, upper) };
+            (is_hit && (upper.y < top.y || lower.y > bottom.y)).then_some(((end.x - node.x).abs(), *end))
+        });
+        ends.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, end)| end)
     }
 
     /// Returns a layout on the way from `earlier` (0) to this one (1).
@@ -170,19 +197,25 @@ impl ClusterLayout {
         let count = processes.len() as f64;
         let lines = (count * depth / length).sqrt().floor().max(1.0);
         let per_line = (count / lines).ceil();
-        let pitch = (length / per_line).min(110.0);
-        let pitches_for_rows = if is_column { [46.0, 62.0] } else { [ROW_WIDTH; 2] };
+        let pitch = (length / per_line).min(if is_column { 110.0 } else { 150.0 });
+        let pitches_for_rows: &[f64] = if is_column { &[46.0, 62.0, 96.0, 96.0] } else { &[84.0; 2] };
         let rows = pitches_for_rows.iter().filter(|needed| lines == 1.0 && pitch >= **needed).count();
-        let radius = (pitch.min(depth / lines) * 0.4).min(if pitch >= 70.0 { 17.0 } else { 12.0 });
+        let radius =
+            (pitch.min(depth / lines) * 0.4).min(if is_column && pitch >= 70.0 { 17.0 } else { 12.0 });
+        let text_width = if processes.len() == 1 { length } else { pitch };
+        let row_chars = if is_column { ROW_CHARS } else { (text_width / CHAR_WIDTH) as usize };
         for (position, process) in (0..).map(f64::from).zip(processes) {
             let along = length / 2.0 + (position % per_line - (per_line - 1.0) / 2.0) * pitch;
             let across = ((position / per_line).floor() + 0.5) * depth / lines;
             let (x, y) = if is_column { (across, along) } else { (along, across) };
-            let centre = StagePoint::new(strip.left + x, strip.top + y - rows as f64 * ROW_HEIGHT / 2.0);
+            let has_rows_above = !is_column && trace.processes[process.index()].kind == ProcessKind::Client;
+            let shift = rows.min(3) as f64 * ROW_HEIGHT * if has_rows_above { 0.25 } else { -0.5 };
+            let centre = StagePoint::new(strip.left + x, strip.top + y + shift);
             let name_width = trace.processes[process.index()].name.len() as f64 * 6.5 + 20.0;
             let room = if is_column { depth / lines } else { pitch };
             let half_width = (name_width / 2.0).max(radius * 1.4).min(room * 0.46);
-            self.seats[process.index()] = Seat { centre, radius, half_width, rows };
+            self.seats[process.index()] =
+                Seat { centre, radius, half_width, rows, row_chars, has_rows_above };
         }
     }
 
@@ -215,7 +248,8 @@ impl ClusterLayout {
 
     /// Takes the largest nodes with the most rows of text that don't overlap.
     fn seat_nodes(&mut self, sides: &[(&[ProcessId], Vec<StagePoint>, StageArea)], rows: usize) {
-        let with_text = (1..=rows).rev().flat_map(|rows| [(30.0, rows), (27.0, rows), (24.0, rows)]);
+        let with_text =
+            (1..=rows).rev().flat_map(|rows| [30.0, 27.0, 24.0, 21.0].map(|radius| (radius, rows)));
         let bare = (3..=19).rev().map(|radius| (f64::from(radius), 0));
         for (radius, rows) in with_text.chain(bare) {
             let mut fits = true;
@@ -223,7 +257,14 @@ impl ClusterLayout {
                 let centres = area.inset(radius, rows).fit(pattern);
                 fits &= pairs(&centres).all(|(one, other)| are_apart(one, other, radius, rows));
                 for (node, centre) in nodes.iter().zip(centres) {
-                    self.seats[node.index()] = Seat { centre, radius, half_width: radius, rows };
+                    self.seats[node.index()] = Seat {
+                        centre,
+                        radius,
+                        half_width: radius,
+                        rows,
+                        row_chars: ROW_CHARS,
+                        has_rows_above: false,
+                    };
                 }
             }
             if fits {
@@ -237,18 +278,24 @@ fn are_apart(one: StagePoint, other: StagePoint, radius: f64, rows: usize) -> bo
     if rows == 0 {
         return one.distance(other) >= radius * 2.15;
     }
+    // Nodes grow only if that leaves room for their votes and for the messages between them.
+    let air = (radius - 21.0) * 2.0;
     (one.x - other.x).abs() >= ROW_WIDTH
-        || (one.y - other.y).abs() >= radius * 2.0 + rows as f64 * ROW_HEIGHT + 8.0
+        || (one.y - other.y).abs() >= radius * 2.0 + rows as f64 * ROW_HEIGHT + 8.0 + air
 }
 
 impl StageArea {
+    fn of(size: StageSize) -> Self {
+        Self { left: 6.0, top: TOP_MARGIN, width: size.width - 12.0, height: size.height - TOP_MARGIN - 4.0 }
+    }
+
     /// Removes a column or a row from the start or the end of the area, and returns it.
     fn take_strip(&mut self, is_column: bool, at_start: bool) -> Self {
         let mut strip = *self;
         let (depth, start, length, strip_start, strip_length) = if is_column {
             (104.0, &mut self.left, &mut self.width, &mut strip.left, &mut strip.width)
         } else {
-            (72.0, &mut self.top, &mut self.height, &mut strip.top, &mut strip.height)
+            (56.0, &mut self.top, &mut self.height, &mut strip.top, &mut strip.height)
         };
         (*length, *strip_length) = (*length - depth, depth);
         if at_start {
@@ -261,9 +308,11 @@ impl StageArea {
 
     /// Returns the area in which the centres of such nodes may lie.
     fn inset(self, radius: f64, rows: usize) -> Self {
+        let margin = if self.width < 300.0 { 0.0 } else { 6.0 };
         let (side, above) =
-            if rows == 0 { (radius + 6.0, radius + 6.0) } else { (ROW_WIDTH / 2.0 + 6.0, radius + HALO) };
-        let below = radius + 8.0 + rows as f64 * ROW_HEIGHT;
+            if rows == 0 { (radius + 6.0, radius + 6.0) } else { (ROW_WIDTH / 2.0 + margin, radius + HALO) };
+        // Without rows, one line at the lower edge says what the nodes show.
+        let below = radius + 8.0 + rows.max(1) as f64 * ROW_HEIGHT;
         Self {
             left: self.left + side,
             top: self.top + above,

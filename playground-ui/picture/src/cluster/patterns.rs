@@ -1,4 +1,4 @@
-//! The arrangements of nodes, before they are scaled to the stage: a circle, a grid or a tree.
+//! The arrangements of nodes, before they are scaled to the stage: a circle, a line, a grid or a tree.
 
 use super::StagePoint;
 use std::collections::BTreeSet;
@@ -11,6 +11,19 @@ pub(super) fn circle(count: usize) -> Vec<StagePoint> {
     // Without the turn, one node would hide another from a client at the side.
     let turn = if count.is_multiple_of(4) { -0.5 } else { 0.0 };
     (0..count).map(|position| StagePoint::on_circle((position as f64 + turn) / count as f64, 1.0)).collect()
+}
+
+/// Returns a triangle on its tip, in which no node hides another from a client above.
+pub(super) fn funnel() -> Vec<StagePoint> {
+    [-1.0, 1.0, 3.0].map(|sixths| StagePoint::on_circle(sixths / 6.0, 1.0)).into()
+}
+
+pub(super) fn line(count: usize, is_column: bool) -> Vec<StagePoint> {
+    // Two nodes are as far apart as on a circle.
+    let places = (0..count).map(|position| position as f64 * if count == 2 { 2.0 } else { 1.0 });
+    places
+        .map(|along| if is_column { StagePoint::new(0.0, along) } else { StagePoint::new(along, 0.0) })
+        .collect()
 }
 
 /// Returns an arrangement in which no links cross, if they form a grid or a tree.

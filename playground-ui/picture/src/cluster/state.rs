@@ -23,6 +23,8 @@ pub struct ClusterState {
     pub connections: BTreeSet<(ProcessId, ProcessId)>,
     /// The events that started the active faults, except for crashes, pauses and cuts.
     pub faults: Vec<EventId>,
+    /// The nodes talk to their services, and never to each other.
+    pub is_tier: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -70,8 +72,18 @@ impl ClusterIndex {
         if self.flights.routes.len() <= ROUTES_MAX {
             state.routes.extend(self.flights.routes.keys());
         }
+        state.is_tier = self.is_tier(trace);
         state.mark_nodes_ahead();
         state
+    }
+
+    /// Returns whether a few nodes stand in front of services, and never talk to each other.
+    pub(super) fn is_tier(&self, trace: &Trace) -> bool {
+        let [nodes, services] =
+            [ProcessKind::Node, ProcessKind::Service].map(|kind| processes_of(trace, kind));
+        !services.is_empty()
+            && nodes.len() <= services.len().clamp(2, 4)
+            && pairs(&nodes).all(|pair| !self.flights.routes.contains_key(&ordered(pair)))
     }
 
     fn processes(&self, trace: &Trace, events: usize) -> Vec<ProcessPicture> {
@@ -107,11 +119,23 @@ impl ClusterState {
         side(one).zip(side(other)).is_some_and(|(one, other)| one != other)
     }
 
-    /// Links all nodes of a small network that has no shape, so that a viewer can pick any link.
+    /// Links all nodes of a small network that has no shape, so that a viewer can pick any link. A service is
+    /// linked to the processes that use it.
     pub fn show_all_links(&mut self) {
         const NODES_MAX: usize = 9;
         if self.links.is_empty() && self.nodes().count() <= NODES_MAX {
-            self.links = self.groups.iter().flat_map(|group| pairs(group)).collect();
+            let is_service = |id: ProcessId| {
+                self.processes.get(id.index()).is_some_and(|process| process.kind == ProcessKind::Service)
+            };
+            let used =
+                self.routes.iter().copied().filter(|(one, other)| is_service(*one) || is_service(*other));
+            self.links = self
+                .groups
+                .iter()
+                .filter(|_| !self.is_tier)
+                .flat_map(|group| pairs(group))
+                .chain(used)
+                .collect();
         }
     }
 

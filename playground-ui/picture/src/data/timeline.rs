@@ -1,6 +1,7 @@
 //! The kind `timeline`: points on one line per row, and arrows between the rows.
 
 use super::canvas::{MARGIN, MORE, PictureCanvas};
+use super::drawing::LabelArea;
 use super::fold::{FoldedPart, by_urgency, order_by};
 use super::item::{ItemTone, PictureItem, PictureRow, field, list, number};
 use super::moments::{LABEL_MAX, TimelineArrow, TimelineMoment, moments, place};
@@ -156,7 +157,7 @@ fn draw_arrows(
     for &(index, (from, _), (to, has_point)) in &shown {
         let TimelineArrow { item: arrow, ends: [start, end] } = &arrows[index];
         let (key, is_lost) = (format!("{} {} {}", start.0, start.1, end.0), arrow.tone == ItemTone::Bad);
-        let short = if has_point { 6.0 / from.distance(to).max(6.0) } else { 0.0 };
+        let short = if has_point { head_gap(canvas, from, to) } else { 0.0 };
         let tip = to.towards(from, if is_lost { 0.22 } else { short });
         let mut bend = from.towards(tip, 0.5);
         bend.y += if start.0 == end.0 { 26.0 } else { 0.0 };
@@ -171,6 +172,17 @@ fn draw_arrows(
             &label_places(arrow, [from, bend, to], start.0.abs_diff(end.0), &others.collect::<Vec<_>>()),
         );
     }
+}
+
+/// Returns the share of an arrow that is left out before its point, so that no label covers its head.
+fn head_gap(canvas: &PictureCanvas<'_>, from: StagePoint, to: StagePoint) -> f64 {
+    let length = from.distance(to).max(6.0);
+    let is_clear = |gap: &f64| {
+        let head = to.towards(from, (gap + 3.5) / length);
+        !canvas.taken.iter().any(|label| label.overlaps(LabelArea::around(head.x, head.y, 8.0, 8.0)))
+    };
+    let mut gaps = (3..20).map(|step| f64::from(step) * 2.0).filter(|gap| *gap < length * 0.6);
+    gaps.find(is_clear).unwrap_or(6.0) / length
 }
 
 /// Returns places in the spaces between the rows that an arrow crosses. Those that other arrows cross come last.

@@ -66,6 +66,33 @@ fn a_partition_puts_a_wall_between_its_sides_and_messages_end_there() {
 }
 
 #[test]
+fn the_requests_of_clients_go_around_a_wall() {
+    for (client, node) in
+        (5..8).flat_map(|client| (0..5).map(move |node| (ProcessId(client), ProcessId(node))))
+    {
+        let split = cut(5, |from, to| from % 2 != to % 2);
+        let trace = cluster_of([5, 3, 0], vec![(0, split), (0, send(0, client, node)), (200, deliver(0, 0))]);
+        let ((_, layout), index) = (staged(&trace, 600.0), indexed(&trace));
+        let top = layout.walls[0].0;
+        let places =
+            (1..200).map(|ms| message_dots(&trace, &index, &layout, paused_at(&trace, ms), false)[0].at);
+        for at in places.filter(|at| at.y > top.y) {
+            assert_eq!(at.x < top.x, layout.seat(node).centre.x < top.x, "{client:?} to {node:?}");
+        }
+    }
+}
+
+#[test]
+fn nodes_that_only_talk_to_services_stand_in_a_line_and_are_linked_to_them() {
+    let trace = cluster_of([3, 0, 3], vec![(0, send(0, N1, ProcessId(3)))]);
+    let (mut state, layout) = staged(&trace, 600.0);
+    state.show_all_links();
+    assert_eq!(Vec::from_iter(state.links), [(N1, ProcessId(3))]);
+    assert!(layout.seats[..3].iter().all(|seat| seat.centre.x == layout.seat(N1).centre.x));
+    assert!(!staged(&cluster_of([3, 0, 3], vec![(0, send(0, N1, N2))]), 600.0).0.is_tier);
+}
+
+#[test]
 fn a_grid_is_a_shape_in_both_pictures_but_a_later_or_smaller_cut_is_a_fault() {
     let grid = cut(25, |from, to| (from % 5).abs_diff(to % 5) + (from / 5).abs_diff(to / 5) > 1);
     let trace = cluster_of([25, 0, 0], vec![(0, grid.clone())]);

@@ -14,10 +14,12 @@ mod text;
 mod transport;
 
 pub use gestures::ClusterPick;
+pub use scene::SceneSwitch;
 pub use still::ClusterStill;
 pub use text::process_facts;
 
 use super::controls::dom::{has_modifier, targets};
+use crate::components::{InMenu, MenuGroup};
 use crate::hooks::{use_clock, use_player};
 use crate::player::Player;
 use crate::strings::cluster as texts;
@@ -56,7 +58,7 @@ pub struct ClusterViewProps {
 
 #[derive(Properties, PartialEq)]
 pub struct PlayerProps {
-    player: Player,
+    pub player: Player,
 }
 
 #[component]
@@ -98,11 +100,14 @@ fn ClusterFooter(props: &ClusterViewProps) -> Html {
     let on_change = player.callback(move |player, _| player.set_stops_at_moments(!stops));
     html! {
         <>
-            <div class="cluster-options">
-                <label><input type="checkbox" checked={stops} onchange={on_change} />{ texts::STOP_AT_MOMENTS }</label>
-                { toggle(texts::LEGEND, has_legend.clone()) }
-                { toggle(texts::AS_TEXT, has_text.clone()) }
-            </div>
+            <InMenu group={MenuGroup::Run}>
+                <div class="cluster-options">
+                    <label><input type="checkbox" checked={stops} onchange={on_change} />{ texts::STOP_AT_MOMENTS }</label>
+                    <SceneSwitch player={player.clone()} />
+                    { toggle(texts::LEGEND, has_legend.clone()) }
+                    { toggle(texts::AS_TEXT, has_text.clone()) }
+                </div>
+            </InMenu>
             if *has_legend { <ClusterLegend player={player.clone()} /> }
             if *has_text { <ClusterText ..props.clone() /> }
         </>

@@ -43,12 +43,15 @@ pub fn line(class: &'static str, from: StagePoint, to: StagePoint) -> Html {
 
 fn path(layout: &ClusterLayout, links: impl Iterator<Item = (ProcessId, ProcessId)>) -> String {
     let ends = links.map(|(from, to)| (layout.seat(from).centre, layout.seat(to).centre));
-    ends.map(|(from, to)| format!("M{} {}L{} {}", px(from.x), px(from.y), px(to.x), px(to.y))).collect()
+    let point = |at: StagePoint| format!("{} {} ", px(at.x), px(at.y));
+    let corner = |from, to| layout.detour(from, to).map(point).unwrap_or_default();
+    ends.map(|(from, to)| format!("M{}L{}{}", point(from), corner(from, to), point(to))).collect()
 }
 
 /// Two strokes cross a link that is cut both ways. An arrow that hits a bar shows a one-way cut.
 fn cut_sign(layout: &ClusterLayout, cut: &CutLink) -> Html {
     let (from, to) = (layout.seat(cut.from).centre, layout.seat(cut.to).centre);
+    let from = layout.detour(from, to).unwrap_or(from);
     let (middle, angle) = (from.towards(to, 0.5), (to.y - from.y).atan2(to.x - from.x).to_degrees());
     html! {
         <g class="stage-cut-sign" transform={format!("translate({} {}) rotate({})", px(middle.x), px(middle.y), px(angle))}>

@@ -2,7 +2,7 @@
 //! a word, so none depends on colour.
 
 use crate::components::diagram::scene::px;
-use crate::describe::cluster::{CallSummary, shorten};
+use crate::describe::cluster::{CallSummary, shorten, wrap};
 use crate::strings::cluster as texts;
 use picture::{Badge, DowntimeReason, LogCell, ProcessPicture, ROW_HEIGHT, Seat, StagePoint};
 use trace::ProcessKind;
@@ -32,8 +32,11 @@ pub fn ProcessGlyph(props: &ProcessGlyphProps) -> Html {
     let ProcessGlyphProps { process, seat, .. } = props;
     // A node leaves room for the ring of its timer.
     let gap = if process.kind == ProcessKind::Node { 3.0 } else { -2.0 };
+    let rows = rows(props);
+    let height = rows.len().min(seat.rows) as f64 * ROW_HEIGHT;
+    let top = if seat.has_rows_above { -seat.radius - 5.0 - height } else { seat.radius + gap };
     let row = |(number, content): (usize, Html)| {
-        let y = seat.radius + gap + (number + 1) as f64 * ROW_HEIGHT;
+        let y = top + (number + 1) as f64 * ROW_HEIGHT;
         html! { <g class="glyph-row" transform={format!("translate(0 {})", px(y))}>{ content }</g> }
     };
     html! {
@@ -43,7 +46,7 @@ pub fn ProcessGlyph(props: &ProcessGlyphProps) -> Html {
             if props.is_marked { { outline(props, "stage-mark", 7.0) } }
             { outline(props, "glyph-body", 0.0) }
             { inscription(props) }
-            <g>{ for rows(props).into_iter().take(seat.rows).enumerate().map(row) }</g>
+            <g>{ for rows.into_iter().take(seat.rows).enumerate().map(row) }</g>
             if process.look.votes > 0 { { votes(props) } }
             { sign(props) }
         </g>
@@ -97,17 +100,17 @@ fn inscription(props: &ProcessGlyphProps) -> Html {
 /// Returns the rows under the process, the most important one first.
 fn rows(props: &ProcessGlyphProps) -> Vec<Html> {
     let ProcessPicture { look, status, kind, .. } = &props.process;
-    let text =
-        |class: &'static str, text: &str| html! { <text {class}>{ shorten(text, ROW_CHARS_MAX) }</text> };
+    let text = |class: &'static str, text: &str| html! { <text {class}>{ shorten(text, props.seat.row_chars) }</text> };
     let status = status.map(|reason| text("glyph-status", texts::status(reason)));
     let mut rows = Vec::from_iter(status.or_else(|| Some(text("glyph-role", look.role.as_ref()?))));
     if let Some(call) = &props.call {
         let class = call.succeeded.map_or("glyph-waiting", |ok| if ok { "glyph-ok" } else { "glyph-status" });
+        let lines = |words: &str| wrap(words, props.seat.row_chars, props.seat.rows / 2);
         // A single row shows the request until the response arrives.
         if props.seat.rows > 1 || call.succeeded.is_none() {
-            rows.push(text("glyph-request", &call.request));
+            rows.extend(lines(&call.request).iter().map(|line| text("glyph-request", line)));
         }
-        rows.push(text(class, &call.response));
+        rows.extend(lines(&call.response).iter().map(|line| text(class, line)));
     } else if *kind == ProcessKind::Client && rows.is_empty() {
         rows.push(text("glyph-role", texts::CLIENT));
     }
@@ -118,8 +121,10 @@ fn rows(props: &ProcessGlyphProps) -> Vec<Html> {
 }
 
 fn badge_row(badge: &Badge) -> Html {
-    let value = shorten(&badge.value, 12);
-    let name = shorten(&badge.name, ROW_CHARS_MAX - value.chars().count());
+    let value = shorten(&badge.value, ROW_CHARS_MAX);
+    // A long text says more than the first letters of its name.
+    let room = ROW_CHARS_MAX - value.chars().count();
+    let name = (room >= badge.name.len().min(6)).then(|| shorten(&badge.name, room));
     html! { <text>{ name }{ " " }<tspan class="glyph-value">{ value }</tspan></text> }
 }
 

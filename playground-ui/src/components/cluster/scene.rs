@@ -16,9 +16,12 @@ use yew::prelude::*;
 /// A larger box magnifies the picture, as the stage does with the cluster.
 const PICTURE_SIZE: (f64, f64) = (520.0, 320.0);
 /// A projector magnifies as far as one of these sizes allows: that beside the cluster, or that of a picture alone.
-const PROJECTED_SIZES: [(f64, f64); 2] = [(375.0, 295.0), (640.0, 250.0)];
+const PROJECTED_SIZES: [(f64, f64); 2] = [(375.0, 315.0), (640.0, 250.0)];
+const UPRIGHT_SIZE: (f64, f64) = (342.0, 295.0);
 /// A smaller box shrinks the picture a little, because folding would leave too little of it.
 const PICTURE_SIZE_MIN: (f64, f64) = (340.0, 220.0);
+/// An embed can't grow, so it shrinks the picture sooner, and folds less of it.
+const EMBEDDED_SIZE_MIN: (f64, f64) = (380.0, 330.0);
 const SCALE_MIN: f64 = 0.75;
 
 #[component]
@@ -49,7 +52,7 @@ pub fn ClusterScene(props: &ClusterViewProps) -> Html {
 /// Returns the sizes of a prerendered scene on a laptop and on a phone.
 fn likely_sizes() -> [(f64, f64); 2] {
     match Route::parse(&fragment()) {
-        _ if PageView::current().is_embed() => [(700.0, 296.0), (360.0, 508.0)],
+        _ if PageView::current().is_embed() => [(700.0, 296.0), (360.0, 490.0)],
         Route::Home => [(785.0, 368.0), (356.0, 340.0)],
         Route::Track { .. } => [(618.0, 560.0), (356.0, 560.0)],
         _ => [(910.0, 444.0), (364.0, 500.0)],
@@ -61,6 +64,26 @@ fn shared_out((width, height): (f64, f64), picture_share: Option<&str>) -> [(f64
     let stage = picture_share.map_or(1.0, |share| if share == "most" { 0.3 } else { 0.5 });
     [stage, 1.0 - stage]
         .map(|share| if width >= 1.5 * height { (width * share, height) } else { (width, height * share) })
+}
+
+/// Returns whether a box has the shape of half a 4:3 projector.
+pub fn is_upright(width: f64, height: f64) -> bool {
+    width < 1.1 * height
+}
+
+/// Gives all the room to the cluster, then to the picture, and then to both again. `scene.css` follows its attribute.
+#[component]
+pub fn SceneSwitch(props: &PlayerProps) -> Html {
+    const VIEWS: [(&str, &str); 3] =
+        [("both", texts::CLUSTER_ONLY), ("cluster", texts::DATA_ONLY), ("data", texts::SHOW_BOTH)];
+    let (view, has_picture) = (use_state(|| 0_usize), use_player(&props.player, Player::has_picture_box));
+    let (shown, label) = VIEWS[*view];
+    let onclick = move |_: MouseEvent| view.set((*view + 1) % VIEWS.len());
+    html! {
+        if has_picture {
+            <button type="button" class="button is-quiet is-small scene-switch" data-shows={shown} {onclick}>{ label }</button>
+        }
+    }
 }
 
 /// If one node is the whole story, the cluster has little to show.
@@ -82,12 +105,15 @@ fn RunPicture(RunPictureProps { player, is_projected }: &RunPictureProps) -> Htm
     let (width, height) = use_size(&node, (0.0, 0.0));
     let (data, failure) = use_player(player, |player| (player.picture(), player.failure()));
     let fit = |size: (f64, f64)| (width / size.0).min(height / size.1);
-    let scale = if *is_projected {
+    let scale = if *is_projected && is_upright(width, height) {
+        fit(UPRIGHT_SIZE)
+    } else if *is_projected {
         PROJECTED_SIZES.map(fit).into_iter().fold(0.0, f64::max)
     } else {
         fit(PICTURE_SIZE)
     };
-    let scale = scale.max(fit(PICTURE_SIZE_MIN).clamp(SCALE_MIN, 1.0));
+    let size_min = if PageView::current().is_embed() { EMBEDDED_SIZE_MIN } else { PICTURE_SIZE_MIN };
+    let scale = scale.max(fit(size_min).clamp(SCALE_MIN, 1.0));
     html! {
         <div ref={node} class="cluster-picture" data-test="run-picture">
             if let Some(data) = data.filter(|_| width > 0.0) {

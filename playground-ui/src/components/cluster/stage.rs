@@ -6,7 +6,7 @@ use super::gestures::use_gestures;
 use super::motion::MotionLayer;
 use super::network::{line, network};
 use super::process::ProcessGlyph;
-use super::scene::is_one_node;
+use super::scene::{is_one_node, is_upright};
 use crate::describe::cluster::{call_summary, fault_name};
 use crate::hooks::{prefers_reduced_motion, use_frames, use_player, use_size};
 use crate::player::Player;
@@ -99,6 +99,9 @@ pub fn ClusterStage(props: &ClusterViewProps) -> Html {
 }
 
 fn stage_size(props: &ClusterViewProps, width: f64, height: f64) -> StageSize {
+    if props.is_projected && props.player.has_picture_box() && is_upright(width, height) {
+        return StageSize::upright(width, height, is_one_node(&props.player));
+    }
     let (size, scale_max) = if props.is_projected {
         (StageSize::projected(width, height), f64::MAX)
     } else {
@@ -117,12 +120,13 @@ fn publish_centre(stage: &NodeRef, (x, y): (f64, f64)) -> Option<()> {
 #[component]
 fn StateLayer(props: &StageLayerProps) -> Html {
     let StageContent { player, state, layout, marked, .. } = &props.content;
+    let failure = use_player(player, Player::failure).unwrap_or_default();
     let (playback, voters) = (player.playback(), state.nodes().count());
     let glyph = |process: &ProcessPicture| {
         html! {
             <ProcessGlyph key={process.id.0} process={process.clone()} seat={layout.seat(process.id)} {voters}
                 call={process.call.and_then(|call| call_summary(playback.trace(), call))}
-                is_marked={marked.contains(&ClusterTarget::Process(process.id))} />
+                is_marked={marked.contains(&ClusterTarget::Process(process.id)) || is_named(process, &failure)} />
         }
     };
     let mut faults: Vec<String> =
@@ -138,9 +142,15 @@ fn StateLayer(props: &StageLayerProps) -> Html {
                 <g>{ for state.processes.iter().map(glyph) }</g>
             </svg>
             <p class="stage-faults">{ for faults.into_iter().map(|name| html! { <span>{ name }</span> }) }</p>
-            <p class="stage-note">{ unnamed_badge.map(|badge| texts::numbers_show(&badge.name)) }</p>
+            <p class="stage-note">{ unnamed_badge.map(texts::numbers_show) }</p>
         </>
     }
+}
+
+/// Returns whether a failure message names this node. Nearly every message names a client, so those don't count.
+fn is_named(process: &ProcessPicture, failure: &str) -> bool {
+    let mut words = failure.split(|letter: char| !letter.is_alphanumeric() && letter != '-');
+    process.kind == trace::ProcessKind::Node && words.any(|word| word == &*process.name)
 }
 
 #[derive(Clone)]
