@@ -18,7 +18,7 @@ pub const KEYS: [(&str, &str); 10] = [
     ("Shift ← →", "Previous or next event"),
     ("+ −", "Faster or slower"),
     ("Home", "Start again"),
-    ("V", "Cluster or data, on a 4:3 screen"),
+    ("V", "Cluster, data or both"),
     ("B", "Black screen"),
     ("F", "Full screen"),
     ("Escape", "Leave presenter mode"),

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { assertAccessible } from "../support/accessibility.mjs";
-import { openTask, run } from "../support/course.mjs";
+import { fromMenu, openTask, run } from "../support/course.mjs";
 import { MOVING } from "../support/frames.mjs";
 import { expect, test } from "../support/harness.mjs";
 import { demos, sample } from "../support/sample.mjs";
@@ -49,14 +49,22 @@ for (const slug of sample(demos, 4, "demos/")) {
   }, SVGA);
 }
 
-test("a 4:3 screen shows the picture, and V changes to the cluster", async ({ page, open }) => {
-  await openSession({ page, open }, `${RAFT}${SLOWLY}&step=2`);
-  await expect(part(page, "drawing").locator(".d-label").first()).toBeVisible();
+test("a 4:3 screen shows the cluster beside its data, and a button or V gives one of them all the room", async ({ page, open }) => {
+  await openSession({ page, open }, `#/demo/raft-log${SLOWLY}&step=4`);
+  const [stage, picture] = [part(page, "stage"), part(page, "run-picture")];
+  await expect(stage).toHaveCSS("opacity", "1");
+  await expect(stage).toContainText(/partition.*leader/);
+  await expect(picture.locator(".d-label").first()).toBeVisible();
+  expect((await picture.boundingBox()).x).toBeGreaterThanOrEqual((await stage.boundingBox()).width);
   await assertReadable(page);
-  await expect(part(page, "stage")).toHaveCSS("opacity", "0");
+  await button(page, "Cluster only").click();
+  await expect(picture).toBeHidden();
+  await expect(stage).toHaveCSS("width", "800px");
   await press(page, "v");
-  await expect(part(page, "drawing")).toBeHidden();
-  await expect(part(page, "stage")).toHaveCSS("opacity", "1");
+  await expect(picture).toHaveCSS("width", "800px");
+  await expect(stage).toHaveCSS("opacity", "0");
+  await button(page, "Show both").click();
+  await expect(stage).toHaveCSS("opacity", "1");
 }, SVGA);
 
 test("the room predicts before the answer appears, unless questions are off", async ({ page, open }) => {
@@ -100,7 +108,7 @@ test("keys crash nodes, pause, blank the screen, open menus and lead back to the
 test("a recorded run plays from its start to its failure, also after the screen has changed", async ({ page, open }) => {
   await openTask(page, open, "03-gossip/flood?speed=1");
   await run(page);
-  await button(page, "Present").click();
+  await fromMenu(page, "Present");
   await page.setViewportSize(SVGA.viewport);
   await says(page, "caption", "Page Down plays");
   await type(page, "PageDown").then(() => says(page, "caption", /Check "everywhere" failed/));
@@ -109,7 +117,7 @@ test("a recorded run plays from its start to its failure, also after the screen 
   await type(page, "PageUp").then(() => says(page, "caption", "Page Down plays"));
   await expect.poll(() => clock(page)).toBe(0);
   await type(page, "Escape");
-  await page.locator("[aria-label=Present]:focus").waitFor();
+  await page.locator("[data-test=more-button]:focus").waitFor();
 }, { ...FULL_HD, ...MOVING });
 
 test("the menu has the demo's own buttons", async ({ page, open }) => {

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use trace::{ProcessId, Time};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::HtmlDialogElement;
+use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
 #[wasm_bindgen]
@@ -41,8 +41,6 @@ pub enum ScreenCover {
 pub struct PresenterControls {
     pub dialog: NodeRef,
     pub cover: Rc<Cell<Option<ScreenCover>>>,
-    /// A narrow projector shows either the picture of the data or the cluster.
-    pub prefers_cluster: Rc<Cell<bool>>,
     player: Player,
     on_move: Callback<PresenterMove>,
     update: UseForceUpdateHandle,
@@ -51,20 +49,13 @@ pub struct PresenterControls {
 #[hook]
 pub fn use_presenter_controls(player: &Player, on_move: &Callback<PresenterMove>) -> PresenterControls {
     let (dialog, cover, update) = (use_node_ref(), use_memo((), |()| Cell::default()), use_force_update());
-    let prefers_cluster = use_memo((), |()| Cell::default());
     use_effect_with(dialog.clone(), |dialog| {
         // This call fails only if the dialog is already open.
         let _ = dialog.cast().as_ref().map(HtmlDialogElement::show_modal);
         focus(find(dialog, ".stage"));
     });
-    let controls = PresenterControls {
-        dialog,
-        cover,
-        prefers_cluster,
-        player: player.clone(),
-        on_move: on_move.clone(),
-        update,
-    };
+    let controls =
+        PresenterControls { dialog, cover, player: player.clone(), on_move: on_move.clone(), update };
     let listening = controls.clone();
     // The window gets each key before the cluster view, wherever the focus is.
     use_effect_with((player.clone(), on_move.clone()), move |_| {
@@ -138,10 +129,9 @@ impl PresenterControls {
             "." | " " => self.player.toggle(),
             "+" | "=" | "-" => self.change_speed(key == "-"),
             "b" | "B" => self.set_cover(Some(ScreenCover::Black)),
-            "v" | "V" => {
-                self.prefers_cluster.set(!self.prefers_cluster.get());
-                self.update.force_update();
-            }
+            "v" | "V" => find(&self.dialog, ".scene-switch")
+                .iter()
+                .for_each(|switch| switch.unchecked_ref::<HtmlElement>().click()),
             "?" => self.set_cover(Some(ScreenCover::Keys)),
             "f" | "F" | "F5" => _ = self.toggle_full_screen(),
             "Escape" => self.dialog.cast().iter().for_each(HtmlDialogElement::close),

@@ -7,7 +7,7 @@ mod recorded;
 pub use controls::{PresenterMove, move_by_moments};
 pub use recorded::RunPresenter;
 
-use super::cluster::{ClusterView, ClusterViewProps};
+use super::cluster::{ClusterView, ClusterViewProps, SceneSwitch};
 use super::controls::icon::{IconKind, icon_button};
 use super::header::help::shortcut_list;
 use crate::strings::presenter as texts;
@@ -42,7 +42,7 @@ pub fn Presenter(props: &PresenterProps) -> Html {
         <dialog ref={&controls.dialog} class="presenter" aria-label={&props.title} data-test="presenter"
             onclose={props.on_exit.reform(|_| ())}>
             // A dialog itself can't enter full screen.
-            <div class="presenter-screen" data-prefers={if controls.prefers_cluster.get() { "cluster" } else { "picture" }}>
+            <div class="presenter-screen">
                 <ClusterView is_projected=true actions={footer(props, &controls)} ..props.cluster.clone() />
                 { cover.unwrap_or_default() }
             </div>
@@ -64,6 +64,7 @@ fn footer(props: &PresenterProps, controls: &PresenterControls) -> Html {
             { button("PageUp", IconKind::Left, texts::BACK) }
             <button type="button" class="button is-primary presenter-next" title={texts::NEXT_KEY}
                 onclick={controls.on_click("PageDown")}>{ &props.next }</button>
+            <span onclick={controls.on_click("")}><SceneSwitch player={props.cluster.player.clone()} /></span>
             { button("?", IconKind::Help, texts::HELP) }
             if has_full_screen() { { button("F", IconKind::FullScreen, texts::FULL_SCREEN) } }
             { button("Escape", IconKind::Close, texts::EXIT) }

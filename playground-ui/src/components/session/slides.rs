@@ -129,9 +129,12 @@ impl SlideDeck {
     }
 }
 
+/// A question of one line rarely makes sense alone, and it leaves room for the step's text in smaller type.
 fn question(card: &StepCard) -> Html {
+    let has_room = card.question.chars().count() <= 50 && card.text.chars().count() <= 220;
     html! {
         <p>
+            if has_room { <small class="slide-context">{ inline(&card.text) }{ " " }</small> }
             <strong>{ inline(&card.question) }</strong><br />
             { for (0..card.choices.len()).map(|index| choice(card, index, "slide-choice")) }
         </p>
