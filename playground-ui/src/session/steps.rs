@@ -124,6 +124,14 @@ impl SessionState {
         (end.unwrap_or(self.place()).at, record.actions.get(first..last).unwrap_or_default())
     }
 
+    /// Returns whether a question is open, and the viewer hasn't begun to explore on their own.
+    pub fn awaits_prediction(&self) -> bool {
+        let ((index, phase), (start, actions)) = (&self.steps.open, self.actions_by_hand());
+        let has_question = self.demo.steps.get(*index).is_some_and(|step| step.question.is_some());
+        let is_exploring = self.player.is_playing() || self.place().at != start || !actions.is_empty();
+        has_question && *phase == StepPhase::Ready && !is_exploring
+    }
+
     pub(super) fn predict(&mut self, choice: usize) {
         if let (index, StepPhase::Ready | StepPhase::Running) = self.steps.open {
             self.steps.prediction = Some((index, choice));

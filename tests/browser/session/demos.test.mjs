@@ -72,6 +72,19 @@ test("a step plays to its result, stops there, and reveals the answer", async ({
   assert.notEqual(await digest(page), played);
 }, MOVING);
 
+test("neither the summary nor an earlier caption shows while a question is open", async ({ page, open }) => {
+  await openSession({ page, open }, "#/demo/consistent-hashing");
+  await phase(page, 1, "ready");
+  await expect(part(page, "session")).not.toContainText("moves most keys");
+  await openSession({ page, open }, RAFT);
+  await playStep(page);
+  await says(page, "caption", "term 1");
+  await expect(page.locator(".d-caption text").first()).toBeVisible();
+  await part(page, "proceed").click();
+  await says(page, "caption", "Each dot is a message");
+  await expect(page.locator(".d-caption text").first()).toBeHidden();
+});
+
 test("doing by hand what a step does starts that step", async ({ page, open }) => {
   await openSession({ page, open }, `${RAFT}?speed=2`);
   await button(page, "Play").click();

@@ -31,7 +31,7 @@ def znode_item(path: str, is_first: bool) -> dict:
     for label in [f"{client} watches" for client in watchers]:
         children.append({"label": label, "id": f"{label} {path}", "tone": "dashed"})
     name = path if parent_of(path) == "/" else name_of(path)
-    item = {"label": name, "id": path, "children": children}
+    item = {"label": name.replace("0" * 8, "…"), "id": path, "children": children}
     if owner := tree[path].owner:
         item.update(color=owner, note=f"session {owner}")
         if is_first:

@@ -127,7 +127,7 @@ def sample(needed: int) -> None:
 
 
 def picture() -> list[dict]:
-    first = max(1, current - 3)
+    first = max(1, current - 2)
     row = [{"label": "timeout", "tone": "bad"}] * (current - first)
     if decision is not None:
         row.append({"label": f"decides {decision}", "color": "green"})

@@ -105,7 +105,7 @@ def view() -> dict:
     }
     shown = {"role": action, "night": plan["night"], "acks": plan["acks"]}
     if node.id not in OTHER:
-        return {**shown, "picture": night}
+        return {**shown, "neighbours": list(OTHER), "picture": night}
     color = "green" if action == "attacks" else "orange"
     item = {"label": action, "color": color, "tone": "solid"}
     if action == "waits":

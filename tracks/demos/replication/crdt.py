@@ -161,9 +161,8 @@ def picture() -> list[dict]:
         })
     else:
         parts[0]["note"] = "A merge keeps the larger number of each node."
-    silent = [p for p in node.peers if unanswered.get(p, 0) > 1]
-    if peers := ", ".join(silent):
-        parts[-1]["notes"] = {node.id: f"can't reach {peers}"}
+    if unanswered and all(unanswered.get(p, 0) > 1 for p in node.peers):
+        parts[-1]["notes"] = {node.id: "cut off"}
     return parts
 
 

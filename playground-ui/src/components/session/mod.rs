@@ -19,6 +19,7 @@ use super::cluster::{ClusterView, ClusterViewProps};
 use crate::hooks::use_session;
 use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand};
+use crate::strings::cluster::WHILE_PLAYING;
 use crate::strings::presenter::PRESENT;
 use crate::strings::session::{demos, menu as texts};
 use crate::view::PageView;
@@ -84,7 +85,7 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
     let on_key = (!view.is_bare()).then(|| controls.callback(SessionControls::handle_key));
     html! {
         <div ref={&controls.root} {class} data-test="session" data-third-party={session.demo.card.is_third_party.then_some("")}
-            data-settled={state.is_settled().to_string()}
+            data-settled={state.is_settled().to_string()} data-asking={is_asking(props).then_some("")}
             data-digest={digest} data-events={session.player.cursor().events.to_string()}
             onkeydown={on_key} ontouchend={controls::prevent_ghost_click}>
             { props.heading.clone() }
@@ -105,13 +106,26 @@ fn is_waiting(session: &LiveSession) -> bool {
     session.player.cursor().at.0 == 0 && !session.player.is_playing() && session.state().is_untouched()
 }
 
+/// While the viewer predicts, the summary, the last key moment or the picture's note could give the answer.
+fn is_asking(SessionViewProps { session, panel, view, .. }: &SessionViewProps) -> bool {
+    let asks_later = is_waiting(session) && session.demo.steps.iter().any(|step| step.question.is_some());
+    panel.is_some() && !view.is_bare() && (asks_later || session.state().awaits_prediction())
+}
+
+/// Returns what replaces the caption of the run.
+fn caption(props: &SessionViewProps) -> Option<Html> {
+    let (session, is_waiting) = (&props.session, is_waiting(&props.session));
+    if is_asking(props) {
+        return Some(html! { <p class="quiet">{ WHILE_PLAYING }</p> });
+    }
+    let invitation = if props.has_start_button { demos::INVITATION } else { "" };
+    is_waiting.then(|| html! { <p><strong>{ invitation }</strong>{ &session.demo.card.summary }</p> })
+}
+
 fn cluster(controls: &Rc<SessionControls>, props: &SessionViewProps) -> Html {
     let (player, menu) = (&controls.session.player, controls.menu.get());
     let is_waiting = is_waiting(&controls.session);
-    let caption = is_waiting.then(|| {
-        let invitation = if props.has_start_button { demos::INVITATION } else { "" };
-        html! { <p><strong>{ invitation }</strong>{ &controls.session.demo.card.summary }</p> }
-    });
+    let caption = caption(props);
     let plays_steps = props.view.is_bare() && !controls.session.demo.steps.is_empty();
     let start = if plays_steps { SessionCommand::Proceed } else { SessionCommand::Start };
     let overlay = html! {

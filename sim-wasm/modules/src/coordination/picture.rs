@@ -44,7 +44,9 @@ impl CoordinationServer {
         let is_winner = is_first && owner.is_some();
         let note = owner.map(|session| format!("session {session}"));
         let name = path.rsplit('/').next().unwrap_or(path);
-        Item::new(if depth > 1 { name } else { path })
+        // With all ten digits, only two sequential znodes would fit on a phone.
+        let label = if depth > 1 { name } else { path }.replace("00000000", "…");
+        Item::new(&label)
             .with("id", path)
             .with("note", note)
             .with("color", owner)

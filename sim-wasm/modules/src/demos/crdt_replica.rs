@@ -228,8 +228,8 @@ impl DurableProtocol for CrdtReplica {
 
     fn picture(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
         let silent = self.unanswered.iter().filter(|(_, count)| **count > 1);
-        let silent: Vec<&str> = silent.map(|(peer, _)| context.name(*peer)).collect();
-        let warning = (!silent.is_empty()).then(|| format!("can't reach {}", silent.join(", ")));
+        let is_alone = !self.unanswered.is_empty() && silent.count() + 1 == context.nodes().len();
+        let warning = is_alone.then(|| "cut off".to_owned());
         let (me, counter) = (context.my_name(), self.state.draw_counter(context));
         if self.state.adds.is_empty() {
             let note = "A merge keeps the larger number of each node.";
