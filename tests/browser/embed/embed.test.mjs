@@ -6,7 +6,7 @@ import { MOVING, painted, rendered, takeOverFrames } from "../support/frames.mjs
 import { expect, test } from "../support/harness.mjs";
 import { ARTICLE, demoFrame, element, frameOf, iframe } from "../support/host.mjs";
 import { WITH_COPY } from "../support/offline.mjs";
-import { RAFT, button, clockMoves, digest, openSession, part, phase, playStep } from "../support/session.mjs";
+import { RAFT, WHOLE, button, clockMoves, digest, openSession, part, phase, playStep } from "../support/session.mjs";
 import { ECHO } from "../support/work.mjs";
 
 const SANDBOX = 'sandbox="allow-scripts"';
@@ -121,8 +121,8 @@ test("the element takes heights only from its own frame, and clamps them", async
   const [frame, stranger] = [await demoFrame(page, 1), await frameOf(page.locator("body > iframe"))];
   const expectHeight = (height) => expect(page.locator("netsplit-demo iframe")).toHaveAttribute("height", height);
   await page.setViewportSize({ width: 390, height: 2000 });
-  await page.locator("iframe[height='900']").waitFor();
-  const cases = [[stranger, 400, "900"], [page, 400, "900"], [frame, "400", "900"], [frame, NaN, "900"], [frame, 1e9, "1200"], [frame, -5, "320"]];
+  await page.locator("iframe[height='820']").waitFor();
+  const cases = [[stranger, 400, "820"], [page, 400, "820"], [frame, "400", "820"], [frame, NaN, "820"], [frame, 1e9, "1200"], [frame, -5, "320"]];
   for (const [sender, wanted, expected] of cases) {
     await post(sender, () => ({ to: top }), page, { subject: "lti.frameResize", height: wanted });
     await expectHeight(expected);
@@ -130,6 +130,18 @@ test("the element takes heights only from its own frame, and clamps them", async
   await setAttribute(page, "height", "555");
   await expectHeight("555");
 }, ARTICLE);
+
+test("on a phone, the cluster, the step's text and its button stay in view together", async ({ page, site, openArticle }) => {
+  for (const controls of ["steps", "full"]) {
+    await openArticle(element(site, `demo=raft-election step=2 speed=2000 controls=${controls}`));
+    const frame = await demoFrame(page);
+    await part(frame, "proceed").click();
+    await phase(frame, 2, "running");
+    for (const selector of [".stage", ".guide-text", "[data-test=proceed]"]) await expect(frame.locator(selector)).toBeInViewport(WHOLE);
+    await button(frame, "Cluster only").click();
+    await expect(part(frame, "run-picture")).toBeHidden();
+  }
+}, { viewport: { width: 390, height: 844 }, ...MOVING });
 
 test("only the host can change the theme or pause a demo", async ({ page, site, openArticle }) => {
   await openArticle(`${iframe(site, SLOW)}<iframe></iframe>`);
@@ -162,7 +174,7 @@ test("if the sandbox forbids new tabs, the site opens in the frame", async ({ pa
   const frame = await demoFrame(page);
   await frame.getByText("Open in Netsplit").click();
   await frame.locator("html:not(.embed) .has-panel").waitFor();
-  await part(frame, "help-button").waitFor();
+  await part(frame, "more-button").waitFor();
 });
 
 test("if the host forbids frames, the fallback stays usable", async ({ page, site, openArticle, expectProblem }) => {
