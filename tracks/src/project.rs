@@ -52,7 +52,7 @@ pub struct ProjectSession {
     #[serde(default)]
     pub services: Vec<String>,
     pub workload: Option<String>,
-    /// The node that the buttons send requests to, and crash. The default is the first one that runs.
+    /// The node that the buttons send requests to, crash and pause. The default is the first one that runs.
     pub target: Option<Selector>,
     /// Examples of requests, as JSON.
     #[serde(default)]

@@ -113,6 +113,7 @@ pub mod session {
     pub const OPEN: &str = "Open the project";
     pub const BACK: &str = "Back to the project";
     pub const CRASH: &str = "Crash a node";
+    pub const PAUSE: &str = "Pause a node";
     pub const SPLIT: &str = "Split the network";
     pub const REPAIR: &str = "Repair everything";
 

@@ -89,6 +89,7 @@ fn buttons(live: &ProjectSession) -> Option<Vec<DemoButton>> {
     let repair = vec![DemoAction::Heal, DemoAction::Restart(all.clone()), DemoAction::Resume(all)];
     let faults = [
         button(texts::CRASH, vec![DemoAction::Crash(first.clone())]),
+        button(texts::PAUSE, vec![DemoAction::Pause(first.clone())]),
         button(texts::SPLIT, vec![DemoAction::Split(select(&format!("first {}", live.nodes / 2))?)]),
         button(texts::REPAIR, repair),
     ];
