@@ -12,7 +12,7 @@ use protocol::failure::{HuntReport, Variation, VariationRules};
 use protocol::{FIRST_SEED, UNCAUGHT_ERROR};
 use python::ScenarioKind;
 use std::cell::{OnceCell, RefCell};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use trace::{Diagnostic, EventKind, ScenarioReport};
 
 /// A varied scenario may wait for something that never comes.
@@ -52,6 +52,12 @@ impl HuntedRun {
     }
 }
 
+fn failed_checks(report: &ScenarioReport) -> BTreeSet<String> {
+    let failed =
+        report.checks.iter().filter(|check| check.outcome.is_fail() && check.name != crate::ACTIVITY);
+    failed.map(|check| check.name.clone()).collect()
+}
+
 pub struct VariedHunts {
     rules: VariationRules,
     solution: TaskPrograms,
@@ -61,6 +67,8 @@ pub struct VariedHunts {
     surveys: RefCell<BTreeMap<String, (u64, bool)>>,
     /// Whether the program has an accepted difference. No comparison counts then.
     has_own_design: OnceCell<bool>,
+    /// For each hunt with a find, the checks that the solution fails on some seed.
+    unreliable_checks: RefCell<BTreeMap<String, BTreeSet<String>>>,
 }
 
 impl VariedHunts {
@@ -73,6 +81,7 @@ impl VariedHunts {
             solution: task.solution().map_err(|error| vec![error])?.clone(),
             scenarios: scenarios.into_iter().map(|scenario| scenario.name).collect(),
             surveys: RefCell::default(),
+            unreliable_checks: RefCell::default(),
             has_own_design: OnceCell::new(),
         })
     }
@@ -130,6 +139,9 @@ impl VariedHunts {
         if is_sound && result.find.is_some() && variation == Variation::Seeds {
             is_sound = self.is_no_bad_luck(task, &own.report);
         }
+        if is_sound && result.find.is_some() && variation != Variation::Requests {
+            is_sound = self.fails_reliable_check(task, &own.report);
+        }
         if is_sound {
             result
         } else {
@@ -150,6 +162,23 @@ impl VariedHunts {
             events += run.cost();
         }
         is_proved
+    }
+
+    /// A check that the solution fails on other seeds of this hunt can refuse a right program with slightly other times.
+    fn fails_reliable_check(&self, task: &PreparedTask, failed: &ScenarioReport) -> bool {
+        let mut known = self.unreliable_checks.borrow_mut();
+        let unreliable = known.entry(failed.scenario.clone()).or_insert_with(|| {
+            let (mut names, mut seed, mut events) = (BTreeSet::new(), FIRST_SEED, 0);
+            while events < SECOND_FAILURE_EVENTS {
+                let run = HuntedRun::new(task, &self.solution, &failed.scenario, seed);
+                names.extend(failed_checks(&run.report));
+                (seed, events) = (seed + 1, events + run.cost());
+            }
+            names
+        });
+        let own = failed_checks(failed);
+        // A run can also fail without a check, for example in an endless loop.
+        own.is_empty() || !own.is_subset(unreliable)
     }
 
     fn difference(&self, own: &HuntedRun, solution: &HuntedRun) -> Option<Mismatch> {

@@ -85,9 +85,12 @@ fn a_difference_at_a_deadline_or_one_that_the_scenario_accepts_is_discarded() {
 }
 
 #[test]
-fn at_other_times_a_failure_counts_only_if_the_solution_passes() {
+fn at_other_times_a_failure_counts_only_if_the_solution_always_passes() {
     let rules = || VariationRules { checks: texts("kept"), ..VariationRules::default() };
-    assert_eq!(find(&edited(rules(), ("+ 100", "+ 60"))).unwrap().0, "two_keys.times");
+    let mut early = edited(rules(), ("+ 100", "+ 60"));
+    assert_eq!(find(&early), None, "the solution's entries also expire in some runs");
+    early.spec.solution = STORE.replace("+ 100", "+ 1000");
+    assert_eq!(find(&early).unwrap().0, "two_keys.times");
     let right = edited(rules(), ("20", "22"));
     let hunter = Hunter::new(&right, &texts("two_keys.times")).unwrap().unwrap();
     let runs: Vec<_> = (1..=SEEDS).map(|seed| hunter.run(seed)).collect();
