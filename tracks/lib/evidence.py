@@ -64,7 +64,10 @@ def exchanges(dest, type=None):
     for message in trace.messages(src=dest):
         number = (message["body"] or {}).get("in_reply_to")
         exchange = by_delivery.get(message["cause"], by_number.get(f"{message['dest']} {number}"))
-        if number is not None and exchange is not None and exchange.body is None:
+        if number is None or exchange is None:
+            continue
+        # The response to a duplicate can overtake the first one.
+        if exchange.body is None or (message["delivered"] and message["delivered"][0]["at"] < exchange.done_at):
             exchange.answer(message)
     return found
 
