@@ -49,10 +49,13 @@ function glideCluster(still) {
   for (const lines of app.querySelectorAll(".stage > svg > path")) lines.animate([{ opacity: 0 }, { opacity: 0, offset: 0.8 }], GLIDE);
 }
 
-function handOver(deadline) {
+// The cluster is drawn one frame after its data has arrived.
+function handOver(deadline, wasComplete) {
   const still = document.getElementById("still");
   if (still && "still" in html.dataset) {
-    if (!isComplete() && performance.now() < deadline) return requestAnimationFrame(() => handOver(deadline));
+    const complete = isComplete();
+    const isReady = complete && (wasComplete || !app.querySelector(".stage"));
+    if (!isReady && performance.now() < deadline) return requestAnimationFrame(() => handOver(deadline, complete));
     copyPlace(still);
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) glideCluster(still);
   }
