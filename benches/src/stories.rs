@@ -86,7 +86,7 @@ fn score(story: &Story, statements: &[CodeStatement<'_>], edited: &[u32]) -> Sto
     }
 }
 
-/// Returns `None` if no seeded run fails, because only a search finds the mistake.
+/// Returns `None` if no seeded run of the whole program fails the check.
 fn measure(task: &Task, mistake: &Mistake) -> Result<Option<StoryScore>, String> {
     let programs = programs_of(task, mistake);
     let Some(run) = shrunk_run(task, mistake, &programs)? else { return Ok(None) };
