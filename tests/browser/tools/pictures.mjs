@@ -24,6 +24,8 @@ async function save(page, name) {
 async function openWithStoppedClock(fixtures, route) {
   await fixtures.page.addInitScript(takeOverFrames);
   await openSession(fixtures, route);
+  // The prerendered page needs frames to make way for the app.
+  while (await fixtures.page.locator("#still").count()) await fixtures.page.evaluate(() => globalThis.nextFrame(0));
 }
 
 async function home({ page, open }) {
