@@ -120,7 +120,9 @@ fn a_task_has_a_hunt_in_run_and_in_grade() {
     folder.write("wrong.py", right.replace("not in command", "not in command or command['type'] == 'write'"));
     folder.expect(&format!("run {id} wrong.py --hunt"), 1, "The hunt found a failure");
     folder.expect(&format!("run {id} wrong.py"), 1, "same-as-solution");
-    let grade = format!("grade wrong.py --task {id} --json");
-    folder.json(&grade, 0);
-    assert!(folder.json(&format!("{grade} --hunt"), 1).to_string().contains("same-as-solution"));
+    folder.write("right.py", right);
+    let grade = format!("grade right.py wrong.py --task {id}");
+    folder.expect(&grade, 0, "2 of 2 hand-ins passed");
+    folder.expect(&format!("{grade} --hunt"), 1, "1 of 2 hand-ins passed");
+    folder.expect(&format!("grade wrong.py --task {id} --hunt --csv -"), 1, "same-as-solution");
 }
