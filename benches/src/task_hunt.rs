@@ -1,4 +1,4 @@
-//! What the hunts of tasks find in wrong and in right programs. It reads the same variables as [`crate::hunt`].
+//! Counts the finds of task hunts in wrong and in right programs. It reads the same variables as [`crate::hunt`].
 
 use crate::hunt::is_selected;
 use crate::rows::BenchRow;

@@ -174,7 +174,7 @@ pub struct Task {
     pub scenarios: String,
     /// The modules of `lib` that the scenarios import, as (name, source).
     pub library: Vec<(String, String)>,
-    /// What the hunt may change in the scenarios. A project declares its hunts instead.
+    /// The changes that the hunt may make to the scenarios. A project declares its hunts instead.
     pub variation: Option<VariationRules>,
     pub mistakes: Vec<Mistake>,
     pub project: Option<Project>,

@@ -15,7 +15,7 @@ const BUDGET_BYTES: usize = 48 << 20;
 /// Every read counts as at least this many bytes, which limits the number of reads.
 const READ_BYTES_MIN: usize = 2 << 10;
 
-/// What is read after each handler, besides its lines.
+/// The recorder reads this after each handler. It always reads the lines.
 #[derive(Clone, Copy)]
 pub enum StepDetail<'a> {
     Lines,

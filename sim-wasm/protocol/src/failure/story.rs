@@ -22,7 +22,7 @@ pub struct StoryStep {
     pub event: EventId,
     pub at: Time,
     pub text: String,
-    /// What happens here to the value that the story follows.
+    /// This step's effect on the value that the story follows.
     pub note: Option<String>,
     /// The lines of the learner's program that ran, counted from 1.
     pub lines: Vec<u32>,

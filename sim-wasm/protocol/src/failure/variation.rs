@@ -1,4 +1,4 @@
-//! What the hunt of a task may change in its scenarios, and what it compares. `docs/task-hunts.md` explains each rule.
+//! Describes what the hunt of a task may change in its scenarios, and what it compares. `docs/task-hunts.md` explains each rule.
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -42,7 +42,7 @@ impl VariationRules {
     }
 }
 
-/// What a hunt changes in a scenario.
+/// The part of a scenario that a hunt changes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Variation {
     /// Only the seed changes, so all checks judge.

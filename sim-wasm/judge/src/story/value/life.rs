@@ -9,7 +9,7 @@ use trace::{EventKind, Payload, ProcessId, ProcessKind, join_with_and};
 
 const NAMES_MAX: usize = 4;
 
-/// What one handler does with the value.
+/// One handler's effect on the value.
 pub struct ValueMove {
     pub step: usize,
     pub node: ProcessId,
