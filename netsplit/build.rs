@@ -18,13 +18,14 @@ type EmbedResult<T> = Result<T, Box<dyn Error>>;
 const NOT_COURSE: [&str; 2] = ["Cargo.toml", "src"];
 
 /// These sources decide whether a task is valid, with those of the crates in `sim-wasm`. The page is not among them.
-const PROVER_SOURCES: [&str; 8] = [
+const PROVER_SOURCES: [&str; 9] = [
     "Cargo.lock",
     "Cargo.toml",
     "rust-toolchain.toml",
     "netsplit/src",
     "playground-ui/picture/src",
     "sim-wasm/monty",
+    "sim-wasm/python/build.rs",
     "sim-wasm/python/unicode_names2",
     "tracks/src",
 ];
@@ -95,11 +96,12 @@ fn hash_files(path: &Path, hasher: &mut DefaultHasher) -> EmbedResult<()> {
 }
 
 fn build_site(checkout: &Path, site: &Path) -> EmbedResult<PathBuf> {
-    for source in ["common", "playground-ui", "sim-wasm", "www"] {
+    for source in ["common", "docs", "playground-ui", "sim-wasm", "www"] {
         println!("cargo::rerun-if-changed={}", checkout.join(source).display());
     }
     let mut build = Command::new("bash");
     build.arg(checkout.join("dev")).arg("build").env("NETSPLIT_DIST", site).env_remove("CARGO");
+    build.env("CARGO_TARGET_DIR", site.with_file_name("target"));
     for (name, _) in env::vars_os() {
         if BUILD_VARIABLES.iter().any(|prefix| name.to_string_lossy().starts_with(prefix)) {
             build.env_remove(name);

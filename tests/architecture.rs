@@ -12,7 +12,7 @@ const TABLE_HEADING: &str = "## Which crate may use which";
 const BROWSER_PREFIXES: [&str; 7] =
     ["getrandom", "gloo", "js-sys", "serde-wasm-bindgen", "wasm-bindgen", "web-sys", "yew"];
 /// Only these crates may use browser bindings.
-const BROWSER_CRATES: [&str; 2] = ["playground-ui", "worker"];
+const BROWSER_CRATES: [&str; 3] = ["bindgen", "playground-ui", "worker"];
 
 /// Name prefixes of the interpreter and its parser. Only `INTERPRETER_CRATE` may use them.
 const INTERPRETER_PREFIXES: [&str; 2] = ["monty", "ruff"];
@@ -61,10 +61,10 @@ fn differences(table: &CrateGraph, graph: &CrateGraph) -> Vec<String> {
 /// Returns the kind of library if the crate may not use it.
 fn forbidden_library(name: &str, library: &str) -> Option<&'static str> {
     let has_prefix = |prefixes: &[&str]| prefixes.iter().any(|prefix| library.starts_with(prefix));
-    let installs_allocator = (name, library) == ("allocator", "monty-alloc");
+    let replaces_tracker = (name, library) == ("metering", "monty-types");
     if has_prefix(&BROWSER_PREFIXES) && !BROWSER_CRATES.contains(&name) {
         Some("browser bindings")
-    } else if has_prefix(&INTERPRETER_PREFIXES) && name != INTERPRETER_CRATE && !installs_allocator {
+    } else if has_prefix(&INTERPRETER_PREFIXES) && name != INTERPRETER_CRATE && !replaces_tracker {
         Some("the interpreter")
     } else {
         None
@@ -158,7 +158,7 @@ fn a_forbidden_library_is_reported() {
         ("engine", "getrandom", "browser bindings"),
         ("python", "web-sys", "browser bindings"),
         ("judge", "monty", "the interpreter"),
-        ("judge", "monty-alloc", "the interpreter"),
+        ("judge", "monty-types", "the interpreter"),
         ("worker", "monty", "the interpreter"),
         ("judge", "ruff_python_parser", "the interpreter"),
     ] {

@@ -5,9 +5,7 @@
 //! - `recorded/` has runs that were recorded by that commit's `./dev run --record`.
 //! - `first_release_course/` is a copy of that commit's canary course.
 
-use clap::Parser as _;
 use judge::RecordedRun;
-use netsplit::cli::{Cli, CliCommand};
 use netsplit::judging::{in_parallel, list, replay, run};
 use netsplit::report::failure_reason;
 use netsplit::verify::{VerifyOptions, summary, verify};
@@ -15,22 +13,8 @@ use protocol::TaskSpec;
 use std::fs;
 use std::path::{Path, PathBuf};
 use tracks::Task;
-use xtask::cli::XtaskCommand;
 
 const TASK_COUNT: usize = 31;
-
-/// Every command and option in the usage text of the first release.
-const COMMAND_LINES: [&str; 9] = [
-    "verify a/b --seeds 2 --shard 1/2 --changed --solutions --bless --json a.json --table a.md --root c",
-    "run a/b a.py --seed 2 --scenario calm --trace --record a.json --root c",
-    "run a/b a.py --storm a.json",
-    "new a/b --root c",
-    "mutate a/b --root c",
-    "pack folder --root c",
-    "digests --count 2 --json --root c",
-    "tidy folder",
-    "check kv a.edn --format edn --set absent=1 b.edn --budget 5 --long --wasm --json a.json",
-];
 
 fn path(relative: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(relative)
@@ -42,7 +26,9 @@ fn read(relative: &str) -> String {
 
 /// Returns the current version of each task of the first release, with its draft.
 fn drafts() -> Vec<(Task, String)> {
-    let tasks = tracks::scan_course(&path("../tracks")).tracks.into_iter().flat_map(|track| track.tasks);
+    let course = netsplit::course::built_in_course();
+    let tracks = ["01-messages", "03-gossip"].into_iter().flat_map(|track| course.scan_track(track).tracks);
+    let tasks = tracks.flat_map(|track| track.tasks);
     let with_draft = |task: Task| {
         let draft = fs::read_to_string(path(&format!("drafts/{}.py", task.id))).ok()?;
         Some((task, draft))
@@ -92,6 +78,7 @@ fn old_programs_pass_the_current_scenarios() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn old_programs_pass_the_old_scenarios_with_the_current_library() {
     assert_drafts_pass(|task| {
         let mut spec = archived_spec(task);
@@ -126,18 +113,19 @@ fn an_old_task_folder_passes_verification() {
 }
 
 #[test]
-fn old_command_lines_are_accepted() {
-    let parse = |line: &str| Cli::try_parse_from(["netsplit"].into_iter().chain(line.split(' ')));
-    for line in COMMAND_LINES {
-        let is_for_maintainers =
-            XtaskCommand::try_parse_from(["xtask"].into_iter().chain(line.split(' '))).is_ok();
-        assert!(is_for_maintainers || parse(line).is_ok(), "{line}");
-    }
-    let CliCommand::Run(options) = parse("run a/b a.py --storm a.json").unwrap().command else { panic!() };
-    assert_eq!(options.replay, Some("a.json".into()));
+fn the_old_command_line_for_digests_prints_them() {
+    let mut digests = std::process::Command::new(env!("CARGO_BIN_EXE_netsplit-digests"));
+    let output = digests
+        .args(["--count", "2", "--json", "--root"])
+        .arg(path("first_release_course"))
+        .output()
+        .unwrap();
+    let rows: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+    assert_eq!(rows[1]["task"], "01-canary/double");
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn drafts_survive_a_short_hunt() {
     let finds = in_parallel(&drafts(), |(task, draft)| {
         let program = protocol::failure::TaskProgram { spec: task.spec(), source: draft.clone() };

@@ -9,7 +9,6 @@ mod failures;
 mod first_release;
 mod live;
 mod page_layers;
-mod setup;
 mod swapping;
 
 fn built_in_task(id: &str) -> tracks::Task {

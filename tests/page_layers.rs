@@ -137,9 +137,7 @@ fn layer_of(module: &str) -> usize {
 #[test]
 fn modules_use_only_lower_layers() {
     let entries = fs::read_dir(source_root()).unwrap().map(|entry| entry.unwrap().path());
-    for entry in entries
-        .filter(|entry| !["lib.rs", "main.rs", "player_main.rs"].iter().any(|root| entry.ends_with(root)))
-    {
+    for entry in entries.filter(|entry| !entry.ends_with("lib.rs")) {
         let module = entry.file_stem().unwrap().to_str().unwrap();
         let allowed = &LAYERS[layer_of(module)..];
         for path in UsedPaths::of_files(&[], &entry) {

@@ -1,5 +1,6 @@
-// Bundles the page's scripts into www/generated.
+// Bundles the page's scripts into the folder `generated` of the site that Trunk builds.
 
+import { join } from "node:path";
 import { buildSync } from "esbuild";
 
 // With this first line, Chromium compiles a script while it downloads, instead of piece by piece on the page's thread.
@@ -13,4 +14,5 @@ const BUNDLES = [
   { entryPoints: { ruff: "www/editor/ruff-worker.js" }, logOverride: { "empty-import-meta": "silent" } },
 ];
 
-for (const options of BUNDLES) buildSync({ bundle: true, minify: true, target: "es2022", outdir: "www/generated", ...options });
+const outdir = join(process.env.TRUNK_STAGING_DIR, "generated");
+for (const options of BUNDLES) buildSync({ bundle: true, minify: true, target: "es2022", outdir, ...options });

@@ -1,9 +1,9 @@
-// `node parts.mjs GLUE OUTPUT FOLDER` joins the app's glue script and the splitter's loader into one script, and writes the
-// app's lazy parts into FOLDER. A part fits only its own build, so its name contains a hash.
+// `node parts.mjs GLUE SITE` joins the app's glue script and the splitter's loader into one script, and writes the
+// app and its lazy parts into SITE. A part fits only its own build, so its name contains a hash.
 
 import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 import { buildSync } from "esbuild";
 
 const HEADER_BYTES = 8;
@@ -13,7 +13,8 @@ const STREAMING = "WebAssembly.instantiateStreaming(src, imports)";
 // Streaming fails on a host that sends the wrong content type.
 const BUFFERED = "WebAssembly.instantiate(await (await src).arrayBuffer(), imports)";
 
-const [glue, output, folder] = process.argv.slice(2);
+const [glue, site] = process.argv.slice(2);
+const folder = join(site, "parts");
 
 /** Returns where a section ends. Its size follows its type, with seven bits per byte. */
 function sectionEnd(module, start) {
@@ -41,7 +42,6 @@ function writePart(name) {
   return `netsplitAddress.fileUrl("parts/${file}")`;
 }
 
-rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
 const loaderFile = join(dirname(glue), "__wasm_split.js");
 const loader = readFileSync(loaderFile, "utf8");
@@ -49,4 +49,6 @@ if (!loader.includes(STREAMING) || loader.search(PART_URL) < 0) throw new Error(
 writeFileSync(loaderFile, loader.replace(PART_URL, (_, name) => writePart(name)).replaceAll(STREAMING, BUFFERED));
 // The glue names the loader once per part.
 const logOverride = { "duplicate-object-key": "silent" };
-buildSync({ entryPoints: [glue], outfile: output, bundle: true, format: "esm", minifyWhitespace: true, logOverride });
+buildSync({ entryPoints: [glue], outdir: site, bundle: true, format: "esm", minifyWhitespace: true, logOverride });
+const app = glue.replace(/\.js$/, "_bg.wasm");
+copyFileSync(app, join(site, basename(app)));

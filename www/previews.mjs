@@ -1,8 +1,7 @@
-// `node previews.mjs SITE CACHE` turns the SVG files in the site's folder `previews` into PNG files, because link previews
-// don't show SVG. CACHE keeps the results.
+// `node previews.mjs SITE` turns the SVG files in the site's folder `previews` into PNG files, because link previews
+// don't show SVG.
 
-import { createHash } from "node:crypto";
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { Resvg, initWasm } from "@resvg/resvg-wasm";
@@ -12,7 +11,7 @@ const [WIDTH, HEIGHT, MARGIN] = [800, 420, 24];
 // With a palette, the hundreds of previews take a third of the space.
 const COLOURS = 64;
 
-const [site, cache] = process.argv.slice(2);
+const [site] = process.argv.slice(2);
 const folder = join(site, "previews");
 const source = (path) => readFileSync(new URL(path, import.meta.url));
 const font = { fontBuffers: [source("fonts/ibm-plex-sans-latin-wght-normal.woff2")] };
@@ -37,12 +36,10 @@ function toPng(svg) {
 }
 
 await initWasm(readFileSync(createRequire(import.meta.url).resolve("@resvg/resvg-wasm/index_bg.wasm")));
-for (const path of [folder, cache]) mkdirSync(path, { recursive: true });
+mkdirSync(folder, { recursive: true });
 writeFileSync(join(folder, "netsplit.svg"), source("icons/netsplit.svg"));
 for (const name of readdirSync(folder).filter((name) => name.endsWith(".svg"))) {
   const svg = framed(readFileSync(join(folder, name), "utf8"));
-  const cached = join(cache, `${createHash("sha256").update(COLOURS + svg).digest("hex")}.png`);
-  if (!existsSync(cached)) writeFileSync(cached, toPng(svg));
-  copyFileSync(cached, join(folder, name.replace(/svg$/, "png")));
+  writeFileSync(join(folder, name.replace(/svg$/, "png")), toPng(svg));
   rmSync(join(folder, name));
 }

@@ -4,7 +4,7 @@
 // before it replaces dist/.
 
 import { createHash } from "node:crypto";
-import { copyFileSync, cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { fileHash } from "./browser/file-hash.js";
 import { singleFileTemplate } from "./single/template.mjs";
@@ -13,9 +13,23 @@ import { bundleWorker } from "./worker/bundle.mjs";
 const staging = process.env.TRUNK_STAGING_DIR;
 if (!staging) throw new Error("www/stamp.mjs is run by Trunk, see Trunk.toml");
 
-// A site that is stamped again has its bundle already.
-if (existsSync(join(staging, "netsplit-runtime.js"))) bundleWorker(staging);
-if (process.env.NETSPLIT_PARTS) cpSync(process.env.NETSPLIT_PARTS, join(staging, "parts"), { recursive: true });
+const APP = "netsplit-playground-ui";
+
+// With a hash in their names, hosts can let browsers keep the app's files for ever.
+function nameApp() {
+  const endings = [".js", "_bg.wasm"];
+  const hash = createHash("sha256");
+  for (const ending of endings) hash.update(readFileSync(join(staging, APP + ending)));
+  const name = `${APP}-${hash.digest("hex").slice(0, 16)}`;
+  for (const ending of endings) renameSync(join(staging, APP + ending), join(staging, name + ending));
+  rewrite("index.html", (html) => html.replaceAll("{app}", name));
+}
+
+// A site that is stamped again has been through these steps.
+if (existsSync(join(staging, `${APP}.js`))) {
+  nameApp();
+  bundleWorker(staging);
+}
 const files = readdirSync(staging, { recursive: true })
   .filter((name) => statSync(join(staging, name)).isFile())
   .map((name) => name.replaceAll(sep, "/"))

@@ -1,4 +1,4 @@
-# Publishes the site on GitHub Pages once it has passed all tests. docs/hosting.md says how to turn it on in a fork.
+# Publishes the site on GitHub Pages once it has passed the quick tier. docs/hosting.md says how to turn it on in a fork.
 name: Pages
 
 on:
@@ -17,7 +17,7 @@ jobs:
     if: github.event_name == 'workflow_dispatch' || github.event.repository.has_pages
     uses: ./.github/workflows/test.yml
     with:
-      all: true
+      site: true
 
   publish:
     needs: test

@@ -30,6 +30,7 @@ jobs:
     uses: ./.github/workflows/test.yml
     with:
       all: true
+      site: true
 
   archive:
     needs: test

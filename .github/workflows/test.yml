@@ -1,5 +1,4 @@
-# Runs the quick tier for a change. With `all`, it runs every test, and keeps the site that passed them. The other
-# workflows call it that way.
+# Runs the quick tier for a change, or with `all` every test. With `site`, it also keeps the site for publishing.
 name: Test
 
 on:
@@ -11,20 +10,21 @@ on:
       all:
         type: boolean
         default: false
+      site:
+        type: boolean
+        default: false
 
 permissions:
   contents: read
 
 jobs:
   test:
-    runs-on: ubuntu-latest
-    # On Debian, ./dev installs all three browsers itself.
-    container:
-      image: rust:1-bookworm
-      options: --shm-size=2g --init
-    timeout-minutes: ${{ inputs.all && 150 || 60 }}
+    # This runner has Chrome, Firefox, Python and rustup.
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ inputs.all && 180 || 60 }}
     env:
-      CACHE_PREFIX: ${{ inputs.all && 'all' || 'quick' }}
+      NETSPLIT_SINCE: ${{ github.event.pull_request.base.sha || github.event.before }}
+      NETSPLIT_URL: ${{ vars.NETSPLIT_URL }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -34,26 +34,32 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      # The image has no Go, and CI skips no tests.
       - uses: actions/setup-go@v6
         with:
           go-version: "1.24"
           cache: false
-      - uses: actions/cache@v5
+      - name: Install WebKit and the fonts of the tests
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb fonts-dejavu-core fonts-liberation
+          # WebKit's sandbox needs user namespaces.
+          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Find the address of the site
+        if: env.NETSPLIT_URL == ''
+        run: |
+          host="${GITHUB_REPOSITORY_OWNER,,}.github.io" path="${GITHUB_REPOSITORY#*/}/"
+          [ "${path,,}" != "$host/" ] || path=
+          echo "NETSPLIT_URL=https://$host/$path" >>"$GITHUB_ENV"
+      - run: rustup toolchain install --no-self-update
+      - uses: Swatinem/rust-cache@v2
         with:
-          path: |
-            ~/.cache/netsplit
-            /usr/local/cargo/registry
-          # A cache is saved only under a new key, so the key ends with the commit.
-          key: ${{ env.CACHE_PREFIX }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}-${{ github.sha }}
-          restore-keys: ${{ env.CACHE_PREFIX }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}-
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # Cargo's data for incremental builds would fill GitHub's cache.
-      - run: CARGO_INCREMENTAL=0 NETSPLIT_DIST="$PWD/dist" .ci/run test ${{ inputs.all && '--all' || '' }}
-        env:
-          NETSPLIT_URL: ${{ vars.NETSPLIT_URL || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
+          key: all-${{ inputs.all }}-site-${{ inputs.site }}
+      - run: ./dev test ${{ inputs.all && '--all' || '' }}
+      - name: Build the published site, and try it in three browsers
+        if: inputs.site && !inputs.all
+        run: ./dev build && ./dev journeys
       - uses: actions/upload-artifact@v6
-        if: inputs.all
+        if: inputs.site
         with:
           name: site
           path: dist

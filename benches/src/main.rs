@@ -94,7 +94,6 @@ impl BenchmarkName {
 
 fn main() -> ExitCode {
     let arguments = BenchArguments::parse();
-    judge::limit_memory();
     match run(&arguments) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),

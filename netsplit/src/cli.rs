@@ -108,10 +108,9 @@ impl Cli {
     }
 }
 
-/// Runs the command of an executable with the interpreter's memory limit, and returns its exit code.
+/// Runs the command of an executable, and returns its exit code.
 /// An empty message stands for an error that the command has already reported.
 pub fn run_program(command: impl FnOnce() -> Result<bool, String>) -> ExitCode {
-    judge::limit_memory();
     match command() {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),

@@ -1,36 +1,23 @@
 //! Calls the judge in parallel on all cores, on threads with a fixed stack size. A panic becomes a
 //! diagnostic.
-//!
-//! The interpreter's time and memory limits are affected by other work on the machine. So a run is retried if
-//! contention may have stopped it.
 
-use crate::stopwatch::{CpuClock, Stopwatch};
 use judge::RecordedRun;
 use protocol::{ScenarioInfo, TaskSpec};
-use python::ExceededLimit;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Mutex, RwLock};
-use std::time::Duration;
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
 /// The stack is large so that deep recursion reaches the interpreter's limit first. Unused pages are only
 /// reserved.
 const STACK_BYTES: usize = 256 * 1024 * 1024;
 
-/// The largest factor by which a retry extends the time limit.
-const TIME_FACTOR_MAX: u32 = 50;
-
-/// Concurrent runs hold this lock for reading. A run that needs the memory limit to itself holds it for
-/// writing.
-static MEMORY_LOCK: RwLock<()> = RwLock::new(());
-
-/// Calls [`judge::list`] with retries and panic handling.
+/// Calls [`judge::list`] with panic handling.
 pub fn list(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {
     guarded(|| judge::list(spec))
 }
 
-/// Calls [`judge::run`] with retries and panic handling.
+/// Calls [`judge::run`] with panic handling.
 pub fn run(
     spec: &TaskSpec,
     program: &str,
@@ -40,7 +27,7 @@ pub fn run(
     guarded(|| judge::run(spec, program, scenario, seed))
 }
 
-/// Calls [`judge::record`] with retries and panic handling.
+/// Calls [`judge::record`] with panic handling.
 pub fn record(
     spec: &TaskSpec,
     program: &str,
@@ -50,7 +37,7 @@ pub fn record(
     guarded(|| judge::record(spec, program, scenario, seed))
 }
 
-/// Calls [`judge::replay`] with retries and panic handling.
+/// Calls [`judge::replay`] with panic handling.
 pub fn replay(
     spec: &TaskSpec,
     program: &str,
@@ -59,63 +46,9 @@ pub fn replay(
     guarded(|| judge::replay(spec, program, recorded))
 }
 
-/// Calls the judge with retries and panic handling.
-pub fn guarded<T>(judge: impl Fn() -> Result<T, Vec<Diagnostic>>) -> Result<T, Vec<Diagnostic>> {
-    let judge =
-        || catch_unwind(AssertUnwindSafe(&judge)).unwrap_or_else(|panic| Err(vec![panic_diagnostic(&panic)]));
-    retry_on_contention(|time_factor| {
-        let (clock, stopwatch) = (CpuClock::start(), Stopwatch::start());
-        let (result, exceeded) = python::with_time_factor(time_factor, judge);
-        JudgeAttempt { result, exceeded, cpu_time: clock.elapsed(), wall_time: stopwatch.elapsed() }
-    })
-}
-
-struct JudgeAttempt<T> {
-    result: T,
-    exceeded: Option<ExceededLimit>,
-    cpu_time: Duration,
-    wall_time: Duration,
-}
-
-/// Retries a run that reached a limit: with more time if it waited for a core, or exclusively if other runs
-/// shared its memory.
-fn retry_on_contention<T>(judge: impl Fn(u32) -> JudgeAttempt<T>) -> T {
-    let mut time_factor = 1;
-    loop {
-        let JudgeAttempt { result, exceeded, cpu_time, wall_time } = {
-            let _shared = MEMORY_LOCK.read();
-            judge(time_factor)
-        };
-        match exceeded {
-            None => return result,
-            Some(ExceededLimit::Memory) => {
-                return run_exclusively(|| judge(time_factor).result).unwrap_or(result);
-            }
-            Some(ExceededLimit::Time) => match next_time_factor(time_factor, cpu_time, wall_time) {
-                Some(larger) => time_factor = larger,
-                None => return result,
-            },
-        }
-    }
-}
-
-/// Returns the time factor for the next attempt, or `None` if the run already had enough CPU time.
-fn next_time_factor(time_factor: u32, cpu_time: Duration, wall_time: Duration) -> Option<u32> {
-    let slowdown = wall_time.as_secs_f64() / cpu_time.as_secs_f64().max(0.001);
-    // Even on an idle core, wall time slightly exceeds CPU time.
-    let had_enough_time = slowdown <= 1.1 * f64::from(time_factor);
-    (!had_enough_time && time_factor < TIME_FACTOR_MAX)
-        .then(|| (slowdown.ceil() as u32 + 1).min(TIME_FACTOR_MAX))
-}
-
-/// Runs `judge` while all other runs wait, with the page's memory limit. Returns `None` if runs weren't
-/// concurrent anyway.
-fn run_exclusively<T>(judge: impl FnOnce() -> T) -> Option<T> {
-    let _exclusive = MEMORY_LOCK.write();
-    let runs = python::set_parallel_runs(1);
-    let result = (runs > 1).then(judge);
-    python::set_parallel_runs(runs);
-    result
+/// Calls the judge with panic handling.
+pub fn guarded<T>(judge: impl FnOnce() -> Result<T, Vec<Diagnostic>>) -> Result<T, Vec<Diagnostic>> {
+    catch_unwind(AssertUnwindSafe(judge)).unwrap_or_else(|panic| Err(vec![panic_diagnostic(&panic)]))
 }
 
 fn panic_diagnostic(panic: &Box<dyn std::any::Any + Send>) -> Diagnostic {
@@ -147,7 +80,6 @@ fn on_threads<J: Sync, R: Send>(threads: usize, jobs: &[J], work: impl Fn(&J) ->
         }
     };
     let threads = threads.min(jobs.len());
-    python::set_parallel_runs(threads);
     std::thread::scope(|scope| {
         for _ in 0..threads {
             let thread = std::thread::Builder::new().stack_size(STACK_BYTES);
@@ -191,35 +123,6 @@ pub fn cores() -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_run_that_waited_for_a_core_is_retried_with_more_time() {
-        let ms = |ms| Duration::from_millis(ms);
-        assert_eq!(next_time_factor(1, ms(2_900), ms(3_000)), None, "the run hardly waited");
-        assert_eq!(next_time_factor(1, ms(1_000), ms(3_000)), Some(4));
-        assert_eq!(next_time_factor(4, ms(4_000), ms(12_000)), None, "a factor of 4 covers a slowdown of 3");
-        assert_eq!(next_time_factor(1, ms(1), ms(3_000)), Some(TIME_FACTOR_MAX));
-        assert_eq!(next_time_factor(TIME_FACTOR_MAX, ms(1), ms(3_000)), None);
-        let result = retry_on_contention(|time_factor| JudgeAttempt {
-            result: time_factor,
-            exceeded: (time_factor == 1).then_some(ExceededLimit::Time),
-            cpu_time: ms(1_000),
-            wall_time: ms(3_000),
-        });
-        assert_eq!(result, 4);
-    }
-
-    #[test]
-    fn a_run_that_ran_out_of_memory_is_retried_exclusively() {
-        python::set_parallel_runs(2);
-        let others_could_run = std::cell::RefCell::new(Vec::new());
-        let attempts = retry_on_contention(|_| {
-            others_could_run.borrow_mut().push(MEMORY_LOCK.try_read().is_ok());
-            let (result, exceeded) = (others_could_run.borrow().clone(), Some(ExceededLimit::Memory));
-            JudgeAttempt { result, exceeded, cpu_time: Duration::ZERO, wall_time: Duration::ZERO }
-        });
-        assert_eq!(attempts, [true, false]);
-    }
 
     #[test]
     fn results_come_in_the_order_of_the_jobs() {

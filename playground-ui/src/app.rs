@@ -4,7 +4,7 @@ use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_theme_root, use_unload_warning};
 use crate::pages::{
     AppPart, AssignmentPage, CasesPage, CoursePage, DemoList, DemoPage, FinishedRunPage, GlossaryPage, Home,
-    Lazy, NotFound, ProjectsPage, SharedDemoPage, TaskPage, TrackPage,
+    Lazy, NotFound, ProjectsPage, SharedDemoPage, TaskPage, TrackPage, lazy,
 };
 use crate::route::{CurrentFragment, Route};
 use crate::services::AppServices;
@@ -13,7 +13,8 @@ use crate::{strings, view};
 use gloo::events::EventListener;
 use yew::prelude::*;
 
-pub fn start_site() {
+pub fn start_site(loader: lazy::PartLoader) {
+    lazy::LOADER.set(Some(loader));
     start(site_page.into());
 }
 
@@ -34,6 +35,7 @@ pub fn render_page(
     source: std::rc::Rc<dyn crate::prerender::PageSource>,
 ) -> crate::prerender::RenderedPage {
     use std::task::{Context, Poll, Waker};
+    lazy::LOADER.set(Some(|part| Box::pin(lazy::linked(part))));
     crate::prerender::record(fragment, source, || {
         let renderer = yew::LocalServerRenderer::<App>::with_props(AppProps { page: site_page.into() });
         match std::pin::pin!(renderer.hydratable(false).render())

@@ -43,5 +43,6 @@ mod view;
 #[cfg(not(target_arch = "wasm32"))]
 pub use app::render_page;
 pub use app::{start_player, start_site};
+pub use pages::lazy;
 pub use prerender::{PageSource, RenderedPage};
 pub use route::{FIXED_ROUTES, Route};

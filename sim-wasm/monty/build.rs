@@ -13,7 +13,9 @@ const WORKSPACE_MANIFEST: &str = "../../Cargo.toml";
 fn main() -> BuildResult<()> {
     println!("cargo::rerun-if-changed=patches");
     let output = PathBuf::from(env::var("OUT_DIR")?);
-    copy_folder(&published_sources()?, &output.join("src"))?;
+    let published = published_folder()?;
+    println!("cargo::rustc-env=PUBLISHED_FOLDER={}", published.display());
+    copy_folder(&published.join("src"), &output.join("src"))?;
     let mut patches = paths_in(Path::new("patches"))?;
     patches.retain(|path| path.extension().is_some_and(|extension| extension == "patch"));
     patches.sort();
@@ -23,7 +25,7 @@ fn main() -> BuildResult<()> {
     Ok(())
 }
 
-fn published_sources() -> BuildResult<PathBuf> {
+fn published_folder() -> BuildResult<PathBuf> {
     let arguments = ["metadata", "--format-version=1", "--locked", "--manifest-path", WORKSPACE_MANIFEST];
     let output = Command::new(env::var("CARGO")?).args(arguments).output()?;
     if !output.status.success() {
@@ -33,7 +35,7 @@ fn published_sources() -> BuildResult<PathBuf> {
     let packages = metadata["packages"].as_array().ok_or("cargo metadata lists no packages")?;
     let monty = packages.iter().find(|package| package["name"] == "monty");
     let manifest = monty.and_then(|monty| monty["manifest_path"].as_str());
-    Ok(Path::new(manifest.ok_or("cargo metadata doesn't list monty")?).with_file_name("src"))
+    Ok(Path::new(manifest.ok_or("cargo metadata doesn't list monty")?).with_file_name(""))
 }
 
 fn paths_in(folder: &Path) -> BuildResult<Vec<PathBuf>> {

@@ -63,3 +63,52 @@ fn without_a_clue_nothing_is_marked() {
     assert_eq!((story.suspect, lines.len()), (None, 0));
     assert!(story.cause.starts_with("The cause isn't known"));
 }
+
+const KEEPS_COPY: &str = "kept.append(msg[\"body\"][\"item\"])";
+const LOADS: &str = "\"kept\" in disk.list()";
+const SYNCS: &str = "await disk.sync(\"kept\")";
+
+/// Each row has a scenario, a check, right code of `keeper.py`, its replacement, and a part of the story's cause.
+const CLUES: [[&str; 5]; 13] = [
+    ["later", "kept", "\"add_ok\"", "\"error\", \"code\": 11", "97 is refused, but the value is stored"],
+    ["later", "kept", KEEPS_COPY, "kept[:] = [msg['body']['item']]", "n2 drops or overwrites 97 in `kept`"],
+    ["later", "kept", KEEPS_COPY, "pass", "n2 receives 97, but keeps it in no variable"],
+    [
+        "later",
+        "kept",
+        ": kept}",
+        ": []}",
+        "n2 has 97 in `kept`, but this step leads to a response without it",
+    ],
+    ["later", "kept", "node.peers", "[]", "n1 doesn't send it to n2"],
+    ["soon", "kept", "node.peers", "[]", "97 hasn't reached n2"],
+    ["restarted", "kept", LOADS, "False", "but n1 doesn't load it here"],
+    ["restarted", "kept", SYNCS, "pass", "the write doesn't survive the crash"],
+    ["restarted", "kept", "dumps(kept)", "dumps([])", "n1 had 97 in memory, but it restarts without it"],
+    ["restarted", "counted", LOADS, "False", "n1 restarts with other values than it had"],
+    [
+        "later",
+        "answered",
+        "reply(msg, {\"type\": \"read_ok\"",
+        "({'a': 1",
+        "This request gets no response in time",
+    ],
+    ["later", "counted", ": kept}", ": []}", "This run fails without any fault"],
+    ["later", "quiet", "node.peers", "node.peers * 3", "Steps like this one send the most messages: 6."],
+];
+
+#[test]
+fn each_clue_is_told_for_a_bug_of_its_kind() {
+    let wrong_cause = |[scenario, check, right, wrong, expected]: [&str; 5]| {
+        let scenarios = include_str!("programs/keeper_scenarios.py");
+        let mut programs = planted(scenarios, include_str!("programs/keeper.py"), right, wrong);
+        for program in [&mut programs.own, &mut programs.reference] {
+            program.spec.task = "projects/keeper".to_owned();
+        }
+        let failing = FailingRun { plan: RunPlan::whole(scenario, 1), check: check.to_owned() };
+        let (_, story) = judge::explain(&programs, &failing).unwrap();
+        (!story.cause.contains(expected)).then(|| format!("{expected:?} is not in {:?}\n", story.cause))
+    };
+    let wrong_causes: String = CLUES.into_iter().filter_map(wrong_cause).collect();
+    assert!(wrong_causes.is_empty(), "{wrong_causes}");
+}

@@ -200,6 +200,7 @@ def rivals():
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn errors_in_a_search_or_a_handler_end_it_with_a_message() {
     let cases = [
         (

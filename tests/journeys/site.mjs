@@ -14,7 +14,8 @@ import { CODE, ECHO, ELECTION, electLeader, pressRun, setProgram, solveEcho } fr
 // Between them, these tasks use timers, lost messages, random numbers and cryptography.
 const DIGEST_TASKS = ["01-messages/retry", "28-security/key-exchange"];
 const DIGESTS_PER_TASK = 4;
-// The interpreter's own hashes of these values depend on the size of a pointer. A log line is part of the digest.
+// The interpreter's own hashes of these values depend on the size of a pointer, and a system's own floats on the system.
+// A log line is part of the digest.
 const LOG_HASHES = `
 class Point:
     pass
@@ -22,6 +23,15 @@ class Point:
 @node.start
 def log_hashes():
     log("hashes", [hash(value) for value in (2**70, -(2**64), b"ab", "ab", Point(), (1, b"a"), range(3), frozenset([2**70]))])
+
+@node.start
+def log_floats():
+    import hashlib, math, random
+    functions = [math.exp, math.expm1, math.log, math.log2, math.log10, math.log1p, math.sin, math.cos, math.tan, math.atan]
+    functions += [math.sinh, math.cosh, math.tanh, math.asinh, math.cbrt, math.gamma, lambda x: x**2.5, lambda x: (x + 1j) ** x]
+    functions += [random.expovariate, random.paretovariate, lambda x: random.gauss(0, x), lambda x: random.betavariate(x, 2)]
+    results = [function(random.uniform(0.5, 9)) for function in functions for _ in range(200)]
+    log("floats", hashlib.sha256(repr(results).encode()).hexdigest())
 `;
 const COMMENT = "# my draft";
 
@@ -79,11 +89,12 @@ export const site = {
     await solveEcho(tab);
   },
 
-  async "hashes are the same as on the command line"({ tab, site }) {
+  async "hashes and floats are the same as on the command line"({ tab, site }) {
     const [file, source] = [join(temporaryFolder(), "hashes.py"), program(ECHO, "solution") + LOG_HASHES];
     writeFileSync(file, source);
     const output = execFileSync(executable("NETSPLIT_BIN"), ["run", ECHO, file, "--seed", "1", "--json", "--trace"], { encoding: "utf8" });
     assert.match(output, /hashes \[512, /);
+    assert.match(output, /floats \w{64}/);
     await tab.open(`${site.url}#/${ECHO}`);
     await setProgram(tab, source);
     await compareDigests(tab, JSON.parse(output).runs);

@@ -116,6 +116,7 @@ fn follow_steps(demo: &Rc<Demo>, setup: LiveSetup) -> (TestViewer, Place, BTreeS
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_starter_shows_the_captions_of_its_module_and_fits_into_a_link() {
     let (demos, errors) = tracks::scan_demos(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks"));
     assert_eq!(errors, []);

@@ -2,6 +2,7 @@
 //! with a valid checksum, is simulated and drawn as the page would, and must never cause a panic.
 
 use crate::live::viewer::TestViewer;
+use digests::random_sessions::RandomSession;
 use links::SessionLink;
 use picture::{ClusterIndex, ClusterLayout, StageSize};
 use protocol::live::Place;
@@ -10,8 +11,8 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 use serde_json::Value;
 use std::path::Path;
 use std::rc::Rc;
+use testing::cases;
 use tracks::demo::{Demo, Guide};
-use xtask::random_sessions::RandomSession;
 
 const CASES: usize = 10_000;
 const NUMBERS: [u64; 10] = [0, 1, 2, 3, 7, 50, 255, 65_535, u32::MAX as u64, u64::MAX];
@@ -44,7 +45,7 @@ fn a_changed_text_never_gives_another_session() {
     let mut rng = Xoshiro256PlusPlus::seed_from_u64(1);
     let encoded: Vec<_> =
         originals().into_iter().map(|(_, link)| (link.clone().encode().unwrap().0, link)).collect();
-    for (text, original) in encoded.iter().cycle().take(CASES) {
+    for (text, original) in encoded.iter().cycle().take(cases(CASES)) {
         let mut bytes = text.clone().into_bytes();
         for _ in 0..rng.gen_range(1..4) {
             let start = rng.gen_range(0..bytes.len());
@@ -104,9 +105,9 @@ fn open(demo: &Rc<Demo>, link: SessionLink) -> bool {
 #[test]
 fn a_changed_session_is_rejected_or_plays_without_a_panic() {
     let (mut rng, mut started) = (Xoshiro256PlusPlus::seed_from_u64(1), 0);
-    for (demo, original) in originals().iter().cycle().take(CASES) {
+    for (demo, original) in originals().iter().cycle().take(cases(CASES)) {
         let (text, _) = mutated(original, &mut rng).encode().unwrap();
         started += usize::from(SessionLink::decode(&text).is_ok_and(|link| open(demo, link)));
     }
-    assert!((CASES / 2..CASES * 19 / 20).contains(&started), "{started} sessions started");
+    assert!((cases(CASES) / 2..cases(CASES) * 19 / 20).contains(&started), "{started} sessions started");
 }

@@ -1,14 +1,13 @@
 //! Tests that a run depends only on its record.
 
 use crate::live::viewer::*;
+use digests::random_sessions::RandomSession;
 use protocol::live::{LiveAction, LiveSetup, Place};
 use trace::{Digest, Time};
-use xtask::random_sessions::RandomSession;
 
-/// `LIVE_CASES=200` gives a quicker run.
 #[test]
 fn random_sessions_have_the_same_digest_when_replayed_in_one_go() {
-    let cases: usize = std::env::var("LIVE_CASES").map_or(10_000, |cases| cases.parse().unwrap());
+    let cases: usize = testing::cases(10_000);
     let (mut events, mut actions) = (0, 0);
     for seed in 0..cases as u64 {
         let mut session = RandomSession::play(seed, seed % 100 == 0);

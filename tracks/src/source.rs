@@ -169,7 +169,7 @@ pub fn imports(source: &str) -> Vec<LibraryImport> {
         let programs = program_names(text).map(|name| Some(name.to_owned()));
         parse_import(text).into_iter().chain(programs).map(move |module| LibraryImport { line, module })
     };
-    numbered.flat_map(line_imports).collect()
+    numbered.filter(|(_, text)| text.contains("lib")).flat_map(line_imports).collect()
 }
 
 /// Returns the files that a program's imports would name if they lay beside it: `log.py` for `from log import append`.

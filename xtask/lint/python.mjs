@@ -1,13 +1,13 @@
 // Lints the Python of the course and of the library with Ruff, and checks its types with Pyright. Arguments choose tracks,
-// tasks or files.
+// tasks or files. Pyright takes minutes for all of them, so `--since COMMIT` chooses the programs that have changed.
 
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
 import ruff from "@astral-sh/ruff-wasm-nodejs";
-import { notYetPassed, rememberAsPassed } from "./passed.mjs";
 import { libraryOwners, programs } from "./programs.mjs";
 
 // These files have no annotations. Learners' saved drafts and older scenarios build on them as they are.
@@ -66,12 +66,21 @@ function checkTypes(sources) {
   }
 }
 
-const all = programs(process.argv.slice(2)).filter(({ paths }) => !UNTYPED.test(paths.at(-1)));
-const unproved = notYetPassed(all);
-const sources = new Map(unproved.filter(({ kind }) => TYPE_CHECKED.has(kind)).map((program) => [program.text, program]));
-const findings = [...lint(unproved), ...checkTypes([...sources.values()])];
+/** Returns the programs with a changed file in their folders. A file that others import, or a tool, affects all of them. */
+function changedSince(commit, all) {
+  const git = (...words) => execFileSync("git", words, { encoding: "utf8" }).split("\n");
+  const files = [...git("diff", "--name-only", "--no-renames", commit), ...git("ls-files", "--others", "--exclude-standard")];
+  if (files.some((file) => /^(package-lock\.json|xtask\/lint\/|tracks\/(.*\/)?lib\/)/.test(file))) return all;
+  const changed = new Set(files.map(dirname));
+  return all.filter(({ paths, folders = [] }) => [...paths.map(dirname), ...folders].some((folder) => changed.has(folder)));
+}
+
+const { values, positionals } = parseArgs({ options: { since: { type: "string" } }, allowPositionals: true });
+const all = programs(positionals).filter(({ paths }) => !UNTYPED.test(paths.at(-1)));
+const chosen = values.since ? changedSince(values.since, all) : all;
+const sources = new Map(chosen.filter(({ kind }) => TYPE_CHECKED.has(kind)).map((program) => [program.text, program]));
+const findings = [...lint(chosen), ...checkTypes([...sources.values()])];
 const lines = new Set(findings.map(({ path, line, message }) => `${path}:${line}: ${message}`));
 for (const line of lines) console.log(line);
-if (lines.size === 0) rememberAsPassed(all);
-console.log(`${all.length} Python programs, of which ${all.length - unproved.length} passed before, ${lines.size} problems`);
+console.log(`${chosen.length} of ${all.length} Python programs checked, ${lines.size} problems`);
 process.exitCode = all.length > 0 && lines.size === 0 ? 0 : 1;

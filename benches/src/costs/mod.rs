@@ -12,8 +12,8 @@ use std::path::Path;
 use std::process::Command;
 use timing::{BenchedRun, Build};
 
-const RAFT: &str = "../shared/reports/programs/projects/raft-store/right.py";
-const POLLING: &str = "../shared/reports/inputs/python/19-idle-polling.py";
+const RAFT: &str = "benches/python/raft.py";
+const POLLING: &str = "benches/python/polling.py";
 const PLAIN: &str = "benches/python/plain.py";
 
 struct Cost {

@@ -1,5 +1,5 @@
-//! Sorts an upload into students. Only the top of a class names them, so no file inside one student's folder or archive
-//! can reach another's row.
+//! Sorts an upload into students. A student's name comes only from the top-level files and folders of the upload. So no
+//! file inside one student's folder or archive can reach another's row.
 
 use crate::archives::{self, is_archive};
 use crate::attempts::AttemptMark;

@@ -40,7 +40,7 @@ fn unknown_names(
     let spec = &context.spec;
     let mut sources = vec![&spec.scenarios, &spec.solution];
     sources.extend(spec.library.iter().map(|(_, text)| text).chain(spec.given.iter().map(|file| &file.text)));
-    let is_used = |kind: &str| sources.iter().any(|text| text.contains(kind.trim_end_matches("_ok")));
+    let is_used = |kind: &str| sources.iter().any(|text| names_type(text, kind));
     let types =
         rules.requests.iter().chain(&rules.once).chain(rules.responses.keys()).chain(rules.messages.keys());
     let types = types.filter(|kind| !is_used(kind));
@@ -55,6 +55,16 @@ fn unknown_names(
     problems.extend(checks.map(|name| format!("{name:?} is not a check.")));
     problems.extend(skipped.map(|name| format!("{name:?} is not a scenario.")));
     problems
+}
+
+/// A program can build the type of a response from that of its request.
+fn names_type(source: &str, kind: &str) -> bool {
+    let request = kind.trim_end_matches("_ok");
+    let is_in_name = |next: char| next.is_alphanumeric() || next == '_';
+    source.match_indices(request).any(|(start, _)| {
+        let after = source[start + request.len()..].trim_start_matches("_ok");
+        !source[..start].ends_with(is_in_name) && !after.starts_with(is_in_name)
+    })
 }
 
 fn find_problem(context: &TaskContext<'_>, name: &str) -> Result<(), String> {
@@ -104,4 +114,17 @@ pub fn renew_finds(root: &Path, task: &Task) -> Result<(), String> {
         }
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_part_of_a_word_is_no_type_of_a_message() {
+        let source =
+            "@node.on('put')\ndef handle(msg): reply(msg, {'type': 'read_ok', 'value': values.get(1)})";
+        let named = ["put", "put_ok", "read", "ge", "ut"].map(|kind| names_type(source, kind));
+        assert_eq!(named, [true, true, true, false, false]);
+    }
 }

@@ -1,11 +1,7 @@
 //! Tests what the course promises about its paths, its rounds of "Find the bug", and its lessons.
 
-use std::path::Path;
-use std::sync::LazyLock;
-use tracks::{BUG_ROUNDS, CourseScan, PROJECTS, Task, is_lesson_track, split_stage};
-
-static COURSE: LazyLock<CourseScan> =
-    LazyLock::new(|| tracks::scan_course(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks")));
+use crate::COURSE;
+use tracks::{BUG_ROUNDS, PROJECTS, Task, is_lesson_track, split_stage};
 
 fn tasks() -> impl Iterator<Item = &'static Task> {
     netsplit::course::tasks(&COURSE)

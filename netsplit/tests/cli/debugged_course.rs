@@ -1,19 +1,19 @@
-//! Tests that recording lines for the debugger doesn't change a run. It takes one task of each track, or all tasks if
-//! `NETSPLIT_ALL_TASKS` is set.
+//! Tests that recording lines for the debugger doesn't change a run. It takes one task of each track, or all tasks in
+//! `./dev test --all`.
 
+use crate::COURSE;
 use protocol::debug::{DebugQuery, DebugRequest};
 use protocol::failure::{RunPlan, TaskProgram};
-use std::path::Path;
 use trace::EventId;
 
 const RECORDED_EVENTS: u32 = 200;
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_recorded_replay_of_a_solution_has_the_digest_of_its_run() {
-    let course = tracks::scan_course(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks"));
-    let stride = if std::env::var_os("NETSPLIT_ALL_TASKS").is_some() { 1 } else { usize::MAX };
+    let stride = if testing::is_full_tier() { 1 } else { usize::MAX };
     let tasks: Vec<_> =
-        course.tracks.iter().flat_map(|track| track.tasks.iter().rev().step_by(stride)).collect();
+        COURSE.tracks.iter().flat_map(|track| track.tasks.iter().rev().step_by(stride)).collect();
     let is_changed = |task: &&&tracks::Task| {
         let program = TaskProgram { spec: task.spec(), source: task.solution.clone() };
         let plan = RunPlan::whole(&judge::list(&program.spec).unwrap()[0].name, 1);

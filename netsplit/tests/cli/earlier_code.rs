@@ -1,11 +1,10 @@
 //! Tests that a learner's solutions of earlier tasks can take the place of ours.
 
-use std::path::Path;
+use crate::COURSE;
 use tracks::{EARLIER_FILE, EarlierSolution, Task};
 
 fn tasks() -> Vec<Task> {
-    let course = tracks::scan_course(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks"));
-    course.tracks.into_iter().flat_map(|track| track.tasks).collect()
+    COURSE.tracks.iter().flat_map(|track| track.tasks.clone()).collect()
 }
 
 fn find<'a>(tasks: &'a [Task], id: &str) -> &'a Task {
@@ -20,13 +19,14 @@ fn solved_as_we_do(tasks: &[Task], task: &Task) -> Vec<EarlierSolution> {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn our_own_solutions_of_the_earlier_tasks_leave_every_run_as_it_is() {
     let tasks = tasks();
     let linked: Vec<&Task> = tasks.iter().filter(|task| !task.earlier.is_empty()).collect();
     let is_changed = |task: &&&Task| {
         let scenario = judge::list(&task.spec()).unwrap().remove(0).name;
         let digest =
-            |version: &Task| judge::run(&version.spec(), &task.solution, &scenario, 1).map(|run| run.digest);
+            |version: &Task| judge::run(&version.spec(), &task.solution, &scenario, 1).unwrap().digest;
         digest(task) != digest(&task.with_earlier_code(&solved_as_we_do(&tasks, task)))
     };
     let changed: Vec<_> = linked.iter().filter(is_changed).map(|task| &task.id).collect();
@@ -35,8 +35,7 @@ fn our_own_solutions_of_the_earlier_tasks_leave_every_run_as_it_is() {
 
 #[test]
 fn the_short_path_has_the_tasks_that_its_later_ones_build_on() {
-    let path =
-        tracks::scan_course(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks")).paths.remove(0).tasks;
+    let path = &COURSE.paths[0].tasks;
     let tasks = tasks();
     let needed: Vec<&String> =
         path.iter().flat_map(|id| &find(&tasks, id).earlier).map(|earlier| &earlier.id).collect();

@@ -114,6 +114,7 @@ fn a_test_finds_a_cluster_that_never_recovers() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_task_has_a_hunt_in_run_and_in_grade() {
     let (folder, id) = (UserFolder::empty("hunt-task"), "08-store/client-sessions");
     let right = netsplit::course::CourseOption { root: None }.find_task(id).unwrap().solution;

@@ -9,6 +9,7 @@ mod course_design;
 mod course_notes;
 mod debugged_course;
 mod earlier_code;
+mod first_release;
 mod grade;
 mod hunt;
 mod init;
@@ -25,6 +26,10 @@ mod site;
 use std::io::{BufRead as _, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
+use std::sync::LazyLock;
+
+static COURSE: LazyLock<tracks::CourseScan> =
+    LazyLock::new(|| tracks::scan_course(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks")));
 
 struct UserFolder(PathBuf);
 

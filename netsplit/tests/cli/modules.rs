@@ -22,7 +22,11 @@ fn digest(folder: &UserFolder, line: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_go_program_grows_from_its_start_and_its_bug_is_found_and_told() {
+    if testing::lacks(testing::NeededTool::Go) {
+        return;
+    }
     let folder = UserFolder::empty("go");
     let instructions = folder.run("init projects/broadcast . --language go", 0);
     build(&folder, &instructions);
@@ -47,7 +51,11 @@ fn a_go_program_grows_from_its_start_and_its_bug_is_found_and_told() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_rust_program_gets_the_simulated_disk_clock_and_random_numbers() {
+    if testing::lacks(testing::NeededTool::RustForWasi) {
+        return;
+    }
     let folder = UserFolder::empty("rust");
     let instructions = folder.run("init projects/counter . --language rust", 0);
     let test = |workload| {

@@ -98,6 +98,7 @@ fn verify_names_what_is_wrong_with_the_files_of_a_project() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn verify_rejects_an_idle_stage_a_misplaced_mistake_and_a_failing_second_solution() {
     let folder = with_own_project("project-rules");
     let idle =
@@ -119,6 +120,7 @@ fn verify_rejects_an_idle_stage_a_misplaced_mistake_and_a_failing_second_solutio
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn verify_rejects_a_stale_find_until_it_is_blessed_and_a_hunt_that_accuses_the_solution() {
     let folder = with_own_project("project-finds");
     replace(&folder, "mistakes/counter-in-memory.toml", "find = [", "find = ['hunt_partitions', 1] # [");

@@ -1,7 +1,6 @@
 //! The parts of the app that load when they are first used.
 //!
-//! In the published site, `xtask/split` moves the code that only such a part needs into a file of its own. Other builds
-//! have all parts in one module, and show them at once.
+//! In a browser, only the loader of the crate `app` names a part's view. So its code can be in a file of its own.
 
 use super::frame::{status_page, when_loaded};
 use super::{AssignPage, GradePage, LinearizablePage, MakeDemoPage, ManualPage, SandboxPage, TeachPage};
@@ -9,6 +8,8 @@ use crate::components::{Debugger, DebuggerProps};
 use crate::content::ContentError;
 use crate::hooks::use_load;
 use crate::strings::common;
+use std::cell::Cell;
+use std::pin::Pin;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -34,45 +35,66 @@ pub struct LazyProps {
     pub debugger: Option<DebuggerProps>,
 }
 
-type PartView = Callback<LazyProps, Html>;
-type LoadedPart = Result<PartView, Box<dyn std::error::Error>>;
+pub type PartView = Callback<LazyProps, Html>;
+pub type LoadedPart = Result<PartView, Box<dyn std::error::Error>>;
+pub type PartLoader = fn(AppPart) -> Pin<Box<dyn Future<Output = LoadedPart>>>;
 
-/// Defines an async function that loads a file of the app, and returns a view from it.
-macro_rules! part {
-    ($name:ident in $file:ident, $view:expr) => {
-        #[cfg(feature = "split")]
-        #[wasm_split_helpers::wasm_split($file, fallible)]
-        fn $name() -> LoadedPart {
-            Ok(PartView::from($view))
-        }
-
-        #[cfg(not(feature = "split"))]
-        async fn $name() -> LoadedPart {
-            Ok(PartView::from($view))
-        }
-    };
+thread_local! {
+    pub static LOADER: Cell<Option<PartLoader>> = const { Cell::new(None) };
 }
 
-part!(assign in grading, |_| html! { <AssignPage /> });
-part!(grading in grading, |_| html! { <GradePage /> });
-part!(teach in grading, |_| html! { <TeachPage /> });
-part!(demo_editor in demo_editor, |_| html! { <MakeDemoPage /> });
-part!(linearizable in linearizable, |_| html! { <LinearizablePage /> });
-part!(manual in manual, |LazyProps { slug, .. }| html! { <ManualPage {slug} /> });
-part!(sandbox in sandbox, |_| html! { <SandboxPage /> });
-part!(debugger in debugger, |LazyProps { debugger, .. }| html! { if let Some(props) = debugger { <Debugger ..props /> } });
+pub fn assign() -> PartView {
+    PartView::from(|_| html! { <AssignPage /> })
+}
+
+pub fn debugger() -> PartView {
+    PartView::from(
+        |LazyProps { debugger, .. }| html! { if let Some(props) = debugger { <Debugger ..props /> } },
+    )
+}
+
+pub fn demo_editor() -> PartView {
+    PartView::from(|_| html! { <MakeDemoPage /> })
+}
+
+pub fn grading() -> PartView {
+    PartView::from(|_| html! { <GradePage /> })
+}
+
+pub fn linearizable() -> PartView {
+    PartView::from(|_| html! { <LinearizablePage /> })
+}
+
+pub fn manual() -> PartView {
+    PartView::from(|LazyProps { slug, .. }| html! { <ManualPage {slug} /> })
+}
+
+pub fn sandbox() -> PartView {
+    PartView::from(|_| html! { <SandboxPage /> })
+}
+
+pub fn teach() -> PartView {
+    PartView::from(|_| html! { <TeachPage /> })
+}
+
+/// The loader for prerendering, which has all parts at hand.
+#[cfg(not(target_arch = "wasm32"))]
+pub async fn linked(part: AppPart) -> LoadedPart {
+    Ok(match part {
+        AppPart::Assign => assign(),
+        AppPart::Debugger => debugger(),
+        AppPart::DemoEditor => demo_editor(),
+        AppPart::Grading => grading(),
+        AppPart::Linearizable => linearizable(),
+        AppPart::Manual => manual(),
+        AppPart::Sandbox => sandbox(),
+        AppPart::Teach => teach(),
+    })
+}
 
 async fn load(part: AppPart) -> Result<Rc<PartView>, ContentError> {
-    let view = match part {
-        AppPart::Assign => assign().await,
-        AppPart::Debugger => debugger().await,
-        AppPart::DemoEditor => demo_editor().await,
-        AppPart::Grading => grading().await,
-        AppPart::Linearizable => linearizable().await,
-        AppPart::Manual => manual().await,
-        AppPart::Sandbox => sandbox().await,
-        AppPart::Teach => teach().await,
-    };
+    let loader = LOADER.get().expect("only the site has lazy parts, and it starts with a loader");
+    let view = loader(part).await;
     // The loader writes the cause into the console, and its error has none.
     view.map(Rc::new).map_err(|_| ContentError::FetchFailed(common::PART_MISSING.to_owned()))
 }

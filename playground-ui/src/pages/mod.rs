@@ -9,7 +9,7 @@ mod frame;
 mod glossary;
 mod home;
 mod inline_demo;
-mod lazy;
+pub mod lazy;
 mod linearizable;
 mod make_demo;
 mod manual;

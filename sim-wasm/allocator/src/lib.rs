@@ -1,12 +1,9 @@
-//! The allocator of every program that links this crate. Each thread keeps its small free blocks for reuse.
-//!
-//! The interpreter's memory limit needs the interpreter's own allocator, which calls the system and updates one shared
-//! counter for every block. A kept block skips both, and still counts as used.
+//! The allocator of every program that links this crate. It counts each thread's memory for the interpreter's limit.
+//! Each thread also keeps its small free blocks for reuse, which is quicker than the system's allocator.
 
 #![allow(unsafe_code, reason = "an allocator hands out raw memory")]
 
-use monty_alloc::LimitedAllocator;
-use std::alloc::{GlobalAlloc, Layout};
+use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
 use std::ptr::null_mut;
 
@@ -21,14 +18,17 @@ const CLASS_BYTES_MAX: usize = 256 * 1024;
 static ALLOCATOR: CachingAllocator = CachingAllocator;
 
 thread_local! {
+    static BYTES: Cell<isize> = const { Cell::new(0) };
     static CACHE: BlockCache = const { BlockCache([const { FreeList::new() }; CLASS_COUNT]) };
 }
 
-/// Turns the interpreter's memory limit on. Memory that is in use already doesn't count.
-pub fn limit_memory() {
-    // The interpreter recognises its allocator by a block that is in use.
-    let _block = std::hint::black_box(Box::new(0));
-    monty_alloc::set_hard_limit(None).expect("this crate installs the allocator");
+/// Returns the bytes that this thread has allocated, less those that it has freed. It can free those of another thread.
+pub fn thread_bytes() -> isize {
+    BYTES.get()
+}
+
+fn count(allocated: usize, freed: usize) {
+    BYTES.set(BYTES.get().wrapping_add_unsigned(allocated).wrapping_sub_unsigned(freed));
 }
 
 /// Each block holds the address of the next one.
@@ -73,7 +73,7 @@ impl Drop for BlockCache {
         for class in 0..CLASS_COUNT {
             while let Some(block) = self.take(class) {
                 // SAFETY: the block came from this allocator with this layout.
-                unsafe { LimitedAllocator.dealloc(block, layout_of(class)) };
+                unsafe { System.dealloc(block, layout_of(class)) };
             }
         }
     }
@@ -91,40 +91,43 @@ const fn layout_of(class: usize) -> Layout {
 
 struct CachingAllocator;
 
-// SAFETY: all blocks come from `LimitedAllocator`. A small block always has the layout of its class, which covers the
+// SAFETY: all blocks come from `System`. A small block always has the layout of its class, which covers the
 // requested layout. Any other block has exactly the requested one.
 unsafe impl GlobalAlloc for CachingAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
+        count(layout.size(), 0);
         let class = class_of(layout);
         let kept = class.and_then(|class| CACHE.try_with(|cache| cache.take(class)).ok()?);
-        kept.unwrap_or_else(|| unsafe { LimitedAllocator.alloc(class.map_or(layout, layout_of)) })
+        kept.unwrap_or_else(|| unsafe { System.alloc(class.map_or(layout, layout_of)) })
     }
 
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
+        count(0, layout.size());
         let class = class_of(layout);
         if !class.is_some_and(|class| CACHE.try_with(|cache| unsafe { cache.keep(class, block) }) == Ok(true))
         {
-            unsafe { LimitedAllocator.dealloc(block, class.map_or(layout, layout_of)) };
+            unsafe { System.dealloc(block, class.map_or(layout, layout_of)) };
         }
     }
 
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
-        unsafe { LimitedAllocator.alloc_zeroed(class_of(layout).map_or(layout, layout_of)) }
+        count(layout.size(), 0);
+        unsafe { System.alloc_zeroed(class_of(layout).map_or(layout, layout_of)) }
     }
 
     unsafe fn realloc(&self, block: *mut u8, old: Layout, size: usize) -> *mut u8 {
         let new = unsafe { Layout::from_size_align_unchecked(size, old.align()) };
-        match (class_of(old), class_of(new)) {
-            (None, None) => unsafe { LimitedAllocator.realloc(block, old, size) },
-            (before, after) if before == after => block,
-            // `LimitedAllocator` ends the process instead of returning null.
-            _ => unsafe {
-                let moved = self.alloc(new);
-                moved.copy_from_nonoverlapping(block, old.size().min(size));
-                self.dealloc(block, old);
-                moved
-            },
+        let class = class_of(old);
+        if class == class_of(new) {
+            count(size, old.size());
+            return if class.is_some() { block } else { unsafe { System.realloc(block, old, size) } };
         }
+        let moved = unsafe { self.alloc(new) };
+        if !moved.is_null() {
+            unsafe { moved.copy_from_nonoverlapping(block, old.size().min(size)) };
+            unsafe { self.dealloc(block, old) };
+        }
+        moved
     }
 }
 
@@ -146,6 +149,17 @@ mod tests {
             std::thread::scope(|scope| scope.spawn(move || lists.swap_remove(3)).join().unwrap()),
             [3; 40]
         );
+    }
+
+    #[test]
+    fn a_thread_counts_the_bytes_that_it_uses() {
+        let before = thread_bytes();
+        let mut list = vec![0_u8; 3];
+        for length in [5, 100, 5_000, 9_000, 7, 0] {
+            list.resize(length, 1);
+            std::hint::black_box(&mut list).shrink_to_fit();
+            assert_eq!(thread_bytes() - before, length.cast_signed());
+        }
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use crate::support::{corrupt, random_bytes};
 use crypto::{CryptoError, UNCOMPRESSED_BYTES_MAX, compress, decompress, hex, sha256};
 use rand::prelude::*;
+use testing::cases;
 
 /// Returns text with a small vocabulary, like that of logs and messages.
 fn random_text(rng: &mut SmallRng, words: usize) -> Vec<u8> {
@@ -86,7 +87,7 @@ fn forged_input_never_causes_a_panic() {
     let mut rng = SmallRng::seed_from_u64(11);
     let deflated = &compress(&random_text(&mut rng, 300)).unwrap()[4..];
     let mut rejected = 0;
-    for _ in 0..20_000 {
+    for _ in 0..cases(20_000) {
         let corrupted = corrupt(&mut rng, deflated);
         let forged = [&sha256(&corrupted)[..4], &corrupted].concat();
         match decompress(&forged, 10_000) {

@@ -3,13 +3,14 @@
 use crate::support::{corrupt, random_bytes};
 use crypto::{CryptoError, compress, decompress, ed25519_public, ed25519_sign, ed25519_verify, open, seal};
 use rand::prelude::*;
+use testing::cases;
 
 const TRIALS: usize = 2_000;
 
 #[test]
 fn corrupted_ciphertexts_are_rejected() {
     let mut rng = SmallRng::seed_from_u64(21);
-    for trial in 0..TRIALS {
+    for trial in 0..cases(TRIALS) {
         let (key, nonce, length) =
             (random_bytes(&mut rng, 32), random_bytes(&mut rng, 12), rng.gen_range(0..200));
         let (plaintext, associated) = (random_bytes(&mut rng, length), random_bytes(&mut rng, length / 3));
@@ -27,7 +28,7 @@ fn corrupted_ciphertexts_are_rejected() {
 #[test]
 fn corrupted_signatures_messages_and_keys_fail_verification() {
     let mut rng = SmallRng::seed_from_u64(22);
-    for trial in 0..TRIALS {
+    for trial in 0..cases(TRIALS) {
         let (seed, length) = (random_bytes(&mut rng, 32), rng.gen_range(0..100));
         let message = random_bytes(&mut rng, length);
         let public = ed25519_public(&seed).unwrap();
@@ -46,7 +47,7 @@ fn corrupted_signatures_messages_and_keys_fail_verification() {
 #[test]
 fn corrupted_compressed_data_is_rejected() {
     let mut rng = SmallRng::seed_from_u64(23);
-    for trial in 0..TRIALS {
+    for trial in 0..cases(TRIALS) {
         let (alphabet_size, length) = (rng.gen_range(1..=255), rng.gen_range(0..500));
         let data: Vec<u8> = (0..length).map(|_| rng.gen_range(0..alphabet_size)).collect();
         let compressed = compress(&data).unwrap();

@@ -6,16 +6,16 @@ use crate::support::disk::fuzzer::{TearCounts, compare_with_model};
 use crate::support::disk::torn_writes::{
     TEAR_OUTCOMES, TearOutcome, allowed_patterns, explain, matching_patterns,
 };
-use crate::support::run_count;
 use engine::{CrashPolicy, Disk, DiskRules};
 use std::collections::BTreeSet;
+use testing::cases;
 
 /// The number of sequences per crash policy. `NETSPLIT_RUNS` overrides it.
 const RUNS: u64 = 20_000;
 
 fn compare_all(crash: CrashPolicy) -> TearCounts {
     let mut outcomes = TearCounts::new();
-    for seed in 0..run_count(RUNS) {
+    for seed in 0..cases(RUNS) {
         let seen =
             compare_with_model(seed, crash, DiskModelBug::None).unwrap_or_else(|error| panic!("{error}"));
         seen.into_iter().for_each(|(outcome, count)| *outcomes.entry(outcome).or_default() += count);
@@ -38,7 +38,7 @@ fn the_torn_policy_matches_the_model_and_produces_every_outcome() {
     let outcomes = compare_all(CrashPolicy::Torn);
     for outcome in TEAR_OUTCOMES {
         let count = outcomes.get(&outcome).copied().unwrap_or(0);
-        assert!(count >= run_count(RUNS) / 50, "{outcome:?} occurred {count} times: {outcomes:?}");
+        assert!(count >= cases(RUNS) / 50, "{outcome:?} occurred {count} times: {outcomes:?}");
     }
 }
 

@@ -4,17 +4,17 @@
 use crate::support::observer::observe;
 use crate::support::plan::ScenarioPlan;
 use crate::support::run::{PlanRun, run_plan};
-use crate::support::run_count;
 use std::collections::BTreeMap;
+use testing::cases;
 use trace::{DropReason, Event, EventId, EventKind, FaultKind, Payload, StreamEvent};
 
-/// `NETSPLIT_RUNS` overrides this number.
+/// The rarest faults need this many runs, also in the quick tier. `NETSPLIT_RUNS` raises the number.
 const RUNS: u64 = 10_000;
 
 #[test]
 fn ten_thousand_random_runs_satisfy_the_invariants() {
     let mut counts = BTreeMap::new();
-    for seed in 0..run_count(RUNS) {
+    for seed in 0..cases(RUNS).max(RUNS) {
         let plan = ScenarioPlan::random(seed);
         let result = run_plan(&plan);
         let violations = observe(&plan, &result);
@@ -25,7 +25,7 @@ fn ten_thousand_random_runs_satisfy_the_invariants() {
     // The invariants only cover events that actually occur.
     for name in EVENT_NAMES {
         let count = counts.get(name).copied().unwrap_or(0);
-        assert!(count >= 300, "{name} happened {count} times in {} runs", run_count(RUNS));
+        assert!(count >= 300, "{name} happened {count} times in {} runs", cases(RUNS).max(RUNS));
     }
 }
 

@@ -11,6 +11,7 @@ use rand::rngs::SmallRng;
 use rand::{Rng, SeedableRng};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use testing::cases;
 use trace::{Digest, Payload, ProcessId, ProcessKind, Statistics, Time, Value};
 
 /// The number of random runs per test.
@@ -40,7 +41,7 @@ fn pause_at_random(
 #[test]
 fn a_fork_at_a_random_event_ends_like_the_original() {
     let mut forked = 0;
-    for seed in 0..RUNS {
+    for seed in 0..cases(RUNS) {
         let plan = ScenarioPlan::random(seed);
         let baseline = run_plan(&plan);
         let mut rng = SmallRng::seed_from_u64(!seed);
@@ -50,12 +51,12 @@ fn a_fork_at_a_random_event_ends_like_the_original() {
         assert!(is_same(&run_to_end(run), &baseline), "seed {seed}: the original, forked at {at}");
         forked += 1;
     }
-    assert!(forked > RUNS * 9 / 10, "{forked} of {RUNS} runs were long enough");
+    assert!(forked > cases(RUNS) * 9 / 10, "{forked} of {} runs were long enough", cases(RUNS));
 }
 
 #[test]
 fn forks_are_independent() {
-    for seed in 0..RUNS {
+    for seed in 0..cases(RUNS) {
         let plan = ScenarioPlan::random(seed);
         let baseline = run_plan(&plan);
         let mut rng = SmallRng::seed_from_u64(seed ^ 0x5555);
@@ -107,7 +108,7 @@ fn fingerprint<D: Director>(engine: &Engine<D>) -> (Digest, Statistics, Time) {
 
 #[test]
 fn snapshots_restore_any_point_of_a_run() {
-    for seed in 0..RUNS / 2 {
+    for seed in 0..cases(RUNS) / 2 {
         let plan = ScenarioPlan::random(seed);
         let baseline = run_plan(&plan);
         let mut rng = SmallRng::seed_from_u64(seed);

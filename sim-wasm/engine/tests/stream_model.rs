@@ -4,9 +4,9 @@
 use crate::stream::fuzzer::random_log;
 use crate::stream::log::StreamLogEntry;
 use crate::stream::model::check_log;
-use crate::support::run_count;
 use engine::{Notice, ReadResult, ReceiverState, SegmentKind};
 use std::collections::BTreeMap;
+use testing::cases;
 
 /// `NETSPLIT_RUNS` overrides this number.
 const RUNS: u64 = 20_000;
@@ -14,7 +14,7 @@ const RUNS: u64 = 20_000;
 #[test]
 fn twenty_thousand_random_runs_match_the_model() {
     let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
-    for seed in 0..run_count(RUNS) {
+    for seed in 0..cases(RUNS) {
         let log = random_log(seed);
         let violations = check_log(&log);
         assert!(violations.is_empty(), "seed {seed}: {violations:#?}\n{}", format_log(&log));
@@ -23,7 +23,7 @@ fn twenty_thousand_random_runs_match_the_model() {
     // The model only covers entries that actually occur.
     for name in ENTRY_NAMES {
         let count = counts.get(name).copied().unwrap_or(0);
-        assert!(count >= run_count(RUNS) / 40, "{name} happened {count} times in {} runs", run_count(RUNS));
+        assert!(count >= cases(RUNS) / 40, "{name} happened {count} times in {} runs", cases(RUNS));
     }
 }
 

@@ -8,8 +8,8 @@ use protocol::debug::{ConditionResult, DebugAnswer, DebugQuery, DebugRequest, Ha
 use python::{ConditionError, LineRecorder, NodeCondition, RecordingScope};
 use trace::{Diagnostic, EventId, ProcessKind, ScenarioReport};
 
-/// Statements that can report themselves are slower, so handlers get this many times their usual limit.
-const TIME_FACTOR: u32 = 3;
+/// Statements that can report themselves have more instructions, so handlers get a higher limit.
+const INSTRUCTION_PERCENT: u64 = 300;
 
 /// Fails like [`crate::run`].
 pub fn debug(request: &DebugRequest) -> Result<DebugAnswer, Vec<Diagnostic>> {
@@ -57,7 +57,7 @@ fn replay(
     let task = PreparedTask::with_edit(&request.program.spec, &request.program.source, |program| {
         recorder = Some(LineRecorder::attach(program, scope));
     })?;
-    let (run, _) = python::with_time_factor(TIME_FACTOR, || {
+    let run = python::with_instruction_percent(INSTRUCTION_PERCENT, || {
         let mut run = PlannedRun::new(&task, &request.plan, Limits::default())?;
         while run.world().recorder().statistics.events < events && run.step() {}
         Ok::<_, Vec<Diagnostic>>(run)

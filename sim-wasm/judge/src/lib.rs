@@ -35,7 +35,6 @@ mod story;
 mod trial;
 mod uncaught;
 
-pub use allocator::limit_memory;
 pub use badges::badges;
 pub use debug::{debug, debugged_report};
 pub use external::{ExternalProgram, find_program, register_program};

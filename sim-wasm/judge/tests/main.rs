@@ -1,4 +1,4 @@
-//! Tests the judge with programs and scenarios in Python. `hostile/` is a separate binary.
+//! Tests the judge with programs and scenarios in Python.
 
 #![cfg(test)]
 
@@ -12,6 +12,7 @@ mod director_api;
 mod errors;
 mod fault_schedules;
 mod given;
+mod hostile;
 mod load_services;
 mod node_api;
 mod node_crypto;

@@ -132,15 +132,20 @@ fn an_infinite_loop_in_a_handler_is_stopped_at_its_line() {
 
 const FIBONACCI: &str = "    def fib(n):\n        return n if n < 2 else fib(n - 1) + fib(n - 2)\n";
 
+/// These programs never end. A fiftieth of the limit is enough for the replay that finds their line.
+fn run_beside_fibonacci(code: &str) -> ScenarioReport {
+    python::with_instruction_percent(2, || run(&with_handler(&format!("{FIBONACCI}{code}"))))
+}
+
 #[test]
 fn a_slow_recursion_is_blamed_instead_of_the_loop_before_it() {
-    let report = run(&with_handler(&format!("{FIBONACCI}    for _ in range(3):\n        pass\n    fib(90)")));
+    let report = run_beside_fibonacci("    for _ in range(3):\n        pass\n    fib(90)");
     assert_eq!(first_error(&report).line(), Some(5), "{:?}", report.diagnostics);
 }
 
 #[test]
 fn an_infinite_loop_is_blamed_instead_of_the_recursion_that_it_calls() {
-    let report = run(&with_handler(&format!("{FIBONACCI}    while True:\n        fib(10)")));
+    let report = run_beside_fibonacci("    while True:\n        fib(10)");
     assert_eq!(first_error(&report).line(), Some(6), "{:?}", report.diagnostics);
 }
 

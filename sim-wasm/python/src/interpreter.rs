@@ -2,42 +2,18 @@
 //! then runs until all coroutines wait, and resumes when a pending host call is resolved.
 
 use crate::print_buffer::PrintBuffer;
-use crate::resource_limits::{record_exceeded_limit, scale_time_limit};
+use crate::resource_limits::{final_exception, tracker};
+use metering::InstructionLimit;
 use monty::{Dump, MontyRepl, ReplProgress, ReplStartError, SessionRef};
 use monty_types::{
     CallArgs, CompileOptions, DateTimeSource, ExcType, ExtFunctionResult, MontyException, MontyObject,
-    NameLookupResult, OsFunctionCall, OsPolicy, PrintWriter, RandomSeed, RandomStart, ResourceLimits,
-    ResourceTracker, SleepMode, TimeCaller,
+    NameLookupResult, OsFunctionCall, OsPolicy, PrintWriter, RandomSeed, RandomStart, SleepMode, TimeCaller,
 };
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
-
-/// The bytes that all programs of a run may use together. The limit applies only if the executable turns
-/// it on, and counts the whole OS process.
-const MEMORY_MAX: usize = 256 * 1024 * 1024;
-
-static PARALLEL_RUNS: AtomicUsize = AtomicUsize::new(1);
-
-/// Sets how many runs this OS process judges in parallel (default 1), and returns the previous number. The
-/// memory limit scales with it, so that runs don't use up each other's memory.
-pub fn set_parallel_runs(runs: usize) -> usize {
-    PARALLEL_RUNS.swap(runs.max(1), Ordering::Relaxed)
-}
-
-static OTHER_MEMORY: AtomicUsize = AtomicUsize::new(0);
-
-/// Raises the memory limit by the bytes that the programs in other languages may use in one run.
-pub fn allow_other_memory(bytes: usize) {
-    OTHER_MEMORY.store(bytes, Ordering::Relaxed);
-}
 
 /// Tracebacks name each source with this prefix and a number.
 const SCRIPT_NAME: &str = "netsplit";
-
-/// Bounds the depth of calls and of nested data. Comparing or printing such data uses native stack, and a web worker
-/// has little of it. The interpreter has a fixed limit of 12 for the calls that it makes itself, such as `__eq__`.
-const RECURSION_MAX: usize = 200;
 
 /// Serves the calls that a program makes to the simulation.
 pub trait Host {
@@ -65,7 +41,7 @@ pub trait Host {
     fn print(&mut self, _line: String) {}
 
     /// Counts a function call, name lookup or OS call, and returns whether the program may continue. Each of
-    /// them restarts the time limit, which therefore can't stop a loop of calls.
+    /// them restarts the count of instructions, which therefore can't stop a loop of calls.
     fn admit_call(&mut self) -> bool;
 }
 
@@ -118,22 +94,6 @@ impl HostResponse {
     }
 }
 
-/// Limits the wall time for which an interpreter may compute.
-#[derive(Debug, Clone, Copy)]
-pub enum TimeLimit {
-    /// Applies from each resumption to the next suspension.
-    PerResume(Duration),
-    /// Applies to the total time spent on each source.
-    PerSource(Duration),
-}
-
-impl TimeLimit {
-    /// Learner code that computes this long counts as an endless loop. The browser's limit is shorter because
-    /// a user is waiting; native runs must tolerate a busy machine.
-    pub const LEARNER_CODE: Self =
-        Self::PerResume(Duration::from_millis(if cfg!(target_arch = "wasm32") { 1_000 } else { 3_000 }));
-}
-
 #[derive(Debug)]
 pub struct Interpreter {
     state: InterpreterState,
@@ -151,29 +111,16 @@ enum InterpreterState {
 type ReplResult = Result<ReplProgress, Box<ReplStartError>>;
 
 impl Interpreter {
-    /// Creates an interpreter whose `random` module starts from `seed`. The time limit uses wall time, so
-    /// exceeding it never decides a verdict.
-    pub fn new(seed: u64, time_limit: TimeLimit) -> Self {
+    /// Creates an interpreter whose `random` module starts from `seed`.
+    pub fn new(seed: u64, limit: InstructionLimit) -> Self {
         let policy = OsPolicy {
             datetime: DateTimeSource::CallHost,
             sleep: SleepMode::CallHost,
             random_start: RandomStart::Seed(RandomSeed::Str(seed.to_string())),
             ..OsPolicy::default()
         };
-        let limits = match time_limit {
-            TimeLimit::PerResume(limit) => {
-                ResourceLimits::default().max_turn_duration(scale_time_limit(limit))
-            }
-            TimeLimit::PerSource(limit) => {
-                ResourceLimits::default().max_feed_duration(scale_time_limit(limit))
-            }
-        };
-        let bytes_per_run = MEMORY_MAX.saturating_add(OTHER_MEMORY.load(Ordering::Relaxed));
-        let limits = limits
-            .max_memory(bytes_per_run.saturating_mul(PARALLEL_RUNS.load(Ordering::Relaxed)))
-            .max_recursion_depth(RECURSION_MAX);
         let options = CompileOptions { source_scan_threshold: 0, ..CompileOptions::default() };
-        let repl = MontyRepl::new(SCRIPT_NAME, ResourceTracker::new(limits), options).with_os_policy(policy);
+        let repl = MontyRepl::new(SCRIPT_NAME, tracker(limit), options).with_os_policy(policy);
         Self { state: InterpreterState::Idle(Box::new(repl)) }
     }
 
@@ -292,7 +239,7 @@ impl Interpreter {
     ) -> Result<(), MontyException> {
         let blocked = loop {
             printer.flush(host);
-            let request = match progress.map_err(|failure| record_exceeded_limit(failure.error))? {
+            let request = match progress.map_err(|failure| final_exception(*failure))? {
                 blocked @ ReplProgress::ResolveFutures(_) => break blocked,
                 ReplProgress::Complete { repl, .. } => {
                     self.state = InterpreterState::Idle(repl);

@@ -50,12 +50,11 @@ pub use director::{
     Scenarios, ScriptDirector, TraceOracle, outcome_of,
 };
 pub use explain::is_missing_feature;
-pub use interpreter::{allow_other_memory, set_parallel_runs};
 pub use mutants::{Mutant, mutants};
 pub use node::{NodeRules, ScriptNodes, ScriptProcess};
 pub use own_files::join_imported_files;
 pub use program::NodeProgram;
-pub use resource_limits::{ExceededLimit, with_time_factor};
+pub use resource_limits::{allow_other_memory, with_instruction_percent};
 pub use rewrite::with_line_reports;
 pub use source::{PythonScript, function_names};
 pub use variables::{readable_variables, variables_with_attributes};

@@ -1,45 +1,75 @@
-//! Records which resource limit stopped an interpreter. The interpreter measures wall time and the memory of
-//! the whole OS process. A runner that judges programs in parallel must therefore check whether other runs
-//! caused the stop.
+//! The limits of an interpreter on computing, memory and recursion. None of them depends on other work on the machine,
+//! except the clock, which is only a last guard.
 
-use monty_types::{ExcType, MontyException};
+use metering::{ExceededLimit, InstructionLimit, ResourceTracker};
+use monty::ReplStartError;
+use monty_types::{ExcType, MontyException, ResourceLimits};
 use std::cell::Cell;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-/// A limit that stopped an interpreter.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ExceededLimit {
-    Time,
-    Memory,
-}
+/// A learner's code that runs this many instructions without a call of the host counts as an endless loop.
+pub const LEARNER_LIMIT: InstructionLimit = InstructionLimit::PerResume(500_000_000);
+
+/// A scenario's code is trusted, but it reads whole traces, which a learner's program can make long.
+pub const SCENARIO_LIMIT: InstructionLimit = InstructionLimit::PerSource(3_000_000_000);
+
+/// One instruction can be slow, such as one that copies a long text. In the page, this guard must come before the
+/// supervisor gives up on a silent worker.
+const WALL_TIME_MAX: Duration = Duration::from_secs(if cfg!(target_arch = "wasm32") { 25 } else { 120 });
+
+/// The messages of the exceptions with which the instruction limit and the clock stop a program.
+pub const TOO_MANY_INSTRUCTIONS: &str = "instruction limit exceeded";
+pub const TOO_SLOW: &str = "wall time limit exceeded";
+
+/// The bytes that one run may use, with all its programs and its trace.
+const MEMORY_MAX: usize = 256 * 1024 * 1024;
+
+/// Bounds the depth of calls and of nested data. Comparing or printing such data uses native stack, and a web worker
+/// has little of it. The interpreter has a fixed limit of 12 for the calls that it makes itself, such as `__eq__`.
+const RECURSION_MAX: usize = 200;
+
+static OTHER_MEMORY: AtomicUsize = AtomicUsize::new(0);
 
 thread_local! {
-    static TIME_FACTOR: Cell<u32> = const { Cell::new(1) };
-    static EXCEEDED: Cell<Option<ExceededLimit>> = const { Cell::new(None) };
+    static INSTRUCTION_PERCENT: Cell<u64> = const { Cell::new(100) };
 }
 
-/// Runs `work` with this thread's interpreter time limits multiplied by `factor`. Also returns the last limit
-/// that stopped an interpreter.
-pub fn with_time_factor<T>(factor: u32, work: impl FnOnce() -> T) -> (T, Option<ExceededLimit>) {
-    EXCEEDED.set(None);
-    let previous = TIME_FACTOR.replace(factor);
+/// Raises the memory limit by the bytes that the programs in other languages may use in one run.
+pub fn allow_other_memory(bytes: usize) {
+    OTHER_MEMORY.store(bytes, Ordering::Relaxed);
+}
+
+/// Scales the instruction limit of the interpreters that `work` creates.
+pub fn with_instruction_percent<T>(percent: u64, work: impl FnOnce() -> T) -> T {
+    let previous = INSTRUCTION_PERCENT.replace(percent);
     let result = work();
-    TIME_FACTOR.set(previous);
-    (result, EXCEEDED.take())
+    INSTRUCTION_PERCENT.set(previous);
+    result
 }
 
-/// Applies the factor of [`with_time_factor`].
-pub fn scale_time_limit(limit: Duration) -> Duration {
-    limit.saturating_mul(TIME_FACTOR.get())
+pub fn tracker(limit: InstructionLimit) -> ResourceTracker {
+    let memory_max = MEMORY_MAX.saturating_add(OTHER_MEMORY.load(Ordering::Relaxed));
+    let limits = ResourceLimits::default().max_memory(memory_max).max_recursion_depth(RECURSION_MAX);
+    let scaled = |max: u64| max / 100 * INSTRUCTION_PERCENT.get();
+    let (limits, limit) = match limit {
+        InstructionLimit::PerResume(max) => {
+            (limits.max_turn_duration(WALL_TIME_MAX), InstructionLimit::PerResume(scaled(max)))
+        }
+        InstructionLimit::PerSource(max) => {
+            (limits.max_feed_duration(2 * WALL_TIME_MAX), InstructionLimit::PerSource(scaled(max)))
+        }
+    };
+    ResourceTracker::new(limits, Some(limit))
 }
 
-/// Records the limit that caused the exception, if any, and passes the exception on.
-pub fn record_exceeded_limit(exception: MontyException) -> MontyException {
-    let is_time_limit = || exception.message().is_some_and(|message| message.contains("time limit exceeded"));
-    match exception.exc_type() {
-        ExcType::TimeoutError if is_time_limit() => EXCEEDED.set(Some(ExceededLimit::Time)),
-        ExcType::MemoryError => EXCEEDED.set(Some(ExceededLimit::Memory)),
-        _ => {}
-    }
-    exception
+/// Returns the exception that has ended a program. The interpreter's own doesn't say which limit was reached.
+pub fn final_exception(failure: ReplStartError) -> MontyException {
+    let message = match failure.repl.tracker().exceeded() {
+        None => return failure.error,
+        Some(ExceededLimit::Instructions) => TOO_MANY_INSTRUCTIONS,
+        Some(ExceededLimit::Clock) => TOO_SLOW,
+    };
+    let traceback = failure.error.traceback().to_vec();
+    MontyException::with_traceback(ExcType::TimeoutError, Some(message.to_owned()), traceback)
 }

@@ -1,12 +1,33 @@
 //! Small searches in Python source and its syntax tree, which the rewrites, the explanations and the debugger share.
 
 use ruff_python_ast::helpers::any_over_body;
+use ruff_python_ast::token::TokenKind;
 use ruff_python_ast::{Expr, Stmt, StmtClassDef, StmtFunctionDef};
+use ruff_python_parser::Mode;
+use ruff_python_parser::lexer::lex;
 use ruff_text_size::TextSize;
 
 /// Splits code at every character that can't be part of a name.
 pub fn words_of(code: &str) -> impl Iterator<Item = &str> {
     code.split(|next: char| !next.is_alphanumeric() && next != '_')
+}
+
+/// Replaces each comment with spaces, so that every offset stays valid.
+pub fn without_comments(source: &str) -> String {
+    let mut code = source.to_owned();
+    let Some(last_sign) = source.rfind('#') else { return code };
+    let mut lexer = lex(source, Mode::Module);
+    while lexer.current_range().end().to_usize() <= last_sign {
+        match lexer.next_token() {
+            TokenKind::EndOfFile => break,
+            TokenKind::Comment => {
+                let comment = lexer.current_range().to_std_range();
+                code.replace_range(comment.clone(), &" ".repeat(comment.len()));
+            }
+            _ => {}
+        }
+    }
+    code
 }
 
 /// Searches a list of words that are separated by spaces.

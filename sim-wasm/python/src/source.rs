@@ -7,6 +7,7 @@ use crate::imports::Imports;
 use crate::outline::assigned_names;
 use crate::polyfill::{self, LibraryFiles, ProgramFacts, ProgramFeatures};
 use crate::rewrite::{LoopInstrumenter, TextEdit, Workarounds, apply, awaitable_names, blank_out};
+use crate::scan::without_comments;
 use ruff_python_ast::visitor::Visitor;
 use ruff_python_ast::{ModModule, Stmt};
 use ruff_python_parser::{Parsed, parse_module};
@@ -169,7 +170,7 @@ impl PythonScript {
         let text = apply(source.text, blank_out(source.text, omitted, edits));
         Self {
             file: source.file.map(Into::into),
-            polyfills: LibraryFiles::used_by(&text, facts),
+            polyfills: LibraryFiles::used_by(&without_comments(&text), facts),
             notes,
             text: text.into(),
             instrumented_text: apply(source.text, blank_out(source.text, omitted, instrumenter.edits)).into(),

@@ -22,7 +22,6 @@ thread_local! {
 }
 
 fn main() {
-    judge::limit_memory();
     channel::open();
 }
 

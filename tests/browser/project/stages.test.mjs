@@ -87,7 +87,8 @@ test("a link to a failure and an embed open at their stage", async ({ page, open
 test("another stage ends the run, and keeps the editor with its undo", async ({ page, open }) => {
   await openTask(page, open, `${BROADCAST}?stage=99`);
   await expectStage(page, 5);
-  await part(page, "editor").locator(".cm-content").fill("while True: pass");
+  // Each call of the simulator restarts the count of instructions, so this runs for hours.
+  await part(page, "editor").locator(".cm-content").fill("from sim import now; [sum(range(10**7)) + now() for _ in range(10**5)]");
   await part(page, "run-button").click();
   await says(page, "run-progress", "Run 1 of");
   await toggleMenu(page);
@@ -96,7 +97,7 @@ test("another stage ends the run, and keeps the editor with its undo", async ({ 
   await says(page, "run-progress", "Not run yet");
   await part(page, "editor").locator(".cm-content").press("Control+z");
   await expect(part(page, "empty-program")).toBeVisible();
-}, { ...LAPTOP, workerClockStepMsMax: 0 });
+}, LAPTOP);
 
 test("the reference solution runs on all nodes or on none, and passes no stage for the learner", async ({ page, open }) => {
   await openTask(page, open, `${BROADCAST}?stage=2`);

@@ -10,7 +10,7 @@ const COUNT = 100;
 
 function nativeSessions() {
   const options = { encoding: "utf8", cwd: root, maxBuffer: 2 ** 28 };
-  const output = execFileSync(executable("NETSPLIT_XTASK"), ["digests", "--live", "--count", String(COUNT)], options);
+  const output = execFileSync(executable("NETSPLIT_DIGESTS"), ["--live", "--count", String(COUNT)], options);
   return output.split("\n").filter((line) => line.startsWith("{")).map((line) => JSON.parse(line));
 }
 

@@ -60,7 +60,7 @@ export const program = (task, name) => (name === "solution" ? solutionOf(task) :
 
 // Runs a task's solution natively, and returns [{ task, scenario, seed, digest }].
 export function nativeDigests(task, count) {
-  const output = execFileSync(executable("NETSPLIT_XTASK"), ["digests", task, "--count", String(count), "--json"], { encoding: "utf8", cwd: root });
+  const output = execFileSync(executable("NETSPLIT_DIGESTS"), [task, "--count", String(count), "--json"], { encoding: "utf8", cwd: root });
   return JSON.parse(output.slice(output.indexOf("[")));
 }
 

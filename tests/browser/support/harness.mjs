@@ -11,7 +11,7 @@ import { serve } from "./serve.mjs";
 import { withoutOfflineCopy } from "./session.mjs";
 import { QUICK_TAG, isSampled } from "./tier.mjs";
 import { skipReason } from "./tools.mjs";
-import { addWorkerScript, limitClockSteps } from "./workers.mjs";
+import { addWorkerScript } from "./workers.mjs";
 
 export { expect };
 
@@ -30,8 +30,6 @@ const withFixtures = base.extend({
   offlineCopy: [false, { option: true }],
   // Whether the prerendered page has its content. Otherwise, a test that finds an element knows that the app has started.
   stills: [false, { option: true }],
-  // With 0, the workers' clock stands still, so an endless loop never reaches its time limit.
-  workerClockStepMsMax: [5, { option: true }],
 
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
   async problems({}, use) {
@@ -40,10 +38,9 @@ const withFixtures = base.extend({
     expect(problems.unexpected()).toEqual([]);
   },
 
-  async context({ context, problems, offlineCopy, stills, workerClockStepMsMax }, use) {
+  async context({ context, problems, offlineCopy, stills }, use) {
     await problems.watch(context);
     await addWorkerScript(context, reportWorkerViolations);
-    await addWorkerScript(context, limitClockSteps, workerClockStepMsMax);
     if (!offlineCopy) await withoutOfflineCopy(context);
     if (!stills) await context.addInitScript(emptyStills);
     await use(context);

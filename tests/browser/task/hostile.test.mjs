@@ -33,10 +33,10 @@ for (const [behaviour, text, message, line] of HOSTILE_PROGRAMS) {
   });
 }
 
-// The worker's clock stands still, so the loop never ends by itself.
+// Each call of the simulator restarts the count of instructions, so this loop runs for hours.
 test("the page responds during an endless loop, and Stop ends the loop's worker", async ({ page, open }) => {
   await openTask(page, open, task);
-  await setProgram(page, HOSTILE_PROGRAMS[0][1]);
+  await setProgram(page, programWithHandler("    from sim import now\n    while True:\n        sum(range(10**7), now())"));
   await part(page, "run-button").click();
   await expect(part(page, "run-progress").locator("progress")).not.toHaveAttribute("max", "1");
   const [worker] = page.workers();
@@ -47,4 +47,4 @@ test("the page responds during an endless loop, and Stop ends the loop's worker"
   await expect(part(page, "results")).toContainText("You stopped the run.");
   await expect.poll(() => page.workers().includes(worker)).toBe(false);
   await solve(page);
-}, { workerClockStepMsMax: 0 });
+});

@@ -1,6 +1,7 @@
 // Drives an ordinary Firefox through Puppeteer and WebDriver BiDi. Playwright would need its own patched build.
 
 import { launch } from "puppeteer-core";
+import { temporaryFolder } from "../../browser/support/folders.mjs";
 import { openPage } from "./page.mjs";
 
 const PREFERENCES = {
@@ -18,8 +19,10 @@ const PREFERENCES = {
 
 export async function start(defaultViewport) {
   const options = { browser: "firefox", executablePath: process.env.FIREFOX, defaultViewport, extraPrefsFirefox: PREFERENCES };
+  // As root, Firefox refuses to start in the home folder of another user, which a container can have.
+  const env = process.getuid?.() === 0 ? { ...process.env, HOME: temporaryFolder() } : process.env;
   // The runner limits the time.
-  const browser = await launch({ ...options, timeout: 0, protocolTimeout: 0 });
+  const browser = await launch({ ...options, env, timeout: 0, protocolTimeout: 0 });
   return {
     newDriver: async () => openPage(await browser.createBrowserContext()),
     stop: () => browser.close(),

@@ -16,8 +16,6 @@ fn two_phase_commit_has_the_published_counts() {
     assert_eq!(search(3), counts(288, 1_146, 11));
     assert_eq!(search(4), counts(1_568, 8_258, 14));
     assert_eq!(search(5), counts(8_832, 58_146, 17));
-    assert_eq!(search(6), counts(50_816, 402_306, 20));
-    assert_eq!(search(7), counts(296_448, 2_744_706, 23));
 }
 
 #[test]
@@ -25,7 +23,6 @@ fn paxos_has_the_published_counts() {
     let search = |clients| verify(RegisterSystem::<PaxosServer>::new(3, clients, LinkOrder::Unordered));
     assert_eq!(search(1), counts(265, 482, 14));
     assert_eq!(search(2), counts(16_668, 32_971, 21));
-    assert_eq!(search(3), counts(1_194_428, 2_420_477, 28));
 }
 
 #[test]
@@ -33,14 +30,26 @@ fn the_single_copy_register_has_the_published_counts() {
     let search = |clients| verify(RegisterSystem::<SingleCopyServer>::new(1, clients, LinkOrder::Unordered));
     assert_eq!(search(2), counts(93, 121, 9));
     assert_eq!(search(3), counts(4_243, 6_778, 13));
-    assert_eq!(search(4), counts(400_233, 731_789, 17));
 }
 
 #[test]
 fn the_abd_register_has_the_published_counts() {
     let search = |servers, order| verify(RegisterSystem::<AbdServer>::new(servers, 2, order));
-    assert_eq!(search(3, LinkOrder::Ordered), counts(1_212_979, 4_730_934, 41));
     assert_eq!(search(2, LinkOrder::Unordered), counts(544, 875, 25));
+}
+
+#[test]
+#[ignore = "slow: ./dev test --all runs it"]
+fn the_largest_models_have_the_published_counts() {
+    use LinkOrder::{Ordered, Unordered};
+    assert_eq!(verify(TwoPhaseCommitModel::new(6)), counts(50_816, 402_306, 20));
+    assert_eq!(verify(TwoPhaseCommitModel::new(7)), counts(296_448, 2_744_706, 23));
+    assert_eq!(verify(RegisterSystem::<PaxosServer>::new(3, 3, Unordered)), counts(1_194_428, 2_420_477, 28));
+    assert_eq!(
+        verify(RegisterSystem::<SingleCopyServer>::new(1, 4, Unordered)),
+        counts(400_233, 731_789, 17)
+    );
+    assert_eq!(verify(RegisterSystem::<AbdServer>::new(3, 2, Ordered)), counts(1_212_979, 4_730_934, 41));
 }
 
 #[test]
@@ -68,11 +77,16 @@ fn assert_sleep_sets_only_save_transitions<M: Model>(model: impl Fn() -> (M, M::
 
 #[test]
 fn sleep_sets_keep_every_state_of_the_published_models() {
-    use LinkOrder::{Ordered, Unordered};
+    use LinkOrder::Unordered;
     assert_sleep_sets_only_save_transitions(|| TwoPhaseCommitModel::new(6));
     assert_sleep_sets_only_save_transitions(|| RegisterSystem::<PaxosServer>::new(3, 2, Unordered));
     assert_sleep_sets_only_save_transitions(|| RegisterSystem::<SingleCopyServer>::new(1, 3, Unordered));
-    assert_sleep_sets_only_save_transitions(|| RegisterSystem::<AbdServer>::new(3, 2, Ordered));
+}
+
+#[test]
+#[ignore = "slow: ./dev test --all runs it"]
+fn sleep_sets_keep_every_state_of_a_large_model() {
+    assert_sleep_sets_only_save_transitions(|| RegisterSystem::<AbdServer>::new(3, 2, LinkOrder::Ordered));
 }
 
 #[test]

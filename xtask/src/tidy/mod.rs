@@ -5,10 +5,10 @@
 mod rules;
 mod type_names;
 
+use crate::shell::{self, DevError, DevResult, RunCommand as _};
 use rules::RepositoryFile;
 use std::fmt;
 use std::path::Path;
-use std::process::Command;
 use type_names::TypeNames;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -41,8 +41,8 @@ pub enum StyleRule {
     WorkMarker,
 }
 
-/// Prints all violations and returns whether there are none. Fails if git can't list the files.
-pub fn command(root: &Path) -> Result<bool, String> {
+/// Prints all violations. Fails if there are any, or if git can't list the files.
+pub fn command(root: &Path) -> DevResult {
     let files = list_files(root)?;
     let mut failed = 0;
     let mut checked = 0;
@@ -57,17 +57,12 @@ pub fn command(root: &Path) -> Result<bool, String> {
         failed += usize::from(!violations.is_empty());
     }
     println!("{} passed, {failed} failed", checked - failed);
-    Ok(failed == 0)
+    if failed == 0 { Ok(()) } else { Err(DevError::REPORTED) }
 }
 
-fn list_files(root: &Path) -> Result<Vec<String>, String> {
-    let arguments = ["ls-files", "--cached", "--others", "--exclude-standard", "-z"];
-    let output = Command::new("git").arg("-C").arg(root).args(arguments).output();
-    let output = output.map_err(|error| format!("tidy needs git, which can't be run: {error}"))?;
-    if !output.status.success() {
-        return Err(format!("git can't list the files: {}", String::from_utf8_lossy(&output.stderr).trim()));
-    }
-    let names = String::from_utf8_lossy(&output.stdout);
+fn list_files(root: &Path) -> DevResult<Vec<String>> {
+    let names =
+        shell::command("git ls-files --cached --others --exclude-standard -z").current_dir(root).read()?;
     let mut names: Vec<String> =
         names.split('\0').filter(|name| !name.is_empty()).map(str::to_owned).collect();
     names.sort();

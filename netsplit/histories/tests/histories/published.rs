@@ -1,6 +1,5 @@
 //! Compares our verdicts with those published for third-party histories. The files are not in this
-//! repository. `PEER_DATA` names their folder, which defaults to `../shared/data`. `./dev unit` includes
-//! these tests if that folder exists.
+//! repository. `PEER_DATA` names their folder, which defaults to `../shared/data`. Without it, these tests are skipped.
 
 use checkers::formats::{Format, HistoryCase};
 use histories::{CaseReport, CaseVerdict, judge};
@@ -8,11 +7,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use trace::Value;
 
-fn data(folder: &str) -> PathBuf {
+fn data(folder: &str) -> Option<PathBuf> {
     let default_folder = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data");
     let data = std::env::var_os("PEER_DATA").map_or_else(default_folder, PathBuf::from).join(folder);
-    assert!(data.is_dir(), "there is no folder {}; set PEER_DATA", data.display());
-    data
+    if !data.is_dir() {
+        testing::report_skip("the published histories: set PEER_DATA");
+        return None;
+    }
+    Some(data)
 }
 
 fn read(path: &Path) -> (String, Vec<u8>) {
@@ -31,9 +33,8 @@ fn verdict(is_valid: bool) -> CaseVerdict {
 }
 
 #[test]
-#[ignore = "needs the published histories"]
 fn the_linearizability_files_have_the_published_verdicts() {
-    let folder = data("linearizability");
+    let Some(folder) = data("linearizability") else { return };
     let rows = rows(&folder.join("expected.tsv"));
     assert!(rows.len() > 50, "{} files", rows.len());
     let (mut valid, mut invalid) = (0, 0);
@@ -50,9 +51,8 @@ fn the_linearizability_files_have_the_published_verdicts() {
 }
 
 #[test]
-#[ignore = "needs the published histories"]
 fn the_linearizability_files_are_read_completely() {
-    let folder = data("linearizability");
+    let Some(folder) = data("linearizability") else { return };
     for row in rows(&folder.join("expected.tsv")) {
         let (name, bytes) = read(&folder.join(&row[0]));
         let text = String::from_utf8(bytes).unwrap();
@@ -71,9 +71,8 @@ fn the_linearizability_files_are_read_completely() {
 }
 
 #[test]
-#[ignore = "needs the published histories"]
 fn the_isolation_files_have_the_published_verdicts() {
-    let folder = data("isolation");
+    let Some(folder) = data("isolation") else { return };
     let rows = rows(&folder.join("awdit-expected.tsv"));
     assert!(rows.len() > 10, "{} files", rows.len());
     for (check, column) in [("read_committed", 1), ("read_atomic", 2), ("causal", 3)] {
@@ -98,9 +97,8 @@ fn names(results: Option<&Value>, fields: [&str; 2]) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "needs the published histories"]
 fn the_transaction_cases_have_the_published_verdicts() {
-    let folder = data("isolation");
+    let Some(folder) = data("isolation") else { return };
     // Elle assumes that a value without a write existed before the history. Two published cases read such
     // values.
     let outside = [("outside_writes".to_owned(), Value::Bool(true))];

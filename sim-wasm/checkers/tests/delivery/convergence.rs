@@ -9,6 +9,7 @@ use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use std::collections::BTreeSet;
+use testing::cases;
 use trace::{Event, EventKind, Phase, Time, Value};
 
 const RUNS: u64 = 20_000;
@@ -87,7 +88,7 @@ fn convergence_reference(
 fn convergence_matches_an_evaluation_at_every_millisecond() {
     let mut verdicts = VerdictComparison::default();
     let mut rng = SmallRng::seed_from_u64(14);
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let mut run = random_views(&mut rng);
         if !run.records.iter().any(|record| record.get("v").is_some()) {
             let view = Value::map([("v", Value::List(vec![int(0), int(1)]))]);
@@ -154,7 +155,7 @@ fn strong_eventual_reference(records: &[Record], unordered: bool) -> Option<bool
 fn strong_convergence_matches_a_comparison_of_all_views() {
     let mut verdicts = VerdictComparison::default();
     let mut rng = SmallRng::seed_from_u64(15);
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let run = evidence(random_replicas(&mut rng));
         let unordered = rng.gen_ratio(1, 2);
         let options = format!(r#"{{"unordered": {unordered}}}"#);

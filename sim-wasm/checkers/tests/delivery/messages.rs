@@ -9,6 +9,7 @@ use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use std::collections::BTreeSet;
+use testing::cases;
 use trace::Value;
 
 const RUNS: u64 = 20_000;
@@ -91,7 +92,7 @@ fn once_checks_match_a_direct_count() {
     {
         let mut verdicts = VerdictComparison::default();
         let mut rng = SmallRng::seed_from_u64(11);
-        for _ in 0..RUNS {
+        for _ in 0..cases(RUNS) {
             let run = evidence(random_applications(&mut rng));
             let (options, nodes): (&str, Option<&[&str]>) = match rng.gen_range(0..3) {
                 0 => ("{}", None),
@@ -225,7 +226,7 @@ fn delivery_order_checks_match_the_transitive_closure() {
         for (options, gaps) in [("{}", true), (r#"{"gaps": false}"#, false)] {
             let mut verdicts = VerdictComparison::default();
             let mut rng = SmallRng::seed_from_u64(12);
-            for _ in 0..RUNS {
+            for _ in 0..cases(RUNS) {
                 let run = evidence(random_deliveries(&mut rng));
                 verdicts.assert_equal(
                     &run,
@@ -295,7 +296,7 @@ fn total_order_matches_a_comparison_of_all_pairs() {
     for (options, prefix) in [("{}", false), (r#"{"prefix": true}"#, true)] {
         let mut verdicts = VerdictComparison::default();
         let mut rng = SmallRng::seed_from_u64(13);
-        for _ in 0..RUNS {
+        for _ in 0..cases(RUNS) {
             let run = evidence(random_logs(&mut rng));
             verdicts.assert_equal(
                 &run,

@@ -142,6 +142,7 @@ fn find_invalid_swap(
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn long_valid_histories_pass_and_fail_after_swapping_two_results() {
     for (kind, seed) in KINDS.into_iter().zip(21..) {
         let mut rng = SmallRng::seed_from_u64(seed);

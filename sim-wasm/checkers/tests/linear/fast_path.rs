@@ -114,6 +114,7 @@ fn run_check(history: History, container: usize) -> Finding {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn fast_path_and_search_agree_on_large_histories() {
     for (container, (name, ..)) in CONTAINERS.iter().enumerate() {
         let (mut passed, mut failed) = (0, 0);

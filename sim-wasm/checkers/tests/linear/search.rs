@@ -9,6 +9,7 @@ use checkers::formats::netsplit;
 use checkers::{Check, Finding, History, Operation, Verdict};
 use rand::SeedableRng;
 use rand::rngs::SmallRng;
+use testing::cases;
 use trace::Value;
 
 const HISTORIES_PER_MODEL: u64 = 20_000;
@@ -23,7 +24,7 @@ fn assert_agrees_with_brute_force(check: &str, model: &str) {
     let in_real_time = check.name == "linearizable";
     let mut rng = SmallRng::seed_from_u64(MODELS.iter().position(|known| *known == model).unwrap() as u64);
     let (mut passes, mut fails) = (0, 0);
-    for number in 0..HISTORIES_PER_MODEL {
+    for number in 0..cases(HISTORIES_PER_MODEL) {
         let history = random_history(model, &mut rng);
         let expected = brute_force(model, &history, in_real_time);
         let finding = run_check(check, model, &history);
@@ -49,7 +50,7 @@ fn assert_agrees_with_brute_force(check: &str, model: &str) {
                 .unwrap_or_else(|error| panic!("{error}: {}", context()));
         }
     }
-    let minimum = HISTORIES_PER_MODEL * VERDICT_PERCENT_MIN / 100;
+    let minimum = cases(HISTORIES_PER_MODEL) * VERDICT_PERCENT_MIN / 100;
     assert!(passes >= minimum && fails >= minimum, "{} {model}: {passes} pass, {fails} fail", check.name);
 }
 

@@ -9,6 +9,7 @@ use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use std::collections::BTreeSet;
+use testing::cases;
 use trace::{Time, Value};
 
 struct FakeCounter {
@@ -73,7 +74,7 @@ fn acceptable_sums(history: &History) -> BTreeSet<i64> {
 
 fn assert_matches_reference(name: &str, allows_decrement: bool) {
     let (mut rng, mut verdicts) = (SmallRng::seed_from_u64(4), VerdictCounts::default());
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let mut counter = FakeCounter { sum: 0, allows_decrement, is_faulty: rng.gen_ratio(1, 2) };
         let calls = (rng.gen_range(0..12), rng.gen_range(0..4));
         let history = random_history(&mut rng, &mut counter, 3, calls);

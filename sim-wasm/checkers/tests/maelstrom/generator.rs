@@ -3,6 +3,7 @@
 use checkers::{Check, Completion, Evidence, Finding, History, Location, Operation, Verdict};
 use rand::Rng;
 use rand::rngs::SmallRng;
+use testing::cases;
 use trace::{Time, Value};
 
 /// The number of random histories per check.
@@ -129,7 +130,7 @@ impl VerdictCounts {
 
     /// Returns whether at least a tenth of the runs passed and at least a tenth failed.
     pub fn is_balanced(&self) -> bool {
-        self.passes * 10 >= RUNS && self.fails * 10 >= RUNS
+        self.passes * 10 >= cases(RUNS) && self.fails * 10 >= cases(RUNS)
     }
 }
 

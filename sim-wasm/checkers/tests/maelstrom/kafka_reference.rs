@@ -9,6 +9,7 @@ use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use std::collections::{BTreeMap, BTreeSet};
+use testing::cases;
 use trace::Value;
 
 /// The operation, key, message and acknowledged offset of a send.
@@ -361,7 +362,7 @@ impl<'a> KafkaReference<'a> {
 fn kafka_matches_the_reference_model() {
     let (mut rng, mut verdicts) = (SmallRng::seed_from_u64(7), VerdictCounts::default());
     let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let mut cluster = FakeKafka::new(*[0, 0, 10, 25].choose(&mut rng).unwrap(), rng.gen_ratio(1, 4));
         let (clients, calls) = (rng.gen_range(1..=3), (rng.gen_range(0..26), rng.gen_range(0..6)));
         let history = random_history(&mut rng, &mut cluster, clients, calls);
@@ -394,5 +395,5 @@ fn kafka_matches_the_reference_model() {
     }
     assert!(verdicts.is_balanced(), "{verdicts:?}");
     assert_eq!(seen.len(), 16, "{seen:?}");
-    assert!(seen.values().all(|count| *count > 50), "{seen:?}");
+    assert!(seen.values().all(|count| *count > cases(RUNS) / 400), "{seen:?}");
 }

@@ -7,6 +7,7 @@ use crate::maelstrom::generator::{
 use checkers::{Completion, Finding, History, Location, Operation, find_check};
 use rand::rngs::SmallRng;
 use rand::{Rng, SeedableRng};
+use testing::cases;
 use trace::Value;
 
 /// Two replicas that merge their elements at random times.
@@ -241,7 +242,7 @@ fn quantiles(latencies: &[u64]) -> Value {
 
 fn assert_matches_reference(name: &str, names: [&'static str; 3], seed: u64) {
     let (mut rng, mut verdicts) = (SmallRng::seed_from_u64(seed), VerdictCounts::default());
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let is_faulty = rng.gen_ratio(1, 2);
         let mut replicas = FakeSet { names, is_faulty, ..FakeSet::default() };
         let (clients, calls) = (rng.gen_range(1..=4), (rng.gen_range(0..16), rng.gen_range(0..4)));

@@ -8,6 +8,7 @@ use checkers::{Completion, History, Operation, find_check};
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
+use testing::cases;
 use trace::Value;
 
 /// Some of these values look similar but are not equal.
@@ -38,7 +39,7 @@ impl FakeCluster for FakeEcho {
 #[test]
 fn echo_matches_the_reference_model() {
     let (mut rng, mut verdicts) = (SmallRng::seed_from_u64(1), VerdictCounts::default());
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let calls = rng.gen_range(0..8);
         let history = random_history(&mut rng, &mut FakeEcho, 2, (calls, 0));
         let responses = history.operations.iter().filter_map(|operation| match &operation.completion {
@@ -91,7 +92,7 @@ impl FakeCluster for FakeIdGenerator {
 #[test]
 fn unique_ids_matches_the_reference_model() {
     let (mut rng, mut verdicts) = (SmallRng::seed_from_u64(2), VerdictCounts::default());
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let mut ids = FakeIdGenerator { next: 0, has_duplicates: rng.gen_ratio(2, 3) };
         let calls = rng.gen_range(0..14);
         let history = random_history(&mut rng, &mut ids, 3, (calls, 0));
@@ -167,7 +168,7 @@ fn count_outcomes(history: &History, function: Option<&str>) -> [i64; 4] {
 fn stats_matches_the_reference_model() {
     let (mut rng, mut verdicts) = (SmallRng::seed_from_u64(3), VerdictCounts::default());
     let fields = ["count", "ok_count", "fail_count", "info_count"];
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let calls = rng.gen_range(0..14);
         let history = random_history(&mut rng, &mut RandomOutcomes, 3, (calls, 0));
         let finding = run_check(find_check("stats").unwrap(), &history);

@@ -13,6 +13,7 @@ use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use reference::reference_value;
 use std::collections::BTreeMap;
+use testing::cases;
 use trace::Value;
 
 const RUNS: usize = 20_000;
@@ -76,7 +77,7 @@ fn every_metric_matches_the_reference_model() {
     let mut rng = SmallRng::seed_from_u64(1);
     let mut verdicts: BTreeMap<&str, [usize; 3]> = BTreeMap::new();
     let mut stale_runs = 0;
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let run = random_run(&mut rng);
         let text = run.lines.join("\n");
         let evidence = netsplit::read(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
@@ -92,9 +93,9 @@ fn every_metric_matches_the_reference_model() {
             fail * 10 > judged && pass * 10 > judged,
             "{name}: {fail} fail, {pass} pass, {unknown} unknown"
         );
-        assert!(judged * 4 > RUNS, "{name} is judged {judged} times");
+        assert!(judged * 4 > cases(RUNS), "{name} is judged {judged} times");
     }
-    assert!(stale_runs * 40 > RUNS, "only {stale_runs} stale reads");
+    assert!(stale_runs * 40 > cases(RUNS), "only {stale_runs} stale reads");
     assert_eq!(verdicts.len(), metrics().count());
 }
 

@@ -6,6 +6,7 @@ use checkers::Evidence;
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
+use testing::cases;
 use trace::{
     ConnectionId, DropReason, Event, EventId, EventKind, FaultId, FaultKind, MessageId, OpId, OpOutcome,
     Phase, ProcessId, StreamEvent, Time, Value,
@@ -122,7 +123,7 @@ fn happened_matches_a_count_of_event_names() {
         ("cuts", "FaultStart { fault: FaultId(0), kind: Cut"),
     ];
     let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(34));
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let mut run = Evidence::default();
         run.trace.events = random_events(&mut rng);
         let names: Vec<String> = run.trace.events.iter().map(|event| format!("{:?}", event.kind)).collect();

@@ -7,6 +7,7 @@ use checkers::{Evidence, Location, Record};
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
+use testing::cases;
 use trace::{Event, EventKind, Phase, Time, Value};
 
 const RUNS: u64 = 20_000;
@@ -108,7 +109,7 @@ fn is_monotonic(records: &[Record], forgets: bool) -> bool {
 #[test]
 fn always_matches_a_scan_of_all_records() {
     let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(21));
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let run = random_views(&mut rng);
         let values = || run.records.iter().filter_map(|record| number(record, "v"));
         let (pairs, expected): (_, Option<bool>) = match rng.gen_range(0..4) {
@@ -132,7 +133,7 @@ fn always_matches_a_scan_of_all_records() {
 #[test]
 fn sometimes_matches_a_scan_of_all_records() {
     let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(22));
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let run = random_views(&mut rng);
         let mut values = run.records.iter().filter_map(|record| number(record, "v"));
         let (pairs, expected) = if rng.gen_ratio(1, 3) {
@@ -154,7 +155,7 @@ fn sometimes_matches_a_scan_of_all_records() {
 #[test]
 fn eventually_matches_an_evaluation_at_every_millisecond() {
     let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(23));
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let run = random_views(&mut rng);
         let (within, stays, some) = (rng.gen_range(0..9), rng.gen_ratio(1, 2), rng.gen_ratio(1, 2));
         let mut pairs = vec![flag("stays", stays), ("within".to_owned(), Value::Int(within as i64))];
@@ -229,7 +230,7 @@ fn leads_to_reference(
 #[test]
 fn leads_to_matches_a_forward_scan_from_every_record() {
     let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(24));
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let run = random_views(&mut rng);
         let (within, any) = (rng.gen_range(0..7), rng.gen_ratio(1, 2));
         let ((mut pairs, first), (more, then)) =

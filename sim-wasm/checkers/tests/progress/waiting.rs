@@ -5,6 +5,7 @@ use crate::support::comparison::{VerdictComparison, run_check};
 use checkers::Evidence;
 use rand::rngs::SmallRng;
 use rand::{Rng, SeedableRng};
+use testing::cases;
 use trace::{Event, EventKind, OpId, OpOutcome, Phase, ProcessId, Time};
 
 const RUNS: u64 = 20_000;
@@ -104,7 +105,7 @@ fn progress_reference(run: &Evidence, within: u64, per_client: bool) -> Option<b
 #[test]
 fn progress_matches_a_search_for_a_response() {
     let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(31));
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let run = random_calls(&mut rng);
         let (within, per_client) = (rng.gen_range(1..=7), rng.gen_ratio(1, 2));
         let options = format!(r#"{{"within": {within}, "each_client": {per_client}}}"#);
@@ -161,7 +162,7 @@ fn bounded_wait_reference(
 #[test]
 fn bounded_wait_matches_a_scan_of_all_pairs_of_events() {
     let (mut verdicts, mut rng) = (VerdictComparison::default(), SmallRng::seed_from_u64(32));
-    for _ in 0..RUNS {
+    for _ in 0..cases(RUNS) {
         let run = random_calls(&mut rng);
         let (gap, per_client, refusals, start) =
             (rng.gen_range(1..=7), rng.gen_ratio(1, 2), rng.gen_ratio(1, 2), rng.gen_ratio(1, 2));

@@ -5,6 +5,7 @@ use checkers::{Evidence, Location, Record, find_check};
 use rand::SeedableRng;
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
+use testing::cases;
 use trace::{Time, Value};
 
 /// The number of random runs per check.
@@ -119,7 +120,7 @@ pub fn assert_matches_reference(
 ) {
     let (mut passed, mut failed) = (0, 0);
     let options = options(settings);
-    for seed in 0..ROUNDS {
+    for seed in 0..cases(ROUNDS) {
         let records = generate(&mut SmallRng::seed_from_u64(seed));
         let (actual, expected) = (verdict(name, &records, &options), reference(&records));
         assert_eq!(actual, expected, "{name} {settings:?}, seed {seed}{}", describe_records(&records));
@@ -132,6 +133,9 @@ pub fn assert_matches_reference(
         passed += u64::from(actual == Some(true));
         failed += u64::from(actual == Some(false));
     }
-    println!("{name} {settings:?}: {passed} passed, {failed} failed of {ROUNDS}");
-    assert!(passed * SHARE >= ROUNDS && failed * SHARE >= ROUNDS, "{name}: {passed} passed, {failed} failed");
+    println!("{name} {settings:?}: {passed} passed, {failed} failed of {}", cases(ROUNDS));
+    assert!(
+        passed * SHARE >= cases(ROUNDS) && failed * SHARE >= cases(ROUNDS),
+        "{name}: {passed} passed, {failed} failed"
+    );
 }

@@ -6,6 +6,7 @@ use checkers::{Evidence, Record};
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
+use testing::cases;
 use trace::Value;
 
 /// The minimum total number of mutated histories.
@@ -63,7 +64,7 @@ fn checks_never_panic_on_mutated_records() {
     let mut rng = SmallRng::seed_from_u64(1);
     for check in checkers::protocols::CHECKS {
         let goldens = golden_records(check.name);
-        for _ in 0..ROUNDS / checkers::protocols::CHECKS.len() + 1 {
+        for _ in 0..cases(ROUNDS) / checkers::protocols::CHECKS.len() + 1 {
             let mut records = goldens.choose(&mut rng).unwrap().clone();
             for _ in 0..rng.gen_range(1..=3) {
                 if !records.is_empty() {

@@ -11,6 +11,7 @@ use rand::SeedableRng;
 use rand::rngs::SmallRng;
 use reference::SessionReference;
 use std::collections::BTreeMap;
+use testing::cases;
 
 /// The number of histories per check.
 const HISTORIES: usize = 20_000;
@@ -88,7 +89,7 @@ fn assert_matches_reference(
 ) {
     let mut rng = SmallRng::seed_from_u64(seed);
     let (mut passed, mut failed) = (0, 0);
-    for index in 0..HISTORIES {
+    for index in 0..cases(HISTORIES) {
         let history = random_history(&mut rng, &shapes[index % shapes.len()]);
         let reference = SessionReference::new(&history);
         let expected = reference.as_ref().is_some_and(holds);
@@ -103,8 +104,11 @@ fn assert_matches_reference(
         passed += usize::from(actual == Some(true));
         failed += usize::from(actual == Some(false) && reference.is_some());
     }
-    println!("{name}: {passed} passed, {failed} failed for lack of a valid order, of {HISTORIES}");
-    assert!(passed * 10 >= HISTORIES && failed * 10 >= HISTORIES, "{name}: {passed} passed, {failed} failed");
+    println!("{name}: {passed} passed, {failed} failed for lack of a valid order, of {}", cases(HISTORIES));
+    assert!(
+        passed * 10 >= cases(HISTORIES) && failed * 10 >= cases(HISTORIES),
+        "{name}: {passed} passed, {failed} failed"
+    );
 }
 
 #[test]
@@ -167,7 +171,7 @@ fn stronger_models_imply_weaker_ones() {
         stale_rate_max: 4,
     };
     let mut rng = SmallRng::seed_from_u64(9);
-    for _ in 0..HISTORIES {
+    for _ in 0..cases(HISTORIES) {
         let history = random_history(&mut rng, &larger);
         let mut verdicts = BTreeMap::new();
         let mut verdict = |name| *verdicts.entry(name).or_insert_with(|| verdict(name, &history));

@@ -5,6 +5,7 @@ use crate::transactions::serializability::run_check;
 use crate::transactions::store::{SimulatedOutcome, SimulatedTxn, StoreDataType, simulate, to_history};
 use rand::SeedableRng;
 use rand::rngs::SmallRng;
+use testing::cases;
 use trace::Value;
 
 const HISTORIES: u64 = 2_000;
@@ -161,7 +162,7 @@ fn is_valid(
 #[test]
 fn rw_register_rules_out_only_invalid_models_and_names_its_blind_spot_if_it_misses_one() {
     let (mut invalid, mut missed) = (0, 0);
-    for seed in 0..HISTORIES {
+    for seed in 0..cases(HISTORIES) {
         let txns = simulate(&mut SmallRng::seed_from_u64(seed), StoreDataType::Registers).txns;
         let Some(reads) = external_reads(&txns) else { continue };
         let history = to_history(&txns, StoreDataType::Registers);

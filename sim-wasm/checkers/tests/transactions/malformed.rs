@@ -8,6 +8,7 @@ use checkers::{CheckError, Evidence, Finding, Verdict, find_check};
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
+use testing::cases;
 use trace::Value;
 
 const CORRUPTED_HISTORIES: u64 = 1_000;
@@ -166,7 +167,7 @@ fn corrupted_histories_never_cause_a_panic() {
     for name in ["list_append", "rw_register"] {
         let texts = golden_texts(&[name]);
         let (mut verdicts, mut rejected) = (0, 0);
-        for seed in 0..CORRUPTED_HISTORIES {
+        for seed in 0..cases(CORRUPTED_HISTORIES) {
             let mut rng = SmallRng::seed_from_u64(seed);
             let text = texts.choose(&mut rng).unwrap();
             let evidence = corrupt_evidence(netsplit::read(text).unwrap(), &mut rng);
@@ -180,7 +181,7 @@ fn corrupted_histories_never_cause_a_panic() {
             }
         }
         assert!(
-            verdicts > CORRUPTED_HISTORIES / 10 && rejected > CORRUPTED_HISTORIES / 10,
+            verdicts > cases(CORRUPTED_HISTORIES) / 10 && rejected > cases(CORRUPTED_HISTORIES) / 10,
             "{verdicts} verdicts, {rejected} rejected"
         );
     }

@@ -11,6 +11,7 @@ use checkers::{Evidence, Finding, History, Verdict, find_check};
 use rand::SeedableRng;
 use rand::rngs::SmallRng;
 use std::collections::BTreeMap;
+use testing::cases;
 use trace::Value;
 
 const HISTORIES: u64 = 20_000;
@@ -126,7 +127,7 @@ impl SerializabilityCounts {
 #[test]
 fn list_append_agrees_with_brute_force() {
     let mut counts = SerializabilityCounts::default();
-    for seed in 0..HISTORIES {
+    for seed in 0..cases(HISTORIES) {
         let mut rng = SmallRng::seed_from_u64(seed);
         let run = simulate(&mut rng, StoreDataType::Lists);
         let is_strict = seed % 2 == 0;
@@ -144,7 +145,7 @@ fn list_append_agrees_with_brute_force() {
 #[test]
 fn rw_register_agrees_with_brute_force_if_versions_are_declared() {
     let mut counts = SerializabilityCounts::default();
-    for seed in 0..HISTORIES {
+    for seed in 0..cases(HISTORIES) {
         let mut rng = SmallRng::seed_from_u64(seed);
         let run = simulate(&mut rng, StoreDataType::Registers);
         let is_strict = seed % 2 == 0;
@@ -169,7 +170,7 @@ fn rw_register_agrees_with_brute_force_if_versions_are_declared() {
 #[test]
 fn rw_register_agrees_with_brute_force_or_names_its_blind_spot() {
     let mut counts = SerializabilityCounts::default();
-    for seed in 0..HISTORIES {
+    for seed in 0..cases(HISTORIES) {
         let mut rng = SmallRng::seed_from_u64(seed);
         let run = simulate(&mut rng, StoreDataType::Registers);
         let is_strict = seed % 2 == 0;

@@ -13,8 +13,3 @@ pub mod script;
 pub mod trace_edit;
 
 pub use scenes::{plan, run};
-
-/// Returns the number of random runs of a test. `NETSPLIT_RUNS` overrides the default.
-pub fn run_count(default: u64) -> u64 {
-    std::env::var("NETSPLIT_RUNS").map_or(default, |runs| runs.parse().expect("NETSPLIT_RUNS is a number"))
-}

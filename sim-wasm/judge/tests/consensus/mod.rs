@@ -6,7 +6,6 @@ use protocol::{NodePrograms, TaskSpec};
 use trace::ScenarioReport;
 
 const RUNS: u64 = 1_000;
-const QUICK_TIER_RUNS: u64 = 100;
 /// Python nodes are slower, so they get only one in this many seeds.
 const PYTHON_SHARE: u64 = 50;
 /// The variants of Raft share most of its code, so each gets one in this many seeds.
@@ -44,12 +43,6 @@ fn run(scenario: &str, node_programs: NodePrograms, program: &str, seed: u64) ->
     judge::run(&spec, program, &scenario.replace('-', "_"), seed).unwrap()
 }
 
-fn run_count() -> u64 {
-    let is_quick = std::env::var("NETSPLIT_TIER").is_ok_and(|tier| tier == "quick");
-    let default = if is_quick { QUICK_TIER_RUNS } else { RUNS };
-    std::env::var("NETSPLIT_RUNS").map_or(default, |runs| runs.parse().unwrap())
-}
-
 fn assert_module_passes(scenario: &str, module: &str, runs: u64) {
     for seed in 0..runs {
         let report = run(scenario, NodePrograms::Module(module.into()), "", seed);
@@ -58,8 +51,8 @@ fn assert_module_passes(scenario: &str, module: &str, runs: u64) {
 }
 
 fn assert_survives_faults(module: &str, program: &str) {
-    assert_module_passes(module, module, run_count());
-    for seed in 0..run_count().div_ceil(PYTHON_SHARE) {
+    assert_module_passes(module, module, testing::cases(RUNS));
+    for seed in 0..testing::cases(RUNS).div_ceil(PYTHON_SHARE) {
         let report = run(module, NodePrograms::Mixed(module.into()), program, seed);
         assert_no_error(&report, &format!("seed {seed}, mixed with Python"));
     }
@@ -73,14 +66,14 @@ fn raft_is_safe_and_linearizable_under_faults_and_recovers() {
 #[test]
 fn raft_stays_linearizable_with_forwarding_and_read_index() {
     for module in ["raft-kv", "raft-kv-snapshots"] {
-        assert_module_passes("raft_forwarding", module, run_count().div_ceil(VARIANT_SHARE));
+        assert_module_passes("raft_forwarding", module, testing::cases(RUNS).div_ceil(VARIANT_SHARE));
     }
 }
 
 #[test]
 fn raft_runs_a_repeated_request_once_across_snapshots() {
     for module in ["raft-snapshots", "raft-kv-snapshots"] {
-        assert_module_passes("raft_sessions", module, run_count().div_ceil(VARIANT_SHARE));
+        assert_module_passes("raft_sessions", module, testing::cases(RUNS).div_ceil(VARIANT_SHARE));
     }
 }
 

@@ -160,6 +160,7 @@ works(fault.steal("n1", json=False)["variables"] == {}, "a crashed node has no v
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn views_that_fill_the_memory_are_named_as_the_cause() {
     let program = "from sim import every, node, now\nevery(1, lambda: None)\n\
         node.view(lambda: {'text': str(now()) + 'x' * 2000000})";

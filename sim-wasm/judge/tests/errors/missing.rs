@@ -17,6 +17,7 @@ fn program(owner: &str, name: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn every_name_of_cpython_works_or_is_called_missing() {
     let rows = NAMES.lines().filter(|row| !row.starts_with('#')).filter_map(|row| row.split_once(": "));
     let mut mistaken = Vec::new();

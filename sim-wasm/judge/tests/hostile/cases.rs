@@ -9,8 +9,8 @@
 //! source of the program
 //! ```
 
+use super::resources::on_worker_stack;
 use crate::common::{format_diagnostics, spec};
-use crate::resources::{on_worker_stack, own_process, share_process};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use trace::{Diagnostic, Digest, Severity};
 
@@ -47,9 +47,8 @@ def look():
 
 const IMPORTS: &str = "from sim import node, send, reply, rpc, emit, sleep, every, after, now, clock, interval, work, mailbox, disk, connect, sign, verify, pack, unpack, compress, decompress, crypto, log, metric";
 
-/// Reaching these limits takes seconds on a busy machine, and the time limit must not come first.
-const SLOW_LIMITS: [&str; 2] = ["out of memory", "calls without waiting"];
-const SLOW_TIME_FACTOR: u32 = 30;
+/// A hundredth of the limit stops an endless loop in the same way, and much sooner.
+pub const ENDLESS_LOOP_PERCENT: u64 = 1;
 
 #[derive(Debug, Clone)]
 pub struct HostileCase {
@@ -101,9 +100,8 @@ pub fn parse_cases(text: &str) -> Vec<HostileCase> {
 /// Runs a case on its own thread. Returns the trace digest unless there was a fatal error.
 pub fn check_case(case: &HostileCase) -> Option<Digest> {
     let program = case.program.clone();
-    let is_slow = SLOW_LIMITS.iter().any(|limit| case.expected.contains(limit));
-    let time_factor = if is_slow { SLOW_TIME_FACTOR } else { 1 };
-    let run = move || python::with_time_factor(time_factor, || run_program(&program)).0;
+    let percent = if case.expected.contains("didn't end") { ENDLESS_LOOP_PERCENT } else { 100 };
+    let run = move || python::with_instruction_percent(percent, || run_program(&program));
     let result = on_worker_stack(&case.name, run);
     assert_diagnostic(case, &result);
     result
@@ -144,7 +142,6 @@ pub fn assert_correct_program_passes() {
 
 /// Checks every case. Runs without a fatal error are repeated to test determinism.
 pub fn check_cases(cases: &[HostileCase]) {
-    let _shared = share_process();
     let check_twice = |case: &HostileCase| {
         if let Some(digest) = check_case(case) {
             assert_eq!(Some(digest), check_case(case), "{}: the second run differs", case.name);
@@ -154,9 +151,8 @@ pub fn check_cases(cases: &[HostileCase]) {
     assert_correct_program_passes();
 }
 
-/// Checks cases that exhaust the resources of the process, while no other test runs.
-pub fn check_cases_exclusively(cases: &[HostileCase]) {
-    let _exclusive = own_process();
+/// Checks cases that use up a resource. A correct program must pass after each.
+pub fn check_exhausting_cases(cases: &[HostileCase]) {
     let check_once = |case: &HostileCase| {
         check_case(case);
         assert_correct_program_passes();

@@ -1,8 +1,8 @@
 //! Tests that an invalid call in a scenario is reported with its line and a helpful message, and never
 //! crashes or hangs the judge.
 
-use crate::resources::{on_worker_stack, own_process, share_process};
-use crate::support::{NODE, assert_passes, spec};
+use super::resources::on_worker_stack;
+use crate::director_api::support::{NODE, assert_passes, spec};
 use protocol::TaskSpec;
 use trace::{Origin, ScenarioReport};
 
@@ -243,7 +243,6 @@ fn run(spec: TaskSpec, label: &str) -> ScenarioReport {
 
 #[test]
 fn every_invalid_call_is_reported_with_its_line_and_the_expected_form() {
-    let _shared = share_process();
     assert!(INVALID_CALLS.len() >= 50);
     let mut failures = Vec::new();
     for (call, expected) in INVALID_CALLS {
@@ -266,7 +265,6 @@ fn every_invalid_call_is_reported_with_its_line_and_the_expected_form() {
 
 #[test]
 fn redundant_and_extreme_calls_are_harmless() {
-    let _shared = share_process();
     for calls in HARMLESS_CALLS {
         assert_passes(&format!("{SETUP}\n{calls}\nworks(True, '')"));
     }
@@ -280,7 +278,6 @@ fn fatal_message(report: &ScenarioReport) -> String {
 
 #[test]
 fn a_trigger_that_never_fires_is_reported_when_events_run_out() {
-    let _shared = share_process();
     let report = run(spec("cluster(nodes=1)\nawait wait_for(sent='never')"), "a trigger that never fires");
     assert!(fatal_message(&report).contains("ran out of events"), "{}", fatal_message(&report));
     assert!(fatal_message(&report).contains("something that may never happen"), "{}", fatal_message(&report));
@@ -288,8 +285,8 @@ fn a_trigger_that_never_fires_is_reported_when_events_run_out() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn endless_scenarios_are_stopped() {
-    let _exclusive = own_process();
     let cases = [
         ("while True:\n    now()", "it makes calls without waiting"),
         ("while True:\n    await sleep(0)", "waits again and again at the same instant"),
@@ -306,16 +303,14 @@ fn endless_scenarios_are_stopped() {
 
 #[test]
 fn infinite_loops_in_a_scenario_and_at_the_top_level_are_stopped() {
-    let _shared = share_process();
-    let top_level = || TaskSpec { scenarios: "while True:\n    pass\n".to_owned(), ..spec("pass") };
-    // Each loop runs until a wall-time limit, so running them concurrently saves time.
-    let (in_scenario, in_run, in_listing) = std::thread::scope(|scope| {
-        let in_scenario = scope.spawn(|| run(spec("while True:\n    pass"), "a loop in a scenario"));
-        let in_run = scope.spawn(|| run(top_level(), "a loop at the top level"));
-        let in_listing = on_worker_stack("listing", move || judge::list(&top_level()));
-        (in_scenario.join().unwrap(), in_run.join().unwrap(), in_listing)
-    });
-    for (report, expected) in [(in_scenario, "it computed for 30 s"), (in_run, "does not come to an end")] {
+    let top_level = TaskSpec { scenarios: "while True:\n    pass\n".to_owned(), ..spec("pass") };
+    let (in_scenario, in_run, in_listing) =
+        python::with_instruction_percent(super::cases::ENDLESS_LOOP_PERCENT, || {
+            let run = |spec: &TaskSpec| judge::run(spec, NODE, "play", 1).unwrap();
+            (run(&spec("while True:\n    pass")), run(&top_level), judge::list(&top_level))
+        });
+    for (report, expected) in [(in_scenario, "it computed for too long"), (in_run, "does not come to an end")]
+    {
         assert!(fatal_message(&report).contains(expected), "{}", fatal_message(&report));
         assert!(!report.passed());
     }
@@ -325,7 +320,6 @@ fn infinite_loops_in_a_scenario_and_at_the_top_level_are_stopped() {
 
 #[test]
 fn an_exception_in_an_actor_and_an_unknown_scenario_are_reported() {
-    let _shared = share_process();
     let report = run(
         spec(
             "def broken(msg):\n    return msg['nope']\nactor('spy', broken)\nclient().send('spy', {'type': 'x'})\nawait sleep(10)",
@@ -342,7 +336,6 @@ fn an_exception_in_an_actor_and_an_unknown_scenario_are_reported() {
 
 #[test]
 fn invalid_imports_and_syntax_errors_are_reported_at_load_time() {
-    let _shared = share_process();
     let cases = [
         ("from sim import scenaro\n", "`sim` has no `scenaro`"),
         ("from sim import node\n", "`sim` has no `node`"),

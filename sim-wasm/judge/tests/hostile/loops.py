@@ -1,4 +1,4 @@
-# Infinite loops that only the time limit can stop.
+# Infinite loops that only the limit on instructions can stop.
 # cases.rs describes the format.
 
 #### a loop in a handler

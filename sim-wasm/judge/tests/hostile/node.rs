@@ -1,6 +1,6 @@
 //! Like `programs.rs`, for the rest of the node API: disk, connections, signatures, bytes and cryptography.
 
-use crate::cases::{check_cases, check_cases_exclusively, parse_cases};
+use super::cases::{check_cases, check_exhausting_cases, parse_cases};
 
 #[test]
 fn invalid_disk_calls_are_reported() {
@@ -23,11 +23,12 @@ fn invalid_byte_arguments_are_reported() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn invalid_crypto_calls_are_reported() {
     check_cases(&parse_cases(include_str!("node_crypto.py")));
 }
 
 #[test]
 fn oversized_data_is_rejected() {
-    check_cases_exclusively(&parse_cases(include_str!("node_large.py")));
+    check_exhausting_cases(&parse_cases(include_str!("node_large.py")));
 }

@@ -1,28 +1,16 @@
 //! Tests hostile programs of nodes. They are in the Python files of this folder, and `cases.rs` describes
 //! their format.
 
-use crate::cases::{
-    HostileCase, SCENARIO, assert_correct_program_passes, check_case, check_cases, check_cases_exclusively,
-    parse_cases,
-};
+use super::cases::{HostileCase, SCENARIO, check_cases, check_exhausting_cases, parse_cases};
 use crate::common::spec;
-use crate::resources::{own_process, share_process};
 
 #[test]
 fn infinite_loops_are_stopped() {
-    let _exclusive = own_process();
-    let cases = parse_cases(include_str!("loops.py"));
-    // Each case runs until a wall-time limit, so running them concurrently saves time.
-    std::thread::scope(|scope| {
-        let running: Vec<_> = cases.iter().map(|case| scope.spawn(|| check_case(case))).collect();
-        running.into_iter().for_each(|thread| {
-            thread.join().expect("the case passes");
-        });
-    });
-    assert_correct_program_passes();
+    check_exhausting_cases(&parse_cases(include_str!("loops.py")));
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn floods_are_limited() {
     check_cases(&parse_cases(include_str!("floods.py")));
 }
@@ -44,7 +32,7 @@ fn python_errors_are_explained() {
 
 #[test]
 fn unbounded_allocation_is_stopped() {
-    check_cases_exclusively(&parse_cases(include_str!("memory.py")));
+    check_exhausting_cases(&parse_cases(include_str!("memory.py")));
 }
 
 #[test]
@@ -95,7 +83,6 @@ fn invalid_sources() -> Vec<(&'static str, String, &'static str)> {
 
 #[test]
 fn inspected_variables_are_truncated() {
-    let _shared = share_process();
     let program = "v = [1]\nfor i in range(60):\n    v = [v, v]\nw = 'x' * 10000000\nf = lambda: v\n";
     let program = protocol::failure::TaskProgram { spec: spec(SCENARIO), source: program.to_owned() };
     let nodes = judge::RunInspector::new(program, protocol::failure::RunPlan::whole("visit", 1))

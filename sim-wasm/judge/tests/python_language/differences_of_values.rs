@@ -26,7 +26,7 @@ def describe(msg, table):
         terms[len(msg)]
     except Exception as error:
         log(str(error))
-        reply(msg, {"text": str(error)})  # note: key in quotes
+        reply(msg, {"text": str(error)})
     try:
         terms["a"] + table[0]
     except decimal.InvalidOperation as error:
@@ -45,10 +45,10 @@ import math, random
 from math import exp as grow
 def work(msg, x, rows):
     score = -math.log(x) / 2
-    reply(msg, {"score": score})  # note: between machines
-    send("n1", {"delay": random.expovariate(2)})  # note: between machines
-    is_same = grow(x) == x  # note: between machines
-    key = str(x**2.5)  # note: between machines
+    reply(msg, {"score": score})
+    send("n1", {"delay": random.expovariate(2)})
+    is_same = grow(x) == x
+    key = str(x**2.5)
     reply(msg, {"score": round(score, 6), "root": math.sqrt(x), "square": x**2, "text": f"{score:.2f}", "high": score > 8})
     counts, weights = {1: 0}, {}
     counts[x / 2] = 1  # note: keeps the old key

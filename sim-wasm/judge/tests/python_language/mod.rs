@@ -5,6 +5,8 @@ mod differences_of_values;
 mod hashes;
 mod library;
 mod limits;
+mod monty_cases;
+mod noise;
 mod objects;
 mod random_programs;
 mod simulation;

@@ -2,8 +2,12 @@
 //!
 //! `$NETSPLIT_PROGRAMS` holds the arguments of `generate.py`, and `$PYTHON` names CPython 3.11 or later.
 
+use super::noise::with_noise;
 use crate::common::{first_error, printed, spec};
+use rand::SeedableRng as _;
+use rand::rngs::SmallRng;
 use std::process::Command;
+use std::sync::LazyLock;
 use trace::Value;
 
 const SCENARIOS: &str = r#"
@@ -17,20 +21,23 @@ async def runs():
 "#;
 
 fn generate() -> Vec<Value> {
-    let setting = |name: &str, default: &str| std::env::var(name).unwrap_or_else(|_| default.to_owned());
-    let output = Command::new(setting("PYTHON", "python3"))
+    let count = if testing::is_full_tier() { "12" } else { "3" };
+    let arguments = std::env::var("NETSPLIT_PROGRAMS").unwrap_or_else(|_| count.to_owned());
+    let output = Command::new(testing::python())
         .arg(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cpython/generate.py"))
-        .args(setting("NETSPLIT_PROGRAMS", "12").split(' '))
+        .args(arguments.split(' '))
         .output()
         .expect("Python is installed");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap().lines().map(|line| Value::from_json(line).unwrap()).collect()
 }
 
-fn difference(case: &Value) -> Option<String> {
+/// `edit` changes the program in a way that must not change its output.
+fn difference(case: &Value, edit: impl FnOnce(&str) -> String) -> Option<String> {
     let text = |field: &str| case.get(field).and_then(Value::as_text).unwrap();
     let Some(Value::List(expected)) = case.get("printed") else { panic!("{case}") };
-    let report = judge::run(&spec(SCENARIOS), text("program"), "runs", 1).unwrap();
+    let program = edit(text("program"));
+    let report = judge::run(&spec(SCENARIOS), &program, "runs", 1).unwrap();
     let mut printed = printed(&report).into_iter();
     let mut lines = expected.iter().map(Value::as_text).chain([None]).map(|line| (line, printed.next()));
     let problem = match first_error(&report.diagnostics) {
@@ -40,14 +47,27 @@ fn difference(case: &Value) -> Option<String> {
             .map(|lines| format!("CPython and we print {lines:?}"))?,
     };
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join(text("name").replace(' ', "_") + ".py");
-    std::fs::write(&file, text("program")).unwrap();
+    std::fs::write(&file, program).unwrap();
     Some(format!("{}: {problem}\n", file.display()))
+}
+
+fn assert_programs_agree(mut edit: impl FnMut(&str) -> String) {
+    static CASES: LazyLock<Vec<Value>> = LazyLock::new(generate);
+    if testing::lacks(testing::NeededTool::Python) {
+        return;
+    }
+    let differences: Vec<String> = CASES.iter().filter_map(|case| difference(case, &mut edit)).collect();
+    println!("{} of {} programs differ", differences.len(), CASES.len());
+    assert!(!CASES.is_empty() && differences.is_empty(), "{}", differences.concat());
 }
 
 #[test]
 fn random_programs_print_what_cpython_prints() {
-    let cases = generate();
-    let differences: Vec<String> = cases.iter().filter_map(difference).collect();
-    println!("{} of {} programs differ", differences.len(), cases.len());
-    assert!(!cases.is_empty() && differences.is_empty(), "{}", differences.concat());
+    assert_programs_agree(str::to_owned);
+}
+
+#[test]
+fn comments_and_unused_functions_never_change_what_a_program_prints() {
+    let mut rng = SmallRng::seed_from_u64(1);
+    assert_programs_agree(|program| with_noise(program, &mut rng));
 }

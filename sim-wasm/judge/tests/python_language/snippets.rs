@@ -55,7 +55,7 @@ fn with_assertions(snippet: &str) -> String {
 }
 
 /// `place` returns the task and the learner's program for a source. Some edits apply only to the learner's files.
-fn assert_snippets_pass(scenario: &str, place: fn(String) -> (TaskSpec, String)) {
+fn assert_snippets_pass(scenario: &str, mut place: impl FnMut(String) -> (TaskSpec, String)) {
     let failure = |snippet: &str| {
         let (spec, program) = place(with_assertions(snippet));
         if snippet.starts_with("in a learner's file") && program == "pass" {
@@ -81,6 +81,16 @@ fn in_a_node() {
 #[test]
 fn with_windows_line_endings() {
     assert_snippets_pass("starts", |source| (spec(SCENARIOS), source.replace('\n', "\r\n")));
+}
+
+#[test]
+fn among_comments_and_unused_functions() {
+    let mut rng = <rand::rngs::SmallRng as rand::SeedableRng>::seed_from_u64(1);
+    for _ in 0..testing::cases(20) {
+        assert_snippets_pass("starts", |source| {
+            (spec(SCENARIOS), super::noise::with_noise(&source, &mut rng))
+        });
+    }
 }
 
 #[test]

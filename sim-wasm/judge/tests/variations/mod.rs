@@ -110,6 +110,7 @@ fn a_shrunk_find_keeps_the_requests_that_the_rules_do_not_name() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn a_check_that_may_be_unlucky_must_fail_on_a_second_seed() {
     let finds = |one_in: u32, checks| {
         let rules = VariationRules { checks: texts(checks), ..VariationRules::default() };

@@ -2,7 +2,8 @@
 //! change a node.
 
 use super::copies::copy_variables;
-use crate::interpreter::{Host, HostResponse, Interpreter, TimeLimit};
+use crate::interpreter::{Host, HostResponse, Interpreter};
+use crate::resource_limits::LEARNER_LIMIT;
 use crate::rewrite::{TextEdit, apply, insert};
 use crate::scan::words_of;
 use crate::source::SourceText;
@@ -55,7 +56,7 @@ impl NodeCondition {
             include_str!("condition.py"),
             apply(text, reader.edits)
         );
-        let mut interpreter = Interpreter::new(0, TimeLimit::LEARNER_CODE);
+        let mut interpreter = Interpreter::new(0, LEARNER_LIMIT);
         let mut host = ConditionHost::default();
         interpreter.feed(&source, &mut host).map_err(message_of)?;
         let words = words_of(text).map(str::to_owned).collect();

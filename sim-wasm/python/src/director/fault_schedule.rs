@@ -13,8 +13,9 @@ use super::state::PendingWait;
 use crate::api::aliases::OLD_SCHEDULE_FUNCTION;
 use crate::arguments::Arguments;
 use crate::explain;
-use crate::interpreter::{HostResponse, HostResult, Interpreter, PyError, TimeLimit};
+use crate::interpreter::{HostResponse, HostResult, Interpreter, PyError};
 use crate::outline::Outline;
+use crate::resource_limits::LEARNER_LIMIT;
 use crate::source::PythonScript;
 use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
 use trace::{Diagnostic, Origin, Time};
@@ -191,7 +192,7 @@ pub fn start(
     seed: u64,
     host: &mut DirectorHost<'_>,
 ) -> Result<(Interpreter, String), (MontyException, String)> {
-    let mut interpreter = Interpreter::new(seed, TimeLimit::LEARNER_CODE);
+    let mut interpreter = Interpreter::new(seed, LEARNER_LIMIT);
     let mut file = String::new();
     script.notes.iter().for_each(|note| host.world.diagnose(note.clone()));
     crate::polyfill::load([script], &mut interpreter, host).map_err(|exception| (exception, file.clone()))?;

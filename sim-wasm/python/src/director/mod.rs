@@ -5,7 +5,7 @@
 //!
 //! Scenarios and fault schedules have no replay, so an exception that passed through a `try` is marked at that block.
 //!
-//! A scenario has one time limit for its whole run: 20 s in the browser, and 30 s natively. So a program that floods its
+//! A scenario has one limit on instructions for its whole run. So a program that floods its
 //! network can't keep the checks busy for ever.
 
 mod actors;

@@ -5,11 +5,11 @@ use super::fault_schedule::HostCaller;
 use super::files::ScenarioFiles;
 use super::functions::generated_prelude;
 use super::host::DirectorHost;
-use super::script::TIME_LIMIT;
 use super::state::ScenarioState;
 use super::variation;
 use crate::interpreter::Interpreter;
 use crate::node::NodeRules;
+use crate::resource_limits::SCENARIO_LIMIT;
 use crate::source::PythonScript;
 use engine::World;
 use monty_types::MontyException;
@@ -71,8 +71,9 @@ impl Scenarios {
     /// Runs the file's top level, but no scenario, and returns the declarations.
     pub fn declarations(&self) -> Result<Vec<ScenarioDeclaration>, Diagnostic> {
         let mut state = ScenarioState::default();
+        metering::start_counting_memory();
         let mut world = World::new(Box::new(engine::Random { seed: 0 }), engine::Limits::default());
-        let mut interpreter = Interpreter::new(0, TIME_LIMIT);
+        let mut interpreter = Interpreter::new(0, SCENARIO_LIMIT);
         let mut provider = NoPrograms;
         let mut host = DirectorHost::new(&mut state, &mut world, &mut provider, HostCaller::Scenario);
         let mut script_names = Vec::new();

@@ -10,7 +10,8 @@ use super::unreadable::blame_message;
 use super::variation::{TraceOracle, VariedRun};
 use crate::api::Export;
 use crate::explain;
-use crate::interpreter::{HostResponse, Interpreter, TOO_MANY_CALLS, TimeLimit};
+use crate::interpreter::{HostResponse, Interpreter, TOO_MANY_CALLS};
+use crate::resource_limits::{SCENARIO_LIMIT, TOO_MANY_INSTRUCTIONS, TOO_SLOW};
 use crate::source::PythonScript;
 use crate::values::to_python;
 use engine::{Director, DirectorInput, StopReason, World};
@@ -18,14 +19,7 @@ use monty_types::{ExcType, MontyException, MontyObject};
 use protocol::failure::Variation;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
 use trace::{Diagnostic, Figure, Origin, Outcome, Severity, TracebackFrame, Value};
-
-/// The total computing time of a scenario. Its code is trusted, but it reads whole traces, which a learner's
-/// program can make long. The native limit is higher to tolerate a busy machine.
-pub(super) const TIME_LIMIT: TimeLimit = TimeLimit::PerSource(COMPUTE_TIME_MAX);
-
-const COMPUTE_TIME_MAX: Duration = Duration::from_secs(if cfg!(target_arch = "wasm32") { 20 } else { 30 });
 
 /// A running scenario.
 pub struct ScriptDirector {
@@ -45,6 +39,7 @@ impl ScriptDirector {
     /// Creates a director for the scenario called `name`.
     #[must_use]
     pub fn new(scenarios: Scenarios, name: &str, provider: Box<dyn ProgramProvider>) -> Self {
+        metering::start_counting_memory();
         let (name, variation) = Variation::parse(name).unwrap_or((name, Variation::Seeds));
         let rules = scenarios.variation.clone().filter(|_| variation != Variation::Seeds);
         let mut state = ScenarioState::default();
@@ -52,7 +47,7 @@ impl ScriptDirector {
         Self {
             scenarios,
             name: name.to_owned(),
-            interpreter: Interpreter::new(0, TIME_LIMIT),
+            interpreter: Interpreter::new(0, SCENARIO_LIMIT),
             state,
             provider,
             script_names: Vec::new(),
@@ -147,7 +142,7 @@ impl ScriptDirector {
     }
 
     fn start(&mut self, world: &mut World) -> Result<(), MontyException> {
-        self.interpreter = Interpreter::new(world.choose(u64::MAX), TIME_LIMIT);
+        self.interpreter = Interpreter::new(world.choose(u64::MAX), SCENARIO_LIMIT);
         let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::Scenario);
         self.scenarios.load(&mut self.interpreter, &mut host, &mut self.script_names)?;
         if !host.state.declarations.iter().any(|declaration| declaration.name == self.name) {
@@ -345,9 +340,10 @@ pub(super) fn explain_exception(
         diagnostic.advice = Some((*advice).to_owned());
     }
     let summary = match exception.exc_type() {
-        ExcType::TimeoutError if message.contains("time limit exceeded") => {
-            let seconds = COMPUTE_TIME_MAX.as_secs();
-            diagnostic.message = format!("the scenario does not come to an end: it computed for {seconds} s");
+        ExcType::TimeoutError if message == TOO_MANY_INSTRUCTIONS || message == TOO_SLOW => {
+            let cause =
+                if message == TOO_SLOW { "took too long on this computer" } else { "computed for too long" };
+            diagnostic.message = format!("the scenario does not come to an end: it {cause}");
             diagnostic.advice = Some(TIME_LIMIT_ADVICE.to_owned());
             return diagnostic;
         }

@@ -162,7 +162,7 @@ impl ScenarioState {
     }
 }
 
-/// These limits stop endless loops that the time limit would catch too late.
+/// These limits stop endless loops that the limit on instructions would catch too late.
 const CALLS_PER_INPUT_MAX: u32 = 2_000_000;
 
 const WAKEUPS_MAX: u32 = 1_000_000;

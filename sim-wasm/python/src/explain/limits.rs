@@ -3,6 +3,7 @@
 use super::RaisedError;
 use crate::interpreter::TOO_MANY_CALLS;
 use crate::node::TOO_MANY_WAKEUPS;
+use crate::resource_limits::{TOO_MANY_INSTRUCTIONS, TOO_SLOW};
 use monty_types::{ExcType, MontyException};
 use ruff_text_size::Ranged;
 use trace::{Diagnostic, Origin, Severity};
@@ -13,9 +14,13 @@ use trace::{Diagnostic, Origin, Severity};
 pub fn limit_explanation(exception: &MontyException, subject: &str) -> Option<(String, String)> {
     let message = exception.message().unwrap_or_default();
     let (summary, advice) = match exception.exc_type() {
-        ExcType::TimeoutError if message.contains("time limit exceeded") => (
+        ExcType::TimeoutError if message == TOO_MANY_INSTRUCTIONS => (
             format!("{subject} didn't end: it computed for too long without waiting"),
             "Look for a loop or a recursion that never ends. If the work is only long, use less data. To wait, use `await sleep(ms)` in an `async def`.",
+        ),
+        ExcType::TimeoutError if message == TOO_SLOW => (
+            format!("{subject} took too long on this computer, so the run has no verdict"),
+            "Look for a loop that never ends, or one that copies a long text or list. If there is none, run it again when the computer is less busy.",
         ),
         ExcType::TimeoutError if message == TOO_MANY_CALLS => (
             format!("{subject} was stopped: it made more than 200,000 calls without waiting"),

@@ -54,8 +54,16 @@ impl KnownFailures {
             if is_due && self.repeated_inputs + inputs <= REPEATED_INPUTS_MAX {
                 self.repeated_inputs += inputs;
                 if let Some(diagnostic) = replay() {
-                    known.diagnostic = diagnostic;
+                    known.diagnostic = diagnostic.clone();
+                    return diagnostic;
                 }
+            }
+            if failure.exception_type() == "AssertionError" {
+                // Only a replay sees the compared values, and this time they may be others.
+                return Diagnostic {
+                    message: without_traceback(failure).message,
+                    ..known.diagnostic.clone()
+                };
             }
             return known.diagnostic.clone();
         }

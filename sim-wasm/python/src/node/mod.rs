@@ -12,8 +12,8 @@
 //! After a `KeyError`, another one finds the keys of the dict (`lookups`).
 //! A handler that keeps failing in the same way is replayed less and less often (`failures`).
 //!
-//! A time limit stops a handler with an endless loop: one second in the browser, and three natively, where tests share
-//! the machine. The run then ends without a verdict. A replay that counts iterations and recursive calls finds the line.
+//! A limit on instructions stops a handler with an endless loop. The run then ends without a verdict.
+//! A replay that counts iterations and recursive calls finds the line.
 //!
 //! A node can be forked only natively, because the worker leaves out the interpreter's serializer to save download size.
 

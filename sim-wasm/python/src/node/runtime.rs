@@ -8,7 +8,8 @@ use super::NodeRules;
 use super::host::{NodeHost, connect_timeout, connection_refused, socket_handle};
 use super::io_log::IoLog;
 use super::state::{HandlerJob, IncarnationState, SocketInterest, TimerPurpose};
-use crate::interpreter::{HostResponse, Interpreter, PyError, TimeLimit};
+use crate::interpreter::{HostResponse, Interpreter, PyError};
+use crate::resource_limits::LEARNER_LIMIT;
 use crate::values::{to_python, to_python_tuple};
 use crate::variables::PythonVariables;
 use engine::{Context, Delivery, Effect, Input, Notice, Socket};
@@ -39,7 +40,7 @@ impl NodeRuntime {
     /// Creates a runtime that has not started. The worker doesn't catch exceptions of `uncaught_job`, so they
     /// keep their traceback.
     pub fn new(context: &Context<'_>, rules: &NodeRules, uncaught_job: Option<u64>) -> Self {
-        let interpreter = Interpreter::new(context.seed, TimeLimit::LEARNER_CODE);
+        let interpreter = Interpreter::new(context.seed, LEARNER_LIMIT);
         let state = IncarnationState::new(context.incarnation, context.seed, rules);
         let workers = rules.workers.clamp(1, NodeRules::WORKERS_MAX);
         Self {

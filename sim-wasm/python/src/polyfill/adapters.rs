@@ -20,11 +20,14 @@ impl Polyfiller<'_> {
             Expr::Attribute(attribute) => attribute.attr.as_str(),
             _ => return,
         };
+        let features = &self.facts.features;
+        let has_named_tuples =
+            features.program_mentions("namedtuple") || features.program_mentions("NamedTuple");
         let adapter = match name {
             "timedelta" => "dates.with_fractions",
             "dumps" if call.arguments.find_keyword("default").is_some() => "encoding.with_default",
-            "dump" | "dumps" if self.facts.features.has_named_tuples => "encoding.with_default",
-            _ if self.facts.features.has_bytearrays && has_word(BYTE_FUNCTIONS, name) => "buffers.accepting",
+            "dump" | "dumps" if has_named_tuples => "encoding.with_default",
+            _ if features.mentions("bytearray") && has_word(BYTE_FUNCTIONS, name) => "buffers.accepting",
             _ => return,
         };
         self.edits.wrap(&*call.func, adapter);
@@ -33,9 +36,9 @@ impl Polyfiller<'_> {
     /// `datetime.now` becomes `dates.extend(datetime).now`.
     pub(super) fn adapt_receiver(&mut self, attribute: &ExprAttribute, is_called: bool) {
         let (features, name) = (&self.facts.features, attribute.attr.as_str());
-        if features.has_dates && has_word(DATE_METHODS, name) {
+        if features.mentions("datetime") && has_word(DATE_METHODS, name) {
             self.edits.wrap(&*attribute.value, "dates.extend");
-        } else if features.has_bytearrays && is_called && matches!(name, "join" | "update") {
+        } else if features.mentions("bytearray") && is_called && matches!(name, "join" | "update") {
             self.edits.wrap(&*attribute.value, "buffers.extend");
         }
     }

@@ -52,7 +52,10 @@ impl<'a> Polyfiller<'a> {
     /// This edit must be the innermost one around the receiver, except for that of a plain method.
     pub(super) fn redirect_reading(&mut self, attribute: &ExprAttribute) {
         let (receiver, name) = (&*attribute.value, attribute.attr.as_str());
-        if self.facts.features.objects.manages(name) && name != "__class__" && !self.is_plain(receiver) {
+        if self.facts.features.objects.manages(name)
+            && !matches!(name, "__class__" | "__new__")
+            && !self.is_plain(receiver)
+        {
             self.edits.wrap_with(receiver, "attributes.reading", &format!("'{}'", self.mangled(name)));
         }
     }

@@ -8,10 +8,10 @@ use super::Polyfiller;
 use super::kinds::{ValueKind, assignments};
 use super::lazy::can_be_lambda;
 use super::methods::owner_types;
-use super::object_features::last_name;
+use super::object_features::{ObjectFeature, last_name};
 use crate::scan::{has_word, words_of};
 use ruff_python_ast::helpers::{any_over_body, any_over_expr};
-use ruff_python_ast::{Expr, ExprCall, Stmt};
+use ruff_python_ast::{Comprehension, Expr, ExprCall, Stmt, StmtFunctionDef};
 use ruff_text_size::Ranged;
 
 const SELF_CONTAINED: &str = "abs all any bool bytes chr dict divmod enumerate float frozenset hex int isinstance len list \
@@ -44,6 +44,13 @@ impl Polyfiller<'_> {
             if !self.kinds.is_stepped(target) && !self.has_iterator_note(|noted| noted == place) {
                 self.defer_iterator(value);
             }
+        }
+    }
+
+    /// A group of `groupby` is empty once the next one has been read, so a comprehension must not read ahead.
+    pub(super) fn defer_in_clause(&mut self, clause: &Comprehension) {
+        if self.facts.features.mentions("groupby") && !clause.is_async && self.can_defer(&clause.iter) {
+            self.defer_iterator(&clause.iter);
         }
     }
 
@@ -140,13 +147,37 @@ impl Polyfiller<'_> {
                     .chain([&*call.func])
                     .any(|function| self.may_reach_host_if_called(function, depth))
             }
-            Expr::Attribute(attribute) => self.facts.features.objects.manages(&attribute.attr),
-            Expr::Subscript(item) => self.may_define(&item.value, "__getitem__"),
-            Expr::Compare(test) => {
-                test.operands.iter().any(|operand| self.may_define(operand, "__contains__"))
+            Expr::Attribute(attribute) if self.facts.features.objects.manages(&attribute.attr) => {
+                let is_hooked =
+                    self.has(ObjectFeature::AttributeHooks) && !self.facts.kinds.defines(&attribute.attr);
+                self.may_reach_host_implicitly(if is_hooked { "__getattr__" } else { &attribute.attr }, depth)
+            }
+            Expr::Subscript(item) if self.may_define(&item.value, "__getitem__") => {
+                self.may_reach_host_implicitly("__getitem__", depth)
+            }
+            Expr::Compare(test)
+                if test.operands.iter().any(|operand| self.may_define(operand, "__contains__")) =>
+            {
+                self.may_reach_host_implicitly("__contains__", depth)
             }
             _ => part.is_await_expr(),
         }
+    }
+
+    /// `method` is a property or a special method. These can run each other without a call, so the calls in all of them count.
+    fn may_reach_host_implicitly(&self, method: &str, depth: usize) -> bool {
+        let is_own =
+            self.functions.iter().any(|own| &own.name == method) && !self.is_known_to_given_code(method);
+        let is_implicit = |own: &&&StmtFunctionDef| {
+            &own.name == method
+                || has_word("__contains__ __get__ __getattr__ __getitem__", &own.name)
+                || (!own.decorator_list.is_empty() && self.facts.features.objects.manages(&own.name))
+        };
+        let is_risky_call = |part: &Expr| {
+            part.is_call_expr() && (depth == CALLS_FOLLOWED_MAX || self.may_reach_host(part, depth + 1))
+        };
+        !is_own
+            || self.functions.iter().filter(is_implicit).any(|own| any_over_body(&own.body, is_risky_call))
     }
 
     fn may_reach_host_if_called(&self, function: &Expr, depth: usize) -> bool {

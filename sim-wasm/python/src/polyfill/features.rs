@@ -5,30 +5,28 @@ use super::event_loop::needs_event_loop;
 use super::files::PolyfillFile;
 use super::modules::{local_name, module_path};
 use super::object_features::{ObjectFeature, ObjectFeatures};
+use crate::scan::{without_comments, words_of};
 use crate::source::SourceText;
 use ruff_python_ast::visitor::{Visitor, walk_expr, walk_interpolated_string_element, walk_stmt};
 use ruff_python_ast::{Expr, InterpolatedStringElement, Stmt, StmtImportFrom};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Origin;
 
-/// The special methods of `library/containers.py` that need edits.
-const CONTAINER_METHODS: &str = "__iadd__ __ior__ __reversed__ __and__ __sub__ __xor__";
+const TRUTH_NAMES: [&str; 2] = ["__bool__", "__len__"];
+const ORDER_NAMES: [&str; 5] = ["__ge__", "__gt__", "__le__", "__lt__", "cmp_to_key"];
+/// An edit can ask for these names, and for those of special methods.
+const WATCHED_NAMES: [&str; 6] =
+    ["NamedTuple", "bytearray", "cmp_to_key", "datetime", "groupby", "namedtuple"];
 
 #[derive(Debug, Clone, Default)]
 pub struct ProgramFeatures {
     pub(super) has_truth: bool,
     pub(super) has_order: bool,
     pub(super) has_enums: bool,
-    pub(super) has_dates: bool,
-    pub(super) has_bytearrays: bool,
-    pub(super) has_named_tuples: bool,
-    pub(super) has_sets: bool,
     pub(super) has_floats: bool,
-    /// Whether an `except` clause can name an `AssertionError`.
-    pub(super) reads_assertions: bool,
-    /// The names such as `__eq__` in all files, and in the program's own files.
-    special_names: BTreeSet<String>,
-    own_special_names: BTreeSet<String>,
+    /// The watched names in all files, and in the program's own files.
+    words: BTreeSet<String>,
+    own_words: BTreeSet<String>,
     pub(super) has_event_loop: bool,
     /// Maps `b` to `a` after `import a as b`.
     module_aliases: BTreeMap<String, String>,
@@ -56,9 +54,8 @@ impl ProgramFeatures {
     fn search_all<'a>(self, texts: impl IntoIterator<Item = &'a str>) -> Self {
         let mut found = self;
         for text in texts {
-            found.own_special_names.extend(special_names(text));
-            found.reads_assertions |= text.contains("AssertionError") || text.contains("Exception as");
-            found.has_named_tuples |= text.contains("namedtuple") || text.contains("NamedTuple");
+            let text = &without_comments(text);
+            found.own_words.extend(watched_words(text));
             found.has_order |= super::uuids::may_keep_uuid(text);
             found.search(text);
         }
@@ -69,11 +66,9 @@ impl ProgramFeatures {
         let has_containers = found.objects.has(ObjectFeature::Containers);
         found.has_truth |= has_containers;
         found.has_order |= has_containers || found.objects.has_ordered_dataclasses;
-        if found.has_enums {
-            found.special_names.insert("__reversed__".to_owned());
-        }
-        if has_containers {
-            found.special_names.extend(special_names(CONTAINER_METHODS));
+        found.has_enums = found.stdlib.iter().any(|file| file.module() == Some("enum"));
+        if found.has_enums || has_containers {
+            found.words.insert("__reversed__".to_owned());
         }
         found
     }
@@ -134,13 +129,10 @@ impl ProgramFeatures {
     }
 
     fn search(&mut self, text: &str) {
-        let mentions = |words: &[&str]| words.iter().any(|word| text.contains(word));
-        self.has_truth |= mentions(&["__len__", "__bool__"]);
-        self.has_order |= mentions(&["__lt__", "__le__", "__gt__", "__ge__", "cmp_to_key"]);
-        self.has_enums |= mentions(&["import enum", "enum import", "enum.Enum"]);
-        self.has_dates |= mentions(&["datetime"]);
-        self.has_bytearrays |= mentions(&["bytearray"]);
-        self.special_names.extend(special_names(text));
+        let words = watched_words(text);
+        self.has_truth |= TRUTH_NAMES.iter().any(|name| words.contains(*name));
+        self.has_order |= ORDER_NAMES.iter().any(|name| words.contains(*name));
+        self.words.extend(words);
         if let Ok(module) = SourceText::new(text, Origin::Program).parse() {
             self.visit_body(&module.body);
         }
@@ -149,20 +141,21 @@ impl ProgramFeatures {
     fn search_file(&mut self, file: Option<PolyfillFile>) {
         if let Some(file) = file.filter(|file| self.allows(*file) && self.stdlib.insert(*file)) {
             let has_order = self.has_order;
-            self.search(file.text());
+            self.search(&without_comments(file.text()));
             if file.module() == Some("uuid") {
                 self.has_order = has_order;
             }
         }
     }
 
-    pub(super) fn mentions(&self, special_name: &str) -> bool {
-        self.special_names.contains(special_name)
+    pub(super) fn mentions(&self, name: &str) -> bool {
+        assert!(is_watched(name), "{name}");
+        self.words.contains(name)
     }
 
     /// Leaves out the files of `stdlib/`.
-    pub(super) fn program_mentions(&self, special_name: &str) -> bool {
-        self.own_special_names.contains(special_name)
+    pub(super) fn program_mentions(&self, name: &str) -> bool {
+        self.own_words.contains(name)
     }
 
     /// Returns the module that a variable may hold.
@@ -175,9 +168,12 @@ fn is_capitalised(name: &str) -> bool {
     name.starts_with(char::is_uppercase)
 }
 
-fn special_names(text: &str) -> impl Iterator<Item = String> {
-    let words = text.split(|next: char| !next.is_ascii_alphanumeric() && next != '_');
-    words.filter(|word| word.starts_with("__")).map(str::to_owned)
+fn watched_words(code: &str) -> BTreeSet<String> {
+    words_of(code).filter(|word| is_watched(word)).map(str::to_owned).collect()
+}
+
+fn is_watched(word: &str) -> bool {
+    word.starts_with("__") || WATCHED_NAMES.contains(&word)
 }
 
 impl<'a> Visitor<'a> for ProgramFeatures {
@@ -202,7 +198,6 @@ impl<'a> Visitor<'a> for ProgramFeatures {
 
     fn visit_expr(&mut self, expr: &'a Expr) {
         self.objects.search_expression(expr);
-        self.has_sets |= super::in_place::may_make_set(expr);
         self.has_floats |= super::builtins::may_make_float(expr);
         if super::scopes::for_clauses(expr).iter().any(|clause| clause.is_async) {
             self.search_file(PolyfillFile::adding("builtins", "aiter"));

@@ -11,6 +11,7 @@
 use super::Polyfiller;
 use super::kinds::ValueKind;
 use super::library::PREFIX;
+use crate::bindings::ScopeBindings;
 use crate::scan::methods_of;
 use ruff_python_ast::{CmpOp, Expr, StmtAssign, StmtClassDef};
 use ruff_text_size::Ranged;
@@ -55,7 +56,7 @@ impl Polyfiller<'_> {
             |base: &Expr| matches!(text[base.range()].split('[').next(), Some("object" | "Generic" | "ABC"));
         if let Some(method) = methods_of(class).find(|method| &method.name == "__getitem__")
             && class.bases().iter().all(is_plain)
-            && !text[class.range()].contains("__iter__")
+            && !ScopeBindings::of(&class.body).bound.contains("__iter__")
         {
             self.edits.insert_statement(method.start(), &format!("__iter__={PREFIX}items.by_index"));
         }

@@ -4,6 +4,8 @@
 //! No edit moves a line or changes the order of evaluation. A built-in name is redirected only where the
 //! program doesn't rebind it, and a method only after a run-time check of the receiver's type.
 //!
+//! Architecture Invariant: the edits never see a comment.
+//!
 //! Scenarios get the same edits as programs, except those of `deferred` and `identity`.
 //! Each feature has one file of edits and one of support, and both can be
 //! deleted when the interpreter learns the feature. `features` first finds what the whole program uses, so other
@@ -22,9 +24,7 @@
 //! `explain::differences` makes all notes on lines that depend on a remaining difference. `judge/tests/python_language`
 //! compares snippets, and the seeded random programs of `tests/cpython`, with CPython.
 //!
-//! The interpreter's version 1.7, which we tried through its Python package, adds base classes and tasks. It still has
-//! no `super()`, own exceptions, method decorators, `async with` or generators. Generators stay refused, because the
-//! interpreter can't suspend inside a `__next__` that a built-in such as `list` calls.
+//! Generators are refused, because the interpreter can't suspend inside a `__next__` that a built-in such as `list` calls.
 
 mod adapters;
 mod asynchronous;
@@ -46,7 +46,6 @@ mod formatting;
 mod functions;
 mod generators;
 mod identity;
-mod in_place;
 mod items;
 mod kinds;
 mod labelled_fields;
@@ -76,6 +75,7 @@ pub use scopes::for_clauses;
 use crate::bindings::ScopeBindings;
 use crate::explain::FileDifferences;
 use crate::rewrite::TextEdit;
+use crate::scan::without_comments;
 use crate::source::SourceText;
 use classes::EnclosingClass;
 use editor::NestedEdits;
@@ -120,7 +120,7 @@ impl ProgramFacts {
     #[must_use]
     pub fn with_given(self, sources: &[SourceText<'_>]) -> Self {
         let given = sources.iter().filter(|source| source.file.is_some());
-        Self { given: given.map(|source| source.text.into()).collect(), ..self }
+        Self { given: given.map(|source| without_comments(source.text).into()).collect(), ..self }
     }
 
     /// Returns the facts for those files of the program that share a namespace.
@@ -148,15 +148,17 @@ pub fn collect(
     module: &ModModule,
     facts: &ProgramFacts,
 ) -> (Vec<TextEdit>, Vec<Diagnostic>) {
+    let text = without_comments(source.text);
+    let code = SourceText { text: &text, ..source };
     let kinds = FileKinds::of(module, facts.kinds.clone());
     let mut differences = match facts.file {
-        None => FileDifferences::find(source, &module.body, &kinds, &facts.features.objects),
+        None => FileDifferences::find(code, &module.body, &kinds, &facts.features.objects),
         Some(_) => FileDifferences::default(),
     };
     let mut polyfiller = Polyfiller {
-        source,
+        source: code,
         facts,
-        edits: NestedEdits::new(source.text),
+        edits: NestedEdits::new(code.text),
         scopes: ScopeStack::default(),
         module_aliases: BTreeMap::new(),
         enclosing: None,
@@ -214,9 +216,7 @@ impl<'a> Polyfiller<'a> {
     /// Applies the edits that change what a statement does, as opposed to those that make it load.
     fn redirect_statement(&mut self, stmt: &Stmt) {
         match stmt {
-            Stmt::Assert(assertion) => self.keep_assertion_message(assertion),
             Stmt::Assign(assignment) => self.redirect_item_assignment(assignment),
-            Stmt::AugAssign(assignment) => self.redirect_in_place(assignment),
             Stmt::FunctionDef(function) => self.distinguish_function(function),
             Stmt::ClassDef(class) => {
                 self.iterate_by_index(class);
@@ -333,6 +333,7 @@ impl<'a> Visitor<'a> for Polyfiller<'a> {
 
     fn visit_comprehension(&mut self, clause: &'a Comprehension) {
         self.redirect_async_clause(clause);
+        self.defer_in_clause(clause);
         walk_comprehension(self, clause);
     }
 

@@ -15,7 +15,9 @@ pub(super) fn may_keep_uuid(text: &str) -> bool {
             !(after.starts_with('.') || is_formatted || (before.ends_with("str(") && after.starts_with(')')))
         })
     };
-    let code = text.lines().filter(|line| !line.trim_start().starts_with('#'));
     text.contains("uuid")
-        && code.filter(|line| !is_import(line)).any(|line| MAKERS.iter().any(|maker| is_kept(line, maker)))
+        && text
+            .lines()
+            .filter(|line| !is_import(line))
+            .any(|line| MAKERS.iter().any(|maker| is_kept(line, maker)))
 }

@@ -109,6 +109,7 @@ fn compare_reductions(seed: u64) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn reductions_keep_the_verdicts_and_the_shortest_paths_of_500_random_models() {
     let mut coverage = BTreeMap::<String, u64>::new();
     for case in (0..MODELS).flat_map(compare_reductions) {

@@ -7,9 +7,9 @@ mod records;
 use super::files::ScenarioFiles;
 use super::functions::generated_prelude;
 use super::scenarios::PRELUDE;
-use super::script::TIME_LIMIT;
 use crate::debug::{copy_variables, show};
 use crate::interpreter::{Host, HostResponse, Interpreter};
+use crate::resource_limits::SCENARIO_LIMIT;
 use crate::values::unwrapped;
 use engine::{ProcessState, World};
 use monty_types::{CallArgs, MontyException, MontyObject, ObjectRef};
@@ -42,7 +42,7 @@ impl PictureFunction {
         let main =
             format!("from lib.{module} import {function}\n_sim_picture_functions.append({function})\n");
         let files = ScenarioFiles::parse(&main, &spec.library).map_err(|error| error.message)?;
-        let (mut interpreter, mut host) = (Interpreter::new(0, TIME_LIMIT), PictureHost::default());
+        let (mut interpreter, mut host) = (Interpreter::new(0, SCENARIO_LIMIT), PictureHost::default());
         load(&files, &mut interpreter, &mut host).map_err(|exception| exception.summary())?;
         let words = names::reachable_words(function, &spec.library);
         Ok(Self { interpreter, waiting: host.waiting, words, records: RunRecords::default(), copied: 0 })

@@ -1,15 +1,9 @@
-//! Finds code that depends on the last digit of a float, on the type of a key, on `nan`, or on the hash of a number.
+//! Finds code that depends on the type of a key, on `nan`, or on the hash of a number.
 
 use super::{Difference, ExpressionSite, called_name};
 use crate::polyfill::ValueKind;
-use crate::scan::has_word;
 use ruff_python_ast::{CmpOp, Expr, ExprCall, ExprSubscript, Number, Operator};
 use ruff_text_size::Ranged;
-
-const INEXACT: Difference = (
-    "the last digit of this number can differ between machines, so the same seed can give different runs",
-    "Round it first, as in `round(x, 9)`.",
-);
 
 const REPLACED_KEY: Difference = (
     "this replaces an equal whole number as the key here, but CPython keeps the old key",
@@ -26,52 +20,14 @@ const HASH: Difference = (
     "If nodes must agree on a hash, use `hashlib` or `crypto.sha256`.",
 );
 
-/// The functions of `math` that IEEE 754 doesn't require to round exactly, and those of `random` that use them.
-const INEXACT_FUNCTIONS: &str = "acos acosh asin asinh atan atan2 atanh cbrt cos cosh erf erfc exp exp2 expm1 gamma \
-    lgamma log log10 log1p log2 sin sinh tan tanh betavariate expovariate gammavariate gauss lognormvariate \
-    normalvariate paretovariate vonmisesvariate weibullvariate";
-
 impl<'a> ExpressionSite<'a> {
     pub(super) fn number(&self) -> Option<Difference> {
-        if self.needs_all_digits() && self.is_inexact(self.expr, true) && !self.is_only_shown() {
-            Some(INEXACT)
-        } else if self.replaces_key() {
+        if self.replaces_key() {
             Some(REPLACED_KEY)
         } else if self.is_searched() && self.names.holds(self.expr, |value| self.is_nan(value)) {
             Some(NAN)
         } else {
             self.expr.as_call_expr().filter(|call| self.hashes_numbers(call)).map(|_| HASH)
-        }
-    }
-
-    /// Accepts a field of a message, an operand of `==`, and a number that becomes text.
-    fn needs_all_digits(&self) -> bool {
-        match self.ancestor(0) {
-            Some(Expr::Dict(_)) => matches!(self.function(1), Some("dumps" | "reply" | "rpc" | "send")),
-            Some(Expr::Compare(test)) => matches!(&*test.ops, [CmpOp::Eq | CmpOp::NotEq]),
-            _ => self.becomes_text(),
-        }
-    }
-
-    fn is_inexact(&self, value: &Expr, follows_variables: bool) -> bool {
-        match value {
-            Expr::BinOp(operation) if operation.op == Operator::FloorDiv => false,
-            Expr::BinOp(operation) => {
-                let is_root = operation.op == Operator::Pow
-                    && float(&operation.right).is_some_and(|power| power.fract() != 0.0);
-                is_root
-                    || self.is_inexact(&operation.left, follows_variables)
-                    || self.is_inexact(&operation.right, follows_variables)
-            }
-            Expr::UnaryOp(operation) => self.is_inexact(&operation.operand, follows_variables),
-            Expr::Call(_) => match self.names.path(value).as_deref().and_then(|path| path.split_once('.')) {
-                Some(("math" | "random", name)) => has_word(INEXACT_FUNCTIONS, name),
-                _ => false,
-            },
-            _ => {
-                follows_variables
-                    && self.names.only_value(value).is_some_and(|value| self.is_inexact(value, false))
-            }
         }
     }
 

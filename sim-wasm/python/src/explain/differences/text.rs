@@ -3,7 +3,7 @@
 use super::{Difference, ExpressionSite, called_method, called_name};
 use crate::polyfill::{ObjectFeature, ValueKind, last_name};
 use crate::scan::methods_of;
-use ruff_python_ast::{ExceptHandler, Expr, Number, Operator, Stmt, StmtClassDef, StmtTry};
+use ruff_python_ast::{ExceptHandler, Expr, Number, Operator, Stmt, StmtClassDef};
 use ruff_text_size::Ranged;
 
 const OBJECT: Difference = (
@@ -14,11 +14,6 @@ const OBJECT: Difference = (
 const VIEW: Difference = (
     "in CPython, the text of this view of an `OrderedDict` starts with `odict_`, but here with `dict_`",
     "Pass it to `list` first.",
-);
-
-const MISSING_KEY: Difference = (
-    "the text of this `KeyError` has its key in quotes here, but not in CPython",
-    "Catch it with `except KeyError as`, which gives CPython's text.",
 );
 
 const MODULE_ERROR: Difference =
@@ -91,13 +86,13 @@ impl<'a> ExpressionSite<'a> {
 
     fn text_of_exception(&self, reads_arguments: bool) -> Option<Difference> {
         let variable = &self.expr.as_name_expr()?.id;
-        let (block, kind) = self.statements().filter_map(Stmt::as_try_stmt).find_map(|block| {
+        let kind = self.statements().filter_map(Stmt::as_try_stmt).find_map(|block| {
             let mut clauses = block.handlers.iter().map(|ExceptHandler::ExceptHandler(clause)| clause);
             let clause = clauses.find(|clause| {
                 clause.name.as_ref().is_some_and(|name| name.id == *variable)
                     && clause.range.contains_range(self.expr.range())
             })?;
-            Some((block, clause.type_.as_deref()?))
+            clause.type_.as_deref()
         })?;
         let is_represented = self.function(0) == Some("repr") || self.text_after().starts_with("!r");
         match self.names.path(kind).as_deref().and_then(|path| path.split('.').next()) {
@@ -106,20 +101,8 @@ impl<'a> ExpressionSite<'a> {
             Some("json") if is_represented && !self.objects.has(ObjectFeature::Exceptions) => {
                 Some(MODULE_ERROR)
             }
-            _ => (self.text(kind).ends_with("Exception") && self.may_miss_key(block)).then_some(MISSING_KEY),
+            _ => None,
         }
-    }
-
-    /// Looks for a number or a tuple that is looked up in a dict.
-    fn may_miss_key(&self, block: &StmtTry) -> bool {
-        let is_dict = |value: &Expr| value.is_dict_expr() || value.is_dict_comp_expr();
-        let mut items = self.expressions_in(super::range_of(&block.body)).filter_map(Expr::as_subscript_expr);
-        !self.objects.has(ObjectFeature::MissingKeys)
-            && items.any(|item| {
-                item.ctx.is_load()
-                    && (self.kinds.kind(&item.slice) == ValueKind::Number || item.slice.is_tuple_expr())
-                    && self.names.holds(&item.value, is_dict)
-            })
     }
 }
 

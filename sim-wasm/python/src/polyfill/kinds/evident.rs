@@ -91,6 +91,6 @@ pub fn kind_of_type(annotation: &Expr) -> ValueKind {
     }
 }
 
-pub const fn is_set_operator(operator: Operator) -> bool {
+const fn is_set_operator(operator: Operator) -> bool {
     matches!(operator, Operator::Sub | Operator::BitOr | Operator::BitAnd | Operator::BitXor)
 }

@@ -6,11 +6,7 @@
 mod classes;
 mod evident;
 
-pub use evident::is_set_operator;
-
-use super::object_features::last_name;
 use crate::bindings::ScopeBindings;
-use crate::scan::has_word;
 use evident::kind_of_type;
 use ruff_python_ast::visitor::{Visitor, walk_expr, walk_stmt};
 use ruff_python_ast::{
@@ -21,9 +17,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The modules whose functions are known by their names.
 const MODULES: [&str; 6] = ["collections", "heapq", "itertools", "json", "random", "re"];
-/// The common functions that use up an iterator at once.
-const CONSUMERS: &str =
-    "all any bytes dict extend frozenset join list max min next set sorted sum tuple update";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ValueKind {
@@ -62,8 +55,6 @@ pub struct ProgramKinds {
     uncalled: BTreeMap<String, isize>,
     /// Whether two keys of a dict can be equal, and still have different fields.
     pub has_lookalike_keys: bool,
-    /// Whether a value of an unknown kind can be an iterator that the program has stored, returned or passed on.
-    pub keeps_iterators: bool,
 }
 
 impl ProgramKinds {
@@ -202,7 +193,6 @@ impl FileKinds {
     }
 
     fn assign(&mut self, place: Holder, kind: ValueKind) {
-        self.program.keeps_iterators |= kind == ValueKind::Iterator;
         let known = self.program.assigned.entry(place).or_insert(kind);
         if *known != kind {
             *known = ValueKind::Unknown;
@@ -248,16 +238,7 @@ impl FileKinds {
         }
     }
 
-    fn notice_iterators<'e>(&mut self, values: impl IntoIterator<Item = &'e Expr>) {
-        self.program.keeps_iterators |=
-            values.into_iter().any(|value| self.kind(value) == ValueKind::Iterator);
-    }
-
     fn visit_effects(&mut self, call: &ExprCall) {
-        if !last_name(&call.func).is_some_and(|name| has_word(CONSUMERS, name)) {
-            let keywords = call.arguments.keywords.iter().map(|keyword| &keyword.value);
-            self.notice_iterators(call.arguments.args.iter().chain(keywords));
-        }
         let method = call.func.as_attribute_expr().map(|method| (&*method.attr, &*method.value));
         match (self.standard_function(call), method, &*call.arguments.args) {
             (Some("next"), _, [iterator, ..]) if !iterator.is_call_expr() => {
@@ -350,7 +331,6 @@ impl Visitor<'_> for FileKinds {
         self.record(expr);
         match expr {
             Expr::Call(call) => self.visit_effects(call),
-            Expr::If(choice) => self.notice_iterators([&*choice.body, &*choice.orelse]),
             _ if is_assigned(expr) => self.assign_to(expr, "", ValueKind::Unknown),
             _ => {}
         }

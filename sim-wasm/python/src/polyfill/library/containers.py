@@ -52,8 +52,6 @@ def _forwarders(kind: type) -> dict:
     special = _NUMBERS if kind in (int, float) else _COLLECTIONS
     special = special | {name: f"D {sign} data(a[0])" for name, sign in (_OPERATORS | _COMPARISONS).items()}
     special |= {"r" + name: f"data(a[0]) {sign} D" for name, sign in _OPERATORS.items()}
-    # `>>=` may stand for another in-place operator, which needs the instance itself (see ../in_place.rs).
-    special["rshift"] = "NotImplemented if hasattr(a[0], '_sim_method') else " + special["rshift"]
     special |= {"hash": "hash(D)"} if kind in (int, float, str, tuple, frozenset) else {}
     special |= {int: {"index": "D"}, str: {"str": "D"}}.get(kind, {})
     bodies = {f"__{name}__": body for name, body in special.items()}

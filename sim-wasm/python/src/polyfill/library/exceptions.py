@@ -42,9 +42,13 @@ def _initialize(self: object, /, *args: object, **kwargs: object) -> None:
     _set_arguments(self, *args)
 
 
+def _arguments(self: object) -> str:
+    return getattr(self, "_sim_key", None) or ", ".join([repr(arg) for arg in self.args])
+
+
 def _text(self: object) -> str:
     if len(self.args) == 1:
-        return repr(self.args[0]) if _isinstance(self, KeyError) else str(self.args[0])
+        return _arguments(self) if _isinstance(self, KeyError) else str(self.args[0])
     if len(self.args) == 2 and _isinstance(self, OSError):
         return f"[Errno {self.errno}] {self.strerror}"
     return str(self.args) if self.args else ""
@@ -55,7 +59,7 @@ _MEMBERS = {
         "_sim_prepare": _set_arguments,
         "__init__": _initialize,
         "__str__": _text,
-        "__repr__": lambda self: f"{type(self).__name__}({', '.join([repr(arg) for arg in self.args])})",
+        "__repr__": lambda self: f"{type(self).__name__}({_arguments(self)})",
         "with_traceback": lambda self, traceback: self,
         "add_note": lambda self, note: setattr(self, "__notes__", [*getattr(self, "__notes__", []), note]),
         "__cause__": None,
@@ -131,6 +135,9 @@ def unwrap(carrier: object) -> object:
         args = (_last_key[0],)
     kind = _KINDS.get(repr(type(carrier))) or [base for base in _BASES if isinstance(carrier, base)][0]
     error = create(kind)(*args)
+    if isinstance(carrier, KeyError) and args == (str(carrier),):
+        # The key isn't text, and only its `repr` is known.
+        error._sim_key = args[0]
     error._sim_original, error._sim_message = carrier, str(error)
     _remember(carrier, error)
     return error

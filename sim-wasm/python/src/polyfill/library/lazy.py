@@ -33,13 +33,6 @@ def next_(items: Iterator, *default: object) -> object:
     return default[0]
 
 
-_ITERATORS = (_Lazy, type(compress([], [])), type(iter([])))
-
-
-def listed(value: Any) -> object:
-    return list(value) if type(value) in _ITERATORS else value
-
-
 def _find(items: Iterable, wanted: bool) -> bool:
     items = iter(items)
     while (item := next_(items, _END)) is not _END:

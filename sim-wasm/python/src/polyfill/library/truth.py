@@ -1,4 +1,4 @@
-# These built-ins ignore `__len__` and `__bool__`, which the interpreter calls only for conditions and `len`.
+# The interpreter's own versions call `__len__` and `__bool__` in a nested loop, where these can't call the host.
 def bool_(value: object = False) -> bool:
     return not not value
 

@@ -1,5 +1,0 @@
-//! The app with all pages.
-
-fn main() {
-    playground_ui::start_site();
-}

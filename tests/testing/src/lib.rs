@@ -1,0 +1,76 @@
+//! What the Rust tests of all crates share: the number of random cases, and skipping a test that lacks a tool.
+
+use std::fmt::Debug;
+use std::io::Write as _;
+use std::ops::Div;
+use std::path::Path;
+use std::process::Command;
+use std::str::FromStr;
+
+/// The quick tier, and so plain `cargo test`, runs this share of the random cases.
+const QUICK_DIVISOR: u8 = 20;
+
+/// Returns whether the tests are those of `./dev test --all`.
+pub fn is_full_tier() -> bool {
+    std::env::var("NETSPLIT_TIER").is_ok_and(|tier| tier == "all")
+}
+
+/// Returns how many of its `full` random cases a test runs. `NETSPLIT_RUNS` overrides that.
+pub fn cases<N: From<u8> + Div<Output = N> + FromStr<Err: Debug>>(full: N) -> N {
+    match std::env::var("NETSPLIT_RUNS") {
+        Ok(runs) => runs.parse().expect("NETSPLIT_RUNS is a number"),
+        Err(_) if is_full_tier() => full,
+        Err(_) => full / QUICK_DIVISOR.into(),
+    }
+}
+
+/// Says that the current test is skipped. Rust's runner has no such result, and it would hide what `eprintln` prints.
+pub fn report_skip(needed: &str) {
+    let line =
+        format!("\nskip unit: {} (needs {needed})\n", std::thread::current().name().unwrap_or("a test"));
+    std::io::stderr().write_all(line.as_bytes()).expect("the runner reads stderr");
+}
+
+#[derive(Debug, Clone, Copy)]
+pub enum NeededTool {
+    Go,
+    Node,
+    Python,
+    RustForWasi,
+}
+
+/// Returns the name of CPython's program.
+pub fn python() -> String {
+    std::env::var("PYTHON").unwrap_or_else(|_| "python3".to_owned())
+}
+
+/// Returns whether the tool is missing. The test is then reported as skipped, and must return.
+pub fn lacks(tool: NeededTool) -> bool {
+    let (name, is_present) = match tool {
+        // This package came with version 1.22.
+        NeededTool::Go => ("Go 1.22", output("go", &["list", "go/version"]).is_some()),
+        NeededTool::Node => ("Node", output("node", &["--version"]).is_some()),
+        NeededTool::Python => (
+            "Python 3.11",
+            output(&python(), &["-c", "import sys; sys.exit(sys.version_info < (3, 11))"]).is_some(),
+        ),
+        NeededTool::RustForWasi => {
+            let folder = output("rustc", &["--print=target-libdir", "--target=wasm32-wasip1"]);
+            (
+                "rustup target add wasm32-wasip1",
+                folder.is_some_and(|folder| Path::new(folder.trim()).is_dir()),
+            )
+        }
+    };
+    if !is_present {
+        // `./dev` knows the command that installs the tool on this system.
+        let advice = std::env::var(format!("NETSPLIT_NO_{tool:?}").to_uppercase());
+        report_skip(&advice.map_or_else(|_| name.to_owned(), |advice| format!("{name}: {advice}")));
+    }
+    !is_present
+}
+
+fn output(program: &str, arguments: &[&str]) -> Option<String> {
+    let output = Command::new(program).args(arguments).output().ok()?;
+    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
+}

@@ -1,0 +1,21 @@
+//! `netsplit-bindgen web|no-modules|split MODULE FOLDER` runs wasm-bindgen. Its own command also has a test runner and a web
+//! server, which take most of the time to build it.
+
+use std::error::Error;
+use wasm_bindgen_cli_support::Bindgen;
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    let [glue, module, folder] = &arguments[..] else {
+        return Err("name the glue, a module and a folder".into());
+    };
+    let mut bindgen = Bindgen::new();
+    bindgen.input_path(module).typescript(false).omit_default_module_path(false);
+    bindgen.demangle(false).remove_name_section(true).remove_producers_section(true);
+    match glue.as_str() {
+        "no-modules" => bindgen.no_modules(true)?,
+        // The parts of a split app use the linker's exports.
+        _ => bindgen.web(true)?.keep_lld_exports(glue == "split"),
+    };
+    Ok(bindgen.generate(folder)?)
+}

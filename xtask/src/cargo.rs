@@ -1,0 +1,88 @@
+//! Builds, lints and tests the Rust code natively.
+
+use crate::setup::{WASI_TARGET, WASM_TARGET, need_from_rustup};
+use crate::shell::{DevResult, RunCommand as _, command, executable, info, target_folder, variable};
+use crate::test_tools::{TestTool, provide};
+use std::path::PathBuf;
+use std::process::Command;
+
+/// Returns the path of a program in a profile's folder.
+pub fn output_path(folder: &str, name: &str) -> PathBuf {
+    target_folder().join(folder).join(name).with_extension(std::env::consts::EXE_EXTENSION)
+}
+
+/// Prepares a command that shares one build with all others: it has the features of the whole workspace, and Clippy
+/// compiles our crates. `cargo clippy` would go through all crates again, which takes 10 minutes of CPU time.
+pub fn in_workspace(subcommand: &str) -> DevResult<Command> {
+    need_from_rustup("component", "clippy")?;
+    let mut cargo = command(&format!("cargo {subcommand} --workspace"));
+    cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
+    Ok(cargo)
+}
+
+/// Builds programs, and returns their paths.
+pub fn build<const N: usize>(names: [&str; N]) -> DevResult<[PathBuf; N]> {
+    let paths = names.map(|name| output_path("debug", name));
+    if !paths.iter().all(|path| path.exists()) {
+        info(&format!("building {} (minutes, the first time)", names.join(" and ")));
+    }
+    in_workspace("build --quiet")?.args(names.map(|name| format!("--bin={name}"))).run()?;
+    Ok(paths)
+}
+
+pub fn program(name: &str) -> DevResult<Command> {
+    let [path] = build([name])?;
+    Ok(executable(path))
+}
+
+pub fn run_site_tool(arguments: &[&str]) -> DevResult {
+    let [_, name, arguments @ ..] = arguments else { return Err("name a package and its program".into()) };
+    program(name)?.args(arguments).hand_over()
+}
+
+/// Prepares the build of `netsplit` with the features of `cargo install`.
+pub fn release_build() -> Command {
+    command("cargo build --release --package netsplit --features netsplit/compiler")
+}
+
+pub fn check_format() -> DevResult {
+    need_from_rustup("component", "rustfmt")?;
+    command("cargo fmt --all --check -- --color never").run()
+}
+
+pub fn lint() -> DevResult {
+    in_workspace("build --keep-going --lib --bins --tests")?.env("CARGO_BUILD_WARNINGS", "deny").run()
+}
+
+fn clippy(selection: &str) -> DevResult {
+    need_from_rustup("component", "clippy")?;
+    command(&format!("cargo clippy --quiet --keep-going {selection}"))
+        .env("CARGO_BUILD_WARNINGS", "deny")
+        .run()
+}
+
+pub fn clippy_for_wasm() -> DevResult {
+    need_from_rustup("target", WASM_TARGET)?;
+    clippy(&format!("--package netsplit-app --package netsplit-worker --all-features --target {WASM_TARGET}"))
+}
+
+pub fn test(arguments: &[&str]) -> DevResult {
+    need_from_rustup("target", WASI_TARGET)?;
+    // These tests had binaries of their own in earlier releases.
+    let arguments =
+        if matches!(arguments, ["--test", "transcripts" | "hostile"]) { &arguments[1..] } else { arguments };
+    let mut test = in_workspace("test --no-fail-fast")?;
+    test.args(arguments).envs(provide(&[TestTool::Go, TestTool::Python])?);
+    // A slow test runs if the user names it.
+    if !arguments.is_empty() && !arguments.contains(&"--") {
+        test.args(["--", "--include-ignored"]);
+    }
+    test.envs(variable("BLESS").map(|_| ("UPDATE_EXPECT", "1"))).run()
+}
+
+/// Lints and tests the runtime that only releases have.
+pub fn test_compiler() -> DevResult {
+    const SELECTION: &str = "--package netsplit-runtimes --features compiler --all-targets";
+    clippy(SELECTION)?;
+    command(&format!("cargo test {SELECTION}")).run()
+}

@@ -1,0 +1,115 @@
+//! Runs one stage of `./dev test`, and counts its results. Every stage is a command of `./dev`, so it also runs alone.
+
+#![expect(clippy::disallowed_types, reason = "the summary shows how long each stage took")]
+
+use crate::shell::{DevResult, executable, target_folder};
+use std::ffi::OsString;
+use std::fmt;
+use std::fs::{self, File};
+use std::process::Stdio;
+use std::time::Instant;
+
+/// These stages have no tests of their own, and count as one.
+const SINGLE_CHECKS: [&str; 6] = ["build", "clippy", "clippy-wasm", "fmt", "lint", "tidy"];
+
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct TestCounts {
+    pub passed: usize,
+    pub failed: usize,
+    pub skipped: usize,
+}
+
+impl fmt::Display for TestCounts {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} passed, {} failed, {} skipped", self.passed, self.failed, self.skipped)
+    }
+}
+
+#[derive(Debug)]
+pub struct StageReport {
+    pub name: String,
+    pub counts: TestCounts,
+    /// The names of the tests that lack a tool, each with its reason.
+    pub skips: Vec<String>,
+    seconds: u64,
+}
+
+impl fmt::Display for StageReport {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:<12} {:>3}m{:02}s   {}", self.name, self.seconds / 60, self.seconds % 60, self.counts)
+    }
+}
+
+/// Prints the stage's output when it has ended. That is indented, so only the final summary starts with "N passed".
+pub fn run(words: &[&str], environment: &[(String, OsString)]) -> DevResult<StageReport> {
+    println!("=== ./dev {}", words.join(" "));
+    let name = words[0];
+    let path = target_folder().join(format!("{name}.log"));
+    let file = File::create(&path)?;
+    let start = Instant::now();
+    let mut stage = executable(std::env::current_exe()?);
+    stage.arg(".").args(words).envs(environment.iter().cloned());
+    let status = stage.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file).status()?;
+    let log = String::from_utf8_lossy(&fs::read(path)?).into_owned();
+    let report = StageReport {
+        name: name.to_owned(),
+        counts: count(name, &log, status.success()),
+        skips: skips(&log).map(str::to_owned).collect(),
+        seconds: start.elapsed().as_secs(),
+    };
+    let indented: String = log.lines().flat_map(|line| ["    ", line, "\n"]).collect();
+    println!("{indented}--- {report}");
+    Ok(report)
+}
+
+fn skips(log: &str) -> impl Iterator<Item = &str> {
+    log.lines().filter_map(|line| line.strip_prefix("skip "))
+}
+
+/// Returns the number before a word, as in `3 passed`.
+fn number_before(line: &str, word: &str) -> Option<usize> {
+    line.split_once(word)?.0.split_whitespace().next_back()?.parse().ok()
+}
+
+/// A stage that aborted counts as one failure, and so does one that tested nothing.
+fn count(name: &str, log: &str, has_succeeded: bool) -> TestCounts {
+    let mut counts = TestCounts { skipped: skips(log).count(), ..TestCounts::default() };
+    let totals = |line| number_before(line, " passed").zip(number_before(line, " failed"));
+    if SINGLE_CHECKS.contains(&name) {
+        counts.passed = usize::from(has_succeeded);
+    } else if matches!(name, "unit" | "compiler") {
+        for (passed, failed) in log.lines().filter(|line| line.starts_with("test result:")).filter_map(totals)
+        {
+            counts.passed += passed;
+            counts.failed += failed;
+        }
+        // Rust's runner counts a test that has skipped itself as passed.
+        counts.passed = counts.passed.saturating_sub(counts.skipped);
+    } else if let Some(last) = log.lines().rev().find_map(totals) {
+        (counts.passed, counts.failed) = last;
+    }
+    if !has_succeeded || counts.passed + counts.skipped == 0 {
+        counts.failed = counts.failed.max(1);
+    }
+    counts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_stage_fails_if_it_aborts_or_tests_nothing() {
+        let binaries =
+            "test result: ok. 3 passed; 0 failed\nskip unit: a\ntest result: FAILED. 1 passed; 2 failed";
+        for (name, log, has_succeeded, expected) in [
+            ("unit", binaries, false, "3 passed, 2 failed, 1 skipped"),
+            ("browser", "5 passed, 0 failed", true, "5 passed, 0 failed, 0 skipped"),
+            ("browser", "5 passed, 0 failed", false, "5 passed, 1 failed, 0 skipped"),
+            ("browser", "", true, "0 passed, 1 failed, 0 skipped"),
+            ("fmt", "", true, "1 passed, 0 failed, 0 skipped"),
+        ] {
+            assert_eq!(count(name, log, has_succeeded).to_string(), expected);
+        }
+    }
+}

@@ -1,0 +1,241 @@
+//! Runs `./dev` on simulated machines, whose PATH holds only basic utilities and small stand-in scripts.
+
+#![cfg(test)]
+#![cfg(unix)]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+const UTILITIES: &str = "bash cat cp dirname env find grep gzip id ln sh sha256sum tar";
+
+const SKIPPING_CARGO: &str = r#"[ "$1 ${NETSPLIT_NO_GO:+skips}" != "test skips" ] || echo "skip unit: a_test (needs go: $NETSPLIT_NO_GO)""#;
+
+struct FakeMachine {
+    root: PathBuf,
+}
+
+impl FakeMachine {
+    fn fresh(name: &str, kernel: &str, os_release: &str) -> Self {
+        let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join("setup").join(name);
+        let _ = fs::remove_dir_all(&root);
+        fs::create_dir_all(&root).unwrap();
+        let machine = Self { root };
+        machine.shell(&format!(
+            r#"mkdir -p bin node_modules target/debug target/xtask/debug; project="{}/.."
+            cp "$project/dev" .; ln -s "{}" target/xtask/debug
+            for name in {UTILITIES}; do ln -s "$(command -v $name)" bin/$name; done
+            echo 'trunk-version = "=1.2.3"' >Trunk.toml
+            touch package-lock.json; echo '{os_release}' >os-release"#,
+            env!("CARGO_MANIFEST_DIR"),
+            env!("CARGO_BIN_EXE_netsplit-xtask")
+        ));
+        machine.install("uname", &format!("echo {kernel}"));
+        machine
+    }
+
+    fn equipped(name: &str, os_release: &str) -> Self {
+        let machine = Self::fresh(name, "Linux", os_release);
+        for program in ["rustup", "cargo", "cc", "npm", "netsplit-pages"] {
+            machine.install(program, &format!("echo {program} $*"));
+        }
+        machine.shell("mv bin/netsplit-pages target/debug");
+        machine.install("node", "[ $1 = --version ] && echo v20.19.0 || echo $CHROMIUM");
+        machine.install("go", "echo go1.22.0");
+        machine.install("python3", "echo Python 3.11.0");
+        machine.shell("mkdir -p tests/guests; touch tests/guests/build.sh");
+        machine.install("trunk", "echo trunk 1.2.3");
+        machine
+    }
+
+    /// A child process writes all scripts, because Linux can't run a file that another test's fork holds open.
+    fn shell(&self, script: &str) {
+        assert!(Command::new("sh").args(["-ec", script]).current_dir(&self.root).status().unwrap().success());
+    }
+
+    fn install(&self, name: &str, script: &str) {
+        self.shell(&format!("cat >bin/{name} <<'END'\n#!/bin/sh\n{script}\nEND\nchmod +x bin/{name}"));
+    }
+
+    /// Runs a command, checks its exit code and some of its output, and returns all output.
+    fn expect(&self, command: &str, code: i32, parts: &[&str]) -> String {
+        self.expect_with(&[], command, code, parts)
+    }
+
+    fn expect_with(&self, variables: &[(&str, &str)], command: &str, code: i32, parts: &[&str]) -> String {
+        let output = Command::new(self.root.join("dev"))
+            .args(command.split(' '))
+            .env_clear()
+            .envs(variables.iter().copied())
+            .envs([("PATH", self.root.join("bin")), ("OS_RELEASE", self.root.join("os-release"))])
+            .env("HOME", &self.root)
+            .output()
+            .unwrap();
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert_eq!(output.status.code(), Some(code), "{text}");
+        for part in parts {
+            assert!(text.contains(part), "{part:?} is missing from:\n{text}");
+        }
+        text
+    }
+}
+
+#[test]
+fn a_fresh_system_is_told_all_missing_packages_at_once() {
+    for (kernel, os_release, compiler, node) in [
+        ("Linux", "ID=debian", "apt install build-essential", "apt install nodejs npm"),
+        ("Linux", "ID=ubuntu\nID_LIKE=debian", "apt install build-essential", "snap install node"),
+        ("Linux", "ID=fedora", "dnf install gcc", "dnf install nodejs npm"),
+        ("Darwin", "", "xcode-select --install", "brew install node"),
+        ("Linux", "ID=arch", "install gcc or clang", "https://nodejs.org"),
+    ] {
+        FakeMachine::fresh("fresh", kernel, os_release).expect("serve", 1, &["rustup.rs", compiler, node]);
+    }
+}
+
+#[test]
+fn an_old_node_without_npm_and_a_placeholder_compiler_are_reported() {
+    let machine = FakeMachine::equipped("incomplete", "ID=debian");
+    machine.shell("rm bin/npm");
+    machine.install("node", "echo v18.19.0");
+    machine.expect("build", 1, &["Node 18.19.0 is older", "apt install npm"]);
+    machine.install("node", "echo v20.18.3");
+    machine.expect("build", 1, &["older than version 20.19"]);
+    machine.install("cc", "exit 1");
+    machine.expect("build", 1, &["build-essential"]);
+}
+
+#[test]
+fn tools_on_the_path_are_used_only_in_the_pinned_version() {
+    let machine = FakeMachine::equipped("versions", "ID=debian");
+    machine.install("curl", "exit 6");
+    assert!(!machine.expect("build", 0, &["built dist/"]).contains("cargo install"));
+    machine.install("trunk", "echo trunk 1.2.30");
+    machine.expect("build", 0, &["cargo install trunk --version =1.2.3 "]);
+}
+
+#[test]
+fn a_released_binary_is_downloaded_once_instead_of_being_built() {
+    let machine = FakeMachine::equipped("download", "ID=fedora");
+    machine.shell("mkdir release; mv bin/trunk release");
+    machine.shell("tar -czf release.tgz -C release trunk; sha256sum release.tgz >release.sha256");
+    machine.install("curl", r#"case "$*" in *.sha256) cat release.sha256 ;; *) cat release.tgz ;; esac"#);
+    let url = &format!("v1.2.3/trunk-{}-unknown-linux-", std::env::consts::ARCH);
+    assert!(!machine.expect("build", 0, &[url]).contains("cargo install"));
+    assert!(!machine.expect("build", 0, &[]).contains(url));
+}
+
+#[test]
+fn a_download_with_a_wrong_checksum_is_not_used() {
+    let machine = FakeMachine::equipped("checksum", "ID=fedora");
+    machine.shell("mkdir release; cp bin/trunk release; tar -czf release.tgz release");
+    machine.install("trunk", "echo trunk 0.0.1");
+    machine.install("curl", r#"case "$*" in *.sha256) echo 0123 ;; *) cat release.tgz ;; esac"#);
+    machine.expect("build", 0, &["doesn't match its checksum", "cargo install"]);
+}
+
+#[test]
+fn windows_is_told_to_build_the_site_in_wsl() {
+    let machine = FakeMachine::equipped("windows", "");
+    machine.install("uname", "echo MINGW64_NT-10.0");
+    machine.expect("serve", 1, &["WSL"]);
+}
+
+#[test]
+fn run_finds_files_in_the_callers_folder_and_in_the_checkout() {
+    let machine = FakeMachine::equipped("folders", "ID=fedora");
+    machine.shell("mkdir -p elsewhere; touch elsewhere/mine.py");
+    machine.install("netsplit", "cat $3 $5 && echo found both");
+    machine.shell("mv bin/netsplit target/debug");
+    machine.install("mine", "cd elsewhere && ../dev run a/b mine.py --replay Trunk.toml");
+    machine.shell("HOME=$PWD PATH=$PWD/bin NETSPLIT_CACHE= mine >output; grep -q 'found both' output");
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn the_browser_has_another_name_on_ubuntu() {
+    let machine = FakeMachine::equipped("browser", "ID=ubuntu\nID_LIKE=debian");
+    machine.expect("pictures", 1, &["apt install chromium-browser"]);
+    machine.install("chromium-browser", "true");
+    machine.expect("browser", 0, &["bin/chromium-browser"]);
+}
+
+#[test]
+fn a_failed_installation_of_npm_packages_stops_every_command() {
+    let machine = FakeMachine::equipped("npm", "ID=fedora");
+    machine.install("npm", "exit 7");
+    for command in ["bench", "pictures", "browser", "build"] {
+        machine.expect(command, 7, &["installing the npm packages"]);
+    }
+}
+
+#[test]
+fn all_stages_run_and_a_failed_one_fails_the_command() {
+    let machine = FakeMachine::equipped("stages", "ID=fedora");
+    let all = [
+        "--- fmt",
+        "--- lint",
+        "--- unit",
+        "--- browser",
+        "--- compiler",
+        "--- archive",
+        "5 passed, 7 failed",
+    ];
+    assert!(machine.expect("test --all", 1, &all).contains("=== ./dev build\n"));
+    let quick =
+        machine.expect("test", 1, &["=== ./dev build --quick", "--sample 4", "--- solutions", "--- unit"]);
+    assert!(!quick.contains("compiler") && !quick.contains("archive"), "{quick}");
+    machine.expect("test --al", 1, &["only the option --all"]);
+}
+
+#[test]
+fn a_missing_tool_skips_its_tests_by_name_but_stops_ci() {
+    let machine = FakeMachine::equipped("skips", "ID=fedora");
+    machine.install("cargo", SKIPPING_CARGO);
+    assert!(!machine.expect("unit", 0, &[]).contains("skip"));
+    machine.install("go", "echo go1.21.9");
+    let line = "unit: a_test (needs go: sudo dnf install golang)";
+    machine.expect("unit", 0, &[line]);
+    machine.expect("test", 1, &[&format!("\nskipped: {line}"), "0 passed, 0 failed, 1 skipped"]);
+    machine.expect_with(&[("CI", "true")], "unit", 1, &["CI skips no tests, but Go is missing"]);
+}
+
+#[test]
+fn go_is_downloaded_without_root() {
+    let machine = FakeMachine::equipped("go", "ID=fedora");
+    machine.install("cargo", SKIPPING_CARGO);
+    machine.shell("mkdir -p go/bin; mv bin/go go/bin; tar -czf go.tgz go; sha256sum go.tgz >go.sha256");
+    machine.install("curl", r#"case "$*" in *.sha256) cat go.sha256 ;; *) cat go.tgz ;; esac"#);
+    let address = "go1.24.4.linux-";
+    assert!(
+        !machine.expect_with(&[("NETSPLIT_BUILD_TOOLS", "1")], "unit", 0, &["needs go"]).contains(address)
+    );
+    assert!(!machine.expect("unit", 0, &[address]).contains("needs go"));
+    assert!(!machine.expect("unit", 0, &[]).contains(address));
+}
+
+#[test]
+fn all_texts_name_the_version_of_node_that_dev_checks() {
+    let setup = include_str!("../src/setup.rs");
+    let version =
+        setup.lines().find_map(|line| line.strip_prefix("const NODE_MIN")?.split('"').nth(1)).unwrap();
+    assert!(include_str!("../../package.json").contains(&format!("\">={version}\"")));
+    let manual = include_str!("../../docs/command-line.md");
+    for text in [include_str!("../../README.md"), include_str!("../../CONTRIBUTING.md"), manual] {
+        assert!(text.contains(&format!("Node {version} or later")));
+    }
+}
+
+#[test]
+fn a_checkout_builds_into_its_own_folder() {
+    let machine = FakeMachine::equipped("checkouts", "ID=fedora");
+    machine.install("cargo", "echo into $CARGO_TARGET_DIR");
+    machine.expect("clippy", 0, &["/checkouts/target\n"]);
+}
+
+#[test]
+fn tidy_checks_the_folder_that_it_is_given() {
+    let machine = FakeMachine::equipped("tidy", "ID=fedora");
+    machine.shell("ln -s $(command -v git) bin; git init --quiet folder; echo 'fn main() {}' >folder/a.rs");
+    machine.expect("tidy folder", 1, &["a.rs:1: ", "0 passed, 1 failed"]);
+}
