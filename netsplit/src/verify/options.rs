@@ -23,7 +23,7 @@ pub struct VerifyOptions {
     /// Run solutions on seeds 1 to N [default: 3]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     pub seeds: Option<u32>,
-    /// Run only the solutions
+    /// Run only the solutions, once per scenario and seed
     #[arg(long)]
     pub solutions: bool,
     /// Run only the solutions, and only in this scenario

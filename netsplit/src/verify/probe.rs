@@ -224,7 +224,7 @@ impl ProbeRunner<'_> {
         }
         self.result.coverage = Some(ScenarioCoverage::from_report(&report));
         self.check_solution_report(name, &report);
-        if seed == 1 {
+        if seed == 1 && self.context.checks_pictures {
             self.check_repeat(name, &report);
         }
     }

@@ -86,8 +86,9 @@ fn forged_input_never_causes_a_panic() {
     // An attacker can compute a valid checksum, so the decoder itself must be robust.
     let mut rng = SmallRng::seed_from_u64(11);
     let deflated = &compress(&random_text(&mut rng, 300)).unwrap()[4..];
+    let trials = cases(20_000);
     let mut rejected = 0;
-    for _ in 0..cases(20_000) {
+    for _ in 0..trials {
         let corrupted = corrupt(&mut rng, deflated);
         let forged = [&sha256(&corrupted)[..4], &corrupted].concat();
         match decompress(&forged, 10_000) {
@@ -98,7 +99,7 @@ fn forged_input_never_causes_a_panic() {
             }
         }
     }
-    assert!(rejected > 10_000, "{rejected} of 20,000 were rejected");
+    assert!(rejected > trials / 2, "{rejected} of {trials} were rejected");
     for length in 0..3_000 {
         let noise = random_bytes(&mut rng, length % 300);
         let forged = [&sha256(&noise)[..4], &noise].concat();

@@ -3,7 +3,6 @@
 use crate::support::random_bytes;
 use crypto::{CryptoError, base64, hex, pack, unbase64, unhex, unpack};
 use rand::prelude::*;
-use testing::cases;
 
 #[test]
 fn encodings_match_rfc_4648() {
@@ -80,7 +79,7 @@ fn only_canonical_encodings_are_accepted() {
     let mut rng = SmallRng::seed_from_u64(2);
     let alphabet: Vec<char> = "abyzAZ0189+/=gü \0".chars().collect();
     let (mut in_hex, mut in_base64) = (0, 0);
-    for _ in 0..cases(20_000) {
+    for _ in 0..20_000 {
         let length = rng.gen_range(0..9);
         let text: String = (0..length).map(|_| *alphabet.choose(&mut rng).unwrap()).collect();
         if let Ok(bytes) = unhex(&text) {

@@ -5,7 +5,6 @@ use crypto::{
     CryptoError, ed25519_public, ed25519_sign, ed25519_verify, equal, hex, open, seal, x25519_public,
     x25519_shared,
 };
-use testing::cases;
 
 /// The key, the nonce, the associated data, the plaintext, and the ciphertext with its tag.
 type AeadVector = (Vec<u8>, Vec<u8>, Vec<u8>, Vec<u8>, Vec<u8>);
@@ -118,7 +117,7 @@ fn x25519_matches_rfc_7748_after_1000_iterations() {
     let mut public_key = [0; 32];
     public_key[0] = 9;
     let mut secret = public_key;
-    for _ in 0..cases(1_000) {
+    for _ in 0..1_000 {
         (secret, public_key) = (x25519_shared(&secret, &public_key).unwrap(), secret);
     }
     assert_eq!(hex(&secret), "684cf59ba83309552800ef566f2f4d3c1c3887c49360e3875f2eb94d99532c51");

@@ -234,6 +234,7 @@ const EXPONENTIAL_100_MS: Latency = Latency::Exponential(Time::from_ms(100));
 // outliers of these seeds.
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn latencies_match_for_a_grid_at_100_ms() {
     let measured =
         measure_with_receiver("grid", || Box::new(MaelstromReceiver::new(flood(), CONSTANT_100_MS)));
@@ -241,6 +242,7 @@ fn latencies_match_for_a_grid_at_100_ms() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn latencies_match_for_a_grid_at_100_ms_exponential() {
     let measured =
         measure_with_receiver("grid", || Box::new(MaelstromReceiver::new(flood(), EXPONENTIAL_100_MS)));
@@ -248,6 +250,7 @@ fn latencies_match_for_a_grid_at_100_ms_exponential() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn latencies_match_for_a_complete_graph_at_100_ms() {
     let measured =
         measure_with_receiver("total", || Box::new(MaelstromReceiver::new(flood(), CONSTANT_100_MS)));
@@ -262,6 +265,7 @@ fn latencies_match_for_tree4_at_100_ms() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn latencies_match_for_a_line_at_10_ms() {
     let measured =
         measure_with_receiver("line", || Box::new(MaelstromReceiver::new(flood(), CONSTANT_10_MS)));
@@ -269,6 +273,7 @@ fn latencies_match_for_a_line_at_10_ms() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn latencies_match_for_a_grid_at_10_ms() {
     let measured =
         measure_with_receiver("grid", || Box::new(MaelstromReceiver::new(flood(), CONSTANT_10_MS)));
@@ -279,6 +284,7 @@ fn latencies_match_for_a_grid_at_10_ms() {
 /// every 20.8 ms. So the median last stale read starts 20.8 ms * ln 2 = 14.4 ms earlier, at 85.6 ms.
 /// Maelstrom measured 77 ms because of its receiver.
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn latencies_differ_without_maelstroms_receiver() {
     let measured =
         measure("total", || Box::new(flood()), (CONSTANT_100_MS, Latency::Constant(Time::ZERO)), 5);

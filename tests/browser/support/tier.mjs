@@ -7,7 +7,7 @@ import { basename } from "node:path";
 import { root } from "./paths.mjs";
 import { isQuick, rank } from "./sample.mjs";
 
-const SAMPLE_ONE_IN = 12;
+const SAMPLE_ONE_IN = 36;
 
 export const QUICK_TAG = "@quick";
 

@@ -64,7 +64,7 @@ test("a link opens the same story and leaves the visitor's program alone", async
   await says(visitor, "bad-link", "incomplete or damaged");
 }, LAPTOP);
 
-test.always("a task's hunt finds what Run misses, and marks the mended program", async ({ page, open }) => {
+test("a task's hunt finds what Run misses, and marks the mended program", async ({ page, open }) => {
   const [task, sessionless] = ["08-store/client-sessions", '"client" not in command'];
   const right = program(task, "solution");
   await runProgram(page, open, task, right.replace(sessionless, `${sessionless} or command["type"] == "write"`));

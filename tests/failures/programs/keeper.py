@@ -8,7 +8,7 @@ kept: list[int] = []
 @node.start
 def load() -> None:
     if "kept" in disk.list():
-        kept.extend(json.loads(disk.read("kept")))
+        kept.extend(json.loads(disk.read("kept") or "[]"))
 
 
 @node.on("add")

@@ -31,6 +31,9 @@ pub fn selects_only_demos(options: &VerifyOptions) -> bool {
 /// Plays the selected demos. They are quick, so the first shard takes all. Fails if the filter names a demo
 /// that doesn't exist.
 pub fn verify(source: &tracks::CourseSource, options: &VerifyOptions) -> Result<Vec<DemoReport>, String> {
+    if options.solutions && options.filter.is_none() {
+        return Ok(Vec::new());
+    }
     let filter = options.filter.as_deref().unwrap_or(DEMOS_FOLDER);
     let is_selected = |id: &str| filter == id || (filter == DEMOS_FOLDER && options.shard.index == 1);
     let (demos, errors) = scan(source, filter);

@@ -1,6 +1,6 @@
 //! Adds parts to a history, and checks the joined picture at each event.
 
-use crate::{json, with_class};
+use super::{json, with_class};
 use picture::{DrawingOptions, PictureHistory, draw_picture};
 use std::sync::Arc;
 use trace::{

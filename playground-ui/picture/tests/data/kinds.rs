@@ -1,6 +1,6 @@
 //! What each kind shows, and what it keeps in view when it folds.
 
-use crate::{draw, draw_failed, group, json, list_of, shows, with_class};
+use super::{draw, draw_failed, group, json, list_of, shows, with_class};
 use picture::{DrawnShape, ring_order};
 
 #[test]

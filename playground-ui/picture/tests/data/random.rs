@@ -152,7 +152,7 @@ impl RandomData {
                 self.spoil(&mut pairs[index % count].1);
             }
             _ => {
-                *value = crate::json(self.pick(&[
+                *value = super::json(self.pick(&[
                     "null",
                     "true",
                     "3",

@@ -1,6 +1,6 @@
 //! Lays out the operations of a witness, and checks their order, their labels and that nothing overlaps.
 
-use crate::{C1, N1, N2, trace_of};
+use super::{C1, N1, N2, trace_of};
 use picture::{ChartBar, OperationChart};
 use std::sync::Arc;
 use trace::{EventId, EventKind, FaultId, FaultKind, OpId, OpOutcome, Payload, Trace, Value};

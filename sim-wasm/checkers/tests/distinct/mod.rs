@@ -78,6 +78,7 @@ fn assert_both_verdicts_are_common(kind: ContainerKind, stats: &ComparisonStats)
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn fast_path_agrees_with_brute_force_and_reports_every_reason() {
     let specific_reasons = [
         &["Overtaken"][..],

@@ -361,7 +361,7 @@ impl<'a> KafkaReference<'a> {
 #[test]
 fn kafka_matches_the_reference_model() {
     let (mut rng, mut verdicts) = (SmallRng::seed_from_u64(7), VerdictCounts::default());
-    let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut seen: BTreeMap<&str, u64> = BTreeMap::new();
     for _ in 0..cases(RUNS) {
         let mut cluster = FakeKafka::new(*[0, 0, 10, 25].choose(&mut rng).unwrap(), rng.gen_ratio(1, 4));
         let (clients, calls) = (rng.gen_range(1..=3), (rng.gen_range(0..26), rng.gen_range(0..6)));

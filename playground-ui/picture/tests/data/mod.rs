@@ -1,7 +1,5 @@
 //! Draws plain data, and checks the texts, the marks and the geometry of the drawings.
 
-#![cfg(test)]
-
 mod history;
 mod kinds;
 mod random;

@@ -1,7 +1,5 @@
 //! Draws small traces and checks the resulting shapes.
 
-#![cfg(test)]
-
 mod cluster;
 mod connections;
 mod faults;

@@ -1,0 +1,6 @@
+//! The integration tests of this crate.
+
+#![cfg(test)]
+
+mod data;
+mod frames;
