@@ -89,7 +89,8 @@ function libraryPrograms(prefixes) {
   const paths = LIBRARY.flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`));
   const generators = ["tests/cpython", "tests/guests", "benches/python", "www/start"].flatMap(pythonIn).map((path) => program("generator", [path]));
   const maelstromTest = program("module", ["netsplit/src/maelstrom/maelstrom_test.py"]);
-  return [...paths.filter((path) => path.endsWith(".py")).sort().map(libraryFile), maelstromTest, ...generators];
+  const raft = program("module", pythonIn("benches/python/raft"));
+  return [...paths.filter((path) => path.endsWith(".py")).sort().map(libraryFile), maelstromTest, raft, ...generators];
 }
 
 const tracks = namesIn("tracks").filter((name) => existsSync(`tracks/${name}/track.toml`));

@@ -12,7 +12,7 @@ use std::path::Path;
 use std::process::Command;
 use timing::{BenchedRun, Build};
 
-const RAFT: &str = "benches/python/raft.py";
+const RAFT: &[&str] = &["benches/python/raft/elections.py", "benches/python/raft/replication.py"];
 const POLLING: &str = "benches/python/polling.py";
 const PLAIN: &str = "benches/python/plain.py";
 
@@ -27,14 +27,9 @@ struct Cost {
 }
 
 const COSTS: [Cost; 8] = [
-    Cost { name: "one Run of raft-store", files: &[RAFT], repeated: None, has_floor: false },
-    Cost { name: "start of a node", files: &[RAFT], repeated: Some(("starts", 300)), has_floor: true },
-    Cost {
-        name: "message of an idle Raft",
-        files: &[RAFT],
-        repeated: Some(("idle", 10_000)),
-        has_floor: true,
-    },
+    Cost { name: "one Run of raft-store", files: RAFT, repeated: None, has_floor: false },
+    Cost { name: "start of a node", files: RAFT, repeated: Some(("starts", 300)), has_floor: true },
+    Cost { name: "message of an idle Raft", files: RAFT, repeated: Some(("idle", 10_000)), has_floor: true },
     Cost { name: "plain code", files: &[PLAIN], repeated: Some(("requests", 300)), has_floor: true },
     Cost {
         name: "plain code beside classes",
