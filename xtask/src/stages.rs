@@ -47,7 +47,7 @@ pub fn run(words: &[&str], environment: &[(String, OsString)]) -> DevResult<Stag
     let path = target_folder().join(format!("{name}.log"));
     let file = File::create(&path)?;
     let start = Instant::now();
-    let mut stage = executable(std::env::current_exe()?);
+    let mut stage = executable(std::env::args_os().next().ok_or("this program has no path")?);
     stage.arg(".").args(words).envs(environment.iter().cloned());
     let status = stage.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file).status()?;
     let log = String::from_utf8_lossy(&fs::read(path)?).into_owned();

@@ -11,6 +11,8 @@ use std::sync::Mutex;
 
 /// The quick tier proves this many tasks besides the changed ones.
 const SAMPLED_TASKS: &str = "4";
+/// A fresh clone in CI can't tell where a push begins, so it takes the commits of this span of time.
+const PUSH_SECONDS: u64 = 6 * 60 * 60;
 
 /// Commands that run in turn. If the first one fails, the others can't run.
 type StageChain<'a> = Vec<Vec<&'a str>>;
@@ -82,10 +84,17 @@ fn proofs_folder() -> PathBuf {
 /// Returns the commit from which the quick tier counts changes. Without one, everything counts as changed.
 fn base_commit() -> Option<String> {
     let proved = fs::read_to_string(proofs_folder().join("last-commit")).ok();
-    let candidates =
-        [variable("NETSPLIT_SINCE"), proved, Some("@{upstream}^".to_owned()), Some("HEAD^".to_owned())];
+    let before_push = variable("CI").and_then(|_| commit_before_push());
+    let parents = ["@{upstream}^", "HEAD^"].map(|parent| Some(parent.to_owned()));
+    let candidates = [variable("NETSPLIT_SINCE"), proved, before_push].into_iter().chain(parents);
     let shared_with = |commit: String| shell::command("git merge-base HEAD").arg(commit.trim()).probe();
-    candidates.into_iter().flatten().find_map(shared_with)
+    candidates.flatten().find_map(shared_with)
+}
+
+fn commit_before_push() -> Option<String> {
+    let last_commit_time: u64 = shell::command("git log -1 --format=%ct").probe()?.parse().ok()?;
+    let push_start = last_commit_time.saturating_sub(PUSH_SECONDS);
+    shell::command(&format!("git rev-list -1 --first-parent --min-age={push_start} HEAD")).probe()
 }
 
 fn record_commit() -> DevResult {
