@@ -185,5 +185,7 @@ fn a_copy_of_maelstroms_library_gives_way_but_another_file_of_that_name_does_not
         let main = format!("from {module} import Node\nprint(hasattr(Node, 'handler'))\n# file: {path}.py\n");
         assert_eq!(printed(&run(&format!("{main}{copy}"))), ["True"]);
         assert_eq!(printed(&run(&format!("{main}class Node: pass\n"))), ["False"]);
+        let only_in_comment = copy.replace("print(", "# ");
+        assert_eq!(printed(&run(&format!("{main}{only_in_comment}"))), ["False"]);
     }
 }

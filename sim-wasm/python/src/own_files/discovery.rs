@@ -2,6 +2,7 @@
 
 use super::{OwnFile, OwnFiles, is_identifier, top_name};
 use crate::polyfill::module_names;
+use crate::scan::without_comments;
 use crate::source::SourceText;
 use ruff_python_ast::helpers::any_over_expr;
 use ruff_python_ast::statement_visitor::{StatementVisitor, walk_stmt};
@@ -117,10 +118,13 @@ impl<'a> ModuleFinder<'a> {
 
 /// The built-in module runs in the place of a copy of Maelstrom's library. A learner's own library lacks a part of it.
 fn is_maelstrom_library(name: &str, text: &str) -> bool {
-    name.rsplit('.').next() == Some("maelstrom")
-        && ["\nclass Node", "\nclass Request", "\nclass Error", "asyncio", "stdin"]
-            .iter()
-            .all(|part| text.contains(part))
+    if name.rsplit('.').next() != Some("maelstrom") {
+        return false;
+    }
+    let code = without_comments(text);
+    ["\nclass Node", "\nclass Request", "\nclass Error", "asyncio", "stdin"]
+        .iter()
+        .all(|part| code.contains(part))
 }
 
 /// Returns the names that may be modules. In `from a import b`, both `a` and `a.b` may be.
