@@ -158,3 +158,20 @@ fn kafka_polls_from_its_last_offset_and_commits_polled_offsets() {
         r#"{"3": 5, "7": 12}"#
     );
 }
+
+#[test]
+fn kafka_ends_its_final_polls_only_at_the_highest_known_offset() {
+    let mut generator = RequestGenerator::new("kafka", &[], 1, 1);
+    let send = Value::from_json(r#"{"type": "send", "key": "3", "msg": 9}"#).unwrap();
+    generator.respond(0, &send, r#"{"type": "send_ok", "offset": 2}"#);
+    let mut poll_count = 0;
+    while let Some(poll) =
+        generator.with_client(0, 0, |workload, info, rng| workload.final_request(info, poll_count, rng))
+    {
+        assert!(poll_count < 3, "the client has seen every offset");
+        let one_message = format!(r#"{{"type": "poll_ok", "msgs": {{"3": [[{poll_count}, 9]]}}}}"#);
+        generator.respond(0, &poll.body, &one_message);
+        poll_count += 1;
+    }
+    assert_eq!(poll_count, 3);
+}
