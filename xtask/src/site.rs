@@ -114,6 +114,7 @@ fn compile_modules(profile: &str, is_split: bool) -> DevResult {
 }
 
 /// Runs wasm-bindgen unless its output is newer than its inputs, and returns the folder of that output.
+/// For all modules it takes 17 s on two slow cores, which `./dev serve` would spend on every saved lesson.
 fn bind(module: &Path, glue: &str) -> DevResult<PathBuf> {
     let bindgen = cargo::output_path("debug", "netsplit-bindgen");
     let output = module.with_extension(glue);
