@@ -148,7 +148,9 @@ fn run_finds_files_in_the_callers_folder_and_in_the_checkout() {
     machine.install("netsplit", "cat $3 $5 && echo found both");
     machine.shell("mv bin/netsplit target/debug");
     machine.install("mine", "cd elsewhere && ../dev run a/b mine.py --replay Trunk.toml");
-    machine.shell("HOME=$PWD PATH=$PWD/bin NETSPLIT_CACHE= mine >output; grep -q 'found both' output");
+    machine.shell(
+        "HOME=$PWD PATH=$PWD/bin NETSPLIT_CACHE= CARGO_TARGET_DIR= mine >output; grep -q 'found both' output",
+    );
 }
 
 #[test]
