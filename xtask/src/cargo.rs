@@ -12,7 +12,7 @@ pub fn output_path(folder: &str, name: &str) -> PathBuf {
 }
 
 /// Prepares a command that shares one build with all others: it has the features of the whole workspace, and Clippy
-/// compiles our crates. `cargo clippy` would go through all crates again, which takes 10 minutes of CPU time.
+/// compiles our crates. `cargo clippy` would go through all crates again.
 pub fn in_workspace(subcommand: &str) -> DevResult<Command> {
     need_from_rustup("component", "clippy")?;
     let mut cargo = command(&format!("cargo {subcommand} --workspace"));

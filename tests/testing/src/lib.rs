@@ -1,4 +1,4 @@
-//! What the Rust tests of all crates share: the number of random cases, and skipping a test that lacks a tool.
+//! Gives the Rust tests of all crates their number of random cases, and skips a test that lacks a tool.
 
 use std::fmt::Debug;
 use std::io::Write as _;
