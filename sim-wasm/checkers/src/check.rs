@@ -41,7 +41,7 @@ pub struct Family {
     pub checks: &'static [Check],
 }
 
-pub const FAMILIES: &[Family] = &[
+pub static FAMILIES: &[Family] = &[
     linear::FAMILY,
     transactions::FAMILY,
     sessions::FAMILY,

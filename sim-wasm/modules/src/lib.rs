@@ -96,10 +96,11 @@ impl Module {
 pub type ModuleFamily = (&'static str, &'static [Module]);
 
 /// The only module of the smallest worker. The linker leaves the others out, as long as that worker uses only this table.
-pub const HOME_FAMILIES: &[ModuleFamily] = &[("Home page", &[consensus::RAFT])];
+pub static HOME_FAMILIES: &[ModuleFamily] = &[("Home page", &[consensus::RAFT])];
 
 /// All modules, grouped under the headings of `docs/modules.md`.
-pub const FAMILIES: &[ModuleFamily] = &[
+/// With a `const`, every crate that reads the table would compile much of the modules' code again.
+pub static FAMILIES: &[ModuleFamily] = &[
     ("Maelstrom's services", services::MODULES),
     ("Services for tasks", task_services::MODULES),
     ("Messages", messages::MODULES),

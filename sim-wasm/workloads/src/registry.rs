@@ -33,7 +33,7 @@ impl ConfiguredWorkload {
 }
 
 /// All workloads: Maelstrom's ten, then the mixes.
-pub const WORKLOADS: &[WorkloadInfo] = &[
+pub static WORKLOADS: &[WorkloadInfo] = &[
     echo::INFO,
     unique_ids::INFO,
     broadcast::INFO,
