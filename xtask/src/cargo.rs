@@ -45,6 +45,12 @@ pub fn release_build() -> Command {
     command("cargo build --release --package netsplit --features netsplit/compiler")
 }
 
+/// Builds the program of another package so that it shares its dependencies with [`release_build`].
+pub fn release_program(name: &str) -> DevResult<Command> {
+    release_build().args(["--package", name, "--bin", name]).run()?;
+    Ok(executable(output_path("release", name)))
+}
+
 pub fn check_format() -> DevResult {
     need_from_rustup("component", "rustfmt")?;
     command("cargo fmt --all --check -- --color never").run()

@@ -19,11 +19,13 @@ pub fn command(caller: &Path, arguments: &[&str]) -> DevResult {
         _ => return Err("name the folder for the archives: ./dev package DIR".into()),
     };
     fs::create_dir_all(&output)?;
+    let is_release = variable("NETSPLIT_PROFILE").as_deref() != Some("dev");
+    let kind = if is_release { SiteKind::Packaged } else { SiteKind::Published };
     let site = match variable("NETSPLIT_SITE") {
         Some(site) => site,
-        None => site::build(SiteKind::Published, &[]).map(|()| site::folder())?,
+        None => site::build(kind, &[]).map(|()| site::folder())?,
     };
-    let program = build_with_site(&site, variable("NETSPLIT_PROFILE").as_deref() != Some("dev"))?;
+    let program = build_with_site(&site, is_release)?;
     write_archives(&program, &output).map(drop)
 }
 

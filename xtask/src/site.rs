@@ -32,6 +32,8 @@ pub enum SiteKind {
     /// The preview with all its pages, and with a split app.
     Tested,
     Published,
+    /// The published site, for a release of the program. Its pages come from the crates that the release needs anyway.
+    Packaged,
 }
 
 pub fn folder() -> String {
@@ -52,12 +54,13 @@ pub fn build(kind: SiteKind, arguments: &[&str]) -> DevResult {
     match kind {
         SiteKind::Preview => return trunk.run(),
         SiteKind::Tested => trunk.env(SPLIT_VARIABLE, "1").run()?,
-        SiteKind::Published => trunk.arg("--release").run()?,
+        SiteKind::Published | SiteKind::Packaged => trunk.arg("--release").run()?,
     }
     info("writing the pages");
-    cargo::program("netsplit-pages")?.arg(&site).args(variable("NETSPLIT_URL")).run()?;
+    let build_program = if kind == SiteKind::Packaged { cargo::release_program } else { cargo::program };
+    build_program("netsplit-pages")?.arg(&site).args(variable("NETSPLIT_URL")).run()?;
     command("node www/previews.mjs").arg(&site).run()?;
-    if kind == SiteKind::Published {
+    if kind != SiteKind::Tested {
         info("compressing");
         command("node www/precompress.mjs").arg(&site).run()?;
     }
