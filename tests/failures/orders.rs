@@ -69,6 +69,7 @@ fn counterexample(programs: &ProgramPair, name: &str) -> (FailingRun, Vec<Move>)
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn paxos_has_all_three_kinds_of_properties_with_and_without_reductions() {
     let paxos = program(SEARCHES, PAXOS);
     let (reduced, full) = (search(&paxos, "paxos", true), search(&paxos, "paxos", false));

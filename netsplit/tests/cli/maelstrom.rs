@@ -191,6 +191,7 @@ fn a_program_can_call_a_service_before_it_responds_to_init() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn an_executable_that_misbehaves_fails_with_its_cause() {
     let folder = UserFolder::empty("executables");
     let cases = [
@@ -215,6 +216,7 @@ fn an_executable_that_misbehaves_fails_with_its_cause() {
 
 /// The node's own child keeps a named pipe open, so reading the pipe ends exactly when that child has ended.
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn no_process_outlives_the_command_even_if_it_is_killed() {
     let folder = UserFolder::empty("orphans");
     assert!(Command::new("mkfifo").arg(folder.0.join("alive")).status().unwrap().success());

@@ -133,6 +133,7 @@ fn shared_draws(one: &PlanRun, other: &PlanRun, label: &str) -> usize {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn removing_a_fault_leaves_all_other_draws_unchanged() {
     for (name, is_kind) in KINDS {
         let (mut diverged, mut shared_after_divergence) = (0, 0);

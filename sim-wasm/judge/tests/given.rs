@@ -88,6 +88,7 @@ fn an_error_that_given_code_raises_names_its_file() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn an_infinite_loop_is_located_in_the_learners_function() {
     let diagnostic = error("def add(delta):\n    while True:\n        pass\n");
     assert_eq!(diagnostic.severity, Severity::Fatal, "{diagnostic:?}");

@@ -143,6 +143,7 @@ fn a_missing_name_or_file_gets_advice() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn an_endless_loop_in_a_module_is_located() {
     let program = "import a\n# file: a.py\nfrom sim import node\n@node.on('read')\ndef read(msg):\n    while True:\n        pass\n";
     assert_eq!(error_in(&spec(SCENARIOS), program).line(), Some(6));

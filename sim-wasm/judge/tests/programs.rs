@@ -150,6 +150,7 @@ fn an_infinite_loop_is_blamed_instead_of_the_recursion_that_it_calls() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn an_infinite_loop_at_the_top_level_is_stopped() {
     let diagnostic = run("while True:\n    pass\n").diagnostics.remove(0);
     assert!(diagnostic.message.contains("didn't end"), "{diagnostic:?}");

@@ -331,6 +331,7 @@ fn inject_node_fault(rng: &mut SmallRng, world: &mut World, processes: &ShopProc
 const SEEDS: u64 = 200;
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn the_correct_ledger_keeps_its_guarantees_under_random_faults() {
     let (mut acknowledged, mut failures) = (0, [0; BUGGY_LEDGERS.len()]);
     for seed in 1..=SEEDS {

@@ -258,6 +258,7 @@ fn latencies_match_for_a_complete_graph_at_100_ms() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn latencies_match_for_tree4_at_100_ms() {
     let measured =
         measure_with_receiver("tree4", || Box::new(MaelstromReceiver::new(flood(), CONSTANT_100_MS)));

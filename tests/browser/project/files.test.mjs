@@ -42,7 +42,7 @@ async function nameFile(page, name) {
   await page.keyboard.press("Enter");
 }
 
-test.always("files are added, renamed and deleted, and stay one saved text", async ({ page, open }) => {
+test("files are added, renamed and deleted, and stay one saved text", async ({ page, open }) => {
   await openTask(page, open, BROADCAST);
   await setProgram(page, MAIN);
   await button(page, "Add a file").click();

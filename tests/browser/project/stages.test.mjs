@@ -146,7 +146,7 @@ test("the home page, a track and its last task lead to projects, which the cours
   await says(page, "start", "Continue: Broadcast");
 }, PHONE);
 
-test.always("a Run on four cores gives the same results as on one", async ({ page, open }) => {
+test("a Run on four cores gives the same results as on one", async ({ page, open }) => {
   await openTask(page, open, `${BROADCAST}?stage=4`);
   await setProgram(page, projectSolution("broadcast"));
   await page.locator("[data-scenario]").first().waitFor({ state: "attached" });

@@ -33,7 +33,7 @@ test("a task is solved on the program's own server", async ({ page, allowOrigin 
 });
 
 for (const [name, testId] of [["starter", "story-reason"], ["solution", "story-passes"]]) {
-  test.always(`run --open shows the run of the ${name}`, async ({ page, allowOrigin }) => {
+  test(`run --open shows the run of the ${name}`, async ({ page, allowOrigin }) => {
     const folder = temporaryFolder();
     writeFileSync(join(folder, "mine.py"), `# from my file\n${program(ECHO, name)}`);
     const { stdout, stderr } = netsplit(folder, "run", ECHO, "mine.py", "--open", "--json");

@@ -20,7 +20,6 @@ for (const name of names.filter((name) => name !== "all")) {
 }
 
 export const isQuick = process.env.NETSPLIT_TIER === "quick";
-const QUICK_DIVISOR = 4;
 
 export const rank = (item) => createHash("sha256").update(JSON.stringify([commit, item])).digest().readUInt32BE();
 
@@ -28,6 +27,6 @@ export const shuffled = (items) => items.toSorted((a, b) => rank(a) - rank(b));
 
 // `folder` is the part of the items' names that the items leave out.
 export function sample(items, size, folder = "") {
-  if (names.length === 0) return shuffled(items).slice(0, isQuick ? Math.ceil(size / QUICK_DIVISOR) : size).sort();
+  if (names.length === 0) return shuffled(items).slice(0, isQuick ? 1 : size).sort();
   return items.filter((item) => names.some((name) => name === "all" || `${folder}${item}/`.startsWith(`${name}/`)));
 }

@@ -10,7 +10,7 @@ import { LAPTOP, PHONE, WHOLE, button, link, part } from "../support/session.mjs
 const CONTROLS_MAX = 25;
 
 for (const [name, outcome] of [["starter", "reason"], ["solution", "solved"]]) {
-  test.always(`a beginner sees at most ${CONTROLS_MAX} controls after running the ${name}`, async ({ page, open }) => {
+  test(`a beginner sees at most ${CONTROLS_MAX} controls after running the ${name}`, async ({ page, open }) => {
     await openTask(page, open, tasks[0]);
     await setProgram(page, program(tasks[0], name));
     await run(page);

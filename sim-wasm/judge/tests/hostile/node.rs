@@ -29,6 +29,7 @@ fn invalid_crypto_calls_are_reported() {
 }
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn oversized_data_is_rejected() {
     check_exhausting_cases(&parse_cases(include_str!("node_large.py")));
 }

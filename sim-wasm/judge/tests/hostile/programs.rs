@@ -5,6 +5,7 @@ use super::cases::{HostileCase, SCENARIO, check_cases, check_exhausting_cases, p
 use crate::common::spec;
 
 #[test]
+#[ignore = "slow: ./dev test --all runs it"]
 fn infinite_loops_are_stopped() {
     check_exhausting_cases(&parse_cases(include_str!("loops.py")));
 }
