@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 /// A learner's code that runs this many instructions without a call of the host counts as an endless loop.
-pub const LEARNER_LIMIT: InstructionLimit = InstructionLimit::PerResume(500_000_000);
+pub const LEARNER_LIMIT: InstructionLimit = InstructionLimit::PerResume(600_000_000);
 
 /// A scenario's code is trusted, but it reads whole traces, which a learner's program can make long.
 pub const SCENARIO_LIMIT: InstructionLimit = InstructionLimit::PerSource(3_000_000_000);

@@ -14,8 +14,8 @@ fn run(body: &str) -> ScenarioReport {
 fn an_endless_loop_stops_after_a_fixed_number_of_rounds() {
     let counter = "n = 0\n while True:\n  n += 1\n  if n % 10_000 == 0: print(n)";
     let report = python::with_instruction_percent(ENDLESS_LOOP_PERCENT, || run(counter));
-    // A round has 13 instructions, and the limit is 5,000,000.
-    assert_eq!(printed(&report).last(), Some(&"380000"));
+    // A round has 13 instructions, and the limit is 6,000,000.
+    assert_eq!(printed(&report).last(), Some(&"460000"));
     assert!(format_diagnostics(&report.diagnostics).contains("didn't end"));
 }
 
