@@ -46,6 +46,7 @@ pub trait Host {
 }
 
 /// The browser replays a run instead of copying it, so its download leaves out the serializer.
+/// Natively, `verify` takes up to twice as long for a demo without copies.
 const HAS_SERIALIZER: bool = !cfg!(target_arch = "wasm32");
 
 /// The exception message when [`Host::admit_call`] stops a program.
