@@ -5,16 +5,23 @@
 
 // Every snippet includes this script, so it can run more than once. The block also keeps its names private.
 if (!customElements.get("netsplit-demo")) {
-  const SITE = new URL("./", document.currentScript.src).href;
+  // A module has no `currentScript`, and a classic script must not mention `import.meta`. Both have a stack.
+  const ownUrl = document.currentScript?.src ?? /https?:\S*\/embed\.js/.exec(new Error().stack)?.[0] ?? "";
+  if (!/^(https?|file):/.test(ownUrl)) {
+    throw new Error('Netsplit: load embed.js from its site, and don\'t copy it into the page. For pandoc and Quarto, add data-external="1" to its <script>.');
+  }
+  const SITE = new URL("./", ownUrl).href;
   const PARAMETERS = ["file", "project", "stage", "step", "seed", "speed", "accent", "controls", "session"];
   const SANDBOX = "allow-scripts allow-same-origin allow-downloads allow-popups allow-popups-to-escape-sandbox";
   const [HEIGHT_MIN, HEIGHT_DEFAULT, HEIGHT_MAX] = [320, 600, 1200];
   const FILE_BYTES_MAX = 65536;
+  // The first message of a frame can arrive this long after its `load` event.
+  const GREETING_MS_MAX = 1000;
 
   // Unlike a <style> element, a constructed sheet needs no permission from the host's Content-Security-Policy.
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`
-    :host(:not([hidden])) { display: grid; grid-template-columns: minmax(0, 1fr) }
+    :host(:not([hidden])) { display: grid; grid-template-columns: minmax(0, 1fr); box-sizing: border-box; width: 100% }
     slot:not([hidden]), iframe { display: block; grid-area: 1 / 1 }
     iframe { width: 100%; border: 0 }
     iframe[inert] { opacity: 0 }`);
@@ -48,6 +55,7 @@ if (!customElements.get("netsplit-demo")) {
 
     #fallback = document.createElement("slot");
     #frame;
+    #hasResponded = false;
     #preferredHeight = HEIGHT_DEFAULT;
 
     constructor() {
@@ -60,6 +68,8 @@ if (!customElements.get("netsplit-demo")) {
       if (!source) return;
       const all = [...NetsplitDemo.#connected];
       const sender = all.find((demo) => demo.#frame.contentWindow === source);
+      if (sender) sender.#hasResponded = true;
+      if (data?.type === "netsplit:listening") sender?.#update();
       if (data?.subject === "lti.frameResize" && Number.isFinite(data.height)) sender?.#show(data.height);
       if (data?.type === "netsplit:playing" && (sender || isPlainEmbed(source))) {
         for (const demo of all) if (demo !== sender) demo.#post({ type: "netsplit:pause" });
@@ -89,7 +99,7 @@ if (!customElements.get("netsplit-demo")) {
     }
 
     // Changing the address of an existing frame would add an entry to the host's history.
-    async #load() {
+    async #load(startPage = "") {
       const given = [...PARAMETERS, "theme"].filter((name) => this.hasAttribute(name));
       const query = new URLSearchParams([["view", "embed"], ...given.map((name) => [name, this.getAttribute(name)])]);
       const frame = Object.assign(document.createElement("iframe"), {
@@ -98,7 +108,9 @@ if (!customElements.get("netsplit-demo")) {
         sandbox: this.getAttribute("sandbox") ?? SANDBOX,
         inert: true,
       });
+      if (!startPage) frame.onload = () => setTimeout(() => this.#retryIfSilent(frame), GREETING_MS_MAX);
       this.#frame = frame;
+      this.#hasResponded = false;
       this.#fallback.hidden = false;
       this.#update();
       const src = this.getAttribute("src");
@@ -111,9 +123,14 @@ if (!customElements.get("netsplit-demo")) {
           content = Object.assign(document.createElement("p"), { role: "alert", textContent: `Netsplit couldn't load ${src}: ${error.message}.` });
         }
       }
-      frame.src = `${SITE}#/${this.#path()}?${query}`;
+      frame.src = `${SITE}${startPage}#/${this.#path()}?${query}`;
       // An attribute may have changed during the download.
       if (this.#frame === frame) this.shadowRoot.replaceChildren(content, this.#fallback);
+    }
+
+    // Some hosts don't serve a folder's index.html. Others redirect that name, so it isn't the first choice.
+    #retryIfSilent(frame) {
+      if (frame.isConnected && !this.#hasResponded) this.#load("index.html");
     }
 
     #show(height) {

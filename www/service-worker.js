@@ -6,6 +6,7 @@
 
 // A connection that takes longer than this to respond counts as lost.
 const NETWORK_MS_MAX = 3_000;
+const PAGE_END = /\/(index\.html)?$/;
 
 const root = self.registration.scope;
 
@@ -34,9 +35,18 @@ async function savedFirst(request, url, build) {
   return url.endsWith(".wasm") ? ((await sameInHttpCache(request, saved)) ?? saved) : saved;
 }
 
+// An older release keeps its files for open tabs, but only the current one has a start page.
+async function ofCurrentRelease(url) {
+  for (const cacheName of await caches.keys()) {
+    if (await savedCopy(root, cacheName)) return savedCopy(url, cacheName);
+  }
+}
+
+const newestCopy = async (url) => (await ofCurrentRelease(url)) ?? savedCopy(url);
+
 // The copy has no prerendered pages, because the start page can show each of them.
 async function atStartPage(request, route) {
-  const manifest = await (await savedCopy(`${root}files.json`))?.json();
+  const manifest = await (await ofCurrentRelease(`${root}files.json`))?.json();
   const { hash } = new URL(request.url);
   const fragment = hash.startsWith("#/") ? hash : `#/${route}${hash.slice(1)}`;
   return manifest?.pages?.includes(route) ? Response.redirect(root + fragment) : undefined;
@@ -47,9 +57,9 @@ self.addEventListener("fetch", (event) => {
   const { origin, pathname, searchParams } = new URL(request.url);
   const [url, build] = [origin + pathname, searchParams.get("v")];
   if (request.method !== "GET" || !url.startsWith(root)) return;
-  if (request.mode !== "navigate") event.respondWith(build ? savedFirst(request, url, build) : networkFirst(request, () => savedCopy(url)));
+  if (request.mode !== "navigate") event.respondWith(build ? savedFirst(request, url, build) : networkFirst(request, () => newestCopy(url)));
   else if (url === root || url === `${root}index.html`) event.respondWith(networkFirst(request, () => savedCopy(root)));
-  else if (url.endsWith("/")) event.respondWith(networkFirst(request, () => atStartPage(request, url.slice(root.length, -1))));
+  else if (PAGE_END.test(url)) event.respondWith(networkFirst(request, () => atStartPage(request, url.slice(root.length).replace(PAGE_END, ""))));
 });
 
 self.addEventListener("install", () => self.skipWaiting());

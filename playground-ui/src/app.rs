@@ -9,7 +9,7 @@ use crate::pages::{
 use crate::route::{CurrentFragment, Route};
 use crate::services::AppServices;
 use crate::supervisor::Supervisor;
-use crate::{strings, view};
+use crate::{store, strings, view};
 use gloo::events::EventListener;
 use yew::prelude::*;
 
@@ -23,6 +23,7 @@ pub fn start_player() {
 }
 
 fn start(page: Callback<Route, Html>) {
+    store::carried::receive();
     let root = view::document().and_then(|document| document.get_element_by_id("app"));
     yew::Renderer::<App>::with_root_and_props(root.expect("every page has this element"), AppProps { page })
         .render();

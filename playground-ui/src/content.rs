@@ -95,6 +95,7 @@ pub async fn demo(slug: String) -> Result<Rc<Demo>, ContentError> {
 }
 
 pub async fn fetch_pack<T: DeserializeOwned>(name: &str) -> Result<T, ContentError> {
-    let bytes = fetch::bytes(&format!("{PACKS_FOLDER}/{name}")).await.map_err(ContentError::FetchFailed)?;
-    tracks::decode(&bytes).map_err(|error| ContentError::FetchFailed(error.to_string()))
+    let bytes = fetch::bytes(&format!("{PACKS_FOLDER}/{name}")).await;
+    let pack = bytes.and_then(|bytes| tracks::decode(&bytes).map_err(|error| error.to_string()));
+    pack.inspect_err(|_| fetch::avoid_cache()).map_err(ContentError::FetchFailed)
 }

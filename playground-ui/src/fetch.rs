@@ -1,7 +1,9 @@
 //! Fetches the site's files. Every URL includes the build ID, so that files of different releases are not mixed unnoticed.
 
 use crate::prerender;
+use crate::strings::causes;
 use js_sys::{Promise, Reflect, Uint8Array, WebAssembly};
+use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{RequestCache, RequestInit, Response};
@@ -38,6 +40,27 @@ pub fn started_worker(name: &str) -> Option<web_sys::Worker> {
     take_preloaded(name).ok()?.dyn_into().ok()
 }
 
+thread_local! {
+    static CACHE_MODE: Cell<RequestCache> = const { Cell::new(RequestCache::Default) };
+}
+
+/// The browser's cache may hold a bad file, so all later requests replace what it has.
+pub fn avoid_cache() {
+    CACHE_MODE.set(RequestCache::Reload);
+}
+
+/// Some hosts call every unknown file HTML, so only the content can tell.
+fn refuse_web_page(name: &str, content: &[u8]) -> Result<(), String> {
+    let is_markup = [".html", ".template", ".svg"].iter().any(|ending| name.ends_with(ending));
+    let start = content.trim_ascii_start().get(..5).map(<[u8]>::to_ascii_lowercase);
+    match start.as_deref() {
+        Some(b"<!doc" | b"<html" | b"<head" | b"<?xml") if !is_markup => {
+            Err(format!("{name}: {}", causes::WEB_PAGE))
+        }
+        _ => Ok(()),
+    }
+}
+
 async fn response(name: &str, cache: RequestCache) -> Result<Response, String> {
     let window = crate::view::window().ok_or("no window")?;
     let options = RequestInit::new();
@@ -66,7 +89,7 @@ pub async fn module(name: &str) -> Result<WebAssembly::Module, String> {
     if let Some(module) = preloaded(name).await {
         return Ok(module);
     }
-    match compile(name, response(name, RequestCache::Default).await?).await {
+    match compile(name, response(name, CACHE_MODE.get()).await?).await {
         Ok(module) => Ok(module),
         Err(_) => compile(name, response(name, RequestCache::NoStore).await?).await,
     }
@@ -78,7 +101,9 @@ async fn compile(name: &str, response: Response) -> Result<WebAssembly::Module, 
     let mut module = JsFuture::from(streaming).await;
     // If the host sends the wrong content type, browsers refuse to stream and leave the body unread.
     if module.is_err() && !response.body_used() {
-        module = JsFuture::from(WebAssembly::compile(&buffer(name, &response).await?)).await;
+        let content = buffer(name, &response).await?;
+        refuse_web_page(name, &Uint8Array::new(&content).subarray(0, 1024).to_vec())?;
+        module = JsFuture::from(WebAssembly::compile(&content)).await;
     }
     module.map(JsValue::unchecked_into).map_err(|error| describe_error(name, &error))
 }
@@ -87,10 +112,13 @@ pub async fn bytes(name: &str) -> Result<Vec<u8>, String> {
     if let Some(source) = prerender::source() {
         prerender::note_file(name);
         return source.file(name).ok_or_else(|| format!("{name} is missing"));
-    } else if let Some(bytes) = preloaded::<Uint8Array>(name).await {
-        return Ok(bytes.to_vec());
     }
-    Ok(Uint8Array::new(&buffer(name, &response(name, RequestCache::Default).await?).await?).to_vec())
+    let content = match preloaded::<Uint8Array>(name).await {
+        Some(content) => content.to_vec(),
+        None => Uint8Array::new(&buffer(name, &response(name, CACHE_MODE.get()).await?).await?).to_vec(),
+    };
+    refuse_web_page(name, &content)?;
+    Ok(content)
 }
 
 pub async fn text(name: &str) -> Result<String, String> {

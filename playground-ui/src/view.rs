@@ -20,6 +20,26 @@ extern "C" {
 
     #[wasm_bindgen(js_name = goTo)]
     pub fn go_to(fragment: &str);
+
+    /// Changes what a reload or Back will open. An empty value removes the parameter. Browsers refuse this if it
+    /// happens too often.
+    #[wasm_bindgen(js_name = setParameter, catch)]
+    pub fn set_parameter(name: &str, value: &str) -> Result<(), JsValue>;
+}
+
+// `www/browser/guest.js` has these functions.
+#[wasm_bindgen(js_namespace = netsplitGuest)]
+extern "C" {
+    #[wasm_bindgen(js_name = isFramed)]
+    pub fn is_framed() -> bool;
+
+    /// A frame must neither take the keys from the page around it, nor scroll that page, until the reader uses it.
+    #[wasm_bindgen(js_name = mayTakeFocus)]
+    pub fn may_take_focus() -> bool;
+
+    /// Gives the keys back to the page around this frame.
+    #[wasm_bindgen(js_name = returnKeys)]
+    pub fn return_keys();
 }
 
 /// Unlike `web_sys::window`, this doesn't panic while a page is prerendered.

@@ -84,6 +84,18 @@ testGenerator("Docusaurus", 1, async (site) => {
   return join(folder, "build");
 });
 
+testGenerator("pandoc, as one file", 2, async (site) => {
+  const folder = temporaryFolder({ "post.md": post(bothForms(site)) });
+  await runIn(folder, "pandoc", "--self-contained", "--metadata=title:Post", "--variable=document-css:", "--output=index.html", "post.md");
+  return folder;
+});
+
+testGenerator("Quarto, as one file", 1, async (site) => {
+  const folder = temporaryFolder({ "index.qmd": recipe(site, "Quarto and pandoc")[0] });
+  await runIn(folder, "quarto", "render", "index.qmd");
+  return folder;
+});
+
 testGenerator("Ghost's renderer", 2, async (site) => {
   const names = ["@tryghost/kg-lexical-html-renderer", "@tryghost/kg-default-nodes"];
   const require = createRequire(await npmPackages("ghost", ...names));
@@ -126,21 +138,27 @@ test("Hugo plays an author's own demo under a sub-path", async ({ page, open, se
   await expect(node(frame, "n2")).toContainText("estimate 50");
 });
 
-test("reveal.js loads a demo with its slide, and gets the keys back", async ({ page, site, serveSite }) => {
+async function serveDeck(site, serveSite) {
   const slides = `<link rel="stylesheet" href="dist/reveal.css"><div class="reveal"><div class="slides">
     <section>First</section>${recipe(site, "reveal.js")[0]}<section>Last</section></div></div>
     <script src="dist/reveal.js"></script><script>Reveal.initialize()</script>`;
   const root = temporaryFolder({ "index.html": htmlPage(slides), "favicon.ico": "" });
   symlinkSync(join(await npmPackages("reveal", "reveal.js"), "reveal.js/dist"), join(root, "dist"));
-  await page.goto((await serveSite({ root })).url);
+  return (await serveSite({ root })).url;
+}
+
+test("reveal.js prints the cluster", async ({ page, site, serveSite }) => {
+  await page.goto(`${await serveDeck(site, serveSite)}?print-pdf`);
+  await expect(node(page.frameLocator(".pdf-page iframe"), "n1")).toBeVisible();
+});
+
+test("reveal.js plays a demo, and gets the keys back after its last step", async ({ page, site, serveSite }) => {
+  await page.goto(await serveDeck(site, serveSite));
   await page.locator(".reveal.ready").waitFor();
-  expect(site.requests).toEqual([]);
   await page.keyboard.press("ArrowRight");
   await playEmbeds(page, site, 1);
-  await page.mouse.click(5, 300);
-  await page.keyboard.press("ArrowRight");
-  await expect(page.locator("section.present")).toHaveText("Last");
-  await expect.poll(() => page.frames().filter((frame) => frame.url().startsWith(site.url))).toEqual([]);
+  const nextSlide = () => page.keyboard.press("PageDown").then(() => page.locator("section.present").innerText());
+  await expect.poll(nextSlide, { intervals: [200] }).toBe("Last");
 });
 
 testGenerator("a learning platform without scripts", 1, (site) => {

@@ -1,9 +1,10 @@
 // Helpers that read recipes from the manual and run other people's programs on them. CI doesn't run these tests.
 // They install their npm packages into the cache, and expect the other programs on the PATH:
 //
-//   apt install nginx libnginx-mod-http-brotli-static caddy hugo jekyll jekyll-theme-minima
+//   apt install nginx libnginx-mod-http-brotli-static caddy hugo jekyll jekyll-theme-minima pandoc
 //   apt install wordpress wordpress-theme-twentytwentythree php-cli mariadb-server
 //   pip install 'mkdocs<2'
+//   conda install quarto
 
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";

@@ -46,7 +46,8 @@ pub fn encode<T: Serialize>(content: &T) -> Vec<u8> {
 pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, PackError> {
     match bytes.split_first() {
         Some((&FORMAT_VERSION, content)) => postcard::from_bytes(content).map_err(|_| PackError::Corrupt),
-        _ => Err(PackError::WrongVersion),
+        Some(_) => Err(PackError::WrongVersion),
+        None => Err(PackError::Corrupt),
     }
 }
 

@@ -8,7 +8,7 @@ export var build = document.querySelector("meta[name=netsplit-build]").getAttrib
 export var ownRoute = document.documentElement.getAttribute("data-page");
 
 var firstAddress = location.href.split(/[?#]/)[0];
-var hasRouteInHash = /^#[^?]/.test(location.hash);
+var hasRouteInHash = /^#[^?]/.test(hashOf(location));
 // Only a visitor who has reached a folder knows that the host serves folders. An address with `#/` stays as it is.
 var usesPaths = ownRoute !== null && parent === window && firstAddress === root + folderOf(ownRoute) && !(hasRouteInHash && !ownRoute);
 
@@ -21,10 +21,18 @@ export function routeOf(fragment) {
   return (/^#\/((?:[\w-]+(?:\/[\w-]+)?)?)\/?(?:\?|$)/.exec(fragment) || [])[1];
 }
 
+// Chat programs and trackers encode the separators of a fragment. In a parameter's value, such an escape is meant.
+function hashOf(url) {
+  var isEncoded = /^[^=]*%(2F|3F|3D)/i.test(url.hash);
+  var hash = isEncoded ? url.hash.replace(/%(2F|3F|3D|3A|26|25)/gi, decodeURIComponent) : url.hash;
+  return hash.replace(/&amp;/g, "&");
+}
+
 function fragmentOf(url) {
   var route = usesPaths ? url.href.split(/[?#]/)[0].slice(root.length, -1) : ownRoute || "";
-  if (url.hash.indexOf("#/") === 0 || (!route && url.hash)) return url.hash.replace(/^#[/\\]*/, "#/");
-  return script.getAttribute("data-route") || "#/" + route + (url.hash.indexOf("#?") === 0 ? url.hash.slice(1) : route && url.search);
+  var hash = hashOf(url);
+  if (hash.indexOf("#/") === 0 || (!route && hash)) return hash.replace(/^#[/\\]*/, "#/");
+  return script.getAttribute("data-route") || "#/" + route + (hash.indexOf("#?") === 0 ? hash.slice(1) : route && url.search);
 }
 
 export function fragment() {
@@ -54,9 +62,26 @@ function goTo(target) {
   if (target !== fragment()) location.hash = target;
 }
 
-function normalize() {
-  var address = usesPaths ? addressOf(fragment()) : location.href.split("#")[0] + fragment();
+function showAddress(fragment) {
+  var address = usesPaths ? addressOf(fragment) : location.href.split("#")[0] + fragment;
   if (address !== location.href) history.replaceState(history.state, "", address);
+}
+
+function normalize() {
+  showAddress(fragment());
+}
+
+// An empty value removes the parameter.
+function withParameter(fragment, name, value) {
+  var parts = fragment.split(/[?&]/);
+  var pairs = parts.slice(1).filter(function (pair) { return pair.indexOf(name + "=") !== 0; });
+  if (value) pairs.push(name + "=" + value);
+  return parts[0] + (pairs.length ? "?" : "") + pairs.join("&");
+}
+
+// Changes what a reload or Back will open. The running app doesn't notice.
+export function setParameter(name, value) {
+  if ((parameter(name) || "") !== value) showAddress(withParameter(fragment(), name, value));
 }
 
 // A link gets its page's address before the visitor can see or copy it.
@@ -86,4 +111,7 @@ export function followAddress() {
   addEventListener("click", followLink);
 }
 
-window.netsplitAddress = { root: root, fragment: fragment, startPage: startPage, addressOf: addressOf, fileUrl: fileUrl, goTo: goTo };
+window.netsplitAddress = {
+  root: root, fragment: fragment, startPage: startPage, addressOf: addressOf, fileUrl: fileUrl, goTo: goTo,
+  openedAt: location.href, withParameter: withParameter, setParameter: setParameter
+};

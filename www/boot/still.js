@@ -17,10 +17,14 @@ function setting(key) {
 }
 
 // The app does the same later.
-export function applySettings() {
+export function applyTheme() {
   var theme = parameter("theme") || setting("theme");
   var isDark = theme === "dark" || (theme !== "light" && matchMedia("(prefers-color-scheme: dark)").matches);
   html.setAttribute("data-theme", isDark ? "dark" : "light");
+}
+
+export function applySettings() {
+  applyTheme();
   if (routeOf(fragment()) === ownRoute && !parameter("view")) reveal();
 }
 
@@ -29,9 +33,9 @@ function embedKind() {
   return parameter("view") === "embed" && (/^#\/(demo|projects)\//.exec(fragment()) || [])[1];
 }
 
-function stillName() {
-  var number = parameter(embedKind() === "demo" ? "step" : "stage");
-  return embedKind() ? "embed-" + (/^[1-9]\d?$/.test(number) ? number : 1) + ".html" : "index.html";
+function stillIndex() {
+  var number = embedKind() && parameter(embedKind() === "demo" ? "step" : "stage");
+  return /^[1-9]\d*$/.test(number) ? number - 1 : 0;
 }
 
 // Any embed of a demo shows at least its nodes.
@@ -45,16 +49,17 @@ function reveal() {
 }
 
 function insert(page) {
-  var still = /<div id="still"[^]*(?=<\/body>)/.exec(page);
+  var stills = page.match(/<div id="still"[^]*?(?=<div id="still"|<\/body>)/g) || [];
+  var still = stills[stillIndex()];
   if (!still || page.indexOf(build) < 0) return;
-  document.body.insertAdjacentHTML("beforeend", still[0].replace(/(<a [^>]*href=")[./]+/g, function (_, start) { return start + root; }));
+  document.body.insertAdjacentHTML("beforeend", still.replace(/(<a [^>]*href=")[./]+/g, function (_, start) { return start + root; }));
 }
 
 // Fetches the still if this document has another one. `parsed` and the result are promises.
 export function loadStill(parsed) {
   var route = routeOf(fragment());
   if (ownRoute === null || (route === ownRoute && !parameter("view"))) return parsed;
-  var download = route === undefined ? "" : fetch(fileUrl(folderOf(route) + stillName()))
+  var download = route === undefined ? "" : fetch(fileUrl(folderOf(route) + (embedKind() ? "embeds.html" : "index.html")))
     .then(function (response) { return response.text(); })
     .catch(function () { return ""; });
   return parsed.then(function () {
@@ -65,7 +70,8 @@ export function loadStill(parsed) {
     insert(page);
     if (document.getElementById("still")) reveal();
     var section = document.getElementById("?at=" + parameter("at"));
-    if (section) section.scrollIntoView();
+    // In a frame, this would also scroll the page around it.
+    if (section && parent === window) section.scrollIntoView();
     if (html.hasAttribute("data-still")) dispatchEvent(new Event("netsplit-still"));
   });
 }

@@ -5,7 +5,7 @@ import { setAccent } from "./accent.js";
 
 const root = document.documentElement;
 const parameter = (name) => new URLSearchParams(netsplitAddress.fragment().split("?")[1]).get(name);
-const tellApp = (name, data) => dispatchEvent(new MessageEvent(name, { data }));
+const tellApp = (name) => dispatchEvent(new Event(name));
 let reportedHeight;
 
 export const isEmbed = () => parameter("view") === "embed";
@@ -23,7 +23,7 @@ function reportHeight() {
   if (!height || height === reportedHeight) return;
   reportedHeight = height;
   parent.postMessage({ subject: "lti.frameResize", height }, "*");
-  parent.postMessage(JSON.stringify({ context: "iframe.resize", src: location.href, height }), "*");
+  parent.postMessage(JSON.stringify({ context: "iframe.resize", src: netsplitAddress.openedAt, height }), "*");
 }
 
 // The other frames are told directly, because a host with plain frames has no script that could pass it on.
@@ -34,19 +34,10 @@ function reportPlaying() {
 
 function receive({ source, origin, data }) {
   if (source === parent) {
-    if (data?.type === "netsplit:theme") tellApp("netsplit-theme", data.theme);
     if (data?.type === "netsplit:pause") tellApp("netsplit-pause");
   } else if (data?.type === "netsplit:playing" && source?.parent === parent && [location.origin, "null"].includes(origin)) {
     tellApp("netsplit-pause");
   }
-}
-
-// If the sandbox forbids a new tab, the link opens in the frame.
-function openInNewTab(event) {
-  const link = event.target.closest?.("a[href^='#'], #still a:not([target])");
-  if (!link || !isEmbed()) return;
-  event.stopPropagation();
-  if (open(link.href)) event.preventDefault();
 }
 
 followAddress();
@@ -54,7 +45,7 @@ addEventListener("popstate", followAddress);
 if (isEmbed() && parent !== window) {
   addEventListener("netsplit-still", reportHeight);
   addEventListener("netsplit-started", () => {
-    // The host responds with its theme, which the app has missed so far.
+    // The script of the host may have missed the first report.
     reportedHeight = undefined;
     reportHeight();
     addEventListener("resize", reportHeight);
@@ -62,4 +53,3 @@ if (isEmbed() && parent !== window) {
   addEventListener("netsplit-playing", reportPlaying);
   addEventListener("message", receive);
 }
-addEventListener("click", openInNewTab, { capture: true });

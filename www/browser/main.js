@@ -1,10 +1,17 @@
-// The scripts of this folder adapt the page to the browser, and the page starts without them.
+// The scripts of this folder adapt the page to the browser.
 // They are bundled into one file, because every request delays the start of the page.
 
 import "./embedded.js";
+import "./forms.js";
+import "./guest.js";
 import "./handover.js";
+import "./links.js";
 import "./module-files.js";
 import "./offline.js";
 import "./picture.js";
+import "./place.js";
 import "./print.js";
 import "./translation.js";
+
+// ../start sees from this that the whole file has arrived.
+export default true;

@@ -17,4 +17,4 @@ async function start() {
   dispatchEvent(new CustomEvent("netsplit-started"));
 }
 
-start().catch((error) => fail(error instanceof WebAssembly.CompileError ? "old" : "bug", error));
+start().catch((error) => fail(undefined, error));

@@ -52,12 +52,12 @@ export function singleFileTemplate(site) {
   const page = read("index.html", "utf8");
   const [, glue, wasm] = page.match(/data-js="\.\/(.+?)" data-wasm="\.\/(.+?)"/);
   const alias = { "page-glue": resolve(site, glue) };
-  const start = bundle(source("start.js"), { format: "esm", alias });
+  const start = bundle(source("start.js"), { format: "esm", alias, logOverride: { "duplicate-object-key": "silent" } });
   const [boot, ...modules] = [...["generated/boot.js", ...SCRIPTS].map((path) => read(path, "utf8")), start].map(inlineScript);
   const styles = bundle(resolve(site, "generated/main.css"), { loader: { ".woff2": "dataurl" } }) + NO_EMBED;
   const icon = `<link rel="icon" href="data:image/svg+xml;base64,${read("icons/netsplit.svg", "base64")}">`;
   const [head, body] = page
-    .replace(/\s*(<link [^>]*>|<script .*?<\/script>|<!--.*?-->)/gs, "")
+    .replace(/\s*(<link [^>]*>|<script .*?<\/script>|<!--.*?-->|<div id="boot-missing".*?<\/div>)/gs, "")
     .replace(/(?<="Content-Security-Policy" content=")[^"]*/, policy([boot, ...modules], styles))
     .replace(/(?<=<noscript>).*(?=<\/noscript>)/s, NO_SCRIPT)
     .split(/<\/head>|<\/body>/);

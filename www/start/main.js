@@ -1,5 +1,5 @@
 // Fetches and starts the page's WebAssembly. boot.js loads this file if the browser supports modules. The result is an
-// event: `netsplit-started`, or `netsplit-failed` with a kind and the error.
+// event: `netsplit-started`, or `netsplit-failed` with the error and, if a file is the cause, its URL.
 
 import { compileInWorker, preload } from "./preload.js";
 
@@ -8,27 +8,35 @@ const boot = document.getElementById("boot");
 const showsOnlyDemos = "player" in document.documentElement.dataset || /^#\/demo\b.*[?&]view=embed\b/.test(fragment());
 const PLAYER = { js: "netsplit-player.js", wasm: "netsplit-player_bg.wasm" };
 
-// A failed download means a bad connection or an outdated page, so it must not be reported as a bug.
-class FetchError extends Error {}
+class FileError extends Error {
+  constructor(url, cause) {
+    super(url, { cause });
+    this.url = url;
+  }
+}
 
 function assetUrl(name) {
   return showsOnlyDemos ? fileUrl(PLAYER[name]) : new URL(boot.dataset[name], root).href;
 }
 
-// This is the second attempt, which can tell what went wrong. It avoids the cache: in a private window, Chromium breaks
+// This second attempt works with any content type. It avoids the cache: in a private window, Chromium breaks
 // downloads that several frames share if the file is too large for its cache.
-async function fetchWasm() {
-  const response = await fetch(assetUrl("wasm"), { cache: "no-store" }).catch((error) => {
-    throw new FetchError(`${assetUrl("wasm")}: ${error.message}`);
-  });
-  if (!response.ok) throw new FetchError(`${response.url}: ${response.status} ${response.statusText}`);
-  return response;
+async function compileHere(url) {
+  const response = await fetch(url, { cache: "no-store" });
+  return WebAssembly.compile(await response.arrayBuffer());
 }
 
-async function importGlue() {
-  return import(assetUrl("js")).catch((error) => {
-    throw error instanceof SyntaxError ? error : new FetchError(`${assetUrl("js")}: ${error.message}`);
-  });
+const compile = (url) => compileInWorker(url).catch(() => compileHere(url));
+
+// A script that is cut off can still be valid. It then lacks its export, which comes last.
+async function importDefault(url) {
+  const module = await import(url);
+  if (!module.default) throw new Error("the script is incomplete");
+  return module.default;
+}
+
+function need(url, load) {
+  return load(url).catch((cause) => Promise.reject(new FileError(url, cause)));
 }
 
 // The sandbox has no still that could list its files.
@@ -37,16 +45,17 @@ function filesOfPage() {
   return document.getElementById("still")?.dataset.files.split(" ") ?? [];
 }
 
-function failureKind(error) {
-  if (error instanceof FetchError) return "fetch";
-  if (error instanceof WebAssembly.CompileError || error instanceof SyntaxError) return "old";
-  return "bug";
+async function start() {
+  const [startApp, wasm] = await Promise.all([
+    need(assetUrl("js"), importDefault),
+    need(assetUrl("wasm"), compile),
+    need(fileUrl("generated/browser.js"), importDefault),
+    preload(filesOfPage()),
+  ]);
+  // boot.js has found that a policy blocks the simulator.
+  if (document.querySelector(".boot-failed")) return;
+  await startApp({ module_or_path: wasm });
+  dispatchEvent(new CustomEvent("netsplit-started"));
 }
 
-try {
-  const [, glue, wasm] = await Promise.all([preload(filesOfPage()), importGlue(), compileInWorker(assetUrl("wasm")).catch(fetchWasm)]);
-  await glue.default({ module_or_path: wasm });
-  dispatchEvent(new CustomEvent("netsplit-started"));
-} catch (error) {
-  dispatchEvent(new CustomEvent("netsplit-failed", { detail: { kind: failureKind(error), error } }));
-}
+globalThis.netsplitStart = () => start().catch((error) => dispatchEvent(new CustomEvent("netsplit-failed", { detail: { url: error.url, error } })));

@@ -109,6 +109,6 @@ pub fn zip(files: &[SiteFile], level: i64) -> Result<Vec<u8>, Box<dyn Error>> {
 pub fn element(folder: &str, file: &str) -> String {
     let [folder, file] = [folder, file].map(|name| name.replace('"', "%22").replace('#', "%23"));
     format!(
-        "<script src=\"{folder}/embed.js\" async></script>\n<netsplit-demo src=\"{file}\"></netsplit-demo>"
+        "<script src=\"{folder}/embed.js\" data-external=\"1\" async></script>\n<netsplit-demo src=\"{file}\"></netsplit-demo>"
     )
 }

@@ -12,6 +12,10 @@ use tracks::search::{SEARCH_INDEX_NAME, SearchIndex};
 use tracks::syllabus::{SYLLABI_NAME, Syllabus};
 use tracks::{Course, INDEX_NAME, PACKS_FOLDER, PackError, Task, TrackPack, pack_name};
 
+/// This many lessons have their own figure as their preview, and later ones the picture of their track. So the site fits
+/// a host that takes 1,000 files.
+const FIGURES_MAX: usize = 200;
+
 #[derive(Default)]
 pub struct PageCard {
     /// Without a summary, the page's first paragraph describes it.
@@ -61,18 +65,8 @@ pub fn read(files: &BTreeMap<String, Vec<u8>>) -> Result<BTreeMap<String, PageCa
     pack::<Glossary>(files, GLOSSARY_NAME)?;
     pack::<Vec<Syllabus>>(files, SYLLABI_NAME)?;
     pack::<SearchIndex>(files, SEARCH_INDEX_NAME)?;
-    let (mut pages, demos) = (BTreeMap::new(), pack::<Vec<DemoCard>>(files, DEMO_INDEX_NAME)?);
-    for card in pack::<Course>(files, INDEX_NAME)?.tracks {
-        let name = pack_name(&card.slug);
-        let track = pack::<TrackPack>(files, &name)?.into_track();
-        let track = track.map_err(|error| pack_error(&format!("{PACKS_FOLDER}/{name}"), &error))?;
-        let picture = demos
-            .iter()
-            .filter(|demo| track.demos.contains(&demo.slug))
-            .find_map(|demo| demo.thumbnail.clone());
-        pages.extend(track.tasks.iter().map(|task| (task.id.clone(), task_card(task, picture.as_ref()))));
-        pages.insert(card.slug, PageCard { picture, ..PageCard::default() });
-    }
+    let demos = pack::<Vec<DemoCard>>(files, DEMO_INDEX_NAME)?;
+    let mut pages = course_cards(files, &demos)?;
     for DemoCard { slug, summary, thumbnail, .. } in demos {
         let embeds = pack::<Demo>(files, &demo_pack_name(&slug))?.steps.len().max(1);
         pages.insert(
@@ -92,12 +86,39 @@ pub fn read(files: &BTreeMap<String, Vec<u8>>) -> Result<BTreeMap<String, PageCa
     Ok(pages)
 }
 
+fn course_cards(
+    files: &BTreeMap<String, Vec<u8>>,
+    demos: &[DemoCard],
+) -> Result<BTreeMap<String, PageCard>, String> {
+    let mut pages = BTreeMap::new();
+    let mut figures = 0;
+    for card in pack::<Course>(files, INDEX_NAME)?.tracks {
+        let name = pack_name(&card.slug);
+        let track = pack::<TrackPack>(files, &name)?.into_track();
+        let track = track.map_err(|error| pack_error(&format!("{PACKS_FOLDER}/{name}"), &error))?;
+        let picture = demos
+            .iter()
+            .filter(|demo| track.demos.contains(&demo.slug))
+            .find_map(|demo| demo.thumbnail.clone());
+        for task in &track.tasks {
+            let figure = first_figure(task).filter(|_| figures < FIGURES_MAX || picture.is_none());
+            figures += usize::from(figure.is_some());
+            pages.insert(task.id.clone(), task_card(task, figure.or(picture.as_ref())));
+        }
+        pages.insert(card.slug, PageCard { picture, ..PageCard::default() });
+    }
+    Ok(pages)
+}
+
 /// The figures of a case could give its cause away.
-fn task_card(task: &Task, of_track: Option<&Value>) -> PageCard {
+fn first_figure(task: &Task) -> Option<&Value> {
     let mut figures = task.figures.iter().map(|figure| &figure.data);
-    let figure = figures.find(|data| **data != Value::Null && task.case.is_none());
+    figures.find(|data| **data != Value::Null && task.case.is_none())
+}
+
+fn task_card(task: &Task, picture: Option<&Value>) -> PageCard {
     let (project, case) = (task.card.project.as_ref(), task.card.case.as_ref());
     let summary = project.map(|project| &project.summary).or(case.map(|case| &case.summary));
     let embeds = project.map_or(0, |project| project.stages.len());
-    PageCard { summary: summary.cloned(), picture: figure.or(of_track).cloned(), is_tool: false, embeds }
+    PageCard { summary: summary.cloned(), picture: picture.cloned(), is_tool: false, embeds }
 }

@@ -2,7 +2,7 @@
 //! page looks like the app that later takes its place.
 //!
 //! The result is the **still**. It also lists the files that the app asked for, so that `www/start` can load them together
-//! with the app. A demo or a project has one more still per step or stage, for embeds. Yew's hydration would need equal
+//! with the app. A demo or a project has one more page for embeds, with a still per step or stage. Yew's hydration would need equal
 //! markup, which stored progress and the size of the screen rule out. So `www/browser/handover.js` removes the still.
 //!
 //! Architecture Invariant: a manifest, pack or template that is missing or damaged is an error, never a site with fewer pages.
@@ -29,6 +29,9 @@ use std::fmt::Display;
 use std::rc::Rc;
 use template::{PageParts, PageTemplate};
 
+/// `www/boot/still.js` takes one still out of this page.
+const EMBEDS_PAGE: &str = "embeds.html";
+const NO_INDEX: &str = "<meta name=\"robots\" content=\"noindex\">\n";
 const SITEMAP: &str = "sitemap.xml";
 /// The preview of a page that has no picture. `www/previews.mjs` draws it.
 const SITE_PREVIEW: &str = "previews/netsplit";
@@ -54,18 +57,23 @@ fn damaged(path: &str, cause: impl Display) -> String {
     format!("The site's file {path} is damaged: {cause}.")
 }
 
-fn paths_of(route: &str, embeds: usize) -> Vec<String> {
+fn paths_of(route: &str, has_embeds: bool) -> Vec<String> {
     let mut names = vec![START_PAGE.to_owned()];
     if route.is_empty() {
         names.push(SITEMAP.to_owned());
     }
-    names.extend((1..=embeds).map(embed_page));
+    names.extend(has_embeds.then(|| EMBEDS_PAGE.to_owned()));
     names.iter().map(|name| folder(route) + name).collect()
 }
 
-/// `www/boot/still.js` fetches this file.
-fn embed_page(number: usize) -> String {
-    format!("embed-{number}.html")
+/// Returns the path from a page to the site's root.
+fn root_of(route: &str) -> String {
+    if route.is_empty() { "./".to_owned() } else { "../".repeat(route.split('/').count()) }
+}
+
+fn still_element(page: &RenderedPage, html: &str) -> String {
+    let files = Vec::from_iter(page.files.iter().map(String::as_str)).join(" ");
+    format!("<div id=\"still\" data-files=\"{}\">{html}</div>\n", escape(&files))
 }
 
 fn is_demo(route: &str) -> bool {
@@ -113,7 +121,7 @@ impl SitePages {
         let cards = catalog::read(&packs)?;
         manifest.pages = cards.keys().cloned().collect();
         let with_embeds = cards.iter().filter(|(_, card)| card.embeds > 0);
-        manifest.embeds = with_embeds.map(|(route, card)| (route.clone(), card.embeds)).collect();
+        manifest.with_embeds = with_embeds.map(|(route, _)| route.clone()).collect();
         let html = String::from_utf8(file(PAGE_TEMPLATE)?).map_err(|error| damaged(PAGE_TEMPLATE, error))?;
         let template = PageTemplate::parse(html).map_err(|cause| damaged(PAGE_TEMPLATE, cause))?;
         let site = Rc::new(PackedSite { packs, simulator: RefCell::default() });
@@ -150,7 +158,7 @@ impl SitePages {
         let paths = self
             .cards
             .iter()
-            .flat_map(|(route, card)| paths_of(route, card.embeds))
+            .flat_map(|(route, card)| paths_of(route, card.embeds > 0))
             .chain([MANIFEST.to_owned()]);
         paths.filter_map(|path| self.file(&path).map(|content| (path, content))).collect()
     }
@@ -161,12 +169,11 @@ impl SitePages {
         let text = match path.rsplit_once('/').unwrap_or(("", path)) {
             ("", SITEMAP) => self.sitemap(),
             ("", MANIFEST) => return Some(self.manifest.to_bytes()),
-            (route, START_PAGE) => self.page(route, self.cards.get(route)?, None),
-            (route, name) => {
-                let card = self.cards.get(route)?;
-                let number = (1..=card.embeds).find(|number| embed_page(*number) == name)?;
-                self.page(route, card, Some(number))
+            (route, START_PAGE) => self.page(route, self.cards.get(route)?),
+            (route, EMBEDS_PAGE) => {
+                self.embeds_page(route, self.cards.get(route).filter(|card| card.embeds > 0)?)
             }
+            _ => return None,
         };
         Some(text.into_bytes())
     }
@@ -206,18 +213,28 @@ impl SitePages {
         format!("<noscript><article class=\"prose demo-text\">{content}</article></noscript>")
     }
 
+    fn embeds_page(&self, route: &str, card: &PageCard) -> String {
+        let still = |number| {
+            let page = self.render(route, Some(number));
+            still_element(&page, &markup::as_still(&page.html, &root_of(route), "").html)
+        };
+        let stills: String = (1..=card.embeds).map(still).collect();
+        format!(
+            "<!doctype html><meta charset=\"utf-8\">{NO_INDEX}<title>{}</title><body>{stills}</body>",
+            self.manifest.build
+        )
+    }
+
     /// The home page and the tools keep the title and the description of the template.
-    fn page(&self, route: &str, card: &PageCard, embed: Option<usize>) -> String {
-        let root = &if route.is_empty() { "./".to_owned() } else { "../".repeat(route.split('/').count()) };
+    fn page(&self, route: &str, card: &PageCard) -> String {
+        let root = &root_of(route);
         let (mut title, mut description) = (self.template.title.clone(), self.template.description.clone());
         let mut body = String::new();
         if !card.is_tool {
-            let page = self.render(route, embed);
-            let is_whole_demo = is_demo(route) && embed.is_none();
-            let words = if is_whole_demo { self.demo_in_words(route, root, card) } else { String::new() };
+            let page = self.render(route, None);
+            let words = if is_demo(route) { self.demo_in_words(route, root, card) } else { String::new() };
             let still = markup::as_still(&page.html, root, &words);
-            let files = Vec::from_iter(page.files).join(" ");
-            body = format!("<div id=\"still\" data-files=\"{}\">{}</div>\n", escape(&files), still.html);
+            body = still_element(&page, &still.html);
             if !route.is_empty() {
                 title = format!("{}, Netsplit", escape(&page.title));
                 let summary = card.summary.as_ref().map(|summary| escape(summary).into_owned());
@@ -234,8 +251,8 @@ impl SitePages {
             end_of_body: &body,
         };
         let mut head = self.preview_tags(&parts, card);
-        if card.is_tool || embed.is_some() {
-            head += "<meta name=\"robots\" content=\"noindex\">\n";
+        if card.is_tool {
+            head += NO_INDEX;
         }
         self.template.fill(&PageParts { end_of_head: &head, ..parts })
     }

@@ -1,10 +1,11 @@
 //! The list of a site's files and pages. `www/stamp.mjs` writes it, and this crate adds the pages.
 
+use crate::markup::folder;
 use crate::paths_of;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// `www/boot/still.js` asks for no higher number.
+/// No release has written more pages for the embeds of one route.
 const EMBEDS_MAX: usize = 99;
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -15,9 +16,12 @@ pub struct SiteManifest {
     /// The routes that have a page.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub pages: Vec<String>,
-    /// The number of further pages that a route has for embeds.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub embeds: BTreeMap<String, usize>,
+    /// The routes that also have a page for embeds.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub with_embeds: Vec<String>,
+    /// Earlier releases wrote this many pages for the embeds of a route. A new copy of the site removes them.
+    #[serde(default, skip_serializing)]
+    embeds: BTreeMap<String, usize>,
 }
 
 impl SiteManifest {
@@ -36,7 +40,12 @@ impl SiteManifest {
     pub fn page_paths(&self) -> Vec<String> {
         let is_inside = |route: &&String| !route.starts_with('/') && !route.contains(['.', '\\', ':']);
         let embeds = |route: &str| self.embeds.get(route).map_or(0, |count| EMBEDS_MAX.min(*count));
-        self.pages.iter().filter(is_inside).flat_map(|route| paths_of(route, embeds(route))).collect()
+        let paths = |route: &String| {
+            let mut paths = paths_of(route, self.with_embeds.contains(route));
+            paths.extend((1..=embeds(route)).map(|number| format!("{}embed-{number}.html", folder(route))));
+            paths
+        };
+        self.pages.iter().filter(is_inside).flat_map(paths).collect()
     }
 }
 

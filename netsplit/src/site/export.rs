@@ -31,12 +31,17 @@ pub struct ExportOptions {
     /// The site's public address, which search engines and link previews need
     #[arg(long, conflicts_with = "demo")]
     url: Option<SiteUrl>,
+    /// Leave out the .br and .gz copies, for a host that takes only 1,000 files
+    #[arg(long)]
+    uncompressed: bool,
     #[command(flatten)]
     site: SiteOption,
 }
 
-pub fn command(ExportOptions { destination, demo, url, site }: &ExportOptions) -> Result<bool, String> {
-    let content = match demo {
+pub fn command(
+    ExportOptions { destination, demo, url, uncompressed, site }: &ExportOptions,
+) -> Result<bool, String> {
+    let mut content = match demo {
         Some(_) if destination.join(MANIFEST).is_file() => {
             return Err(format!(
                 "{} has the whole site, which plays any demo already.",
@@ -46,6 +51,9 @@ pub fn command(ExportOptions { destination, demo, url, site }: &ExportOptions) -
         Some(file) => player(&site.built_site()?, file)?,
         None => whole_site(site.open()?, url.clone())?,
     };
+    if *uncompressed {
+        content.retain(|(path, _)| !COMPRESSED.iter().any(|suffix| path.ends_with(suffix)));
+    }
     if destination.extension().is_some_and(|extension| extension == "zip") {
         files::write(destination, publish::zip(&content, ZIP_LEVEL).map_err(|error| error.to_string())?)?;
     } else {

@@ -165,3 +165,13 @@ fn the_server_sends_types_and_compressed_files_and_names_a_busy_port() {
     assert!(outside.starts_with("HTTP/1.1 404") && again.starts_with("HTTP/1.1 304"), "{outside}{again}");
     assert!(String::from_utf8_lossy(&second.stderr).contains("Choose one with --port"));
 }
+
+#[test]
+fn an_uncompressed_site_has_no_copies_also_where_an_earlier_one_had_them() {
+    let folder = with_site("uncompressed");
+    folder.run("site public --from built", 0);
+    assert_eq!(folder.read("public/a.wasm.gz"), "packed");
+    folder.run("site public --from built --uncompressed", 0);
+    assert_eq!(folder.read("public/a.wasm"), "plain");
+    assert!(!folder.0.join("public/a.wasm.gz").exists());
+}

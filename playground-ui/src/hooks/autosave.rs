@@ -1,9 +1,13 @@
 //! Saves the program of an open editor, without overwriting what other tabs have saved.
 
 use super::use_storage_revision;
-use crate::store::{self, Draft, DraftVersions};
+use crate::store::{self, Draft, DraftVersions, carried};
+use gloo::events::EventListener;
+use js_sys::Reflect;
 use std::rc::Rc;
 use tracks::demo::{DEMOS_FOLDER, Demo};
+use wasm_bindgen::JsCast as _;
+use web_sys::MessageEvent;
 use yew::prelude::*;
 
 /// The place in the storage for the program of a task or a demo.
@@ -57,6 +61,26 @@ impl Autosave {
             self.is_current = versions.current.as_deref() == Some(program);
         }
     }
+}
+
+/// Responds to `www/browser/links.js`, which asks for the program when a link leaves an embed.
+#[hook]
+pub fn use_carried_program(slot: Rc<ProgramSlot>) {
+    use_effect_with(slot, |slot| {
+        let slot = Rc::clone(slot);
+        let respond = move |event: &Event| {
+            let Some(draft) = Draft::load(&slot.id).filter(|draft| draft.text != slot.starter) else {
+                return;
+            };
+            let parameters = event.unchecked_ref::<MessageEvent>().data();
+            let value = carried::encode(&slot.id, &draft.text);
+            Reflect::set(&parameters, &carried::PARAMETER.into(), &value.into())
+                .expect("the event has an object");
+        };
+        let listener =
+            crate::view::window().map(|window| EventListener::new(&window, "netsplit-leaving", respond));
+        move || drop(listener)
+    });
 }
 
 /// Saves `program` whenever it or the storage changes, and tells `on_saved` whether that succeeded. Returns

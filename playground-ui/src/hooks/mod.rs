@@ -15,7 +15,7 @@ mod theme;
 mod view;
 mod visibility;
 
-pub use autosave::{ProgramSlot, use_autosave};
+pub use autosave::{ProgramSlot, use_autosave, use_carried_program};
 pub use drops::{read_file, use_file_drops};
 pub use job::{ExtraWorker, use_job};
 pub use latest::use_latest;

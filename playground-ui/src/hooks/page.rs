@@ -2,7 +2,7 @@
 //! key start at the new heading.
 
 use crate::strings;
-use crate::view::{PageView, fragment};
+use crate::view::{PageView, fragment, may_take_focus};
 use std::cell::RefCell;
 use wasm_bindgen::JsCast as _;
 use web_sys::HtmlElement;
@@ -36,6 +36,7 @@ pub fn use_page(title: &str) {
             document.get_element_by_id(HEADING_ID).and_then(|heading| heading.dyn_into::<HtmlElement>().ok());
         if has_navigated()
             && !PageView::current().is_embed()
+            && may_take_focus()
             && let Some(heading) = heading
         {
             // If this fails, the page still works as it does after a reload.

@@ -8,15 +8,16 @@ use super::DemoList;
 use super::frame::SlugProps;
 use super::glossary::with_glossary;
 use crate::components::{
-    GuidePanel, Header, Notice, NoticeLevel, SessionView, TextWithTerms, load_failure, third_party_tag,
+    GuidePanel, Header, Notice, NoticeLevel, SessionProps, SessionView, TextWithTerms, load_failure,
+    third_party_tag,
 };
-use crate::hooks::{FetchState, HEADING_ID, use_demo, use_new_session, use_page, use_view};
+use crate::hooks::{FetchState, HEADING_ID, use_demo, use_new_session, use_page, use_session, use_view};
 use crate::route::{Route, use_fragment};
 use crate::session::{LiveSession, SessionOptions};
 use crate::store;
 use crate::strings::session::demos as texts;
 use crate::strings::{authoring, common};
-use crate::view::{PageView, go_to, is_player, parameter};
+use crate::view::{PageView, fragment, go_to, is_player, parameter, set_parameter};
 use std::rc::Rc;
 use tracks::demo::{Demo, DemoText};
 use yew::prelude::*;
@@ -73,9 +74,26 @@ fn demo_view(session: &Rc<LiveSession>, route: Route, view: PageView, footer: Ht
         <>
             <SessionView key={Rc::as_ptr(session).addr()} {session} {route} {view} {heading} {footer}
                 panel={html! { <GuidePanel {session} /> }} />
+            <StepInAddress {session} />
             if !view.is_embed() && !session.demo.text.is_empty() { { explanation(&session.demo) } }
         </>
     }
+}
+
+/// Lets Back and a reload open the same step. A link to a session has its own moment.
+#[component]
+fn StepInAddress(SessionProps { session }: &SessionProps) -> Html {
+    use_session(session, true);
+    let route = Route::parse(&use_fragment());
+    use_effect_with(session.state().open_step(), move |step| {
+        let is_own_address = Route::parse(&fragment()) == route && SessionOptions::current().link.is_none();
+        if let Some(index) = step.filter(|_| is_own_address) {
+            let number = if index == 0 { String::new() } else { (index + 1).to_string() };
+            // If this fails, a reload opens an earlier step.
+            _ = set_parameter("step", &number);
+        }
+    });
+    Html::default()
 }
 
 fn explanation(demo: &Demo) -> Html {

@@ -64,7 +64,7 @@ fn use_anchor(root: &NodeRef, shown_chapter: Option<String>) {
             anchor.as_ref().and_then(|anchor| dom::find(root, &format!("[data-anchor='{anchor}']")));
         // The reader of the first page may have scrolled on before the app started.
         let top = root.cast().filter(|_| has_navigated());
-        heading.clone().or(top).iter().for_each(web_sys::Element::scroll_into_view);
+        heading.clone().or(top).iter().for_each(dom::scroll_window_to);
         dom::focus(heading.filter(|_| dom::find(root, "input:focus").is_none()));
     });
 }

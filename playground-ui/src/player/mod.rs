@@ -79,6 +79,15 @@ impl Player {
         self.playback().playhead.cursor
     }
 
+    /// Returns whether the run has nothing more in this direction.
+    pub fn is_at_edge(&self, forward: bool) -> bool {
+        if forward {
+            self.playback().has_ended()
+        } else {
+            self.cursor().at == Time::ZERO && !self.is_playing()
+        }
+    }
+
     pub fn is_playing(&self) -> bool {
         self.playback().is_playing
     }

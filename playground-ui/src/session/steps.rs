@@ -40,6 +40,16 @@ pub struct StepCard {
 }
 
 impl StepCard {
+    /// Returns whether no step of `total` is left to play in this direction.
+    pub fn is_at_edge(&self, forward: bool, total: usize) -> bool {
+        match self.phase {
+            StepPhase::Ready => !forward && self.index == 0,
+            StepPhase::Reached(_) | StepPhase::Missed => forward && self.index + 1 == total,
+            StepPhase::Finished => forward,
+            StepPhase::Running | StepPhase::OffScript => false,
+        }
+    }
+
     /// Going back leads to the start of this step, and from there to the step before it.
     pub fn previous_index(&self) -> usize {
         self.index.saturating_sub(matches!(self.phase, StepPhase::Ready | StepPhase::Finished).into())
@@ -105,6 +115,11 @@ impl SessionState {
             prediction: self.steps.prediction.filter(|(step, _)| *step == index).map(|(_, choice)| choice),
             button,
         }
+    }
+
+    /// Returns the index of the open step, unless the session is still on its way there.
+    pub fn open_step(&self) -> Option<usize> {
+        self.is_settled().then_some(self.steps.open.0)
     }
 
     /// Returns the result of the last step before the cursor.

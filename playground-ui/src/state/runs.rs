@@ -230,6 +230,12 @@ impl RunResults {
                 Response::LoadFailed { diagnostics } => self.load_errors = diagnostics,
                 _ => {}
             },
+            // A run that is under way gets the same outcome by itself.
+            JobUpdate::Finished(outcome @ (JobOutcome::LoadFailed(_) | JobOutcome::Outdated))
+                if !self.is_busy() =>
+            {
+                self.status = RunStatus::Finished { outcome, passed: false };
+            }
             JobUpdate::Slow | JobUpdate::Finished(_) => {}
         }
     }

@@ -6,6 +6,7 @@
 use serde::{Serialize, de::DeserializeOwned};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
+use wasm_bindgen::prelude::*;
 use web_sys::Storage;
 
 /// Increase the version when a record format changes, so that old records keep their keys. The prefix is
@@ -42,6 +43,22 @@ pub fn read_text(key: &str) -> Option<String> {
 /// Returns whether the text was stored.
 pub fn write_text(key: &str, text: &str) -> bool {
     storage().is_some_and(|storage| storage.set_item(&format!("{NAMESPACE}{key}"), text).is_ok())
+}
+
+#[wasm_bindgen]
+extern "C" {
+    /// This is missing on plain HTTP.
+    #[wasm_bindgen(js_namespace = ["navigator", "storage"], catch)]
+    async fn persist() -> Result<JsValue, JsValue>;
+}
+
+/// Asks the browser to keep the storage when the disk gets full. Firefox passes the question on, so this asks only once.
+pub fn ask_to_persist() {
+    const ASKED_KEY: &str = "asked-to-persist";
+    if !crate::view::has_tab_storage() && read_text(ASKED_KEY).is_none() && write_text(ASKED_KEY, "true") {
+        // After a refusal, the work is as safe as before.
+        wasm_bindgen_futures::spawn_local(async { _ = persist().await });
+    }
 }
 
 pub fn is_available() -> bool {

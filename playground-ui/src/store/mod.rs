@@ -9,6 +9,7 @@
 pub mod assignment;
 mod backup;
 mod best;
+pub mod carried;
 pub mod demos;
 mod earlier;
 mod hunts;
@@ -22,7 +23,7 @@ pub use backup::{Backup, BackupError, ImportSummary};
 pub use best::{BestResult, BestResults};
 pub use earlier::{earlier_solutions, set_uses_earlier_code, uses_earlier_code};
 pub use hunts::HuntRecord;
-pub use local::{has_unsaved_work, is_available, mark_backed_up, read_text, write_text};
+pub use local::{ask_to_persist, has_unsaved_work, is_available, mark_backed_up, read_text, write_text};
 pub use path::{follow_path, followed_path};
 pub use record::{Draft, TaskProgress};
 pub use versions::DraftVersions;

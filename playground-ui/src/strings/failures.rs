@@ -65,7 +65,10 @@ pub mod story {
         if original == now {
             return format!("This run has {}.", size(now));
         }
-        format!("The failing run had {}. This one has only {}.", size(original), size(now))
+        let lacks_parts = now.faults < original.faults || now.requests < original.requests;
+        let caveat =
+            if lacks_parts { " The check's message may still name a part that was left out." } else { "" };
+        format!("The failing run had {}. This one has only {}.{caveat}", size(original), size(now))
     }
 
     pub fn untold(steps: usize) -> String {

@@ -34,6 +34,8 @@ pub mod causes {
     pub const OUT_OF_MEMORY: &str = "the simulator ran out of memory";
     pub const STACK_OVERFLOW: &str = "calls or values were nested too deeply";
     pub const OUTDATED: &str = "the site has been updated, so reload the page";
+    pub const NO_WORKER: &str = "the browser refused to start a worker";
+    pub const WEB_PAGE: &str = "a web page arrived in place of this file, so your network may need a login";
 }
 
 /// The header, and texts that several pages share.

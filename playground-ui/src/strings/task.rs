@@ -82,7 +82,7 @@ pub mod editor {
     pub const LABEL: &str = "Your program, in Python. Press Escape and then Tab to leave the editor.";
     pub const LOADING: &str = "Loading the editor…";
     pub const PLAIN: &str = "Couldn't load the code editor, so this is a plain text field. You can write and run your \
-        program in it.";
+        program in it, or reload the page.";
     pub const FILES: &str = "Files of the program";
     pub const GIVEN_TITLE: &str = "This file is given code. Your program can use everything in it.";
     pub const EDIT_FUNCTION: &str = "Edit this function";
@@ -174,7 +174,7 @@ pub mod outcomes {
     pub fn load_failed(reason: &str) -> (String, String) {
         (
             "Couldn't load the simulator.".to_owned(),
-            format!("Check your connection and press Run again. Your code is still here. ({reason})"),
+            format!("Check your connection, and press Run to try again. Your code is still here. ({reason})"),
         )
     }
 

@@ -109,6 +109,9 @@ impl Supervisor {
         let mut state = self.state.borrow_mut();
         if state.core.has_load_failed() {
             state.core.retry_load();
+            // A script that is cut off fails only in the worker.
+            self.download.borrow_mut().code = None;
+            fetch::avoid_cache();
         } else if state.is_loading || state.code.is_some() {
             return;
         }

@@ -4,13 +4,14 @@
 use super::core::{Generation, SupervisorInput};
 use super::modules::SentModules;
 use crate::fetch::{self, error_message};
+use crate::strings::causes;
 use js_sys::{Array, Uint8Array};
 use protocol::{ExternalFile, Response};
 use serde::Deserialize;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
-use web_sys::{Blob, BlobPropertyBag, ErrorEvent, MessageEvent, Url, Worker};
+use web_sys::{Blob, BlobPropertyBag, ErrorEvent, Event, MessageEvent, Url, Worker};
 use yew::Callback;
 
 const BOOTSTRAP: &str = include_str!("../../../www/worker/bootstrap.js");
@@ -63,7 +64,7 @@ pub struct WorkerHandle {
     worker: Worker,
     modules: Rc<SentModules>,
     _on_message: Closure<dyn Fn(MessageEvent)>,
-    _on_error: Closure<dyn Fn(ErrorEvent)>,
+    _on_error: Closure<dyn Fn(Event)>,
 }
 
 impl WorkerHandle {
@@ -80,9 +81,11 @@ impl WorkerHandle {
                 on_input.emit(decode_message(generation, event.data()));
             })
         };
-        let on_error = Closure::<dyn Fn(ErrorEvent)>::new(move |event: ErrorEvent| {
+        let on_error = Closure::<dyn Fn(Event)>::new(move |event: Event| {
             event.prevent_default();
-            on_input.emit(SupervisorInput::Crashed(generation, event.message()));
+            // If the browser refuses to start the worker, the event has no message.
+            let message = event.dyn_ref().map_or_else(|| causes::NO_WORKER.to_owned(), ErrorEvent::message);
+            on_input.emit(SupervisorInput::Crashed(generation, message));
         });
         worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));

@@ -1,4 +1,4 @@
-// Tests embeds in an article on another origin, whose Content-Security-Policy is strict.
+// Tests embeds in an article on another site, whose Content-Security-Policy is strict.
 
 import assert from "node:assert/strict";
 import { program, run, setProgram } from "../support/course.mjs";

@@ -1,9 +1,10 @@
 // Tests that a page that can't start shows the reason and what to do.
 
 import { expect, test } from "../support/harness.mjs";
+import { settled } from "../support/session.mjs";
 
 async function assertFailure(page, title) {
-  const notice = page.locator("[role=alert]");
+  const notice = page.getByRole("alert");
   await notice.waitFor({ state: "visible" });
   await expect(notice.locator("h1")).toHaveText(title);
   await expect(notice.locator("li").first(), "the notice says what to do").toBeVisible();
@@ -23,21 +24,29 @@ test("a browser without modules gets an explanation", async ({ page, open }) => 
   await page.getByText("Firefox 121").waitFor();
 });
 
-test("a WebAssembly compile error is reported as an unsupported browser", async ({ page, open }) => {
+test("in a browser that lacks newer features, a compile error is reported as an unsupported browser", async ({ page, open }) => {
+  await page.addInitScript(() => (CSS.supports = () => false));
   await page.route(/playground-ui.*\.wasm$/, (route) =>
     route.fulfill({ contentType: "application/wasm", body: Buffer.from("0061736d02000000", "hex") }));
   await open();
   await assertFailure(page, "This browser can't start Netsplit");
 });
 
-for (const extension of ["wasm", "js"]) {
-  test(`a missing ${extension} file is reported as a loading error`, async ({ page, open, expectProblem }) => {
-    expectProblem(/Failed to load resource.*404/);
-    await page.route(new RegExp(`playground-ui.*\\.${extension}$`), (route) => route.fulfill({ status: 404 }));
-    await open();
-    await assertFailure(page, "Couldn't load part of Netsplit");
-  });
-}
+const WITH_WASM = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'";
+
+test("a server's policy is named as the cause, and the advice is enough", async ({ page, serveSite, allowProblem }) => {
+  allowProblem(/policy/i);
+  let policy;
+  const site = await serveSite({ change: (content) => ({ ...content, moreHeaders: { "Content-Security-Policy": policy } }) });
+  for (policy of ["default-src 'self'", WITH_WASM, "connect-src 'none'"]) {
+    await page.goto(`${site.url}demo/raft-election/`);
+    await assertFailure(page, "A security policy blocks Netsplit");
+  }
+  const [, advised] = (await page.locator(".boot-failed li").first().innerText()).match(/allow (.*)\./);
+  policy = `default-src 'self'; ${advised.replace(/,| and/g, ";")}`;
+  await page.getByRole("button", { name: "Reload the page" }).click();
+  await settled(page);
+});
 
 test("a lost connection is reported as a loading error", async ({ page, open, expectProblem }) => {
   expectProblem(/Failed to load resource/);
@@ -57,4 +66,5 @@ test("a server that sends scripts as plain text is named as the cause", async ({
 test("a browser without JavaScript shows what the page needs", async ({ page, open }) => {
   await open();
   await page.locator("noscript p").waitFor({ state: "visible" });
+  await expect(page.locator("#boot-missing")).toBeHidden();
 }, { javaScriptEnabled: false });

@@ -1,4 +1,4 @@
-// Tests the files that the build adds for web servers: 404.html and the compressed copies.
+// Tests the site on different hosts, and the files that the build adds for them: 404.html and the compressed copies.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -7,8 +7,55 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { temporaryFolder } from "../support/folders.mjs";
-import { test } from "../support/harness.mjs";
-import { part } from "../support/session.mjs";
+import { expect, test } from "../support/harness.mjs";
+import { element } from "../support/host.mjs";
+import { dist } from "../support/paths.mjs";
+import { part, phase } from "../support/session.mjs";
+
+const htmlFile = (status, ...path) => ({ status, type: "text/html", body: readFileSync(join(dist, ...path)) });
+
+// As Vercel and Firebase can, this host redirects `folder/` and `folder/index.html` to `folder`.
+function withoutSlashes(content, path) {
+  const folder = path.replace(/\/(index\.html)?$/, "");
+  if (folder !== path) return { status: 301, type: "text/plain", moreHeaders: { Location: folder } };
+  return /^\/lab[\w/-]*$/.test(path) ? htmlFile(200, path.slice("/lab".length), "index.html") : content;
+}
+
+const withoutFolderPages = (content, path) => (path.endsWith("/") ? htmlFile(404, "404.html") : content);
+
+for (const [name, change] of Object.entries({ "drops slashes": withoutSlashes, "serves no folders": withoutFolderPages })) {
+  test(`every form of a folder's address opens on a host that ${name}`, async ({ page, serveSite, allowProblem }) => {
+    allowProblem(/status of 404|Refused to/);
+    const site = await serveSite({ base: "/lab/", errorPage: "404.html", change });
+    for (const end of ["", "/", "/index.html"]) {
+      for (const address of [`/lab${end}#/demo/gossip?step=2`, `/lab/demo/gossip${end}#?step=2`]) {
+        await page.goto("about:blank");
+        await page.goto(site.origin + address, { waitUntil: "commit" });
+        await phase(page, 2, "ready");
+      }
+    }
+  });
+}
+
+test("the element runs from a host that serves no folders and no error page", async ({ page, serveSite, openArticle, expectProblem }) => {
+  expectProblem(/status of 404/);
+  const site = await serveSite({ change: (content, path) => (path.endsWith("/") ? { status: 404, type: "text/plain", body: "Not found" } : content) });
+  await openArticle(element(site), { site });
+  await phase(page.frameLocator("iframe:not([inert])"), 1, "ready");
+});
+
+test("a link opens at its step after a service has encoded it", async ({ page, open }) => {
+  for (const address of ["#%2Fdemo%2Fgossip%3Fstep%3D2", "demo/gossip/#%3Fstep=2", "#/demo/gossip?speed=5&amp;step=2"]) {
+    await page.goto("about:blank");
+    await open(address);
+    await phase(page, 2, "ready");
+  }
+});
+
+test.always("without its compressed copies, the site fits a host that takes 1,000 files", () => {
+  const entries = readdirSync(dist, { recursive: true, withFileTypes: true });
+  expect(entries.filter((entry) => entry.isFile() && !/\.(br|gz)$/.test(entry.name)).length).toBeLessThanOrEqual(1000);
+});
 
 test("404.html leads from a damaged link into the site", async ({ page, serveSite, expectProblem }) => {
   expectProblem(/status of 404/);

@@ -105,3 +105,22 @@ test("a visit to the home page renews the saved simulator", async ({ context, se
   await waitUntilSaved(page, SIMULATOR);
   assert.equal(downloadsOf(site, SIMULATOR), 2);
 }, WITH_COPY);
+
+test("a page that a release has added opens without a network", async ({ page, serveSite }) => {
+  const root = copyOfSite();
+  const manifest = join(root, "files.json");
+  const listPages = (pages) => writeFileSync(manifest, JSON.stringify({ ...JSON.parse(readFileSync(manifest)), pages }));
+  const site = await serveSite({ root });
+  listPages([]);
+  await page.goto(site.url);
+  await waitUntilSaved(page);
+  release(root);
+  listPages(["demo/gossip"]);
+  await page.reload();
+  await waitUntilSaved(page);
+  await site.close();
+  for (const address of ["demo/gossip/", "demo/gossip/index.html"]) {
+    await page.goto(site.url + address);
+    await expect(page.locator("[data-settled=true]")).toBeVisible();
+  }
+}, WITH_COPY);

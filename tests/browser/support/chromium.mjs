@@ -2,7 +2,15 @@
 
 import { chromium } from "playwright-core";
 
+// This replaces Playwright's list, which also turns off the separate storage that browsers give a frame on another site.
+const DISABLED_FEATURES = [
+  "AimEnabled", "AvoidCorsURLLoaderRestartOnRedirect", "AvoidUnnecessaryBeforeUnloadCheckSync", "DestroyProfileOnBrowserClose",
+  "HttpsFirstBalancedModeAutoEnable", "HttpsUpgrades", "LensOverlay", "MediaRouter", "NetworkTimeServiceQuerying",
+  "OptimizationHints", "PaintHolding", "Translate",
+];
+
 const ARGS = [
+  `--disable-features=${DISABLED_FEATURES}`,
   "--headless",
   "--no-sandbox",
   "--disable-gpu",

@@ -1,4 +1,4 @@
-// Test helpers for an article on another origin that embeds the site.
+// Test helpers for an article on another site that embeds the site.
 
 import { RAFT, settled } from "./session.mjs";
 
@@ -15,7 +15,7 @@ export async function openArticle({ page, site, serveSite, policy = `frame-src $
   const strict = `default-src 'none'; img-src data:; require-trusted-types-for 'script'; script-src ${site.origin}`;
   const html = `<!doctype html><html lang="en"><meta http-equiv="Content-Security-Policy" content="${strict}; ${policy}">
     <link rel="icon" href="data:,"><title>An article</title><body>${body}`;
-  const host = await serveSite({ base: "/nothing/", pages: new Map([["/", html]]) });
+  const host = await serveSite({ host: "localhost", base: "/nothing/", pages: new Map([["/", html]]) });
   await page.goto(host.origin);
 }
 

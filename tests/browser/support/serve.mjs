@@ -49,15 +49,17 @@ function compressedCopy(file) {
 }
 
 // Without an ETag, a browser would download and compile everything again on each visit.
-function respond(request, response, { status, type, body, etag, encoding }) {
-  const headers = { ...HEADERS, "Content-Type": type, ...(etag && { ETag: etag }), ...(encoding && { "Content-Encoding": encoding }) };
-  if (etag && request.headers["if-none-match"] === etag) response.writeHead(304, headers).end();
+function respond(request, response, { status, type, body, etag, encoding, moreHeaders, breaksOff }) {
+  const headers = { ...HEADERS, ...moreHeaders, "Content-Type": type, ...(etag && { ETag: etag }), ...(encoding && { "Content-Encoding": encoding }) };
+  if (breaksOff) response.writeHead(status, headers).write(body, () => response.destroy());
+  else if (etag && request.headers["if-none-match"] === etag) response.writeHead(304, headers).end();
   else response.writeHead(status, headers).end(body);
 }
 
 // Serves `root` under `base` ("/" or "/some/sub/path/"). `pages` maps further paths to HTML. `errorPage` names the
-// file to send with a 404. With `compresses`, the server sends the compressed copies.
-export async function serve(root, { base = "/", pages = new Map(), errorPage, compresses } = {}) {
+// file to send with a 404. With `compresses`, the server sends the compressed copies. `change` gets each response
+// and its path, and returns the one to send. With the `host` "localhost", browsers take the server for another site.
+export async function serve(root, { base = "/", pages = new Map(), errorPage, compresses, change = (content) => content, host = "127.0.0.1" } = {}) {
   const site = { root: normalize(root).replace(/[/\\]$/, ""), base, pages, errorPage, compresses };
   const requests = [];
   const server = createServer((request, response) => {
@@ -65,10 +67,10 @@ export async function serve(root, { base = "/", pages = new Map(), errorPage, co
     requests.push(path);
     responseFor(site, path)
       .catch((error) => ({ status: 400, type: MIME[".txt"], body: `${error.message}\n` }))
-      .then((content) => respond(request, response, content));
+      .then((content) => respond(request, response, change(content, path)));
   });
   await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const origin = `http://127.0.0.1:${server.address().port}`;
+  const origin = `http://${host}:${server.address().port}`;
   return {
     origin,
     url: origin + base,

@@ -100,3 +100,17 @@ test("a very long program survives a reload", async ({ page, open }) => {
   await page.locator("[data-test=editor][data-state=ready]").waitFor();
   assert.equal((await savedProgram(page)).current.length, text.length);
 });
+
+test("the page asks the browser to keep its storage once, after the first solved task", async ({ page, open }) => {
+  await page.addInitScript(() => (StorageManager.prototype.persist = async () => (sessionStorage.asked = Number(sessionStorage.asked ?? 0) + 1)));
+  const asked = () => page.evaluate(() => sessionStorage.asked);
+  await openTask(page, open, ECHO);
+  await run(page);
+  expect(await asked()).toBeUndefined();
+  await setProgram(page, program(ECHO, "solution"));
+  await run(page);
+  await expect.poll(asked).toBe("1");
+  await page.reload();
+  await run(page);
+  expect(await asked()).toBe("1");
+});

@@ -19,10 +19,12 @@ pub use still::ClusterStill;
 pub use text::process_facts;
 
 use super::controls::dom::{has_modifier, targets};
+use crate::components::controls::keys::shortcut;
 use crate::components::{InMenu, MenuGroup};
 use crate::hooks::{use_clock, use_player};
 use crate::player::Player;
 use crate::strings::cluster as texts;
+use crate::view::is_framed;
 use caption::ClusterCaption;
 use legend::ClusterLegend;
 use picture::ClusterTarget;
@@ -122,10 +124,13 @@ fn handle_key(player: &Player, event: KeyboardEvent) {
     if has_own_keys || event.default_prevented() || has_modifier(&event) {
         return;
     }
-    match event.key().as_str() {
+    match shortcut(&event).as_str() {
         " " if is_in("button, summary, [type=checkbox]") => return,
         " " | "." => player.toggle(),
         key @ ("ArrowLeft" | "ArrowRight") => player.step(key == "ArrowRight"),
+        // In a frame, these keys must lead back to the slides, and a live session has no last moment.
+        "PageUp" | "PageDown" if is_framed() && is_in(".session") => return,
+        key @ ("PageUp" | "PageDown") if is_framed() && player.is_at_edge(key == "PageDown") => return,
         key @ ("PageUp" | "PageDown") => player.jump(key == "PageDown"),
         key @ ("Home" | "End") => {
             player.seek(if key == "End" { Time(u64::MAX) } else { Time::ZERO });

@@ -1,5 +1,6 @@
 //! Finds, focuses and scrolls to elements by CSS selectors.
 
+use crate::view::may_take_focus;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
@@ -22,17 +23,27 @@ pub fn find(parent: &NodeRef, selector: &str) -> Option<Element> {
 }
 
 pub fn focus(element: Option<Element>) {
+    let element = element.filter(|_| may_take_focus());
     // If this fails, the viewer can still get there with the Tab key.
     let _ = element.map(|element| element.unchecked_into::<HtmlElement>().focus());
 }
 
 /// Scrolls as little as is needed to show the first match.
 pub fn reveal(parent: &NodeRef, selector: &str) {
-    if let Some(element) = find(parent, selector) {
+    if let Some(element) = find(parent, selector).filter(|_| may_take_focus()) {
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Nearest);
         element.scroll_into_view_with_scroll_into_view_options(&options);
     }
+}
+
+/// Returns whether at least half of the element's height is in the window.
+pub fn is_mostly_visible(element: &Element) -> bool {
+    let area = element.get_bounding_client_rect();
+    let root = crate::view::document().and_then(|document| document.document_element());
+    root.is_some_and(|root| {
+        (0.0..f64::from(root.client_height())).contains(&(area.top() + area.height() / 2.0))
+    })
 }
 
 /// Scrolls to the first match in the page, and focuses its first button.
@@ -43,6 +54,15 @@ pub fn go_to(selector: &str) {
         element.scroll_into_view_with_scroll_into_view_options(&options);
         focus(element.query_selector("button").ok().flatten());
     }
+}
+
+/// Brings an element to the top, below the header. Unlike `scrollIntoView`, this leaves the page around a frame alone.
+pub fn scroll_window_to(element: &Element) {
+    let Some(window) = crate::view::window() else { return };
+    let style = window.get_computed_style(element).ok().flatten();
+    let margin = style.and_then(|style| style.get_property_value("scroll-margin-top").ok());
+    let margin = margin.map_or(0.0, |text| js_sys::parse_float(&text));
+    window.scroll_by_with_x_and_y(0.0, element.get_bounding_client_rect().top() - margin);
 }
 
 /// Scrolls the closest ancestor that matches to its top.

@@ -8,6 +8,7 @@ pub mod download;
 pub mod file_button;
 pub mod form;
 pub mod icon;
+pub mod keys;
 pub mod markdown;
 pub mod more;
 pub mod notice;

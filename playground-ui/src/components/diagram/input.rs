@@ -2,7 +2,9 @@
 
 use super::scene::GUTTER_WIDTH;
 use crate::components::controls::dom::has_modifier;
+use crate::components::controls::keys::shortcut;
 use crate::state::{RunViewAction, RunViewState, ViewportChange};
+use crate::view::is_framed;
 use gloo::events::{EventListener, EventListenerOptions};
 use picture::Scene;
 use std::cell::RefCell;
@@ -60,7 +62,8 @@ pub fn keys_callback(
     Callback::from(move |event: KeyboardEvent| {
         let Some(run) = &run else { return };
         let step = |delta| RunViewAction::Step(Rc::new(filter.rows(run)), delta);
-        let action = match event.key().as_str() {
+        let action = match shortcut(&event).as_str() {
+            "PageUp" | "PageDown" if is_framed() => return,
             "ArrowRight" => step(1),
             "ArrowLeft" => step(-1),
             "+" | "=" => RunViewAction::Move(ViewportChange::Zoom(ZOOM_STEP, 0.5)),

@@ -80,9 +80,8 @@ struct FileFormProps {
 #[component]
 fn FileForm(props: &FileFormProps) -> Html {
     let (form, error, is_new) = (use_node_ref(), use_state(|| ""), props.path.is_empty());
-    // This handles the click, which Enter also causes, because a sandboxed frame never fires `submit`.
     let on_submit =
-        use_callback((props.clone(), form.clone(), error.setter()), move |event: MouseEvent, deps| {
+        use_callback((props.clone(), form.clone(), error.setter()), move |event: SubmitEvent, deps| {
             let (FileFormProps { editors, on_close, .. }, form, error) = deps;
             event.prevent_default();
             let name = FormValues::read(form).and_then(|values| values.text(texts::NAME)).unwrap_or_default();
@@ -100,13 +99,13 @@ fn FileForm(props: &FileFormProps) -> Html {
             autocapitalize="off" autocomplete="off" ~defaultValue={props.path.to_string()} />
     };
     html! {
-        <form ref={form} class="form">
+        <form ref={form} class="form" onsubmit={on_submit}>
             { labelled(texts::NAME, input) }
             <small class="quiet">{ render_code_spans(texts::NOTE) }</small>
             <p class="form-error" role="alert">{ *error }</p>
             <div class="dialog-buttons">
                 if !is_new { <button type="button" class="button is-stop" onclick={on_delete}>{ texts::DELETE }</button> }
-                <button class="button is-primary" onclick={on_submit}>{ if is_new { texts::CREATE } else { texts::RENAME } }</button>
+                <button class="button is-primary">{ if is_new { texts::CREATE } else { texts::RENAME } }</button>
             </div>
         </form>
     }

@@ -1,5 +1,6 @@
 //! Writes the HTML that embeds a page. Both forms hold an ordinary link, because feed readers drop frames and
-//! scripts.
+//! scripts. A frame repeats its size in `style`, because any rule of the host beats an attribute. `data-external` keeps
+//! pandoc and Quarto from copying the file into the post.
 
 use crate::strings::{NAME, embed as texts};
 use crate::view::{on_site, parameter};
@@ -25,7 +26,8 @@ impl EmbedSnippet<'_> {
             || parameter(self.parameters, "file").is_some();
         let height = if is_tall { 780 } else { 600 };
         format!(
-            "<iframe src=\"{address}\" title=\"{NAME}: {title}\" width=\"100%\" height=\"{height}\" loading=\"lazy\" \
+            "<iframe src=\"{address}\" title=\"{NAME}: {title}\" width=\"100%\" height=\"{height}\" \
+            style=\"width: 100%; height: {height}px\" loading=\"lazy\" data-external=\"1\" \
             allow=\"fullscreen; clipboard-write\" frameborder=\"0\"></iframe>\n<p>{link}</p>"
         )
     }
@@ -44,7 +46,7 @@ impl EmbedSnippet<'_> {
             .collect();
         let link = self.link();
         format!(
-            "<script src=\"{site}embed.js\" async></script>\n<netsplit-demo{attributes}>\n  {link}\n</netsplit-demo>"
+            "<script src=\"{site}embed.js\" data-external=\"1\" async></script>\n<netsplit-demo{attributes}>\n  {link}\n</netsplit-demo>"
         )
     }
 
@@ -61,7 +63,7 @@ mod tests {
     fn the_element_loads_its_script_from_beside_the_start_page() {
         let page = "https://example.org/lab/index.html#/01-messages/echo";
         let snippet = EmbedSnippet { page, title: "a<b & \"c\"", parameters: "&theme=dark&seed=7" };
-        let expected = r#"<script src="https://example.org/lab/embed.js" async></script>
+        let expected = r#"<script src="https://example.org/lab/embed.js" data-external="1" async></script>
 <netsplit-demo task="01-messages/echo" theme="dark" seed="7">
   <a href="https://example.org/lab/index.html#/01-messages/echo?seed=7">Open “a&lt;b &amp; &quot;c&quot;” in Netsplit</a>
 </netsplit-demo>"#;

@@ -7,6 +7,7 @@ pub mod help;
 use super::controls::dom::targets;
 use super::controls::icon::{Icon, IconKind};
 use super::controls::more::{InMenu, MenuGroup, MoreMenu, with_menu};
+use crate::components::controls::keys::shortcut;
 use crate::hooks::{Theme, ThemeChoice, use_view};
 use crate::route::{Link, Route, use_fragment};
 use crate::strings::session::{demos, sandbox};
@@ -108,7 +109,8 @@ fn use_help_shortcut(help: &UseStateHandle<bool>) {
         let document = crate::view::document();
         let listener = document.map(|document| {
             EventListener::new(&document, "keydown", move |event| {
-                let is_help_key = event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "?");
+                let is_help_key =
+                    event.dyn_ref::<KeyboardEvent>().is_some_and(|event| shortcut(event) == "?");
                 if is_help_key
                     && targets(event, "[data-shortcuts]")
                     && !targets(event, "input, select, textarea")
@@ -125,7 +127,7 @@ fn use_help_shortcut(help: &UseStateHandle<bool>) {
 #[component]
 fn Logo() -> Html {
     html! {
-        <svg class="logo" viewBox="0 0 32 32" aria-hidden="true" focusable="false">
+        <svg class="logo" width="26" viewBox="0 0 32 32" aria-hidden="true" focusable="false">
             <path class="logo-link" d="M8 8v16M8 8l9 3M8 24l9-3" />
             <path class="logo-cut" d="M21 3l-4 9 5 4-5 5 3 8" />
             <circle cx="8" cy="8" r="4" /><circle cx="8" cy="24" r="4" /><circle cx="26" cy="16" r="4" />

@@ -1,7 +1,9 @@
 //! The keys of presenter mode. Remote controls send Page Up and Page Down or the arrows, the full stop or B, and F5.
 
 use crate::components::controls::dom::{find, focus, has_modifier, targets};
+use crate::components::controls::keys::shortcut;
 use crate::player::Player;
+use crate::view::{is_framed, may_take_focus, return_keys};
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use picture::SLOWDOWNS;
 use std::cell::Cell;
@@ -50,8 +52,7 @@ pub struct PresenterControls {
 pub fn use_presenter_controls(player: &Player, on_move: &Callback<PresenterMove>) -> PresenterControls {
     let (dialog, cover, update) = (use_node_ref(), use_memo((), |()| Cell::default()), use_force_update());
     use_effect_with(dialog.clone(), |dialog| {
-        // This call fails only if the dialog is already open.
-        let _ = dialog.cast().as_ref().map(HtmlDialogElement::show_modal);
+        dialog.cast().iter().for_each(open);
         focus(find(dialog, ".stage"));
     });
     let controls =
@@ -68,6 +69,38 @@ pub fn use_presenter_controls(player: &Player, on_move: &Callback<PresenterMove>
     controls
 }
 
+/// A dialog takes the focus when it opens, unless it is inert.
+fn open(dialog: &HtmlDialogElement) {
+    dialog.set_inert(!may_take_focus());
+    // This call fails only if the dialog is already open.
+    let _ = dialog.show_modal();
+    dialog.set_inert(false);
+}
+
+/// The start button of a remote control sends Escape and F5 in turn. So after presenter mode, F5 presents again instead
+/// of reloading, until the viewer uses the pointer.
+#[hook]
+pub fn use_present_again(is_presenting: bool, on_present: Callback<()>) {
+    let has_presented = use_memo((), |()| Cell::new(false));
+    use_effect_with(is_presenting, move |&is_presenting| {
+        has_presented.set(has_presented.get() || is_presenting);
+        let handle = move |event: &Event| match event.dyn_ref::<KeyboardEvent>() {
+            Some(key) if key.key() == "F5" && has_presented.get() && !has_modifier(key) => {
+                event.prevent_default();
+                on_present.emit(());
+            }
+            Some(_) => {}
+            None => has_presented.set(false),
+        };
+        let options = EventListenerOptions::enable_prevent_default();
+        let listeners = crate::view::window().filter(|_| !is_presenting).map(|window| {
+            ["keydown", "pointerdown"]
+                .map(|name| EventListener::new_with_options(&window, name, options, handle.clone()))
+        });
+        move || drop(listeners)
+    });
+}
+
 /// There is no full screen on iPhones, or in a frame without that permission.
 pub fn has_full_screen() -> bool {
     crate::view::document().is_some_and(|document| document.fullscreen_enabled())
@@ -77,6 +110,11 @@ pub fn has_full_screen() -> bool {
 pub fn move_by_moments(player: &Player, input: PresenterMove) {
     let has_ended = player.playback().has_ended();
     match input {
+        PresenterMove::Next | PresenterMove::Back
+            if is_framed() && player.is_at_edge(input == PresenterMove::Next) =>
+        {
+            return_keys()
+        }
         PresenterMove::Next if player.is_playing() => player.jump(true),
         PresenterMove::Next if !has_ended => {
             player.set_stops_at_moments(true);
@@ -105,7 +143,7 @@ impl PresenterControls {
     }
 
     fn handle_key(&self, event: &KeyboardEvent) {
-        let key = event.key();
+        let key = shortcut(event);
         let is_taken = targets(event, ".menu, .dialog") || (key == " " && targets(event, "button"));
         if has_modifier(event) || key == "Shift" || (is_taken && self.cover.get().is_none()) {
             return;

@@ -4,8 +4,8 @@
 mod controls;
 mod recorded;
 
-pub use controls::{PresenterMove, move_by_moments};
-pub use recorded::RunPresenter;
+pub use controls::{PresenterMove, move_by_moments, use_present_again};
+pub use recorded::{PresentFrom, RunPresenter};
 
 use super::cluster::{ClusterView, ClusterViewProps, SceneSwitch};
 use super::controls::icon::{IconKind, icon_button};

@@ -10,18 +10,29 @@ use picture::ClusterTarget;
 use trace::ProcessId;
 use yew::prelude::*;
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PresentFrom {
+    Start,
+    Cursor,
+}
+
 #[derive(Properties, PartialEq)]
 pub struct RunPresenterProps {
     pub player: Player,
     pub title: AttrValue,
+    pub from: PresentFrom,
     pub on_exit: Callback<()>,
 }
 
 #[component]
-pub fn RunPresenter(RunPresenterProps { player, title, on_exit }: &RunPresenterProps) -> Html {
+pub fn RunPresenter(RunPresenterProps { player, title, from, on_exit }: &RunPresenterProps) -> Html {
     let pointed = use_state_eq(|| None::<ProcessId>);
     let (node, setter) = (*pointed, pointed.setter());
-    use_effect_with(player.clone(), |player| move_by_moments(player, PresenterMove::Start));
+    use_effect_with((player.clone(), *from), |(player, from)| {
+        if *from == PresentFrom::Start {
+            move_by_moments(player, PresenterMove::Start);
+        }
+    });
     let (events, _) = use_player(player, |player| (player.cursor().events, player.playback().revision));
     let caption = |title: &str, text: &str| html! { <p><strong>{ title }</strong><br />{ text }</p> };
     let about_node = node.and_then(|node| {

@@ -11,7 +11,7 @@ use super::controls::icon::{Icon, IconKind, icon_button};
 use super::controls::pane::pane_tab;
 use super::diagram::Diagram;
 use super::diagram::overview::OverviewStrip;
-use super::presenter::RunPresenter;
+use super::presenter::{PresentFrom, RunPresenter, use_present_again};
 use super::{ClusterPick, ClusterView, InMenu, MenuGroup, with_menu};
 use crate::player::Player;
 use crate::state::{IndexedRun, RunViewAction, RunViewState, RunViewTab, WitnessCursor};
@@ -77,19 +77,20 @@ fn OpenRun(props: &OpenRunProps) -> Html {
     let witness_bar =
         run_view.witness.as_ref().map(|cursor| witness_bar(cursor, props, &player)).unwrap_or_default();
     let is_cluster = run_view.tab == RunViewTab::Cluster;
-    let is_presenting = use_state(|| PageView::current() == PageView::Presenter);
-    let present = use_callback(is_presenting.setter(), |is_presenting, setter| setter.set(is_presenting));
+    let presenting = use_state(|| (PageView::current() == PageView::Presenter).then_some(PresentFrom::Start));
+    let present = use_callback(presenting.setter(), |from, setter| setter.set(from));
+    use_present_again(presenting.is_some(), present.reform(|()| Some(PresentFrom::Cursor)));
     html! {
         <section class="pane run-view" aria-label={texts::TITLE} data-test="run-view" data-shortcuts="true">
             <header class="pane-head has-tabs">
                 { tabs(&props.view, &player) }
-                <InMenu group={MenuGroup::Run}>{ icon_button(IconKind::Present, PRESENT, present.reform(|_| true)) }</InMenu>
+                <InMenu group={MenuGroup::Run}>{ icon_button(IconKind::Present, PRESENT, present.reform(|_| Some(PresentFrom::Start))) }</InMenu>
                 { tools.clone() }
             </header>
             { title(props) }
             <div class="run-body">
-                if *is_presenting {
-                    { with_menu(None, html! { <RunPresenter {player} title={run.report.title.clone()} on_exit={present.reform(|()| false)} /> }) }
+                if let Some(from) = *presenting {
+                    { with_menu(None, html! { <RunPresenter {player} title={run.report.title.clone()} {from} on_exit={present.reform(|()| None)} /> }) }
                 } else if is_cluster {
                     <ClusterView {player} actions={witness_bar} marked={Vec::from_iter(picked)} {on_pick} />
                 } else {

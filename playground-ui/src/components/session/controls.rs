@@ -4,13 +4,16 @@
 use super::SessionViewProps;
 use super::code::CodePanelState;
 use super::dialogs::DialogKind;
+use super::guide::follow_remote;
 use super::items::{self, MenuKind};
 use crate::components::cluster::ClusterPick;
 use crate::components::controls::copy::copy;
 use crate::components::controls::dom::{find, focus, has_modifier, is_inside, targets};
+use crate::components::controls::keys::shortcut;
 use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand, SessionOptions};
 use crate::strings::session::{problems, status};
+use crate::view::is_framed;
 use links::SessionLink;
 use protocol::live::LiveAction;
 use std::cell::{Cell, RefCell};
@@ -180,9 +183,11 @@ impl SessionControls {
         if has_modifier(&event) || event.repeat() || targets(&event, ".dialog, form, select, .session-code") {
             return;
         }
-        if let Some(intent) = items::intent_of_key(self, &event.key().to_ascii_uppercase()) {
+        if let Some(intent) = items::intent_of_key(self, &shortcut(&event).to_ascii_uppercase()) {
             event.prevent_default();
             self.follow(intent);
+        } else if is_framed() && !self.has_popup() && find(&self.root, ".guide[data-step]").is_some() {
+            follow_remote(&self.session, &event);
         }
     }
 

@@ -43,10 +43,9 @@ pub struct ActionDialogProps {
 pub fn ActionDialog(ActionDialogProps { controls, kind }: &ActionDialogProps) -> Html {
     let (form, error) = (use_node_ref(), use_state(|| ""));
     use_effect_with(form.clone(), |form| focus(find(form, "input")));
-    // This handles the click, which Enter also causes, because a sandboxed frame never fires `submit`.
     let on_submit = {
         let (controls, kind, form, error) = (Rc::clone(controls), kind.clone(), form.clone(), error.setter());
-        move |event: MouseEvent| {
+        move |event: SubmitEvent| {
             event.prevent_default();
             let actions =
                 FormValues::read(&form).and_then(|values| kind.actions(&controls.session.state(), &values));
@@ -61,12 +60,12 @@ pub fn ActionDialog(ActionDialogProps { controls, kind }: &ActionDialogProps) ->
     html! {
         <Dialog title={title.trim_end_matches('…')} open=true test_id="action-dialog"
             on_close={controls.callback(|controls, ()| controls.follow(ViewerIntent::Close))}>
-            <form ref={form} class="form">
+            <form ref={form} class="form" onsubmit={on_submit}>
                 { kind.content(&controls.session) }
                 if let Some(label) = submit {
                     <div class="dialog-buttons">
                         <p class="form-error" role="alert">{ *error }</p>
-                        <button class="button is-primary" onclick={on_submit}>{ label }</button>
+                        <button class="button is-primary">{ label }</button>
                     </div>
                 }
             </form>

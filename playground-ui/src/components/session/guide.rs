@@ -3,11 +3,13 @@
 use super::SessionProps;
 use crate::components::controls::dom::{focus, has_modifier};
 use crate::components::controls::icon::{Icon, IconKind};
+use crate::components::controls::keys::shortcut;
 use crate::components::controls::markdown::render_code_spans;
 use crate::hooks::use_session;
 use crate::route::{Link, Route};
 use crate::session::{LiveSession, SessionCommand, StepCard, StepPhase};
 use crate::strings::session::guide as texts;
+use crate::view::{is_framed, return_keys};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -36,7 +38,7 @@ pub fn GuidePanel(SessionProps { session }: &SessionProps) -> Html {
     let is_primary = !matches!(card.phase, StepPhase::Running | StepPhase::Finished);
     html! {
         <section class="guide" aria-label={texts::TITLE} data-test="guide" data-phase={phase}
-            data-step={(card.index + 1).to_string()} onkeydown={on_key(session, card, command.clone())}>
+            data-step={(card.index + 1).to_string()} onkeydown={on_key(session)}>
             { progress(session, card.index) }
             <div class="guide-body" aria-live="polite" tabindex="0">{ body(session, card) }</div>
             <button type="button" class={classes!("button", "is-big", is_primary.then_some("is-primary"))}
@@ -63,22 +65,36 @@ fn on_click(session: &Rc<LiveSession>, command: SessionCommand) -> Callback<Mous
     Callback::from(move |_| session.send(command.clone()))
 }
 
-/// These keys are what a presenter's remote control sends.
-fn on_key(session: &Rc<LiveSession>, card: &StepCard, forward: SessionCommand) -> Callback<KeyboardEvent> {
-    let (session, previous) = (Rc::clone(session), card.previous_index());
+fn on_key(session: &Rc<LiveSession>) -> Callback<KeyboardEvent> {
+    let session = Rc::clone(session);
     Callback::from(move |event: KeyboardEvent| {
-        match event.key().as_str() {
-            _ if has_modifier(&event) => return,
-            "PageDown" => session.send(forward.clone()),
-            "PageUp" => session.send(SessionCommand::GoToStep(previous)),
-            "." => session.player.toggle(),
-            _ => return,
+        if !has_modifier(&event) && follow_remote(&session, &event) {
+            // The focus may be on a choice, which the next step removes.
+            let guide = event.target_unchecked_into::<web_sys::Element>().closest(".guide");
+            focus(guide.ok().flatten().and_then(|guide| guide.last_element_child()));
         }
-        event.prevent_default();
-        // The focus may be on a choice, which the next step removes.
-        let guide = event.target_unchecked_into::<web_sys::Element>().closest(".guide");
-        focus(guide.ok().flatten().and_then(|guide| guide.last_element_child()));
     })
+}
+
+/// Handles what a presenter's remote control sends. Returns whether the guide has used the key, and wants the next one.
+pub fn follow_remote(session: &Rc<LiveSession>, event: &KeyboardEvent) -> bool {
+    let key = shortcut(event);
+    if !matches!(key.as_str(), "PageDown" | "PageUp" | ".") || event.default_prevented() {
+        return false;
+    }
+    event.prevent_default();
+    let (card, total) = (session.state().step_card(), session.demo.steps.len());
+    let leaves = key != "." && is_framed() && card.is_at_edge(key == "PageDown", total);
+    match key.as_str() {
+        "." => session.player.toggle(),
+        "PageUp" => session.send(SessionCommand::GoToStep(card.previous_index())),
+        _ if leaves && card.phase == StepPhase::Finished => {}
+        _ => session.send(main_button(&card, total).2),
+    }
+    if leaves {
+        return_keys();
+    }
+    !leaves
 }
 
 fn progress(session: &Rc<LiveSession>, open: usize) -> Html {

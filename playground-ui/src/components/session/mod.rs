@@ -16,7 +16,9 @@ pub use dialogs::latency_fields;
 pub use guide::GuidePanel;
 
 use super::cluster::{ClusterView, ClusterViewProps};
-use crate::hooks::use_session;
+use super::controls::dom::{find, is_mostly_visible, reveal};
+use super::presenter::use_present_again;
+use crate::hooks::{ProgramSlot, use_carried_program, use_session};
 use crate::route::Route;
 use crate::session::{LiveSession, SessionCommand};
 use crate::strings::cluster::WHILE_PLAYING;
@@ -68,12 +70,12 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
     let (session, update) = (&props.session, use_force_update());
     let controls = use_memo((), |()| SessionControls::new(props, update));
     use_session(session, true);
-    use_memo(props.view, |view| controls.is_presenting.set(*view == PageView::Presenter));
+    use_presenter_mode(&controls, props.view);
+    use_stage_in_view(&controls);
+    use_carried_program(ProgramSlot::of_demo(&session.demo));
     embed::use_steps_on_play(session, props.view.is_bare());
-    {
-        let controls = Rc::clone(&controls);
-        use_effect(move || controls.restore_focus());
-    }
+    let rendered = Rc::clone(&controls);
+    use_effect(move || rendered.restore_focus());
     let (state, editor) = (session.state(), controls.editor.borrow().clone());
     let is_editing = editor.as_ref().is_some_and(|editor| editor.is_open);
     let digest = (!session.player.is_playing()).then(|| state.run.digest(state.place()).to_string());
@@ -100,6 +102,26 @@ pub fn SessionView(props: &SessionViewProps) -> Html {
             if has_tools { { tools(&controls, props) } }
         </div>
     }
+}
+
+#[hook]
+fn use_presenter_mode(controls: &Rc<SessionControls>, view: PageView) {
+    use_memo(view, |view| controls.is_presenting.set(*view == PageView::Presenter));
+    let on_present = controls.callback(|controls, ()| controls.follow(ViewerIntent::Present(true)));
+    use_present_again(controls.is_presenting.get(), on_present);
+}
+
+/// On a low screen, the button that starts a step can be far from the cluster.
+#[hook]
+fn use_stage_in_view(controls: &SessionControls) {
+    let started_steps = controls.session.state().run.record().steps.len();
+    let root = controls.root.clone();
+    use_effect_with(controls.session.player.is_playing().then_some(started_steps), move |playing| {
+        let is_from_guide = playing.is_some() && find(&root, ".guide:focus-within, .guide:hover").is_some();
+        if is_from_guide && find(&root, ".stage").is_some_and(|stage| !is_mostly_visible(&stage)) {
+            reveal(&root, ".stage");
+        }
+    });
 }
 
 fn is_waiting(session: &LiveSession) -> bool {

@@ -8,6 +8,7 @@ use crate::hooks::use_session;
 use crate::session::{LiveSession, SessionCommand, StepCard, StepPhase};
 use crate::strings::session::guide;
 use crate::strings::{cluster::PAUSE, presenter as texts};
+use crate::view::{is_framed, return_keys};
 use picture::DowntimeReason;
 use protocol::live::LiveAction;
 use std::cell::Cell;
@@ -76,6 +77,7 @@ impl SlideDeck {
             0 => texts::NEXT,
             _ if self.is_exploring(card) => PAUSE,
             _ if self.asks_next(card) => texts::ASK,
+            _ if card.phase == StepPhase::Finished && is_framed() => guide::DONE,
             total => main_button(card, total).1,
         }
     }
@@ -91,11 +93,18 @@ impl SlideDeck {
             _ if total == 0 => move_by_moments(&session.player, input),
             _ if !is_settled => {}
             PresenterMove::Back if self.is_asking(&card) => self.go_to(card.index),
+            PresenterMove::Back if is_framed() && card.is_at_edge(false, total) => return_keys(),
             PresenterMove::Back => self.go_to(card.previous_index()),
             PresenterMove::Next if self.is_exploring(&card) => session.player.pause(),
             PresenterMove::Next if self.asks_next(&card) => self.asked.set(Some(card.index)),
+            PresenterMove::Next if card.phase == StepPhase::Finished && is_framed() => return_keys(),
             PresenterMove::Next if card.phase == StepPhase::Finished => self.go_to(0),
-            PresenterMove::Next => session.send(main_button(&card, total).2),
+            PresenterMove::Next => {
+                session.send(main_button(&card, total).2);
+                if is_framed() && card.is_at_edge(true, total) {
+                    return_keys();
+                }
+            }
         }
     }
 

@@ -79,6 +79,7 @@ fn end_text(state: &SessionState) -> Option<&String> {
 fn failure_text(outcome: &JobOutcome) -> String {
     match outcome {
         JobOutcome::InternalError(message) => return problems::bug(message),
+        JobOutcome::LoadFailed(reason) => return format!("{} ({reason})", problems::LOAD_FAILED),
         JobOutcome::TimedOut => problems::TIMED_OUT,
         JobOutcome::OutOfMemory => problems::OUT_OF_MEMORY,
         JobOutcome::StackOverflow => problems::TOO_DEEP,

@@ -7,7 +7,7 @@ use super::hunt_jobs::use_hunt_jobs;
 use super::layout::initial_workbench;
 use super::parallel_run::ParallelRun;
 use super::stages::{addressed_stage, load_progress, use_saved_progress};
-use crate::hooks::use_storage_revision;
+use crate::hooks::{ProgramSlot, use_carried_program, use_storage_revision};
 use crate::route::use_fragment;
 use crate::services::use_services;
 use crate::session::SessionOptions;
@@ -181,9 +181,13 @@ fn use_scenario_list(task: &Rc<Task>, state: &UseReducerHandle<TaskState>, jobs:
 #[hook]
 fn use_saved_visit(task: &Task, state: &TaskState) -> Rc<BestResults> {
     let (id, revision) = (task.id.clone(), use_storage_revision());
-    use_effect_with((id, state.progress), |(id, _)| {
+    use_carried_program(ProgramSlot::new(&task.id, &task.starter));
+    use_effect_with((id, state.progress), |(id, progress)| {
         if !PageView::current().is_embed() {
             _ = store::write_text(store::LAST_TASK_KEY, id);
+            if progress.is_solved() {
+                store::ask_to_persist();
+            }
         }
     });
     use_memo((state.best.clone(), revision), |(best, _)| best.save(&task.id))

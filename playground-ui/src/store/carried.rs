@@ -1,0 +1,27 @@
+//! Carries a reader's program from an embed to the site, because browsers give a frame its own storage. The parameter
+//! has the form `draft=TASK:PROGRAM`. Anyone can write such an address, so the program never replaces a stored one.
+
+use super::DraftVersions;
+use crate::view::{fragment, parameter, set_parameter};
+
+pub const PARAMETER: &str = "draft";
+
+pub fn encode(task: &str, program: &str) -> String {
+    format!("{task}:{}", links::encode_bytes(program.as_bytes()))
+}
+
+fn decode(value: &str) -> Option<(&str, String)> {
+    let (task, program) = value.split_once(':')?;
+    let is_id = task.chars().all(|letter| letter.is_ascii_alphanumeric() || "/-_".contains(letter));
+    let program = String::from_utf8(links::decode_bytes(program).ok()?).ok()?;
+    is_id.then_some((task, program))
+}
+
+/// Moves the program from the address into the storage. As with other parameters, a damaged one is ignored.
+pub fn receive() {
+    if let Some((task, program)) = parameter(&fragment(), PARAMETER).and_then(decode) {
+        DraftVersions::update(task, |versions| versions.keep(&program));
+        // If this fails, a reload adds the same version again.
+        _ = set_parameter(PARAMETER, "");
+    }
+}

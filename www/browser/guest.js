@@ -1,0 +1,46 @@
+// Shares the keyboard with the page around a frame. The frame gets the keys with a click. It gives them back when a key
+// of a remote control has nothing left to do here, so that a talk goes on to its next slide.
+
+// For each key, the distance that an element can still scroll in its direction.
+const ROOM = {
+  PageUp: (element) => element.scrollTop,
+  PageDown: (element) => element.scrollHeight - element.clientHeight - element.scrollTop,
+  ArrowLeft: (element) => element.scrollLeft,
+  ArrowRight: (element) => element.scrollWidth - element.clientWidth - element.scrollLeft,
+};
+const OWN_KEYS = "input, select, textarea, [contenteditable], [role=menu], .dialog";
+
+const isFramed = parent !== window;
+// Without a focused element, keys scroll what the reader has clicked.
+let clicked = document.documentElement;
+
+function canScroll(element, key) {
+  if (!element) return false;
+  const scrolls = element === document.documentElement || /auto|scroll/.test(getComputedStyle(element).overflow);
+  return (scrolls && ROOM[key](element) > 1) || canScroll(element.parentElement, key);
+}
+
+function returnKeys() {
+  if (document.fullscreenElement) document.exitFullscreen();
+  parent.focus();
+}
+
+function returnUnusedKey(event) {
+  const isPlain = !(event.defaultPrevented || event.repeat || event.shiftKey || event.ctrlKey || event.metaKey || event.altKey);
+  if (!isPlain || !(event.key in ROOM) || event.target.closest(OWN_KEYS)) return;
+  if (!canScroll(event.target === document.body ? clicked : event.target, event.key)) returnKeys();
+}
+
+// On a touch screen, a button can be pressed without getting the focus.
+function takeKeys(event) {
+  if (!event.isTrusted) return;
+  clicked = event.target;
+  if (!document.hasFocus()) focus();
+}
+
+if (isFramed) {
+  addEventListener("keydown", returnUnusedKey);
+  addEventListener("click", takeKeys, { capture: true });
+}
+
+globalThis.netsplitGuest = { isFramed: () => isFramed, mayTakeFocus: () => !isFramed || document.hasFocus(), returnKeys };
