@@ -67,6 +67,10 @@ impl CheckpointedCounts {
 
     /// Returns `None`, and changes nothing, if there is no such checkpoint.
     pub fn restore(&mut self, request: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<()> {
+        // A repeated request must not erase the events that were replayed since the first one.
+        if self.epoch >= Some(request.int("epoch")?) {
+            return Some(());
+        }
         let saved = match checkpoint_id(request)? {
             0 => Value::Null,
             id => Value::from_json(context.read_lines(&format!("chk-{id}")).ok()?.last()?).ok()?,

@@ -40,6 +40,7 @@ impl IssuerKeys {
         let is_valid =
             crypto::ed25519_verify(self.by_id.get(&key_id(token)?)?, signed.as_bytes(), &decode(signature)?)
                 && text(&claims, "iss") == ISSUER
+                && claims.get("sub").is_some()
                 && (text(&claims, "aud") == AUDIENCE
                     || items(&claims, "aud").contains(&Value::text(AUDIENCE)))
                 && claims.get("nbf").map_or(Some(0), Value::as_int)? <= seconds + LEEWAY_S
