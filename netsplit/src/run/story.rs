@@ -34,6 +34,11 @@ pub(crate) fn tell_story(
         let (before, after) = (size(shrunk.original_size), size(shrunk.size));
         let limit = if shrunk.is_minimal { "" } else { " (stopped at the limit)" };
         text += &format!("  shrunk from {before} to {after} in {} runs{limit}\n", shrunk.runs);
+        if shrunk.size.faults < shrunk.original_size.faults
+            || shrunk.size.requests < shrunk.original_size.requests
+        {
+            text += "  the check's message may still name a part that was left out\n";
+        }
     }
     let smallest = shrunk.as_ref().map_or(failing, |shrunk| &shrunk.smallest);
     let (report, story) = judged(|| judge::explain(programs, smallest))?;
