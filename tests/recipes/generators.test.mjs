@@ -138,22 +138,16 @@ test("Hugo plays an author's own demo under a sub-path", async ({ page, open, se
   await expect(node(frame, "n2")).toContainText("estimate 50");
 });
 
-async function serveDeck(site, serveSite) {
+test("reveal.js prints a demo, plays it, and gets the keys back after its last step", async ({ page, site, serveSite }) => {
   const slides = `<link rel="stylesheet" href="dist/reveal.css"><div class="reveal"><div class="slides">
     <section>First</section>${recipe(site, "reveal.js")[0]}<section>Last</section></div></div>
     <script src="dist/reveal.js"></script><script>Reveal.initialize()</script>`;
   const root = temporaryFolder({ "index.html": htmlPage(slides), "favicon.ico": "" });
   symlinkSync(join(await npmPackages("reveal", "reveal.js"), "reveal.js/dist"), join(root, "dist"));
-  return (await serveSite({ root })).url;
-}
-
-test("reveal.js prints the cluster", async ({ page, site, serveSite }) => {
-  await page.goto(`${await serveDeck(site, serveSite)}?print-pdf`);
+  const deck = await serveSite({ root });
+  await page.goto(`${deck.url}?print-pdf`);
   await expect(node(page.frameLocator(".pdf-page iframe"), "n1")).toBeVisible();
-});
-
-test("reveal.js plays a demo, and gets the keys back after its last step", async ({ page, site, serveSite }) => {
-  await page.goto(await serveDeck(site, serveSite));
+  await page.goto(deck.url);
   await page.locator(".reveal.ready").waitFor();
   await page.keyboard.press("ArrowRight");
   await playEmbeds(page, site, 1);
