@@ -100,11 +100,11 @@ async def no_jump():
     fault.pause("n1")
     await sleep(2000)
     await heal(200)
-    await sensor.upload("n1 had only been paused, from 20 to 2,020 ms.")
+    await sensor.upload("A pause of the process is no jump.")
     await sensor.measure()
     sensor.slew(80, over=4000)
     await sleep(4100)
-    await sensor.upload("The clock had only slewed, by 2 ms per check.")
+    await sensor.upload("A slew of 2 ms per check is no jump.")
     conclude(CHECKS)
     happened(ok_operations=4, pauses=1)
 

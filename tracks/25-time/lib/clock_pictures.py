@@ -123,6 +123,16 @@ def server_intervals(run: Run) -> dict | str:
     return {"kind": "intervals", "title": "Where each server places the true time", "rows": rows, "notes": notes, "span": span, "changes": False}
 
 
+def is_misplaced(shown: list[tuple], timelines: dict[str, list[tuple]]) -> bool:
+    """Returns whether the last (author, text) that a node has shown came before one of its causes, or once too often."""
+    post = shown[-1]
+    original = timelines.get(post[0], [])
+    places = [place for place, other in enumerate(original) if other == post]
+    if shown.count(post) > len(places):
+        return bool(places)
+    return not set(original[:places[shown.count(post) - 1]]) <= set(shown)
+
+
 def chat(run: Run) -> dict:
     """Draws the posts that each node has delivered, and those that it holds back."""
 
@@ -130,6 +140,11 @@ def chat(run: Run) -> dict:
         return [{"label": post["text"], "note": post["author"], "color": post["author"], "tone": tone} for post in posts[-5:]]
 
     rows = {name: items(state.get("timeline", []), None) + items(state.get("held", []), "dashed") for name, state in run.nodes.items()}
+    timelines = {name: [(post["author"], str(post["text"])) for post in state.get("timeline", [])] for name, state in run.nodes.items()}
+    for name, posts in timelines.items():
+        for item, place in zip(rows[name], range(max(0, len(posts) - 5), len(posts))):
+            if is_misplaced(posts[:place + 1], timelines):
+                item["tone"] = "bad"
     note = "Dashed posts are held back." if any(state.get("held") for state in run.nodes.values()) else None
     return {"kind": "cells", "title": "Posts in the order of delivery", "rows": rows, "note": note}
 

@@ -2,7 +2,7 @@
 from lib.evidence import happened
 from lib.faults import crash, pause
 from lib.requests import describe, text
-from sim import check, client, clock, cluster, gather, heal, random, scenario, sleep, start
+from sim import check, client, clock, cluster, gather, heal, random, scenario, sleep, start, trace
 
 CHECKS = ["durations", "dates"]
 
@@ -11,14 +11,20 @@ def is_near(value, expected, ms):
     return isinstance(value, (int, float)) and abs(value - expected) <= ms
 
 
-async def job(caller, node, ms, context=""):
+async def job(caller, node, ms):
+    began = clock.read(node)
     op = await caller.call(node, {"type": "job", "ms": ms}, timeout=5000 if ms < 4000 else 2 * ms)
     if not check("durations", op.ok, f"{describe(op)} got {text(op.body)}.", witness=op):
         return
     took, date, wall = op.body.get("took"), op.body.get("finished_at"), clock.read(node)
     # Clients have no latency. Both readings of a clock are rounded to whole ms.
-    reason = f"{describe(op)} took {op.took():,.0f} ms, but {node} reported {took} ms. {context}"
-    check("durations", is_near(took, op.took(), 2), reason.strip(), witness=op)
+    reason = f"{describe(op)} took {op.took():,.0f} ms, but {node} reported {took} ms."
+    moved = wall - began - op.took()
+    if abs(moved) > 2:
+        reason += f" Its wall clock was set {'back' if moved < 0 else 'forward'} by {abs(moved):,.0f} ms meanwhile."
+    if any(op.sent_at < other["sent_at"] < op.done_at for other in trace.messages(dest=node, type="job")[-1:]):
+        reason += " Another job began during this one."
+    check("durations", is_near(took, op.took(), 2), reason, witness=op)
     reason = f"{describe(op)} ended when {node}'s wall clock showed {int(wall)}, but `finished_at` was {date}."
     check("dates", is_near(date, wall, 1), reason, witness=op)
 
@@ -28,7 +34,7 @@ async def set_back():
     cluster(nodes=1)
     caller = client()
     await job(caller, "n1", 120)
-    running = start(job(caller, "n1", 120, "Its wall clock was set back by 600 ms meanwhile."))
+    running = start(job(caller, "n1", 120))
     await sleep(50)
     clock.jump("n1", -600)
     await running
@@ -39,7 +45,7 @@ async def set_back():
 async def overlap():
     cluster(nodes=1)
     caller = client()
-    first = start(job(caller, "n1", 1250, "Another job began meanwhile, and the wall clock was set forward."))
+    first = start(job(caller, "n1", 1250))
     await sleep(random.randint(100, 300))
     clock.jump("n1", 2000)
     await job(caller, "n1", 70)
