@@ -56,13 +56,13 @@ async def slow_write():
     writing = start(put(20))
     await sleep(20)
     for node, queries in [("n1", 1), ("n2", 1), ("n3", 0), ("n4", 0)]:
-        await get(node, [10], "The write of 20 had reached only n1 and n2, so the tail still returned 10", queries)
+        await get(node, [10], "The write of 20 had reached only n1 and n2, so 10 was still the committed value", queries)
     await get("n1", [7], "Only another key was dirty", 0, "stock")
     await sleep(200)
     for node, queries in [("n4", 0), ("n3", 0), ("n2", 1), ("n1", 1)]:
-        await get(node, [20], "The tail had committed 20, and its acknowledgement had reached only n3", queries)
+        await get(node, [20], "The tail should have committed 20, and its acknowledgement could have reached only n3", queries)
     await writing
-    await get("n1", [20], "The write of 20 was acknowledged everywhere", 0)
+    await get("n1", [20], "The write of 20 should be clean everywhere", 0)
     happened(operations=14)
 
 
@@ -80,7 +80,7 @@ async def tail_unreachable():
     reason = f"n1 was cut off from the tail, so it couldn't know whether its dirty version had committed. {describe(op)} got {text(op.body)} "
     check(LINEAR, op.code == 11, reason + "(expected: error 11, temporarily unavailable).", witness=op)
     await writing
-    await get("n1", [20], "The acknowledgement had reached n1, which was still cut off from the tail")
+    await get("n1", [20], "The acknowledgement should have reached n1, which was still cut off from the tail")
     happened(operations=5)
 
 
@@ -99,19 +99,19 @@ async def overtaking():
     await begin(2, 100, 200)
     await begin(3, 300, 200)
     await sleep(130)
-    await get("n2", [2], "n2 had the dirty versions 1 to 3, and the tail had committed 2", 1)
+    await get("n2", [2], "Versions 1 to 3 were under way, and the tail should have committed 2", 1)
     await sleep(90)
-    await get("n2", [2], "n2 had the acknowledgement of version 1, and the tail had committed 2", 1)
+    await get("n2", [2], "n2 should have the acknowledgement of version 1, and the tail should have committed 2", 1)
     await gather(*writes)
     await begin(4, 100)
     await begin(5, 5)
     for wait, when in [(50, "had not reached the tail yet"), (150, "had arrived late")]:
         await sleep(wait)
         for node in chain:
-            await get(node, [5], f"Version 5 was acknowledged, and had overtaken version 4, which {when}", 0)
+            await get(node, [5], f"Version 5 should be clean by now. It had overtaken version 4, which {when}", 0)
     await begin(6, 100)
     net.link("n4", "n2", constant(200))
-    await get("n2", [5, 6], "The tail named version 5, but version 6 became clean at n2 before that response arrived", 1)
+    await get("n2", [5, 6], "The tail's responses to n2 were slow, so version 6 could become clean during a version query", 1)
     happened(operations=17)
 
 
@@ -130,7 +130,7 @@ async def crashes():
         await gather(*writes)
         for node in chain:
             await get(node, [value * 10 + 1], when)
-            await get(node, [value * 10 + 2], f"{when}. Then all writes were acknowledged", 0, "stock")
+            await get(node, [value * 10 + 2], f"{when}. Then all writes should be clean", 0, "stock")
     happened(kills=3)
 
 
@@ -173,7 +173,7 @@ async def many_keys():
     net.link("n1", "n2", constant(5))
     await put(1, when="The writes of many other keys were slow")
     await remove("n2")
-    when = f"{len(keys)} keys were dirty when n1 became the tail"
+    when = "n1 became the tail while writes were under way"
     failed = [op for op in await gather(*writes) if not op.ok]
     for op in failed[:1]:
         check(DONE, False, f"{when}. {describe(op)} got {text(op.body)} (expected: put_ok).", witness=op)
@@ -193,7 +193,7 @@ async def repeats():
         running += [start(get("n1", [old, value], when)), start(put(value))]
         await sleep(20)
         for node in ["n4", "n1"]:
-            await get(node, [value], f"{when}. The tail had committed {value!r}")
+            await get(node, [value], f"{when}. The tail should have committed {value!r}")
     await gather(*running)
     await put(7, when="The key already had this value")
     for victim in ["n2", "n3"]:

@@ -56,7 +56,7 @@ async def concurrent():
     write = await client().call("n1", append("other", "c"))
     read = await client().call("n5", get("other"))
     found = repr(read.body.get("value")) if read.ok else text(read.body)
-    reason = f"n1 had confirmed the append of c, but its messages to n5 were slow. {describe(read)} got {found} (expected: 'c')."
+    reason = f"The append of c at n1 got {text(write.body)}, and n1's messages to n5 were slow. {describe(read)} got {found} (expected: 'c')."
     check(LINEAR, found == "'c'", reason, witness=[write, read])
     happened(operations=4)
 
@@ -72,7 +72,7 @@ async def pre_accepts():
         ("D", get("k"), 9, "X", 9, "C X", "n1 knew two gets, and the append C with seq 5"),
         ("E", get("k"), 2, "", 6, "C", "n1 knew three gets, and the append C with seq 5"),
         ("F", append("k"), 1, "", 10, "A B C D E", "n1 knew A to E on that key, and D had the highest seq, 9"),
-        ("G", append("old"), 1, "", 8, "Z", "n1 had already executed the append Z with seq 7 on that key"),
+        ("G", append("old"), 1, "", 8, "Z", "n1 had already got the commit of the append Z with seq 7 on that key"),
     ]:
         await say("n2", "pre_accept", id, seq, deps, command)
         expected = ["pre_accept_ok", expected_seq, expected_deps.split()]

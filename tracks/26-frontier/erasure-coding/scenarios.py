@@ -109,7 +109,7 @@ async def overlapping():
     for op in await at_once([caller.call("n7", {"type": "get", "name": name}) for name in objects]):
         content, found = objects[op.request["name"]], str((op.body or {}).get("text"))
         outcome = f"{len(found)} characters that differ from it" if op.ok else text(op.body)
-        reason = f"One node was down, and three reads ran at once. At {op.sent_at:,.0f} ms, the get of an object of {len(content)} bytes "
+        reason = f"Reads can overlap, and must survive the loss of a node. At {op.sent_at:,.0f} ms, the get of an object of {len(content)} bytes "
         check(SURVIVES, found == content, f"{reason}returned {outcome} (expected: the object).", witness=op)
     if "object-9" in disks.files(damaged):
         disks.rot(damaged, "object-9", 0)

@@ -6,7 +6,7 @@ from lib.requests import ask_all, describe
 from lib.ring_stores import (
     check_read, entry, expect_held, field, get, outcome, preference_list, put, random_key, read_and_write, start_store, write,
 )
-from sim import check, constant, disks, fault, gather, heal, net, now, random, scenario, sleep, start, wait_for
+from sim import check, constant, disks, fault, gather, heal, net, now, random, scenario, sleep, start, trace, wait_for
 
 # The last heartbeat travels for 20 ms, and `is_up` is false 300 ms later.
 DETECTION_MS = 330
@@ -114,13 +114,14 @@ async def fallback_crashes():
     for cut, primary, values in zip(cuts, [first, second], [["tea", "salt"], ["rice"]]):
         net.heal(cut)
         await sleep(HANDOFF_MS)
-        context = f"{fallback} confirmed {' and then '.join(values)} for {primary}, and restarted twice."
+        context = f"{fallback} got {' and then '.join(values)} for {primary}."
+        context += "".join(f" It crashed at {at:,.0f} ms." for at in trace.crashes(fallback))
         context += f" Its messages to {primary} were lost until {HANDOFF_MS} ms ago."
         context += " The write of tea overwrote jam." if primary == first else ""
         await expect_held("hints-arrive", caller, primary, key, values, context)
     await expect_no_hints(caller, [fallback], "Both primaries were reachable again.")
     await crash(fallback, 10)
-    await expect_no_hints(caller, [fallback], f"{fallback} had handed off its hints, and then restarted.")
+    await expect_no_hints(caller, [fallback], f"{fallback} restarted after its primaries were reachable again.")
     happened(kills=3)
 
 
@@ -129,8 +130,8 @@ async def hint_grows():
     (nodes, caller), key = start_store(4, constant(20)), random_key()
     primary, _, _, fallback = preference_list(key, nodes)
     await give_hint(caller, fallback, primary, key, "tea")
-    await wait_for(delivered="write", src=fallback, timeout=HANDOFF_MS)
-    context = f"{fallback} was handing off tea when it got rice for the same primary and key, at {now():,.0f} ms."
+    began = await wait_for(delivered="write", src=fallback, timeout=HANDOFF_MS)
+    context = f"{fallback} {'was handing off' if began else 'had not handed off'} tea when it got rice for the same primary and key, at {now():,.0f} ms."
     await give_hint(caller, fallback, primary, key, "rice")
     await sleep(HANDOFF_MS)
     await expect_held("hints-arrive", caller, primary, key, ["rice", "tea"], context)
@@ -168,7 +169,7 @@ async def long_outage():
     net.heal(cut)
     # That is enough for one handoff after the other, at 12 ms each.
     await sleep(1500)
-    context = f"n1 had {len(keys)} hints for n2. Its handoffs were lost for 11 s, until 1.5 s ago."
+    context = "n1 got writes to keep for n2. In the last 1.5 s, no message was lost."
     for key in [keys[0], keys[1], keys[-1]]:
         if not await expect_held("hints-arrive", caller, "n2", key, [f"tea for {key}"], context):
             break

@@ -143,10 +143,10 @@ async def visitors():
     dead.add(c)
     await visit([e], [d, a, b, e], f"The newcomer {e} found the bucket full, and the oldest contact {c} was dead")
     dead.add(d)
-    await visit([f, g], refilled(a, b, e), f"The newcomers {f} and {g} both arrived before the ping to the crashed contact {d} timed out")
+    await visit([f, g], refilled(a, b, e), f"The newcomers {f} and {g} arrived 25 ms apart, and the contact {d} was dead")
     before = buckets_on("n1")[15]
     dead.update(before[:1])
-    await visit([h, h], refilled(h, *before[1:]), f"The newcomer {h} sent two requests while the ping to a dead contact was under way")
+    await visit([h, h], refilled(h, *before[1:]), f"The newcomer {h} sent two requests 25 ms apart, and the oldest contact was dead")
     happened(messages=1)
 
 

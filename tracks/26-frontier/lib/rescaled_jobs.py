@@ -146,7 +146,7 @@ class Job:
             return
         event["status"] = "counted"
         expected = self.counts[key] = self.counts.get(key, 0) + 1
-        reason = f"{said} as number {body.get('count')} (expected: {expected}), so it lacked the group's current state."
+        reason = f"{said} as number {body.get('count')} (expected: {expected}). Counting must continue from the group's current state."
         check_stage("exact-counts", body.get("count") == expected, reason, message)
         queue = self.uncounted[event["source"], key]
         reason = f"{said}, although {queue[0]['name']} was older and wasn't counted yet."

@@ -130,7 +130,7 @@ async def one_coordinator():
         cut = net.drop("write")
         await gather(get(caller, coordinator, key), sleep(200))
         net.heal(cut)
-        context = f"{coordinator} couldn't reach {away}, and the repair of an earlier get was lost."
+        context = f"{coordinator} couldn't reach {away}, and all writes were lost during an earlier get."
         expect_values(await get(caller, coordinator, key), sorted(values), context)
         await sleep(50)
         await expect_held("read-repair", caller, stale, key, values, context)
