@@ -3,7 +3,7 @@ from lib.evidence import happened
 from lib.faults import crash
 from lib.inputs import large, names
 from lib.staged import check_stage
-from sim import actor, actor_reply, client, clock, cluster, fault, heal, net, now, scenario, service, sleep, uniform, wait_for
+from sim import actor, actor_reply, client, clock, cluster, fault, heal, net, now, scenario, service, sleep, trace, uniform, wait_for
 
 CHECKS = ["somebody-knows", "paged-once", "escalates"]
 
@@ -112,14 +112,18 @@ async def store_away():
     await sleep(250)
     net.isolate("lin-kv")
     team.open("network-down")
+    # A router that is alone must respect only an acknowledgement that it has read.
+    reads = [message for message in trace.messages(src="lin-kv", type="read_ok") if message["delivered"]]
+    informed = {message["dest"] for message in reads if "acknowledged" in str(message["body"].get("value"))}
     await sleep(3000)
     for is_back in [False, True]:
         context = "lin-kv was cut off from 700 to 3,700 ms."
         name = "ack-stops" if is_back else "paged-once"
         for node in team.nodes:
             team.expect("network-down", [0, 1], f"{context} The incident began at 700 ms.", name, node)
-        team.expect("disk-full", [0, 1], f"{context} n1 had paged level 0 just before that.", name)
-        team.expect("db-down", [0], f"{context} Both routers had read the acknowledgement before that.", "ack-stops")
+        team.expect("disk-full", [0, 1], f"{context} n1 had got the incident at 450 ms.", name)
+        if informed == set(team.nodes):
+            team.expect("db-down", [0], f"{context} Both routers had read the acknowledgement before that.", "ack-stops")
         if not is_back:
             for incident in ["disk-full", "network-down"]:
                 await team.acknowledge(incident)
@@ -144,7 +148,7 @@ async def long_outage():
     await sleep(700)
     paged = [page["incident"] for page in team.pages]
     for incident in [incident for incident in others if paged.count(incident) != 1][:1]:
-        team.expect(incident, [0], f"n2 had {len(others)} incidents, and lin-kv was cut off 700 ms ago.")
+        team.expect(incident, [0], "Only n2 had this incident, and lin-kv was cut off 700 ms ago.")
     happened(faults=2)
 
 

@@ -72,12 +72,12 @@ async def late_spans():
     mail, failed = ("mail", 110, 130, "UNSET"), ("mail", 110, 130, "ERROR")
     kept, dropped = [STOCK, FAILED, (1500, *mail), (3700, "audit", 0, 9, "UNSET")], [STOCK, ROOT, (1500, *failed)]
     await gather(
-        collectors.play("was kept, and then got two late spans", kept, True),
-        collectors.play("was dropped, and then got two late, failed spans", [*dropped, (3700, *failed)], False),
+        collectors.play("had an error, and then got two late spans", kept, True),
+        collectors.play("had no error during its wait, and then got two late, failed spans", [*dropped, (3700, *failed)], False),
     )
-    await collectors.expect_sizes(0, 2, "Two traces were decided less than 3,000 ms ago, and got late spans.")
+    await collectors.expect_sizes(0, 2, "Two traces should have been decided less than 3,000 ms ago, and got late spans.")
     await sleep(350)
-    await collectors.expect_sizes(0, 0, "Two traces were decided more than 3,000 ms ago.")
+    await collectors.expect_sizes(0, 0, "Two traces should have been decided more than 3,000 ms ago.")
     happened(messages=1)
 
 
@@ -114,7 +114,7 @@ async def flood():
     await sleep(700)
     reason = f"Trace {ids[0]} had {size} spans, and the last one failed. By {now():,.0f} ms, the backend had {len(collectors.stored)} spans "
     check_stage("whole-traces", len(collectors.stored) == size, f"{reason}(expected: {size}).", [msg for _, _, msg in collectors.stored[:1]])
-    await collectors.expect_sizes(0, len(ids), f"{len(ids)} traces were decided in the last 2,000 ms.")
+    await collectors.expect_sizes(0, len(ids), f"{len(ids)} traces should have been decided in the last 2,000 ms.")
     middle = sorted(ids[:7])[3]
     returning = [middle] + [trace_id for trace_id in ids[:7] if trace_id != middle]
     for status, expected in [("ERROR", [middle] * 13), ("UNSET", []), ("ERROR", [middle] * 13)]:
