@@ -139,7 +139,7 @@ async def large_records():
         expect_error(kind, 500, op, f"loaded a record, and the storage service returned one whose {what}")
     # A random byte is the same in seven nonces with a probability of 256^-6.
     varying = len([column for column in zip(*[data[:12] for _, data in saves]) if len(set(column)) > 1])
-    reason = f"The nonces of seven records differ in only {varying} bytes, so they will repeat too soon (expected: 12 random bytes)."
+    reason = f"The nonces of {len(saves)} records differ in only {varying} bytes, so they will repeat too soon (expected: 12 random bytes)."
     check("secret", varying == 12, reason, witness=[saved for saved, _ in saves])
     for content in ["yes", "no\0", "yes"]:
         data = await save("n1", "café", 0, content)

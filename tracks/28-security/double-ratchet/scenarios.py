@@ -148,7 +148,7 @@ async def forgeries():
         ]:
             op = await deliver(message, box, **changes)
             expect_refusal(HARMLESS, op, f"delivered '{message['text']}' with {what}", 400, "invalid_request")
-        await read(message, f"{when}, after three forged copies of it", HARMLESS)
+        await read(message, f"{when}, after forged copies of it", HARMLESS)
         action = f"delivered '{message['text']}' for a second time. Neither the forgeries nor the first delivery may leave its key in `skipped`"
         expect_refusal(HARMLESS, await deliver(message), action, 400, "invalid_request")
     await chat("n2", "n1")

@@ -6,7 +6,7 @@ from lib.evidence import happened
 from lib.faults import crash
 from lib.security import ask, from_hex, got, secret
 from lib.security_grants import expect, expect_refusal
-from sim import actor, actor_reply, check, cluster, constant, gather, heal, net, now, random, scenario, service, sleep, start, trace, uniform, wait_for
+from sim import actor, actor_reply, check, cluster, constant, crypto, gather, heal, net, now, random, scenario, service, sleep, start, trace, uniform, wait_for
 
 SECRET, READABLE, SWAPS, UNUSED, CHEAP = "nothing-readable", "always-readable", "swaps-refused", "old-keys-unused", "cheap-rotation"
 versions, data_keys, blobs, texts = {"latest": 1, "least": 1}, {}, {}, {}
@@ -73,6 +73,16 @@ async def rewrap_all(names, when):
     return op
 
 
+def opens_a_blob(key, name):
+    for blob in blobs.values():
+        try:
+            crypto.open(from_hex(key), bytes(12), from_hex(blob), name)
+            return True
+        except ValueError:
+            continue
+    return False
+
+
 @scenario("Mallory copies both stores", checks=[SECRET, READABLE, SWAPS])
 async def stolen_stores():
     setup()
@@ -80,7 +90,8 @@ async def stolen_stores():
     for name, text in [("salaries", None), ("menu", ""), ("salaries", None)]:
         op, record = await save("n1", name, text), await record_of(name)
         stored = json.dumps([message["body"] for message in trace.messages(src="n1", dest="lin-kv")])
-        keys = re.findall("[0-9a-f]{64}", stored) + [key for key in data_keys.values() if any(key in blob for blob in blobs.values())]
+        keys = [key for key in re.findall("[0-9a-f]{64}", stored) if key in data_keys.values() or opens_a_blob(key, name)]
+        keys += [key for key in data_keys.values() if any(key in blob for blob in blobs.values())]
         copied = f"Mallory copied the stores after Alice's save of {name} at {op.sent_at:,.0f} ms. She found "
         check(SECRET, not keys, copied + "a plain data key, which opens the document (expected: only a wrapped key).", witness=op)
         plain = "secret" in stored or any(b"secret" in from_hex(blob) for blob in blobs.values())
@@ -147,7 +158,9 @@ async def failures():
     for other in ["blobs", "kms", "lin-kv"]:
         cut = net.cut("n1", other)
         op = await ask("alice", "n1", "load", name="plans")
-        expect_refusal(READABLE, op, f"loaded plans while n1 was cut off from {other}", 503, "unavailable")
+        # Blobs and data keys never change, so a node may cache them.
+        if other == "lin-kv" or got(op, "text") != texts["plans"]:
+            expect_refusal(READABLE, op, f"loaded plans while n1 was cut off from {other}", 503, "unavailable")
         net.heal(cut)
     for other in ["blobs", "kms", "lin-kv"]:
         cut = net.cut("n2", other)
@@ -193,7 +206,7 @@ async def contention():
         record, texts["salaries"] = records[number % 2]
         await ask("alice", "lin-kv", "write", key="salaries", value=record)
     await job
-    await read("n2", "salaries", "after many saves during its rewrap")
+    await read("n2", "salaries", "after saves during its rewrap")
     await ask("alice", "n1", "load", name="Menu")
     for node, content in [("n2", "tea"), ("n1", " rice\n"), ("n2", "tea")]:
         await gather(save(node, "Menu", content), save(node, "menu"))
@@ -204,7 +217,7 @@ async def contention():
     await ask("alice", "lin-kv", "write", key="salaries", value=records[0][0])
     cut = net.drop("cas")
     op = await ask("operator", "n1", "rewrap_all", names=["salaries"], latest=versions["latest"])
-    expect_refusal(UNUSED, op, "repeated the job after a late save with an old key, and n1's swap was lost", 503, "unavailable")
+    expect_refusal(UNUSED, op, "repeated the job after a late save with an old key, while the network lost every swap", 503, "unavailable")
     net.heal(cut)
     await rewrap_all(["salaries"], "after a lost swap")
     happened(ok_operations=10)

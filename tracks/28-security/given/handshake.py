@@ -77,7 +77,7 @@ async def on_connect(msg: dict) -> None:
 def on_hello(msg: dict) -> None:
     try:
         respond(msg, answer_hello(msg["src"], msg["body"]["share"]))
-    except ValueError:
+    except (KeyError, ValueError):
         respond(msg, error(51))
 
 

@@ -33,9 +33,10 @@ def invalid_token() -> dict:
 async def claims_of(request: dict) -> dict | None:
     """Return the verified claims of a request's token, or None."""
     try:
-        return await verify(request.get("token", ""))
+        claims = await verify(request.get("token", ""))
     except ValueError:
         return None
+    return claims if claims and "sub" in claims else None
 
 
 def unbase64(text: str) -> bytes:

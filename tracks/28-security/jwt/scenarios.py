@@ -105,7 +105,7 @@ async def rotation():
     for number in range(25):
         await refused(FORGED, "n1", token("alice", "own", {"kid": f"x{number}"}), "names an invented key")
         await sleep(100)
-    limit_fetches("n1", since, int(now() - since) // 1000 + 1, "25 tokens with invented key IDs")
+    limit_fetches("n1", since, int(now() - since) // 1000 + 1, "tokens with invented key IDs")
     publish("k1", "k2")
     await sleep(1050)
     await gather(*[accepted(node, new, "a token with the key k2, which the issuer had published 1 s earlier") for node in nodes * 2])
@@ -139,7 +139,10 @@ async def outage():
     op = await ask("mallory", "n1", "userinfo", token=bearer)
     expect_error(EXPIRES, 503, op, "sent a token with a withdrawn key, while n1's cache was too old and the issuer unreachable")
     await heal(10)
-    await accepted("n1", token("alice", "k2"), "a valid token after the outage")
+    # A program may keep its cooldown after a failed fetch too.
+    if got(await ask("alice", "n1", "userinfo", token=token("alice", "k2")), "user") != "alice":
+        await sleep(1050)
+        await accepted("n1", token("alice", "k2"), "a valid token 1 s after the outage")
     happened(operations=5, faults=1)
 
 
@@ -167,7 +170,7 @@ async def overlapping():
         for _ in range(2):
             await ask("mallory", "n1", "userinfo", token=token("alice", "own"))
             await sleep(525)
-        await accepted("n1", bearer, "a large, long-lived token with the key k2, which n1 had refused until the issuer published it 1 s earlier")
+        await accepted("n1", bearer, "a large, long-lived token with the key k2, which the issuer had published 1 s earlier")
         publish(*kids)
         clock.jump("n1", -20_000)
         for _ in range(2):

@@ -86,7 +86,7 @@ async def in_the_middle():
     await attack("replaced both shares with her own", hello=mine, hello_ok=as_server, finish=as_client)
     await attack("responded with her own share and signature", hello_ok=as_server)
     await attack("replaced n2's share and kept its signature", hello_ok=mine)
-    await attack("replaced n1's share, so n2 signed another transcript", hello=mine, hello_ok=dict)
+    await attack("replaced n1's share, so n2 saw another transcript", hello=mine, hello_ok=dict)
     await attack("responded with her own share and no signature", hello_ok=lambda: {"share": SHARE, "signature": None})
     await attack("posed as n1, with her own share and signature", hello=mine, as_client=as_client)
     await attack("posed as n1, with her own share and an empty signature", hello=mine, as_client=lambda: as_client(signed=""))
@@ -105,7 +105,7 @@ async def replays():
     await attack("replayed n2's response from an earlier handshake", hello_ok=lambda: answer)
     await attack("replayed n1's finish for a disconnected channel", as_client=lambda: finish)
     await attack("replayed n1's earlier share and signature", hello=lambda: hello, as_client=lambda: as_client(hello.get("share"), finish.get("signature", "")))
-    await attack("damaged n1's signature, so n2 refused it", finish=lambda: {"signature": "00" * 64})
+    await attack("damaged n1's signature", finish=lambda: {"signature": "00" * 64})
     await heal(100)
     await connect("n2", "n1")
     happened(operations=8)
@@ -162,7 +162,7 @@ def leaves(value):
 async def theft():
     nodes = await start_peers(3, uniform(5, 20), [])
     pairs = [("n1", "n2"), ("n1", "n2"), ("n2", "n1")] + [tuple(random.sample(nodes, 2)) for _ in range(2)]
-    context = "Five handshakes ran at once, and each needs its own secret. "
+    context = "Handshakes can overlap, and each needs its own secret. "
     await gather(*[connect(client, server, context) for client, server in pairs])
     keys = [from_hex(channel["send_key"]) for node in nodes for channel in channels_of(node).values()]
     await disconnect(nodes)
@@ -202,6 +202,6 @@ async def waiting():
     for transcript in [transcripts[0], transcripts[-1]]:
         finish = {"channel": id_of(transcript), "signature": signature("visitor", "client", transcript)}
         op = await ask("visitor", "n1", "finish", **finish)
-        expect(PROTOCOL, op.ok, op, "finished one of 66 handshakes after 65 s, and after 12 others had failed", "finish_ok")
+        expect(PROTOCOL, op.ok, op, "finished a handshake after 65 s. Other handshakes must not end it, even if they fail", "finish_ok")
         expect_error(PROTOCOL, 51, await ask("visitor", "n1", "finish", **finish), "repeated the finish of an open channel")
     happened(operations=66)

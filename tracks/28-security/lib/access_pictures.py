@@ -226,11 +226,11 @@ def replay_cache(run: Run) -> list[dict] | str:
         request = op["request"]
         created, is_cached = request["created"] - began_ms / 1000, (request["keyid"], request["nonce"]) in seen
         bar = {"label": "in the cache" if is_cached else "not in the cache", "from": round(created - 5, 1), "to": round(created + 30, 1)}
-        rows[f"{request['keyid']} {request['nonce'][:4]}"] = [{**bar, "tone": "solid" if is_cached else "faded"}]
+        rows[f"{request['keyid']} {str(request['nonce'])[:4]}"] = [{**bar, "tone": "solid" if is_cached else "faded"}]
     for index in last_positions(ops, 3):
         op = ops[index]
         age = (run.wall_clock(op["node"]) - run.now + op["end"]) / 1000 - op["request"]["created"]
         outcome = {"label": verdict(op), "tone": "bad" if op["client"] == "mallory" and is_ok(op) else None}
-        requests[index] = {"to": op["node"], "nonce": op["request"]["nonce"][:4], "age": f"{round(age * 10) / 10} s", "outcome": outcome}
+        requests[index] = {"to": op["node"], "nonce": str(op["request"]["nonce"])[:4], "age": f"{round(age * 10) / 10} s", "outcome": outcome}
     windows = {"kind": "intervals", "title": f"Nonces at {name}, and when their requests are fresh", "rows": rows, "unit": "s"}
     return ([{**windows, "lines": {"now": round(run.now / 1000, 1)}, "changes": False}] if rows else []) + [request_table(requests, ops)]

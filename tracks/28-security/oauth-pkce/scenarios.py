@@ -98,7 +98,7 @@ async def wrong_place():
         expect_refusal(BOUND, await exchange("mallory", "n2", request, **changes), f"sent a code of notes-app and its verifier {what}")
     # The clocks differ by at most 400 ms, and the requests so far took less than 200 ms.
     await sleep(59_000)
-    await works("n2", request, "after 59 s, and after three refused attempts with that code")
+    await works("n2", request, "after 59 s, and after wrong attempts with that code")
     await sleep(1500)
     expect_refusal(BOUND, await exchange("notes-app", "n2", late), "sent a code that was more than 60 s old")
     happened(operations=7, kills=1)
@@ -118,7 +118,7 @@ async def twice():
     slow = start(exchange("mallory", "n1", request))
     await sleep(120)
     await works("n2", request, "while n1 was handling a copy")
-    expect_refusal(ONCE, await slow, "sent a copy of an exchange, and n2 used up the code after n1 had loaded it")
+    expect_refusal(ONCE, await slow, "sent a copy of an exchange to n1, whose link to the store is slow, and the app sent the original to n2 120 ms later")
     happened(operations=8)
 
 
@@ -148,11 +148,11 @@ async def persistent():
         guess = random.choice([verifier[:-1], verifier.lower(), verifier + "a"])
         expect_refusal(STOLEN, await exchange("mallory", "n1", target, code_verifier=guess), "sent Alice's code with an almost right verifier")
     cut = net.drop("cas")
-    expect_refusal(ONCE, await exchange("notes-app", "n1", request), "sent its code after 22 wrong guesses, and n1's swap was lost", 503, "unavailable")
+    expect_refusal(ONCE, await exchange("notes-app", "n1", request), "sent its code after Mallory's guesses, while the network lost every swap", 503, "unavailable")
     net.heal(cut)
     ops = await gather(*[exchange("notes-app", "n1", request) for _ in range(3)])
     count = len([op for op in ops if op.ok])
-    expect(ONCE if count else HONEST, count == 1, ops[0], f"retried three times at once after a lost swap, and got {count} tokens", "one token in all")
+    expect(ONCE if count else HONEST, count == 1, ops[0], f"retried with concurrent requests, and got {count} tokens", "one token in all")
     expect_refusal(ONCE, await exchange("mallory", "n1", request), "sent a copy to the node at which the exchange had succeeded")
     await sleep(10_000)
     expect_refusal(BOUND, await exchange("notes-app", "n1", late), "sent a code that was over 60 s old, and that Mallory had tried meanwhile")

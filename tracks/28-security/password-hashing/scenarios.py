@@ -82,7 +82,7 @@ async def stolen_disks():
         if len(same_salt) > 1:
             example += f". {len(same_salt)} accounts have the same salt, so each guess counts for all of them"
             example += ". Draw each salt from crypto.random_bytes"
-        reason = f"Mallory stole the disks at {now():,.0f} ms and found {len(found)} of 12 passwords in {spent_ms:,} ms"
+        reason = f"Mallory stole the disks at {now():,.0f} ms and found {len(found)} of {len(records)} passwords in {spent_ms:,} ms"
         check("few-passwords-found", False, f"{reason} (expected: at most 1). For example, {example}.", witness=found[0])
     check("few-passwords-found", True)
     for op, record in unfit:
@@ -135,7 +135,7 @@ async def timing():
             await sleep(10)
         if len(slowest) == 2:
             known, unknown = slowest[0].took(), slowest[1].took()
-            what = "one wrong password" if count == 1 else f"{count} wrong passwords that were sent together"
+            what = "one wrong password" if count == 1 else "wrong passwords that were sent together"
             reason = f"n1 took {known:,.0f} ms to refuse {what} for alice, but {unknown:,.0f} ms for an unknown user"
             check("same-time", abs(known - unknown) <= 5, f"{reason} (expected: the same time, within 5 ms).", witness=slowest)
     happened(operations=11)
@@ -161,8 +161,8 @@ async def overlapping():
             slowest.append(max(ops, key=lambda op: op.took()))
             expect_error("right-password", 401, ops[0], f"sent the wrong password {guess[:10]!r} for {user}")
         known, unknown = [op.took() for op in slowest]
-        reason = f"n1 took {known:,.0f} ms to refuse {count} x the same guess of {len(guess)} characters for alice, but {unknown:,.0f} ms for an unknown user"
+        reason = f"n1 took {known:,.0f} ms to refuse {'a guess' if count == 1 else 'copies of a guess'} of {len(guess)} characters for alice, but {unknown:,.0f} ms for an unknown user"
         check("same-time", abs(known - unknown) <= 5, f"{reason} (expected: the same time, within 5 ms).", witness=slowest)
     op = await ask("browser", "n1", "authenticate", user="alice", password="Tür²")
-    expect("right-password", op.ok, op, "sent alice's right password after 26 wrong ones", "authenticate_ok")
+    expect("right-password", op.ok, op, "sent alice's right password after the guesses", "authenticate_ok")
     happened(operations=9)

@@ -88,10 +88,10 @@ async def races():
     slow = start(present("alice", "n1", token))
     await sleep(120)
     successor = await works("alice", "n2", token)
-    op, action = await slow, "sent a token to n1, and her retry at n2 rotated it between n1's load and n1's write"
+    op, action = await slow, "sent a token to n1, whose link to the store is slow, and retried at n2 after 120 ms"
     if expect(STAYS, op.ok, op, action, "refresh_ok, after n1 has loaded the family again"):
         expect(ONE, got(op, "refresh_token") == successor, op, action, f"the token that n2 returned, {successor}")
-    for reuse_at, use_at, race in [("n2", "n1", "between n1's load and write for a rotation"), ("n1", "n2", "while n2 rotated it")]:
+    for reuse_at, use_at, race in [("n2", "n1", "while n1 got a request to rotate it"), ("n1", "n2", "while n2 got a request to rotate it")]:
         old = await login()
         newest = await works("mallory", "n2", await works("mallory", "n2", old))
         reuse, use = present("alice", reuse_at, old), present("mallory", use_at, newest)
@@ -171,9 +171,9 @@ async def long_family():
             expect_refusal(STRANGERS, await present("mallory", "n1", guess, client_id), "sent a shortened token or a shortened client ID")
         await retry("n1", token, successor, "up to 12 times, between Mallory's guesses")
     cuts = [net.drop("write"), net.drop("cas")]
-    expect_refusal(REUSE, await present("mallory", "n2", firsts[1]), "reused the third newest token, and n2's revocation was lost", 503, "unavailable")
+    expect_refusal(REUSE, await present("mallory", "n2", firsts[1]), "reused the third newest token while n2 couldn't write to the store", 503, "unavailable")
     for cut in cuts:
         net.heal(cut)
     await refused("mallory", "n2", firsts[1], "the third newest token again")
-    await refused("alice", "n1", token, "a token in its grace period, after n2 had revoked its family")
+    await refused("alice", "n1", token, "a token in its grace period, of a family that n2 had to revoke")
     happened(operations=100)

@@ -87,7 +87,7 @@ async def changes():
         await refused(CHANGES, {**request, name: value}, f"a signed request whose {name} she had changed to {value!r}")
     op = await refused(CHANGES, signed(keyid="mallory"), "a request with an unknown keyid, signed with an empty key")
     await works(request, "a request whose nonce Mallory had used in forgeries")
-    expect_nonces(1, op, "after nine forgeries and one accepted request")
+    expect_nonces(1, op, "when only one request had a right signature")
     happened(operations=10)
 
 
@@ -140,7 +140,7 @@ async def busy():
     requests = [await works(signed(ahead=-24, keyid=keyid, nonce=f"{number:032}")) for number in range(count)]
     await sleep(1000)
     for index in [0, count - 1]:
-        await refused(REPLAYS, requests[index], f"a copy of number {index + 1} of {count} accepted requests")
+        await refused(REPLAYS, requests[index], f"a copy of a fresh request that the client had sent {'last' if index else 'first'} in a series")
     await sleep(6100)
     for _ in range(3):
         op = await refused(REPLAYS, first, "a copy of a fresh request, after requests that arrived later had expired")
@@ -151,3 +151,14 @@ async def busy():
         await works(request, f"a long request with the new nonce {nonce!r}")
         await refused(REPLAYS, request, f"a copy of the request with the nonce {nonce!r}")
     happened(operations=100)
+
+
+@scenario("Mallory changes the type of a field, or removes it", checks=[REPLAYS, CHANGES, HONEST], seeds=1)
+async def malformed():
+    await setup()
+    number = random.randint(100, 999)
+    request = await works(signed(nonce=str(number)))
+    await refused(REPLAYS, {**request, "nonce": number}, "a copy of a request, with its nonce as a number instead of text")
+    unsigned = {name: value for name, value in signed().items() if name != "signature"}
+    await refused(CHANGES, unsigned, "a request without a signature")
+    happened(operations=3)

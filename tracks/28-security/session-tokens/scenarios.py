@@ -97,8 +97,8 @@ async def racing_logout():
     # n1's first request reaches the store after 100 ms, and a second one after 200 ms. n2 acts between them.
     net.link("n1", "lin-kv", constant(100))
     for user_node, logout_node, race in [
-        ("n1", "n2", "after n1 had loaded the record for a use, and before n1 wrote it back"),
-        ("n2", "n1", "while a use at n2 changed the record, which must not stop the deletion"),
+        ("n1", "n2", "while n1, whose link to the store is slow, got a use of that ID"),
+        ("n2", "n1", "while n2 got a use of that ID, which must not stop the deletion"),
     ]:
         session = await login("alice", "n3")
         await works("alice", "n3", session, "after her login")
@@ -131,7 +131,7 @@ async def store_unreachable():
     await crash(first, 50)
     await heal(100)
     await refused(LOGOUT, lonely, copied, "an ID that Alice had logged out")
-    await gather(*[works("alice", node, kept, "in six concurrent requests") for node in nodes + nodes])
+    await gather(*[works("alice", node, kept, "in concurrent requests") for node in nodes + nodes])
     happened(ok_operations=15, kills=1)
 
 
@@ -169,7 +169,7 @@ async def contention():
     await gather(*[works(user, "n1", session, "together with another user") for user, session in zip(users, sessions)])
     for a, b, ms in [("n1", "lin-kv", 6), ("lin-kv", "n1", 1), ("n2", "lin-kv", 1), ("lin-kv", "n2", 1)]:
         net.link(a, b, constant(ms))
-    slow = start(works("alice", "n1", sessions[0], "while up to 55 other uses at n2 kept changing its record"))
+    slow = start(works("alice", "n1", sessions[0], "while n2 kept getting other uses of it"))
     for _ in range(55):
         if not await wait_for(sent="cas", src="n1", timeout=30):
             break
@@ -177,7 +177,7 @@ async def contention():
     await slow
     ended, replaced, *_ = [await login("alice", "n2") for _ in range(12)]
     for session in [ended, replaced]:
-        await works("alice", "n1", session, "after ten more logins in other browsers")
+        await works("alice", "n1", session, "after more logins in other browsers")
     cuts = [net.drop("write"), net.drop("cas")]
     expect_error(LOGOUT, 503, await ask("alice", "n2", "logout", session=ended), "logged out while n2's writes to the store were lost")
     await sleep(3000)

@@ -146,7 +146,7 @@ async def huge_log():
     await setup()
     sizes = random.sample(range(1, 25), 6)
     for op in await gather(*[ask("operator", "n1", "compare", first=head(a), second=head(b)) for a, b in zip(sizes[:3], sizes[3:])]):
-        expect(CALM, op.ok, op, "had three pairs of honest heads compared at once", "compare_ok")
+        expect(CALM, op.ok, op, "had honest heads compared, beside other audits", "compare_ok")
     for old, new in [(1, 2), (6, 7), (random.randint(9, 15), 24)]:
         for entries, other in [(ENTRIES, rewritten(0)), (rewritten(0), ENTRIES)]:
             log["entries"] = entries
@@ -156,7 +156,9 @@ async def huge_log():
             await conflict(head(old, entries), head(new, other), "Entry 0 differs, but n1 had accepted other heads of these sizes")
     await conflict(head(3), {**head(3), "size": 5}, "Both have the same root")
     log.update(entries=ENTRIES, change=lambda proof: proof + proof[-1:])
-    await conflict(head(3), head(5), "The log's proof has one more hash at its end")
+    # A program needs no second proof for heads that it has compared before.
+    if [3, 5] not in [sorted(pair) for pair in zip(sizes[:3], sizes[3:])]:
+        await conflict(head(3), head(5), "The log's proof has one more hash at its end")
     await show("n1", 1)
     # Random hashes stand for the subtrees to the right of entry 0.
     top, siblings = root(ENTRIES[:1]), [secret().hex() for _ in range(random.randint(33, 40))]

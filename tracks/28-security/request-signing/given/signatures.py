@@ -26,6 +26,13 @@ def hmac_of(key: str, base: str) -> str:
     return base64.b64encode(crypto.hmac_sha256(key, base)).decode()
 
 
+def is_well_formed(request: dict) -> bool:
+    """The nonces "7" and 7 have one signature, but differ in `seen`."""
+    names = ["method", "path", "body", "keyid", "nonce", "signature"]
+    has_texts = all(isinstance(request.get(name), str) for name in names)
+    return has_texts and isinstance(request.get("created"), int)
+
+
 @node.start
 def start_cache() -> None:
     global started_s
@@ -36,7 +43,7 @@ def start_cache() -> None:
 @node.on("request")
 def on_request(msg: dict) -> None:
     global transfers
-    accepted = accept(msg["body"])
+    accepted = is_well_formed(msg["body"]) and accept(msg["body"])
     if accepted:
         transfers += 1
     respond(msg, {"transfers": transfers} if accepted else error(401))
