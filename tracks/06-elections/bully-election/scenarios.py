@@ -27,7 +27,7 @@ def expect_announcer(since, winner):
     others = [message for message in sent_since(since, "coordinator") if message["src"] != winner]
     for message in others[:1]:
         reason = f"{message['src']} sent coordinator at {message['sent_at']:,.0f} ms, although {winner} was running "
-        check("announces", False, reason + f"and had reached it in time (expected: only {winner} announces itself).", message)
+        check("announces", False, reason + f"(expected: {winner} reaches it in time, and is the only node to announce itself).", message)
     check("announces", not others)
 
 
@@ -71,8 +71,8 @@ async def winner_crashes():
     await sleep(50)
     kill("n4")
     await sleep(SETTLE_MS)
-    story = f"n5 crashed at {since:,.0f} ms. n4 sent alive, and crashed 50 ms later. "
-    expect_highest(nodes[:3], story + "n3 had to start another round, in which that alive no longer counts.")
+    story = f"n5 crashed at {since:,.0f} ms. n1 started an election at once, and n4 crashed 50 ms later. "
+    expect_highest(nodes[:3], story + "n3 had to start another round, in which an alive from n4 no longer counts.")
     expect_announcer(since, "n3")
     happened(kills=2)
 
@@ -95,7 +95,7 @@ async def lost_message():
     operator.send("n4", {"type": "timeout_now"})
     await cut_for(15, net.cut_one_way("n4", "n5"))
     await sleep(250)
-    expect_highest(nodes, "n4's election message was lost, so n4 announced itself. n5 had to challenge it.")
+    expect_highest(nodes, "n4 timed out while it couldn't reach n5. n5 had to challenge any announcement of n4.")
     happened(faults=2)
 
 
@@ -132,7 +132,7 @@ async def long_outage():
     nodes, operator = ["n9", "n10"], client("operator")
     await cut_for(22_000, net.drop("coordinator"))
     await sleep(SETTLE_MS)
-    expect_highest(nodes, "n10 kept sending alive, but its announcements were lost until 22,000 ms.")
+    expect_highest(nodes, "n10 kept running, but all announcements were lost until 22,000 ms.")
     for _ in range(2):
         kill("n10")
         await sleep(SETTLE_MS)
@@ -147,5 +147,5 @@ async def long_outage():
         operator.send("n9", {"type": "timeout_now"})
         await cut_for(15, net.cut_one_way("n9", "n10"))
         await sleep(250)
-        expect_highest(nodes, "n9's election message was lost, so n9 announced itself. n10 had to challenge it.")
+        expect_highest(nodes, "n9 timed out while it couldn't reach n10. n10 had to challenge any announcement of n9.")
     happened(restarts=2)

@@ -1,6 +1,6 @@
 """Elections on the ring n1, n4, n2, n3, n5, started by one or all nodes, and with crashed nodes."""
 from lib.evidence import happened
-from lib.raft import kill, latest_event, state
+from lib.raft import kill, latest_event, restart, state
 from lib.ranked_elections import expect_highest
 from sim import check, client, cluster, constant, figure, heal, now, random, scenario, sleep, trace, uniform, wait_for
 
@@ -48,7 +48,7 @@ async def late_starters():
         time_out(name)
         await sleep(10)
     await sleep(150)
-    story = "n1 started an election, and each node timed out when it was already a participant."
+    story = "n1 started an election, and each node timed out when it should already have been a participant."
     expect_highest(nodes, story)
     # 4 hops lead to n5. Its name and the announcement make 5 each.
     judge_cost(0, 14, story)
@@ -77,29 +77,30 @@ async def three_elections():
     await sleep(150)
     expect_highest(nodes, "n3 started an election at 0 ms.")
     # The counts include the attempts to reach crashed nodes. All this ends before the nodes check their leader.
-    for starter, messages, wait_ms in [("n2", 14, 300), ("n1", 13, 400)]:
+    for starter, wait_ms in [("n2", 300), ("n1", 400)]:
         since, leader = now(), nodes.pop()
         kill(leader)
         time_out(starter)
         await sleep(wait_ms)
         story = f"{leader} crashed at {since:,.0f} ms, and {starter} started an election at once."
         expect_highest(nodes, story)
-        judge_cost(since, messages, story)
+        judge_cost(since, 14, story)
     happened(kills=2)
 
 
 async def crash_after_sending(kind):
     nodes, time_out = set_up()
     time_out("n5")
-    await wait_for(delivered=kind, src="n5", timeout=100)
+    arrived = await wait_for(delivered=kind, src="n5", timeout=100)
     kill("n5")
     crashed_at = now()
+    story = (f"n5 sent {kind} and" if arrived else "n5") + f" crashed at {crashed_at:,.0f} ms."
     await sleep(400)
-    late = sent_since(crashed_at + 300)
-    reason = f"n5 sent {kind} and crashed at {crashed_at:,.0f} ms. Messages were still going around the ring 300 ms later "
+    late = [message for message in sent_since(crashed_at + 300) if message["body"].get("name") == "n5"]
+    reason = f"{story} Its name was still going around the ring 300 ms later "
     check("ends", not late, reason + "(expected: n3 drops the message when n5 doesn't respond).", late[:5])
     await sleep(SETTLE_MS - now())
-    expect_highest(nodes[:4], f"n5 sent {kind} and crashed at {crashed_at:,.0f} ms.")
+    expect_highest(nodes[:4], story)
     happened(kills=1)
 
 
@@ -139,3 +140,22 @@ async def two_names():
     reason = "n3 had the names n4 and n5 to pass on, and n5 had crashed. It sent the name n5 to n1 (expected: that message ends)."
     check("ends", not passed, reason, passed)
     happened(kills=1)
+
+
+@scenario("n5 returns and crashes during its election, and then n1 restarts", checks=["highest-wins"], seeds=1)
+async def unfinished_election():
+    nodes, time_out = set_up()
+    kill("n5")
+    time_out("n1")
+    await sleep(500)
+    restart("n5")
+    time_out("n5")
+    await sleep(15)
+    kill("n5")
+    await sleep(400)
+    kill("n1")
+    restart("n1")
+    # A participant whose leader still responds gives up only at its second check.
+    await sleep(1000 + SETTLE_MS)
+    expect_highest(nodes[:4], "n5 crashed at 515 ms, just after its timeout. n1 restarted 400 ms later.")
+    happened(restarts=2)

@@ -5,6 +5,7 @@ RING = ["n1", "n4", "n2", "n3", "n5"]
 
 leader_id: str | None = None
 participant = False  # whether this node has sent a candidate on
+was_participant = False  # the same, at the last check of the leader
 
 
 def rank(name: str) -> int:
@@ -49,9 +50,10 @@ def watch_leader() -> None:
 
 
 async def check_leader() -> None:
-    """Without a working leader, give up the last election and start anew."""
-    global participant
-    if leader_id is None or not await deliver(leader_id, "ping", node.id):
+    """Start anew without a working leader, or if an election never ends."""
+    global participant, was_participant
+    stuck, was_participant = participant and was_participant, participant
+    if stuck or not leader_id or not await deliver(leader_id, "ping", node.id):
         participant = False
         await start_election()
 
