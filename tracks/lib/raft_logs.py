@@ -136,7 +136,7 @@ async def judge_patience(name: str, follower: str) -> None:
     """The follower hears its leader for longer than any election timeout, so it starts no election."""
     await sleep(350)
     requests = trace.messages(src=follower, type="request_vote")
-    reason = f"{follower} got a request from the current leader every 50 ms, but started an election."
+    reason = f"{follower} started an election (expected: the leader sends it a request every 50 ms, and each restarts its timer)."
     check(name, not requests, reason, requests[:1])
 
 

@@ -1,6 +1,7 @@
 """Followers miss entries, and leaders guess wrongly what they have."""
+from lib.faults import crash
 from lib.follower_model import changing_leaders
-from lib.raft import HEARTBEAT_MS, state
+from lib.raft import HEARTBEAT_MS, ROUND_TRIP_MS, state
 from lib.raft_logs import deposits_under_faults, diverge, judge_logs, judge_patience, start_bank, wait_for_agreement
 from sim import check, heal, net, scenario, sleep, trace
 
@@ -36,6 +37,10 @@ async def far_behind():
     await raft.elect("n1")
     raft.connect("n1", "n2")
     await customer.deposit("n1", 15)
+    # With one entry per request, n2 needs 15 round trips before it can win. Restarts keep n3 from timing out meanwhile.
+    for _ in range(15):
+        if 1 < len(state("n2").get("log", [])) < len(state("n1").get("log", [])):
+            await crash("n3", ROUND_TRIP_MS)
     raft.split()
     net.cut("n1", "n3")
     net.cut_one_way("n3", "n2")

@@ -42,7 +42,7 @@ def on_change_members(msg: dict) -> None:
     """The request has either the field `add` or the field `remove`."""
     add, remove = msg["body"].get("add"), msg["body"].get("remove")
     names = set(members()) ^ {add or remove}
-    if (add and add not in names) or remove in names:
+    if (add and add not in names) or remove in names or len(names) < 2:
         reply(msg, {"type": "error", "code": 22})
     elif role != "leader" or not may_change(add):
         reply(msg, {"type": "error", "code": 11, "leader": leader_id})
@@ -51,8 +51,24 @@ def on_change_members(msg: dict) -> None:
         reply(msg, {"type": "change_members_ok", "index": last_index()})
 
 
+def may_campaign() -> bool:
+    """Until its removal is committed, a node may be the only one that can win.
+
+    It tries only while it knows no leader of its term.
+    """
+    if node.id in members():
+        return True
+    if leader_id is not None:
+        return False
+    changes = [i for i in range(1, last_index() + 1) if configuration_at(i)]
+    if not changes or changes[-1] <= commit_index:
+        return False
+    before = configuration_at(changes[-2]) if changes[1:] else FIRST_MEMBERS
+    return node.id in before
+
+
 async def check_timer() -> None:
-    if role != "leader" and now() >= deadline and node.id in members():
+    if role != "leader" and now() >= deadline and may_campaign():
         await start_election()
 
 
