@@ -110,8 +110,10 @@ async def starvation():
     done.append(op)
     count = attempts("hot")
     if count >= ATTEMPTS or not op.ok:
-        expect("retries", op, error(30), "Another client wrote the key every 4 ms.")
-        check("retries", count == ATTEMPTS, f"{describe(op)} made {count} attempts (expected: {ATTEMPTS}).", op)
+        # A program that waits between its attempts can outlast the other client.
+        if not (op.ok and op.done_at > 600):
+            expect("retries", op, error(30), "Another client wrote the key every 4 ms, for up to 600 ms.")
+        check("retries", count == ATTEMPTS, f"{describe(op)} put {count} commits that read the key into the log (expected: {ATTEMPTS}).", op)
     check("retries", True)
 
 
@@ -169,3 +171,11 @@ async def many_conflicts():
             return
         found = op.body["txn"][-1][2]
         check("serializable", found == value, f"{story} It returned {found} for that key (expected: {value}).", op)
+
+
+@scenario("A withdrawal reaches a follower that doesn't have the accounts yet", checks=["retries"], seeds=1)
+async def lagging_follower():
+    _, user = await start_store()
+    await user.call("n1", commit({}, {"cash": 50, "savings": 50}))
+    op = await user.call("n2", {"type": "withdraw", "account": "cash", "amount": 80}, timeout=3000)
+    expect("retries", op, {"type": "withdraw_ok"}, "Just before, the client had sent n1 a commit of 50 for each account.")

@@ -11,6 +11,6 @@ async def lease_read(command: dict) -> dict:
     if began >= lease_end or transfer_term == current_term:
         if not await confirm_leadership():
             return error(11)
-        lease_end = began + LEASE_MS
+        lease_end = max(lease_end, began + LEASE_MS)
     await wait_applied(read_index)
     return execute(command)

@@ -9,8 +9,8 @@ async def on_withdraw(msg: dict) -> None:
     account, amount = msg["body"]["account"], msg["body"]["amount"]
 
     async def program(read: Callable) -> tuple[dict, dict]:
-        balances = {"cash": await read("cash")}
-        balances["savings"] = await read("savings")
+        balances = {"cash": await read("cash") or 0}
+        balances["savings"] = await read("savings") or 0
         if sum(balances.values()) < amount:
             return {}, error(14)
         return {account: balances[account] - amount}, {"type": "withdraw_ok"}
