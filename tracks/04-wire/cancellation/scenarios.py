@@ -54,7 +54,7 @@ def check_finished(op):
 
 async def check_forgotten():
     last = trace.messages(type="cancel")[-1:]
-    for field, wait_ms, since in [("running", 0, "All calls have ended"), ("early_cancels", 1050, "The last cancel is 1,000 ms old")]:
+    for field, wait_ms, since in [("running", 0, "All calls should have ended"), ("early_cancels", 1050, "The last cancel is 1,000 ms old")]:
         await sleep(wait_ms)
         for node in DEPTH:
             count = (view(node) or {}).get(field)
@@ -164,7 +164,7 @@ async def many_calls():
     await sleep(5)
     # A set has no order, so a node that keeps too few keys may have dropped any of them.
     for op in [await call for call in calls[:1] + [ask(id, 1) for id in early]]:
-        reason = f"c1 cancelled call {op.request['id']} and {len(early)} others at 5 ms, but got {text(op.body)} (expected: `CANCELLED`)."
+        reason = f"c1 cancelled call {op.request['id']} at 5 ms, but got {text(op.body)} (expected: `CANCELLED`)."
         check_stage("right-response", op.code == 14, reason, op)
     await sleep(1100)
     happened(operations=220)

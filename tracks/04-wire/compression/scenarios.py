@@ -110,7 +110,7 @@ async def bad_messages():
         if refused and "bomb" in what:
             # Decompressing up to the limit takes at most 5 ms, and decompressing the whole bomb takes 10 ms.
             took = report["sent_at"] - op.done_at
-            reason = f"{where}, and n2 refused it only after {took:.0f} ms, so it unpacked all of it (expected: at most 7 ms)."
+            reason = f"{where}, and n2 refused it only after {took:.0f} ms (expected: at most 7 ms). Stop unpacking at the limit."
             check_stage("refuses-bad-messages", took <= 7, reason, report)
     check_delivery(*await craft(caller, [1], 1000000, times=1), "exactly 1,000,000 bytes, compressed,")
     check_delivery(*await craft(caller, [0], 1000000), "exactly 1,000,000 plain bytes")

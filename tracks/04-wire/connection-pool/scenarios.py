@@ -50,7 +50,7 @@ def check_limit():
 
 def expect(name, op, code=None, context=""):
     """Requires the query's own response, or the error `code`."""
-    reason = f"{told(op)}, which is the response to another query."
+    reason = f"{told(op)}, which isn't the response to this query."
     check_stage("right-response", not op.ok or op.body.get("value") == op.request["value"], reason, op)
     check_stage("right-response", times_sent(op) <= 1, f"{told(op)}, and n1 sent it {times_sent(op)} times (expected: once).", op)
     expected = "its response" if code is None else text({"type": "error", "code": code})
@@ -69,7 +69,7 @@ async def check_capacity(caller, context):
     for op in ops[:3]:
         expect("no-leak", op, None, f"{context}, three queries should run at once. ")
         # Connecting and the query's round trip take at most 24 ms each. Waiting for another query would add 100 ms.
-        reason = f"{context}, three queries should run at once. {told(op)}, but it had to wait for a permit."
+        reason = f"{context}, three queries should run at once. {told(op)}, but only after {op.took():,.0f} ms. Look for a leaked permit."
         check_stage("no-leak", not op.ok or op.took() < 180, reason, op)
 
 
@@ -101,12 +101,12 @@ async def overload():
     ops = await open_loop(9, 2, lambda _: query(caller, 160))
     check_limit()
     for op in ops[:6]:
-        expect("fair-wait", op, None, "A connection became free within 300 ms, and this query was next. ")
+        expect("fair-wait", op, None, "A connection should have become free within 300 ms, and this query was next. ")
     for op in ops[6:]:
         expect("fair-wait", op, 11, "No connection was free for this query within 300 ms. ")
         took = op.took() if op.body else 700
         check_stage("fair-wait", 298 <= took <= 310, f"{told(op)} after {took:.0f} ms (expected: after 300 ms).", op)
-    await check_capacity(caller, "After three queries gave up waiting")
+    await check_capacity(caller, "After the overload")
     happened(operations=13)
 
 
@@ -128,13 +128,13 @@ async def idle_connections():
     context = "The pool's connections were idle for more than 500 ms, and had died silently. "
     for op in await open_loop(3, 1, lambda _: query(caller, 10)):
         expect("fresh", op, None, context)
-    reason = f"n1 has replaced its expired connections, and now has {streams.open('n1')} open ones (expected: at most 3)."
+    reason = f"n1 had to replace its expired connections, and now has {streams.open('n1')} open ones (expected: at most 3)."
     check_stage("at-most-3", streams.open("n1") <= 3, reason, connections_of("n1"))
     await check_capacity(caller, "After idle connections expired")
     await sleep(700)
     op = await query(caller, 10)
-    expect("fresh", op, None, "All three connections had expired again. ")
-    reason = f"All three idle connections had expired at {op.sent_at:,.0f} ms. After one query, n1 has {streams.open('n1')} open "
+    expect("fresh", op, None, "All connections had expired again. ")
+    reason = f"All idle connections had expired at {op.sent_at:,.0f} ms. After one query, n1 has {streams.open('n1')} open "
     reason += "connections (expected: 1). Go through all of `idle` before you open a new one."
     check_stage("reuses", streams.open("n1") <= 1, reason, op)
     happened(operations=15, kills=1)
@@ -145,7 +145,7 @@ async def restart():
     caller = setup()
     await open_loop(3, 1, lambda _: query(caller, 10))
     await crash("n2", 50)
-    expect("fresh", await query(caller, 10), None, "Three idle connections broke when n2 crashed, and n2 is back. ")
+    expect("fresh", await query(caller, 10), None, "All idle connections broke when n2 crashed, and n2 is back. ")
     running = start(query(caller, 100))
     await sleep(50)
     net.reset("n1", "n2")
@@ -189,7 +189,7 @@ async def long_use():
             check_stage("right-response", op.code == 11, f"n2 was down. {told(op)} (expected: `UNAVAILABLE`).", op)
         await heal(50)
         for op in await gather(*[query(caller, 0) for _ in range(count)]):
-            reason = f"n2 was back, and {count} queries of 2 ms arrived at once. {told(op)} (expected: its response)."
+            reason = f"n2 was back, and queries of 2 ms arrived at once. {told(op)} (expected: its response)."
             check_stage("no-leak", op.ok and op.body.get("value") == op.request["value"], reason, op)
-    await check_capacity(caller, "After two outages")
+    await check_capacity(caller, "After the failures")
     happened(operations=130, kills=2)

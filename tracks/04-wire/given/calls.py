@@ -29,7 +29,7 @@ async def read_loop(channel: Channel) -> None:
     while (frame := await read_frame(channel)) is not None:
         if "method" in frame:
             spawn(serve(channel, frame))
-        elif "result" in frame and frame["id"] in channel.calls:
+        elif "result" in frame and frame.get("id") in channel.calls:
             channel.calls.pop(frame["id"]).put(frame)
     for inbox in channel.calls.values():
         inbox.put(None)

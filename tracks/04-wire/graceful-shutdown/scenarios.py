@@ -3,15 +3,16 @@ from lib.connections import FrameClient, connections_of
 from lib.evidence import happened
 from lib.inputs import large, numbers
 from lib.requests import text
-from sim import check, client, cluster, constant, disks, gather, heal, now, random, scenario, sleep, start, uniform, wait_for
+from sim import check, client, cluster, constant, disks, gather, heal, now, random, scenario, sleep, start, trace, uniform, wait_for
 
 CHECKS = ["no-failed-requests", "exits-in-time", "keeps-writes"]
+SYNC_MS = 5
 RESULT, REFUSED, UNKNOWN = "a result", text({"type": "error", "code": 11}), text({"type": "error", "code": 0})
 
 
 def setup(count=1):
     cluster(nodes=count, clients=uniform(15, 20))
-    disks.rules(sync_ms=5, crash="lost")
+    disks.rules(sync_ms=SYNC_MS, crash="lost")
     return client("admin")
 
 
@@ -37,6 +38,12 @@ async def shut_down(admin, node, busy_ms):
     began, limit = now(), busy_ms + 60 + 100
     admin.send(node, {"type": "shutdown"})
     exited = await wait_for(crashed=node, timeout=limit)
+    # A program may sync each write before its response. Then it also waits for the disk, which does one sync at a time.
+    syncs = [op for op in trace.disk_ops(node) if op["op"] == "sync" and op["at"] >= began]
+    if not exited and len(syncs) > 1:
+        disk_ms = SYNC_MS * len(syncs)
+        busy_ms, limit = busy_ms + disk_ms, limit + disk_ms
+        exited = await wait_for(crashed=node, timeout=disk_ms)
     reason = f"{node} was told to shut down at {began:,.0f} ms and still ran {limit:,} ms later. "
     check("exits-in-time", exited, reason + f"It had to wait for at most {busy_ms:,} ms.")
     await wait_for(crashed=node, timeout=3000)
@@ -74,7 +81,7 @@ async def drain():
     for peer in peers:
         expect("no-failed-requests", peer, 1, RESULT)
     expect("refuses-new-requests", peers[0], 2, REFUSED)
-    check("refuses-new-requests", f"{peers[0].name}-2" not in stored("n1"), "n1 refused a request, but ran it anyway.")
+    check("refuses-new-requests", f"{peers[0].name}-2" not in stored("n1"), "n1 ran a request that arrived during the shutdown.")
     check_writes(peers)
 
 
@@ -129,7 +136,7 @@ async def rolling_restart():
 @scenario("n1 shuts down with over 100 requests, then with no client, and then with an idle one", checks=CHECKS + ["refuses-new-requests"], seeds=1)
 async def many_requests():
     cluster(nodes=1, clients=constant(20), workers=512)
-    disks.rules(sync_ms=5, crash="lost")
+    disks.rules(sync_ms=SYNC_MS, crash="lost")
     admin, peer, ids = client("admin"), await FrameClient("n1").connect(), numbers(large(110))
     for id in ids:
         append(peer, id, 500 if id == ids[0] else 200)

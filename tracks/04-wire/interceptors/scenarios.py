@@ -101,7 +101,7 @@ async def overlapping():
         wanted = {"user": user, "status": "OK", "ms": ms * (1 + failures)}
         found = len([entry for entry in entries if matches(entry, wanted)])
         check_stage("one-log-entry", found == 1, f"{where}. n1 logged {entries} (expected: one entry {wanted}).", op)
-    reason = f"Three attempts of each user reached the handler, but n1 counted {state('used')}."
+    reason = f"Three attempts of each user should have reached the handler, but n1 counted {state('used')}."
     check_stage("quota", state("used") == {"kim": 3, "lee": 3}, reason, ops)
     happened(operations=4)
 

@@ -52,7 +52,7 @@ async def false_alarms():
     await pause("n2", PAUSE_MS)
     await sleep(500)
     clock.jump("n1", 60000)
-    check_echo("keeps-live", await slow, "n2 paused for 2 s, and later n1's wall clock jumped. Both were alive, but ")
+    check_echo("keeps-live", await slow, "A connection must survive a pause of 2 s and a jump of the wall clock. Both nodes were alive, but ")
     times = ping_times("n1", "n2")
     gap = min([later - earlier for earlier, later in zip(times, times[1:])], default=500)
     reason = f"Two pings from n1 reached n2 only {gap:,.0f} ms apart (expected: at least 500)."
@@ -75,6 +75,8 @@ async def worst_pause():
     start(peer.read_all())
     await sleep(100)
     reason = "c1 needed almost 2,200 ms for its pong: a pause and a round trip. n1 had reset the connection by then."
+    if not ping_times("n1", peer.name):
+        reason = "n1 closed the connection of the idle client c1, which had received no ping (expected: a ping first)."
     check("keeps-live", peer.state == "open", reason, witness=connections_of(peer.name))
     activity(peer.conn is not None, "n1 refused the connection.")
 

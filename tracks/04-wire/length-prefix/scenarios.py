@@ -82,7 +82,7 @@ async def limits():
     for length in [1195725856, 65537]:
         await write(caller, pack(length, 4))
         connection = connections_of(caller.name)[-1]
-        reason = f"c1 announced a payload of {length:,} bytes, and n2 waits for it (expected: a reset)."
+        reason = f"c1 announced a payload of {length:,} bytes, and got no reset within 100 ms (expected: a reset at once)."
         check("rejects-huge", connection["reset_at"] is not None, reason, witness=connection)
 
 
@@ -96,7 +96,7 @@ async def many_frames():
     length = random.randint(2**31, 2**32 - 1)
     await write(caller, framed("fine") + pack(length, 4))
     connection = connections_of(caller.name)[-1]
-    reason = f"After a complete frame, c1 announced a payload of {length:,} bytes, and n2 waits for it (expected: a reset)."
+    reason = f"After a complete frame, c1 announced a payload of {length:,} bytes, and got no reset within 100 ms (expected: a reset at once)."
     check("rejects-huge", connection["reset_at"] is not None, reason, witness=connection)
     delivered.clear()
     await write(caller, framed("unfinished")[:7])

@@ -103,7 +103,7 @@ async def many_calls():
     start(open_loop(22, 3000, lambda i: echo(caller, "n1", "n2", i)))
     calls = [echo(caller, "n1", "n2", value, 100 if i else 65_000, timeout=66_000) for i, value in enumerate(values)]
     for op in await gather(*calls):
-        check_echo("right-response", op, f"{len(values)} calls were open, and this method needs {op.request['args']['ms']:,} ms. ")
+        check_echo("right-response", op, f"Any number of calls can be open, and this method needs {op.request['args']['ms']:,} ms. ")
     peer = await FrameClient("n1").connect()
     for id in range(2):
         peer.frames.clear()

@@ -86,7 +86,7 @@ async def resets():
             await sleep(100)
             conn.reset()
         await heal(50)
-        reason = f"n1 crashed when {name} reset its connection, which breaks the connections of all other clients."
+        reason = f"n1 has crashed (expected: it survives the reset of {name}'s connection). A crash breaks the connections of all other clients."
         check("survives-reset", not trace.crashes("n1"), reason, witness=trace.errors())
     await bystander
     activity(len(trace.connections()) == 3, "Some clients didn't connect.")

@@ -31,13 +31,15 @@ async def run_call(key: tuple, call: Call) -> dict:
     if key in early_cancels:
         return CANCELLED
     running[key] = call
-    for _ in range(call.steps):
-        if call.cancelled:
-            break
-        await do_step(call)
-    if not call.cancelled:
-        await call_children(call)
-    del running[key]
+    try:
+        for _ in range(call.steps):
+            if call.cancelled:
+                break
+            await do_step(call)
+        if not call.cancelled:
+            await call_children(call)
+    finally:
+        del running[key]
     return CANCELLED if call.cancelled else DONE
 
 
