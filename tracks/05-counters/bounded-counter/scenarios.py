@@ -39,7 +39,7 @@ class Offices:
         if left > 0 and not (await self.buy(node, left)).ok:
             await sleep(2 * ROUND_MS)
             op = await self.buy(node, left)
-            reason = f"{left} tickets were left, and {node} had asked its peers for the rights. "
+            reason = f"{left} tickets were left, and {node} had had time to get the rights from its peers. "
             check("sells-everything", op.ok, f"{reason}Then {describe(op)} got {text(op.body)} (expected: buy_ok).", op)
         await sleep(ROUND_MS)
         for op in await self.read():

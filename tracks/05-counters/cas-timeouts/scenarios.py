@@ -52,12 +52,12 @@ def count_values(value):
 async def lost_response():
     pages = Pages(2)
     await gather(lose("cas_ok", STORE, "n1"), pages.add("n1", 5))
-    await pages.expect("n1's cas succeeded, but the response was lost.")
+    await pages.expect("The network loses the response to n1's first successful cas.")
     adding = start(pages.add("n1", 5))
     await lose("cas_ok", STORE, "n1")
     await pages.add("n2", 7)
     await adding
-    await pages.expect("n1's cas succeeded, but the response was lost. Then n2 changed the record, and had to keep n1's change ID.")
+    await pages.expect("The network loses the response to n1's next successful cas. n2 then adds too, and must keep n1's change ID.")
     happened(operations=4)
 
 
@@ -68,14 +68,14 @@ async def lost_request():
     await lose("cas", "n1", STORE)
     await pages.add("n2", 5)
     await adding
-    await pages.expect("n1's cas was lost, and n2 added the same number meanwhile.")
+    await pages.expect("The network loses n1's first cas, and n2 adds the same number meanwhile.")
     adding = start(pages.add("n1", 5, timeout=7000))
     await wait_for(sent="cas_ok", dest="n1", timeout=1000)
     net.cut("n1", STORE)
     await sleep(5000)
     await heal(0)
     await adding
-    await pages.expect("n1's cas succeeded, and then n1 couldn't reach the store for 5 s.")
+    await pages.expect("The network cuts n1 off for 5 s as soon as its cas succeeds.")
     cut = net.cut("n1", STORE)
     adding = start(pages.add("n1", 5, timeout=7000))
     await sleep(5000)
@@ -101,14 +101,17 @@ async def late_request():
     actor("router", delay_first_cas)
     net.through("n1", STORE, "router", one_way=True)
     await pages.add("n1", 5)
-    await pages.expect("n1's first cas was delayed until n1 sent a second one, and arrived just before it.")
+    await pages.expect("The network holds n1's first cas back, and delivers it just before a second one.")
     held.clear()
     pages.caller.send("n1", {"type": "add", "delta": 3})
     await sleep(50)
+    for _ in range(20):  # A program may pause before its first attempt.
+        if not held:
+            await sleep(50)
     await crash("n1", 10)
-    pages.sum += 3
+    pages.sum += 3 if held else 0
     await pages.add("n1", 5)
-    await pages.expect("n1 restarted, and its cas from before the crash arrived during the next add, which needs a new change ID.")
+    await pages.expect("n1 restarted. A cas from before the crash can arrive during the next add, which needs a new change ID.")
     happened(operations=4, kills=1)
 
 
@@ -139,9 +142,9 @@ async def unreliable():
         await adding
     await pages.expect("Messages were lost and delayed.")
     size = count_values(pages.read.body["value"])
-    # A change ID may have two parts, such as a start time and a counter.
-    reason = f"After 18 adds, the record holds {size} values (expected: the sum, and one change ID for each of 3 nodes)."
-    check("small-record", size <= 1 + 3 * 2, reason, pages.read)
+    # A change ID may have up to four parts, such as a name, a start time and a counter.
+    reason = f"In the end, the record holds {size} values (expected: the sum, and one change ID per node)."
+    check("small-record", size <= 1 + 3 * 4, reason, pages.read)
     happened(operations=18)
 
 

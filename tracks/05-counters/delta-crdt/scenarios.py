@@ -67,7 +67,7 @@ class Firewalls:
 async def small_changes():
     walls = Firewalls()
     await walls.add("n1", addresses(1, 30))
-    await walls.expect("n1 added 30 addresses.")
+    await walls.expect("n1 filled the list.")
     await walls.add("n1", ["10.0.0.31"])
     await walls.add("n2", ["10.0.0.1"])
     await walls.expect("n1 and n2 each added an address.")
@@ -91,13 +91,13 @@ async def lost_and_late():
         await walls.add("n1", [element])
         await sleep(100)
     await heal(0)
-    await walls.expect("n3 missed three of n1's deltas, and is reachable again.")
+    await walls.expect("n1 added addresses one by one, and all nodes are reachable now.")
     net.cut_one_way("n2", "n1")
     await walls.add("n1", addresses(4, 2))
     await sleep(ROUND_MS)
     for element in addresses(3, 2):
         await walls.remove("n1", element)
-    await walls.expect("n1 added two addresses and removed two, while n2's acknowledgements were lost.")
+    await walls.expect("n1 added and removed addresses, while n2's acknowledgements were lost.")
     await heal(2 * ROUND_MS)
     # The acknowledgement for 10.0.0.6 takes 450 ms. It arrives after one for a later change.
     net.link("n2", "n1", constant(450))
@@ -119,7 +119,7 @@ async def lost_and_late():
 async def far_behind():
     walls = Firewalls()
     await walls.add("n1", addresses(1, 5))
-    await walls.expect("n1 added five addresses.")
+    await walls.expect("n1 added the first addresses.")
     for missed in [BUFFER_SIZE, BUFFER_SIZE + 1]:
         net.isolate("n3")
         await walls.remove("n1", min(walls.blocked))
@@ -159,7 +159,7 @@ async def repeated_outages():
         net.isolate("n3")
         await walls.add("n1", [element] * large() + [element + "0"])
         await heal(0)
-        await walls.expect("n3 missed over 100 of n1's changes, and is reachable again.", "catches-up")
+        await walls.expect("n3 missed changes of n1, and is reachable again.", "catches-up")
     for ms in (0, 12_000, 0):
         net.isolate("n3")
         await walls.remove("n1", "10.0.0.1")

@@ -119,7 +119,7 @@ async def many_tombstones():
     await replicas.change("n1", "remove", element="tea")
     await skip_minutes(replicas.nodes)
     await heal(ROUND_MS)
-    story = f"n1 added tea {count} times, and removed it while n2 was cut off for 20 minutes."
+    story = "n1 added tea again and again, and removed it while n2 was cut off for 20 minutes."
     await replicas.expect("removed-stays-removed", story, [])
     elements = ["tea", "Tea", "", "tea", "", " tea", "thé: 1", "tea", "tea", "Tea"]
     for old, new in zip(elements, elements[1:]):

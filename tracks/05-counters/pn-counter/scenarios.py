@@ -71,7 +71,7 @@ async def slow_sync():
     allowed = [9] if (await first).ok else [2, 9]
     await replicas.change("n2", "add", delta=2)
     await heal(ROUND_MS)
-    story = "n2 crashed before an add of 7 was durable. It restarted and added 2."
+    story = "n2 got an add of 7, and crashed sooner than a sync can end. It restarted and added 2."
     await replicas.expect("survives-restart", story, *allowed)
     happened(ok_operations=4, kills=1)
 

@@ -61,7 +61,7 @@ async def other_reader():
             check("cheap-reads", sent <= 2, reason, op)
     writes = [message for message in votes.requests() if message["body"].get("type") != "read"]
     keys = {str(message["body"].get("key")) for message in writes} - {"total"}
-    reason = f"After 6 reads, 3 nodes have written to {len(keys)} keys besides `total` (expected: at most 3)."
+    reason = f"The nodes have written to {len(keys)} keys besides `total` (expected: at most 3)."
     check("few-keys", len(keys) <= 3, reason, writes[-1:])
     happened(operations=36)
 
@@ -146,5 +146,5 @@ async def equal_adds():
         await gather(*[votes.add("n1", delta) for _ in range(4)])
         await votes.check_total()
         for _ in range(4):
-            await votes.read("n2", f"n1 acknowledged four adds of {delta}.")
+            await votes.read("n2", f"n1 got overlapping adds of {delta}.")
     happened(operations=40)

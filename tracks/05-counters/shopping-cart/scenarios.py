@@ -82,7 +82,7 @@ async def many_entries():
     await shop.change("n1", "take_out", item="green tea")
     await skip_minutes(shop.nodes)
     await heal(ROUND_MS)
-    story = f"n1 put in three items, and then green tea {count} times. It took out only the green tea."
+    story = "n1 put in items with similar names. It took out only the green tea."
     await shop.expect("removed-stays-removed", story, others)
     items = ["green tea", "Tea", "Tea", "tea ", "green tea", "thé: 1", "Tea"]
     for old, new in zip(items, items[1:]):

@@ -74,7 +74,7 @@ async def deletions():
     await editors.edit("n2", 3)
     await sleep(ROUND_MS)
     await heal(0)
-    await editors.expect('n1 sent "cart" three times, and n2 deleted the t in between.', "car")
+    await editors.expect('n1 typed "cart", and n2 deleted the t. Operations can arrive again after a delete.', "car")
     await editors.edit("n1", 0, "s")
     await editors.edit("n1", 0)
     await editors.edit("n1", 0, "o")

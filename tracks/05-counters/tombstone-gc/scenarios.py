@@ -145,5 +145,5 @@ async def long_absence():
         await doors.remove(remover, 1)
         await skip_minutes(doors.members)
         await heal(PURGE_MS)
-        await doors.expect(f"{remover} removed the {count} tags of card-1 while {absent} was cut off for 20 minutes.")
+        await doors.expect(f"{remover} removed all tags of card-1 while {absent} was cut off for 20 minutes.")
     happened(faults=1)
