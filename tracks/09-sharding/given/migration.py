@@ -22,8 +22,10 @@ async def freeze(shard: int, number: int) -> dict:
     if number < record["number"]:
         return error(22)
     record.update(number=number, frozen=True)
+    # A drop can arrive during the save, and a crash could still undo it.
+    state = record["state"]
     await save(shard)
-    return {"type": "freeze_ok", "state": record["state"]}
+    return {"type": "freeze_ok", "state": state}
 
 
 async def install(shard: int, number: int, state: dict) -> dict:

@@ -60,9 +60,9 @@ class Accounts:
     async def interrupt(self, id, email, after):
         fault.crash("n1", after="send", type=after)
         self.caller.send("n1", {"type": "set_email", "id": id, "email": email})
-        await wait_for(crashed="n1", timeout=3000)
+        has_crashed = await wait_for(crashed="n1", timeout=3000)
         await heal(50)
-        return f"After n1 had sent {after} and crashed"
+        return f"After n1 had sent {after} and crashed" if has_crashed else "After n1 had had 3 s for a change"
 
 
 @scenario("n1 crashes right after it has written the record", checks=SEARCHES, seeds=1)
@@ -82,7 +82,7 @@ async def every_crash():
             for searched in (A, B, C):
                 await accounts.find(searched, when)
     await accounts.interrupt("7", A, "write_record")
-    await accounts.find(A, "When account 7 had two entries for one email")
+    await accounts.find(A, "When account 7 could have two entries for one email")
     await accounts.change("3", A)
     await accounts.find(A, "When several accounts shared an email")
     happened(operations=20)
@@ -95,7 +95,7 @@ async def during_changes():
         accounts.held, changing = ("n1", kind), start(accounts.change("7", email))
         await sleep(60)
         for searched in (A, B, C):
-            await accounts.find(searched, f"While n1 waited for its {kind}")
+            await accounts.find(searched, f"While the shards delayed any {kind} from n1")
         accounts.held = None
         await changing
         await accounts.find(email, "After a change with searches in between")
@@ -130,7 +130,7 @@ async def many_accounts():
         accounts.records[id] = {"email": C, "version": random.randint(2, 99)}
         accounts.entries.append([C, id, accounts.records[id]["version"]])
     await at_once([accounts.change(id, B) for id in ["7", "12", ids[0]]])
-    await at_once([accounts.find(email, "After three changes at once") for email in (A, B, C)])
+    await at_once([accounts.find(email, "After changes that overlapped") for email in (A, B, C)])
     accounts.records["9"] = {"email": A, "version": 2**32 - 3}
     accounts.entries.append([A, "9", 2**32 - 3])
     for node, email in zip("n1 n2 n1 n1 n2 n2 n1".split(), [B, A, B, B, A.upper(), A, B]):

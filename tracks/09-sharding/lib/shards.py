@@ -78,7 +78,7 @@ class ShardedStore:
                     reason = f"{describe(op)} was acknowledged, but the final value {value} contains it {count} times "
                     reason += "(expected: once)."
                     if count > 1:
-                        reason += " The owner didn't find the retry's request ID in the shard's `responses`."
+                        reason += " A retry needs the same request ID, and the owner must find that ID in the shard's `responses`."
                     check("linearizable", False, reason, [op, read])
         check.linearizable("linearizable", self.ops, model="kv")
 
@@ -131,7 +131,7 @@ async def retry_after_move(store: ShardedStore, mover: ShardMover) -> None:
     await mover.move(0, "n2")
     await heal(0)
     await appending
-    store.judge_available(store.ops, "only one message was lost")
+    store.judge_available(store.ops, "messages were lost only briefly")
     await store.judge("n3", [0])
     happened(faults=1)
 

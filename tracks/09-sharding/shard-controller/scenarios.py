@@ -47,8 +47,9 @@ def judge_maps():
         reason = f"{stored} with these shard counts: {counts} (expected: 12 shards, spread evenly over the nodes)."
         if not check("balanced", is_even and counts.get(None, 12) == 12, reason, write):
             break
-        # A leave must move the shards of that node, and a join the smallest fair share.
-        needed = len([name for name in old["owners"] if name not in counts]) or 12 // len(counts)
+        # One map may hold several changes. The most shards stay if the fullest nodes get the larger shares.
+        held = sorted([old["owners"].count(name) for name in counts])
+        needed = 12 - sum([min(had, share) for had, share in zip(held, sorted(counts.values()))])
         moved = len([name for name, before in zip(owners, old["owners"]) if name != before])
         reason = f"{stored}. It moves {moved} shards (expected: {needed}), from {old['owners']} to {owners}."
         check("few-moves", moved <= needed, reason, write)

@@ -62,7 +62,7 @@ async def late_requests():
         await mover.move(0, target)
     for old in mover.ops[:3]:
         await repeat(mover, old, "refuses-old", {"type": "error", "code": 22})
-    reason = "n2 has shard 0 again after the install with number 2 (expected: an old request changes nothing)."
+    reason = "n2 has shard 0 after the drop of move 3 and a late install of move 2 (expected: the shard stays dropped)."
     check("refuses-old", 0 not in (view("n2") or {}).get("stored", []), reason)
     await store.judge("n3", [0])  # A restart would undo changes that were only in memory.
     for node in ["n1", "n2"]:
@@ -82,13 +82,13 @@ async def crashes():
     frozen = await send_twice_and_crash(mover, "n1", "freeze")
     appending = start(store.append("n3", 0))
     await sleep(50)
-    reason = "n1 got the freeze twice, responded and crashed. After its restart, it accepted an append "
+    reason = "n1 got the freeze and crashed. After its restart, an append didn't have to wait "
     check("durable", len(store.ops) == 1, reason + "(expected: still frozen)." + SAVE_FIRST, store.ops[-1])
     for node, kind, fields in [("n2", "install", {"state": frozen.get("state")}), ("n1", "drop", {})]:
         await send_twice_and_crash(mover, node, kind, **fields)
         await sleep(1)
         has_shard = 0 in (view(node) or {}).get("stored", [])
-        reason = f"{node} got the {kind} of shard 0, responded and crashed. After its restart, it "
+        reason = f"{node} got the {kind} of shard 0 and crashed. After its restart, it "
         reason += "still has the shard's state." if has_shard else "doesn't have the shard."
         check("durable", has_shard == (kind == "install"), reason + SAVE_FIRST, mover.ops[-2:])
     await mover.publish(0, "n2")

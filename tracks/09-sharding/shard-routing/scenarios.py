@@ -38,7 +38,7 @@ async def switched_off():
         await store.get("n3", 0)
     store.judge_available(store.ops, "the shard had moved to n2, which was running")
     reads = trace.messages(src="n3", dest="lin-kv")
-    reason = f"n3 read the map {len(reads)} times for ten requests after one move (expected: at most 3 times)."
+    reason = f"n3 read the map {len(reads)} times after one move (expected: at most 3 times)."
     check("uses-the-cache", len(reads) <= 3, reason, reads)
     happened(kills=1, operations=14)
 
