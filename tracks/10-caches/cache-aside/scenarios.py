@@ -53,7 +53,7 @@ async def read_during_write():
     await shop.get("n2", "tea")
     await writing
     await shop.get("n3", "tea")
-    advice = "n2 read the key while the write was on its way. Delete the entry only after db_write has returned."
+    advice = "Another node can read the key while the write is on its way. Delete the entry only after db_write has returned."
     shop.judge_staleness("writes-visible", advice=advice)
     happened(operations=4)
 
@@ -85,10 +85,10 @@ async def outage():
     await heal(0)
     last = (await open_loop(6, TTL_MS / 5, lambda _: shop.get(random.choice(shop.nodes), "tea")))[-1]
     found, expected = (last.body or {}).get("value"), shop.history("tea")[-1]
-    reason = f"{last.node} still returned {found} at {last.done_at:,.0f} ms (expected: {expected}). The cache server "
-    reason += "missed a delete, but the old entry should have expired. Set it with ttl=1000, and only after a miss."
+    reason = f"{last.node} still returned {found} at {last.done_at:,.0f} ms (expected: {expected}). Even without "
+    reason += "a delete, the old entry should have expired. Set it with ttl=1000, and only after a miss."
     check("expires", found == expected, reason, last)
-    shop.judge_staleness("writes-visible", advice="The cache server never confirmed the delete, so that put must fail.")
+    shop.judge_staleness("writes-visible", advice="A put must fail unless the cache server confirms its delete.")
     happened(cuts=1, operations=14)
 
 
@@ -100,13 +100,13 @@ async def outage():
 async def several_keys():
     shop = setup()
     await shop.expect_many_hits("shared", 10)
-    for number in range(12):
+    for _ in range(12):
         await shop.get("n1", "tea")
         await sleep(20)
         await shop.expect_hit("shared", "n2", "tea", "n1 had just read this key, and the cache server was reachable")
         net.cut("n1", "cache")
         op = await shop.get("n1", "tea", may_fail=True)
-        judge_time("survives-outage", op, FALLBACK_MS, f"In outage {number + 1} of the cache server")
+        judge_time("survives-outage", op, FALLBACK_MS, "While n1 couldn't reach the cache server")
         await shop.put("n1", "tea", may_fail=True)
         await shop.get("n2", "tea")
         await heal(65_000)

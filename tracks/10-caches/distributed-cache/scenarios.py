@@ -45,7 +45,7 @@ async def comes_back():
 async def one_leaves():
     shop, homes = await warm_up(KEYS)
     used = sorted(set(homes.values()))
-    check("few-misses", used == SERVERS, f"n1 read {len(KEYS)} keys, but didn't spread them over all four servers.")
+    check("few-misses", used == SERVERS, "Not all four servers have an entry for one of the keys that n1 has read.")
     gone, before = random.choice(used), shop.db_reads
     net.isolate(gone)
     await announce(shop, 2, {name: 1 for name in SERVERS if name != gone})
@@ -88,7 +88,7 @@ async def one_link():
     net.cut("n1", server)
     await shop.get("n1", unchanged, may_fail=True)
     op = await shop.get("n1", unchanged, may_fail=True)
-    judge_time("fast-when-down", op, SKIPPING_MS, f"Just after {server} had timed out for the second time")
+    judge_time("fast-when-down", op, SKIPPING_MS, f"Just after {server} had timed out again")
     shop.judge_staleness("no-old-entries")
     happened(cuts=1, operations=18)
 

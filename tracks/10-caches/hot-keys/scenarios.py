@@ -48,12 +48,12 @@ async def goal():
     shop.histories["final"] = [0]
     await warm_up(shop, "derby")
     await warm_up(shop, "final")
-    await get(shop, "derby", True, "n1 had copied this hot key less than 200 ms before")
+    await get(shop, "derby", True, "n1 should have copied this hot key less than 200 ms before")
     for _ in range(2):
         copied_at = now()
         await shop.put("n2", "final")
         await sleep(max(0, copied_at + COPY_MS - 1 - now()))
-        await get(shop, "final", True, f"n1 had copied this hot key only {COPY_MS - 1} ms before")
+        await get(shop, "final", True, f"n1 should have copied this hot key only {COPY_MS - 1} ms before")
         await sleep(1)
         await get(shop, "final", False, f"n1's copy was {COPY_MS} ms old", "fresh")
     await sleep(3000)
@@ -94,7 +94,7 @@ async def cooling():
     await get(shop, "final", False, f"its counter had fallen to {HOT_COUNT - 1} while its last get waited for the value")
     # Every fourth of these keys subtracts 1, so the next get raises the counter only to 4.
     await gather(*[shop.get("n1", f"rare{i}") for i in range(8)])
-    await get(shop, "final", True, "n1's copy was still valid. A copy lasts until it expires, even if its counter falls")
+    await get(shop, "final", True, "n1 should still have had a valid copy. A copy lasts until it expires, even if its counter falls")
     happened(operations=19)
 
 
@@ -111,7 +111,7 @@ async def shifting():
         late = [each for each in asked if each["sent_at"] >= began + 300]
         # At most every third rare key subtracts 1, so the hot key's counter reaches 5 within 200 ms. A round trip is
         # shorter than the 20 ms between its requests, so each expiry costs one request: at most 2 in 300 ms.
-        reason = f"Between {began + 300:,.0f} and {now():,.0f} ms, {len(late)} of 15 gets of the hot key {hot} "
+        reason = f"Between {began + 300:,.0f} and {now():,.0f} ms, {len(late)} gets of the hot key {hot} "
         check("protects-server", len(late) <= 2, reason + "reached its cache server (expected: at most 2).", late)
         sent += len(asked)
     figure("gets of hot keys that reach a cache server", round(100 * sent / 60), unit="%")

@@ -23,7 +23,7 @@ def setup(slow_ms):
 
 async def judge_end(shop, advice=""):
     await sleep(30)
-    await shop.expect_hit("cached", "n2", "tea", "a node with a valid lease had just read this key" + advice)
+    await shop.expect_hit("cached", "n2", "tea", "a node had just read this key, and should have had a valid lease" + advice)
     shop.judge_staleness("no-stale-reads")
 
 
@@ -118,7 +118,7 @@ async def old_tokens():
 async def stampede():
     shop = setup(450)
     await open_loop(3, 20, lambda i: shop.get(shop.nodes[i], "tea"))
-    reason = f"Three gets within one lease caused {shop.db_reads} database reads (expected: 1)."
+    reason = f"Gets within one lease caused {shop.db_reads} database reads (expected: 1)."
     check("one-lease", shop.db_reads == 1, reason, trace.messages(dest="db"))
     figure("database reads", shop.db_reads, at_most=1, optimum=1)
     happened(operations=3)
@@ -133,7 +133,7 @@ async def holder_crashes():
     judge_time("survives-crash", await shop.get("n3", "rice", may_fail=True), 100, "While only tea had a lease")
     judge_time("survives-crash", await shop.get("n2", "tea", may_fail=True), TAKEOVER_MS, "After n1 had crashed")
     await sleep(30)
-    await shop.expect_hit("cached", "n3", "tea", "n2 had just read this key with a lease that replaced the expired one")
+    await shop.expect_hit("cached", "n3", "tea", "n2 had just read this key and should have had a lease that replaced the expired one")
     happened(kills=1)
 
 
@@ -169,7 +169,7 @@ async def many_keys():
     await sleep(10)
     for value in (0, len(keys) - 1):
         op = await caller.call("cache", {"type": "cache_get", "key": keys[value]})
-        reason = f"{len(keys)} keys got a lease, and were set with their tokens. Then {describe(op)} got {text(op.body)} "
+        reason = f"Each key had a get, and then a set with the returned token. Then {describe(op)} got {text(op.body)} "
         check("cached", (op.body or {}).get("value") == value, f"{reason}(expected: value {value}).", op)
     happened(operations=130)
 

@@ -141,7 +141,7 @@ class Shop:
         await gather(*[self.get("n1", key) for key in keys])
         await sleep(20)
         for key in (keys[0], keys[-1]):
-            await self.expect_hit(name, "n1", key, f"it was one of {len(keys)} keys that n1 had just read")
+            await self.expect_hit(name, "n1", key, "n1 had just read this key, and the cache has room for all keys")
         return keys
 
 

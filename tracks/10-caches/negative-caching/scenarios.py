@@ -42,7 +42,7 @@ async def created():
     shop = open_shop(2, ["mango", "kiwi", "plum"])
     await get(shop, "n1", "mango")
     await sleep(ABSENT_MS - 1)
-    await get(shop, "n1", "mango", hit=f"its negative entry was only {ABSENT_MS - 1} ms old")
+    await get(shop, "n1", "mango", hit=f"it should have had a negative entry that was only {ABSENT_MS - 1} ms old")
     shop.history("mango").append(0)
     await sleep(1)
     await get(shop, "n1", "mango")
@@ -71,7 +71,7 @@ async def outage():
     check_stage("errors-are-not-cached", op.code == 11, reason + "temporarily unavailable).", op)
     await heal(0)
     await get(shop, "n1", "tea", name="errors-are-not-cached")
-    await get(shop, "n1", "mnago", hit="its negative entry was still valid")
+    await get(shop, "n1", "mnago", hit="it should still have had a valid negative entry")
     happened(faults=1)
 
 
@@ -88,7 +88,7 @@ async def crawler():
             continue
         key = names[index]
         is_valid = key in list(expiry)[-ABSENT_MAX:] and now() < expiry[key] - 1
-        why = f"it was among the {ABSENT_MAX} newest negative entries, {list(expiry)[-ABSENT_MAX:]}"
+        why = f"it should have been among the {ABSENT_MAX} newest negative entries, {list(expiry)[-ABSENT_MAX:]}"
         op = await get(shop, "n1", key, hit=why if is_valid else None)
         if not is_valid:
             expiry.pop(key, None)
@@ -114,7 +114,7 @@ async def many_products():
         await heal(0)
         for key in unknown:
             await gather(get(shop, "n1", key), get(shop, "n1", key))
-        await get(shop, "n1", unknown[1], hit=f"it was among the {ABSENT_MAX} keys that n1 had remembered last")
+        await get(shop, "n1", unknown[1], hit=f"it was among the {ABSENT_MAX} keys that the database had last reported as missing")
     await get(shop, "n1", "TEA")
     shop.history(unknown[-1]).append(7)
     await sleep(ABSENT_MS)

@@ -74,7 +74,7 @@ async def three_keys():
 async def crowd():
     shop, keys = Shop(1, DB_MS, workers=512), names(large(102))
     await gather(*[get(shop, "n1", key) for key in keys + [keys[0]] * 102])
-    reason = f"Gets of {len(keys)} keys at the same moment caused {shop.db_reads} database reads (expected: one per key)."
+    reason = f"Gets at the same moment caused {shop.db_reads} database reads (expected: one per key)."
     check("one-read-per-key", shop.db_reads <= len(keys), reason)
     # The waiter of a lost read must not get the value that another key has received meanwhile.
     net.cut("n1", "db")

@@ -80,7 +80,7 @@ async def cold_start():
     await until((SOFT_MIN_MS + SOFT_MAX_MS) // 2)
     ops, reads = await hits(shop, keys)
     # Each entry is stale with a probability of 1/2. Fewer than 2 or more than 28 happen in 1 of 17 million runs.
-    reason = f"At {ops[0].sent_at:,.0f} ms, n1 refreshed {len(reads)} of 30 entries that it had loaded together "
+    reason = f"At {ops[0].sent_at:,.0f} ms, n1 refreshed {len(reads)} of the entries that it had loaded together "
     reason += "(expected: about half). Draw a soft TTL for each entry."
     check_stage("spread-refreshes", 2 <= len(reads) <= 28, reason, reads or ops)
     figure("refreshes at the same moment", len(reads), at_most=28)
@@ -93,7 +93,7 @@ async def cold_start():
     for low, high in [(400, 500), (500, 700), (700, 800)]:  # A range stays empty in 2 * 0.75**54, or 1 of 3 million runs.
         await until(began + high)
         ops, reads = await hits(shop, keys)
-        reason = f"None of 54 new entries became stale at an age of {low} to {high} ms (expected: an even spread from 400 to 800 ms)."
+        reason = f"None of the new entries became stale at an age of {low} to {high} ms (expected: an even spread from 400 to 800 ms)."
         check_stage("spread-refreshes", len(reads) > 0, reason, ops)
     happened(operations=90)
 
@@ -118,7 +118,7 @@ async def many_keys():
     for key in keys:
         shop.caller.send("n1", {"type": "get", "key": key})
     await sleep(10)
-    await expect_refreshes(shop, keys[:1], [], f"its refresh is one of {len(keys)} that are under way")
+    await expect_refreshes(shop, keys[:1], [], "its refresh should already be under way")
     await heal(0)
     first, _ = await open_loop(2, 150, lambda i: shop.get("n1", f"city{i}"))
     net.cut("n1", "db")

@@ -120,7 +120,7 @@ async def locked_row():
     for key in ("intro", "finale", "intro"):
         await player.put(key)
     await sleep(1200)
-    player.expect_stored("finale", "after a flush in which only intro timed out")
+    player.expect_stored("finale", "after the time for a flush in which only intro could time out")
     for _ in range(2):
         await player.get("intro")
         await crash("n1", 20)
@@ -182,7 +182,7 @@ async def many_keys():
     await crash("n1", 20)
     await sleep(3000)
     for key in (keys[0], keys[-1]):
-        player.expect_stored(key, f"3 s after a restart with {len(keys)} dirty keys")
+        player.expect_stored(key, "3 s after a restart")
     happened(restarts=1)
 
 
@@ -204,6 +204,20 @@ async def rewinding():
         await sleep(3000)  # Two flushes of 1,100 ms, and the pause between them.
         stored = player.rows.get("intro", (0, None))[1]
         reason = f"3 s after puts of {values}, the database has {stored} for intro (expected: {values[-1]}). "
-        check("keeps-writes", stored == values[-1], reason + "Only the writes of three other keys timed out.", op)
+        check("keeps-writes", stored == values[-1], reason + "Only the writes of other keys could time out.", op)
+    await player.finish()
+    happened(restarts=2)
+
+
+@scenario("The node crashes during a burst of puts, and then gets one more", checks=CHECKS, seeds=1)
+async def burst():
+    player = Player()
+    disks.rules(crash="kept")
+    for _ in range(50):  # The last version is then 49 ms ahead of the clock.
+        start(player.put("intro", may_fail=True))
+    await sleep(5)
+    await crash("n1", 20)
+    await player.put("intro")
+    await crash("n1", 20)
     await player.finish()
     happened(restarts=2)

@@ -135,7 +135,7 @@ async def many_keys():
         shop.caller.send("n3", {"type": "cache_set", "key": key, "value": 1, "version": 1})
     await shop.caller.call("n3", {"type": "cache_set", "key": "vase", "value": shop.history("vase")[8], "version": 9})
     await shop.get("n2", "vase")
-    shop.judge_staleness("no-stale-reads", advice=f"Version 9 arrived after version 10 and {len(others)} other keys.")
+    shop.judge_staleness("no-stale-reads", advice="Version 10 must keep version 9 out, however many other keys come between them.")
     await shop.expect_rewrites()
     # The value is written again with a higher version, and the version between the two arrives last, twice.
     shop.histories["lamp"] = [8, 0]

@@ -26,6 +26,9 @@ async def read(key: str) -> int:
 
 @node.start
 async def run() -> None:
+    global last_version
+    # A burst of writes can have taken versions that are ahead of the clock.
+    last_version = max([record[1] for record in log_records()], default=0)
     recover()
     while True:
         await sleep(500)
