@@ -172,8 +172,9 @@ async def many_outstanding():
         caller.client.send("n1", {"type": "create", "path": path, "data": 0})
     await sleep(30)
     op = await caller.call("set_data", paths[0], timeout=1000, data="", version=0)
-    expect("right-responses", op, f"The creates of {len(paths)} paths were outstanding.", data="", version=1)
-    expect("same-znodes", await caller.call("get_data", paths[1]), f"{len(paths)} creates were committed.", data=0)
+    count = len(trace.messages(type="create"))
+    expect("right-responses", op, f"The creates of {count} paths were outstanding.", data="", version=1)
+    expect("same-znodes", await caller.call("get_data", paths[1]), f"{count} creates were committed.", data=0)
     happened(operations=2)
 
 

@@ -3,7 +3,7 @@ from typing import Any
 
 from lib.requests import text as plain_text
 from lib.staged import check_stage
-from sim import client, cluster, constant, disks, join, net, now, sleep, view, wait_for
+from sim import client, cluster, constant, disks, join, net, now, sleep, trace, view, wait_for
 
 CODES = {
     "ConnectionLoss": -4, "BadArguments": -8, "NoNode": -101, "BadVersion": -103, "NoChildrenForEphemerals": -108,
@@ -95,4 +95,5 @@ async def wake_often(admin: Caller, name: str) -> str:
     for _ in range(105):
         admin.client.send(name, {"type": "event"})
         await sleep(50)
-    return f"{name} was woken 105 times, although nothing had changed."
+    count = len(trace.messages(src=admin.name, dest=name, type="event"))
+    return f"{name} was woken {count} time(s), although nothing had changed."

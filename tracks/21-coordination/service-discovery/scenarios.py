@@ -72,10 +72,11 @@ async def registration_races():
     await sleep(EXPIRY_MS)
     expect_registered("n1", "n1 had restarted, and a lost ping had ended its wait while the old znode still existed.")
     await crash("n1", 50)
-    await wait_for(sent="error", dest="n1", timeout=200)
+    refused = await wait_for(sent="error", dest="n1", timeout=200)
+    moment = " right after error -110 (NodeExists)" if refused else ""
     await admin.call("delete", "/payments/n1")
     await sleep(150)
-    expect_registered("n1", "n1 had restarted, and its old znode had disappeared right after error -110 (NodeExists).")
+    expect_registered("n1", f"n1 had restarted, and its old znode had disappeared{moment}.")
     for type in ["create", "get_data"]:
         await crash("n1", 50)
         start(lose_next(type, "n1", "zk"))

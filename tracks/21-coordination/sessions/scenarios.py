@@ -3,7 +3,7 @@ from lib.evidence import happened
 from lib.faults import crash, pause
 from lib.inputs import large
 from lib.znodes import Caller, expect, start_server
-from sim import clock, gather, heal, random, scenario, sleep, start, uniform
+from sim import clock, gather, heal, random, scenario, sleep, start, trace, uniform
 
 # A session expires at most 1,000 ms (timeout) + 100 ms (next check) after its last request.
 EXPIRED_MS = 1110
@@ -104,7 +104,7 @@ async def restart():
 async def many_sessions():
     live = await start_server().open_session()
     others = await gather(*[Caller(via=live.client).open_session() for _ in range(large(103))])
-    context = f"n1 had opened {len(others) + 1} sessions."
+    context = f"n1 had opened {len(trace.messages(type='create_session_ok'))} session(s)."
     await pause("n1", 400)
     for _ in range(2):
         await stays(live, 610, context=f"{context} This one had never been silent for a full timeout since n1's pause.")
@@ -115,7 +115,7 @@ async def many_sessions():
     for pause_ms in [70_000, *[400] * 11]:
         await pause("n1", pause_ms)
         await sleep(250)
-    await stays(live, 0, context="n1 had been paused 12 times, and had never run for more than 250 ms in between.")
+    await stays(live, 0, context="Each pause of n1 had given the session a full timeout, and none of these had passed.")
     await is_refused(others[0], "silent-session-ends", "This session had expired before n1's pauses.")
     await sleep(EXPIRED_MS)
     await is_refused(live, "silent-session-ends", f"After n1's pauses, the session had been silent for {EXPIRED_MS:,} ms.")

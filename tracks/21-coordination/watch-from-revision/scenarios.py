@@ -19,8 +19,8 @@ def start_controller(latency=None):
     return etcd
 
 
-async def connect(etcd, server, settle_ms=70):
-    """A canceled watch, a listing and a new watch take three round trips of 20 ms."""
+async def connect(etcd, server, settle_ms=74):
+    """A canceled watch, a listing and a new watch take three round trips of 20 ms, and the log takes 4 ms."""
     etcd.user.send("controller", {"type": "connect", "server": server})
     await sleep(settle_ms)
 
@@ -112,10 +112,10 @@ async def compacted():
     etcd = start_controller()
     await etcd.call(txn(put("pods/a", "running"), put("pods/b", "running")))
     await connect(etcd, "n1", 0)
-    await wait_for(sent="range_ok", timeout=50)
+    listed = await wait_for(sent="range_ok", timeout=50)
     await etcd.call(txn(put("pods/c", "running")))
     await sleep(50)
-    expect_cache(etcd, "Two pods existed at the start, and pods/c was created between the listing and the watch.")
+    expect_cache(etcd, f"Two pods existed at the start, and pods/c was created {'right after the listing' if listed else 'later'}.")
     expect_resumed(3, 1, "The listing had revision 2.")
     for old, new, pod, revision, lists in [("n1", "n2", "a", 5, 2), ("n2", "n3", "b", 7, 3)]:
         net.cut("controller", old)
@@ -173,7 +173,7 @@ async def long_backlog():
     await sleep(100)
     cache, kvs = (view("controller") or {}).get("cache") or {}, etcd.model().kvs
     wrong = [key for key in kvs if cache.get(key) != kvs[key]["value"]]
-    context = f"{lists} watches in a row were canceled, and the next began over 100 revisions behind."
+    context = f"A compaction had followed each of {lists} listings, and over 100 revisions came afterwards."
     reason = f"{context} Then {len(wrong)} of {len(kvs)} keys were stale or missing in the cache. Expected: none."
     check_stage("cache-is-current", not wrong, reason, None)
     expect_resumed(2 * lists + 2, lists + 1, context)

@@ -31,6 +31,9 @@ class Config:
 
     async def judge(self, context="", settle_ms=SETTLE_MS):
         await sleep(settle_ms)
+        self.compare(context)
+
+    def compare(self, context):
         for name in self.nodes:
             copy = (view(name) or {}).get("config")
             reason = f"At {now():,.0f} ms, {name}'s copy of /config was {copy!r} (expected: {self.data!r}). "
@@ -72,7 +75,9 @@ async def lost_requests():
     for type, data in [("exists", None), ("get_data", "green")]:
         start(lose_next(type, "n1", "zk"))
         await config.change(data)
-        await config.judge(f"One {type} from n1 was lost.", 200 + SETTLE_MS)
+        await sleep(200 + SETTLE_MS)
+        lost = [message for message in trace.messages(src="n1", type=type) if message["dropped"]]
+        config.compare(f"One {type} from n1 was lost." if lost else "")
     await config.change("red")
     await config.judge()
     happened(faults=1)
@@ -162,7 +167,8 @@ async def many_watches():
         await admin.call("create", path)
     await sleep(10)
     sent = [(message["dest"], message["body"]["path"]) for message in trace.messages(type="event")]
-    context = f"20 clients had watched / for a minute, and {admin.name} {len(paths)} other paths."
+    count = len(trace.messages(type="get_children_ok") + trace.messages(type="exists_ok"))
+    context = f"Clients had set {count} watch(es) a minute earlier."
     for name, path in [(admin.name, paths[0]), (admin.name, paths[-1]), *[(watcher.name, "/") for watcher in watchers]]:
         reason = f"{context} Then {path} changed, but {name} got no event for it."
         check_stage("watchers-notified", (name, path) in sent, reason, None)

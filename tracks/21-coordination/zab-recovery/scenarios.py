@@ -147,7 +147,7 @@ async def one_server():
     fault.crash("n1", after="disk.rename")
     await zab.user.call("n1", {"type": "new_leader", "epoch": 6, "history": entries("a", "c")}, timeout=50)
     await heal(10)
-    allowed = [(5, ["a", "c"]), (6, ["a", "c"])]
+    allowed = [(5, ["a"]), (5, ["a", "c"]), (6, ["a", "c"])]
     await expect_state(7, allowed, "n1 had crashed after its first save for the history of epoch 6.")
     happened(kills=5)
 

@@ -5,7 +5,8 @@ from lib.outages import outage
 from lib.searches import miscounted_read, never, successes
 from lib.staged import check_stage
 from lib.znodes import CODES, Caller, describe, expect, field, lose_next, start_clients, start_server, text
-from sim import client, cluster, gather, heal, join, net, now, random, scenario, search, sleep, start, uniform, wait_for
+from sim import client, cluster, gather, heal, join, net, now, random, scenario, search, sleep, start, trace, uniform
+from sim import wait_for
 
 COUNTER_CHECKS = ["no-lost-updates", "conflicts-retried"]
 
@@ -118,7 +119,8 @@ async def long_struggle():
     while conflicts < 105 and now() < 40_000 and await wait_for(sent="get_data_ok", dest="n1", timeout=5000):
         total, conflicts = random.randint(1, 10**12), conflicts + 1
         await admin.call("set_data", "/seats", data=total)
-    context += f" Then another client wrote right after each of {conflicts} reads."
+    writes = len(trace.messages(src=admin.name, type="set_data"))
+    context += f" Then another client wrote right after each of {writes} reads."
     expect("conflicts-retried", await adding, context, sum=total + 1)
     expect("no-lost-updates", await admin.call("get_data", "/seats"), context, data=total + 1)
     happened(faults=1)
@@ -130,10 +132,12 @@ async def equal_data():
     caller, total = Caller("n1"), 10
     for delta in [1, 1, -20]:
         adding = start(add(caller.client, "n1", delta))
-        await wait_for(sent="get_data_ok", dest="n1", timeout=1000)
-        await admin.call("set_data", "/seats", data=total + delta)
-        total += 2 * delta
-        expect("no-lost-updates", await adding, f"Another client also added {delta}, right after n1's read.", sum=total)
+        total, context = total + delta, ""
+        # A node that remembers its own last write needn't read.
+        if await wait_for(sent="get_data_ok", dest="n1", timeout=1000):
+            await admin.call("set_data", "/seats", data=total)
+            total, context = total + delta, f"Another client also added {delta}, right after n1's read."
+        expect("no-lost-updates", await adding, context, sum=total)
     expect("no-lost-updates", await add(caller.client, "n1", 0), sum=total)
     for data in [None, 0, 0]:
         await caller.call("create", "/mode", data="on")

@@ -1,5 +1,5 @@
 """A server keeps a history of events, and sends them to watchers."""
-from sim import node, reply, send
+from sim import node, send
 
 COMPACTED = {
     "type": "error",
@@ -57,11 +57,11 @@ def on_close_watch(msg: dict) -> None:
     watchers.pop(msg["src"], None)
 
 
-@node.on("range")
-def on_range(msg: dict) -> None:
-    keys = [key for key in store if key.startswith(msg["body"]["prefix"])]
+def on_range(op: dict) -> dict:
+    """A listing goes through the log, because this server may lag."""
+    keys = [key for key in store if key.startswith(op["prefix"])]
     values = {key: store[key]["value"] for key in keys}
-    reply(msg, {"type": "range_ok", "values": values, "revision": revision})
+    return {"type": "range_ok", "values": values, "revision": revision}
 
 
 def record(events: list[dict]) -> None:
@@ -72,11 +72,12 @@ def record(events: list[dict]) -> None:
 
 def compact(op: dict) -> dict:
     global compact_revision
-    compact_revision = op["revision"]
+    compact_revision = max(compact_revision, op["revision"])
     for at in [at for at in history if at < compact_revision]:
         del history[at]
     return {"type": "compact_ok"}
 
 
 listeners.append(record)
+serve("range", on_range)
 serve("compact", compact)
