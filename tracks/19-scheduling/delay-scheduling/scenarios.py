@@ -106,7 +106,7 @@ async def small_jobs():
     remote = await run_jobs([*jobs, submit("audit", "x2", "x2", "x1", "x1")], 400)
     judge()
     first = "".join(f" The first was {words(run['body']['task'], run['dest'])} on {run['dest']}." for run in remote[:1])
-    reason = f"{len(remote)} of 12 tasks read over the network (expected: 0).{first}"
+    reason = f"{len(remote)} of {len(trace.messages(type='run'))} tasks read over the network (expected: 0).{first}"
     check("mostly-local", not remote, reason, witness=remote[:1])
 
 

@@ -64,7 +64,7 @@ async def late_result():
     first, _ = await replace_paused(200)
     await sleep(100)
     done = trace.messages(type="done")
-    reason = f"n1 accepted the result of {first}, whose lease had expired during its pause."
+    reason = f"n1 accepted the result of {first}, which had been paused for longer than its lease should last."
     check("old-token-refused", not done, reason, witness=done)
     await sleep(200)
     check_outcomes(["video-1"])
@@ -73,7 +73,7 @@ async def late_result():
 @scenario("A former worker keeps extending its old lease", checks=["rerun-in-time"])
 async def late_extend():
     first, second = await replace_paused(2000)
-    await crash_holder(second, f"Meanwhile, {first} sent `extend` with an old token.")
+    await crash_holder(second, f"An `extend` from the former worker {first} must not keep the lease alive.")
 
 
 @scenario("A job crashes every worker that runs it", checks=["poison-job-stopped"])
@@ -95,7 +95,7 @@ async def slow_poison():
         fault.kill(worker)
     await sleep(RERUN_MS)
     runs, failed = trace.messages(type="run"), trace.messages(type="failed")
-    reason = f"Three workers extended their leases and crashed. The job started {len(runs)} times and was given up"
+    reason = f"Workers crashed 150 ms into the job, after their first `extend`. The job started {len(runs)} times and was given up"
     stopped = len(runs) == 3 and len(failed) == 1
     check("poison-job-stopped", stopped, f"{reason} {len(failed)} times (expected: 3 and 1).", witness=runs)
     happened(kills=3)
@@ -109,7 +109,7 @@ async def rack_failure():
     fault.power_cut([run["dest"] for run in first])
     await sleep(RERUN_MS)
     again = len(trace.messages(type="run")) - len(first)
-    reason = f"Eight workers crashed at 90 ms beside idle ones. Only {again} jobs started again within {RERUN_MS} ms."
+    reason = f"{len(first)} workers crashed at 90 ms beside idle ones. Only {again} jobs started again within {RERUN_MS} ms."
     check("rerun-in-time", again >= 8, f"{reason} One sweep must remove all expired leases.", witness=first)
     happened(kills=8)
 

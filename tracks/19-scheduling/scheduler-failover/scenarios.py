@@ -132,6 +132,9 @@ async def many_jobs():
     for name in terms:
         actor(name, worker)
     await sleep(FAILOVER_MS)
+    # A takeover may make a round trip for each record. The first `run` shows that it has ended.
+    if not trace.messages(type="run"):
+        await wait_for(sent="run", timeout=60 * len(records))
     ops = await submit(store, 106, every_ms=0.5)
     await sleep(FAILOVER_MS + 50 * len(ops))
     started = [job for job, _, _ in starts]
