@@ -1,6 +1,6 @@
 """Clients withdraw money at two nodes, while other writers change the same accounts."""
 from lib.event_streams import append_of, balance_of, event, field, origin, read_log, start_store, write, write_first
-from lib.event_streams import write_many
+from lib.event_streams import conflicts_in, write_many
 from lib.evidence import group, happened
 from lib.faults import crash, crash_when
 from lib.inputs import large
@@ -146,7 +146,7 @@ async def many_conflicts():
     fresh, repeat = await gather(pending, repeat)
     stored = [(each["stream"], each["data"].get("command")) for each in await read_log(caller)]
     for name, op, context in [
-        ("right-response", fresh, f"Another writer was faster {conflicts} times."),
+        ("right-response", fresh, f"n1's appends got {conflicts_in('account-1')} conflicts."),
         ("command-once", repeat, f"This was a repeat of the oldest of {count} commands."),
     ]:
         times = stored.count((op.request["account"], op.request["id"]))

@@ -1,6 +1,6 @@
 """Customers order the last pieces at two nodes, cards are declined, and every process crashes."""
 from lib.event_streams import append_of, event, field, gave_up, insist, origin, position_in, read_log, start_store, write
-from lib.event_streams import write_first
+from lib.event_streams import conflicts_in, write_first
 from lib.evidence import happened
 from lib.faults import crash, crash_when, cut_for
 from lib.inputs import large, names
@@ -146,11 +146,10 @@ async def races():
 
 
 async def deliver_goods(caller, item="lamp", times=11):
-    """Gets a delivery to the store before each of n1's next appends. Returns the number of conflicts."""
-    for number in range(times):
+    """Gets a delivery to the store before each of n1's next appends."""
+    for _ in range(times):
         if not await write_first(caller, item, [event("Stocked", count=1)]):
-            return number
-    return times
+            return
 
 
 @scenario("n2 is down, and deliveries of goods get to the store before n1's appends", checks=CHECKS, seeds=1)
@@ -211,20 +210,20 @@ async def many_conflicts():
     await write(caller, "rug", others)
     await sleep(600)
     outcomes = [each for each in await read_log(caller) if each["data"].get("order") == "o2"][1:]
-    reason = f"Another writer settled o2 and o3 during n1's charge for o2. Now o2 has {len(outcomes)} outcomes. Expected: 1."
+    reason = f"Another writer settled o2 and o3 while all charges were lost. Now o2 has {len(outcomes)} outcomes. Expected: 1."
     check("one-order-one-outcome", len(outcomes) == 1, reason, [append_of(each) for each in outcomes])
     await write(caller, "lamp", [event("Ordered", order="o1", customer=caller.name)])
-    conflicts = await deliver_goods(caller, "lamp", 51)
+    await deliver_goods(caller, "lamp", 51)
     await wait_for(sent="append_ok", dest="n1", timeout=10_000)
     types = [each["type"] for each in await read_log(caller) if each["data"].get("order") == "o1"]
-    reason = f"After {conflicts} conflicts, the order o1 has the events {', '.join(types)}. Expected: Ordered, Paid."
+    reason = f"After {conflicts_in('lamp')} conflicts, the order o1 has the events {', '.join(types)}. Expected: Ordered, Paid."
     check("orders-settled", types == ["Ordered", "Paid"], reason)
     for op in await gather(*[order(caller, "n1", "o4", "vase") for _ in range(2)]):
         check("right-response", op.code == 14, f"{describe(op)} got {text(op.body)}. Expected: error 14 (SoldOut).", op)
     await write(caller, "vase", [event("Stocked", count=1)])
-    op, conflicts = await gather(order(caller, "n1", "o4", "vase", timeout=120_000), deliver_goods(caller, "vase", 51))
+    op, _ = await gather(order(caller, "n1", "o4", "vase", timeout=120_000), deliver_goods(caller, "vase", 51))
     stored = [each["position"] for each in await read_log(caller) if each["data"].get("order") == "o4"]
-    reason = f"Vases were in stock now. After {conflicts} conflicts, {describe(op)} got {text(op.body)}."
+    reason = f"Vases were in stock now. After {conflicts_in('vase')} conflicts, {describe(op)} got {text(op.body)}."
     check("right-response", bool(stored) and stored[0] <= position_in(op), f"{reason} Expected: a position that includes o4.", op)
     happened(kills=2)
 

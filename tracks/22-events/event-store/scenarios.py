@@ -83,7 +83,7 @@ async def race():
     first, second = begin(), client()
     expect("right-response", await send(first, batch("flight-1", NO_STREAM)), "", revision=0, position=1)
     await gather(send(first, batch("flight-1", 0)), send(second, batch("flight-1", 0)))
-    await audit(first, "One append arrived while another one awaited its sync.")
+    await audit(first, "Two appends arrived at the same moment.")
     await gather(*[send(first, batch(f"flight-{number}", ANY, 2)) for number in [1, 2, 1]])
     await audit(first)
     happened(operations=6)
@@ -127,8 +127,8 @@ async def early_retry():
             await crash("n1", 10)
         op = (await gather(first, retry))[1]
         if stream == "flight-1":
-            expect("retry-adds-nothing", op, "This was a retry during the sync.", revision=1, position=2)
-    await audit(caller, "A retry arrived during the first attempt's sync, and n1 crashed right after its first response.")
+            expect("retry-adds-nothing", op, "This was a retry, 10 ms after the first attempt. A sync takes 50 ms.", revision=1, position=2)
+    await audit(caller, "A retry arrived 10 ms after the first attempt, and then n1 crashed. A sync takes 50 ms.")
     happened(kills=1)
 
 
@@ -179,7 +179,7 @@ async def late_retry():
         await send(caller, body)
     await sleep(1_800_000)
     for revision in [0, 1]:
-        context = f"This was a retry, after 30 minutes and {count - revision} other appends."
+        context = f"This was a retry after 30 minutes. n1 had confirmed {len([op for op in ops if op.ok])} append(s) so far."
         expect("retry-adds-nothing", await send(caller, bodies[revision]), context, revision=revision, position=revision + 1)
     happened(operations=100)
 

@@ -69,6 +69,11 @@ def append_of(stored: dict) -> Any:
     return None
 
 
+def conflicts_in(stream: str) -> int:
+    """How many appends to this stream got a conflict."""
+    return len([op for op in exchanges(STORE, "append") if op.code == 22 and op.request.get("stream") == stream])
+
+
 def gave_up(stream: str) -> str:
     """A sentence for a failure message, if the nodes' last append to this stream got a conflict."""
     appends = [op for op in exchanges(STORE, "append") if op.client[0] == "n" and op.request.get("stream") == stream]

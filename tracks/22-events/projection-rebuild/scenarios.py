@@ -96,7 +96,7 @@ async def late_page():
         net.link("store", "n1", constant(10))
         if late:
             await add(caller, late)
-        context = "The subscription's page was delayed, and had events that the new model had already read."
+        context = "The subscription's page was delayed, so the new model could read its events first."
         await rebuild(caller, version, context, 100)
         await sleep(60)
         for _ in range(6):
@@ -141,7 +141,7 @@ async def overlapping():
         net.link("n1", "store", constant(10))
         context = f"Version {live} was live. A rebuild for version {second} began {gap_ms} ms after one for version {first}."
         if delay_ms:
-            context += " The earlier one got its first page only after the later one had switched."
+            context += f" In between, requests to the store were delayed by {delay_ms} ms."
         await rebuild(caller, second, context, 120)
         op = await earlier
         reason = f"{context} {describe(op)} got {text(op.body)} (expected: switched False, when its current page arrives)."
@@ -192,7 +192,7 @@ async def three_rebuilds():
     first = start(client().call("n1", {"type": "rebuild", "version": 3}, timeout=115))
     await sleep(5)
     net.link("n1", "store", constant(10))
-    context = "Three rebuilds began. The first got its first page after the second had switched, during the third."
+    context = "Requests to the store were delayed by 80 ms at the start of one rebuild, but not for later ones."
     for version in [1, 3]:
         await rebuild(caller, version, context, 120, 10)
     op = await first

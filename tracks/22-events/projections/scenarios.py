@@ -97,14 +97,16 @@ async def checkpoints():
 @scenario("A page of events ends far beyond position 40", checks=VIEW_CHECKS + ["few-checkpoints"], seeds=1)
 async def late_save():
     caller = start_store(1)
+    counts = []
     for count in [39, 20, 20, 5]:
         await add(caller, mixed(count))
         await settle(caller, 2)
+        counts.append(len(saves_so_far()))
     await crash("n1", 10)
     await settle(caller, 3)
     # A test after each event saves at 40 and 80. A test once per call saves only at 59.
     resumed = [m["body"].get("after") for m in trace.messages(src="n1") if m["sent_at"] >= trace.starts("n1")[-1]][:1]
-    reason = "n1 saved at position 84, only 25 events after the page that ended at 59 and caused its first save. "
+    reason = f"By the positions 39, 59, 79 and 84, n1 had saved {counts} times, last at position 84. "
     reason += f"Expected: {EVERY} events between two saves, counted from the saved position."
     saves = saves_so_far()
     check("few-checkpoints", len(saves) != 2 or resumed != [84], reason, witness=saves)

@@ -178,7 +178,7 @@ async def healthy_order():
     name = await place(caller, stock_do=["lost"])
     await sleep(800)
     types = [each["type"] for each in await read_log(caller) if each["stream"] == name]
-    reason = f"{name} lost one call, while 11 other orders were being undone. After 800 ms, it had the events {types}."
+    reason = f"{name} should complete despite one lost call, whatever happens to other orders. After 800 ms, it had the events {types}."
     check("three-tries", types == HISTORIES[0], f"{reason} Expected: Placed, Completed.", calls(name))
     await sleep(4000)
     await audit(caller)
