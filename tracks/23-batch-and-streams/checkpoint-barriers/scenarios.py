@@ -119,13 +119,13 @@ async def incomplete_checkpoints():
     await job.expect_counts("exactly-once", context)
     job.barrier(2, *SOURCES)
     await job.await_checkpoint(2)
-    await job.expect_counts("exactly-once", "n2 had buffered an event before the recovery, and s1 replayed it.")
+    await job.expect_counts("exactly-once", "n2 had got an event behind a barrier before the recovery, and s1 replayed it.")
     job.send("s2", "tea", "rice")
     job.barrier(3, *SOURCES)
     await sleep(50)
     await crash("n2", 100)
     await job.recover()
-    await job.expect_counts("exactly-once", "Only n1 saved checkpoint 3, so the job went back to checkpoint 2.")
+    await job.expect_counts("exactly-once", "Checkpoint 3 was cancelled, so the job went back to checkpoint 2.")
     happened(kills=2)
 
 

@@ -6,7 +6,10 @@ from sim import disk
 
 
 async def save(name: str, value: Any) -> None:
-    """Store a value. A crash leaves the old one or the new one."""
+    """Store a value. A crash leaves the old one or the new one.
+
+    Two saves under one name must not overlap.
+    """
     disk.write(name + ".new", json.dumps(value))
     await disk.sync(name + ".new")
     disk.rename(name + ".new", name)

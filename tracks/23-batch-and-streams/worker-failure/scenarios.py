@@ -106,7 +106,7 @@ async def crashes_while_writing():
         crash_at("n5", after="send", type="append", nth=2),
     )
     await heal(0)
-    await judge(files, 3500, "Three workers crashed during their reduce tasks, and restarted.")
+    await judge(files, 3500, "All crashed workers had restarted.")
     happened(kills=3)
 
 

@@ -70,8 +70,10 @@ async def receive_barrier(msg: dict) -> None:
 @node.on("restore")
 def receive_restore(msg: dict) -> None:
     global epoch
-    epoch = msg["body"]["epoch"]
-    restore(msg["body"]["id"])
+    # A repeated request must not undo the events that were replayed since.
+    if msg["body"]["epoch"] > epoch:
+        epoch = msg["body"]["epoch"]
+        restore(msg["body"]["id"])
     reply(msg, {"type": "restore_ok"})
 
 
