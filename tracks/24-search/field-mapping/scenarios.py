@@ -32,7 +32,7 @@ class Index:
     async def mapping(self):
         return (await self.caller.rpc("lin-kv", {"type": "read", "key": "mapping"}))["value"]
 
-    async def send(self, node, source, timeout=800):
+    async def send(self, node, source, timeout=5000):
         self.count += 1
         return await self.caller.call(node, {"type": "index", "id": f"d{self.count}", "source": source}, timeout=timeout)
 
@@ -92,7 +92,7 @@ async def types_and_limit():
     await index.expect_mapping("all-or-nothing", types, "The documents with a, b and c had been refused.")
     source = {"a": 1, "b": 1, "stock": 1}
     await index.expect("field-limit", "n1", {**source, "brand": None}, source, "The mapping had 6 fields, and a null adds none.")
-    await index.expect("field-limit", "n2", {"c": 1}, LIMIT, "n1 had filled the mapping, and n2's copy had only 6 fields.")
+    await index.expect("field-limit", "n2", {"c": 1}, LIMIT, "n1 had filled the mapping since n2's last document.")
     await index.expect("field-limit", "n3", {"a": 2}, {"a": 2}, "The mapping was full, and had the field a.")
     happened(operations=10)
 
@@ -111,7 +111,7 @@ async def cut_off():
     await index.expect(name, "n2", {"size": 42}, {"size": 42})
     await heal(0)
     await index.expect(name, "n1", {"size": "XL"}, PARSING, "n2 had made size a long while n1 was cut off.")
-    # A round with a lost cas takes 120 ms, so four of them fit into the client's 800 ms.
+    # A round with a lost cas takes 120 ms, so the client's 5 s allow a pause of a second after each of four.
     losses = [
         ("cas", 1, "width", "One cas was lost."),
         ("cas_ok", 1, "height", "One cas_ok was lost."),

@@ -105,7 +105,7 @@ async def overlapping():
             shard = random.randrange(3)
             await index.put(shard, f"s{shard}-{random.randrange(3)}", random.choice([None, random_text(), random_text()]))
         for op in await gather(*[index.query(query, random.randint(2, 6)) for query in ["lamp", "desk", "oak desk"]]):
-            index.expect("same-as-one-index", op, "Three searches ran at once.")
+            index.expect("same-as-one-index", op, "Searches can overlap here.")
     happened(operations=20)
 
 
@@ -128,5 +128,5 @@ async def returning_shard():
         context = f"n1 failed again, in the {['DFS', 'query'][number // 5]} phase."
         index.expect(name, await index.query("lamp", number), context, [0, 1, 2] if number == 5 else [1, 2], [1, 2])
         net.heal(cut)
-    index.expect(name, await index.query("lamp", 50), "n1 was back after six failed searches.")
+    index.expect(name, await index.query("lamp", 50), "n1 was reachable again.")
     happened(faults=1)

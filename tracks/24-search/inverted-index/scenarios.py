@@ -3,7 +3,7 @@ from lib.evidence import happened
 from lib.faults import crash
 from lib.inputs import large, names
 from lib.search_index import Documents, asked, expect_hits, random_text, write
-from sim import check, client, cluster, disks, gather, heal, random, scenario, sleep, uniform
+from sim import check, client, cluster, disks, gather, heal, random, scenario, sleep, trace, uniform
 
 
 async def start_shop(name, texts):
@@ -67,7 +67,7 @@ async def random_changes():
     await heal(50)
     for _ in range(15):
         query = random_text(1, 2)
-        context = "n1 had handled 45 changes and one restart."
+        context = f"n1 had restarted {len(trace.starts('n1')) - 1} time(s) while documents changed."
         await expect_hits("follows-changes", caller, "n1", {"text": query}, model.matching(query), context)
     happened(kills=1, operations=60)
 

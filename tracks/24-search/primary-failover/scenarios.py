@@ -187,7 +187,7 @@ async def large_resync():
     request = replicate_request("twice", "new", len(ids) + 2, term)
     start(shard.caller.call("n2", request))
     await sleep(1)
-    await expect_step(shard, request, False, {"twice": "new"}, "Its first copy was still being synced.", True)
+    await expect_step(shard, request, False, {"twice": "new"}, "It arrived twice within 1 ms, and a sync takes 20 ms.", True)
     for source, seq_no in [("", 2**16 - 2), ("", 2**16), ("late", 2**16 - 1)]:
         await shard.caller.call("n2", replicate_request("same", source, seq_no, term))
     await expect_step(shard, request, False, {"same": ""}, "Earlier, n2 had got the same text twice, and then a write from in between.")

@@ -124,7 +124,7 @@ async def overlapping():
     await index.fill("right-page", 3)
     cases = [(random_text(1, 2), random.randrange(5), random.randint(1, 6), random.choice(["n3", "n6"])) for _ in range(4)]
     for case, op in zip(cases, await gather(*[index.query(*case) for case in cases])):
-        expect("right-page", op, *index.page(*case[:3]), 0, "Four searches ran at once.")
+        expect("right-page", op, *index.page(*case[:3]), 0, f"n3 and n6 got {len(trace.messages(type='query'))} search(es) at once.")
     shops = random.sample(["north", "south", "east", "west"], 2)
     shards = {stable_hash(shop) % 5 for shop in shops}
     op = await index.query("lamp", 1, 4, "n6", shops)

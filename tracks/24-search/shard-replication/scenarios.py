@@ -61,7 +61,7 @@ async def two_drops():
     net.link("n1", "lin-kv", constant(5))
     net.link("lin-kv", "n1", constant(5))
     fault.power_cut(["n2", "n3"])
-    context = "n2 and n3 were down. One had left the entry's `in_sync`, but was still in `replicas` while the other was dropped."
+    context = "n2 and n3 were down. A slow cas_ok can leave one of them in `replicas` after it has left the entry's `in_sync`."
     # The attempts end at 1,005 ms. The slow drop takes 165 ms, and the other one at most 40 ms.
     writing = start(expect_write("writes-continue", shard, "d1", 1300, ["n1"], context))
     if await wait_for(sent="cas", src="n1", timeout=1200):

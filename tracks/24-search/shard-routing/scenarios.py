@@ -124,7 +124,12 @@ async def odd_values():
     cut = net.drop("get_ok", dest="n1")
     for _ in range(6):
         op = await index.call({"type": "get", "id": ids[0]}, "", "n1")
-        reason = f"The shard's response was lost. {describe(op)} got {text(op.body)}. Expected: error 11 (temporarily unavailable)."
+        # A node needs no message to read its own shard.
+        is_local = index.table[index.shard_of(ids[0], "")] == "n1"
+        if is_local and field(op, "text") == index.stored[(ids[0], index.shard_of(ids[0], ""))]:
+            check("honest-errors", True)
+            continue
+        reason = f"Every get_ok to n1 was lost. {describe(op)} got {text(op.body)}. Expected: error 11 (temporarily unavailable)."
         check("honest-errors", op.code == 11, reason, witness=op)
     net.heal(cut)
     index.nodes = ["n2"]  # All writes go through n2, and all reads through n1.
