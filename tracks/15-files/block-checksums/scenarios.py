@@ -114,11 +114,14 @@ async def scrubbing():
     for chunk, number in [("b", 3), ("a", 0), ("b", 0), ("a", 2), ("b", 3), ("b", random.randint(1, 2))]:
         damage(["n1"], chunk, number)
         # A pass has 8 pauses of 20 ms. Two of its blocks need up to 18 ms for peers and syncs.
+        damaged_at = now()
         await sleep(220)
+        if stored("n1", chunk, number) != blocks[chunk][number]:
+            await sleep(220)  # A block can be the first of one pass, and the last of the next.
         found = stored("n1", chunk, number)
         reason = "n1 began to scrub without any chunks. It then got chunk a, whose block 1 has no good copy, and later "
-        reason += f"chunk b. Block {number} of chunk {chunk} was damaged on n1 at {now() - 220:,.0f} ms, and was still "
-        reason += f"{found!r} a whole pass later."
+        reason += f"chunk b. Block {number} of chunk {chunk} was damaged on n1 at {damaged_at:,.0f} ms, and was still "
+        reason += f"{found!r} at {now():,.0f} ms, after enough time for two passes."
         check_stage("scrubbed", found == blocks[chunk][number], reason, trace.faults()[-1])
     read_blocks = sum(disks.counters("n1", chunk)["bytes_read"] for chunk in blocks) // 16
     calls = int(now() // 20) + 1
@@ -140,7 +143,7 @@ async def long_chunk():
     await sleep(6 * pass_ms)
     await heal(2 * pass_ms)
     found = stored("n1", "archive", count - 1)
-    reason = f"The last of n1's {count} blocks was damaged, and its peers were down for six passes. Two passes after "
+    reason = f"The last of n1's {count} blocks was damaged, and its peers were down at first. {2 * pass_ms:,} ms after "
     reason += f"their return, the block was {found!r} (expected: {data[-1]!r})."
     check_stage("scrubbed", found == data[-1], reason, trace.faults()[0])
     happened(kills=2)

@@ -43,9 +43,12 @@ async def begin(latency=None):
     return client()
 
 
-async def append(caller, chunk, expected, context):
+async def append(caller, chunk, expected, context, ending=None):
     """Requests a lease that must have these servers, and appends a record on them."""
     op = await caller.call("n1", {"type": "lease", "chunk": chunk}, timeout=500)
+    if ending and op.ok and text(op.body) == text(ending.body):
+        await sleep(1)  # A lease may include the millisecond of its end.
+        op = await caller.call("n1", {"type": "lease", "chunk": chunk}, timeout=500)
     got, reason = op.body.get("servers") if op.ok else None, f"{context} {describe(op)} got {text(op.body)}."
     if not expected:
         check_stage("grants-lease", op.code == 11, f"{reason} Expected: error 11 (temporarily unavailable).", op)
@@ -92,9 +95,9 @@ async def lost_confirmations():
     await append(caller, "a", ["s2", "s3"], "s1's confirmation was lost.")
     await locate(caller, "s1 stored a version, but its confirmation was lost, so it missed an append.")
     confirms.update({"s3": 0, "s2": 1})
-    context = "s3's first confirmation was lost, and so was s2's second one."
+    context = "No confirmation of s3 could arrive, and only the first one of s2."
     await append(caller, "b", ["s1"], context)
-    await locate(caller, f"{context} Both missed an append.")
+    await locate(caller, f"{context} Both servers missed an append.")
     await sleep(LEASE_MS)
     down.add("s1")
     await append(caller, "b", [], "The only server with a current copy, s1, was down.")
@@ -153,7 +156,7 @@ async def many_leases():
     await sleep(10)
     ops = [await caller.call("n1", {"type": "lease", "chunk": chunk}) for chunk in chunks + chunks[:1]]
     first, again = ops[0], ops[-1]
-    reason = f"After leases for {len(chunks)} chunks, {describe(again)} got {text(again.body)}. "
+    reason = f"After requests for leases of other chunks, {describe(again)} got {text(again.body)}. "
     reason += f"Expected: that chunk's running lease. Its first request got {text(first.body)}."
     is_right = text(again.body) == text(first.body) or again.sent_at >= first.sent_at + LEASE_MS
     check_stage("one-primary", first.ok and is_right, reason, [first, again])
@@ -170,12 +173,12 @@ async def repeats():
         await locate(caller, "All confirmations of the last grant were lost.")
         await append(caller, "a", live, "The servers confirmed again after a failed grant.")
         await sleep(LEASE_MS - 50)
-        await append(caller, "a", live, "The lease was still running.")
+        running = await append(caller, "a", live, "The lease was still running.")
         await sleep(50)
         victim = random.choice(live)
         live, confirms[victim] = [server for server in live if server != victim], 0
         context = f"A lease had just ended, and {victim} no longer confirmed."
-        await append(caller, "a", live, context)
+        await append(caller, "a", live, context, ending=running)
         await locate(caller, context)
         await sleep(LEASE_MS)
     happened(operations=20)

@@ -4,7 +4,7 @@ from lib.faults import crash
 from lib.inputs import large, names
 from lib.requests import describe, text
 from lib.staged import check_stage
-from sim import client, clock, cluster, constant, disks, heal, net, now, random, scenario, sleep, uniform
+from sim import client, clock, cluster, constant, disks, heal, net, now, random, scenario, sleep, start, uniform
 
 CHECKS = ["live-chunks-kept", "undelete-works", "garbage-removed"]
 
@@ -140,13 +140,13 @@ async def full_trash():
     for later in [[], paths]:
         for path in ["/first"] + later:
             await fs.call("delete", path)
-        await fs.expect("undelete", "/first", f"The file and {len(later)} later ones had just been deleted.", ["k2"])
+        await fs.expect("undelete", "/first", "The file had been deleted less than 1,000 ms before.", ["k2"])
     await fs.upload("/broken", orphans, finish=False)
     await fs.call("abort_upload", "/broken")
     await fs.heartbeat(f"An upload of {len(orphans)} chunks had been aborted.", orphans, ["s1"])
     await fs.call("delete", "/first")
     await sleep(1010)
-    await fs.heartbeat(f"All {len(paths) + 1} files with the chunk k2 had expired together.", ["k2"], ["s1"])
+    await fs.heartbeat("All files with the chunk k2 had expired together.", ["k2"], ["s1"])
     happened(operations=200)
 
 
@@ -158,14 +158,14 @@ async def repeats():
         for number in range(13):
             await fs.upload("/log", [f"k{number}"])
             await fs.call("delete", "/log")
-        await fs.heartbeat("13 files with the path /log were in the trash, and an upload of k100 was under way.")
+        await fs.heartbeat("Files with the path /log were in the trash, and an upload of k100 was under way.")
         for path in paths[1:]:
             await fs.upload(path, [f"k1{path}"])
             await fs.call("delete", path)
         for expired in [0, 12, 0]:
             await sleep(600)
-            context = "Four files had last been deleted about 600 ms before."
-            context += " Twelve older ones had expired." if expired else ""
+            context = "The newest files had last been deleted about 600 ms before."
+            context += " Older ones had expired." if expired else ""
             await fs.heartbeat(context, [f"k{number}" for number in range(expired)])
             for path in paths:
                 await fs.expect("undelete", path, context, ["k12" if path == "/log" else f"k1{path}"])
@@ -173,3 +173,18 @@ async def repeats():
         await sleep(120_000)
         await fs.heartbeat("Two minutes later, only the upload of k100 was left.", fs.held["s1"][1:])
     happened(operations=100)
+
+
+@scenario("An undelete is repeated during its sync, and the master crashes", checks=["undelete-works"], seeds=1)
+async def repeat_during_sync():
+    fs = Files()
+    await fs.upload("/report", ["k1"])
+    await fs.call("delete", "/report")
+    disks.rules(sync_ms=30)
+    start(fs.call("undelete", "/report"))
+    await sleep(5)
+    await fs.expect("undelete", "/report", "The client repeated its undelete.", code=21)
+    await crash("n1", 10)
+    await heal(300)
+    await fs.expect("open", "/report", "n1 had responded that the file exists, and then restarted.", ["k1"])
+    happened(kills=1)

@@ -54,7 +54,7 @@ async def failure():
         check("dead-server-found", dead == ["n2", "n3"], reason + "(expected: both, until they report again).", op)
         await sleep(100)
     await heal(700)
-    await check_status(caller, "n2 and n3 had restarted and sent a heartbeat.")
+    await check_status(caller, "n2 and n3 had restarted, and a heartbeat was due since then.")
     happened(kills=1)
 
 
@@ -71,10 +71,10 @@ async def overtaken():
         await caller.call("n2", {"type": "delete", "chunk": chunk})
         await sleep(930)
         change = f"restarted and lost chunk {chunk}" if restarts else f"lost chunk {chunk}"
-        await check_status(caller, f"n2 {change}. Its next heartbeat overtook an older one.")
+        await check_status(caller, f"n2 {change}. Its link had been slow before, so an older heartbeat could arrive last.")
     await caller.call("n2", {"type": "delete", "chunk": "c"})
     await sleep(600)
-    await check_status(caller, "n2 lost its last chunk and sent a heartbeat.")
+    await check_status(caller, "n2 lost its last chunk, and a heartbeat was due since then.")
     happened(kills=1)
 
 
@@ -89,7 +89,7 @@ async def overtaken_twice():
     net.link("n2", "n1", constant(10))
     await caller.call("n2", {"type": "delete", "chunk": "a"})
     await sleep(800)
-    await check_status(caller, "n2 lost chunk a. Its next heartbeat overtook two older ones. Both must be ignored.")
+    await check_status(caller, "n2 lost chunk a. Its link had been slow before, so two older heartbeats could arrive last.")
     happened(operations=8)
 
 
@@ -101,12 +101,12 @@ async def slow():
     for latency in [constant(900), uniform(10, 900)]:
         net.latency(latency)
         alarm = await wait_for(logged="is dead", timeout=1500)
-        reason = f"The master declared a server dead at {now():,.0f} ms, but heartbeats came at most 1,390 ms apart."
+        reason = f"The master declared a server dead at {now():,.0f} ms, but all servers were running, and no message took over 900 ms."
         check("no-false-alarm", not alarm, reason, witness=trace.stats()["events"] - 1)
     await crash("n1", random.randint(50, 500))
     await caller.call("n3", {"type": "delete", "chunk": random.choice("bcd")})
     await heal(1450)
-    await check_status(caller, "The master had restarted and heard from both servers.")
+    await check_status(caller, "The master had restarted, and both servers could reach it.")
     happened(kills=1)
 
 
@@ -143,16 +143,21 @@ async def long_outage():
 @scenario("The scenario gives n2's heartbeats the numbers of a very long run", checks=["locations-right"], seeds=1)
 async def large_numbers():
     caller, fields, arrived = await begin(), {}, []
-    actor("relay", lambda msg: actor_send("n2", "n1", {**msg["body"], **fields}))
+
+    def relay(msg):
+        if fields:
+            arrived.append((fields["incarnation"], fields["sequence"], fields["chunks"][0]))
+        actor_send("n2", "n1", {**msg["body"], **fields})
+
+    actor("relay", relay)
     net.through("n2", "n1", "relay", one_way=True)
     await sleep(100)
     for report in [(9, 9, "a"), (9, 11, "a"), (9, 10, "b"), (9, 2**32, "b"), (9, 12, "a"), (10, 1, "c"),
                    (9, 2**32 + 1, "b"), (256, 2, "a"), (256, 1, "c")]:
         fields.update({"incarnation": report[0], "sequence": report[1], "chunks": [report[2]]})
-        arrived.append(report)
         await sleep(500)
         op = await caller.call("n1", {"type": "status"})
-        found, newest = (op.body or {}).get("chunks", {}).get("n2"), [max(arrived)[2]]
+        found, newest = (op.body or {}).get("chunks", {}).get("n2"), [max(arrived, default=report)[2]]
         reason = f"n2's heartbeats arrived with these incarnations, sequences and chunks: {arrived}. "
         check("locations-right", found == newest, reason + f"The master listed {found} (expected: {newest}).", op)
     happened(operations=9)

@@ -3,6 +3,7 @@ from lib.evidence import happened
 from lib.requests import text
 from lib.staged import check_stage
 from sim import actor, actor_reply, actor_send, client, cluster, now, random, scenario, sleep, trace, uniform
+from sim import start, wait_for
 
 SERVERS = ["s1", "s2", "s3", "s4", "s5", "s6"]
 CHECKS = ["three-copies", "useful-moves", "keeps-racks", "balanced"]
@@ -37,6 +38,12 @@ def outside_threshold(source, target):
     return " and ".join(f"{s} was {kind}" for s, kind in kinds if abs(utilization([s]) - utilization(capacities)) > 10)
 
 
+def kill(victim):
+    del capacities[victim]
+    locations.update({name: [s for s in held if s != victim] for name, held in locations.items()})
+    actor_send("monitor", "n1", {"type": "dead", "server": victim})
+
+
 async def serve(msg):
     server, chunk, order = msg["dest"], msg["body"]["chunk"], trace.stats()["events"] - 1
     holders = locations[chunk]
@@ -63,9 +70,7 @@ async def serve(msg):
     if trouble:
         state["context"] = f"{victim} died during a copy of {chunk}. " if victim else f"A copy of {chunk} failed. "
     if victim:
-        del capacities[victim]
-        locations.update({name: [s for s in held if s != victim] for name, held in locations.items()})
-        actor_send("monitor", "n1", {"type": "dead", "server": victim})
+        kill(victim)
     await sleep(20)
     if trouble not in ["lost", "target"]:
         locations[chunk] = sorted({server, *locations[chunk]})
@@ -148,3 +153,12 @@ async def stubborn():
         await balance(caller, "1212", [58] * 4, ["123"] * 8)
     await balance(caller, "1212", [10] * 4, ["12"] * 4)
     happened(operations=4)
+
+
+@scenario("A server dies before it confirms a delete", checks=CHECKS, seeds=1)
+async def unconfirmed_delete():
+    balancing = start(balance(begin(), "11221", [10] * 5, ["123"] * 8))
+    if await wait_for(sent="delete", timeout=200):
+        kill(trace.messages(type="delete")[-1]["dest"])
+    await balancing
+    happened(operations=1)

@@ -28,7 +28,7 @@ def content(server, start=0, end=None):
 async def append(caller, data, timeout=3000):
     op = await caller.call("n1", {"type": "append", "data": data}, timeout=timeout)
     offset, request = (op.body or {}).get("offset"), describe(op)
-    if not check("confirmed", isinstance(offset, int), f"{request} got {text(op.body)} (expected: an offset).", op):
+    if not check("confirmed", isinstance(offset, int), f"{request} got {text(op.body)} (expected: an offset within {timeout:,} ms).", op):
         return
     confirmed.append(op)
     for server in SERVERS:
@@ -81,7 +81,7 @@ async def slow_and_down():
     await sleep(100)
     disks.rules(["n3"], sync_ms=5)
     await slow
-    await gather(crash("n3", 2000), append(caller, "patient;"))
+    await gather(crash("n3", 2000), append(caller, "patient;", LONG_MS))
     await check_chunk()
     happened(kills=1)
 

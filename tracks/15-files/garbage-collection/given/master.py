@@ -10,6 +10,7 @@ files: dict[str, list[str]] = {}  # path: chunks
 uploads: dict[str, list[str]] = {}  # the same, for unfinished files
 trash: list[dict] = []  # {"path", "chunks", "at"}, the oldest first
 ready = False
+saving = 0  # the number of saves that wait for their sync
 
 
 def delete(path: str) -> None:
@@ -58,8 +59,11 @@ async def recover() -> None:
 
 
 async def save() -> None:
+    global saving
+    saving += 1
     disk.append("state", json.dumps([files, uploads, trash]) + "\n")
     await disk.sync("state")
+    saving -= 1
 
 
 @node.on("heartbeat")
@@ -102,6 +106,8 @@ def carry_out(body: dict) -> int | None:
 async def on_request(msg: dict) -> None:
     code = carry_out(msg["body"]) if ready else 11
     if code is not None:
+        if saving:  # An error can reveal a change that isn't durable yet.
+            await disk.sync("state")
         reply(msg, {"type": "error", "code": code})
         return
     chunks = files.get(msg["body"]["path"])
