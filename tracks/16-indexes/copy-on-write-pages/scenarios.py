@@ -99,7 +99,7 @@ async def growing():
         await store.write(random_values(keys))
         await restart()
         await store.verify(f"n1 confirmed a put and restarted. On its disk, {versions()}.", [keys[-1]])
-    await check_tree(store, "n1 has restarted three times.")
+    await check_tree(store, "The puts have ended.")
     check_write_order()
     slots = len(disks.files("n1").get("pages", "")) // SLOT_BYTES
     pages = len(field(await store.call("pages"), "pages", []))
@@ -112,7 +112,7 @@ async def growing():
 async def random_crashes():
     store = start_store("survives-crash", crash="torn")
     await crash_under_load("survives-crash", "abcdefghijkl")
-    await check_tree(store, "n1 has crashed three times.")
+    await check_tree(store, "The clients have finished.")
 
 
 @scenario("The tree grows to about 50 pages", checks=["survives-crash", "valid-tree"], seeds=1)
@@ -135,7 +135,7 @@ async def many_versions():
         # At these counts, a version gets another digit or byte.
         if count in (10, 100, 256, 257):
             await restart()
-            await store.verify(f"n1 confirmed {count} puts and restarted. On its disk, {versions()}.")
+            await store.verify(f"n1 confirmed a put and restarted. On its disk, {versions()}.")
     slots = len(disks.files("n1").get("pages", "")) // SLOT_BYTES
     reason = f"The file has {slots} slots for one page (expected: at most {1 + SPARE_SLOTS})."
     check("space-reused", slots <= 1 + SPARE_SLOTS, reason, store.last_op)

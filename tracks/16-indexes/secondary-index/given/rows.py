@@ -8,7 +8,7 @@ def get_row(id: str) -> dict | None:
 
 def scan_prefix(prefix: str) -> list:
     """The [key, value] entries whose keys begin with this text."""
-    return scan(root, prefix, prefix + "\uffff")
+    return scan(root, prefix, prefix + "\U0010ffff")
 
 
 def remove(key: str) -> None:
