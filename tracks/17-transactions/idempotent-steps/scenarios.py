@@ -127,7 +127,7 @@ async def random_faults():
     await gather(*[saga(order, client()) for order in range(1, 13)])
     await crashes
     await heal(400)
-    expect_stock("Twelve sagas had ended, and had released every reservation that timed out.")
+    expect_stock("All sagas had ended, and had released every reservation that timed out.")
     happened(kills=2, operations=12)
 
 

@@ -39,7 +39,7 @@ def serve(msg: dict) -> None:
             actor_reply(msg, {"type": f"{command}_ok"})
 
 
-async def place(caller: Any, refused: str | None = None, faults: dict | None = None, timeout: int = 3000) -> None:
+async def place(caller: Any, refused: str | None = None, faults: dict | None = None, timeout: int = 30_000) -> None:
     """Places an order. `faults` lists, by command, what its first calls meet: "unavailable" or "silent"."""
     order: dict = {"number": len(orders) + 1, "refused": refused, "faults": faults or {}, "calls": [], "done": set()}
     orders.append(order)

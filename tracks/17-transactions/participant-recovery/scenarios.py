@@ -81,7 +81,7 @@ async def long_log():
         await crash("n3", 10)
         await sleep(20)
     left = 100 - len(txns[2:])
-    context = f"Two open payments had locked a1 and a2. Many commits then left {left} in a0, and n3 restarted twice."
+    context = f"Two open payments had locked a1 and a2. Commits then left {left} in a0, and n3 restarted."
     cases = [("a1", 1, "no"), ("a2", 1, "no"), ("a0", -left - 1, "no"), ("a0", -left, "yes")]
     for txn, (account, delta, vote) in enumerate(cases, max(txns) + 1):
         await expect_vote("locks-restored", caller, txn, (account, delta), vote, context)

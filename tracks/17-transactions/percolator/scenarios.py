@@ -41,6 +41,13 @@ def expect_unlocked(op, context):
     check("no-locks-left", op.body is None or not left, reason, op)
 
 
+def crash_story(op):
+    """Says how far n1 got with this transfer."""
+    sent = [message["body"]["type"] for message in trace.messages(src="n1") if message["sent_at"] >= op.sent_at]
+    ending = ", and crashed" if any(at >= op.sent_at for at in trace.crashes("n1")) else ""
+    return f"For its 3 keys, n1 sent {sent.count('prewrite')} prewrite and {sent.count('commit_key')} commit_key requests{ending}."
+
+
 async def judge(reader, op, context, reverse=False):
     """Reads the keys of one transfer. Returns whether the program has been right."""
     changes = op.request["changes"]
@@ -64,7 +71,7 @@ async def crashes():
         for reverse in [False, True]:
             fault.crash("n1", after="send", type=type, nth=nth)
             op = await transfer(writer, new_changes(), timeout=LOCK_TTL_MS + 100)
-            if not await judge(reader, op, f"n1 crashed after it sent {type} for {nth} of its 3 keys.", reverse):
+            if not await judge(reader, op, crash_story(op), reverse):
                 return happened(kills=1)
             await heal(1)
     happened(kills=8)
@@ -86,7 +93,7 @@ async def conflicts():
         await wait_for(paused="n1", timeout=100)
         await transfer(reader, {key: 0}, "n2")
         await heal(0)
-        op, context = await running, f"n2 wrote {key} after n1 had read it, so n1's prewrite of {key} failed."
+        op, context = await running, f"n2 wrote {key} after n1 had read it, so n1's transfer had a conflict."
         check("all-or-nothing", (op.body or {}).get("committed") is False, f"{context} The client got {text(op.body)} (expected: committed False).", op)
         await judge(reader, op, context)
     happened(operations=10)
@@ -117,7 +124,7 @@ async def slow_owner():
     for index in range(3):
         changes = new_changes()
         key, (running,) = list(changes)[index], await stall(writer, changes)
-        context = f"n1 stalled before its first commit_key. n2 resolved the lock on {key}, and then n1 went on."
+        context = f"n1 stalled before its first commit_key. n2 got an audit of {key}, and then n1 went on."
         await audit(reader, [key], context)
         await heal(0)
         await judge(reader, await running, context)
@@ -133,7 +140,7 @@ async def slow_owner():
         fault.kill("n1")
         await heal(20)
         await reading
-        context = f"n1 was slow. It sent its first commit_key after call {nth} of n2's `resolve_lock` for {key}, and crashed. "
+        context = f"n1 was slow, and n2 got an audit of {key}. n1 went on after at most {nth} of n2's calls, and crashed. "
         context += f"On n2, {calls_for(changes)}."
         await judge(reader, await running, context)
     happened(kills=3)
@@ -155,7 +162,7 @@ async def early_reader():
         await heal(0)
         op = await reading
         balances = (op.body or {}).get("balances", {})
-        reason = f"n2 read one key before n1 had prewritten it, and the others after n1's commit. It saw {balances} "
+        reason = f"n2 began an audit while n1 was held back, and ended it after n1's transfer. It saw {balances} "
         reason += "(expected: a sum of 300, from a commit timestamp that n1 takes after all prewrites)."
         check("consistent-snapshot", not balances or sum(balances.values()) == 300, reason, op)
     happened(operations=4)
@@ -178,7 +185,7 @@ async def random_faults():
     await heal(0)
     op = await audit(first, keys, "All faults had ended.")
     found = (op.body or {}).get("balances", {})
-    reason = f"After ten concurrent transfers, the balances were {found}"
+    reason = f"After the concurrent transfers, the balances were {found}"
     check("consistent-snapshot", not found or sum(found.values()) == 400, f"{reason} (expected: a sum of 400).", op)
     check("all-or-nothing", not found or found == expected, f"{reason} (expected from the responses: {expected}).", [op, last_event()])
     happened(operations=11)
@@ -221,10 +228,11 @@ async def same_keys():
         running = transfer(writer, changes, timeout=LOCK_TTL_MS + 100 if nth else 8000)
         if nth:
             fault.crash("n1", after="send", type=type, nth=nth)
-            context = f"n1 crashed after it sent {type} for {nth} of its 3 keys."
+            op = await running
+            context = crash_story(op)
         else:
             context = await outage(type, lambda: sleep(0), 5500)
-        op = await running
+            op = await running
         await heal(1)
         expect_unlocked(op, context)
         read, after = await audit(reader, changes, context), {key: before[key] + changes[key] for key in changes}

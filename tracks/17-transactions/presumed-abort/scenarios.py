@@ -6,7 +6,7 @@ from lib.payments import check_atomic, check_unlocked, expect_outcome, pay, star
 from lib.requests import open_loop, text
 from lib.step_sweep import crash_at_each_step
 from sim import (
-    actor, actor_reply, actor_send, check, client, cluster, disks, fault, heal, net, scenario, sleep, start, trace,
+    actor, actor_reply, actor_send, check, client, cluster, disks, fault, heal, net, now, scenario, sleep, start, trace,
     uniform, view, wait_for,
 )
 
@@ -134,7 +134,7 @@ async def many_open_commits():
     for when in ["Before", "After"]:
         for txn in [txns[0], txns[-1]]:
             op = await caller.call("n1", {"type": "inquire", "txn": txn})
-            reason = f"The only participant voted yes for {len(txns)} payments, and acknowledged none. {when} n1's "
+            reason = f"The only participant voted yes for every payment, and acknowledged none. {when} n1's "
             reason += f"restart, an inquiry about one of them got {text(op.body)} (expected: commit)."
             check("all-or-nothing", (op.body or {}).get("decision") == "commit", reason, op)
         await crash("n1", 10)
@@ -150,6 +150,7 @@ async def late_acks():
         actor(name, vote_only)
     for restarts, waiting in [(2, {0: banks[:2], 9: banks[:2], 10: banks[:]}), (0, {2**32: banks[1:], 1: banks[1:]})]:
         bodies = [{"type": "pay", "txn": txn, "changes": {name: ["a0", 1] for name in waiting[txn]}} for txn in waiting]
+        began = now()
         await open_loop(len(bodies), 2, lambda i: caller.call("n1", bodies[i]))
         for _ in range(restarts):
             await crash("n1", 10)
@@ -158,7 +159,8 @@ async def late_acks():
         for txn, names in waiting.items():
             while names:
                 op = await caller.call("n1", {"type": "inquire", "txn": txn})
-                reason = f"Payment {txn} committed, n1 restarted {restarts} times, and {names} hadn't acknowledged. At "
+                restarted = " n1 had restarted since." if any(at > began for at in trace.crashes("n1")) else ""
+                reason = f"Payment {txn} had only yes votes.{restarted} {names} hadn't acknowledged it. At "
                 reason += f"{op.sent_at:,.0f} ms, an inquiry got {text(op.body)} (expected: commit)."
                 check("all-or-nothing", (op.body or {}).get("decision") == "commit", reason, op)
                 for name in [names.pop()] * 2:

@@ -25,7 +25,7 @@ async def after_charge():
     start(place(start_shop(), timeout=SAGA_MS))
     await crash_when("n1", "charge", 50)
     await heal(SAGA_MS)
-    check_order(orders[0], "n1 crashed after it sent a charge.", must_respond=False)
+    check_order(orders[0], "n1 crashed and restarted.", must_respond=False)
     happened(kills=1)
 
 
@@ -73,7 +73,7 @@ async def long_log():
     stuck.clear()
     await heal(2 * SAGA_MS)
     for order in orders:
-        if not check_order(order, f"n1 restarted with the first 12 of {len(orders)} sagas open.", must_respond=False):
+        if not check_order(order, "n1 restarted while its oldest orders waited for a service.", must_respond=False):
             break
     happened(kills=1)
 
@@ -93,6 +93,6 @@ async def many_restarts():
     for order in orders[:2]:
         order["faults"].clear()
         await sleep(250 + SAGA_MS)  # `perform` repeats a command after 250 ms.
-        check_order(order, "A command got no response during twelve restarts, and for 31 s afterwards.", must_respond=False)
+        check_order(order, "A command got no response for over 31 s, and n1 restarted meanwhile.", must_respond=False)
     await expect_silent_restart()
     happened(kills=12)

@@ -34,7 +34,7 @@ async def unavailable():
 @scenario("A service is unavailable for a long time", checks=["all-or-compensated", "right-outcome", "right-order"])
 async def long_outage():
     # This outlasts the limits that programs usually put on their attempts.
-    await place(start_shop(), "charge", {"release": ["unavailable"] * 110}, timeout=60_000)
+    await place(start_shop(), "charge", {"release": ["unavailable"] * 110}, timeout=120_000)
     count = len([command for command, _ in orders[0]["calls"] if command == "release"])
     check_order(orders[0], f"The stock service was unavailable for 110 release requests, and n1 sent {count}.")
     happened(operations=1)
@@ -49,7 +49,7 @@ async def busy():
 
     await open_loop(12, 15, lambda _: place(caller, random.choice(list(COMMANDS)), faults()))
     for order in orders:
-        check_order(order, "Twelve orders ran at the same time.")
+        check_order(order, "Services failed at random, and orders could overlap.")
     happened(operations=12)
 
 
@@ -58,7 +58,7 @@ async def busy():
 async def long_silence():
     step, count = random.choice(["charge", "ship"]), random.randint(110, 130)
     await place(start_shop(), None, {step: ["silent"] * count}, timeout=300_000)
-    check_order(orders[0], f"The responses to the first {count} {step} requests were lost.")
+    check_order(orders[0], f"The responses to up to {count} {step} requests were lost.")
     happened(operations=1)
 
 

@@ -2,17 +2,25 @@
 from lib.commit_states import expect_agreement, expect_decided, expect_state, states_of
 from lib.evidence import happened
 from lib.payments import PARTICIPANTS, pay, start_bank
-from sim import check, constant, fault, heal, net, random, scenario, sleep, start, trace, uniform, wait_for
+from sim import check, constant, fault, heal, net, now, random, scenario, sleep, start, trace, uniform, wait_for
 
 CHECKS = ["never-blocks", "all-or-nothing", "pre-commit-first", "right-decision"]
 # n4 takes over 1,540 ms after the request at the latest. It needs 100 ms for the states, and 340 for the rest.
 DECIDED_MS = 2000
 
 
-async def watch_first_commit(txn, context):
+def crash_story(since):
+    """Says whom n1's pre-commit has reached since then, and who has crashed."""
+    reached = {m["dest"] for m in trace.messages(src="n1", type="pre_commit") if m["sent_at"] >= since and m["delivered"]}
+    crashes = sorted((at, name) for name in ["n1"] + PARTICIPANTS for at in trace.crashes(name) if at >= since)
+    story = f"{' and '.join(sorted(reached)) or 'Nobody'} got a pre-commit from n1."
+    return story + "".join(f" {name} crashed at {at:,.0f} ms." for at, name in crashes)
+
+
+async def watch_first_commit(txn, context, since):
     """Looks at the participants at the moment of the first announcement."""
     if await wait_for(sent="decide", timeout=DECIDED_MS):
-        message = trace.messages(type="decide")[-1]
+        message, context = trace.messages(type="decide")[-1], context or crash_story(since)
         in_doubt = [name for name, state in states_of(txn).items() if state == "in doubt"]
         reason = f"{context} {message['src']} announced a commit at {message['sent_at']:,.0f} ms, but the state on "
         reason += f"{' and '.join(in_doubt)} was still in doubt (expected: pre-committed)."
@@ -23,15 +31,16 @@ rounds = []
 
 
 async def play(caller, context, expected=None, faults=None, amount=2):
-    """One payment, during which `faults` runs. Afterwards all nodes run again."""
+    """One payment, during which `faults` runs. Afterwards all nodes run again. Without a context, the trace gives one."""
     rounds.append(context)
-    watching = start(watch_first_commit(len(rounds), context))
+    watching = start(watch_first_commit(len(rounds), context, now()))
     paying = start(pay(caller, amount, payer=PARTICIPANTS[len(rounds) % 3], timeout=500))
     if faults is not None:
         start(faults)
     await sleep(DECIDED_MS)
     op = await paying
     await watching
+    context = context or crash_story(op.sent_at)
     decided = expect_decided("never-blocks", op, context)
     if expect_agreement("all-or-nothing", op, context) and decided and expected:
         expect_state("right-decision", op, expected, context)
@@ -55,7 +64,7 @@ async def coordinator_crashes():
     caller = start_bank(["n1"] + PARTICIPANTS)
     if await play(caller, "n1 crashed after three yes votes, before it sent anything else.", "abort", pre_commit_only([])):
         for name in PARTICIPANTS:
-            await play(caller, f"n1 crashed when its pre-commit had reached only {name}.", "commit", pre_commit_only([name]))
+            await play(caller, None, "commit", pre_commit_only([name]))
         fault.crash("n1", after="send", type="decide")
         await play(caller, "n1 crashed after it had announced its decision to n2.", "commit")
         fault.crash("n1", after="send", type="prepare", nth=2)
@@ -77,7 +86,7 @@ async def participant_fails():
         await play(caller, f"All voted yes, and n1's messages to {name} were slow.", "commit")
         net.link("n1", name, constant(10))
     fault.crash("n3", after="send", type="vote")
-    await play(caller, "All voted yes, and n3 crashed before it acknowledged the pre-commit.", "commit")
+    await play(caller, "All voted yes, and n3 crashed right after its vote.", "commit")
     happened(kills=2)
 
 
@@ -92,13 +101,12 @@ async def backup_crashes():
     caller = start_bank(["n1"] + PARTICIPANTS)
     for name, sent in [("n2", "decide"), ("n2", "get_state"), ("n2", "pre_commit"), ("n4", "pre_commit")]:
         fault.crash("n2", after="send", type=sent)
-        context = f"n1's pre-commit reached only {name}. n2 took over, and crashed after it sent one {sent} message."
-        await play(caller, context, None, pre_commit_only([name]))
-    await play(caller, "Only n3 was pre-committed. n2 took over, and n4 crashed after it sent its state.", "commit", then_crash_n4())
+        await play(caller, None, None, pre_commit_only([name]))
+    await play(caller, None, "commit", then_crash_n4())
     fault.crash("n1", after="send", type="decide")
     fault.crash("n2", after="send", type="pre_commit_ok")
     fault.crash("n3", after="send", type="get_state")
-    await play(caller, "n1 and n2 crashed after the pre-commits, and n3 when it took over.", "commit")
+    await play(caller, None, "commit")
     happened(kills=8)
 
 
@@ -108,7 +116,7 @@ async def random_crashes():
     for _ in range(5):
         fault.crash("n1", after="send", nth=random.randint(3, 8))
         fault.crash(random.choice(["n2", "n3"]), after="send", nth=random.randint(1, 9))
-        await play(caller, "n1 crashed at a random step.")
+        await play(caller, None)
     happened(kills=1)
 
 
@@ -120,7 +128,7 @@ async def comebacks():
             fault.crash(name, after="send", type="vote")
         await play(caller, f"All voted yes, and then {' and '.join(names)} crashed.", "commit")
         await play(caller, f"All voted yes, including {' and '.join(names)} after a crash in the last payment.", "commit")
-    await play(caller, "Only n3 was pre-committed. n2 took over, and n4 crashed after it sent its state.", "commit", then_crash_n4())
+    await play(caller, None, "commit", then_crash_n4())
     net.link("n2", "n4", constant(40))
-    await play(caller, "Only n3 was pre-committed. n2 took over again, and n4 was back.", "commit", pre_commit_only(["n3"]))
+    await play(caller, None, "commit", pre_commit_only(["n3"]))
     happened(kills=3)

@@ -83,12 +83,12 @@ async def many_locks():
     caller, (shared, *keys) = client(), numbers(large(105))
     for key in keys:
         await expect_lock(caller, "T2", key, "write", "lock_ok", "The key was free.")
-    await expect_lock(caller, "T3", keys[0], "read", None, f"The older T2 held it among {len(keys)} write locks.")
+    await expect_lock(caller, "T3", keys[0], "read", None, "The older T2 held it among its write locks.")
     for reader in ["T2"] + [f"T{number}" for number in range(50, 70)]:
         await expect_lock(caller, reader, shared, "read", "lock_ok", "The key had no writer.")
-    await expect_lock(caller, "T1", shared, "write", "lock_ok", "21 younger transactions held read locks.")
+    await expect_lock(caller, "T1", shared, "write", "lock_ok", "Only younger transactions held read locks.")
     for key in [keys[1], keys[-1]]:
-        await expect_lock(caller, "T4", key, "write", "lock_ok", f"T2 had held {len(keys)} write locks until a wound.")
+        await expect_lock(caller, "T4", key, "write", "lock_ok", "T2 had held its write locks until a wound.")
     for reader in ["T81", "T82", "T83"]:
         await expect_lock(caller, reader, 0, "read", "lock_ok", "The key had no writer.")
     await caller.call("n1", {"type": "prepare", "txn": "T82", "appends": [], "incarnation": None})
