@@ -39,7 +39,7 @@ async def early_crash():
     await fleet.expect_wanted("converges", 700, "The controller started")
     await fleet.crash_instances(1)
     await sleep(290)
-    reason = "An instance was listed at 600 ms and crashed at 700 ms. The round at 800 ms didn't replace it."
+    reason = "From 700 ms on, an instance was missing. The round at 800 ms didn't replace it."
     check("replaced-in-time", bool(starts_after(700)), f"{reason} Once listed, it no longer counts as starting.")
     happened(messages=1)
 
@@ -59,9 +59,11 @@ async def short_cuts():
 @scenario("A start message is lost", checks=["replaced-in-time"])
 async def lost_start():
     fleet = Fleet(2, {"web": 1})
+    event = "n1 hadn't sent any `start`"
     if await wait_for(sent="start", timeout=500):
+        event = "A `start` message was lost"
         await cut_for(25, net.cut("n1", trace.messages(type="start")[0]["dest"]))
-    await fleet.expect_wanted("replaced-in-time", REPLACE_MS, "A `start` message was lost")
+    await fleet.expect_wanted("replaced-in-time", REPLACE_MS, event)
     happened(faults=1)
 
 
@@ -135,7 +137,7 @@ async def long_outage():
 async def repeated_faults():
     fleet = Fleet(2, {"web": 1})
     await cut_for(7100, net.drop("start"))
-    await fleet.expect_wanted("replaced-in-time", REPLACE_MS, "After 7 s, `start` messages arrived again")
+    await fleet.expect_wanted("replaced-in-time", REPLACE_MS, "After 7 s, the network stopped losing `start` messages")
     for count in [6, 18]:
         fleet.wanted["web"] = count
         await fleet.expect_wanted("converges", 800, "The service grew")

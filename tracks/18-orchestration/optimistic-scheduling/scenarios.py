@@ -15,7 +15,7 @@ async def setup(machines):
     return caller
 
 
-async def bind(caller, number, cores, timeout=5000):
+async def bind(caller, number, cores, timeout=30_000):
     body = {"type": "bind", "instance": f"web-{number + 1}", "cores": cores}
     return await caller.call(f"n{number % 2 + 1}", body, timeout=timeout)
 

@@ -61,5 +61,5 @@ async def large_services():
     # The instance crashes before a round can list it, so each round has the same arguments.
     for count in range(1, 13):
         await fleet.crash_instances(1)
-        await fleet.expect_wanted("missing-started", 390 if count == 1 else 200, f"Crash {count} in a row happened")
+        await fleet.expect_wanted("missing-started", 390 if count == 1 else 200, "An instance crashed")
     happened(messages=1)

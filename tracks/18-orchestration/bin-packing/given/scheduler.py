@@ -34,6 +34,8 @@ def schedule(msg: dict) -> None:
     alive = msg["body"]["machines"]
     deployed.extend(Instance(**fields) for fields in msg["body"]["instances"])
     pending = [i for i in deployed if located.get(i.name) not in alive]
+    for instance in pending:  # A crashed machine comes back empty.
+        located.pop(instance.name, None)
     machines = [Machine(name) for name in alive]
     machines.sort(key=lambda machine: not machine.services)
     for name, machine in place(pending, machines).items():

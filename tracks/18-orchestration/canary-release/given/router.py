@@ -27,8 +27,10 @@ async def on_route(msg: dict) -> None:
 async def on_report(msg: dict) -> None:
     global weight
     await read_weight()
+    result = weight  # Another request can change `weight` during the write.
     if 0 < weight < 100:
-        weight = next_weight(weight, msg["body"]["old"], msg["body"]["new"])
+        result = next_weight(weight, msg["body"]["old"], msg["body"]["new"])
+        weight = result
         body = {"type": "write", "key": "weight", "value": weight}
         await rpc("lin-kv", body)
-    reply(msg, {"type": "report_ok", "weight": weight})
+    reply(msg, {"type": "report_ok", "weight": result})
