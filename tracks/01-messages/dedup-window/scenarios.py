@@ -112,7 +112,7 @@ async def many_players():
     await sleep(1_800_000)
     for number, seq in [(1, 1), (incarnation, 1), (incarnation, 2)]:
         await add(ada, number, seq, 1, attempts=1)
-    await judge(" The copy came half an hour later, after more than 100 other players.")
+    await judge(" A copy can come half an hour later, after any number of other players.")
     happened(operations=110)
 
 

@@ -76,13 +76,13 @@ async def same_key():
     fault.kill(LEDGER)
     fault.restart(LEDGER)
     ops += [await charge(10, 30), await charge(0, 50)]
-    first = ops[0]
+    first, began = ops[0], min([op.sent_at for op in ops])
     await judge_charges([first])
     for op in [op for op in ops if op.request["amount"] == 30]:
         same = op.ok and first.ok and op.body.get("receipt") == first.body.get("receipt")
         reason = f"{describe(op)} got {text(op.body)}, but the first got {text(first.body)}."
         check("same-receipt", same, reason, [first, op])
-        early = op.ok and op.done_at < first.sent_at + BANK_MS + SYNC_MS - 1  # Nodes count whole ms.
+        early = op.ok and op.done_at < began + BANK_MS + SYNC_MS - 1  # Nodes count whole ms.
         reason = f"{describe(op)} got a receipt at {op.done_at:.0f} ms, before the bank and the disk were done (40 ms)."
         check("durable", not early, reason, op)
     for op in [op for op in ops if op.request["amount"] == 50]:
@@ -136,7 +136,7 @@ async def many_keys():
     await crash(LEDGER, 10)
     retries.append(await caller.call(LEDGER, bodies[0]))
     for op in retries:
-        reason = f"{describe(op)} got {text(op.body)}, but the first got {text(ops[0].body)}. The ledger had {len(bodies)} such keys."
+        reason = f"{describe(op)} got {text(op.body)}, but the first got {text(ops[0].body)}. The ledger must remember any number of keys."
         check("same-receipt", op.ok and ops[0].ok and op.body.get("receipt") == ops[0].body.get("receipt"), reason, [ops[0], op])
     similar = ["lamp", "Lamp", "lamp ", "lamp1", "é" * 64 + "1", "é" * 64 + "2"]
     firsts = [await caller.call(LEDGER, {"type": "charge", "key": key, "amount": 7}) for key in similar]
