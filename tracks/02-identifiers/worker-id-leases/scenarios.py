@@ -105,11 +105,14 @@ async def runs_out():
         await wait_for(delivered="cas_ok", dest="n1", timeout=2000)
         cut = net.drop(kind, src="n1")
         await sleep(2000)
-        await ids.request("n1", "keeps-lease", why="n1 renewed its lease 2,000 ms ago, and a timeout doesn't end a lease.")
+        await ids.request("n1", "keeps-lease", why="A holder must renew whenever it can, and a timeout doesn't end a lease.")
         await sleep(LEASE_MS - 2000)
         if await ids.request("n1"):
-            reason = f"n1 issued an ID at {now():,.0f} ms, more than 3,000 ms after its last successful `cas` (expected: a refusal)."
-            check("one-holder", False, reason, ids.issued[-1][0])
+            # A node that remembers its record can renew without a `read`.
+            op, [id] = ids.issued[-1]
+            is_valid = any(write["src"] == "n1" and op.done_at < write["sent_at"] + LEASE_MS for write in lease_writes())
+            reason = f"n1 issued an ID at {op.done_at:,.0f} ms (expected: a refusal). "
+            check("one-holder", is_valid, reason + explain(op, f"worker/{parts(id)[1]}"), op)
         await sleep(ms)
         net.heal(cut)
         await sleep(TAKEOVER_MS)
