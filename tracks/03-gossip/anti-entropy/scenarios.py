@@ -117,13 +117,13 @@ async def partition_and_restart():
     await heal(SPREAD_MS)
     reviews += news
     await judge_reviews("everywhere", customer, nodes, reviews, f"The partition had ended {SPREAD_MS:,} ms before.")
-    judge_sent(2 * len(news), "Each of 40 new reviews was missing on 2 servers")
+    judge_sent(2 * len(news), "Each new review was missing on the other servers")
     restarted = random.choice(nodes)
     fault.kill(restarted)
     await heal(SPREAD_MS)
     why = f"{restarted} restarted without any reviews, {SPREAD_MS:,} ms before."
     await judge_reviews("everywhere", customer, nodes, reviews, why)
-    judge_sent(2 * len(news) + len(reviews), f"40 reviews were missing on 2 servers, and {len(reviews)} on {restarted}")
+    judge_sent(2 * len(news) + len(reviews), "Only new reviews, and those lost in a restart, were missing")
     happened(ok_operations=49, cuts=1, kills=1)
 
 

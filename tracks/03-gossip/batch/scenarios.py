@@ -2,7 +2,7 @@
 from lib.evidence import happened, limited
 from lib.faults import cut_for
 from lib.requests import ask_all, describe, list_in, open_loop, text
-from lib.spread import arrivals, why_missing, worst
+from lib.spread import arrivals, posted, why_missing, worst
 from sim import check, client, cluster, constant, figure, gather, heal, measure, net, now, random, scenario, sleep
 from sim import trace, uniform
 
@@ -60,13 +60,13 @@ async def rush():
     if not await limited("cost", load(), most=1500):
         return
     await judge_reads(user, nodes, changes, "2.5 s after the last change")
-    gossip, each = trace.messages(type="gossip"), measure.messages_per_operation(among="servers")["messages"] / 25
+    gossip, each = trace.messages(type="gossip"), measure.messages_per_operation(among="servers")["messages"] / posted()
     reason = f"A price change took {each:.1f} messages on average (expected: at most {MESSAGES_MAX}). "
     values = sum([len(batch_of(message["body"])) for message in gossip])
     reason += f"A gossip message contained {values / max(1, len(gossip)):.1f} values on average."
     check("cost", each <= MESSAGES_MAX, reason, gossip[:20])
-    reason = f"Each price was sent {values / 25:.1f} times on average, although no message was lost "
-    check("copies", values <= 25 * COPIES_MAX, f"{reason}(expected: at most {COPIES_MAX} times).", gossip[:20])
+    reason = f"Each price was sent {values / posted():.1f} times on average, although no message was lost "
+    check("copies", values <= posted() * COPIES_MAX, f"{reason}(expected: at most {COPIES_MAX} times).", gossip[:20])
     begun = {op.request["message"]: (op.node, op.sent_at) for op in changes}
     took, price, node = worst(arrivals(gossip, begun, batch_of))
     reason = f"Price {price} reached {node} after {took:,.0f} ms (expected: at most {SPREAD_MS:,} ms)."

@@ -4,6 +4,7 @@ import math
 from lib.evidence import group, happened, limited
 from lib.inputs import large, numbers
 from lib.requests import ask_all, describe, list_in, open_loop, text
+from lib.spread import posted
 from sim import check, client, cluster, exponential, fault, heal, measure, net, random, scenario, sleep, trace
 
 # A message takes 20 ms on average, and a value needs 3 to 5 hops. After 500 ms, it has stopped spreading.
@@ -36,10 +37,10 @@ async def spread(broadcasts, lost, of):
     if await limited("cost", load()):
         judge_reads(await ask_all(user, nodes, {"type": "read"}), broadcasts)
         judge_choices(needed(20, lost / of), lost / of)
-        each = measure.messages_per_operation(among="servers")["messages"] / broadcasts
+        each = measure.messages_per_operation(among="servers")["messages"] / posted()
         # One message per node is to spare.
         most = 20 * (needed(20, lost / of) + 1)
-        reason = f"A broadcast among 20 nodes took {each:,.0f} messages on average (expected: at most {most})."
+        reason = f"A broadcast among {len(nodes)} nodes took {each:,.0f} messages on average (expected: at most {most})."
         check("cost", each <= most, reason, trace.messages(type="gossip")[:20])
         happened(ok_operations=broadcasts + 40)
 
@@ -53,7 +54,7 @@ def judge_reads(reads, broadcasts):
     for value in range(broadcasts):
         missing = [read for read in reads if value not in list_in(read, "messages", int, "reaches-all")]
         complete += not missing
-        gaps += [f" For example, {read.node} never got value {value}." for read in missing]
+        gaps += [f" For example, {read.node} didn't return value {value}." for read in missing]
     reason = f"{complete} of {broadcasts} values reached all {len(reads)} nodes (expected: at least {least})."
     check("reaches-all", complete >= least, reason + "".join(gaps[:1]))
 

@@ -61,7 +61,8 @@ def judge(posts, last_reads):
             count = messages(read).count(value)
             reason = f"{read.node} returned value {value} {count} times at {read.done_at:,.0f} ms (expected: once)."
             check("once", count <= 1, reason, read)
-    each = measure.messages_per_operation(among="servers")["messages"] / len(posts)
+    posted = {str(message["body"].get("message")) for message in trace.messages(type="broadcast")}
+    each = measure.messages_per_operation(among="servers")["messages"] / max(1, len(posted))
     reason = f"A broadcast took {each:g} messages between nodes on average (expected: at most {MESSAGES_MAX})."
     gossip = trace.messages(type="gossip")
     check("cost", each <= MESSAGES_MAX, reason + needless(gossip[:50]), gossip[:20])

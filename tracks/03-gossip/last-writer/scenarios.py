@@ -57,11 +57,11 @@ async def in_turn():
     for node, value in [(fast, 1), (slow, 2), (fast, None), (slow, 3), (fast, 4), (slow, None)]:
         confirmation = "remove_ok" if value is None else "put_ok"
         op, _ = await gather(change(caller, node, "timeout", value), crash_when(node, confirmation, down_ms=100))
-        why = f"{describe(op)} was confirmed. Then the node crashed and restarted."
+        why = f"{describe(op)} got {text(op.body)}. Then the node crashed and restarted."
         await judge_value("survives-crash", caller, [node], "timeout", value, why, op)
         await sleep(SPREAD_MS)
-        why = f"{describe(op)} was the last change. That node's clock is 1 s {'slow' if node == slow else 'fast'}. "
-        why += "Its timestamp must still exceed that of every entry that the node has received."
+        why = f"{describe(op)} was the last change. Even with a slow clock, "
+        why += "its timestamp must exceed that of every entry that the node has received."
         await judge_value("slow-clock", caller, nodes, "timeout", value, why, op)
     happened(ok_operations=15, kills=6)
 
@@ -100,7 +100,7 @@ async def foreign_node():
         put = await change(caller, node, key, value)
         op = await peer.call(node, {"type": "exchange", "table": {}})
         mine = op.body["table"].get(key) if op.ok else None
-        reason = f"{describe(put)} was confirmed. Its entry is {json.dumps(mine)} (expected [ms, {node}, {value}])."
+        reason = f"{describe(put)} got {text(put.body)}. Its entry is {json.dumps(mine)} (expected [ms, {node}, {value}])."
         valid = isinstance(mine, list) and mine[1:] == [node, value] and mine[0] >= begun - 1
         if not check("merge", valid, reason, [put, op]):
             return

@@ -26,6 +26,11 @@ def between(nodes):
     return [message for message in trace.messages() if message["src"] in inside and message["dest"] in inside]
 
 
+def posted():
+    """How many different values were broadcast, and at least 1. A shrunk run has fewer than its scenario asks for."""
+    return max(1, len({str(message["body"].get("message")) for message in trace.messages(type="broadcast")}))
+
+
 def gossiped(body):
     """The value that a gossip message carries, in a list; [] for all other messages, and for what is no value."""
     value = body.get("message") if body.get("type") == "gossip" else None

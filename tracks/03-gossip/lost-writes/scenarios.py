@@ -37,7 +37,7 @@ class Writes:
                 known.append(value)
             for value in [value for value in self.keys[key] if self.all[value]["op"].ok and value not in known]:
                 op = self.all[value]["op"]
-                reason = f"{describe(op)} was confirmed, and nobody replaced it. At {get.sent_at:,.0f} ms, {node} has "
+                reason = f"{describe(op)} was confirmed, and no remaining value replaced it. At {get.sent_at:,.0f} ms, {node} has "
                 reason += f"{get.body['values'] if get.ok else 'no response'}. Being later isn't enough to replace "
                 check("no-lost-write", False, reason + "a version, even at the same node. Only `seen` decides.", [op, get])
         check("no-lost-write", True)

@@ -161,7 +161,7 @@ async def only_through_helpers():
 async def alone():
     peers, visitor = cluster(nodes=5, latency=constant(20))[1:], client()
     for op in await gather(*[visitor.call("n1", {"type": "ping_req", "target": name}) for name in random.sample(peers, 3)]):
-        reason = f"{describe(op)} got {text(op.body)} (expected: ping_req_ok with the same target). Two other requests were open."
+        reason = f"{describe(op)} got {text(op.body)} (expected: ping_req_ok with the same target). Several requests can be open at once."
         check("helper", op.ok and op.body.get("target") == op.request["target"], reason, op)
     fault.power_cut(peers)
     await sleep(65 * TURN_MS)
@@ -174,7 +174,7 @@ async def alone():
         check("spread-out", targets[4:] != targets[:-4], "n1 pinged its peers in the same order in every pass (expected: a new order).", pings)
     await heal(0)
     for op in await gather(*[visitor.call("n1", {"type": "ping_req", "target": "n2"}) for _ in range(20)]):
-        reason = f"{describe(op)} got {text(op.body)} (expected: ping_req_ok). n2 had just restarted, and 20 such requests were open."
+        reason = f"{describe(op)} got {text(op.body)} (expected: ping_req_ok). n2 was up. A helper must ping even a suspect, for any number of requests at once."
         check("helper", op.ok, reason, op)
     for name, expected, state in [("comes-back", [], "up"), ("finds-dead", peers, "down")]:
         for peer in expected:

@@ -3,7 +3,7 @@ from lib.evidence import happened, limited
 from lib.faults import cut_for
 from lib.inputs import large, numbers
 from lib.requests import ask_all, describe, list_in, open_loop, text
-from lib.spread import why_missing, why_resent
+from lib.spread import posted, why_missing, why_resent
 from sim import check, client, cluster, constant, gather, heal, measure, net, now, random, scenario, sleep, trace
 
 # n1 --- n2 --- n3
@@ -79,7 +79,7 @@ async def no_faults():
     if await limited("cost", open_loop(30, 50, lambda value: post(user, random.choice(nodes), value))):
         await sleep(SPREAD_MS)
         await judge_reads(user, nodes, range(30))
-        each = measure.messages_per_operation(among="servers")["messages"] / 30
+        each = measure.messages_per_operation(among="servers")["messages"] / posted()
         reason = f"All links worked, but a broadcast took {each:.1f} messages on average "
         reason += f"(expected: at most {MESSAGES_MAX})."
         check("cost", each <= MESSAGES_MAX, reason, trace.messages(type="gossip")[:20])

@@ -110,7 +110,7 @@ async def restarts():
     check("everywhere", not fixed, fixed.strip(), trace.messages(src=nodes[0], type="offer"))
     offers = trace.messages(type="offer")
     most, begin = most_within(TOGETHER_MS, [offer["sent_at"] for offer in offers])
-    reason = f"{most} of 12 servers sent an offer between {begin:,.0f} and {begin + TOGETHER_MS:,.0f} ms "
+    reason = f"The servers sent {most} offers between {begin:,.0f} and {begin + TOGETHER_MS:,.0f} ms "
     check("spread-out", most <= TOGETHER_MAX, f"{reason}(expected: at most {TOGETHER_MAX}).", offers[:12])
     for node in random.sample(nodes, 5):
         await crash(node, down_ms=50)  # Responses to its earlier offers are lost.

@@ -70,7 +70,7 @@ async def crash():
     messages = trace.messages(type="ping") + trace.messages(type="ping_ok")
     told = [update["state"] for sent in messages for update in sent["body"]["updates"] if update["name"] == victim]
     for news, function in [("suspect", "accuse"), ("dead", "bury")]:
-        reason = f"{victim} crashed twice, but no server ever told another one that it is {news}. "
+        reason = f"{victim} crashed, but no server ever told another one that it is {news}. "
         check("finds-dead", news in told, f"{reason}`{function}` must call `believe`, which spreads the news.")
     happened(kills=2)
 

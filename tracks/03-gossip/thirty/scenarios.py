@@ -3,7 +3,7 @@ from lib.evidence import group, happened, limited
 from lib.faults import cut_for
 from lib.inputs import large
 from lib.requests import ask_all, describe, list_in, open_loop, text
-from lib.spread import arrivals, why_missing, why_resent, worst
+from lib.spread import arrivals, posted, why_missing, why_resent, worst
 from sim import check, client, cluster, constant, figure, gather, heal, measure, net, now, random, scenario, sleep, trace
 
 HOP_MS = 100
@@ -73,7 +73,7 @@ async def no_faults():
     took, price, node = worst(arrivals(gossip, {op.request["message"]: (op.node, op.sent_at) for op in changes}))
     reason = f"Price {price} reached {node} after {took:.0f} ms (expected: at most {SPREAD_MS} ms)."
     check("latency", took <= SPREAD_MS, reason, [message for message in gossip if message["body"]["message"] == price])
-    each = measure.messages_per_operation(among="servers")["messages"] / 8
+    each = measure.messages_per_operation(among="servers")["messages"] / posted()
     reason = f"A broadcast took {each:.1f} messages on average, although no message was lost "
     check("cost", each <= MESSAGES_MAX, f"{reason}(expected: at most {MESSAGES_MAX}).", gossip[:20])
     for copies in group(gossip, lambda message: f"{message['src']} {message['body']['message']}").values():

@@ -1,6 +1,7 @@
 """Web servers keep a cached price list. A price change is broadcast to all servers."""
 from lib.evidence import group, happened
 from lib.requests import ask_all, describe, list_in, open_loop, text
+from lib.spread import posted
 from sim import check, client, cluster, measure, random, scenario, sleep, trace, uniform
 
 HOP_MS = 100
@@ -28,7 +29,7 @@ def why_missing(nodes, node, value):
         return " The value was still on its way, so the path has too many links."
     if node in [message["dest"] for message in copies]:
         return ""
-    reason = f" Nobody sent it to {node}, which has place {sorted(nodes).index(node)} of {len(nodes)}, counted from 0."
+    reason = f" Nobody sent it to {node}, which has place {sorted(nodes).index(node)} of {len(nodes)} in `sorted(ids)`, counted from 0."
     return f"{reason} Each link on the way there must be in the result of `links` at both of its ends."
 
 
@@ -44,8 +45,8 @@ async def change(user, nodes, node, value):
         check("everywhere", known, "" if known else reason + why_missing(nodes, read.node, value), [op, read])
 
 
-def judge_messages(nodes, broadcasts):
-    each, most = measure.messages_per_operation(among="servers")["messages"] / broadcasts, len(nodes) - 1
+def judge_messages(nodes):
+    each, most = measure.messages_per_operation(among="servers")["messages"] / posted(), len(nodes) - 1
     reason = f"A broadcast to {most} other nodes took {each:g} messages on average (expected: at most {most})."
     check("cost", each <= most, reason, trace.messages(type="gossip")[:20])
     sends = group(trace.messages(type="gossip"), lambda message: f"{message['src']} {message['body']['message']}")
@@ -59,7 +60,7 @@ def judge_messages(nodes, broadcasts):
 async def one_value():
     nodes, user = await start(11)
     await change(user, nodes, random.choice(nodes), 17)
-    judge_messages(nodes, 1)
+    judge_messages(nodes)
     happened(ok_operations=12)
 
 
@@ -67,7 +68,7 @@ async def one_value():
 async def many_values():
     nodes, user = await start(25)
     await open_loop(3, 50, lambda value: change(user, nodes, random.choice(nodes), value))
-    judge_messages(nodes, 3)
+    judge_messages(nodes)
     happened(ok_operations=78)
 
 
@@ -75,5 +76,5 @@ async def many_values():
 async def every_source():
     nodes, user = await start(10)
     await open_loop(10, 50, lambda value: change(user, nodes, nodes[value], value))
-    judge_messages(nodes, 10)
+    judge_messages(nodes)
     happened(ok_operations=120)

@@ -38,7 +38,7 @@ def why_back(removal, changes):
     if add.sent_at > removal.sent_at:
         return f" It was added again at {add.node} at {add.sent_at:,.0f} ms, but an add must not undo a removal."
     if add.node != removal.node and removal.sent_at - add.sent_at < SPREAD_MS:
-        return f" {removal.node} didn't know the token yet when it was removed, but needs a tombstone for it anyway."
+        return f" {removal.node} needs a tombstone even if it doesn't know the token yet."
     return ""
 
 
@@ -52,7 +52,7 @@ async def judge_reads(user, nodes, changes, names=("keeps-added", "stays-removed
             token, is_add = op.request["element"], op.request["type"] == "add"
             if is_add and token in removed:
                 continue
-            reason = f"{describe(op)} was confirmed, but {read.node} {'did not return' if is_add else 'returned'} token "
+            reason = f"{describe(op)} got {text(op.body)}, and {read.node} {'did not return' if is_add else 'returned'} token "
             reason += f"{token} at {read.sent_at:,.0f} ms.{'' if is_add else why_back(op, changes)}"
             check(names[0] if is_add else names[1], (token in tokens) == is_add, reason, [op, read])
 

@@ -4,4 +4,4 @@ def period(n, loss):
 
 
 def percentile(values, percent):
-    return sorted(values)[math.ceil(percent / 100 * len(values)) - 1]
+    return sorted(values)[math.ceil(percent * len(values) / 100) - 1]

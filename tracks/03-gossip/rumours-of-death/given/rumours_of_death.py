@@ -37,6 +37,10 @@ def decode(update):
 async def probe():
     """Ping the next member. If it doesn't respond, ask 3 others to ping it. Without any response, suspect it."""
     bury()
+    own = members[node.id]
+    if own["incarnation"] > 0 and now() - own["since"] <= PERIOD:
+        # After a pause, responses that nobody waits for any more can use up all copies of a refutation.
+        rumours.setdefault(node.id, 0)
     target = next_target()
     if target is None or await answers(target, 200):
         return
