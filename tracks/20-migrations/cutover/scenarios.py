@@ -145,7 +145,7 @@ async def long_outage():
     op, phases = await request, [view(name)["phase"] for name in PROXIES]
     missing = [key for key in keys if key not in move.new.entries]
     check("differences-repaired", not missing, f"{len(missing)} of {len(keys)} missing keys were never copied.")
-    reason = f"{proxy} was twice unreachable for 5.5 s. The proxies ended in the phases {phases}"
+    reason = f"A proxy can be unreachable for any length of time. The proxies ended in the phases {phases}"
     check("completes", op.ok and phases == ["new", "new"], f"{reason} (expected: `new`, and the result True).", op)
     check_barriers()
     happened(faults=1)
@@ -164,7 +164,7 @@ async def many_attempts():
         await wait_for(delivered="phase_ok", src=silent, timeout=400)
         await sleep(100)
     op, phases = await request, [view(name)["phase"] for name in PROXIES]
-    reason = f"After six failed attempts, all faults ended. The proxies stayed in the phases {phases}"
+    reason = f"All faults had ended. The proxies stayed in the phases {phases}"
     check("completes", op.ok and phases == ["new", "new"], f"{reason} (expected: `new`, and the result True).", op)
     check_barriers()
     happened(faults=6)

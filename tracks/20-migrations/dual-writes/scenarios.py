@@ -69,12 +69,12 @@ async def unknown():
     for key, link in [("k1", ("n1", "old-store")), ("k2", ("old-store", "n1"))]:
         cut = start(cut_for(800, net.cut_one_way(*link)))
         op = await app.write("n1", key, "green")
-        reason = f"{describe(op)} got {text(op.body)}, but the old store never responded (expected: `UNKNOWN`)."
+        reason = f"{describe(op)} got {text(op.body)}, but no response of the old store reached n1 (expected: `UNKNOWN`)."
         check("confirmed-is-stored", op.body is not None and op.code == 0, reason, witness=op)
         await cut
     fault.crash("n1", after="send", type="write", to="old-store")
     await app.write("n1", "k3", "green")
-    await app.expect_equal("stores-equal", "The old store's response for k2 was lost, and n1 crashed after writing k3.")
+    await app.expect_equal("stores-equal", "A write needs a copy even if its response is lost or its proxy crashes.")
 
 
 @scenario("The old store applies a write after the timeout", checks=["stores-equal"])
@@ -96,7 +96,7 @@ async def random_faults():
     await sleep(random.randint(50, 200))
     await crash("n2", 50)
     await load
-    await app.expect_equal("stores-equal", "Messages were lost, and n2 crashed.")
+    await app.expect_equal("stores-equal", "A write needs a copy despite lost messages and crashes.")
 
 
 @scenario("Many writes overlap, and then the new store is down for long", checks=["stores-equal"])
@@ -104,7 +104,7 @@ async def long_outage():
     app, keys = Migration(1), names(5)
     values = [0, "", *names(10, "v")]
     await at_once([app.write("n1", keys[min(i, 2 + i % 3)], value) for i, value in enumerate(values)], 60)
-    await app.expect_equal("stores-equal", "Twelve writes overlapped.")
+    await app.expect_equal("stores-equal", "Writes can overlap.")
     net.isolate("new-store")
     await app.write("n1", random.choice(keys), "last")
     await sleep(33_000)

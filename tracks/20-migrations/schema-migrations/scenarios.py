@@ -39,7 +39,7 @@ class Database:
         self.states[msg["src"]] = msg["body"]["type"]
         reason = f"{msg['src']} was ready at {now():,.0f} ms, with {self.applied} of {LAST} migrations applied."
         if now() < self.deaf_until:
-            reason += ' Its last transaction was lost, so the result was "unknown".'
+            reason += ' Transactions were being lost, and the result "unknown" is no success.'
         check("not-ready-too-early", msg["body"]["type"] != "ready" or self.applied == LAST, reason, witness=msg)
 
     async def expect(self, state):
@@ -108,6 +108,6 @@ async def overtaken():
         db.version = db.applied = number
     await wait_for(delivered="outcome", timeout=100)
     await cut_for(random.randint(900, 1200), net.drop("outcome"))
-    reason = f'At {now():,.0f} ms, n1 had stopped, although its only results were "conflict" and "unknown".'
+    reason = f'At {now():,.0f} ms, n1 had stopped, although it had never got the result "failed".'
     check("all-finish", db.states.get("n1") != "stopped", reason)
     await db.expect("stopped")

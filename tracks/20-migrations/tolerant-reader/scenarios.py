@@ -128,7 +128,7 @@ async def rare_cases():
     for schema in [ORDER, {**ORDER, "note": ZERO}, *[ORDER] * count]:
         await registry.caller.call("n1", {**body, "schema": schema}, timeout=50)
     op = await registry.caller.call("n1", {**body, "mode": "FULL_TRANSITIVE", "schema": {**ORDER, "note": OPTIONAL}})
-    reason = f"Version 2 of {count + 2} has `note` as an int. In mode FULL_TRANSITIVE, n1 didn't refuse it as a string."
+    reason = "An early version has `note` as an int. In mode FULL_TRANSITIVE, n1 didn't refuse it as a string."
     check_stage(CHECKS[0], op.code == 22, reason, op)
     op = await registry.caller.call("n2", {"type": "consume", "schema": nullable, "message": {}}, timeout=50)
     reason = f"A message lacked `note`, whose default is None. n2 returned {text(op.body)} (expected: that default)."

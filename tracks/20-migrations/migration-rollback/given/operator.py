@@ -11,7 +11,8 @@ last_request = ""
 async def call(kind: str, **fields: object) -> dict:
     global last_request
     last_request = kind
-    return await rpc("db", {"type": kind, **fields})
+    # A replay of many entries takes long.
+    return await rpc("db", {"type": kind, **fields}, timeout=60_000)
 
 
 async def read_version() -> int:
