@@ -30,7 +30,9 @@ async def burst(nodes, expected, context, key="acme", name=None):
     for op in ops:
         expect("quick-decision", status_of(op) in (200, 429) and op.took() <= 200, op, "Expected: status 200 or 429 within 200 ms.")
     accepted = len([op for op in ops if status_of(op) == 200])
-    reason = f"At {ops[0].sent_at:,.0f} ms, {elapsed_ms:.0f} ms into a window, {key} sent {len(ops)} requests to {', '.join(sorted(set(nodes)))}. "
+    responders = [op.node for op in ops if op.body is not None]
+    reason = f"At {ops[0].sent_at:,.0f} ms, {elapsed_ms:.0f} ms into a window, "
+    reason += f"{len(responders)} requests of {key} got responses from {', '.join(sorted(set(responders))) or 'the gateways'}. "
     reason += f"{accepted} were accepted (expected: {expected}). {context}"
     check_stage(name or "never-over", accepted <= expected, reason, ops)
     check_stage(name or "not-wasted", accepted >= expected, reason, ops)
@@ -94,7 +96,7 @@ async def outage():
     redis.ignores = lambda body: body["type"] == "incrby"
     await burst(["n1"] * 5, 4, "Redis responded only to reads. Each window has a new share.", name="outage-share")
     redis.ignores = lambda body: body["type"] == "get"
-    await burst(["n1"] * 5, 4, "Redis responded only to writes, so get_count timed out.", "zenith", "outage-share")
+    await burst(["n1"] * 5, 4, "Redis responded only to writes.", "zenith", "outage-share")
     await heal(0)
     redis.ignores = None
     await burst(["n1"] * 13, 12, "Redis was working again, and this key was new.", "nimbus")

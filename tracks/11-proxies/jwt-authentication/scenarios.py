@@ -49,6 +49,8 @@ async def accepted(name, node, claims, kid="k1", headers=None):
     token = signed(claims, {**HEADER, "kid": kid})
     left = claims["exp"] * 1000 - clock.true_time()
     op = await fetch(node, "/orders", {"authorization": f"Bearer {token}", **(headers or {})})
+    if not claims["role"] and status_of(op) == 401 and not received:
+        return  # The lesson leaves open whether an empty role is valid.
     reason = f"Its token has the known key {kid} and was valid for another {left:,.0f} ms (expected: status 200)."
     if expect(name, status_of(op) == 200 and len(received) > 0, op, reason):
         wanted = {**op.request["headers"], "x-user": claims["sub"], "x-role": claims["role"]}

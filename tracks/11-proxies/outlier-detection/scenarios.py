@@ -120,7 +120,7 @@ async def network_outage():
         await gather(*[fetch(node) for _ in range(6 * count)])
         await heal(10)
         used = len(await sample(node, count))
-        reason = f"used {used} of its {count} backends after all had failed six times (expected: 2)"
+        reason = f"used {used} of its {count} backends after an outage (expected: 2)"
         judge("keeps-half", used >= 2, node, reason)
         judge(AVOIDS, used <= 2, node, reason)
         await sleep(ejection_ms(node))

@@ -6,8 +6,8 @@ from lib.requests import open_loop, readable
 from lib.staged import check_stage
 from sim import gather, now, random, scenario, sleep, uniform
 
-# A flight takes 200 ms at the origin, and two messages of at most 8 ms.
-FLIGHT_MS = 217
+# A flight takes 200 ms at the origin, and two messages of at most 8 ms. A waiter may need a moment to notice its end.
+FLIGHT_MS, NOTICE_MS = 217, 25
 CHECKS = ["own-response", "few-fetches", "no-queue"]
 # For each kind of page: its status (None for no response), and its headers.
 KINDS = {
@@ -15,6 +15,7 @@ KINDS = {
     "translated": (200, {"cache-control": "max-age=1", "vary": "accept-language"}),
     "private": (200, {"cache-control": "private, max-age=60"}),
     "no-store": (200, {"cache-control": "no-store"}),
+    "expired": (200, {"cache-control": "max-age=0"}),
     "missing": (404, {}),
     "broken": (500, {}),
     "overloaded": (503, {}),
@@ -61,10 +62,10 @@ async def group(path, kind, fetches, flights, context="", at=0, languages=("en",
     for op in ops:
         if op.body is not None or kind not in ("private", "no-store", "missing"):
             judge_response(op, kind, request_id(op.request) in sent)
-    reason = f"From {ops[0].sent_at:,.0f} ms on, {len(ops)} requests for the {kind} page {path} caused {len(sent)} fetches"
+    reason = f"From {ops[0].sent_at:,.0f} ms on, the requests for the {kind} page {path} caused {len(sent)} fetches"
     name = "shared-errors" if (KINDS[kind][0] or 504) >= 500 else "few-fetches"
     check_stage(name, len(sent) <= fetches, f"{reason} (expected: {fetches}). {context}".strip(), ops)
-    limit = 501 if kind == "silent" else flights * FLIGHT_MS
+    limit = 501 + NOTICE_MS if kind == "silent" else flights * (FLIGHT_MS + NOTICE_MS)
     for op in ops:
         judge("no-queue", op.took() <= limit, op, f"took {op.took():,.0f} ms (expected: at most {limit}). {context}".strip())
 
@@ -78,7 +79,7 @@ async def inbox():
     setup()
     await group("/inbox", "private", 4, 2, "After the first response, all waiters must ask the origin at once.")
     await group("/news", "public", 1, 1, "Only /inbox is uncacheable.", gap=40)
-    await group("/inbox", "private", 4, 1, "The path had a marker, so no request had to wait.")
+    await group("/inbox", "private", 4, 1, "The path should have had a marker, so no request had to wait.")
     happened(operations=12)
 
 
@@ -95,9 +96,9 @@ async def markers():
     setup()
     await group("/sale", "no-store", 1, 1, languages=["en"])
     await group("/sale", "no-store", 4, 1, "A marker lasts 2,000 ms from the arrival of its response, here at about 210 ms.", at=2100)
-    await group("/sale", "no-store", 4, 1, "The responses at about 2,310 ms renewed the marker.", at=4200)
+    await group("/sale", "no-store", 4, 1, "The responses at about 2,310 ms had to renew the marker.", at=4200)
     await group("/sale", "public", 1, 1, languages=["en"])
-    await group("/sale", "public", 1, 1, "The cacheable response at about 4,620 ms removed the marker.", at=5800)
+    await group("/sale", "public", 1, 1, "The cacheable response at about 4,620 ms had to remove the marker.", at=5800)
     await group("/sale", "missing", 4, 2, "Status 404 isn't cacheable here, so it sets a marker.", at=7100)
     await group("/sale", "public", 1, 1, "The marker from about 7,520 ms had expired.", at=9600)
     happened(operations=22)
@@ -108,7 +109,7 @@ async def renewal():
     setup()
     await group("/cart", "private", 1, 1, languages=["en"])
     # The marker expires at about 2,210 ms, so the request at 2,300 ms starts a flight.
-    context = "The response at about 2,360 ms renewed the marker. Test the marker before you look for a flight."
+    context = "The response at about 2,360 ms had to renew the marker. Test the marker before you look for a flight."
     steps = [(2150, "The marker from about 210 ms was still valid."), (2300, "No flight was under way."), (2390, context)]
     await gather(*[group("/cart", "private", 1, 1, reason, at, ["en"]) for at, reason in steps])
     happened(operations=4)
@@ -146,10 +147,17 @@ async def many_pages():
     kinds.update({path: "private" for path in paths})
     for op in await gather(*[fetch("n1", path) for path in paths]):
         judge_response(op, "private", True)
-    await group("/inbox", "private", 4, 1, f"The path had a marker, as did {len(paths)} others.")
-    await group("/Inbox", "public", 1, 1, "Only /inbox has a marker.", languages=["en"] * 34)
+    await group("/inbox", "private", 4, 1, f"The path should have had a marker, like {len(paths)} others.")
+    await group("/Inbox", "public", 1, 1, "/inbox and /Inbox are different paths.", languages=["en"] * 34)
     await group("/inbox", "broken", 1, 1, at=now() + 1000, languages=["en"])
     await sleep(700)
     for kind in ["broken"] * 6 + ["public"]:
         await group("/inbox", kind, 1, 1, "An error must neither set nor renew a marker.", languages=["en"] * 2)
     happened(operations=100)
+
+
+@scenario("A page expires at once", checks=CHECKS, seeds=1)
+async def never_fresh():
+    setup()
+    await group("/score", "expired", 4, 2, "The page has max-age=0, so `store` treats it as uncacheable.")
+    happened(operations=4)

@@ -3,7 +3,7 @@ from lib.evidence import happened
 from lib.gateways import configure, expect, fetch, forwarded, headers_of, request_id, respond, run, start_gateways
 from lib.gateways import status_of
 from lib.requests import open_loop
-from sim import client, heal, net, random, scenario, sleep, start, trace, uniform
+from sim import check, client, heal, net, random, scenario, sleep, start, trace, uniform
 
 BACKENDS = ["b1", "b2", "b3"]
 CHECKS = ["right-response", "posts-once", "client-address"]
@@ -39,7 +39,7 @@ def judge_request(op, copies):
 
 def judge_response(op, response):
     if response is None:
-        reason = "No backend responded, so the client should get status 504 (gateway timeout) after 500 to 550 ms."
+        reason = "No response of a backend reached the gateway, so the client should get status 504 (gateway timeout) after 500 to 550 ms."
         expect("gateway-timeout", status_of(op) == 504 and 499 <= op.took() <= 550, op, reason)
         return
     is_same = op.ok and all(op.body.get(field) == response[field] for field in ("status", "headers", "text"))
@@ -48,6 +48,7 @@ def judge_response(op, response):
 
 
 def judge(nodes, ops):
+    check("gateway-timeout", True)  # A program may happen to choose only backends that respond.
     sent, responses = forwarded(nodes), {}
     for node in nodes:
         for message in trace.messages(dest=node, type="request_ok"):

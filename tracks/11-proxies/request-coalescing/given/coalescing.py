@@ -21,6 +21,14 @@ def lookup(request: dict) -> dict | None:
     return None
 
 
+def is_cacheable(response: dict) -> bool:
+    """Replace the general rule: no waiter can use a page with max-age=0."""
+    rules = directives(response)
+    is_forbidden = "private" in rules or "no-store" in rules
+    is_page = response["status"] == 200
+    return is_page and rules.get("max-age", 0) > 0 and not is_forbidden
+
+
 def store(request: dict, response: dict) -> bool:
     """Keep the response if it is cacheable, and return whether it is."""
     if not is_cacheable(response):
