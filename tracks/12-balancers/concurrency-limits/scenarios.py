@@ -70,7 +70,7 @@ async def bursts():
     times = []
     for ops in await gather(*[burst(node, 14) for node in await setup()]):
         served = [op.took() for op in ops if is_served(op)]
-        reason = f"{ops[0].node} served {len(served)} of 14 requests at 0 ms (expected: at least {BURST_MIN})."
+        reason = f"{ops[0].node} served {len(served)} requests of the burst at 0 ms (expected: at least {BURST_MIN})."
         check("absorbs-bursts", len(served) >= BURST_MIN, reason, ops)
         reason = "It should succeed, or get error 11 (temporarily unavailable) within 5 ms."
         expect_all("fast-refusal", ops, lambda op: is_served(op) or (op.code == 11 and op.took() <= 5), reason)

@@ -109,7 +109,7 @@ async def all_slow():
         await sleep(100)
         attempts = attempts_by_id()
         hedged = [op for op in ops if len(attempts.get(op.request["id"], [])) > 1]
-        reason = f"At {ops[0].sent_at:,.0f} ms, n1 got {count} slow GETs and hedged {len(hedged)} "
+        reason = f"At {ops[0].sent_at:,.0f} ms, n1 got a burst of slow GETs and hedged {len(hedged)} "
         check("within-budget", len(hedged) == hedges, reason + f"(expected: {hedges}). {context}", ops)
         for op in ops:
             judge_response(op, attempts.get(op.request["id"], []))

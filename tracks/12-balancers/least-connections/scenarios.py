@@ -23,7 +23,7 @@ def judge_share(name, ops, most, servers=SERVERS):
     chosen = chosen_servers(ops)
     for server in servers:
         share = [op for op, choice in zip(ops, chosen) if choice == server]
-        reason = f"From {ops[0].sent_at:,.0f} ms on, {ops[0].node} sent {len(share)} of {len(ops)} requests "
+        reason = f"From {ops[0].sent_at:,.0f} ms on, {ops[0].node} sent {len(share)} requests "
         reason += f"to {server} (expected: at most {most})."
         if name == "spreads-bursts":
             reason += " Count each request at once, and choose a lowest count even if no server is idle."
@@ -52,7 +52,7 @@ async def light_load():
     judge_share("spreads-single-requests", await open_loop(24, 30, lambda _: request("n1")), 18)
     ops = [await request("n1") for _ in range(60)]  # A random choice leaves a server out in 4 * 0.75**60, or 1 of 8 million runs.
     unused = ", ".join(sorted(set(SERVERS) - set(chosen_servers(ops))))
-    check("spreads-single-requests", not unused, f"n1 sent none of 60 requests to {unused}, although all servers were idle.", ops[:4])
+    check("spreads-single-requests", not unused, f"n1 sent none of the later requests to {unused}, although all servers were idle.", ops[:4])
     expect_idle(ZERO, nodes)
     happened(operations=24)
 

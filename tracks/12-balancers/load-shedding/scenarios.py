@@ -37,7 +37,7 @@ async def judge_burst(method):
     ops = await burst([method] * 18)
     await sleep(100)  # the run should show the responses that come too late
     served = sum(is_served(op) for op in ops)
-    reason = f"n1 was idle, but served only {served} of the 18 {method} requests sent at 0 ms (expected: at least 5)."
+    reason = f"n1 was idle, but served only {served} of the {method} requests sent at 0 ms (expected: at least 5)."
     check("absorbs-bursts", served >= 5, reason, ops)
     judge_order(ops)
     judge(ops)
@@ -89,10 +89,10 @@ async def short_sales():
         await sleep(5)
         # The page in progress needs 15 ms more, and the orders 80 ms.
         orders, pages = await burst(["POST"] * 4), await waiting
-        reason = "It was one of four orders, and waiting pages must not delay it. It should succeed within 100 ms."
+        reason = "It was an order, and waiting pages must not delay it. It should succeed within 100 ms."
         expect_all("orders-first", orders, lambda op: is_served(op) and op.took() <= 100, reason)
         served = sum(is_served(op) for op in pages)
-        reason = f"n1 was idle at {pages[0].sent_at:,.0f} ms, but served {served} of 18 pages (expected: at least 5)."
+        reason = f"n1 was idle at {pages[0].sent_at:,.0f} ms, but served {served} pages of the burst (expected: at least 5)."
         check("absorbs-bursts", served >= 5, reason, pages)
         judge_order(pages)
     happened(operations=66)

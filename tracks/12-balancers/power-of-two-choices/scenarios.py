@@ -37,7 +37,7 @@ async def stale_table():
             herd = [op for op, choice in zip(batch, chosen) if choice == server]
             most = max(most, len(herd))
             # A server is drawn for a request with probability 1/4. So 19 of 25 happen in one of 9 million periods.
-            reason = f"In the 100 ms from {batch[0].sent_at:,.0f} ms on, the balancers sent {len(herd)} of 25 requests "
+            reason = f"In the 100 ms from {batch[0].sent_at:,.0f} ms on, the balancers sent {len(herd)} requests "
             check("no-herd", len(herd) <= 18, reason + f"to {server} (expected: at most 18).", herd)
         ops += batch
     expect_all("responds", ops, lambda op: op.body is not None, "`pick` should return a server of the list.")
