@@ -28,7 +28,7 @@ async def overlapping():
     ops = await gather(*[request(caller, "send", key="p0", msg=value) for value in values])
     await crash("n1", 50)
     for offset, op in enumerate(ops):
-        expect("one-message-per-offset", op, "23 sends arrived right after each other.", offset=offset)
+        expect("one-message-per-offset", op, "Sends arrived right after each other.", offset=offset)
     await expect_log("no-lost-message", caller, values, 21, "n1 confirmed 23 messages and restarted.")
     await expect_log("no-gaps", caller, values, 1, "")
     happened(kills=1)

@@ -46,7 +46,7 @@ async def restarts():
     await sleep(250)
     emails = check_processed(4)
     values = [str(email["body"]["value"]) for email in emails]
-    reason = "n2 restarted with the committed offsets 0 and 2, "
+    reason = "n2 had committed the end of the log before each restart, "
     reason += f"but it processed {', '.join(values)} (expected: each message once)."
     check("clean-restart", len(values) == len(set(values)), reason, witness=emails)
     happened(kills=2)
@@ -66,7 +66,7 @@ async def backlog():
     figure("commits", commits, at_most=15, optimum=3)
     figure("repeats after the worst crash", most, "messages", at_most=20, optimum=4)
     check("few-repeats", most <= 20, f"n2 processed {most} messages in a row without a commit (at most 20).")
-    check("few-requests", commits <= 15, f"n2 sent {commits} commits for 60 messages (at most 15).")
+    check("few-requests", commits <= 15, f"n2 sent {commits} commits (at most 15 for a backlog of up to 60 messages).")
     idle = [message for message in sent if message["sent_at"] > now() - 500]
     reason = f"n2 sent {len(idle)} requests in 500 ms with nothing to do (at most 10)."
     check("few-requests", len(idle) <= 10, reason, witness=idle[:2])
@@ -81,7 +81,7 @@ async def crashes():
     await crash_at("n2", timeout=1000, after="send", nth=random.randint(5, 30))
     await heal(1200)
     repeats = len(check_processed(30)) - 30
-    check("few-repeats", repeats <= 40, f"n2 repeated {repeats} messages after two crashes (at most 40).")
+    check("few-repeats", repeats <= 40, f"n2 repeated {repeats} messages (expected: at most 20 per crash). Crashes: {len(trace.crashes('n2'))}.")
     happened(kills=2)
 
 

@@ -63,7 +63,7 @@ async def silent_failures():
     await fail_five_times("five-deliveries", caller, "", False, random.randint(0, 4))
     await request(caller, "enqueue", value="good")
     op = await request(caller, "dequeue")
-    reason = "n1 delivered a message for the sixth time. No consumer had sent a nack, and n1 had restarted once."
+    reason = "n1 delivered a message for the sixth time. A delivery counts even without a nack, and the count must survive a restart."
     check("five-deliveries", field(op, "value") != "poison", reason, witness=op)
     expect("others-continue", op, "A good message was behind one without deliveries left.", value="good")
     await crash("n1", 50)
@@ -81,7 +81,7 @@ async def redrive():
     expect("five-deliveries", await request(caller, "dequeue"), "The only message had got 5 nacks.", value=None)
     expect("redrive-resets-count", await request(caller, "redrive"), "")
     await crash("n1", 50)
-    await fail_five_times("redrive-resets-count", caller, "n1 restarted after a redrive. ", True)
+    await fail_five_times("redrive-resets-count", caller, "A redrive must reset the count, also across a restart. ", True)
     expect("redrive-resets-count", await request(caller, "dequeue"), "The message had failed 5 more times.", value=None)
     happened(kills=1)
 
@@ -117,7 +117,7 @@ async def two_dead_letters():
     await crash("n1", 50)
     for value in broken:
         op = await request(caller, "dequeue")
-        expect("redrive-resets-count", op, "n1 restarted after a redrive of two dead letters.", value=value)
+        expect("redrive-resets-count", op, "A redrive must return every dead letter, also across a restart.", value=value)
     happened(kills=1)
 
 
@@ -165,3 +165,17 @@ async def repeated_redrives():
         op, *_ = await gather(request(caller, "redrive"), *[settle(caller, op, "ack") for op in ops if field(op, "value")])
         expect("redrive-resets-count", op, "A message was acknowledged during the redrive.")
     happened(operations=80)
+
+
+@scenario("A redrive is repeated during a slow sync", checks=["five-deliveries", "redrive-resets-count"], seeds=1)
+async def overlapping_redrives():
+    caller = start_broker(sync_ms=30)
+    await request(caller, "enqueue", value="poison")
+    await fail_five_times("five-deliveries", caller, "", False)
+    await request(caller, "dequeue")
+    start(request(client(), "redrive"))
+    await sleep(5)
+    if expect("redrive-resets-count", await request(caller, "redrive"), ""):
+        await crash("n1", 50)
+        expect("redrive-resets-count", await request(caller, "dead_letters"), "n1 had confirmed a redrive.", values=[])
+    happened(operations=9)

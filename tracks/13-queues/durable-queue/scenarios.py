@@ -15,7 +15,7 @@ async def restart():
     await crash("n1", 50)
     for value in values:
         op = await request(caller, "dequeue")
-        expect("survives-crash", op, "n1 confirmed 3 messages and restarted.", value=value)
+        expect("survives-crash", op, "n1 confirmed the message and restarted.", value=value)
     happened(kills=1)
 
 
@@ -28,7 +28,7 @@ async def competing():
     await crash("n1", 50)
     ops.append(await request(caller, "dequeue"))
     values = [field(op, "value") for op in ops if field(op, "value") is not None]
-    reason = f"Two dequeues at once and one after a restart got {values} (expected: three different messages)."
+    reason = f"The dequeues got {values} (expected: different messages)."
     check("one-consumer", len(set([str(value) for value in values])) == len(values), reason, witness=ops)
     check.linearizable("fifo-order", model="queue")
     happened(ok_operations=6)
@@ -50,7 +50,7 @@ async def looks_empty():
     await crash("n1", 50)
     ops = await gather(*racing) + [await request(caller, "dequeue")]
     was_empty = any([op.ok and field(op, "value") is None for op in ops[:2]])
-    reason = "n1 reported an empty queue while a removal was unsynced. After a crash, the message was back."
+    reason = "Two dequeues overlapped, and n1 reported an empty queue to one of them. After a crash, the message was back."
     check("fifo-order", not (was_empty and field(ops[2], "value") == "last"), reason, witness=ops)
     check.linearizable("fifo-order", model="queue")
     happened(kills=2)

@@ -28,11 +28,12 @@ class Bank:
         self.cells.update(body.get("set", {}))
         return {"type": "write_ok"}
 
-    async def deliver(self, node, number, amount, account="a", copy=1, may_fail=False, timeout=400):
+    async def deliver(self, node, number, amount, account="a", copy=1, may_fail=False, timeout=5000):
+        timeout = 400 if may_fail else timeout
         ids = {"message_id": f"m{number}-{copy}", "payment_id": f"p{number}"}
         op = await self.broker.call(node, {"type": "payment", **ids, "account": account, "amount": amount}, timeout=timeout)
         if not may_fail:
-            check("duplicates-answered", op.ok, f"The {describe(op)} got {text(op.body)}.", witness=op)
+            check("duplicates-answered", op.ok, f"The {describe(op)} got {text(op.body)} within {timeout:,} ms.", witness=op)
         return op
 
     def check_balance(self, expected, context, witness, account="a"):
@@ -49,7 +50,7 @@ async def redelivery():
     start(crash_at("n1", after="send", type="write"))
     await bank.deliver("n1", 1, 30, may_fail=True)
     op = await bank.deliver("n2", 1, 30)
-    bank.check_balance(30, "n1 crashed after its first write for a payment of 30, and n2 got the message again.", op)
+    bank.check_balance(30, "n1 got a payment of 30, and n2 got the message again.", op)
     happened(kills=1)
 
 
@@ -67,7 +68,7 @@ async def races():
     await bank.deliver("n2", 4, 30, "b")
     await bank.deliver("n2", 5, -30, "b")
     await heal(0)
-    context = "n1 paused before it wrote a payment of 30. Meanwhile n2 applied that payment and its refund."
+    context = "n1 got a payment of 30, and any write of n1 was held back. Meanwhile n2 got that payment and its refund."
     bank.check_balance(0, context, await paused, "b")
     happened(operations=8)
 

@@ -74,7 +74,7 @@ async def outage():
     await crash("n2", 50)
     await sleep(200)
     late = [message for message in trace.messages(type="enqueue") if message["sent_at"] > settled_at]
-    reason = "Long after the outage, n2 restarted and published old events, so they were still in its stored outbox."
+    reason = "Long after the last order, n2 still published old events. A confirmed event must leave the stored outbox too."
     check("outbox-drains", not late, reason, witness=late[:1])
     happened(cuts=1, operations=5)
 

@@ -64,7 +64,7 @@ async def slow_sync():
     await sleep(60)
     op = await request(client(), "dequeue")
     if (await acking).ok:
-        expect("stays-deleted", op, "n1 was syncing c1's valid ack.", value=None)
+        expect("stays-deleted", op, "c1's valid ack had already arrived.", value=None)
     check("stays-deleted", op.ok, f"{describe(op)} got {text(op.body)}.", witness=op)
     happened(operations=4)
 

@@ -1,8 +1,10 @@
 """Deliveries that can fail, and a dead-letter queue."""
-from sim import node, now, reply
+from sim import mailbox, node, now, reply
 
 MAX_DELIVERIES = 5
 BACKOFF_MS = 100
+
+redrives: list = []  # a mailbox per request; the first one is running
 
 
 async def take_message() -> Message | None:
@@ -85,5 +87,19 @@ def on_dead_letters(msg: dict) -> None:
 
 @node.on("redrive")
 async def on_redrive(msg: dict) -> None:
-    await redrive()
+    """Run one redrive at a time.
+
+    Otherwise a repeated request could find no dead letter left, and
+    respond before the first one has made its changes durable.
+    """
+    turn = mailbox()
+    redrives.append(turn)
+    if len(redrives) > 1:
+        await turn.take()
+    try:
+        await redrive()
+    finally:
+        redrives.pop(0)
+        if redrives:
+            redrives[0].put(True)
     reply(msg, {"type": "redrive_ok"})
