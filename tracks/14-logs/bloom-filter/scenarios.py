@@ -33,7 +33,7 @@ async def absent_keys():
     check("small-filter", bits <= MOST_BITS, f"A filter has {bits:g} bits per key (expected: at most {MOST_BITS}).")
     reads = await disk_cost("reads", get_many(store, {name: None for name in names[:ABSENT]}, "n1 stored 3 tables."))
     most = TABLES * ABSENT * MOST_PERCENT // 100
-    reason = f"{ABSENT} absent keys caused {reads} disk reads in {TABLES} tables (expected: at most {most})."
+    reason = f"{ABSENT} absent keys caused {reads} disk reads (expected: at most {most})."
     if reads > TABLES * ABSENT * 0.9:
         reason += " The filters let almost every key pass. A single zero at a key's positions must rule the key out."
     else:

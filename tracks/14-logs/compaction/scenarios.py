@@ -20,7 +20,7 @@ async def two_tables():
     reason = f"After the compaction, 5 keys have {entries} entries in the files {files} (expected: 5 in one file)."
     check("space-freed", entries == 5 and len(files) == 1, reason, witness=op)
     check_sorted("space-freed")
-    await store.verify("n1 has merged two tables.")
+    await store.verify("A client had asked for a compaction.")
     happened(ok_operations=8)
 
 
@@ -31,9 +31,9 @@ async def overlapping():
     # The compaction writes for 60 ms. Four puts and their flush take 40 ms.
     start(store.call("compact"))
     await store.write(random_values("aeiz"))
-    await store.verify("A compaction was running.", list("bfj"))
+    await store.verify("A client had just asked for a compaction.", list("bfj"))
     await sleep(SETTLE_MS)
-    await store.verify("n1 flushed a, e, i and z during a compaction.")
+    await store.verify("The keys a, e, i and z were put just after a request for a compaction.")
     # This compaction ends after 70 ms. The flush writes its file from 60 to 82 ms.
     start(store.call("compact"))
     await sleep(44)
@@ -43,9 +43,9 @@ async def overlapping():
         if op["op"] == "synced":
             synced.append(op["file"])
         elif op["op"] == "delete" and op["file"].startswith("table-"):
-            reason = f"At {op['at']:,.0f} ms, n1 deleted {op['file']}, which a flush was still writing. "
+            reason = f"At {op['at']:,.0f} ms, n1 deleted {op['file']}, which wasn't synced yet. "
             check("newest-value", op["file"] in synced, reason + "Delete only the merged tables.", witness=op)
-    await store.verify("A compaction ended during the flush of b, f, j and y.", list("bfjy"))
+    await store.verify("The keys b, f, j and y were put soon after a request for a compaction.", list("bfjy"))
     happened(ok_operations=16)
 
 
@@ -56,7 +56,7 @@ async def amplification():
         await write_and_settle(store, random_values([f"k{i}{flush % 8}" for i in range(4)]))
         most = max(most, (view("n1") or {}).get("tables", 0))
     writes = [op["bytes"] for op in trace.disk_ops("n1") if op["op"] == "write" and op["file"].startswith("table-")]
-    ratio = round(sum(writes) / (FLUSHES * 4 * ENTRY_BYTES), 1)
+    ratio = round(sum(writes) / (max(1, len(trace.messages(type="put"))) * ENTRY_BYTES), 1)
     check("few-tables", most <= MOST_TABLES, f"n1 was idle with {most} tables (expected: at most {MOST_TABLES}).")
     reason = f"n1 wrote {ratio} times as many bytes to tables as it flushed (expected: at most {MOST_AMPLIFICATION})."
     check("few-rewrites", ratio <= MOST_AMPLIFICATION, reason)
@@ -79,7 +79,7 @@ async def interrupted():
     fault.cancel("n1")
     count = (view("n1") or {}).get("tables", 0)
     context = "A crash interrupted a compaction, so its tables stayed. " if trace.crashes("n1") else ""
-    reason = f"{context}After 7 flushes, n1 was idle with {count} tables (expected: at most {MOST_TABLES})."
+    reason = f"{context}In the end, n1 was idle with {count} tables (expected: at most {MOST_TABLES})."
     check("few-tables", count <= MOST_TABLES, reason)
     await store.verify(context, [f"k0{flush}" for flush in range(7)])
     happened(ok_operations=28)
@@ -108,7 +108,7 @@ async def many_keys():
     op = await store.caller.call("n1", {"type": "compact"}, timeout=2000)
     files = list(files_of("table"))
     check("space-freed", len(files) == 1, f"After the compaction, n1 has the files {files} (expected: one).", witness=op)
-    await store.verify(f"n1 has merged {len(keys)} keys.", [min(keys), max(keys)] + keys[::10])
+    await store.verify("A client had asked for a compaction.", [min(keys), max(keys)] + keys[::10])
     happened(ok_operations=100)
 
 
@@ -126,7 +126,7 @@ async def pile():
         count, op = len(files_of("table")), await store.call("compact")
         files = list(files_of("table"))
         check("space-freed", len(files) == 1, f"A compaction of {count} tables left the files {files} (expected: one).", witness=op)
-        await store.verify(f"n1 has merged {count} tables.")
+        await store.verify(f"A client had asked for a compaction of {count} table files.")
     await overwrite_unusual(store)
     check_sorted("space-freed")
     happened(ok_operations=36)

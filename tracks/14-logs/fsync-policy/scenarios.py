@@ -56,10 +56,10 @@ async def everysec():
     caller, context = await begin("everysec"), "The policy was everysec."
     for at in [200, 400, 990]:
         op = await put(caller, at, context)
-    during = await put(caller, 1010, context + " A sync was running.")
+    during = await put(caller, 1010, context + " A tick had just come.")
     await check_saved(op, 1050, context)
-    await check_saved(during, 2050, "With everysec, a put arrived during the sync at 1,000 ms, which didn't cover it.")
-    op = await put(caller, 5300, context + " All earlier records were durable.")
+    await check_saved(during, 2050, "With everysec, a put arrived just after the tick at 1,000 ms, too late for that tick's sync.")
+    op = await put(caller, 5300, context + " All earlier records should be durable.")
     await check_saved(op, 6050, context)
     check_syncs([1000, 2000, 6000], "With everysec, no put arrived from 1,010 to 5,300 ms.")
     happened(operations=5)
@@ -91,7 +91,7 @@ async def never():
 
 async def delayed_put(caller, at, oldest, saved_at, context):
     """Sends a put that must wait until `saved_at`, when the record from the time `oldest` becomes durable."""
-    situation = f"{context} The record from {oldest:,} ms was unsynced until {saved_at:,} ms."
+    situation = f"{context} The record from {oldest:,} ms should be unsynced until {saved_at:,} ms."
     op = await put(caller, at, situation, saved_at + 20, max(3000, saved_at + 100 - at))
     reason = f"{situation} {describe(op)} was confirmed before that, although the record was over 2,000 ms old."
     check("small-loss", not op.ok or op.done_at >= saved_at, reason, op)
@@ -100,13 +100,13 @@ async def delayed_put(caller, at, oldest, saved_at, context):
 
 @scenario("One background sync takes 2.5 seconds", checks=RULES + ["small-loss", "few-syncs"], seeds=1)
 async def stalled():
-    caller, context = await begin("everysec"), "With everysec, a slow sync ran from 1,000 to 3,500 ms."
+    caller, context = await begin("everysec"), "With everysec, a slow sync should run from 1,000 to 3,500 ms."
     await put(caller, 500, "The policy was everysec.")
     disks.rules(sync_ms=2500)
     await until(1100)
     disks.rules(sync_ms=SYNC_MS)
     for at in [1800, 2500]:
-        await put(caller, at, f"{context} The oldest unsynced record was {at - 500:,} ms old, so not over the limit.")
+        await put(caller, at, f"{context} The oldest record was {at - 500:,} ms old, so not over the limit.")
     waits = [(2501, 500, 3500), (2900, 500, 3500), (3900, 1800, 4020)]
     ops = await gather(*[delayed_put(caller, at, oldest, saved_at, context) for at, oldest, saved_at in waits])
     await check_saved(ops[-1], 5050, context)
@@ -119,9 +119,9 @@ async def long_stall():
     caller = await begin("everysec")
     await put(caller, 500, "The policy was everysec.")
     disks.rules(sync_ms=3500)
-    await put(caller, 1800, "With everysec, a slow sync was running, but no unsynced record was over the limit.")
+    await put(caller, 1800, "With everysec, the disk was slow, but no record was over the limit.")
     disks.rules(sync_ms=SYNC_MS)
-    context = "With everysec, a slow sync ran from 1,000 to 4,500 ms, and saved only the record from 500 ms."
+    context = "With everysec, a slow sync should run from 1,000 to 4,500 ms, and save only the record from 500 ms."
     pending = start(delayed_put(caller, 2600, 1800, 5020, context))
     await until(2700)
     is_appended = "player-2600" in disks.files("n1").get("wal", "")
@@ -155,7 +155,7 @@ async def very_long_stall():
     disks.rules(sync_ms=sync_ms)
     for at in range(100, 100 + count):
         await put(caller, at, "The policy was everysec.")
-    await delayed_put(caller, 2110, 100, 1000 + sync_ms, f"With everysec, a slow sync of {count} records began at 1,000 ms.")
+    await delayed_put(caller, 2110, 100, 1000 + sync_ms, "With everysec, a slow sync should begin at 1,000 ms.")
     happened(operations=100)
 
 
@@ -168,7 +168,7 @@ async def repeated_stalls():
         await wait_for(disk="sync", timeout=501)
         await put(caller, base + 1000, context)
         disks.rules(sync_ms=SYNC_MS)
-        story = f"With everysec, a slow sync began at {base + 1000:,} ms, just before a put in the same millisecond."
+        story = f"With everysec, a slow sync should begin at {base + 1000:,} ms, just before a put in the same millisecond."
         times = [2600] + list(range(3900, 3912))
         ops = await gather(*[delayed_put(caller, base + at, base + 1000, base + 4020, story) for at in times])
         await check_saved(ops[-1], base + 5050, story)

@@ -58,10 +58,10 @@ async def check_syncs(most, context):
 
 @scenario("Twelve puts arrive together", checks=RULES + ["few-syncs"], seeds=1)
 async def burst():
-    caller, context = start_broker(constant(0), SYNC_MS), "Twelve puts arrived together, and then the store was idle."
+    caller, context = start_broker(constant(0), SYNC_MS), "All puts arrived together, and then the store was idle."
     await puts(caller, [5] * 12, context)
     await check_syncs(2, context)
-    await puts(caller, [0] + [2] * 30, "30 puts arrived during one sync, so they should all share the next.")
+    await puts(caller, [0] + [2] * 30, "All puts that arrive during one sync should share the next.")
     happened(operations=12)
 
 
@@ -75,7 +75,7 @@ async def overlapping():
         before = await request(caller, "get", key="row-1")
         await restart()
         after = await request(caller, "get", key="row-1")
-        reason = f"The last three puts of row-1 shared a sync. A get returned {field(before, 'value')}, but after a restart "
+        reason = f"Puts of row-1 arrived shortly after each other. A get returned {field(before, 'value')}, but after a restart "
         reason += f"it returned {field(after, 'value')}. Both should return the last value in the log."
         check("log-order", field(before, "value") == field(after, "value"), reason, [before, after])
     happened(operations=8)
@@ -100,14 +100,14 @@ async def failing():
     await restart()
     op = await request(caller, "get", key=ops[-1].request["key"])
     reason = f"A put arrived during a sync that failed. After a restart, {describe(op)} got {text(op.body)} (expected: value "
-    reason += f"{ops[-1].request['value']}). A record that is appended during a failed sync lies behind a hole."
+    reason += f"{ops[-1].request['value']}).{appended_during_failed_sync()}"
     check("failed-sync", field(op, "value") == ops[-1].request["value"], reason, op)
     happened(operations=10)
 
 
 @scenario("400 puts per second", checks=RULES + ["few-syncs"])
 async def busy():
-    caller, context = start_broker(constant(0), SYNC_MS), "60 puts arrived within 150 ms."
+    caller, context = start_broker(constant(0), SYNC_MS), "All puts arrived within 150 ms."
     ops = await puts(caller, [random.uniform(5, 155) for _ in range(60)], context)
     # Syncs that follow each other begin at most 16 times within 150 ms, and one more saves the last group.
     syncs = await check_syncs(17, context)
@@ -128,8 +128,8 @@ async def rush():
     cluster(nodes=1, workers=512)
     disks.rules(sync_ms=SYNC_MS, crash="lost")
     caller, count = client(), large()
-    await puts(caller, [5] + [7] * count, f"{count} puts arrived during one sync, so they should all share the next.")
-    await puts(caller, [0] + [SYNC_MS * at + 1 + 2 * (at % 4) for at in range(105)], "A new put arrived during each of 105 syncs.")
+    await puts(caller, [5] + [7] * count, "All puts that arrive during one sync should share the next.")
+    await puts(caller, [0] + [SYNC_MS * at + 1 + 2 * (at % 4) for at in range(105)], "Syncs must go on for as long as puts arrive.")
     happened(operations=200)
 
 
@@ -148,7 +148,7 @@ async def bad_disk():
         check("failed-sync", op.code == 11, reason, op)
     disks.rules(sync_ms=11_000)
     for op in await gather(*[set_row(value) for value in [1, 0, 1, 0]]):
-        expect("failed-sync", op, "After 12 failed syncs, the disk worked again, but needed 11 s per sync.")
+        expect("failed-sync", op, "The disk worked, but needed 11 s per sync.")
     for context in ["", " Then n1 had restarted."]:
         op = await request(caller, "get", key="row-1")
         expect("log-order", op, f"Puts of 1, 0, 1 and 0 had arrived right after each other.{context}", value=0)

@@ -156,7 +156,7 @@ async def random_use():
             await log.produce(random.randint(8, 40))
         await log.expire(random.randint(log.bases[0], len(log.values)))
         await log.restart()
-        await log.verify("n1 had deleted old segments and restarted.", random.sample(range(len(log.values) + 1), 4))
+        await log.verify("n1 had restarted.", random.sample(range(len(log.values) + 1), 4))
     await heal(0)
     await log.produce(20, "All faults had ended.")
     happened(operations=30, kills=4)

@@ -76,7 +76,7 @@ class Store:
 
     async def measure(self, caller, kind, situation):
         self.keys, self.caused, self.idle_ms, self.idle_at = [], 0, 0, max(self.idle_at, now())
-        op = await caller.call("n1", {"type": "measure", "store": self.name, "kind": kind}, timeout=max(8000, self.merge_ms + 1000))
+        op = await caller.call("n1", {"type": "measure", "store": self.name, "kind": kind}, timeout=self.merge_ms + 10_000)
         keys, pages, expected = self.keys, field(op, "pages"), self.caused / OPERATIONS
         result = f"reported {pages} pages per {kind}" if op.ok else f"got {text(op.body)}"
         context = f"{situation} The measurement of {self.name} {result}."
@@ -98,8 +98,9 @@ class Store:
         check_stage("right-waits", self.idle_ms <= 200, reason, asked[-1:])
         # A request every 50 ms, with room for a shorter pause, and for the first and last request of both waits.
         most = round((now() - op.sent_at) / 20) + 6
-        reason = f"{context} It sent {len(asked)} requests in {now() - op.sent_at:,.0f} ms (expected: about one every 50 ms)."
-        check_stage("right-waits", len(asked) <= most, reason, asked[-1:])
+        polls = [message for message in asked if message["body"]["type"] == "stats"]
+        reason = f"{context} It called `stats` {len(polls)} times in {now() - op.sent_at:,.0f} ms (expected: about once every 50 ms)."
+        check_stage("right-waits", len(polls) <= most, reason, polls[-1:])
         return expected
 
 

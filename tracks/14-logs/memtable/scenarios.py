@@ -8,7 +8,7 @@ from sim import check, scenario, sleep, trace, view
 
 def check_logs():
     logs = list(files_of("log"))
-    check("old-logs-deleted", len(logs) == 1, f"After the flush, n1 has the logs {logs} (expected: only the new one).")
+    check("old-logs-deleted", len(logs) == 1, f"The memtable was full, and n1 had time to flush it. It has the logs {logs} (expected: only a new one).")
 
 
 @scenario("Four puts fill the memtable", checks=["flushed", "old-logs-deleted", "newest-value"])
@@ -32,12 +32,12 @@ async def during_flush():
     # The flush takes 20 ms and two syncs, and a request takes 4 ms.
     await store.write({**random_values("ace"), "b": 0})
     await store.write({"a": 0})
-    await store.verify("n1 was flushing its second memtable.", list("abece"))
+    await store.verify("A second flush had just become due.", list("abece"))
     await sleep(SETTLE_MS)
-    if await store.verify("n1 has flushed twice, and a was put during the second flush."):
+    if await store.verify("The key a was put just after a flush became due."):
         store.name = "survives-crash"
         await restart()
-        await store.verify("n1 confirmed a put during a flush, and restarted after the flush.")
+        await store.verify("The key a was put just after a flush became due. Later, n1 restarted.")
     happened(operations=4)
 
 

@@ -14,9 +14,9 @@ async def flushed_key():
     await store.verify("a was flushed to a table, and then deleted.", ["a"])
     await store.write({"e": 0, "never-put": None})
     await store.write({"b": 0})
-    await store.verify("The deletes of a and b were being flushed, and b was put again.", list("abe"))
+    await store.verify("a and b were deleted, and b was put again.", list("abe"))
     await sleep(SETTLE_MS)
-    await store.verify("The delete of a was flushed to a second table.")
+    await store.verify("a was deleted, and n1 had time for a flush.")
     await store.write({"b": None, "e": None})
     await store.verify("b and e had the value 0, and were then deleted.", list("be"))
     happened(ok_operations=4)
@@ -35,9 +35,9 @@ async def compactions():
     store = start_store("stays-deleted")
     await write_and_settle(store, *[random_values(keys) for keys in ("awxy", "bwxy", "cwxy")])
     await write_and_settle(store, {"a": None, "b": None, "c": None, "zero": 0})
-    await store.verify("n1 merged the newest two of four tables. The two others have the deleted keys a and b.")
-    await compact(store, ["b", "c"], "n1 merged all tables but the oldest, which has the deleted key a.")
-    await compact(store, ["a", "b", "c"], "n1 merged all its tables.")
+    await store.verify("The flushed keys a, b and c were deleted, and n1 had time to merge its newest two tables.")
+    await compact(store, ["b", "c"], "n1 was asked for a compaction. The deleted key a had been flushed to the oldest table.")
+    await compact(store, ["a", "b", "c"], "n1 was asked to merge its remaining tables.")
     happened(ok_operations=12)
 
 
@@ -61,7 +61,7 @@ async def many_compactions():
     for _ in range(12):
         await write_and_settle(store, random_values("abcd"))
         await sleep(10_000)
-    await store.verify("Eight flushed keys were deleted. Then n1 restarted, and flushed 12 more tables.")
+    await store.verify("Flushed keys were deleted, and then other keys were written.")
     await overwrite_unusual(store, deletes=True)
     for _ in range(2):
         await write_and_settle(store, dict.fromkeys("abcd", 0))

@@ -48,7 +48,7 @@ async def growing():
     store = start_store("survives-crash")
     await store.write(random_values([f"item-{i}" for i in range(19)]))
     written = await disk_cost("bytes_written", store.write({"tea": 3}))
-    check("appends-only", written <= 100, f"The 20th put wrote {written} bytes (expected: one record, at most 100).")
+    check("appends-only", written <= 100, f"The last put wrote {written} bytes (expected: one record, at most 100).")
     happened(operations=2)
 
 
