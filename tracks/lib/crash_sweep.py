@@ -31,11 +31,15 @@ async def crash_sweep(name: str, work: Any, verify: Any, prepare: Any = None, mo
         kind = op["op"]
         counts[kind] = counts.get(kind, 0) + 1
         await begin_round(name, prepare)
-        earlier = len(trace.crashes(name))
+        earlier, first = len(trace.crashes(name)), len(trace.disk_ops(name))
         fault.crash(name, after=kind if kind == "synced" else f"disk.{kind}", nth=counts[kind])
         await work()
         crashes = trace.crashes(name)[earlier:]
-        when = f"{crashes[0]:,.0f} ms, {CRASH_POINTS[kind]} the file {op['file']}" if crashes else f"{now():,.0f} ms"
+        when = f"{crashes[0] if crashes else now():,.0f} ms"
+        # This round can have other operations and file names than the first one.
+        reached = [done for done in trace.disk_ops(name)[first:] if done["op"] == kind][counts[kind] - 1:]
+        if crashes and reached:
+            when += f", {CRASH_POINTS[kind]} the file {reached[0]['file']}"
         if not await end_round(name, verify, f"{name} crashed at {when}."):
             return False
     return True
