@@ -46,6 +46,18 @@ export const embeds = {
     await fixtures.tab.see(".stage [data-process=n1]", "estimate 30");
   },
 
+  async "presenter mode in a frame returns the focus at its end"(fixtures) {
+    const { tab, site } = fixtures;
+    const reporter = '<script>setInterval(() => frames[0].postMessage(document.activeElement.tagName, "*"), 50)</script>';
+    await openEmbed(fixtures, iframe(site, "#/demo/raft-election?view=present&step=7") + reporter);
+    await tab.evaluate(() => addEventListener("message", ({ data }) => (globalThis.hostFocus = data)));
+    const hostFocuses = (tag) => tab.read("[data-settled=true] .presenter", (_, tag) => globalThis.hostFocus === tag, tag);
+    await tab.click(".presenter .cluster-caption");
+    await hostFocuses("IFRAME");
+    await tab.click(".presenter-next");
+    await hostFocuses("BODY");
+  },
+
   async "a task is solved in a sandboxed frame"(fixtures) {
     await openEmbed(fixtures, iframe(fixtures.site, TASK, SANDBOX));
     await solveEcho(fixtures.tab);

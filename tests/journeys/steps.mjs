@@ -45,7 +45,7 @@ export async function electLeader(tab) {
   assert.equal(end, firstElection);
 }
 
-// The first message of an embed says that it has started.
+// The first message of a frame says that its page has arrived.
 const ARTICLE = `<!doctype html><title>An article</title><link rel="icon" href="data:,"><body style="width: 1000px">
   <script>addEventListener("message", () => document.body.classList.add("has-started"))</script>`;
 

@@ -5,7 +5,7 @@ import { fileUrl, followAddress, script } from "./address.js";
 import { examineFile, isSupportedBrowser, watchPolicy } from "./causes.js";
 import { greetHost } from "./host.js";
 import { reloadButton, showBanner, showFailure } from "./notice.js";
-import { applySettings, loadStill } from "./still.js";
+import { applySettings, loadStill, removeStill } from "./still.js";
 
 var SLOW_AFTER_MS = 10000;
 // The still gets the connection and the processor for at most this long. A hidden tab never paints it.
@@ -28,8 +28,8 @@ function fail(kind, error) {
   whenParsed(function () { (started ? showBanner : showFailure)(kind, error); });
 }
 
-function failFor(url) {
-  examineFile(url).then(function (cause) { fail(cause.kind, cause.error); });
+function failFor(url, error) {
+  examineFile(url, error).then(function (cause) { fail(cause.kind, cause.error); });
 }
 
 function isTrap(error) {
@@ -78,7 +78,10 @@ function hasStyles() {
 
 // A script that is cut off also loads, but doesn't define its function.
 function load() {
-  if (!hasStyles()) return failFor(fileUrl("generated/main.css"));
+  if (!hasStyles()) {
+    removeStill();
+    return failFor(fileUrl("generated/main.css"));
+  }
   var module = document.createElement("script");
   module.type = "module";
   module.src = fileUrl("generated/start.js");
@@ -95,7 +98,7 @@ window.addEventListener("netsplit-started", function () {
 });
 window.addEventListener("netsplit-failed", function (event) {
   var cause = event.detail;
-  if (cause.url) failFor(cause.url);
+  if (cause.url) failFor(cause.url, cause.error.cause);
   else fail(cause.kind || (isSupportedBrowser() ? "bug" : "old"), cause.error);
 });
 

@@ -3,6 +3,7 @@
 import { build } from "./address.js";
 import { tellHost } from "./host.js";
 
+var HEIGHT_MIN = 600;
 var UPGRADE_ADVICE = "Use a newer browser: at least Firefox 121, Chrome or Edge 108, or Safari 16.4.";
 
 var REASONS = {
@@ -41,8 +42,8 @@ var REASONS = {
   },
   damaged: {
     title: "Couldn't load part of Netsplit",
-    message: "The file below didn't arrive intact.",
-    advice: ["Check your connection and reload the page.", "If this happens again, ask the site's owner to upload the file again."]
+    message: "The browser couldn't use the file below. The download may have failed, or the file may be incomplete.",
+    advice: ["Check your connection and reload the page.", "If this happens again, send the text below to the site's owner."]
   },
   policy: {
     title: "A security policy blocks Netsplit",
@@ -57,10 +58,10 @@ var REASONS = {
     advice: ["Reload the page, and please report the text below."]
   },
   type: {
-    title: "The web server sends scripts with the wrong type",
-    message: "Browsers run Netsplit's .js files only if the server sends them as text/javascript.",
+    title: "The web server sends files with the wrong type",
+    message: "Browsers use Netsplit's files only if the server sends .js as text/javascript, and .css as text/css.",
     advice: [
-      "If this is your server, set the type of .js files to text/javascript. Otherwise, send its owner the text below.",
+      "If this is your server, set these types. Otherwise, send its owner the text below.",
       "Python's http.server often has this problem on Windows. Use another server there, such as npx http-server."
     ]
   },
@@ -107,7 +108,7 @@ export function showFailure(kind, error) {
   while (app.firstChild) app.removeChild(app.firstChild);
   app.appendChild(notice);
   // <netsplit-demo> hides its frame until it gets a height.
-  tellHost({ subject: "lti.frameResize", height: innerHeight });
+  tellHost({ subject: "lti.frameResize", height: Math.max(innerHeight, HEIGHT_MIN) });
 }
 
 // The banner stands above an app that has started.

@@ -55,6 +55,10 @@ function insert(page) {
   document.body.insertAdjacentHTML("beforeend", still.replace(/(<a [^>]*href=")[./]+/g, function (_, start) { return start + root; }));
 }
 
+export function removeStill() {
+  if (document.getElementById("still")) document.getElementById("still").remove();
+}
+
 // Fetches the still if this document has another one. `parsed` and the result are promises.
 export function loadStill(parsed) {
   var route = routeOf(fragment());
@@ -63,7 +67,7 @@ export function loadStill(parsed) {
     .then(function (response) { return response.text(); })
     .catch(function () { return ""; });
   return parsed.then(function () {
-    if (document.getElementById("still")) document.getElementById("still").remove();
+    removeStill();
     return download;
   }).then(function (page) {
     if (!document.getElementById("boot-state") || route !== routeOf(fragment())) return;

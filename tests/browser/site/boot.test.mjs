@@ -48,6 +48,15 @@ test("a server's policy is named as the cause, and the advice is enough", async 
   await settled(page);
 });
 
+test("a redirect to a login page on another site isn't blamed on a policy", async ({ page, serveSite, allowProblem }) => {
+  allowProblem(/policy/i);
+  const login = await serveSite({ host: "localhost" });
+  const redirect = { status: 302, type: "text/plain", moreHeaders: { Location: login.url } };
+  const site = await serveSite({ change: (content, path) => (path.endsWith(".wasm") ? redirect : content) });
+  await page.goto(site.url);
+  await assertFailure(page, "Couldn't load part of Netsplit");
+});
+
 test("a lost connection is reported as a loading error", async ({ page, open, expectProblem }) => {
   expectProblem(/Failed to load resource/);
   await page.route(/start\.js/, (route) => route.abort());
@@ -59,7 +68,7 @@ test("a server that sends scripts as plain text is named as the cause", async ({
   expectProblem(/MIME type/);
   await page.route(/\.js\b/, async (route) => route.fulfill({ response: await route.fetch(), contentType: "text/plain" }));
   await open();
-  await assertFailure(page, "The web server sends scripts with the wrong type");
+  await assertFailure(page, "The web server sends files with the wrong type");
   await expect(page.locator("pre")).toHaveText(/start\.js.*text\/plain/);
 });
 
