@@ -91,8 +91,10 @@ impl HuntReport {
         ];
         let happened = tried.into_iter().filter(|(count, ..)| *count > 0);
         let parts: Vec<_> = happened.map(|(count, one, several)| counted(count, one, several)).collect();
-        let list = join_with(&parts, "and", "no request");
-        Ok(format!("Survived {} with {list}.{note}", runs(survived)))
+        // Clients that use connections or plain messages make no request that is counted.
+        let list =
+            if parts.is_empty() { String::new() } else { format!(" with {}", join_with(&parts, "and", "")) };
+        Ok(format!("Survived {}{list}.{note}", runs(survived)))
     }
 }
 
