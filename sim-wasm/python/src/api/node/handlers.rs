@@ -76,7 +76,7 @@ pub const HANDLERS: ApiSection = ApiSection {
 
 pub const MESSAGES: ApiSection = ApiSection {
     title: "Messages",
-    description: "A body is a dict that JSON can hold: text as keys, no sets, no bytes. Messages can be lost, delayed, \
+    description: "A body is a dict that JSON can hold: text as keys, no sets, no bytes. Integers must fit into 64 bits with a sign. Messages can be lost, delayed, \
            duplicated and reordered.",
     entries: &[
         entry(
