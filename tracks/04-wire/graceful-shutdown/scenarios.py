@@ -146,11 +146,18 @@ async def many_requests():
     late = await FrameClient("n1").connect()
     for id in range(12):
         append(late, id, 10)
+    # A program may end an idle channel early. If that end arrives within a round trip, it has crossed these requests.
+    await sleep(41)
+    crossed = late.state == "ended"
     await stopping
     for id in ids[:3] + ids[-3:]:
         expect("no-failed-requests", peer, id, RESULT)
     for id in range(12):
-        expect("refuses-new-requests", late, id, REFUSED)
+        if crossed and outcome(late, id) == "no response":
+            reason = f"n1 ran {late.name}'s request {id}, which arrived during the shutdown."
+            check("refuses-new-requests", f"{late.name}-{id}" not in stored("n1"), reason, witness=connections_of(late.name))
+        else:
+            expect("refuses-new-requests", late, id, REFUSED)
     check_writes([peer])
     for leaves in [True, False]:
         await heal(20)
