@@ -9,6 +9,7 @@ NODES = {"orders": "n1", "stock": "n2", "payments": "n3", "shipping": "n4"}
 NEEDS = {"stock": ["orders.placed"], "payments": ["orders.placed"], "shipping": ["stock.done", "payments.done"]}
 CHECKS = ["right-reaction", "all-or-compensated", "true-status"]
 HOP_MS = 5
+AFTER_FAILURE = {"waiting": ["skipped"], "done": ["undone"]}  # what a service publishes, by its state
 
 queue = []  # the deliveries to make: (order, event, service)
 published, received, refusing = {}, {}, {}  # by (order, service), by (order, service), and by order
@@ -38,7 +39,7 @@ async def place(caller, *refusers):
 
 def reaction(order, service, events, state):
     if any(event.endswith(".refused") for event in events):
-        return {"waiting": ["skipped"], "done": ["undone"]}.get(state, [])
+        return AFTER_FAILURE.get(state, [])
     if state == "waiting" and all(event in events for event in NEEDS[service]):
         return ["refused" if service in refusing[order] else "done"]
     return []
@@ -62,8 +63,10 @@ async def deliver(caller, order, event, service):
         return await expect_status(caller, order, events, story)
     state = before[-1] if before else "waiting"
     found, expected = published.get((order, service), [])[len(before):], reaction(order, service, events, state)
+    # A skip or an undo proves a refusal, so a service may give up before the refusal itself arrives.
+    gave_up = found == AFTER_FAILURE.get(state) and any(each.endswith((".skipped", ".undone")) for each in events)
     reason = f"{story} Its state was {state}, and after the last event it published {', '.join(found) or 'nothing'} "
-    check_stage("right-reaction", found == expected, f"{reason}(expected: {', '.join(expected) or 'nothing'}).", last_event())
+    check_stage("right-reaction", found == expected or gave_up, f"{reason}(expected: {', '.join(expected) or 'nothing'}).", last_event())
 
 
 async def run(caller, pick, repeats=0):
