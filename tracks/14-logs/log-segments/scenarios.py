@@ -113,7 +113,7 @@ async def empty_segment():
     await log.verify("The log was new.")
     for size in [25, 25, 25, 25]:
         await log.produce(size)
-    fault.crash("n1", after="disk.append")
+    fault.crash("n1", before="disk.sync")
     await request(log.caller, "produce", value="lost in the crash")
     await log.restart()
     log.bases, log.used = [0, 2, 4], 0
