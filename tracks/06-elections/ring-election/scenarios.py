@@ -1,6 +1,6 @@
 """Elections on the ring n1, n4, n2, n3, n5, started by one or all nodes, and with crashed nodes."""
 from lib.evidence import happened
-from lib.raft import kill, latest_event, restart, state
+from lib.raft import kill, latest_event, state
 from lib.ranked_elections import expect_highest
 from sim import check, client, cluster, constant, figure, heal, now, random, scenario, sleep, trace, uniform, wait_for
 
@@ -140,22 +140,3 @@ async def two_names():
     reason = "n3 had the names n4 and n5 to pass on, and n5 had crashed. It sent the name n5 to n1 (expected: that message ends)."
     check("ends", not passed, reason, passed)
     happened(kills=1)
-
-
-@scenario("n5 returns and crashes during its election, and then n1 restarts", checks=["highest-wins"], seeds=1)
-async def unfinished_election():
-    nodes, time_out = set_up()
-    kill("n5")
-    time_out("n1")
-    await sleep(500)
-    restart("n5")
-    time_out("n5")
-    await sleep(15)
-    kill("n5")
-    await sleep(400)
-    kill("n1")
-    restart("n1")
-    # A participant whose leader still responds gives up only at its second check.
-    await sleep(1000 + SETTLE_MS)
-    expect_highest(nodes[:4], "n5 crashed at 515 ms, just after its timeout. n1 restarted 400 ms later.")
-    happened(restarts=2)

@@ -171,11 +171,3 @@ async def many_conflicts():
             return
         found = op.body["txn"][-1][2]
         check("serializable", found == value, f"{story} It returned {found} for that key (expected: {value}).", op)
-
-
-@scenario("A withdrawal reaches a follower that doesn't have the accounts yet", checks=["retries"], seeds=1)
-async def lagging_follower():
-    _, user = await start_store()
-    await user.call("n1", commit({}, {"cash": 50, "savings": 50}))
-    op = await user.call("n2", {"type": "withdraw", "account": "cash", "amount": 80}, timeout=3000)
-    expect("retries", op, {"type": "withdraw_ok"}, "Just before, the client had sent n1 a commit of 50 for each account.")

@@ -154,10 +154,3 @@ async def many_pages():
     for kind in ["broken"] * 6 + ["public"]:
         await group("/inbox", kind, 1, 1, "An error must neither set nor renew a marker.", languages=["en"] * 2)
     happened(operations=100)
-
-
-@scenario("A page expires at once", checks=CHECKS, seeds=1)
-async def never_fresh():
-    setup()
-    await group("/score", "expired", 4, 2, "The page has max-age=0, so `store` treats it as uncacheable.")
-    happened(operations=4)

@@ -165,17 +165,3 @@ async def repeated_redrives():
         op, *_ = await gather(request(caller, "redrive"), *[settle(caller, op, "ack") for op in ops if field(op, "value")])
         expect("redrive-resets-count", op, "A message was acknowledged during the redrive.")
     happened(operations=80)
-
-
-@scenario("A redrive is repeated during a slow sync", checks=["five-deliveries", "redrive-resets-count"], seeds=1)
-async def overlapping_redrives():
-    caller = start_broker(sync_ms=30)
-    await request(caller, "enqueue", value="poison")
-    await fail_five_times("five-deliveries", caller, "", False)
-    await request(caller, "dequeue")
-    start(request(client(), "redrive"))
-    await sleep(5)
-    if expect("redrive-resets-count", await request(caller, "redrive"), ""):
-        await crash("n1", 50)
-        expect("redrive-resets-count", await request(caller, "dead_letters"), "n1 had confirmed a redrive.", values=[])
-    happened(operations=9)

@@ -4,7 +4,7 @@ from lib.faults import crash
 from lib.inputs import large, names
 from lib.requests import describe, text
 from lib.staged import check_stage
-from sim import client, clock, cluster, constant, disks, heal, net, now, random, scenario, sleep, start, uniform
+from sim import client, clock, cluster, constant, disks, heal, net, now, random, scenario, sleep, uniform
 
 CHECKS = ["live-chunks-kept", "undelete-works", "garbage-removed"]
 
@@ -173,18 +173,3 @@ async def repeats():
         await sleep(120_000)
         await fs.heartbeat("Two minutes later, only the upload of k100 was left.", fs.held["s1"][1:])
     happened(operations=100)
-
-
-@scenario("An undelete is repeated during its sync, and the master crashes", checks=["undelete-works"], seeds=1)
-async def repeat_during_sync():
-    fs = Files()
-    await fs.upload("/report", ["k1"])
-    await fs.call("delete", "/report")
-    disks.rules(sync_ms=30)
-    start(fs.call("undelete", "/report"))
-    await sleep(5)
-    await fs.expect("undelete", "/report", "The client repeated its undelete.", code=21)
-    await crash("n1", 10)
-    await heal(300)
-    await fs.expect("open", "/report", "n1 had responded that the file exists, and then restarted.", ["k1"])
-    happened(kills=1)

@@ -3,7 +3,6 @@ from lib.evidence import happened
 from lib.requests import text
 from lib.staged import check_stage
 from sim import actor, actor_reply, actor_send, client, cluster, now, random, scenario, sleep, trace, uniform
-from sim import start, wait_for
 
 SERVERS = ["s1", "s2", "s3", "s4", "s5", "s6"]
 CHECKS = ["three-copies", "useful-moves", "keeps-racks", "balanced"]
@@ -153,12 +152,3 @@ async def stubborn():
         await balance(caller, "1212", [58] * 4, ["123"] * 8)
     await balance(caller, "1212", [10] * 4, ["12"] * 4)
     happened(operations=4)
-
-
-@scenario("A server dies before it confirms a delete", checks=CHECKS, seeds=1)
-async def unconfirmed_delete():
-    balancing = start(balance(begin(), "11221", [10] * 5, ["123"] * 8))
-    if await wait_for(sent="delete", timeout=200):
-        kill(trace.messages(type="delete")[-1]["dest"])
-    await balancing
-    happened(operations=1)

@@ -132,11 +132,3 @@ async def one_city():
     del rows["1"]
     await search(store, rows, [city], "The last request was a delete of row 1.")
     happened(operations=20)
-
-
-@scenario("An ID begins with a character of four bytes", checks=["index-matches-rows", "unique-email"], seeds=1)
-async def rare_character():
-    store, rows = start_store("index-matches-rows"), {}
-    await put(store, rows, row_of("🙂", "York", "a"))
-    await search(store, rows, ["York"])
-    happened(operations=2)

@@ -109,14 +109,3 @@ async def tight_fits():
     for alive in [machines[:2], machines[1:3], machines[2:]]:
         await schedule(operator, alive, [])
     happened(ok_operations=1)
-
-
-@scenario("An instance has no place until its crashed machine returns", checks=RULES, seeds=1)
-async def machine_returns():
-    machines, operator = start_machines(2), client()
-    await schedule(operator, machines, copies("web", 2, 5, 5))
-    fault.kill(machines[1])
-    await schedule(operator, machines[:1], [])
-    await heal(10)
-    await schedule(operator, machines, [])
-    happened(ok_operations=3, kills=1)

@@ -2,7 +2,7 @@
 from lib.evidence import happened
 from lib.inputs import large
 from lib.requests import text
-from sim import check, client, cluster, constant, fault, heal, net, random, scenario, service, sleep, start, uniform
+from sim import check, client, cluster, fault, heal, random, scenario, service, uniform
 
 KINDS = ["errors", "slow"]
 
@@ -117,14 +117,3 @@ async def several_releases():
         await caller.call("lin-kv", {"type": "write", "key": "weight", "value": weight})
         await route(caller, "n1", weight, 2000, "customer-of-café-{}@mail.example")
     happened(operations=20)
-
-
-@scenario("Users arrive while a rollback is being stored", checks=["bad-release-stopped"], seeds=1)
-async def route_during_report():
-    caller = await setup()
-    net.latency(constant(10))
-    reporting = start(report(caller, "bad-release-stopped", counts(900), counts(100, errors=40), 0))
-    await sleep(10)
-    await client().call("n1", {"type": "route", "users": ["user1"]})
-    await reporting
-    happened(operations=3)

@@ -10,6 +10,6 @@ def next_weight(weight: int, old: dict, new: dict) -> int:
         return weight
     for kind in ["errors", "slow"]:
         baseline = old[kind] / old["requests"]
-        if new[kind] / new["requests"] > baseline + TOLERANCE:
+        if new[kind] / new["requests"] > baseline + TOLERANCE + 1e-12:
             return 0
     return STEPS[STEPS.index(weight) + 1]
