@@ -30,11 +30,12 @@ function taskPrograms(track, folder) {
   const isIncident = track === "incidents";
   // The starter of an incident is a whole program.
   const solution = isIncident ? [...givenFiles(track, folder), `${folder}/starter.py`] : solutionFiles(track, folder);
+  const id = `${track}/${basename(folder)}`;
   return [
     ...(isIncident ? [program("module", [`${folder}/schedule.py`])] : []),
     program("source", solution),
-    program("unfinished", [...solution, `${folder}/starter.py`, ...pythonIn(`${folder}/mistakes`)]),
-    program("scenarios", [`${folder}/scenarios.py`]),
+    program("unfinished", [...solution, `${folder}/starter.py`, ...pythonIn(`${folder}/mistakes`), ...pythonIn(`tests/right_programs/${id}`)]),
+    program("scenarios", [`${folder}/scenarios.py`, `tests/probes/${id}.py`].filter(existsSync)),
   ];
 }
 

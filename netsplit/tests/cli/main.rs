@@ -7,6 +7,7 @@ mod cases;
 mod check;
 mod course_design;
 mod course_notes;
+mod course_promises;
 mod debugged_course;
 mod earlier_code;
 mod first_release;

@@ -1,0 +1,60 @@
+//! Tests that tasks keep the promises of their lessons. `tracks/README.md` describes both folders.
+
+use crate::{COURSE, UserFolder, checkout_file};
+use netsplit::judging::{in_parallel, list, run};
+use netsplit::report::failure_reason;
+use protocol::NodePrograms;
+use std::path::Path;
+use tracks::{FileTree, Task};
+
+/// Returns the task, the path and the text of each file. A path begins with the ID of its task.
+fn files_in(folder: &str) -> Vec<(&'static Task, String, String)> {
+    let tree = FileTree::Folder(Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(folder));
+    let with_task = |path: String| {
+        let is_owner =
+            |task: &&Task| path.strip_prefix(&task.id).is_some_and(|rest| rest.starts_with(['/', '.']));
+        let task = netsplit::course::tasks(&COURSE).find(is_owner).expect(&path);
+        let text = checkout_file(&format!("{folder}/{path}"));
+        (task, path, text)
+    };
+    let files: Vec<_> = tree.paths().unwrap().into_iter().map(with_task).collect();
+    assert!(!files.is_empty());
+    files
+}
+
+fn assert_right_programs_pass(test: &str, flags: &str) {
+    let folder = UserFolder::empty(test);
+    for (task, path, text) in files_in("tests/right_programs") {
+        folder.write(&path, text);
+        folder.run(&format!("run {} {path} {flags}", task.id), 0);
+    }
+}
+
+#[test]
+fn right_programs_pass_a_run() {
+    assert_right_programs_pass("right-run", "--seed 1");
+}
+
+#[test]
+#[ignore = "slow: ./dev test --all runs it"]
+fn right_programs_pass_more_seeds_and_the_hunt() {
+    assert_right_programs_pass("right-seeds", "--seeds 12");
+    assert_right_programs_pass("right-hunt", "--hunt");
+}
+
+#[test]
+fn solutions_and_modules_pass_their_probes() {
+    in_parallel(&files_in("tests/probes"), |(task, path, probes)| {
+        let task = Task { scenarios: format!("{}\n\n{probes}", task.scenarios), ..(*task).clone() };
+        let mut scenarios = list(&task.spec()).unwrap();
+        scenarios.retain(|scenario| scenario.name.starts_with("probe_"));
+        assert!(!scenarios.is_empty(), "{path} has no probe");
+        for program in task.other_programs() {
+            let spec = task.with_node_programs(task.spec(), &NodePrograms::Module(program.to_string()));
+            for scenario in &scenarios {
+                let report = run(&spec, &task.solution, &scenario.name, 1).unwrap();
+                assert!(report.passed(), "{path}, {program}, {}: {}", scenario.name, failure_reason(&report));
+            }
+        }
+    });
+}
