@@ -43,7 +43,8 @@ impl<'a> SourceText<'a> {
         self.check_length()?;
         if !monty::source_within_nesting_bound(source, 0) {
             let message = "brackets or blocks are nested too deeply".to_owned();
-            return Err(self.diagnostic(1, (1, 1), message, Some("Split the expression.".to_owned())));
+            let advice = Some("Split the expression.".to_owned());
+            return Err(self.diagnostic(self.first_line_nested_too_deeply(), (1, 1), message, advice));
         }
         if let Some(offset) = crate::depth::find_too_deep(source) {
             let (line, column) = self.position(offset);
@@ -54,6 +55,14 @@ impl<'a> SourceText<'a> {
         parse_module(source)
             .map(Parsed::into_syntax)
             .map_err(|error| crate::explain::syntax_error(self, &error))
+    }
+
+    /// The interpreter only says whether a text is too deep, so this searches for the shortest start that is.
+    fn first_line_nested_too_deeply(self) -> u32 {
+        let line_ends: Vec<usize> = self.text.match_indices('\n').map(|(offset, _)| offset).collect();
+        let is_allowed = |end: &usize| monty::source_within_nesting_bound(&self.text[..*end], 0);
+        let allowed_lines = line_ends.partition_point(is_allowed);
+        u32::try_from(allowed_lines + 1).expect("the length of a program is limited")
     }
 
     /// Returns a frame that marks the first line of a range, and at least one column.

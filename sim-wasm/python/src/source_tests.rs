@@ -35,6 +35,18 @@ fn deep_nesting_is_rejected_before_parsing() {
 }
 
 #[test]
+fn deep_nesting_is_reported_at_its_own_line() {
+    for opening in ["[", "-", "lambda: ", "f'{"] {
+        for rest in ["", "\ny = 2\n"] {
+            let source = format!("text = '''\n'''\nx = {}1{rest}", opening.repeat(5_000));
+            let error = program(&source).unwrap_err();
+            assert!(error.message.contains("deeply"), "{opening}");
+            assert_eq!(error.line(), Some(3), "{opening}");
+        }
+    }
+}
+
+#[test]
 fn every_loop_is_instrumented_without_moving_a_line() {
     let script = program("while (a and\n  b):\n    for x in y:\n        x()\n").unwrap();
     assert_eq!(
