@@ -37,9 +37,22 @@ impl HuntOptions {
 }
 
 pub fn parse_budget(text: &str) -> Result<u64, String> {
+    if !commas_separate_thousands(text) {
+        return Err(
+            "a comma can only separate thousands; write a fraction with a point, as in 1.5k".to_owned()
+        );
+    }
     let number = text.replace([',', '_'], "").replace(['k', 'K'], "e3").replace(['m', 'M'], "e6");
     let events = number.parse::<f64>().ok().filter(|events| (1e3..=EVENTS_MAX).contains(events));
     events.map(|events| events as u64).ok_or_else(|| "expected 1k to 100000M events".to_owned())
+}
+
+/// Many languages write a decimal comma, so `1,5k` must not be read as `15k`.
+fn commas_separate_thousands(text: &str) -> bool {
+    let Some((before, after)) = text.rsplit_once(',') else { return true };
+    let last_digits = after.bytes().take_while(u8::is_ascii_digit).count();
+    let leading = before.replace(',', "").parse::<u64>();
+    last_digits == 3 && leading.is_ok_and(|number| number > 0 && trace::with_commas(number) == before)
 }
 
 /// Runs the named scenarios, or else all hunts. If there are none, the report has no runs.
@@ -97,5 +110,12 @@ mod tests {
             assert_eq!(parse_budget(text), Ok(1_500_000));
         }
         assert!(["60", "60s", "nan", ""].iter().all(|text| parse_budget(text).is_err()));
+    }
+
+    #[test]
+    fn a_decimal_comma_in_a_budget_is_refused() {
+        for text in ["1,5k", "1,25M", "0,500M", "1,5000", "1.500,000k", "1,5,000", ",500k", "5000,"] {
+            assert!(parse_budget(text).unwrap_err().contains("a comma"), "{text}");
+        }
     }
 }
