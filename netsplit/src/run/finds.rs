@@ -37,12 +37,13 @@ impl<'a> FindsFile<'a> {
             let damaged = || format!("{}:{number}: expected a task, a hunt and a seed.", self.path.display());
             match line.split_whitespace().take_while(|word| !word.starts_with('#')).collect::<Vec<_>>()[..] {
                 [task, hunt, seed] if task == self.task => {
-                    finds.insert(0, (hunt.to_owned(), seed.parse().map_err(|_| damaged())?));
+                    finds.push((hunt.to_owned(), seed.parse().map_err(|_| damaged())?));
                 }
                 [] | [_, _, _] => {}
                 _ => return Err(damaged()),
             }
         }
+        finds.reverse();
         Ok(finds)
     }
 
@@ -56,5 +57,17 @@ impl<'a> FindsFile<'a> {
             Ok(()) => format!("{} keeps this find, so each later run repeats it first", self.path.display()),
             Err(reason) => format!("this find isn't kept: {reason}"),
         });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_latest_find_of_the_task_comes_first() {
+        let text = "echo hunt 1\ncall hunt 2\necho hunt 3\n".to_owned();
+        let file = FindsFile { path: PathBuf::new(), task: "echo", text };
+        assert_eq!(file.finds().unwrap(), [("hunt".to_owned(), 3), ("hunt".to_owned(), 1)]);
     }
 }
