@@ -28,11 +28,16 @@ use crate::failure::{
 };
 use crate::live::{Catalog, LiveSlice, LoadVerdict, SessionRecord, SliceRequest};
 use serde::{Deserialize, Serialize};
+use std::time::Duration;
 use trace::{Diagnostic, DiskCrash, Event, EventId, ProcessId, ScenarioReport, Variable, ViewSnapshot};
 
 /// **Run** tries each scenario on this many seeds, beginning with [`FIRST_SEED`].
 pub const SEEDS_PER_RUN: u32 = 3;
 pub const FIRST_SEED: u64 = 1;
+
+/// The clock stops a handler after this time, because one instruction can be slow, such as one that copies a long text.
+/// In the page, this guard must come before the supervisor gives up on a silent worker.
+pub const WALL_TIME_MAX: Duration = Duration::from_secs(if cfg!(target_arch = "wasm32") { 25 } else { 120 });
 
 /// A report has this check only if an uncaught programming error is the run's only problem.
 pub const UNCAUGHT_ERROR: &str = "uncaught-error";

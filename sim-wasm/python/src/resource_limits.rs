@@ -4,19 +4,15 @@
 use metering::{ExceededLimit, InstructionLimit, ResourceTracker};
 use monty::ReplStartError;
 use monty_types::{ExcType, MontyException, ResourceLimits};
+use protocol::WALL_TIME_MAX;
 use std::cell::Cell;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::Duration;
 
 /// A learner's code that runs this many instructions without a call of the host counts as an endless loop.
 pub const LEARNER_LIMIT: InstructionLimit = InstructionLimit::PerResume(600_000_000);
 
 /// A scenario's code is trusted, but it reads whole traces, which a learner's program can make long.
 pub const SCENARIO_LIMIT: InstructionLimit = InstructionLimit::PerSource(3_000_000_000);
-
-/// One instruction can be slow, such as one that copies a long text. In the page, this guard must come before the
-/// supervisor gives up on a silent worker.
-const WALL_TIME_MAX: Duration = Duration::from_secs(if cfg!(target_arch = "wasm32") { 25 } else { 120 });
 
 /// The messages of the exceptions with which the instruction limit and the clock stop a program.
 pub const TOO_MANY_INSTRUCTIONS: &str = "instruction limit exceeded";
