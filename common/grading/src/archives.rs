@@ -3,6 +3,7 @@
 use crate::upload::{MB, ReadSeek, Upload, UploadSource, UploadedFile, unreadable};
 use flate2::read::MultiGzDecoder;
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::io::{self, Cursor, Read};
 use std::rc::Rc;
 use zip::ZipArchive;
@@ -29,7 +30,7 @@ pub fn list(archive: &UploadedFile, bytes_left: &mut u64) -> Result<Vec<Uploaded
         }
     };
     let files = if head.starts_with(&[0x1f, 0x8b]) {
-        list_tar(&archive.path, &mut MultiGzDecoder::new(reader), bytes_left)?
+        list_tar(&archive.path, &mut PaddedGzip(MultiGzDecoder::new(reader)), bytes_left)?
     } else if head.get(257..262) == Some(b"ustar") && !head.starts_with(b"PK\x03\x04") {
         list_tar(&archive.path, &mut { reader }, bytes_left)?
     } else if head.starts_with(b"PK") || archive.path.to_ascii_lowercase().ends_with(".zip") {
@@ -38,6 +39,19 @@ pub fn list(archive: &UploadedFile, bytes_left: &mut u64) -> Result<Vec<Uploaded
         return Err("Netsplit reads only .zip, .tar and .tar.gz; unpack this archive".to_owned());
     };
     if files.is_empty() { Err("this archive is empty".to_owned()) } else { Ok(files) }
+}
+
+/// In a pipe, the `tar` of macOS adds zeros after the last checksum. The decoder takes them for a damaged header.
+struct PaddedGzip(MultiGzDecoder<Box<dyn ReadSeek>>);
+
+impl Read for PaddedGzip {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        match self.0.read(buffer) {
+            // If files are missing, so is the end of the tar archive, and `check_tar_end` fails.
+            Err(_) if self.0.header().is_none() => Ok(0),
+            result => result,
+        }
+    }
 }
 
 fn list_zip(path: &str, reader: Box<dyn ReadSeek>) -> zip::result::ZipResult<Vec<UploadedFile>> {
@@ -73,23 +87,42 @@ fn list_tar(path: &str, reader: &mut dyn Read, bytes_left: &mut u64) -> Result<V
     files.map_err(|_| DAMAGED.to_owned())
 }
 
-fn read_tar(path: &str, reader: &mut dyn Read) -> io::Result<Vec<UploadedFile>> {
-    let mut files = Vec::new();
-    for entry in tar::Archive::new(reader).entries()? {
+/// `tar -u` appends the new version of a file, so the last entry of a path counts.
+fn read_tar(archive: &str, reader: &mut dyn Read) -> io::Result<Vec<UploadedFile>> {
+    let mut files = BTreeMap::new();
+    for entry in tar::Archive::new(&mut *reader).entries()? {
         let mut entry = entry?;
-        let path = entry_path(path, &String::from_utf8_lossy(&entry.path_bytes()));
+        let path = entry_path(archive, &String::from_utf8_lossy(&entry.path_bytes()));
         let kind = entry.header().entry_type();
-        if kind.is_dir() || path.ends_with('/') {
-            files.push(UploadedFile::folder(&path));
+        // A file that was named twice is stored as a link to itself.
+        let is_repeated = kind.is_hard_link() && entry.link_name_bytes() == Some(entry.path_bytes());
+        let file = if kind.is_dir() || path.ends_with('/') {
+            UploadedFile::folder(&path)
         } else if kind.is_file() {
             let mut bytes = Vec::new();
             entry.read_to_end(&mut bytes)?;
-            files.push(UploadedFile::of_bytes(&path, bytes));
+            UploadedFile::of_bytes(&path, bytes)
+        } else if is_repeated || kind.is_pax_global_extensions() {
+            continue;
         } else if kind.is_symlink() || kind.is_hard_link() {
-            files.push(UploadedFile::link(&path));
-        }
+            UploadedFile::link(&path)
+        } else {
+            UploadedFile::refused(&path, "this isn't an ordinary file")
+        };
+        files.insert(path, file);
     }
-    Ok(files)
+    check_tar_end(reader)?;
+    Ok(files.into_values().collect())
+}
+
+/// A whole archive ends with two blocks of zeros, and the first has been read. Reading on also checks gzip's checksum.
+fn check_tar_end(reader: &mut dyn Read) -> io::Result<()> {
+    let mut rest = Vec::new();
+    reader.read_to_end(&mut rest)?;
+    if rest.is_empty() || rest.iter().any(|byte| *byte != 0) {
+        return Err(io::ErrorKind::InvalidData.into());
+    }
+    Ok(())
 }
 
 /// An ignored file leaves only its folder. PowerShell writes backslashes.
