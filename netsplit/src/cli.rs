@@ -111,6 +111,7 @@ impl Cli {
 /// Runs the command of an executable, and returns its exit code.
 /// An empty message stands for an error that the command has already reported.
 pub fn run_program(command: impl FnOnce() -> Result<bool, String>) -> ExitCode {
+    allocator::on_out_of_memory(terminal::exit_out_of_memory);
     match command() {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),

@@ -83,7 +83,10 @@ fn on_threads<J: Sync, R: Send>(threads: usize, jobs: &[J], work: impl Fn(&J) ->
     std::thread::scope(|scope| {
         for _ in 0..threads {
             let thread = std::thread::Builder::new().stack_size(STACK_BYTES);
-            thread.spawn_scoped(scope, worker).expect("the machine can start one thread per core");
+            if let Err(error) = thread.spawn_scoped(scope, worker) {
+                crate::terminal::print_error(&format!("Netsplit ran out of memory or threads: {error}"));
+                std::process::exit(2);
+            }
         }
     });
     let mut results = results.into_inner().expect("no worker panics with the lock");

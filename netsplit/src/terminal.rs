@@ -55,6 +55,14 @@ pub fn print_error(message: &str) {
     _ = writeln!(anstream::stderr(), "{BAD}error:{BAD:#} {}", lines.join("\n"));
 }
 
+/// The allocator calls this, so it must not allocate. The lock keeps other threads from repeating the message.
+pub fn exit_out_of_memory() -> ! {
+    let mut stderr = std::io::stderr().lock();
+    _ = stderr
+        .write_all(b"error: Netsplit ran out of memory. Give it more memory, or use a smaller input.\n");
+    std::process::exit(2);
+}
+
 /// Prints a remark that is no part of the result, so that it doesn't disturb JSON.
 pub fn note(message: &str) {
     let lines: Vec<String> = message.split('\n').map(escape_controls).collect();

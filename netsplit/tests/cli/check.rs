@@ -77,3 +77,21 @@ fn two_transactions_that_read_each_other_after_writing_are_not_read_committed() 
     let text = folder.run("check rw-register cycle.edn --set models=read-committed --long", 1);
     assert!(text.contains("(G1c)") && text.contains("T2 read 5 from"), "{text}");
 }
+
+/// The limit is 30 MB. The history's 3 million values take at least 16 bytes each, and a judge's stack takes 256 MB.
+#[cfg(target_os = "linux")]
+#[test]
+fn a_lack_of_memory_is_an_error_and_no_crash() {
+    let folder = UserFolder::empty("check-memory");
+    let values = "[] ".repeat(3_000_000);
+    folder.write("large.edn", format!("{{:process 0, :type :invoke, :f :write, :value [{values}]}}"));
+    folder.write("echo.py", "pass");
+    for arguments in ["check cas-register large.edn", "run echo echo.py"] {
+        let script = format!("ulimit -d 30000; exec \"$0\" {arguments}");
+        let mut shell = std::process::Command::new("sh");
+        shell.args(["-c", &script, env!("CARGO_BIN_EXE_netsplit")]).current_dir(&folder.0);
+        let output = shell.output().unwrap();
+        assert_eq!(output.status.code(), Some(2), "{output:?}");
+        assert!(String::from_utf8_lossy(&output.stderr).contains("out of memory"), "{output:?}");
+    }
+}

@@ -6,6 +6,7 @@
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
 use std::ptr::null_mut;
+use std::sync::OnceLock;
 
 /// The sizes of small blocks are rounded up to a multiple of this.
 const SIZE_STEP: usize = 16;
@@ -17,6 +18,8 @@ const CLASS_BYTES_MAX: usize = 256 * 1024;
 #[global_allocator]
 static ALLOCATOR: CachingAllocator = CachingAllocator;
 
+static OUT_OF_MEMORY_HANDLER: OnceLock<fn() -> !> = OnceLock::new();
+
 thread_local! {
     static BYTES: Cell<isize> = const { Cell::new(0) };
     static CACHE: BlockCache = const { BlockCache([const { FreeList::new() }; CLASS_COUNT]) };
@@ -25,6 +28,21 @@ thread_local! {
 /// Returns the bytes that this thread has allocated, less those that it has freed. It can free those of another thread.
 pub fn thread_bytes() -> isize {
     BYTES.get()
+}
+
+/// Without a handler, Rust aborts if the system refuses memory. The handler must neither allocate nor panic. Only the
+/// first call has an effect.
+pub fn on_out_of_memory(handler: fn() -> !) {
+    OUT_OF_MEMORY_HANDLER.get_or_init(|| handler);
+}
+
+fn checked(block: *mut u8) -> *mut u8 {
+    if block.is_null()
+        && let Some(handler) = OUT_OF_MEMORY_HANDLER.get()
+    {
+        handler();
+    }
+    block
 }
 
 fn count(allocated: usize, freed: usize) {
@@ -98,7 +116,7 @@ unsafe impl GlobalAlloc for CachingAllocator {
         count(layout.size(), 0);
         let class = class_of(layout);
         let kept = class.and_then(|class| CACHE.try_with(|cache| cache.take(class)).ok()?);
-        kept.unwrap_or_else(|| unsafe { System.alloc(class.map_or(layout, layout_of)) })
+        kept.unwrap_or_else(|| checked(unsafe { System.alloc(class.map_or(layout, layout_of)) }))
     }
 
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
@@ -112,7 +130,7 @@ unsafe impl GlobalAlloc for CachingAllocator {
 
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
         count(layout.size(), 0);
-        unsafe { System.alloc_zeroed(class_of(layout).map_or(layout, layout_of)) }
+        checked(unsafe { System.alloc_zeroed(class_of(layout).map_or(layout, layout_of)) })
     }
 
     unsafe fn realloc(&self, block: *mut u8, old: Layout, size: usize) -> *mut u8 {
@@ -120,7 +138,11 @@ unsafe impl GlobalAlloc for CachingAllocator {
         let class = class_of(old);
         if class == class_of(new) {
             count(size, old.size());
-            return if class.is_some() { block } else { unsafe { System.realloc(block, old, size) } };
+            return if class.is_some() {
+                block
+            } else {
+                checked(unsafe { System.realloc(block, old, size) })
+            };
         }
         let moved = unsafe { self.alloc(new) };
         if !moved.is_null() {
